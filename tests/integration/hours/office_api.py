@@ -47,7 +47,7 @@ def activity(**more: Any) -> dict[str, Any]:
     }
 
 
-def keep(service: HoursService, **more: Any) -> None:
+def replicate_activity(service: HoursService, **more: Any) -> None:
     """Deliver an activity's state."""
     contract = CONTRACTS[ActivityClosed.type]
     data = activity(**more)
@@ -67,7 +67,7 @@ def open_office(service: HoursService) -> None:
     people = {VOLUNTEER: "王秀英", FILER: "李主任", APPROVER: "陈书记", CHECKER: "赵干事"}
     for key, name in people.items():
         service.replicate(VolunteerRegistered, person(key, PATH, name=name, number=f"V{key[:3]}"))
-    keep(service)
+    replicate_activity(service)
 
 
 class OfficeApi:
@@ -107,14 +107,14 @@ class OfficeApi:
         key: str,
         data: bytes = PDF,
         name: str = "list.pdf",
-        said: str = "application/pdf",
+        content_type: str = "application/pdf",
         *,
         by: Any = None,
-        among: str = "back-entries",
+        collection: str = "back-entries",
     ) -> Any:
-        form = {"file": (BytesIO(data), name, said)}
+        form = {"file": (BytesIO(data), name, content_type)}
         headers = by or self.filer
-        return self.api.post(f"/api/v1/{among}/{key}/proof", data=form, headers=headers)
+        return self.api.post(f"/api/v1/{collection}/{key}/proof", data=form, headers=headers)
 
     def file_with_proof(self, **more: Any) -> str:
         """The id of a back-entry that waits for its approval."""

@@ -14,7 +14,7 @@ from tests.unit.hours.attendances import attendance
 Grants = Sequence[tuple[str, str]]
 COORDINATORS, ORGANISERS = COORDINATOR, ORGANISER
 SECOND = "4" * 24
-ABOVE: Grants = [("administrator", "/")]
+ADMINISTRATOR: Grants = [("administrator", "/")]
 SCRIPT = "<script>alert(1)</script>"
 
 
@@ -33,35 +33,35 @@ class OfficeSite(OfficeApi):
 
     def open(self, who: str = APPROVER, grants: Grants = (), language: str = "en") -> Any:
         """A browser of a coordinator of the county, or of whoever is named."""
-        wanted = list(grants or COORDINATORS)
-        return self.visitor(self.api.application, who, wanted, language=language)
+        roles = list(grants or COORDINATORS)
+        return self.visitor(self.api.application, who, roles, language=language)
 
     def serve(self, start: str = "09:02", end: str = "11:47", **more: Any) -> str:
         """She served at a shift of the town; returns the id of the journal."""
         where = {"organisation_id": TOWN, "organisation_path": PATH, "volunteer_id": VOLUNTEER}
-        told = attendance(start, end, **{**where, **more})
-        self.service.credit(told)
+        flash_message = attendance(start, end, **{**where, **more})
+        self.service.credit(flash_message)
         open_new_notices(context=self.service.context)
-        return str(self.service.journals(attendance_id=told["attendance_id"])[-1]["_id"])
+        return str(self.service.journals(attendance_id=flash_message["attendance_id"])[-1]["_id"])
 
 
 def find_form(page: Any, *names: str) -> Any:
     """The form of a page that has these fields."""
-    return next(one for one in page.forms.values() if set(names) <= set(one.fields))
+    return next(form for form in page.forms.values() if set(names) <= set(form.fields))
 
 
 def submit(form: Any, **values: str) -> Any:
     """The form filled in and sent; the page that follows, or the same with what is wrong."""
     for name, value in values.items():
         form[name] = value
-    answer = form.submit(status="*")
-    return answer.follow(status="*") if answer.status_int == 303 else answer
+    response = form.submit(status="*")
+    return response.follow(status="*") if response.status_int == 303 else response
 
 
-def told(page: Any) -> str:
+def flash_message(page: Any) -> str:
     """What the page says was done."""
-    found = page.html.select_one(".notice")
-    return str(found.text) if found else ""
+    element = page.html.select_one(".notice")
+    return str(element.text) if element else ""
 
 
 COUNTY_PATH = f"/{COUNTY}/"

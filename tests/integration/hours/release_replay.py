@@ -44,7 +44,7 @@ CALLERS: dict[str, tuple[str, list[tuple[str, str]]]] = {
 }
 
 
-class Released:
+class ReleaseReplay:
     """One subject of a release, asked again."""
 
     def __init__(self, subject: Plain, database: Db, api: FlaskClient, bearer: Any) -> None:
@@ -56,11 +56,11 @@ class Released:
         """A line for each request that is answered otherwise. Where too little was asked for (422),
         it may be enough by now."""
         self.restore()
-        for who, method, path, body, *known in self._subject["asked"]:
-            found = self.answer(who, method, path, body)
-            enough = method == "GET" and (known[0], found[0]) == (422, 200)
-            if not enough and not kept(known, found):
-                yield f"{who}: {method} {path} {body or ''}\n   was {known}\n   is  {found}"
+        for who, method, path, body, *recording in self._subject["asked"]:
+            actual = self.respond(who, method, path, body)
+            enough = method == "GET" and (recording[0], actual[0]) == (422, 200)
+            if not enough and not is_compatible(recording, actual):
+                yield f"{who}: {method} {path} {body or ''}\n   was {recording}\n   is  {actual}"
 
     def restore(self) -> None:
         """Load the release's records and migrate them, as an upgrade does."""
@@ -70,7 +70,7 @@ class Released:
         for step in STEPS:
             step.work(self._database, lambda *_: None)
 
-    def answer(self, who: str, method: str, path: str, body: Any) -> list[Any]:
+    def respond(self, who: str, method: str, path: str, body: Any) -> list[Any]:
         """[status, told, events]; afterwards all is as it was."""
         headers = self._bearer(*CALLERS[who], "en")
         if method != "GET":
@@ -80,34 +80,38 @@ class Released:
             browser = self._api.application.test_client()
             browser.set_cookie(cookies.SESSION, headers["Authorization"].removeprefix("Bearer "))
             return [browser.get(path, follow_redirects=True).status_code, None, []]
-        answer = self._api.open(path, method=method, json=body, headers=headers)
-        if answer.status_code >= 400:
-            fields = sorted({one["field"] for one in answer.json.get("errors", ())})
-            return [answer.status_code, [answer.json["type"], *fields], []]
+        response = self._api.open(path, method=method, json=body, headers=headers)
+        if response.status_code >= 400:
+            fields = sorted({error["field"] for error in response.json.get("errors", ())})
+            return [response.status_code, [response.json["type"], *fields], []]
         events = []
         if method != "GET":
             events = json.loads(json.dumps(sorted(_events(self._database), key=json.dumps)))
             self.restore()
-        return [answer.status_code, answer.json if answer.is_json else answer.text, events]
+        return [response.status_code, response.json if response.is_json else response.text, events]
 
 
-def kept(known: Any, found: Any) -> bool:
+def is_compatible(recording: Any, actual: Any) -> bool:
     """Whether all that was said is said; there may be more of it by now. Records come in any order,
     as the release had some by id, which says nothing of their age; so any may be on a first page.
     """
-    if isinstance(known, dict) and isinstance(found, dict):
-        if known.get("next_cursor"):
-            return len(known["items"]) == len(found["items"]) and bool(found["next_cursor"])
-        return all(name in found and kept(known[name], found[name]) for name in known)
-    if isinstance(known, list) and known and str(known[0]).startswith("/problems/"):
-        return bool(known[0] == found[0] and {*known} <= {*found})
-    if isinstance(known, list) and isinstance(found, list):
-        records = all(isinstance(one, dict) for one in known)
-        return len(known) == len(found) and all(
-            any(kept(one, other) for other in found) if records else kept(one, found[place])
-            for place, one in enumerate(known)
+    if isinstance(recording, dict) and isinstance(actual, dict):
+        if recording.get("next_cursor"):
+            return len(recording["items"]) == len(actual["items"]) and bool(actual["next_cursor"])
+        return all(
+            name in actual and is_compatible(recording[name], actual[name]) for name in recording
         )
-    return bool(known == found)
+    if isinstance(recording, list) and recording and str(recording[0]).startswith("/problems/"):
+        return bool(recording[0] == actual[0] and {*recording} <= {*actual})
+    if isinstance(recording, list) and isinstance(actual, list):
+        records = all(isinstance(item, dict) for item in recording)
+        return len(recording) == len(actual) and all(
+            any(is_compatible(item, other) for other in actual)
+            if records
+            else is_compatible(item, actual[place])
+            for place, item in enumerate(recording)
+        )
+    return bool(recording == actual)
 
 
 def _events(database: Db) -> Iterator[Any]:
@@ -117,6 +121,6 @@ def _events(database: Db) -> Iterator[Any]:
                 yield [event["type"], event["subject"], event["data"]]
 
 
-def released(release: Path) -> dict[str, Plain]:
-    found: dict[str, Plain] = json.loads(gzip.decompress(release.read_bytes()))
-    return found
+def load_recordings(release: Path) -> dict[str, Plain]:
+    recordings: dict[str, Plain] = json.loads(gzip.decompress(release.read_bytes()))
+    return recordings

@@ -49,22 +49,24 @@ class HoursService:
         name = "hours.credit_attendance"
         return process_events(name, self.handlers[name], list(events))
 
-    def credit(self, *told: dict[str, Any]) -> None:
+    def credit(self, *payloads: dict[str, Any]) -> None:
         """Deliver one batch with these attendances; all are taken."""
-        outcomes = self.deliver(*(recorded(one) for one in told))
-        assert outcomes == [Done()] * len(told)
+        outcomes = self.deliver(*(recorded(payload) for payload in payloads))
+        assert outcomes == [Done()] * len(payloads)
 
-    def replicate(self, contract: type[Contract], *told: dict[str, Any]) -> None:
+    def replicate(self, contract: type[Contract], *payloads: dict[str, Any]) -> None:
         """Deliver what volunteers tells of people and organisations."""
         name = {
             volunteers.OrganisationChanged: "hours.keep_organisation",
             volunteers.VolunteerRegistered: "hours.keep_volunteer",
         }[contract]
         events = [
-            new_event(CONTRACTS[contract.type], "x", one, event_id=new_id(), at=AT, request_id="")
-            for one in told
+            new_event(
+                CONTRACTS[contract.type], "x", payload, event_id=new_id(), at=AT, request_id=""
+            )
+            for payload in payloads
         ]
-        assert process_events(name, self.handlers[name], events) == [Done()] * len(told)
+        assert process_events(name, self.handlers[name], events) == [Done()] * len(payloads)
 
     def minutes(self, volunteer_id: str) -> int:
         row = self.database["accounts"].find_one({"_id": volunteer_account(volunteer_id)})
@@ -77,15 +79,15 @@ class HoursService:
     def events(self, kind: str = "") -> list[Event]:
         """What waits to be published, each checked against its contract, as it was written."""
         rows = self.database["journals"].find({"outbox": {"$exists": True}}).sort("at", 1)
-        found = [event for row in rows for event in unpack_events(row["outbox"])]
-        for event in found:
+        events = [event for row in rows for event in unpack_events(row["outbox"])]
+        for event in events:
             assert CONTRACTS[event["type"]].validate(event["data"]) == {}
-        return [event for event in found if event["type"].endswith(kind)]
+        return [event for event in events if event["type"].endswith(kind)]
 
     def recount(self) -> Recount:
-        found = recount(self.database)
-        assert found.exact, found
-        return found
+        result = recount(self.database)
+        assert result.exact, result
+        return result
 
 
 def web_store(database: Db) -> Store:

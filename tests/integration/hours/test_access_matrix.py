@@ -24,7 +24,7 @@ from tests.integration.hours.service import HoursService, organisation, person
 from tests.moving import MOVING_ROUTES
 from tests.unit.hours.attendances import attendance
 
-SUBJECTS: tuple[ModuleType, ...] = (certificates, findings, late, ledger, rewards, rules, notice)
+FEATURES: tuple[ModuleType, ...] = (certificates, findings, late, ledger, rewards, rules, notice)
 MONTHS = "from=2026-05&to=2026-05"
 SECRETS = "/api/v1/health/secrets-confirmation"
 OTHER_ROUTES = {
@@ -67,7 +67,7 @@ OTHER_ROUTES = {
     ),
 }
 ROUTES: dict[str, Route] = OTHER_ROUTES | {
-    name: route for subject in SUBJECTS for name, route in subject.ROUTES.items()
+    name: route for feature in FEATURES for name, route in feature.ROUTES.items()
 }
 
 
@@ -93,19 +93,21 @@ def test_route_returns_the_expected_status_to_each_caller(
     api: FlaskClient,
     bearer: Callable[..., dict[str, str]],
 ) -> None:
-    asked = ROUTES[route]
-    prepare = next((one.prepare for one in SUBJECTS if route in one.ROUTES), None)
-    found = []
+    definition = ROUTES[route]
+    prepare = next((feature.prepare for feature in FEATURES if route in feature.ROUTES), None)
+    statuses = []
     for who in CALLERS.values():
-        if not found or found[-1] < 400:  # a refusal leaves the records for the next caller
+        if not statuses or statuses[-1] < 400:  # a refusal leaves the records for the next caller
             facts = prepare(service) if prepare else {"journal": journal}
-        path, body = asked.filled(facts)
+        path, body = definition.filled(facts)
         headers = bearer(*who) if who else {}
-        answer = api.open(path, method=asked.method, headers=headers, json=body)
-        found.append(answer.status_code)
+        response = api.open(path, method=definition.method, headers=headers, json=body)
+        statuses.append(response.status_code)
         if route == "reversal":  # so that the next may try the same
             service.database["journals"].delete_one({"kind": "reversal"})
-    assert dict(zip(CALLERS, found, strict=True)) == dict(zip(CALLERS, asked.expected, strict=True))
+    assert dict(zip(CALLERS, statuses, strict=True)) == dict(
+        zip(CALLERS, definition.expected, strict=True)
+    )
 
 
 def test_every_route_is_in_the_matrix(api: FlaskClient) -> None:
@@ -116,12 +118,12 @@ def test_every_route_is_in_the_matrix(api: FlaskClient) -> None:
         if rule.rule.startswith("/api/v1/") and not rule.rule.startswith(MOVING_ROUTES)
         for method in (rule.methods or set()) - {"HEAD", "OPTIONS"}
     }
-    walked = {
+    covered = {
         (route.method, address.match(route.path.split("?")[0], route.method)[0])
         for route in ROUTES.values()
     }
-    assert walked == known
+    assert covered == known
 
 
 def test_route_names_are_unique() -> None:
-    assert len(ROUTES) == len(OTHER_ROUTES) + sum(len(one.ROUTES) for one in SUBJECTS)
+    assert len(ROUTES) == len(OTHER_ROUTES) + sum(len(feature.ROUTES) for feature in FEATURES)

@@ -27,15 +27,15 @@ from tests.integration.hours.access_matrix.callers import (
 from tests.integration.hours.service import HoursService, organisation, person
 from tests.unit.hours.attendances import ZONE
 
-Ask = Callable[..., Any]
+Request = Callable[..., Any]
 THIRD = "8" * 24
 ORGANISER, COORDINATOR = ("organiser", PATH), ("coordinator", f"/{COUNTY}/")
 
 
-def tell_lent(case: Case) -> None:
+def publish_lent(case: Case) -> None:
     case.record["lent_on"] = case.at
-    told = {"organisation": case.record["title"], "verdict": "accepted", "reason": "-"}
-    case.tell(TransferDecided, volunteer_id=case.record["by"], **told)
+    data = {"organisation": case.record["title"], "verdict": "accepted", "reason": "-"}
+    case.tell(TransferDecided, volunteer_id=case.record["by"], **data)
 
 
 WHY = Field(name="reason", zh="理由", en="reason", least=2, most=500)
@@ -61,7 +61,7 @@ LOAN = Kind(
         "back": ("已归还", "Back"),
     },
     steps=(
-        Step("lend", "批准", "Lend it", to="lent", then=tell_lent),
+        Step("lend", "批准", "Lend it", to="lent", then=publish_lent),
         Step("decline", "不批准", "Decline", to="declined", asks=(WHY,)),
         Step("return", "归还", "It is back", to="back", since=("lent",), role="organiser",
              never={}),
@@ -69,7 +69,7 @@ LOAN = Kind(
     files="organiser",
     reads="organiser",
 )  # fmt: skip
-ASKED = {
+LOAN_FIELDS = {
     "title": "帐篷", "organisation_id": TOWN, "pieces": 3, "until": "2026-12-01", "way": "fetch"
 }  # fmt: skip
 
@@ -88,82 +88,96 @@ def app(service: HoursService, shared_app: Any) -> Iterator[Flask]:
         service.store, service.clock, service.settings, ZONE, "http://kindhours.test"
     )
     settings = shared_app.app.extensions["kindhours"].settings
-    made = routes(LOAN, context, "loans")
-    found = create_app(
-        settings, title="Loans", blueprints=[made], database=service.database, clock=service.clock
+    created = routes(LOAN, context, "loans")
+    loans_app = create_app(
+        settings,
+        title="Loans",
+        blueprints=[created],
+        database=service.database,
+        clock=service.clock,
     )
     folder = shared_app.app.extensions["pages"][1]
-    register_pages(found, [pages(LOAN, context, "loans")], service="hours", folder=folder)
-    yield found
+    register_pages(loans_app, [pages(LOAN, context, "loans")], service="hours", folder=folder)
+    yield loans_app
     service.database["loans"].drop()
 
 
 @pytest.fixture
-def ask(app: Flask, api: FlaskClient, bearer: Callable[..., dict[str, str]]) -> Ask:
-    def asked(
+def request(app: Flask, api: FlaskClient, bearer: Callable[..., dict[str, str]]) -> Request:
+    def send(
         path: str, body: Any = None, *, by: str = VOLUNTEER, grant: Any = ORGANISER, **h: str
     ) -> Any:
         headers = bearer(by, [grant] if grant else [], "en") | h
         way = "GET" if body is None else "POST"
         return api.open(f"/api/v1/loans{path}", method=way, json=body, headers=headers)
 
-    return asked
+    return send
 
 
 @pytest.mark.usefixtures("answers_as_documented")
-def test_case_is_filed_approved_by_a_second_person_and_closed(ask: Ask, service: HoursService) -> None:
-    made = ask("", ASKED)
-    assert made.status_code == 201, made.text
-    assert made.json.items() >= {**ASKED, "status": "open", "lent": None, "keeper_id": None}.items()
-    key = made.json["loan_id"]
-    own = ask(f"/{key}/lend", {}, grant=COORDINATOR)
+def test_case_is_filed_approved_by_a_second_person_and_closed(
+    request: Request, service: HoursService
+) -> None:
+    created = request("", LOAN_FIELDS)
+    assert created.status_code == 201, created.text
+    assert (
+        created.json.items()
+        >= {**LOAN_FIELDS, "status": "open", "lent": None, "keeper_id": None}.items()
+    )
+    key = created.json["loan_id"]
+    own = request(f"/{key}/lend", {}, grant=COORDINATOR)
     assert (own.status_code, own.json["type"]) == (403, "/problems/own-case")
-    assert ask(f"/{key}/lend", {}, by=OTHER).json["type"] == "/problems/role-missing"
-    away = ask(f"/{key}/lend", {}, by=OTHER, grant=("coordinator", f"/{ELSEWHERE}/"))
+    assert request(f"/{key}/lend", {}, by=OTHER).json["type"] == "/problems/role-missing"
+    away = request(f"/{key}/lend", {}, by=OTHER, grant=("coordinator", f"/{ELSEWHERE}/"))
     assert away.json["type"] == "/problems/out-of-scope"
-    assert ask(f"/{key}/return", {}).json["type"] == "/problems/step-taken"
-    lent = ask(f"/{key}/lend", {}, by=OTHER, grant=COORDINATOR)
+    assert request(f"/{key}/return", {}).json["type"] == "/problems/step-taken"
+    lent = request(f"/{key}/lend", {}, by=OTHER, grant=COORDINATOR)
     assert (lent.json["status"], lent.json["lent"]["at"]) == ("lent", lent.json["at"])
     [row] = service.database["loans"].find()
     assert row["lent_on"] == row["at"]
-    assert [one["data"]["organisation"] for one in unpack_events(row["outbox"])] == ["帐篷"]
-    assert ask(f"/{key}/return", {}).json["status"] == "back"
-    assert [one["loan_id"] for one in ask("?status=back").json["items"]] == [key]
-    assert ask("").json["items"] == []
+    assert [event["data"]["organisation"] for event in unpack_events(row["outbox"])] == ["帐篷"]
+    assert request(f"/{key}/return", {}).json["status"] == "back"
+    assert [item["loan_id"] for item in request("?status=back").json["items"]] == [key]
+    assert request("").json["items"] == []
 
 
-def test_invalid_or_missing_fields_are_refused(ask: Ask) -> None:
-    for wrong in ({**ASKED, "way": "fly"}, {**ASKED, "until": "soon"}, {**ASKED, "pieces": 0}, {}):
-        assert ask("", wrong).status_code == 422
-    assert ask("", {**ASKED, "organisation_id": "9" * 24}).status_code == 404
-    assert ask("", {**ASKED, "organisation_id": COUNTY}).status_code == 403
-    key = ask("", ASKED).json["loan_id"]
-    assert ask(f"/{key}/decline", {}, by=OTHER, grant=COORDINATOR).status_code == 422
-    no = ask(f"/{key}/decline", {"reason": "没有了"}, by=OTHER, grant=COORDINATOR)
+def test_invalid_or_missing_fields_are_refused(request: Request) -> None:
+    for wrong in (
+        {**LOAN_FIELDS, "way": "fly"},
+        {**LOAN_FIELDS, "until": "soon"},
+        {**LOAN_FIELDS, "pieces": 0},
+        {},
+    ):
+        assert request("", wrong).status_code == 422
+    assert request("", {**LOAN_FIELDS, "organisation_id": "9" * 24}).status_code == 404
+    assert request("", {**LOAN_FIELDS, "organisation_id": COUNTY}).status_code == 403
+    key = request("", LOAN_FIELDS).json["loan_id"]
+    assert request(f"/{key}/decline", {}, by=OTHER, grant=COORDINATOR).status_code == 422
+    no = request(f"/{key}/decline", {"reason": "没有了"}, by=OTHER, grant=COORDINATOR)
     assert no.json["declined"]["reason"] == "没有了"
-    assert ask(f"/{'9' * 24}/lend", {}, by=OTHER, grant=COORDINATOR).status_code == 404
+    assert request(f"/{'9' * 24}/lend", {}, by=OTHER, grant=COORDINATOR).status_code == 404
 
 
-def test_retry_returns_the_first_response(ask: Ask, service: HoursService) -> None:
+def test_retry_returns_the_first_response(request: Request, service: HoursService) -> None:
     """Also where its process died before it could answer."""
-    said = {"Idempotency-Key": "once"}
-    first = ask("", ASKED, **said).json
+    value = {"Idempotency-Key": "once"}
+    first = request("", LOAN_FIELDS, **value).json
     step = f"/{first['loan_id']}/lend"
-    lent = ask(step, {}, by=OTHER, grant=COORDINATOR, **said).json
+    lent = request(step, {}, by=OTHER, grant=COORDINATOR, **value).json
     service.database["idempotency"].delete_many({})
     service.clock.advance(minutes=1)
-    assert ask("", ASKED, **said).json["loan_id"] == first["loan_id"]
-    assert ask(step, {}, by=OTHER, grant=COORDINATOR, **said).json == lent
+    assert request("", LOAN_FIELDS, **value).json["loan_id"] == first["loan_id"]
+    assert request(step, {}, by=OTHER, grant=COORDINATOR, **value).json == lent
     [row] = service.database["loans"].find()
     assert len(row["outbox"]) == 1
 
 
 def test_generated_pages_file_show_and_decide_a_case(app: Flask, visitor: Any) -> None:
-    mine = visitor(app, VOLUNTEER, [ORGANISER], language="en")
-    form = mine.get("/office/loans").click("Add loan").forms[0]
-    typed = {"title": "<b>帐篷</b>", "pieces": "3", "until": "2026-12-01"}
-    typed |= {"organisation_id": TOWN, "way": "fetch"}
-    for name, value in {**typed, "keeper_id": "V404"}.items():
+    browser = visitor(app, VOLUNTEER, [ORGANISER], language="en")
+    form = browser.get("/office/loans").click("Add loan").forms[0]
+    form_values = {"title": "<b>帐篷</b>", "pieces": "3", "until": "2026-12-01"}
+    form_values |= {"organisation_id": TOWN, "way": "fetch"}
+    for name, value in {**form_values, "keeper_id": "V404"}.items():
         form[name] = value
     page = form.submit(status=422)
     assert "No one was found for “V404”" in page.html.select_one("#e-keeper_id").text
@@ -171,8 +185,8 @@ def test_generated_pages_file_show_and_decide_a_case(app: Flask, visitor: Any) -
     form["keeper_id"] = "v8"
     page = form.submit().follow()
     facts = page.html.select_one("dl").text
-    for said in ("<b>帐篷</b>", "湖镇", "8 V8", "Tue 1 Dec", "fetched", "Waiting"):
-        assert said in facts
+    for value in ("<b>帐篷</b>", "湖镇", "8 V8", "Tue 1 Dec", "fetched", "Waiting"):
+        assert value in facts
     assert not page.html.select("main form"), "there is no step for an organiser"
     own = visitor(app, VOLUNTEER, [COORDINATOR], language="en").get(page.request.path)
     assert "You cannot make this decision" in own.text

@@ -9,7 +9,7 @@ from services.hours.replicas.domain import NotActive
 from shared.contracts.volunteers import OrganisationChanged, VolunteerRegistered
 from tests.integration.hours.access_matrix.callers import COUNTY, OTHER, PATH, TOWN, VOLUNTEER
 from tests.integration.hours.service import HoursService, organisation, person
-from tests.integration.hours.test_access_matrix import ROUTES, SUBJECTS
+from tests.integration.hours.test_access_matrix import FEATURES, ROUTES
 from tests.unit.hours.attendances import attendance
 
 GIVING = (
@@ -40,7 +40,7 @@ def test_inactive_volunteers_hours_cannot_be_spent_moved_or_certified(
     )
     service.replicate(VolunteerRegistered, person(VOLUNTEER, PATH))
     service.credit(attendance(volunteer_id=VOLUNTEER, organisation_id=TOWN, organisation_path=PATH))
-    facts = next(one.prepare for one in SUBJECTS if route in one.ROUTES)(service)
+    facts = next(feature.prepare for feature in FEATURES if route in feature.ROUTES)(service)
     path, body = ROUTES[route].filled(facts)
     service.database["people"].update_one({"_id": VOLUNTEER}, {"$set": {"status": status}})
     who = (OTHER, [("administrator", "/")]) if route in OFFICE else (VOLUNTEER,)

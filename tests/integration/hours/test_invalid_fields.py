@@ -13,16 +13,16 @@ from flask.testing import FlaskClient
 from shared.contracts.volunteers import OrganisationChanged, VolunteerRegistered
 from tests.integration.hours.access_matrix.callers import CALLERS, COUNTY, PATH, TOWN, VOLUNTEER
 from tests.integration.hours.service import HoursService, organisation, person
-from tests.integration.hours.test_access_matrix import ROUTES, SUBJECTS
+from tests.integration.hours.test_access_matrix import FEATURES, ROUTES
 from tests.suites import sample
 from tests.unit.hours.attendances import attendance
 
-WRONG: tuple[Any, ...] = (
+INVALID_VALUES: tuple[Any, ...] = (
     -1, 0, 2.5, True, None, 10**20, 1e308, "-1", "2.5", "", "\x00", "$where", "長" * 20_000,
     "0001-01-01", "1026-01-01", "9999-12-31", "0001-01", "9999-12", "2026-02-30",
     "0001-01-01T00:00:00+14:00", "9999-12-31T23:59:59-12:00", [], {}, {"$ne": None}, [[]],
 )  # fmt: skip
-NO_MINUTES: tuple[Any, ...] = (
+INVALID_MINUTES: tuple[Any, ...] = (
     -1,
     2.5,
     True,
@@ -33,7 +33,7 @@ NO_MINUTES: tuple[Any, ...] = (
     [],
     {"$ne": None},
 )
-KEPT_ASIDE = {"knocks"}
+IGNORED_COLLECTIONS = {"knocks"}
 """How often somebody asked; no part of the bank."""
 
 
@@ -43,26 +43,28 @@ def caller(expected: list[int]) -> str:
     return next(served)
 
 
-def bodies(route: str, body: Mapping[str, Any]) -> Iterator[tuple[str, Any, dict[str, Any]]]:
+def invalid_bodies(
+    route: str, body: Mapping[str, Any]
+) -> Iterator[tuple[str, Any, dict[str, Any]]]:
     for name in body:
-        for wrong in sample(WRONG, f"{route} {name}"):
+        for wrong in sample(INVALID_VALUES, f"{route} {name}"):
             yield name, wrong, {**body, name: wrong}
 
 
-def addresses(route: str, path: str) -> Iterator[str]:
+def invalid_urls(route: str, path: str) -> Iterator[str]:
     """The path with each value of its query exchanged."""
-    road, _, query = path.partition("?")
+    base, _, query = path.partition("?")
     pairs = parse_qsl(query)
     for index, (name, _) in enumerate(pairs):
-        for wrong in sample(WRONG, f"{route} {name}"):
+        for wrong in sample(INVALID_VALUES, f"{route} {name}"):
             changed = [*pairs[:index], (name, wrong), *pairs[index + 1 :]]
-            yield f"{road}?{urlencode(changed)}"[:8000]
+            yield f"{base}?{urlencode(changed)}"[:8000]
 
 
-def books(service: HoursService) -> dict[str, str]:
+def collection_digests(service: HoursService) -> dict[str, str]:
     """A digest of each collection."""
-    found: dict[str, str] = service.database.command("dbHash")["collections"]
-    return {name: digest for name, digest in found.items() if name not in KEPT_ASIDE}
+    digests: dict[str, str] = service.database.command("dbHash")["collections"]
+    return {name: digest for name, digest in digests.items() if name not in IGNORED_COLLECTIONS}
 
 
 @pytest.fixture
@@ -76,56 +78,60 @@ def town(service: HoursService) -> HoursService:
 
 
 def prepared(route: str, town: HoursService) -> tuple[str, dict[str, Any] | None]:
-    prepare = next((one.prepare for one in SUBJECTS if route in one.ROUTES), None)
+    prepare = next((feature.prepare for feature in FEATURES if route in feature.ROUTES), None)
     own = {"journal": f"{attendance()['attendance_id']}-000"}
     return ROUTES[route].filled(prepare(town) if prepare else own)
 
 
 @pytest.mark.sampled
 @pytest.mark.usefixtures("fresh_rules")
-@pytest.mark.parametrize("route", [name for name, one in ROUTES.items() if one.body])
+@pytest.mark.parametrize("route", [name for name, definition in ROUTES.items() if definition.body])
 def test_invalid_field_causes_no_server_error_or_partial_write(
     route: str, town: HoursService, api: FlaskClient, bearer: Callable[..., dict[str, str]]
 ) -> None:
     who = CALLERS[caller(ROUTES[route].expected)]
     path, body = prepared(route, town)
 
-    def refused(name: str, sent: dict[str, Any]) -> bool:
+    def refused(name: str, payload: dict[str, Any]) -> bool:
         headers = bearer(*who) if who else {}
-        answer = api.open(path, method=ROUTES[route].method, headers=headers, json=sent)
-        told = (
+        response = api.open(path, method=ROUTES[route].method, headers=headers, json=payload)
+        details = (
             route,
             name,
-            str(sent[name])[:40],
-            answer.status_code,
-            answer.get_data(as_text=True),
+            str(payload[name])[:40],
+            response.status_code,
+            response.get_data(as_text=True),
         )
-        assert answer.status_code < 500, told
-        if "minutes" in name and sent[name] in NO_MINUTES:
-            assert answer.status_code >= 400, told
-        if answer.status_code < 400:
+        assert response.status_code < 500, details
+        if "minutes" in name and payload[name] in INVALID_MINUTES:
+            assert response.status_code >= 400, details
+        if response.status_code < 400:
             return False
-        assert answer.content_type == "application/problem+json", told
+        assert response.content_type == "application/problem+json", details
         return True
 
-    turned_away = [
-        (name, sent) for name, _, sent in bodies(route, body or {}) if refused(name, sent)
+    rejected = [
+        (name, payload)
+        for name, _, payload in invalid_bodies(route, body or {})
+        if refused(name, payload)
     ]
-    before = books(town)
-    again = [refused(name, sent) for name, sent in turned_away]
+    before = collection_digests(town)
+    again = [refused(name, payload) for name, payload in rejected]
     assert all(again)
-    assert books(town) == before
+    assert collection_digests(town) == before
 
 
 @pytest.mark.sampled
 @pytest.mark.usefixtures("fresh_rules")
-@pytest.mark.parametrize("route", [name for name, one in ROUTES.items() if "?" in one.path])
+@pytest.mark.parametrize(
+    "route", [name for name, definition in ROUTES.items() if "?" in definition.path]
+)
 def test_invalid_query_causes_no_server_error(
     route: str, town: HoursService, api: FlaskClient, bearer: Callable[..., dict[str, str]]
 ) -> None:
     who = CALLERS[caller(ROUTES[route].expected)]
     path, _ = prepared(route, town)
-    for address in addresses(route, path):
+    for url in invalid_urls(route, path):
         headers = bearer(*who) if who else {}
-        answer = api.open(address, method=ROUTES[route].method, headers=headers)
-        assert answer.status_code < 500, (address[:300], answer.get_data(as_text=True))
+        response = api.open(url, method=ROUTES[route].method, headers=headers)
+        assert response.status_code < 500, (url[:300], response.get_data(as_text=True))

@@ -22,7 +22,7 @@ from tests.integration.hours.access_matrix.callers import COUNTY, PATH, TOWN, VO
 from tests.integration.hours.access_matrix.notices import OBJECTOR
 from tests.integration.hours.office_api import APPROVER, FILER, OfficeApi
 from tests.integration.hours.service import HoursService, organisation, person
-from tests.integration.hours.test_access_matrix import ROUTES, SUBJECTS
+from tests.integration.hours.test_access_matrix import FEATURES, ROUTES
 from tests.integration.hours.time_credits.wallets import NUMBERS
 from tests.unit.hours.attendances import at, attendance
 
@@ -87,7 +87,7 @@ COMMANDS = sorted(name for name, route in ROUTES.items() if route.method != "GET
 
 
 @pytest.fixture
-def her(bearer: Callable[..., dict[str, str]]) -> dict[str, str]:
+def own_headers(bearer: Callable[..., dict[str, str]]) -> dict[str, str]:
     return bearer(VOLUNTEER, [("administrator", "/")], "en")
 
 
@@ -107,14 +107,14 @@ def office_api(
     return OfficeApi(service, api, bearer)
 
 
-def worth(service: HoursService) -> tuple[int, int]:
+def balances(service: HoursService) -> tuple[int, int]:
     """Her minutes of service, and those in her wallet."""
     wallet = service.database["purses"].find_one({"_id": volunteer_wallet(VOLUNTEER)})
     return service.minutes(VOLUNTEER), wallet["minutes"] if wallet else 0
 
 
-def slug(answer: Any) -> str:
-    return str((answer.get_json(silent=True) or {}).get("type", "")).removeprefix("/problems/")
+def problem_type(response: Any) -> str:
+    return str((response.get_json(silent=True) or {}).get("type", "")).removeprefix("/problems/")
 
 
 def test_every_command_is_classified() -> None:
@@ -123,47 +123,50 @@ def test_every_command_is_classified() -> None:
 
 @pytest.mark.parametrize("route", COMMANDS)
 def test_no_command_gives_its_sender_a_minute(
-    route: str, town: HoursService, api: FlaskClient, her: dict[str, str]
+    route: str, town: HoursService, api: FlaskClient, own_headers: dict[str, str]
 ) -> None:
     town.credit(attendance(volunteer_id=VOLUNTEER, organisation_id=TOWN, organisation_path=PATH))
-    prepare = next((one.prepare for one in SUBJECTS if route in one.ROUTES), None)
+    prepare = next((feature.prepare for feature in FEATURES if route in feature.ROUTES), None)
     own = {"journal": f"{attendance()['attendance_id']}-000"}
     path, body = ROUTES[route].filled(prepare(town) if prepare else own)
-    minutes, wallet = worth(town)
-    answer = api.open(path, method=ROUTES[route].method, headers=her, json=body)
+    minutes, wallet = balances(town)
+    response = api.open(path, method=ROUTES[route].method, headers=own_headers, json=body)
     if route in REFUSED:
-        assert (answer.status_code, slug(answer)) == (403, REFUSED[route])
+        assert (response.status_code, problem_type(response)) == (403, REFUSED[route])
     returned = 60 if route in RETURNS else 0
-    assert worth(town)[0] == minutes
-    assert worth(town)[1] <= wallet + returned
+    assert balances(town)[0] == minutes
+    assert balances(town)[1] <= wallet + returned
 
 
 def test_administrator_cannot_transfer_to_own_wallet(
-    town: HoursService, api: FlaskClient, her: dict[str, str]
+    town: HoursService, api: FlaskClient, own_headers: dict[str, str]
 ) -> None:
     ledger.prepare(town)
     body = {"minutes": 5, "number": NUMBERS[VOLUNTEER]}
-    assert slug(api.post("/api/v1/currency/transfers", json=body, headers=her)) == "to-oneself"
+    assert (
+        problem_type(api.post("/api/v1/currency/transfers", json=body, headers=own_headers))
+        == "to-oneself"
+    )
 
 
 def test_administrator_cannot_unfreeze_own_wallet(
-    town: HoursService, api: FlaskClient, her: dict[str, str]
+    town: HoursService, api: FlaskClient, own_headers: dict[str, str]
 ) -> None:
     frozen = {"volunteer_id": VOLUNTEER, "reason": "正在核实"}
     file(FREEZES, frozen, by=OBJECTOR, context=town.context)
     url, body = f"/api/v1/hours/volunteers/{VOLUNTEER}/unfreeze", {"reason": "已核实"}
-    assert slug(api.post(url, json=body, headers=her)) == "own-purse"
+    assert problem_type(api.post(url, json=body, headers=own_headers)) == "own-purse"
 
 
 def test_administrator_cannot_confirm_own_rule_change(
-    town: HoursService, api: FlaskClient, her: dict[str, str]
+    town: HoursService, api: FlaskClient, own_headers: dict[str, str]
 ) -> None:
     town.clock.now = at("12:00")
     tomorrow = at("12:00", day=1).date().isoformat()
     body = {"organisation_id": TOWN, "from": tomorrow, "values": {"travel_minutes": 600}}
-    row = api.post("/api/v1/rules", headers=her, json=body).get_json()
-    answer = api.post(f"/api/v1/rules/{row['row_id']}/confirm", headers=her)
-    assert slug(answer) == "same-person-twice"
+    row = api.post("/api/v1/rules", headers=own_headers, json=body).get_json()
+    response = api.post(f"/api/v1/rules/{row['row_id']}/confirm", headers=own_headers)
+    assert problem_type(response) == "same-person-twice"
     town.clock.now = at("08:00", day=1)
     town.store.rules.book(fresh=True)
     town.credit(
@@ -173,7 +176,7 @@ def test_administrator_cannot_confirm_own_rule_change(
 
 
 def test_administrator_cannot_apply_rules_that_increase_own_hours(
-    town: HoursService, api: FlaskClient, her: dict[str, str]
+    town: HoursService, api: FlaskClient, own_headers: dict[str, str]
 ) -> None:
     rules.prepare(town)
     days = (at("12:00", day=-2).date(), at("12:00").date())
@@ -181,7 +184,7 @@ def test_administrator_cannot_apply_rules_that_increase_own_hours(
         TOWN, *days, {"day_limit": 700}, by=rules.ROOT, context=town.context)  # fmt: skip
     recount_by_rules(context=town.context)
     url, body = f"/api/v1/rules/trials/{trial['_id']}/apply", {"reason": "放宽"}
-    assert slug(api.post(url, json=body, headers=her)) == "gains-by-it"
+    assert problem_type(api.post(url, json=body, headers=own_headers)) == "gains-by-it"
 
 
 def test_filer_and_approver_cannot_decide_an_objection_to_their_back_entry(
@@ -198,9 +201,9 @@ def test_filer_and_approver_cannot_decide_an_objection_to_their_back_entry(
     ]
     path, body = f"objections/{objection}/decide", {"verdict": "dismissed", "reason": "来了"}
     for who in (FILER, APPROVER):
-        answer = office_api.request(
+        response = office_api.request(
             "POST", path, body, by=office_api.headers_for(who, ("administrator", "/"))
         )
-        assert slug(answer) == "needs-another-person"
+        assert problem_type(response) == "needs-another-person"
     third = office_api.headers_for("f1" * 12, ("coordinator", f"/{COUNTY}/"))
     assert office_api.request("POST", path, body, by=third).status_code == 200

@@ -27,7 +27,7 @@ def test_a_page_opens_for_its_role_in_both_languages(office_site: OfficeSite, pa
         page = office_site.open(APPROVER, COORDINATORS, language).get(path)
         assert sign in page.text
         assert len(page.html.find_all("h1")) == 1
-        ids = [one["id"] for one in page.html.find_all(id=True)]
+        ids = [element["id"] for element in page.html.find_all(id=True)]
         assert len(ids) == len(set(ids)), "an id stands twice"
         for field in page.html.select("main input:not([type=hidden]), main select, main textarea"):
             assert page.html.select(f"label[for='{field['id']}']"), field

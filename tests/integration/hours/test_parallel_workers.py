@@ -27,7 +27,7 @@ pytestmark = pytest.mark.system
 
 QUEUE = "hours.credit_attendance"
 MESSAGES, EACH = 30, 20
-Copy = subprocess.Popen[bytes]
+Worker = subprocess.Popen[bytes]
 
 
 @pytest.fixture
@@ -42,7 +42,7 @@ def bus(amqp_uri: str) -> Iterator[Connection]:
 @pytest.fixture
 def start(
     service: HoursService, amqp_uri: str, mongo_uri: str, token_keys: tuple[str, str]
-) -> Iterator[Callable[[], Copy]]:
+) -> Iterator[Callable[[], Worker]]:
     """Starts one copy more."""
     environment = {
         **os.environ,
@@ -53,17 +53,17 @@ def start(
         "HOURS_KEYS_MASTER": "1:" + base64.b64encode(b"m" * 32).decode(),
         "BATCH_EVENTS": "40",
     }
-    running: list[Copy] = []
+    running: list[Worker] = []
 
-    def copy() -> Copy:
+    def start_worker() -> Worker:
         command = [sys.executable, "-m", "services.hours.worker"]
         running.append(subprocess.Popen(command, cwd=ROOT, env=environment))
         return running[-1]
 
-    yield copy
-    for one in running:
-        one.kill()
-        one.wait()
+    yield start_worker
+    for worker in running:
+        worker.kill()
+        worker.wait()
 
 
 def partitions(service: HoursService) -> dict[str, int]:
@@ -76,10 +76,10 @@ def lease(service: HoursService, partition: str, **change: Any) -> None:
     service.database["leases"].update_one({"_id": f"shelf:{partition}"}, {"$set": change})
 
 
-def tell(bus: Connection, first: int) -> None:
+def publish_attendances(bus: Connection, first: int) -> None:
     """Messages of attendances that nobody told before."""
     bodies = [
-        encode([recorded(one) for one in _attendances(number)])
+        encode([recorded(data) for data in _attendances(number)])
         for number in range(first, first + MESSAGES)
     ]
     kind = AttendanceRecorded.type
@@ -93,16 +93,16 @@ def _attendances(message: int) -> Iterator[dict[str, Any]]:
 
 
 def test_each_worker_writes_its_own_partition_and_a_dead_workers_is_reused(
-    service: HoursService, bus: Connection, start: Callable[[], Copy]
+    service: HoursService, bus: Connection, start: Callable[[], Worker]
 ) -> None:
     first, second = start(), start()
     until(lambda: bus.default_channel.queue_declare(QUEUE, passive=True).consumer_count == 2)
     assert sorted(partitions(service).values()) == sorted([first.pid, second.pid])
 
-    tell(bus, 0)
+    publish_attendances(bus, 0)
     heads = {"_id": {"$regex": "^chain:record:"}}
     until(lambda: service.database["accounts"].count_documents(heads) == 2)
-    tell(bus, MESSAGES)
+    publish_attendances(bus, MESSAGES)
     first.kill()
     until(lambda: len(service.journals()) >= 2 * MESSAGES * EACH)
     assert len(service.journals()) == 2 * MESSAGES * EACH

@@ -32,11 +32,11 @@ def large_ledger(service: HoursService) -> HoursService:
 
 def profiled(service: HoursService, collection: str) -> list[Document]:
     service.database.command("profile", 0)
-    found = list(
+    operations = list(
         service.database["system.profile"].find({"ns": f"{service.database.name}.{collection}"})
     )
     service.database["system.profile"].drop()
-    return found
+    return operations
 
 
 def test_statement_page_reads_only_its_entries(large_ledger: HoursService) -> None:
@@ -77,9 +77,9 @@ def test_monthly_chart_reads_only_the_volunteers_months(service: HoursService) -
     service.credit(*(attendance(name=f"{day}", day=day) for day in range(-400, 0)))
     service.credit(*(attendance(name=f"o{n}", volunteer_id=f"v{n}", day=-9) for n in range(200)))
     service.database.command("profile", 2)
-    found = monthly_hours(VOLUNTEER, Month(2026, 4), 12, context=service.context)
-    assert [str(one["month"]) for one in found][::11] == ["2025-05", "2026-04"]
-    assert {one["minutes"] for one in found} == {148 * days for days in (28, 30, 31)}
+    months = monthly_hours(VOLUNTEER, Month(2026, 4), 12, context=service.context)
+    assert [str(item["month"]) for item in months][::11] == ["2025-05", "2026-04"]
+    assert {item["minutes"] for item in months} == {148 * days for days in (28, 30, 31)}
     reads = profiled(service, "journals")
     assert len(reads) == 2  # recorded and imported hours
     assert sum(read["docsExamined"] for read in reads) <= 14 * 31
@@ -111,8 +111,8 @@ def test_no_collection_is_scanned(service: HoursService, collection: str, read: 
     service.database[collection].insert_one({"_id": "one"})
     service.database.command("profile", 2)
     read(service)
-    for one in profiled(service, collection):
-        assert "COLLSCAN" not in one["planSummary"]
+    for operation in profiled(service, collection):
+        assert "COLLSCAN" not in operation["planSummary"]
 
 
 def test_the_public_figures_read_no_journal(service: HoursService) -> None:
@@ -143,12 +143,12 @@ def test_deadline_list_reads_its_people_in_one_query(service: HoursService) -> N
     ended = {"organisation_id": "o", "organisation_path": "/o/", "status": "ended"}
     for number in range(5):
         service.database["people"].insert_one({"_id": f"p{number}", "name": f"李{number}"})
-        mine = {"person_in_charge_id": f"p{number}", "title": "x", "end": service.clock.now}
-        service.database["activities"].insert_one({"_id": f"a{number}", **ended, **mine})
-    her = Identity("c" * 24, "1", (Grant("coordinator", "/o/"),))
+        own = {"person_in_charge_id": f"p{number}", "title": "x", "end": service.clock.now}
+        service.database["activities"].insert_one({"_id": f"a{number}", **ended, **own})
+    caller = Identity("c" * 24, "1", (Grant("coordinator", "/o/"),))
     service.database.command("profile", 2)
-    found = list_deadlines(
-        None, by=her, context=service.context, now=service.clock.now, language="zh"
+    deadlines = list_deadlines(
+        None, by=caller, context=service.context, now=service.clock.now, language="zh"
     )
-    assert {one["person"] for one in found["items"]} == {f"李{number}" for number in range(5)}
+    assert {item["person"] for item in deadlines["items"]} == {f"李{number}" for number in range(5)}
     assert len(profiled(service, "people")) == 1

@@ -5,7 +5,7 @@ from typing import Any
 import pytest
 from flask.testing import FlaskClient
 
-from tests.integration.hours.release_replay import Released, released
+from tests.integration.hours.release_replay import ReleaseReplay, load_recordings
 from tests.integration.hours.service import HoursService
 from tests.releases.earlier import EARLIER
 
@@ -77,13 +77,13 @@ def reword(value: Any) -> Any:
 
 
 @pytest.mark.usefixtures("fresh_rules")
-@pytest.mark.parametrize("subject", released(DECISIONS))
+@pytest.mark.parametrize("subject", load_recordings(DECISIONS))
 def test_responses_match_the_first_release(
     subject: str, service: HoursService, api: FlaskClient, bearer: Any
 ) -> None:
-    recorded = released(DECISIONS)[subject]
+    recorded = load_recordings(DECISIONS)[subject]
     recorded["asked"] = [[*row[:5], *reword(row[5:])] for row in recorded["asked"]]
-    known = Released(recorded, service.database, api, bearer)
-    service.clock.now = known.now
-    known.restore()
-    assert "\n".join(known.differences()) == ""
+    recording = ReleaseReplay(recorded, service.database, api, bearer)
+    service.clock.now = recording.now
+    recording.restore()
+    assert "\n".join(recording.differences()) == ""

@@ -22,7 +22,7 @@ from tests.integration.hours.service import HoursService, organisation
 from tests.integration.shared.repeating import commands_of, two_tries
 from tests.unit.hours.attendances import ORGANISATION, attendance
 
-SUBJECTS: tuple[ModuleType, ...] = (findings, late, ledger, rewards, rules, notice)
+FEATURES: tuple[ModuleType, ...] = (findings, late, ledger, rewards, rules, notice)
 
 
 def reverse(service: HoursService) -> Call:
@@ -48,8 +48,8 @@ COMMANDS: Commands = {
     "POST /health/secrets-confirmation": ("itself: the first one stands", [confirm_secrets]),
     "POST /journals/<journal_id>/reverse": ("mark", [reverse, reverse_what_others_share]),
 }
-for subject in SUBJECTS:
-    COMMANDS |= subject.COMMANDS
+for feature in FEATURES:
+    COMMANDS |= feature.COMMANDS
 CASES = [(line, make) for line, (_, makes) in COMMANDS.items() for make in makes]
 
 

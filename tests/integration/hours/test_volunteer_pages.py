@@ -13,7 +13,7 @@ from tests.integration.hours.access_matrix.callers import (
     TOWN,
     VOLUNTEER,
 )
-from tests.integration.hours.rewards.shop import rule
+from tests.integration.hours.rewards.shop import set_rules
 from tests.integration.hours.time_credits.wallets import NUMBERS
 from tests.integration.hours.volunteer_site import COORDINATOR, VolunteerSite
 
@@ -27,8 +27,8 @@ HONOUR = {
 
 @pytest.fixture
 def honoured(site: VolunteerSite, api: Any, bearer: Any) -> VolunteerSite:
-    made = api.post("/api/v1/honours", json=HONOUR, headers=bearer(OTHER, COORDINATOR))
-    assert made.status_code == 201
+    created = api.post("/api/v1/honours", json=HONOUR, headers=bearer(OTHER, COORDINATOR))
+    assert created.status_code == 201
     return site
 
 
@@ -43,20 +43,20 @@ def test_stars_page_shows_the_hours_each_star_needs(site: VolunteerSite) -> None
 def test_volunteer_applies_for_a_star_when_the_rules_require_it(
     site: VolunteerSite, fresh_rules: None
 ) -> None:
-    rule(site.service, stars=[60, 600], stars_on_application=True)
+    set_rules(site.service, stars=[60, 600], stars_on_application=True)
     site.serve()
     assert "申请 1 星级" in site.open().get("/hours").text
     page = site.open().get("/stars")
-    form = next(one for one in page.forms.values() if one.action == "/stars/apply")
-    told = form.submit().follow()
-    assert "申请已提交" in told.text
-    assert "待处理" in told.text
+    form = next(form for form in page.forms.values() if form.action == "/stars/apply")
+    result_page = form.submit().follow()
+    assert "申请已提交" in result_page.text
+    assert "待处理" in result_page.text
 
 
 def test_application_is_refused_when_stars_are_automatic(site: VolunteerSite) -> None:
     browser = site.open()
-    mark = browser.get("/stars").html.select_one("meta[name=csrf]")["content"]
-    page = browser.post("/stars/apply", {"csrf": mark}, status=409)
+    csrf_token = browser.get("/stars").html.select_one("meta[name=csrf]")["content"]
+    page = browser.post("/stars/apply", {"csrf": csrf_token}, status=409)
     assert "无需申请" in page.html.select_one("[role=alert]").text
 
 
@@ -80,13 +80,13 @@ def test_volunteer_requests_and_withdraws_a_record_transfer(site: VolunteerSite)
     find["q"] = "县"
     form = find.submit().forms[1]
     form["from_organisation_id"], form["to_organisation_id"] = TOWN, COUNTY
-    told = form.submit().follow()
-    assert "湖镇 → 县" in told.text
+    result_page = form.submit().follow()
+    assert "湖镇 → 县" in result_page.text
     again = find.submit().forms
-    form = next(one for one in again.values() if "from_organisation_id" in one.fields)
+    form = next(form for form in again.values() if "from_organisation_id" in form.fields)
     form["from_organisation_id"], form["to_organisation_id"] = TOWN, COUNTY
     assert "处理中" in form.submit(status=409).text
-    back = next(one for one in told.forms.values() if "withdraw" in one.action)
+    back = next(form for form in result_page.forms.values() if "withdraw" in form.action)
     assert "已撤回" in back.submit().follow().text
 
 
@@ -118,7 +118,7 @@ def test_public_page_shows_totals_without_personal_data(honoured: VolunteerSite)
         for secret in ("王秀英", VOLUNTEER, *NUMBERS.values()):
             assert secret not in text
     page = honoured.open(None).get("/public")
-    figures = [one.text for one in page.html.select(".figures dd")]
+    figures = [element.text for element in page.html.select(".figures dd")]
     assert figures == ["2小时28分", "1", "3", "1", "2"]
     team = honoured.service.database["teams"].find_one() or {}
     [listed] = page.html.select("details li")
@@ -148,7 +148,7 @@ def test_page_has_an_english_heading(honoured: VolunteerSite, path: str) -> None
     honoured.serve()
     page = honoured.open(language="en").get(f"{path}?lang=en")
     assert page.html.html["lang"] == "en"
-    written = "".join(one for one in page.html.select_one("h1").text if one > "\u4e00")
+    written = "".join(char for char in page.html.select_one("h1").text if char > "\u4e00")
     assert written == ""
 
 

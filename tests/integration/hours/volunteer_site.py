@@ -38,20 +38,20 @@ class VolunteerSite:
             "organisation_path": PATH,
             **more,
         }
-        told = attendance(check_in, check_out, **data)
-        self.service.credit(told)
+        attendance_data = attendance(check_in, check_out, **data)
+        self.service.credit(attendance_data)
         self.publish()
-        chain = self.service.journals(attendance_id=told["attendance_id"])
+        chain = self.service.journals(attendance_id=attendance_data["attendance_id"])
         return str(chain[-1]["_id"])
 
     def serve_days(self, days: int) -> None:
         """She served on so many days, the last one yesterday."""
         place: Any = {"organisation_id": TOWN, "organisation_path": PATH}
-        told = (
+        history = (
             attendance(name=str(day), day=-day, volunteer_id=VOLUNTEER, **place)
             for day in range(days)
         )
-        self.service.credit(*told)
+        self.service.credit(*history)
         self.publish()
 
     def publish(self) -> None:

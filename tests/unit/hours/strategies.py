@@ -12,17 +12,17 @@ Data = dict[str, Any]
 
 
 @st.composite
-def attendances(draw: st.DrawFn, most: int = 6, **more: Any) -> list[Data]:
+def attendances(draw: st.DrawFn, max_count: int = 6, **more: Any) -> list[Data]:
     """Up to ``most`` attendances of one person in three days, some of them in several revisions."""
-    found = []
-    for name in range(draw(st.integers(1, most))):
+    history = []
+    for name in range(draw(st.integers(1, max_count))):
         shift = draw(st.sampled_from([("09:00", "11:30"), ("10:00", "16:00"), ("22:00", "26:00")]))
         shift_id = draw(st.sampled_from("xyz"))
         for revision in range(1, draw(st.integers(1, 3)) + 1):
             start = draw(st.integers(0, 40 * 4))
             end = start + draw(st.integers(0, 6 * 4))
-            clock = [f"{one // 4}:{one % 4 * 15:02d}" for one in (start, end)]
-            found.append(
+            clock = [f"{minute // 4}:{minute % 4 * 15:02d}" for minute in (start, end)]
+            history.append(
                 attendance(
                     *clock,
                     shift,
@@ -35,7 +35,7 @@ def attendances(draw: st.DrawFn, most: int = 6, **more: Any) -> list[Data]:
                     **more,
                 )
             )
-    return found
+    return history
 
 
 VALUES: dict[str, list[Any]] = {
@@ -53,15 +53,15 @@ KEYS = {key: st.sampled_from(values) for key, values in VALUES.items()}
 
 
 @st.composite
-def books(draw: st.DrawFn) -> RuleBook:
+def rule_books(draw: st.DrawFn) -> RuleBook:
     """Defaults, and what two organisations set, the lower one from the second day on."""
-    made = at("00:00")
+    created_at = at("00:00")
     rows = [
-        Row("1", "a", "2026-05-01", draw(st.fixed_dictionaries({}, optional=KEYS)), made),
-        Row("2", "b", "2026-05-04", draw(st.fixed_dictionaries({}, optional=KEYS)), made),
+        Row("1", "a", "2026-05-01", draw(st.fixed_dictionaries({}, optional=KEYS)), created_at),
+        Row("2", "b", "2026-05-04", draw(st.fixed_dictionaries({}, optional=KEYS)), created_at),
     ]
-    kept = draw(st.sampled_from([0, 0, 2]))
-    return RuleBook(rows[:kept], Rules(**draw(st.fixed_dictionaries(KEYS))))
+    row_count = draw(st.sampled_from([0, 0, 2]))
+    return RuleBook(rows[:row_count], Rules(**draw(st.fixed_dictionaries(KEYS))))
 
 
 APPROVED = st.dictionaries(

@@ -44,12 +44,12 @@ def prepare(service: HoursService) -> dict[str, str]:
         service.database[name].delete_many({})
     service.clock.now = at("30:00")
     service.replicate(VolunteerRegistered, person(VOLUNTEER, PATH))
-    hers: dict[str, Any] = {
+    own: dict[str, Any] = {
         "volunteer_id": VOLUNTEER,
         "organisation_id": TOWN,
         "organisation_path": PATH,
     }
-    service.credit(attendance("21:00", "25:00", ("21:00", "25:00"), name="late", **hers))
+    service.credit(attendance("21:00", "25:00", ("21:00", "25:00"), name="late", **own))
     assert detect(context=service.context, limits=Thresholds()) == 1
     [finding] = service.database["findings"].find()
     return {"finding": finding["_id"]}

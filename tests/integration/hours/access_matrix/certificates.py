@@ -67,12 +67,12 @@ def prepare(service: HoursService) -> dict[str, str]:
     service.replicate(VolunteerRegistered, person(OTHER, PATH))
     set_signatories(COUNTY, SIGNATORIES, by=ROOT, context=service.context)
     today = service.clock().astimezone(ZONE).date()
-    wanted = CertificateRequest(date(2026, 5, 1), today, "zh")
-    her = Identity(VOLUNTEER, "V1")
-    [made] = issue_certificates(wanted, by=her, context=service.context)
+    request = CertificateRequest(date(2026, 5, 1), today, "zh")
+    volunteer = Identity(VOLUNTEER, "V1")
+    [certificate] = issue_certificates(request, by=volunteer, context=service.context)
     return {
         "today": today.isoformat(),
-        "number": made["_id"],
-        "code": made["code"],
-        "key": made["key_id"],
+        "number": certificate["_id"],
+        "code": certificate["code"],
+        "key": certificate["key_id"],
     }

@@ -100,11 +100,16 @@ def prepare(service: HoursService) -> dict[str, str]:
     proof = _proof(service, now)
     entry = _filed("4", FILER, now, proof=proof, reason="手机没电", role="")
     store.back_entries.add({**entry, "standing": "entry"})
-    asked: Any = {"journal_id": None, "attendance_id": None, "check": None, "text": "签到时人太多"}
-    filed = _filed("5", VOLUNTEER, now, proof=proof, **asked)
+    request_fields: Any = {
+        "journal_id": None,
+        "attendance_id": None,
+        "check": None,
+        "text": "签到时人太多",
+    }
+    filed = _filed("5", VOLUNTEER, now, proof=proof, **request_fields)
     store.corrections.add({**filed, "standing": "filed"})
     check = {"by": CHECKER, "number": "V7", "finding": "名单上有她的签名", "at": now}
-    checked = {**_filed("8", VOLUNTEER, now, **asked), "check": check, "status": "checked"}
+    checked = {**_filed("8", VOLUNTEER, now, **request_fields), "check": check, "status": "checked"}
     store.corrections.add({**checked, "standing": "checked"})
     return {"entry": "4" * 24, "filed": "5" * 24, "checked": "8" * 24}
 

@@ -132,10 +132,10 @@ ROUTES = {
 def prepare(service: HoursService) -> dict[str, str]:
     """A line of hers in notice, under one objection."""
     service.database["objections"].delete_many({})
-    one = attendance(volunteer_id=VOLUNTEER, organisation_id=TOWN, organisation_path=PATH)
-    service.credit(one)
+    data = attendance(volunteer_id=VOLUNTEER, organisation_id=TOWN, organisation_path=PATH)
+    service.credit(data)
     open_new_notices(context=service.context)
-    line = f"{one['attendance_id']}-000"
+    line = f"{data['attendance_id']}-000"
     objection = file(
         OBJECTIONS, {"journal_id": line, "reason": "没有来"}, by=OBJECTOR, context=service.context
     )
@@ -144,8 +144,10 @@ def prepare(service: HoursService) -> dict[str, str]:
     frozen = {"volunteer_id": ANOTHER, "reason": "正在核实"}
     file(FREEZES, frozen, by=OBJECTOR, context=service.context)
     service.database["custody"].delete_many({})
-    her = Identity(VOLUNTEER, "V1", ())
-    transfer = file(TRANSFERS, {"from_id": COUNTY, "to_id": TOWN}, by=her, context=service.context)
+    volunteer = Identity(VOLUNTEER, "V1", ())
+    transfer = file(
+        TRANSFERS, {"from_id": COUNTY, "to_id": TOWN}, by=volunteer, context=service.context
+    )
     service.database["custody"].update_one({}, {"$set": {"from_id": ELSEWHERE}})
     former = "f0" * 12
     service.replicate(OrganisationChanged, organisation("旧镇", f"/{COUNTY}/{former}/"))

@@ -14,9 +14,9 @@ from tests.integration.hours.rewards.shop import (
     OFFER,
     TRAINING,
     attend,
-    keep_activity,
     open_office,
-    rule,
+    replicate_activity,
+    set_rules,
 )
 from tests.integration.hours.service import HoursService
 from tests.integration.hours.time_credits.wallets import NUMBERS
@@ -149,9 +149,9 @@ def prepare(service: HoursService) -> dict[str, str]:
     terms = {**OFFER, "description": "", "keep_days": 7, "opens_at": None, "closes_at": None}
     town = str(terms.pop("organisation_id"))
     offer = create_offer(town, terms, by=ROOT, context=service.context)
-    her = Identity(VOLUNTEER, NUMBERS[VOLUNTEER])
-    made = reserve_offer(offer["_id"], by=her, context=service.context)
-    shop = {"offer": offer["_id"], "reservation": made["_id"], "code": made["code"]}
+    volunteer = Identity(VOLUNTEER, NUMBERS[VOLUNTEER])
+    created = reserve_offer(offer["_id"], by=volunteer, context=service.context)
+    shop = {"offer": offer["_id"], "reservation": created["_id"], "code": created["code"]}
     return shop | _record(service) | {"application": _apply(service)}
 
 
@@ -164,27 +164,27 @@ def _record(service: HoursService) -> dict[str, str]:
     [revoked] = record_training({**TRAINING, "unit": None}, [VOLUNTEER], **by)
     kind = RECORDED["trainings"]
     take(kind.transition("revoke"), revoked["_id"], {"reason": "重复登记"}, kind=kind, **by)
-    keep_activity(service)
+    replicate_activity(service)
     if service.database["journals"].find_one({"activity_id": ACTIVITY}) is None:
         service.credit(attend(VOLUNTEER))
     service.database["evaluations"].delete_many({"kind": "served"})
-    words = {"kind": "served", "score": 5, "text": "很细心", "said_by": "张奶奶"}
-    about = {"activity_id": ACTIVITY, "volunteer_id": VOLUNTEER, **words}
-    said = file(RECORDED["evaluations"], about, **by)
+    content = {"kind": "served", "score": 5, "text": "很细心", "said_by": "张奶奶"}
+    about = {"activity_id": ACTIVITY, "volunteer_id": VOLUNTEER, **content}
+    evaluation = file(RECORDED["evaluations"], about, **by)
     return {
         "honours": honour["_id"],
         "trainings": trained["_id"],
-        "evaluations": said["_id"],
+        "evaluations": evaluation["_id"],
         "revoked_training": revoked["_id"],
     }
 
 
 def _apply(service: HoursService) -> str:
     """Whoever served an hour may apply for a star; she did."""
-    rule(service, redeem_from=0, stars=[60], stars_on_application=True)
+    set_rules(service, redeem_from=0, stars=[60], stars_on_application=True)
     service.database["star_applications"].delete_many({})
     if service.database["journals"].count_documents({"volunteer_id": OTHER}) == 0:
         service.credit(attend(OTHER))
-    her = Identity(VOLUNTEER, NUMBERS[VOLUNTEER])
-    made = file(APPLICATIONS, {}, by=her, context=service.context)
-    return str(made["_id"])
+    volunteer = Identity(VOLUNTEER, NUMBERS[VOLUNTEER])
+    created = file(APPLICATIONS, {}, by=volunteer, context=service.context)
+    return str(created["_id"])

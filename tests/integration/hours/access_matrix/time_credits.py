@@ -5,23 +5,25 @@ from tests.integration.hours.service import HoursService
 from tests.integration.hours.time_credits.wallets import NUMBERS, TEAM, THIRD, fill, open_office
 
 ALL = [401, 200, 200, 200, 200, 200, 200, 200, 200]
-HERS = [401, 200, 403, 403, 403, 200, 403, 200, 200]
-GIVES = [401, 201, 201, 201, 201, 201, 201, 201, 201]
+OWNER_AND_COORDINATORS = [401, 200, 403, 403, 403, 200, 403, 200, 200]
+ANY_VOLUNTEER = [401, 201, 201, 201, 201, 201, 201, 201, 201]
 ROUTES = {
     "my wallet": Route("GET", "/api/v1/currency/me", ALL),
     "my wallet's statement": Route("GET", "/api/v1/currency/me/statement", ALL),
-    "her wallet": Route("GET", f"/api/v1/currency/volunteers/{VOLUNTEER}", HERS),
+    "her wallet": Route("GET", f"/api/v1/currency/volunteers/{VOLUNTEER}", OWNER_AND_COORDINATORS),
     "her wallet's statement": Route(
-        "GET", f"/api/v1/currency/volunteers/{VOLUNTEER}/statement", HERS
+        "GET", f"/api/v1/currency/volunteers/{VOLUNTEER}/statement", OWNER_AND_COORDINATORS
     ),
-    "the team's wallet": Route("GET", f"/api/v1/currency/teams/{TEAM}", HERS),
-    "the team's statement": Route("GET", f"/api/v1/currency/teams/{TEAM}/statement", HERS),
+    "the team's wallet": Route("GET", f"/api/v1/currency/teams/{TEAM}", OWNER_AND_COORDINATORS),
+    "the team's statement": Route(
+        "GET", f"/api/v1/currency/teams/{TEAM}/statement", OWNER_AND_COORDINATORS
+    ),
     "the town's wallets": Route(
         "GET",
         f"/api/v1/currency/organisations/{TOWN}",
         [401, 403, 403, 200, 403, 200, 403, 200, 200],
     ),
-    "donation": Route("POST", "/api/v1/currency/donations", GIVES, {"minutes": 5}),
+    "donation": Route("POST", "/api/v1/currency/donations", ANY_VOLUNTEER, {"minutes": 5}),
     "team's donation": Route(
         "POST",
         f"/api/v1/currency/teams/{TEAM}/donations",
@@ -29,7 +31,10 @@ ROUTES = {
         {"minutes": 5},
     ),
     "transfer": Route(
-        "POST", "/api/v1/currency/transfers", GIVES, {"minutes": 5, "number": NUMBERS[THIRD]}
+        "POST",
+        "/api/v1/currency/transfers",
+        ANY_VOLUNTEER,
+        {"minutes": 5, "number": NUMBERS[THIRD]},
     ),
 }
 

@@ -47,7 +47,7 @@ def publish(service: HoursService, name: str, place: Any) -> str:
     return key
 
 
-def found(service: HoursService, **limits: int) -> list[str]:
+def detected_kinds(service: HoursService, **limits: int) -> list[str]:
     service.clock.now = at("20:00")
     detect(context=service.context, limits=Thresholds(**limits))
     return sorted(row["kind"] for row in service.database["findings"].find())
@@ -55,12 +55,14 @@ def found(service: HoursService, **limits: int) -> list[str]:
 
 def test_device_shared_by_many_volunteers_is_detected(service: HoursService) -> None:
     for n in range(4):
-        told = attendance(name=f"{n}", volunteer_id=id_from("who", f"{n}"), device="f00d")
-        service.credit(told)
-        service.credit(told)
+        data = attendance(name=f"{n}", volunteer_id=id_from("who", f"{n}"), device="f00d")
+        service.credit(data)
+        service.credit(data)
     assert service.database["traces"].count_documents({}) == 4
-    assert found(service) == ["shared_device"]
-    assert all("device" not in one for one in service.journals()), "the ledger keeps none of it"
+    assert detected_kinds(service) == ["shared_device"]
+    assert all("device" not in journal for journal in service.journals()), (
+        "the ledger keeps none of it"
+    )
 
 
 def test_distant_check_ins_on_one_morning_are_detected(service: HoursService) -> None:
@@ -68,7 +70,7 @@ def test_distant_check_ins_on_one_morning_are_detected(service: HoursService) ->
         service.credit(
             attendance(*times, times, name=name, activity_id=publish(service, name, place))
         )
-    assert found(service) == ["too_far_apart"]
+    assert detected_kinds(service) == ["too_far_apart"]
 
 
 def test_check_ins_outside_the_venue_radius_are_detected(service: HoursService) -> None:
@@ -78,11 +80,11 @@ def test_check_ins_outside_the_venue_radius_are_detected(service: HoursService) 
         service.credit(
             attendance(name=f"{n}", checked_in_by="location", distance=301 - n % 2, **who)
         )
-    assert found(service, outside_times=3) == []
+    assert detected_kinds(service, outside_times=3) == []
     service.credit(attendance(name="3", checked_in_by="location", distance=390, activity_id=key))
     service.clock.advance(days=1)
     service.store.findings.request_scan(at("20:00"))
-    assert found(service, outside_times=3) == ["outside_place"]
+    assert detected_kinds(service, outside_times=3) == ["outside_place"]
 
 
 def test_attendance_without_device_data_stores_no_trace(service: HoursService) -> None:

@@ -18,11 +18,13 @@ PEOPLE = [id_from("volunteer", str(n)) for n in range(8)]
 LOW = Thresholds(back_entries=3, unattended_people=3)
 
 
-def look(service: HoursService, limits: Thresholds = LOW) -> int:
+def scan(service: HoursService, limits: Thresholds = LOW) -> int:
     return detect(context=service.context, limits=limits)
 
 
-def night(service: HoursService, *people: str, day: int = 0, activity: str = "night") -> None:
+def credit_night_shift(
+    service: HoursService, *people: str, day: int = 0, activity: str = "night"
+) -> None:
     """These people were at one activity from nine in the evening to one at night."""
     for who in people:
         service.replicate(VolunteerRegistered, person(who, PATH, number=f"V{who[:4]}"))
@@ -47,7 +49,9 @@ def inspector(office_api: OfficeApi) -> dict[str, str]:
     return office_api.headers_for(INSPECTOR, *COORDINATOR)
 
 
-def listed(office_api: OfficeApi, by: dict[str, str], query: str = "") -> list[dict[str, Any]]:
+def list_findings(
+    office_api: OfficeApi, by: dict[str, str], query: str = ""
+) -> list[dict[str, Any]]:
     return list(office_api.request("GET", f"findings{query}", by=by).json["items"])
 
 
@@ -57,16 +61,16 @@ def test_invented_hours_are_found_with_their_evidence(
     for who in PEOPLE[:4]:
         office_api.service.replicate(VolunteerRegistered, person(who, PATH, name="某人"))
         assert office_api.approve(office_api.file_with_proof(volunteer_id=who)).status_code == 200
-    assert look(office_api.service) == 2
-    many, none = sorted(listed(office_api, inspector), key=lambda one: one["kind"])
+    assert scan(office_api.service) == 2
+    many, none = sorted(list_findings(office_api, inspector), key=lambda finding: finding["kind"])
     assert (many["kind"], none["kind"]) == ("many_back_entries", "nobody_came")
-    assert {one["volunteer_id"] for one in many["people"]} == set(PEOPLE[:4])
-    assert {one["name"] for one in many["recorders"]} == {"李主任", "陈书记"}
+    assert {named_person["volunteer_id"] for named_person in many["people"]} == set(PEOPLE[:4])
+    assert {named_person["name"] for named_person in many["recorders"]} == {"李主任", "陈书记"}
     assert many["explanation"]["zh"].startswith("2026-05-03，同一人补录了4人的时长，共360分钟")
     assert "4 people" in none["explanation"]["en"]
     whole = office_api.request("GET", f"findings/{none['finding_id']}", by=inspector).json
-    shown = [one["journal_id"] for one in whole["journals"]]
-    assert sorted(shown) == sorted(one["_id"] for one in office_api.service.journals())
+    shown = [item["journal_id"] for item in whole["journals"]]
+    assert sorted(shown) == sorted(journal["_id"] for journal in office_api.service.journals())
     for who in (FILER, APPROVER):
         path, body = f"findings/{many['finding_id']}/dismiss", {"reason": "没有问题"}
         refused = office_api.request(
@@ -82,40 +86,42 @@ def test_recent_back_entries_for_old_activities_are_detected(
     for who in PEOPLE[:3]:
         office_api.service.replicate(VolunteerRegistered, person(who, PATH))
         assert office_api.approve(office_api.file_with_proof(volunteer_id=who)).status_code == 200
-    assert look(office_api.service) == 2
+    assert scan(office_api.service) == 2
 
 
-def test_reversed_credits_are_not_evidence(office_api: OfficeApi, inspector: dict[str, str]) -> None:
-    night(office_api.service, VOLUNTEER)
+def test_reversed_credits_are_not_evidence(
+    office_api: OfficeApi, inspector: dict[str, str]
+) -> None:
+    credit_night_shift(office_api.service, VOLUNTEER)
     [journal] = office_api.service.journals()
     path = f"journals/{journal['_id']}/reverse"
     assert office_api.request("POST", path, {"reason": "误登"}, by=inspector).status_code == 201
-    assert look(office_api.service) == 0
+    assert scan(office_api.service) == 0
 
 
 def test_open_finding_gains_evidence_instead_of_being_duplicated(
     office_api: OfficeApi, inspector: dict[str, str]
 ) -> None:
-    night(office_api.service, PEOPLE[0])
-    assert look(office_api.service) == 1
-    night(office_api.service, PEOPLE[1])
-    assert look(office_api.service) == 0, "it has looked today"
+    credit_night_shift(office_api.service, PEOPLE[0])
+    assert scan(office_api.service) == 1
+    credit_night_shift(office_api.service, PEOPLE[1])
+    assert scan(office_api.service) == 0, "it has looked today"
     office_api.service.clock.advance(days=1)
-    assert look(office_api.service) == 0, "it is known"
-    [one] = listed(office_api, inspector)
-    assert one["size"] == 2
-    assert {who["volunteer_id"] for who in one["people"]} == set(PEOPLE[:2])
+    assert scan(office_api.service) == 0, "it is known"
+    [finding] = list_findings(office_api, inspector)
+    assert finding["size"] == 2
+    assert {who["volunteer_id"] for who in finding["people"]} == set(PEOPLE[:2])
 
 
 def test_administrator_can_request_an_immediate_scan(office_api: OfficeApi) -> None:
-    look(office_api.service)
+    scan(office_api.service)
     office_api.service.clock.advance(minutes=1)
-    night(office_api.service, VOLUNTEER)
+    credit_night_shift(office_api.service, VOLUNTEER)
     chief = office_api.headers_for(INSPECTOR, ("administrator", "/"))
     assert office_api.request("POST", "findings/look", by=chief).status_code == 202
-    assert look(office_api.service) == 1
+    assert scan(office_api.service) == 1
     office_api.service.clock.advance(minutes=1)
-    night(office_api.service, VOLUNTEER, day=1, activity="another")
+    credit_night_shift(office_api.service, VOLUNTEER, day=1, activity="another")
     assert office_api.service.store.findings.scan_state()["asked_at"] < office_api.service.clock()
 
 
@@ -123,33 +129,33 @@ def test_dismissed_finding_returns_when_its_evidence_doubles(
     office_api: OfficeApi, inspector: dict[str, str]
 ) -> None:
     service = office_api.service
-    night(service, *PEOPLE[:2])
-    look(service)
-    [first] = listed(office_api, inspector)
+    credit_night_shift(service, *PEOPLE[:2])
+    scan(service)
+    [first] = list_findings(office_api, inspector)
     path, why = f"findings/{first['finding_id']}/dismiss", {"reason": "夜间巡逻"}
     done = office_api.request("POST", path, why, by=inspector)
     assert (done.json["status"], done.json["reason"]) == ("dismissed", "夜间巡逻")
     assert office_api.request("POST", path, why, by=inspector).status_code == 409
-    night(service, PEOPLE[2])
+    credit_night_shift(service, PEOPLE[2])
     service.clock.advance(days=1)
-    assert look(service) == 0
-    night(service, PEOPLE[3])
+    assert scan(service) == 0
+    credit_night_shift(service, PEOPLE[3])
     service.clock.advance(days=1)
-    assert look(service) == 1
-    again, before = listed(office_api, inspector)
+    assert scan(service) == 1
+    again, before = list_findings(office_api, inspector)
     assert (again["again_after"], again["size"]) == (first["finding_id"], 4)
     assert before["status"] == "dismissed"
-    assert look(service) == 0
+    assert scan(service) == 0
 
 
 def test_wallets_are_frozen_for_a_finding_all_or_none(
     office_api: OfficeApi, inspector: dict[str, str]
 ) -> None:
     service = office_api.service
-    night(service, *PEOPLE[:3])
-    look(service)
-    [one] = listed(office_api, inspector)
-    path = f"findings/{one['finding_id']}/freeze"
+    credit_night_shift(service, *PEOPLE[:3])
+    scan(service)
+    [finding] = list_findings(office_api, inspector)
+    path = f"findings/{finding['finding_id']}/freeze"
     other = {"reason": "正在核实", "volunteer_ids": [VOLUNTEER]}
     assert (
         office_api.request("POST", path, other, by=inspector)
@@ -171,36 +177,38 @@ def test_wallets_are_frozen_for_a_finding_all_or_none(
 
 def test_coordinator_cannot_freeze_a_volunteer_outside_own_scope(office_api: OfficeApi) -> None:
     service = office_api.service
-    night(service, *PEOPLE[:2])
+    credit_night_shift(service, *PEOPLE[:2])
     far = person(PEOPLE[1], f"/{ELSEWHERE}/", revision=2)
     service.replicate(VolunteerRegistered, far)
-    look(service)
+    scan(service)
     by = office_api.headers_for(INSPECTOR, ("coordinator", f"/{COUNTY}/"))
-    [one] = listed(office_api, by)
-    path, why = f"findings/{one['finding_id']}/freeze", {"reason": "正在核实"}
+    [finding] = list_findings(office_api, by)
+    path, why = f"findings/{finding['finding_id']}/freeze", {"reason": "正在核实"}
     assert office_api.request("POST", path, why, by=by).status_code == 403
     assert service.database["freezes"].count_documents({}) == 0
-    mine = {**why, "volunteer_ids": [PEOPLE[0]]}
-    assert office_api.request("POST", path, mine, by=by).json["frozen"] == [PEOPLE[0]]
+    own = {**why, "volunteer_ids": [PEOPLE[0]]}
+    assert office_api.request("POST", path, own, by=by).json["frozen"] == [PEOPLE[0]]
 
 
 def test_findings_are_paginated_and_filtered_by_kind_and_status(
     office_api: OfficeApi, inspector: dict[str, str]
 ) -> None:
     for n in range(5):
-        night(office_api.service, PEOPLE[n], activity=f"night {n}")
-    look(office_api.service)
+        credit_night_shift(office_api.service, PEOPLE[n], activity=f"night {n}")
+    scan(office_api.service)
     seen: list[str] = []
     cursor: str | None = ""
     while cursor is not None:
         page = office_api.request("GET", f"findings?limit=2{cursor}", by=inspector).json
-        seen += [one["finding_id"] for one in page["items"]]
+        seen += [finding["finding_id"] for finding in page["items"]]
         cursor = page["next_cursor"] and f"&cursor={page['next_cursor']}"
     assert len(seen) == len(set(seen)) == 5
-    assert len(listed(office_api, inspector, "?kind=at_night&status=open")) == 5
-    assert listed(office_api, inspector, "?kind=friends") == []
+    assert len(list_findings(office_api, inspector, "?kind=at_night&status=open")) == 5
+    assert list_findings(office_api, inspector, "?kind=friends") == []
     assert (
-        listed(office_api, office_api.headers_for(VOLUNTEER, ("coordinator", f"/{ELSEWHERE}/")))
+        list_findings(
+            office_api, office_api.headers_for(VOLUNTEER, ("coordinator", f"/{ELSEWHERE}/"))
+        )
         == []
     )
 
@@ -227,8 +235,8 @@ def test_invalid_request_is_refused(
 
 def test_unknown_finding_returns_404(office_api: OfficeApi, inspector: dict[str, str]) -> None:
     for name in ("dismiss", "freeze"):
-        answer = office_api.request(
+        response = office_api.request(
             "POST", f"findings/x/{name}", {"reason": "正在核实"}, by=inspector
         )
-        assert answer.status_code == 404
+        assert response.status_code == 404
     assert office_api.request("GET", "findings/x", by=inspector).status_code == 404

@@ -8,7 +8,14 @@ from services.hours.anomalies.domain.detectors import Thresholds
 from services.hours.anomalies.operations import detect
 from tests.integration.hours.access_matrix.callers import VOLUNTEER
 from tests.integration.hours.office_api import FILER
-from tests.integration.hours.office_site import ABOVE, SECOND, OfficeSite, find_form, submit, told
+from tests.integration.hours.office_site import (
+    ADMINISTRATOR,
+    SECOND,
+    OfficeSite,
+    find_form,
+    flash_message,
+    submit,
+)
 from tests.unit.hours.attendances import at
 
 
@@ -26,7 +33,9 @@ def frozen(office_site: OfficeSite) -> list[Any]:
     return list(office_site.service.database["freezes"].find({"lifted": None}))
 
 
-def test_finding_page_shows_the_explanation_and_evidence(office_site: OfficeSite, finding: str) -> None:
+def test_finding_page_shows_the_explanation_and_evidence(
+    office_site: OfficeSite, finding: str
+) -> None:
     page = office_site.open().get("/office/findings").click(href=finding)
     assert "minutes recorded at night" in page.text
     assert page.html.select_one(f"a[href='/office/people/{VOLUNTEER}']")
@@ -38,20 +47,20 @@ def test_finding_page_shows_the_explanation_and_evidence(office_site: OfficeSite
 
 def test_dismissing_requires_a_reason(office_site: OfficeSite, finding: str) -> None:
     form = next(
-        one for one in office_site.open().get(finding).forms.values()
-        if "form" in one.fields and one["form"].value == "dismiss"
+        form for form in office_site.open().get(finding).forms.values()
+        if "form" in form.fields and form["form"].value == "dismiss"
     )  # fmt: skip
     page = submit(form, reason="")
     assert page.status_int == 422
     assert page.html.select_one("#trouble a")["href"] == "#f-reason"
-    form = next(one for one in page.forms.values() if one["form"].value == "dismiss")
+    form = next(form for form in page.forms.values() if form["form"].value == "dismiss")
     assert form["reason"].id == "f-reason", "the one that is wrong"
     page = submit(form, reason="夜间值守，有签到表")
-    assert told(page) == "Decision saved. There is nothing else to review."
-    settled = (
+    assert flash_message(page) == "Decision saved. There is nothing else to review."
+    decided_page = (
         office_site.open().get("/office/findings", {"status": "dismissed"}).click(href=finding)
     )
-    assert "夜间值守，有签到表" in settled.text
+    assert "夜间值守，有签到表" in decided_page.text
     assert frozen(office_site) == []
 
 
@@ -65,15 +74,15 @@ def test_freeze_must_be_lifted_by_a_second_person(office_site: OfficeSite, findi
     form = find_form(page, "volunteer_ids")
     assert form["reason"].value == "正在核实"
     form["volunteer_ids"] = True
-    assert told(submit(form)) == "Decision saved. There is nothing else to review."
-    assert [one["volunteer_id"] for one in frozen(office_site)] == [VOLUNTEER]
+    assert flash_message(submit(form)) == "Decision saved. There is nothing else to review."
+    assert [item["volunteer_id"] for item in frozen(office_site)] == [VOLUNTEER]
     href = f"/office/hours/freezes/{VOLUNTEER}"
-    mine = office_site.open().get("/office/hours/freezes").click(href=href)
-    assert "You cannot make this decision" in mine.text
-    assert not mine.html.select("textarea")
+    own_page = office_site.open().get("/office/hours/freezes").click(href=href)
+    assert "You cannot make this decision" in own_page.text
+    assert not own_page.html.select("textarea")
     page = office_site.open(SECOND).get(href)
     assert (
-        told(submit(find_form(page, "reason"), reason="已核实"))
+        flash_message(submit(find_form(page, "reason"), reason="已核实"))
         == "Status updated. The record has been kept."
     )
     assert frozen(office_site) == []
@@ -91,7 +100,7 @@ def test_a_wallet_is_frozen_by_number(office_site: OfficeSite) -> None:
     page = submit(find_form(page, "volunteer_id"), volunteer_id="V000", reason="正在核实")
     assert "No one was found for" in page.html.select_one("#e-volunteer_id").text
     page = submit(find_form(page, "volunteer_id"), volunteer_id="Vaaa")
-    assert told(page) == "Record saved."
+    assert flash_message(page) == "Record saved."
     new = office_site.open().get("/office/hours/freezes/new?volunteer_id=Vaaa")
     again = submit(find_form(new, "volunteer_id"), reason="再次")
     assert again.status_int == 409
@@ -99,7 +108,7 @@ def test_a_wallet_is_frozen_by_number(office_site: OfficeSite) -> None:
 
 
 def test_only_an_administrator_can_request_a_scan(office_site: OfficeSite) -> None:
-    page = office_site.open(SECOND, ABOVE).get("/office/findings")
-    form = next(one for one in page.forms.values() if one.action.endswith("/look"))
-    assert "within a minute" in told(submit(form))
+    page = office_site.open(SECOND, ADMINISTRATOR).get("/office/findings")
+    form = next(form for form in page.forms.values() if form.action.endswith("/look"))
+    assert "within a minute" in flash_message(submit(form))
     assert "Scan now" not in office_site.open().get("/office/findings").text

@@ -13,8 +13,8 @@ def test_intact_ledger_recounts_exactly(service: HoursService) -> None:
     assert recount(service.database).exact
     service.credit(attendance(), attendance("10:00", "12:00", ("10:00", "12:00"), name="2"))
     service.credit(attendance(revision=2, void=True, reason="代签"))
-    found = recount(service.database)
-    assert (found.exact, found.journals, found.accounts) == (True, 6, 2)
+    result = recount(service.database)
+    assert (result.exact, result.journals, result.accounts) == (True, 6, 2)
 
 
 @pytest.mark.parametrize(
@@ -44,5 +44,5 @@ def test_recount_detects_tampering(
 def test_recount_detects_a_deleted_journal(service: HoursService) -> None:
     service.credit(attendance(), attendance(name="2", volunteer_id="v2"))
     service.database["journals"].delete_one({"volunteer_id": "v2"})
-    found = recount(service.database)
-    assert {key for key, _, _ in found.wrong} >= {"volunteer:v2"}
+    result = recount(service.database)
+    assert {key for key, _, _ in result.wrong} >= {"volunteer:v2"}

@@ -41,22 +41,22 @@ def test_a_grown_chain_is_sealed_once_a_day_and_signed(
     [second] = seal(sealing)
     assert (second["day"], second["page"], second["journals"]) == ("2026-05-04", 2, 3)
     assert second["previous"] == first["seal"]
-    for one in (first, second):
-        public = sealing.store.keys.public(one["key_id"])
+    for daily_seal in (first, second):
+        public = sealing.store.keys.public(daily_seal["key_id"])
         assert public is not None
-        public.verify(one["signature"], one["seal"])
+        public.verify(daily_seal["signature"], daily_seal["seal"])
     clock.advance(days=1)
     assert seal(sealing) == [], "it has not grown"
 
 
 def test_duplicate_seal_is_stored_once(sealing: HoursService) -> None:
     sealing.credit(attendance())
-    [made] = seal(sealing)
-    assert not sealing.store.seals.add({**made, "at": datetime(2030, 1, 1, tzinfo=UTC)})
-    assert sealing.store.seals.last("record:0") == made
+    [stored_seal] = seal(sealing)
+    assert not sealing.store.seals.add({**stored_seal, "at": datetime(2030, 1, 1, tzinfo=UTC)})
+    assert sealing.store.seals.last("record:0") == stored_seal
 
 
 def test_seal_is_unsigned_until_the_root_organisation_is_known(service: HoursService) -> None:
     service.credit(attendance())
-    [made] = seal(service)
-    assert (made["key_id"], made["signature"]) == (None, None)
+    [stored_seal] = seal(service)
+    assert (stored_seal["key_id"], stored_seal["signature"]) == (None, None)

@@ -47,24 +47,24 @@ class CertificateClient:
 
     def issue(self, **body: Any) -> dict[str, Any]:
         """The one certificate that is made."""
-        answer = self.request_issue(**body)
-        assert answer.status_code == 201, answer.text
-        [found] = answer.get_json()["items"]
-        assert isinstance(found, dict)
-        return found
+        response = self.request_issue(**body)
+        assert response.status_code == 201, response.text
+        [certificate] = response.get_json()["items"]
+        assert isinstance(certificate, dict)
+        return certificate
 
     def download(self, number: str, by: str = VOLUNTEER) -> TestResponse:
         return self.api.get(f"/api/v1/certificates/{number}.pdf", headers=self.bearer(by))
 
-    def verify(self, made: dict[str, Any], code: str | None = None) -> dict[str, Any]:
-        answer = self.api.get(
-            f"/api/v1/certificates/{made['number']}/check",
-            query_string={"c": made["code"] if code is None else code},
+    def verify(self, certificate: dict[str, Any], code: str | None = None) -> dict[str, Any]:
+        response = self.api.get(
+            f"/api/v1/certificates/{certificate['number']}/check",
+            query_string={"c": certificate["code"] if code is None else code},
         )
-        assert answer.status_code == 200, answer.text
-        found = answer.get_json()
-        assert isinstance(found, dict)
-        return found
+        assert response.status_code == 200, response.text
+        body = response.get_json()
+        assert isinstance(body, dict)
+        return body
 
     def coordinator(self, path: str = PATHS[COUNTY]) -> dict[str, str]:
         """Headers of a coordinator."""
@@ -80,16 +80,16 @@ class CertificateClient:
     def reverse(self, name: str = "1", reason: str = "重复记录") -> None:
         """A coordinator takes the first credit of an attendance back, and the bank hears of it."""
         key = f"{id_from('attendance', name)}-000"
-        answer = self.api.post(
+        response = self.api.post(
             f"/api/v1/journals/{key}/reverse", json={"reason": reason}, headers=self.coordinator()
         )
-        assert answer.status_code == 201, answer.text
+        assert response.status_code == 201, response.text
 
     def deliver_corrections(self) -> None:
         handler = "hours.supersede_certificates"
         events = self.service.events("hours_corrected")
-        found = process_events(handler, self.service.handlers[handler], events)
-        assert found == [Done()] * len(events)
+        outcomes = process_events(handler, self.service.handlers[handler], events)
+        assert outcomes == [Done()] * len(events)
 
 
 def text_of(pdf: bytes) -> str:

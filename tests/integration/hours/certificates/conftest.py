@@ -56,9 +56,11 @@ def client(
     )
     _publish(service)
     api = certificates_app.on(web_store(service.database), service.clock).test_client()
-    found = CertificateClient(service, Store(service.database, SETTINGS.master_keys), api, bearer)
-    assert found.set_signatories().status_code == 200
-    return found
+    certificate_client = CertificateClient(
+        service, Store(service.database, SETTINGS.master_keys), api, bearer
+    )
+    assert certificate_client.set_signatories().status_code == 200
+    return certificate_client
 
 
 def _publish(service: HoursService) -> None:

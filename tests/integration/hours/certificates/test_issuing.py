@@ -32,19 +32,19 @@ def test_order_67_article_14_volunteer_gets_a_certificate_free_of_charge(
     client: CertificateClient,
 ) -> None:
     client.serve()
-    made = client.issue()
-    assert made["minutes"] == 148
-    assert not {"price", "fee"} & made.keys()
+    certificate = client.issue()
+    assert certificate["minutes"] == 148
+    assert not {"price", "fee"} & certificate.keys()
     assert client.request_issue(volunteer_id="b" * 24).status_code == 422
 
 
 def test_order_67_article_14_only_the_owner_gets_a_certificate(client: CertificateClient) -> None:
     """Nor does she print hers: whoever asks gets a certificate of her own hours, or none."""
     client.serve()
-    made = client.issue()
+    certificate = client.issue()
     other = id_from("somebody else")
     assert client.request_issue(by=other).status_code == 503, "our copy of her has not arrived"
-    assert client.download(made["number"], by=other).status_code == 404
+    assert client.download(certificate["number"], by=other).status_code == 404
     assert client.api.post("/api/v1/certificates", json={}).status_code == 401
 
 
@@ -77,22 +77,27 @@ def test_order_67_articles_7_and_15_the_services(client: CertificateClient) -> N
 def test_notice_149_number_issuer_persons_contact_and_date(client: CertificateClient) -> None:
     """民发〔2015〕149号. The persons are those its coordinator named, or the unit above named."""
     client.serve()
-    made = client.issue()
-    assert made["issuer"] == {"name": NAMES[TOWN], **SIGNATORIES}
-    assert made["issued_on"] == "2026-11-21"
-    assert made["number"].startswith("20261121-")
+    certificate = client.issue()
+    assert certificate["issuer"] == {"name": NAMES[TOWN], **SIGNATORIES}
+    assert certificate["issued_on"] == "2026-11-21"
+    assert certificate["number"].startswith("20261121-")
     own = {"responsible": "赵敏芝", "handler": "孙红", "contact": "城东街 1 号", "name": "城东妇联"}
     assert client.set_signatories(TOWN, **own).status_code == 200
     assert client.issue()["issuer"] == own
-    assert client.verify(made)["certificate"]["issuer"]["responsible"] == "陈月华", "as it was then"
+    assert client.verify(certificate)["certificate"]["issuer"]["responsible"] == "陈月华", (
+        "as it was then"
+    )
 
 
 def test_notice_149_the_recording_organisation_certifies(client: CertificateClient) -> None:
     client.serve(name="1", unit=TOWN)
     client.serve(name="2", day=1, unit=OTHER)
-    made = client.request_issue().get_json()["items"]
-    assert {(one["issuer_id"], one["minutes"]) for one in made} == {(TOWN, 148), (OTHER, 148)}
-    assert len({one["key_id"] for one in made}) == 2
+    certificate = client.request_issue().get_json()["items"]
+    assert {(item["issuer_id"], item["minutes"]) for item in certificate} == {
+        (TOWN, 148),
+        (OTHER, 148),
+    }
+    assert len({item["key_id"] for item in certificate}) == 2
     assert client.issue(organisation_id=OTHER)["issuer_id"] == OTHER
 
 
@@ -102,18 +107,18 @@ def test_notice_149_a_superior_unit_certifies_for_one_that_was_closed(
     client.serve()
     closed = organisation(NAMES[TOWN], PATHS[TOWN], revision=2, status="closed")
     client.service.replicate(OrganisationChanged, closed)
-    made = client.issue()
-    assert (made["issuer_id"], made["issuer"]["name"]) == (COUNTY, NAMES[COUNTY])
-    [line] = client.verify(made)["certificate"]["services"]
+    certificate = client.issue()
+    assert (certificate["issuer_id"], certificate["issuer"]["name"]) == (COUNTY, NAMES[COUNTY])
+    [line] = client.verify(certificate)["certificate"]["services"]
     assert line["unit"] == NAMES[TOWN], "who recorded it is still named"
 
 
 def test_notice_149_issuing_requires_signatories(client: CertificateClient) -> None:
     client.service.database["issuers"].delete_many({})
     client.serve()
-    answer = client.request_issue()
-    assert answer.status_code == 409
-    assert NAMES[TOWN] in answer.get_json()["detail"]
+    response = client.request_issue()
+    assert response.status_code == 409
+    assert NAMES[TOWN] in response.get_json()["detail"]
 
 
 def test_certified_hours_match_the_account(client: CertificateClient) -> None:
@@ -123,14 +128,14 @@ def test_certified_hours_match_the_account(client: CertificateClient) -> None:
         name="3", day=2, check_in="13:00", check_out="14:00"
     )  # outside its shift: 0 minutes
     client.reverse("1")
-    made = client.issue()
-    lines = client.verify(made)["certificate"]["services"]
-    assert [(one["date"], one["minutes"]) for one in lines] == [
+    certificate = client.issue()
+    lines = client.verify(certificate)["certificate"]["services"]
+    assert [(line["date"], line["minutes"]) for line in lines] == [
         ("2026-05-04", 148),
         ("2026-05-05", 0),
     ]
     account = client.api.get("/api/v1/hours/me", headers=client.bearer(VOLUNTEER)).json
-    assert (account["minutes"], account["attendances"]) == (made["minutes"], len(lines))
+    assert (account["minutes"], account["attendances"]) == (certificate["minutes"], len(lines))
 
 
 def test_a_certificate_needs_a_minute_that_counts(client: CertificateClient) -> None:
@@ -146,14 +151,14 @@ def test_hours_in_notice_are_marked_and_disputed_hours_are_omitted(
     keys = [f"{id_from('attendance', name)}-000" for name in "12"]
     held = [{"journal_id": key, "volunteer_id": VOLUNTEER, "held": n} for n, key in enumerate(keys)]
     client.service.database["notices"].insert_one({"_id": "page:unit", "lines": held})
-    made = client.issue()
-    assert (made["minutes"], made["left_out"]) == (2 * 148, 1)
-    lines = client.verify(made)["certificate"]["services"]
-    assert [(one["date"], one["in_notice"]) for one in lines] == [
+    certificate = client.issue()
+    assert (certificate["minutes"], certificate["left_out"]) == (2 * 148, 1)
+    lines = client.verify(certificate)["certificate"]["services"]
+    assert [(line["date"], line["in_notice"]) for line in lines] == [
         ("2026-05-03", True),
         ("2026-05-05", False),
     ]
-    text = text_of(client.download(made["number"]).data)
+    text = text_of(client.download(certificate["number"]).data)
     assert "其中 1 次尚在公示期内" in text
     assert "另有 1 次服务因公示异议" in text
 
@@ -195,16 +200,16 @@ def test_concurrent_retries_issue_one_certificate(
     client: CertificateClient,
 ) -> None:
     client.serve()
-    wanted = CertificateRequest(date(2026, 5, 1), date(2026, 5, 31), "zh")
-    her = Identity(VOLUNTEER, "V000123")
+    request = CertificateRequest(date(2026, 5, 1), date(2026, 5, 31), "zh")
+    volunteer = Identity(VOLUNTEER, "V000123")
 
     def make(_: int) -> str:
         command_key.set("c" * 24)
         zone, clock = ZoneInfo("Asia/Shanghai"), client.service.clock
-        [made] = issue_certificates(
-            wanted, by=her, context=context_of(store=client.store, zone=zone, clock=clock)
+        [certificate] = issue_certificates(
+            request, by=volunteer, context=context_of(store=client.store, zone=zone, clock=clock)
         )
-        return str(made["code"])
+        return str(certificate["code"])
 
     with ThreadPoolExecutor(8) as many:
         assert len(set(many.map(make, range(16)))) == 1
@@ -233,10 +238,10 @@ def test_invalid_request_is_refused_and_issues_nothing(
 ) -> None:
     client.serve()
     base = {} if "from" in body and "to" not in body else {"from": "2026-05-01", "to": "2026-05-31"}
-    answer = client.api.post(
+    response = client.api.post(
         "/api/v1/certificates", json={**base, **body}, headers=client.bearer(VOLUNTEER)
     )
-    assert answer.status_code == 422, answer.text
+    assert response.status_code == 422, response.text
     assert client.service.database["certificates"].count_documents({}) == 0
 
 
@@ -260,16 +265,16 @@ def test_issuing_is_rate_limited(client: CertificateClient) -> None:
 
 def test_own_certificates_are_paginated_newest_first(client: CertificateClient) -> None:
     client.serve()
-    made = []
+    certificate = []
     for _ in range(3):
-        made.append(client.issue()["number"])
+        certificate.append(client.issue()["number"])
         client.service.clock.advance(minutes=1)
     headers = client.bearer(VOLUNTEER)
     first = client.api.get("/api/v1/certificates?limit=2", headers=headers).get_json()
     cursor = {"cursor": first["next_cursor"]}
     rest = client.api.get("/api/v1/certificates", query_string=cursor, headers=headers).get_json()
-    found = [one["number"] for one in first["items"] + rest["items"]]
-    assert (found, rest["next_cursor"]) == (made[::-1], None)
+    numbers = [item["number"] for item in first["items"] + rest["items"]]
+    assert (numbers, rest["next_cursor"]) == (certificate[::-1], None)
     nobody = client.api.get("/api/v1/certificates", headers=client.bearer(id_from("x"))).get_json()
     assert nobody["items"] == []
 

@@ -1,25 +1,32 @@
 """Office pages for setting signatories and revoking certificates."""
 
 from tests.integration.hours.access_matrix.callers import COUNTY, ELSEWHERE, TOWN
-from tests.integration.hours.office_site import ABOVE, SECOND, OfficeSite, find_form, submit, told
+from tests.integration.hours.office_site import (
+    ADMINISTRATOR,
+    SECOND,
+    OfficeSite,
+    find_form,
+    flash_message,
+    submit,
+)
 
-PAPERS = "/office/hours/certificates"
+SETTINGS_PAGE = "/office/hours/certificates"
 
 
 def test_signatories_are_inherited_from_the_parent_organisation(office_site: OfficeSite) -> None:
     browser = office_site.open()
-    form = find_form(browser.get(PAPERS, {"organisation_id": COUNTY}), "responsible")
+    form = find_form(browser.get(SETTINGS_PAGE, {"organisation_id": COUNTY}), "responsible")
     page = submit(form, responsible="陈月华", handler="", contact="人民路 12 号")
     assert page.html.select_one("#e-handler")
     page = submit(find_form(page, "responsible"), handler="李敏")
-    assert told(page) == "Saved."
-    town = browser.get(PAPERS, {"organisation_id": TOWN})
+    assert flash_message(page) == "Saved."
+    town = browser.get(SETTINGS_PAGE, {"organisation_id": TOWN})
     assert "县" in town.html.select_one(".alert-info").text
     assert find_form(town, "responsible")["responsible"].value == "陈月华"
 
 
 def test_revoking_an_unknown_certificate_returns_404(office_site: OfficeSite) -> None:
-    page = office_site.open().get(PAPERS)
+    page = office_site.open().get(SETTINGS_PAGE)
     page = submit(find_form(page, "number"), number="X-1", reason="误发")
     assert page.status_int == 404
     assert find_form(page, "number")["number"].value == "X-1"
@@ -28,10 +35,12 @@ def test_revoking_an_unknown_certificate_returns_404(office_site: OfficeSite) ->
 def test_signatories_outside_the_callers_scope_are_hidden(office_site: OfficeSite) -> None:
     at = {name: {"organisation_id": name} for name in (TOWN, ELSEWHERE)}
     for name, place in at.items():
-        form = find_form(office_site.open(SECOND, ABOVE).get(PAPERS, place), "responsible")
+        form = find_form(
+            office_site.open(SECOND, ADMINISTRATOR).get(SETTINGS_PAGE, place), "responsible"
+        )
         submit(form, responsible=f"陈{name[0]}", handler="李敏", contact="人民路 12 号")
-    hers = office_site.open().get(PAPERS, at[TOWN])
-    assert find_form(hers, "responsible")["responsible"].value == f"陈{TOWN[0]}"
-    refused = office_site.open().get(PAPERS, at[ELSEWHERE], status=403)
+    own_page = office_site.open().get(SETTINGS_PAGE, at[TOWN])
+    assert find_form(own_page, "responsible")["responsible"].value == f"陈{TOWN[0]}"
+    refused = office_site.open().get(SETTINGS_PAGE, at[ELSEWHERE], status=403)
     assert f"陈{ELSEWHERE[0]}" not in refused.text
     assert not refused.html.select("main form")

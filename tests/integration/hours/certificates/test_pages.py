@@ -34,18 +34,20 @@ def test_pages_say_when_there_are_no_certificates_or_hours(site: VolunteerSite) 
     assert "没有可开具证明的服务" in page.click("开具新的证明").text
 
 
-def test_volunteer_issues_and_downloads_a_certificate_that_anyone_can_verify(signed: VolunteerSite) -> None:
+def test_volunteer_issues_and_downloads_a_certificate_that_anyone_can_verify(
+    signed: VolunteerSite,
+) -> None:
     page = signed.open().get(MAY)
     assert "敬老院陪伴" in page.text
-    made = page.forms[1].submit().follow()
-    assert "已开具 1 份证明" in made.text
-    assert "2026年5月1日 至 2026年5月4日" in made.text
-    assert "2026-05-0" not in made.html.get_text(), "days are written as on the paper"
-    paper = made.click("下载 PDF")
+    result_page = page.forms[1].submit().follow()
+    assert "已开具 1 份证明" in result_page.text
+    assert "2026年5月1日 至 2026年5月4日" in result_page.text
+    assert "2026-05-0" not in result_page.html.get_text(), "days are written as on the paper"
+    paper = result_page.click("下载 PDF")
     assert paper.content_type == "application/pdf"
-    text = "".join(one.extract_text() for one in PdfReader(BytesIO(paper.body)).pages)
+    text = "".join(page.extract_text() for page in PdfReader(BytesIO(paper.body)).pages)
     assert "社区清洁" in text
-    address = made.html.find("a", string="查验页面")["href"]
+    address = result_page.html.find("a", string="查验页面")["href"]
     checked = signed.open(None).get(address.removeprefix("http://kindhours.test"))
     assert "有效" in checked.text
     signed.open(OTHER).get(paper.request.path, status=404)
@@ -53,15 +55,15 @@ def test_volunteer_issues_and_downloads_a_certificate_that_anyone_can_verify(sig
 
 def test_unticked_items_are_left_off_the_certificate(signed: VolunteerSite) -> None:
     form = signed.open().get(MAY).forms[1]
-    boxes = [one for one in form.fields["activity_ids"] if one.checked]
+    boxes = [box for box in form.fields["activity_ids"] if box.checked]
     assert len(boxes) == 2
-    next(one for one in boxes if one._value == id_from("activity", "b")).checked = False
+    next(box for box in boxes if box._value == id_from("activity", "b")).checked = False
     form["language"] = "en"
     form["show_sex"].checked = False
     form.submit()
-    kept = signed.service.database["certificates"].find_one() or {}
-    assert [line["title"] for line in kept["services"]] == ["敬老院陪伴"]
-    assert (kept["language"], kept["person"]["sex"]) == ("en", None)
+    stored = signed.service.database["certificates"].find_one() or {}
+    assert [line["title"] for line in stored["services"]] == ["敬老院陪伴"]
+    assert (stored["language"], stored["person"]["sex"]) == ("en", None)
 
 
 def test_selecting_no_activity_shows_an_error(signed: VolunteerSite) -> None:
@@ -70,7 +72,7 @@ def test_selecting_no_activity_shows_an_error(signed: VolunteerSite) -> None:
         box.checked = False
     page = form.submit(status=422)
     assert page.html.select_one("#e-activity_ids")
-    assert not any(one.checked for one in page.forms[1].fields["activity_ids"])
+    assert not any(form.checked for form in page.forms[1].fields["activity_ids"])
 
 
 @pytest.mark.parametrize(

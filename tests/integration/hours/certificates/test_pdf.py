@@ -14,30 +14,42 @@ from shared.ids import id_from
 from tests.integration.hours.certificates.client import NAMES, TOWN, URL, CertificateClient, text_of
 
 
-def paper(client: CertificateClient, **body: object) -> bytes:
-    answer = client.download(client.issue(**body)["number"])
-    assert (answer.status_code, answer.mimetype) == (200, "application/pdf")
-    return answer.data
+def issue_pdf(client: CertificateClient, **body: object) -> bytes:
+    response = client.download(client.issue(**body)["number"])
+    assert (response.status_code, response.mimetype) == (200, "application/pdf")
+    return response.data
 
 
 def test_the_text_can_be_copied_out(client: CertificateClient) -> None:
     client.serve()
-    text = text_of(paper(client))
+    text = text_of(issue_pdf(client))
     named = ("志愿服务记录证明", "王秀英", "女", "V000123", "敬老院陪伴", "陪伴", "李桂兰")
-    for one in (*named, "2 小时 28 分钟", NAMES[TOWN], "陈月华", "李敏", "2026年11月21日"):
-        assert one in text, one
+    for expected_text in (
+        *named,
+        "2 小时 28 分钟",
+        NAMES[TOWN],
+        "陈月华",
+        "李敏",
+        "2026年11月21日",
+    ):
+        assert expected_text in text, expected_text
 
 
 def test_pdf_is_available_in_english(client: CertificateClient) -> None:
     client.serve()
-    text = text_of(paper(client, language="en"))
-    for one in ("Certificate of Volunteer Service", "王秀英 (female", "2 h 28 min", "once"):
-        assert one in text, one
+    text = text_of(issue_pdf(client, language="en"))
+    for expected_text in (
+        "Certificate of Volunteer Service",
+        "王秀英 (female",
+        "2 h 28 min",
+        "once",
+    ):
+        assert expected_text in text, expected_text
 
 
 def test_font_is_embedded_as_a_subset(client: CertificateClient) -> None:
     client.serve()
-    pdf = paper(client)
+    pdf = issue_pdf(client)
     assert len(pdf) < 150_000
     [page] = PdfReader(BytesIO(pdf)).pages
     assert [round(float(side)) for side in page.mediabox[2:]] == [595, 842], "A4"
@@ -55,15 +67,15 @@ def test_long_certificate_repeats_the_table_header_on_each_page(client: Certific
             client.serve(
                 name=f"{name}{day}", day=day, check_in=clock, check_out=end, shift=(clock, end)
             )
-    made = client.issue()
+    certificate = client.issue()
     pages = [
         page.extract_text()
-        for page in PdfReader(BytesIO(client.download(made["number"]).data)).pages
+        for page in PdfReader(BytesIO(client.download(certificate["number"]).data)).pages
     ]
     assert len(pages) > 2
     for number, text in enumerate(pages, start=1):
         assert f"第 {number} 页，共 {len(pages)} 页" in text
-        assert made["number"] in text
+        assert certificate["number"] in text
     assert all("日期与时间" in text for text in pages[:-1])
     assert sum(text.count("敬老院陪伴") for text in pages) == 56
     assert "112 小时" in "".join(pages)
@@ -72,34 +84,32 @@ def test_long_certificate_repeats_the_table_header_on_each_page(client: Certific
 def test_the_seal_is_not_alone_on_a_page(client: CertificateClient) -> None:
     for day in range(13):
         client.serve(name=f"a{day}", day=day)
-    _, last = (page.extract_text() for page in PdfReader(BytesIO(paper(client))).pages)
+    _, last = (page.extract_text() for page in PdfReader(BytesIO(issue_pdf(client))).pages)
     assert "单位盖章" in last
     assert last.count("敬老院陪伴") == 1
 
 
 def test_a_missing_letter_is_marked_and_emoji_are_omitted(client: CertificateClient) -> None:
     client.serve(activity_title="春游😀\U00030000活动", role="领\n队\x07")
-    text = text_of(paper(client))
+    text = text_of(issue_pdf(client))
     assert "春游〓活动" in text
     assert "领 队" in text
 
 
 def test_the_qr_code_leads_to_the_check_page(client: CertificateClient) -> None:
     client.serve()
-    made = client.issue()
-    code = made["code"].replace(" ", "")
-    assert made["check_url"] == f"{URL}/certificates/{made['number']}?c={code}"
-    assert client.api.get(made["check_url"].removeprefix(URL)).status_code == 200
+    certificate = client.issue()
+    code = certificate["code"].replace(" ", "")
+    assert certificate["check_url"] == f"{URL}/certificates/{certificate['number']}?c={code}"
+    assert client.api.get(certificate["check_url"].removeprefix(URL)).status_code == 200
 
 
-def test_changed_pdf_fails_verification(
-    client: CertificateClient, tmp_path: Path
-) -> None:
+def test_changed_pdf_fails_verification(client: CertificateClient, tmp_path: Path) -> None:
     """Every byte near its ends, and one in each stretch between."""
     client.serve()
-    made = client.issue()
-    pdf = client.download(made["number"]).data
-    pem = client.api.get(f"/api/v1/certificates/keys/{made['key_id']}.pem").data
+    certificate = client.issue()
+    pdf = client.download(certificate["number"]).data
+    pem = client.api.get(f"/api/v1/certificates/keys/{certificate['key_id']}.pem").data
     key = read_key(pem)
     assert "王秀英，V000123" in verify_file(pdf, key)
     places = [*range(300), *range(300, len(pdf) - 300, 211), *range(len(pdf) - 300, len(pdf))]
@@ -116,33 +126,33 @@ def test_pdf_is_verified_offline_with_the_public_key(
     client: CertificateClient, tmp_path: Path
 ) -> None:
     client.serve()
-    made = client.issue()
+    certificate = client.issue()
     files = {
-        "paper.pdf": client.download(made["number"]).data,
-        "key.pem": client.api.get(f"/api/v1/certificates/keys/{made['key_id']}.pem").data,
+        "paper.pdf": client.download(certificate["number"]).data,
+        "key.pem": client.api.get(f"/api/v1/certificates/keys/{certificate['key_id']}.pem").data,
         "other.pem": _other_key(client),
     }
     for name, content in files.items():
         (tmp_path / name).write_bytes(content)
-    row = client.service.database["certificates"].find_one({"_id": made["number"]})
+    row = client.service.database["certificates"].find_one({"_id": certificate["number"]})
     assert row is not None
     (tmp_path / "text").write_text(row["text"] + "\n", encoding="utf-8")
     for what in (str(tmp_path / "paper.pdf"), str(tmp_path / "text"), row["text"]):
-        found = CliRunner().invoke(command, ["check", what, "--key", str(tmp_path / "key.pem")])
-        assert (found.exit_code, "GENUINE 真实" in found.output) == (0, True), found.output
-        assert "服务时间：148 分钟" in found.output
+        result = CliRunner().invoke(command, ["check", what, "--key", str(tmp_path / "key.pem")])
+        assert (result.exit_code, "GENUINE 真实" in result.output) == (0, True), result.output
+        assert "服务时间：148 分钟" in result.output
     more = row["text"].replace("148", "948")
     for what, key in ((more, "key.pem"), (row["text"], "other.pem"), ("x", "key.pem")):
-        found = CliRunner().invoke(command, ["check", what, "--key", str(tmp_path / key)])
-        assert (found.exit_code, "NOT GENUINE" in found.output) == (1, True), found.output
+        result = CliRunner().invoke(command, ["check", what, "--key", str(tmp_path / key)])
+        assert (result.exit_code, "NOT GENUINE" in result.output) == (1, True), result.output
 
 
 def test_public_key_is_public_and_an_unknown_one_returns_404(client: CertificateClient) -> None:
     client.serve()
-    made = client.issue()
-    found = client.api.get(f"/api/v1/certificates/keys/{made['key_id']}").get_json()
-    assert (found["organisation_id"], found["name"]) == (TOWN, NAMES[TOWN])
-    assert found["pem"].startswith("-----BEGIN PUBLIC KEY-----")
+    certificate = client.issue()
+    result = client.api.get(f"/api/v1/certificates/keys/{certificate['key_id']}").get_json()
+    assert (result["organisation_id"], result["name"]) == (TOWN, NAMES[TOWN])
+    assert result["pem"].startswith("-----BEGIN PUBLIC KEY-----")
     assert client.api.get("/api/v1/certificates/keys/0000").status_code == 404
 
 

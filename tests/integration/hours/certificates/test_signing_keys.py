@@ -22,10 +22,10 @@ def store(service: HoursService) -> Store:
 def test_concurrent_callers_create_one_key_per_organisation(store: Store) -> None:
     organisation = new_id()
     with ThreadPoolExecutor(8) as many:
-        found = list(many.map(lambda _: store.keys.signer(organisation), range(40)))
-    assert len({one.key_id for one in found}) == 1
-    assert len({one.key.private_bytes_raw() for one in found}) == 1
-    assert store.keys.signer(new_id()).key_id != found[0].key_id
+        signers = list(many.map(lambda _: store.keys.signer(organisation), range(40)))
+    assert len({signer.key_id for signer in signers}) == 1
+    assert len({signer.key.private_bytes_raw() for signer in signers}) == 1
+    assert store.keys.signer(new_id()).key_id != signers[0].key_id
 
 
 def test_signature_verifies_with_the_public_key(store: Store) -> None:
@@ -47,10 +47,12 @@ def test_private_key_is_stored_encrypted(store: Store, service: HoursService) ->
     )
 
 
-def test_encrypted_key_cannot_be_copied_to_another_organisation(store: Store, service: HoursService) -> None:
-    mine, other = new_id(), new_id()
-    store.keys.signer(mine)
-    stolen = service.database["signing_keys"].find_one({"organisation_id": mine})
+def test_encrypted_key_cannot_be_copied_to_another_organisation(
+    store: Store, service: HoursService
+) -> None:
+    own, other = new_id(), new_id()
+    store.keys.signer(own)
+    stolen = service.database["signing_keys"].find_one({"organisation_id": own})
     store.keys.signer(other)
     assert stolen is not None
     service.database["signing_keys"].update_one(

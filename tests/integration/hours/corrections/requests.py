@@ -9,15 +9,17 @@ from tests.integration.hours.office_api import ACTIVITY, SHIFT, OfficeApi
 from tests.unit.hours.attendances import at, attendance
 
 
-def attended(office_api: OfficeApi) -> str:
+def credit_attendance(office_api: OfficeApi) -> str:
     """She was checked in from 10 to 11 of the shift from 9 to 12; returns the journal's id."""
-    there: Any = {"volunteer_id": VOLUNTEER, "organisation_id": TOWN, "organisation_path": PATH}
+    location: Any = {"volunteer_id": VOLUNTEER, "organisation_id": TOWN, "organisation_path": PATH}
     activity: Any = {"activity_id": ACTIVITY, "shift_id": SHIFT}
-    office_api.service.credit(attendance("10:00", "11:00", ("09:00", "12:00"), **activity, **there))
+    office_api.service.credit(
+        attendance("10:00", "11:00", ("09:00", "12:00"), **activity, **location)
+    )
     return str(office_api.service.journals()[0]["_id"])
 
 
-def ask(office_api: OfficeApi, *, by: Any = None, **more: Any) -> Any:
+def request_correction(office_api: OfficeApi, *, by: Any = None, **more: Any) -> Any:
     """Ask to have been there from 9 to 12; ``more``: about which line or shift, other times."""
     body = {
         "check_in_at": at("09:00").isoformat(),
@@ -46,15 +48,15 @@ def decide(
 
 def accepted(office_api: OfficeApi, **about: Any) -> dict[str, Any]:
     """A request that went the whole way."""
-    key = ask(office_api, **about).json["correction_id"]
+    key = request_correction(office_api, **about).json["correction_id"]
     assert check(office_api, key).status_code == 200
-    answer = decide(office_api, key)
-    assert answer.status_code == 200, answer.json
-    found: dict[str, Any] = answer.json
-    return found
+    response = decide(office_api, key)
+    assert response.status_code == 200, response.json
+    body: dict[str, Any] = response.json
+    return body
 
 
-def told(office_api: OfficeApi) -> list[tuple[str, Event]]:
+def outbox_events(office_api: OfficeApi) -> list[tuple[str, Event]]:
     """What waits to be published about requests, with its kind."""
     rows = office_api.service.database["corrections"].find().sort("filed_at", 1)
     events = [event for row in rows for event in unpack_events(row["outbox"])]

@@ -22,13 +22,13 @@ from tests.integration.hours.office_api import (
     PNG,
     SHIFT,
     OfficeApi,
-    keep,
+    replicate_activity,
 )
 from tests.unit.hours.attendances import ZONE, at, attendance
 
 
-def problem(answer: Any) -> tuple[int, str]:
-    return answer.status_code, answer.json["type"].removeprefix("/problems/")
+def problem(response: Any) -> tuple[int, str]:
+    return response.status_code, response.json["type"].removeprefix("/problems/")
 
 
 def test_approved_back_entry_is_credited_with_its_filer_and_approver(office_api: OfficeApi) -> None:
@@ -62,12 +62,12 @@ def test_approved_back_entry_is_credited_with_its_filer_and_approver(office_api:
 
 
 def test_back_entered_minutes_are_reported_separately(office_api: OfficeApi) -> None:
-    there: Any = {"volunteer_id": VOLUNTEER, "organisation_id": TOWN, "organisation_path": PATH}
-    office_api.service.credit(attendance("14:00", "15:00", ("14:00", "15:00"), **there))
+    location: Any = {"volunteer_id": VOLUNTEER, "organisation_id": TOWN, "organisation_path": PATH}
+    office_api.service.credit(attendance("14:00", "15:00", ("14:00", "15:00"), **location))
     key = office_api.file_with_proof()
     office_api.approve(key)
-    mine = office_api.request("GET", "hours/me", by=office_api.volunteer).json
-    assert (mine["minutes"], mine["back_minutes"], mine["attendances"]) == (150, 90, 2)
+    own = office_api.request("GET", "hours/me", by=office_api.volunteer).json
+    assert (own["minutes"], own["back_minutes"], own["attendances"]) == (150, 90, 2)
     for by in ("month", "organisation"):
         path = f"hours/totals?from=2026-05&to=2026-05&by={by}"
         totals = office_api.request("GET", path, by=office_api.filer).json
@@ -84,26 +84,26 @@ def test_back_entered_minutes_are_reported_separately(office_api: OfficeApi) -> 
         ).status_code
         == 201
     )
-    mine = office_api.request("GET", "hours/me", by=office_api.volunteer).json
-    assert (mine["minutes"], mine["back_minutes"]) == (60, 0)
+    own = office_api.request("GET", "hours/me", by=office_api.volunteer).json
+    assert (own["minutes"], own["back_minutes"]) == (60, 0)
     office_api.service.recount()
     again = office_api.file()
     assert again.json["back_entry_id"] != key, "what was reversed makes room"
 
 
 def test_overlap_with_checked_in_hours_counts_once(office_api: OfficeApi) -> None:
-    there: Any = {"volunteer_id": VOLUNTEER, "organisation_id": TOWN, "organisation_path": PATH}
+    location: Any = {"volunteer_id": VOLUNTEER, "organisation_id": TOWN, "organisation_path": PATH}
     times = ("09:00", "12:00")
-    office_api.service.credit(attendance("10:00", "12:00", times, shift_id=SHIFT, **there))
+    office_api.service.credit(attendance("10:00", "12:00", times, shift_id=SHIFT, **location))
     office_api.approve(office_api.file_with_proof())
     assert office_api.service.minutes(VOLUNTEER) == 150
-    mine = office_api.request("GET", "hours/me", by=office_api.volunteer).json
-    assert (mine["back_minutes"], mine["attendances"]) == (90, 1)
+    own = office_api.request("GET", "hours/me", by=office_api.volunteer).json
+    assert (own["back_minutes"], own["attendances"]) == (90, 1)
     office_api.service.recount()
 
 
 @pytest.mark.parametrize(
-    ("who", "grants", "told"),
+    ("who", "grants", "expected_problem"),
     [
         (FILER, [*ORGANISER, *COORDINATOR], (403, "needs-second-person")),
         (VOLUNTEER, COORDINATOR, (403, "own-hours")),
@@ -112,15 +112,19 @@ def test_overlap_with_checked_in_hours_counts_once(office_api: OfficeApi) -> Non
     ],
 )
 def test_unauthorised_callers_cannot_approve_or_decline(
-    office_api: OfficeApi, who: str, grants: list[tuple[str, str]], told: tuple[int, str]
+    office_api: OfficeApi,
+    who: str,
+    grants: list[tuple[str, str]],
+    expected_problem: tuple[int, str],
 ) -> None:
     key = office_api.file_with_proof()
     by = office_api.headers_for(who, *grants)
-    assert problem(office_api.approve(key, by=by)) == told
-    if told[1] != "role-missing":
+    assert problem(office_api.approve(key, by=by)) == expected_problem
+    if expected_problem[1] != "role-missing":
         body = {"reason": "不对"}
         assert (
-            problem(office_api.request("POST", f"back-entries/{key}/decline", body, by=by)) == told
+            problem(office_api.request("POST", f"back-entries/{key}/decline", body, by=by))
+            == expected_problem
         )
     assert not office_api.service.journals()
 
@@ -143,8 +147,8 @@ def test_approval_requires_the_current_proof(office_api: OfficeApi) -> None:
 def test_concurrent_approvals_credit_once(office_api: OfficeApi) -> None:
     key = office_api.file_with_proof()
     with ThreadPoolExecutor(6) as threads:
-        found = sorted(threads.map(lambda _: office_api.approve(key).status_code, range(6)))
-    assert found == [200] + [409] * 5
+        statuses = sorted(threads.map(lambda _: office_api.approve(key).status_code, range(6)))
+    assert statuses == [200] + [409] * 5
     assert len(office_api.service.journals()) == 1
     office_api.service.recount()
 
@@ -180,10 +184,10 @@ def test_filer_is_notified_of_the_reason_for_declining(office_api: OfficeApi) ->
     office_api.request(
         "POST", f"back-entries/{key}/decline", {"reason": "签名不清"}, by=office_api.approver
     )
-    kept = office_api.service.database["back_entries"].find_one({"_id": key}) or {}
-    [event] = unpack_events(kept["outbox"])
+    stored = office_api.service.database["back_entries"].find_one({"_id": key}) or {}
+    [event] = unpack_events(stored["outbox"])
     assert (event["type"], event["data"]["reason"]) == ("hours.back_entry_declined", "签名不清")
-    assert event["data"]["volunteer_id"] == kept["filed_by"]
+    assert event["data"]["volunteer_id"] == stored["filed_by"]
     assert CONTRACTS[event["type"]].fault(event["data"]) is None
 
 
@@ -196,7 +200,7 @@ def test_only_the_filer_withdraws(office_api: OfficeApi) -> None:
 
 
 def test_course_attendance_cannot_be_back_entered(office_api: OfficeApi) -> None:
-    keep(
+    replicate_activity(
         office_api.service,
         course={"qualification": "急救员", "share": 80, "months": 24},
         revision=2,
@@ -205,30 +209,34 @@ def test_course_attendance_cannot_be_back_entered(office_api: OfficeApi) -> None
 
 
 @pytest.mark.parametrize(("gives", "status"), [(["service", "training"], 201), (["training"], 409)])
-def test_course_helper_can_be_back_entered(office_api: OfficeApi, gives: list[str], status: int) -> None:
+def test_course_helper_can_be_back_entered(
+    office_api: OfficeApi, gives: list[str], status: int
+) -> None:
     lesson = {
         "shift_id": SHIFT,
         "start": format_instant(at("09:00")),
         "end": format_instant(at("12:00")),
     }
     course = {"qualification": "急救员", "share": 80, "months": 24}
-    keep(office_api.service, course=course, shifts=[{**lesson, "gives": gives}], revision=2)
+    replicate_activity(
+        office_api.service, course=course, shifts=[{**lesson, "gives": gives}], revision=2
+    )
     assert office_api.file().status_code == status
 
 
 def test_rules_can_disable_filing_and_approval(office_api: OfficeApi) -> None:
     key = office_api.file_with_proof()
     store, day = office_api.service.store, at("12:00", -1)
-    no = {"_id": "r", "organisation_id": TOWN, "path": PATH, "from": day.date().isoformat()}
-    store.rules.add({**no, "values": {"back_entry_allowed": False}, "by": "x", "at": day})
+    rule_row = {"_id": "r", "organisation_id": TOWN, "path": PATH, "from": day.date().isoformat()}
+    store.rules.add({**rule_row, "values": {"back_entry_allowed": False}, "by": "x", "at": day})
     store.rules.book(fresh=True)
     first, second = (Identity(who, "V1", (Grant("coordinator", "/"),)) for who in (FILER, APPROVER))
-    means: Any = {"context": context_of(store=store, zone=ZONE, clock=office_api.service.clock)}
+    options: Any = {"context": context_of(store=store, zone=ZONE, clock=office_api.service.clock)}
     other = Presence(SHIFT, VOLUNTEER, at("09:00"), at("10:00"))
     with pytest.raises(BackEntryOff):
-        file_back_entry(other, "没有签到", by=first, **means)
+        file_back_entry(other, "没有签到", by=first, **options)
     with pytest.raises(BackEntryOff):
-        approve_back_entry(key, by=second, **means)
+        approve_back_entry(key, by=second, **options)
     assert not office_api.service.journals()
 
 
@@ -240,8 +248,8 @@ def test_lists_are_paginated_and_limited_to_the_callers_scope(office_api: Office
     second = office_api.request(
         "GET", f"{path}&cursor={first['next_cursor']}", by=office_api.filer
     ).json
-    found = {one["back_entry_id"] for page in (first, second) for one in page["items"]}
-    assert (found, second["next_cursor"]) == (set(keys), None)
+    listed_ids = {item["back_entry_id"] for page in (first, second) for item in page["items"]}
+    assert (listed_ids, second["next_cursor"]) == (set(keys), None)
     waiting = "back-entries?waiting=true"
     office_api.request(
         "POST", f"back-entries/{keys[0]}/decline", {"reason": "重复"}, by=office_api.approver
@@ -256,9 +264,9 @@ def test_lists_are_paginated_and_limited_to_the_callers_scope(office_api: Office
 
 
 def test_cancelled_running_and_old_activities_are_refused(office_api: OfficeApi) -> None:
-    keep(office_api.service, status="cancelled", revision=2)
+    replicate_activity(office_api.service, status="cancelled", revision=2)
     assert problem(office_api.file()) == (409, "not-taken-place")
-    keep(office_api.service, status="published", revision=3)
+    replicate_activity(office_api.service, status="published", revision=3)
     office_api.service.clock.now = at("11:30")
     assert problem(office_api.file()) == (409, "not-ended-yet")
     office_api.service.clock.now = at("12:00", 400)

@@ -12,8 +12,8 @@ from tests.integration.hours.office_site import (
     SCRIPT,
     OfficeSite,
     find_form,
+    flash_message,
     submit,
-    told,
 )
 
 NEW = f"/office/back-entries/new?shift_id={SHIFT}&number=Vaaa"
@@ -22,8 +22,8 @@ NEW = f"/office/back-entries/new?shift_id={SHIFT}&number=Vaaa"
 def file(office_site: OfficeSite, who: str = FILER, **values: str) -> Any:
     """The page after somebody filed that she was there from 9:30 to 11:00."""
     page = office_site.open(who, ORGANISERS).get(NEW)
-    typed = {"check_in_at": "2026-05-03T09:30", "check_out_at": "2026-05-03T11:00"}
-    return submit(find_form(page, "shift_id"), **{**typed, "reason": "手机没电", **values})
+    form_values = {"check_in_at": "2026-05-03T09:30", "check_out_at": "2026-05-03T11:00"}
+    return submit(find_form(page, "shift_id"), **{**form_values, "reason": "手机没电", **values})
 
 
 def prove(
@@ -34,14 +34,16 @@ def prove(
     return submit(form)
 
 
-def test_organiser_files_a_back_entry_and_a_coordinator_approves_it(office_site: OfficeSite) -> None:
+def test_organiser_files_a_back_entry_and_a_coordinator_approves_it(
+    office_site: OfficeSite,
+) -> None:
     page = office_site.open(FILER, ORGANISERS).get(NEW)
     form = find_form(page, "shift_id")
     assert form["check_in_at"].value == "2026-05-03T09:00", "the shift's own times at first"
     page = file(office_site)
-    assert "Upload evidence so that someone else" in told(page)
+    assert "Upload evidence so that someone else" in flash_message(page)
     page = prove(page)
-    assert told(page) == "Evidence uploaded."
+    assert flash_message(page) == "Evidence uploaded."
     assert not page.html.select("input[name=proof_sha256]"), "she filed it herself"
     assert "another coordinator must approve it" in page.text
     browser = office_site.open()
@@ -50,7 +52,7 @@ def test_organiser_files_a_back_entry_and_a_coordinator_approves_it(office_site:
     assert (proof.body, proof.headers["X-Content-Type-Options"]) == (PDF, "nosniff")
     assert proof.headers["Content-Security-Policy"] == "default-src 'none'; sandbox"
     page = submit(find_form(page, "proof_sha256"))
-    assert told(page) == "Decision saved. There is nothing else to review."
+    assert flash_message(page) == "Decision saved. There is nothing else to review."
     assert office_site.service.minutes(VOLUNTEER) == 90
 
 
@@ -62,9 +64,9 @@ def test_a_photo_is_shown(office_site: OfficeSite) -> None:
 
 
 def test_approval_is_refused_if_the_proof_changed(office_site: OfficeSite) -> None:
-    mine = prove(file(office_site))
-    page = office_site.open().get(mine.request.path)
-    prove(mine, "list.png", PNG, "image/png")
+    own_page = prove(file(office_site))
+    page = office_site.open().get(own_page.request.path)
+    prove(own_page, "list.png", PNG, "image/png")
     page = submit(find_form(page, "proof_sha256"))
     assert page.status_int == 412
     assert "Someone else has changed this record" in page.text
@@ -106,7 +108,7 @@ def test_declining_requires_a_reason(office_site: OfficeSite) -> None:
     page = submit(find_form(office_site.open().get(path), "reason"), reason="")
     assert page.html.select_one("#e-reason")
     page = submit(find_form(page, "reason"), reason="名单上没有她的名字")
-    assert told(page) == "Decision saved. There is nothing else to review."
+    assert flash_message(page) == "Decision saved. There is nothing else to review."
     assert "名单上没有她的名字" in office_site.open().get(path).text
     assert office_site.service.minutes(VOLUNTEER) == 0
 
@@ -125,11 +127,13 @@ def test_filer_and_owner_cannot_decide(office_site: OfficeSite) -> None:
 def test_without_a_proof_nobody_can_approve_and_the_filer_may_withdraw(
     office_site: OfficeSite,
 ) -> None:
-    mine = file(office_site)
-    page = office_site.open().get(mine.request.path)
+    own_page = file(office_site)
+    page = office_site.open().get(own_page.request.path)
     assert "cannot approve this back-entry" in page.text
-    page = submit(next(one for one in mine.forms.values() if one.action.endswith("/withdraw")))
-    assert told(page) == "Back-entry withdrawn."
+    page = submit(
+        next(form for form in own_page.forms.values() if form.action.endswith("/withdraw"))
+    )
+    assert flash_message(page) == "Back-entry withdrawn."
     waiting = office_site.open().get("/office/back-entries")
     assert "No back-entries to approve" in waiting.text
     withdrawn = office_site.open().get("/office/back-entries", {"state": "withdrawn"})

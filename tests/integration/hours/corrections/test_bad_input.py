@@ -5,7 +5,7 @@ from typing import Any
 import pytest
 
 from tests.integration.hours.access_matrix.callers import TOWN
-from tests.integration.hours.corrections.requests import ask, check
+from tests.integration.hours.corrections.requests import check, request_correction
 from tests.integration.hours.office_api import ACTIVITY, SHIFT, OfficeApi
 from tests.unit.hours.attendances import at
 
@@ -13,7 +13,7 @@ NINE, TEN, NOON = (at(clock).isoformat() for clock in ("09:00", "10:00", "12:00"
 
 
 @pytest.mark.parametrize(
-    ("more", "status", "told", "field"),
+    ("more", "status", "problem_type", "field"),
     [
         ({"check_in_at": NOON, "check_out_at": NINE}, 422, "interval-backwards", "check_out_at"),
         ({"check_in_at": NINE, "check_out_at": NINE}, 422, "interval-backwards", "check_out_at"),
@@ -42,12 +42,12 @@ NINE, TEN, NOON = (at(clock).isoformat() for clock in ("09:00", "10:00", "12:00"
     ],
 )
 def test_invalid_back_entry_is_refused_with_the_field(
-    office_api: OfficeApi, more: dict[str, Any], status: int, told: str | None, field: str
+    office_api: OfficeApi, more: dict[str, Any], status: int, problem_type: str | None, field: str
 ) -> None:
-    answer = office_api.file(**more)
-    assert answer.status_code == status, answer.json
-    assert told is None or answer.json["type"] == f"/problems/{told}"
-    assert answer.json["errors"][0]["field"] == field
+    response = office_api.file(**more)
+    assert response.status_code == status, response.json
+    assert problem_type is None or response.json["type"] == f"/problems/{problem_type}"
+    assert response.json["errors"][0]["field"] == field
     assert office_api.service.database["back_entries"].count_documents({}) == 0
 
 
@@ -68,10 +68,12 @@ def test_invalid_back_entry_is_refused_with_the_field(
         ({"minutes": -5}, 422),
     ],
 )
-def test_invalid_correction_request_is_refused(office_api: OfficeApi, more: dict[str, Any], status: int) -> None:
-    answer = ask(office_api, **{"shift_id": SHIFT, **more})
-    assert answer.status_code in (status, 400), answer.json
-    assert answer.content_type == "application/problem+json"
+def test_invalid_correction_request_is_refused(
+    office_api: OfficeApi, more: dict[str, Any], status: int
+) -> None:
+    response = request_correction(office_api, **{"shift_id": SHIFT, **more})
+    assert response.status_code in (status, 400), response.json
+    assert response.content_type == "application/problem+json"
     assert office_api.service.database["corrections"].count_documents({}) == 0
 
 
@@ -84,11 +86,13 @@ def test_invalid_correction_request_is_refused(office_api: OfficeApi, more: dict
         ({"decision": "accept", "reason": "原因", "check_out_at": "soon"}, "check_out_at"),
     ],
 )
-def test_invalid_decision_is_refused_with_the_field(office_api: OfficeApi, body: Any, field: str) -> None:
-    key = ask(office_api, shift_id=SHIFT).json["correction_id"]
+def test_invalid_decision_is_refused_with_the_field(
+    office_api: OfficeApi, body: Any, field: str
+) -> None:
+    key = request_correction(office_api, shift_id=SHIFT).json["correction_id"]
     check(office_api, key)
-    answer = office_api.request("POST", f"corrections/{key}/decide", body, by=office_api.approver)
-    assert (answer.status_code, answer.json["errors"][0]["field"]) == (422, field)
+    response = office_api.request("POST", f"corrections/{key}/decide", body, by=office_api.approver)
+    assert (response.status_code, response.json["errors"][0]["field"]) == (422, field)
     assert not office_api.service.journals()
     assert (
         office_api.request("GET", f"corrections/{key}", by=office_api.volunteer).json["status"]
@@ -97,7 +101,7 @@ def test_invalid_decision_is_refused_with_the_field(office_api: OfficeApi, body:
 
 
 def test_check_requires_a_finding_and_approval_the_full_digest(office_api: OfficeApi) -> None:
-    key = ask(office_api, shift_id=SHIFT).json["correction_id"]
+    key = request_correction(office_api, shift_id=SHIFT).json["correction_id"]
     assert check(office_api, key, "").status_code == 422
     entry = office_api.file_with_proof()
     assert office_api.approve(entry, proof_sha256="abc").status_code == 422
@@ -109,12 +113,12 @@ def test_check_requires_a_finding_and_approval_the_full_digest(office_api: Offic
 @pytest.mark.parametrize("key", ["x", "$where", "..%2F..", "%00", "汉字", "9" * 24])
 def test_malformed_ids_return_404(office_api: OfficeApi, path: str, key: str) -> None:
     for step, body in (("", None), ("/proof", None)):
-        answer = office_api.request("GET", f"{path}/{key}{step}", body, by=office_api.approver)
-        assert answer.status_code == 404
+        response = office_api.request("GET", f"{path}/{key}{step}", body, by=office_api.approver)
+        assert response.status_code == 404
     assert (
         office_api.request("POST", f"{path}/{key}/withdraw", by=office_api.filer).status_code == 404
     )
-    assert office_api.upload_proof(key, among=path).status_code == 404
+    assert office_api.upload_proof(key, collection=path).status_code == 404
 
 
 @pytest.mark.parametrize(
@@ -131,10 +135,12 @@ def test_malformed_ids_return_404(office_api: OfficeApi, path: str, key: str) ->
     ],
 )
 @pytest.mark.parametrize("path", ["back-entries", "corrections"])
-def test_invalid_list_filter_is_refused_with_the_field(office_api: OfficeApi, path: str, query: str, field: str) -> None:
-    answer = office_api.request("GET", f"{path}?{query}", by=office_api.approver)
-    assert answer.status_code in (422, 404), answer.json
-    assert answer.json["errors"][0]["field"] == field
+def test_invalid_list_filter_is_refused_with_the_field(
+    office_api: OfficeApi, path: str, query: str, field: str
+) -> None:
+    response = office_api.request("GET", f"{path}?{query}", by=office_api.approver)
+    assert response.status_code in (422, 404), response.json
+    assert response.json["errors"][0]["field"] == field
 
 
 def test_list_without_matches_is_empty(office_api: OfficeApi) -> None:

@@ -1,10 +1,12 @@
 """A credit on the office's page: explained, and put right by somebody else."""
 
 from tests.integration.hours.access_matrix.callers import VOLUNTEER
-from tests.integration.hours.office_site import SECOND, OfficeSite, find_form, submit, told
+from tests.integration.hours.office_site import SECOND, OfficeSite, find_form, flash_message, submit
 
 
-def test_entry_page_explains_the_credit_and_offers_a_correction_form(office_site: OfficeSite) -> None:
+def test_entry_page_explains_the_credit_and_offers_a_correction_form(
+    office_site: OfficeSite,
+) -> None:
     """Activities takes it (tests/integration/activities/attendance/test_correction_page.py)."""
     key = office_site.serve()
     page = office_site.open().get(f"/office/hours/lines/{key}")
@@ -21,7 +23,7 @@ def test_coordinator_reverses_a_back_entry(office_site: OfficeSite) -> None:
     page = submit(find_form(page, "reason"), reason="")
     assert page.html.select_one("#e-reason")
     page = submit(find_form(page, "reason"), reason="重复登记")
-    assert told(page) == "Entry reversed. The volunteer will be notified of the reason."
+    assert flash_message(page) == "Entry reversed. The volunteer will be notified of the reason."
     assert "重复登记" in page.html.select_one(".alert-warning").text
     assert not page.html.select("textarea")
     assert office_site.service.minutes(VOLUNTEER) == 0

@@ -3,31 +3,35 @@
 from typing import Any
 
 from tests.integration.hours.access_matrix.callers import VOLUNTEER
-from tests.integration.hours.corrections.requests import ask, attended, check
+from tests.integration.hours.corrections.requests import (
+    check,
+    credit_attendance,
+    request_correction,
+)
 from tests.integration.hours.office_api import CHECKER, SHIFT
 from tests.integration.hours.office_site import (
     ORGANISERS,
     SCRIPT,
     OfficeSite,
     find_form,
+    flash_message,
     submit,
-    told,
 )
 
 
-def asked(office_site: OfficeSite, **about: Any) -> str:
+def file_request(office_site: OfficeSite, **about: Any) -> str:
     """The address of a request to have been there from 9 to 12."""
-    key = ask(office_site, **(about or {"shift_id": SHIFT})).json["correction_id"]
+    key = request_correction(office_site, **(about or {"shift_id": SHIFT})).json["correction_id"]
     return f"/office/corrections/{key}"
 
 
 def test_organiser_checks_and_coordinator_decides(office_site: OfficeSite) -> None:
-    path = asked(office_site)
+    path = file_request(office_site)
     page = office_site.open(CHECKER, ORGANISERS).get("/office/corrections").click(href=path)
     assert "No hours are recorded for this shift" in page.text
     assert "View volunteer profile" not in page.text, "an organiser may not open it"
     page = submit(find_form(page, "finding"), finding="名单上有她的签名")
-    assert told(page) == "Saved. There is nothing else to review."
+    assert flash_message(page) == "Saved. There is nothing else to review."
     page = office_site.open(CHECKER).get(path)
     assert "You cannot make this decision" in page.text, "she checked it"
     page = office_site.open().get("/office/corrections").click(href=path)
@@ -39,24 +43,26 @@ def test_organiser_checks_and_coordinator_decides(office_site: OfficeSite) -> No
         check_in_at="2026-05-03T10:00",
         reason="属实",
     )
-    assert told(page) == "Saved. There is nothing else to review."
+    assert flash_message(page) == "Saved. There is nothing else to review."
     assert office_site.service.minutes(VOLUNTEER) == 120, "from ten, not from nine"
-    settled = office_site.open().get(path)
-    assert "Approved" in settled.text
-    assert settled.click("View the resulting back-entry").request.path.startswith(
+    decided_page = office_site.open().get(path)
+    assert "Approved" in decided_page.text
+    assert decided_page.click("View the resulting back-entry").request.path.startswith(
         "/office/back-entries"
     )
 
 
 def test_page_shows_the_current_entry_with_its_explanation(office_site: OfficeSite) -> None:
-    page = office_site.open().get(asked(office_site, journal_id=attended(office_site), text=SCRIPT))
+    page = office_site.open().get(
+        file_request(office_site, journal_id=credit_attendance(office_site), text=SCRIPT)
+    )
     assert "60 minutes credited" in page.text
     assert SCRIPT not in page.text
     assert SCRIPT in page.html.select_one("dl").text
 
 
 def test_invalid_times_stay_in_the_form(office_site: OfficeSite) -> None:
-    path = asked(office_site)
+    path = file_request(office_site)
     check(office_site, path.rpartition("/")[2])
     page = submit(
         find_form(office_site.open().get(path), "decision"),
@@ -73,7 +79,7 @@ def test_invalid_times_stay_in_the_form(office_site: OfficeSite) -> None:
 
 
 def test_owner_cannot_check_or_decide(office_site: OfficeSite) -> None:
-    path = asked(office_site)
+    path = file_request(office_site)
     page = office_site.open(VOLUNTEER).get(path)
     assert "You cannot make this decision" in page.text
     check(office_site, path.rpartition("/")[2])

@@ -25,15 +25,17 @@ def key(office_api: OfficeApi) -> str:
     return str(office_api.file().json["back_entry_id"])
 
 
-def stored(office_api: OfficeApi) -> tuple[int, int, int]:
+def stored_counts(office_api: OfficeApi) -> tuple[int, int, int]:
     """Files, their parts, and files that pend."""
     names = ("proofs.files", "proofs.chunks", "proofs.pending")
-    files, parts, pending = (office_api.service.database[one].count_documents({}) for one in names)
+    files, parts, pending = (
+        office_api.service.database[collection].count_documents({}) for collection in names
+    )
     return files, parts, pending
 
 
 @pytest.mark.parametrize(
-    ("data", "name", "said", "kind"),
+    ("data", "name", "content_type", "kind"),
     [
         (PDF, "名单.pdf", PDF_TYPE, PDF_TYPE),
         (PNG, "photo.PNG", PNG_TYPE, PNG_TYPE),
@@ -43,23 +45,23 @@ def stored(office_api: OfficeApi) -> tuple[int, int, int]:
     ],
 )
 def test_proof_is_returned_unchanged_as_a_download(
-    office_api: OfficeApi, key: str, data: bytes, name: str, said: str, kind: str
+    office_api: OfficeApi, key: str, data: bytes, name: str, content_type: str, kind: str
 ) -> None:
-    answer = office_api.upload_proof(key, data, name, said)
-    assert answer.status_code == 200, answer.json
-    told = {"kind": kind, "bytes": len(data), "sha256": hashlib.sha256(data).hexdigest()}
-    assert answer.json["proof"].items() >= told.items()
-    found = office_api.request("GET", f"back-entries/{key}/proof", by=office_api.approver)
-    assert (found.data, found.mimetype) == (data, kind)
-    assert found.headers["Content-Disposition"].startswith(f'attachment; filename="proof-{key}.')
-    assert found.headers["X-Content-Type-Options"] == "nosniff"
-    assert "sandbox" in found.headers["Content-Security-Policy"]
-    assert found.headers["Cache-Control"] == "no-store"
-    assert stored(office_api) == (1, 1, 0)
+    response = office_api.upload_proof(key, data, name, content_type)
+    assert response.status_code == 200, response.json
+    expected = {"kind": kind, "bytes": len(data), "sha256": hashlib.sha256(data).hexdigest()}
+    assert response.json["proof"].items() >= expected.items()
+    download = office_api.request("GET", f"back-entries/{key}/proof", by=office_api.approver)
+    assert (download.data, download.mimetype) == (data, kind)
+    assert download.headers["Content-Disposition"].startswith(f'attachment; filename="proof-{key}.')
+    assert download.headers["X-Content-Type-Options"] == "nosniff"
+    assert "sandbox" in download.headers["Content-Security-Policy"]
+    assert download.headers["Cache-Control"] == "no-store"
+    assert stored_counts(office_api) == (1, 1, 0)
 
 
 @pytest.mark.parametrize(
-    ("data", "name", "said"),
+    ("data", "name", "content_type"),
     [
         (PNG, "list.pdf", PDF_TYPE),
         (PDF, "photo.png", PNG_TYPE),
@@ -74,13 +76,13 @@ def test_proof_is_returned_unchanged_as_a_download(
     ],
 )
 def test_file_that_does_not_match_its_declared_type_is_refused(
-    office_api: OfficeApi, key: str, data: bytes, name: str, said: str
+    office_api: OfficeApi, key: str, data: bytes, name: str, content_type: str
 ) -> None:
-    answer = office_api.upload_proof(key, data, name, said)
-    assert (answer.status_code, answer.json["type"]) == (422, "/problems/proof-kind-wrong")
-    assert answer.json["errors"][0]["field"] == "file"
-    assert "PDF, JPEG, PNG, HEIC or WebP" in answer.json["detail"]
-    assert stored(office_api) == (0, 0, 0)
+    response = office_api.upload_proof(key, data, name, content_type)
+    assert (response.status_code, response.json["type"]) == (422, "/problems/proof-kind-wrong")
+    assert response.json["errors"][0]["field"] == "file"
+    assert "PDF, JPEG, PNG, HEIC or WebP" in response.json["detail"]
+    assert stored_counts(office_api) == (0, 0, 0)
     assert (
         office_api.request("GET", f"back-entries/{key}", by=office_api.filer).json["proof"] is None
     )
@@ -88,13 +90,16 @@ def test_file_that_does_not_match_its_declared_type_is_refused(
 
 def test_proof_size_is_limited_to_ten_megabytes(office_api: OfficeApi, key: str) -> None:
     full = PDF.ljust(MAX_BYTES, b" ")
-    answer = office_api.upload_proof(key, full + b" ")
-    assert (answer.status_code, (answer.json or {})["type"]) == (413, "/problems/proof-too-large")
-    assert "10 MB" in answer.json["detail"]
-    assert stored(office_api) == (0, 0, 0)
+    response = office_api.upload_proof(key, full + b" ")
+    assert (response.status_code, (response.json or {})["type"]) == (
+        413,
+        "/problems/proof-too-large",
+    )
+    assert "10 MB" in response.json["detail"]
+    assert stored_counts(office_api) == (0, 0, 0)
     assert office_api.upload_proof(key, full).json["proof"]["bytes"] == MAX_BYTES
-    found = office_api.request("GET", f"back-entries/{key}/proof", by=office_api.filer)
-    assert hashlib.sha256(found.data).digest() == hashlib.sha256(full).digest()
+    download = office_api.request("GET", f"back-entries/{key}/proof", by=office_api.filer)
+    assert hashlib.sha256(download.data).digest() == hashlib.sha256(full).digest()
 
 
 @pytest.mark.parametrize(("kind", "padding"), [("HEIC", 0), ("JPEG", 2 * MAX_BYTES)])
@@ -108,7 +113,7 @@ def test_a_phone_photo_is_stored_as_a_small_jpeg(office_api, key, kind, padding)
     assert proof["sha256"] == hashlib.sha256(saved.data).hexdigest()
 
 
-class Endless:
+class HugeBody:
     """A body of two gigabytes that says how much of it was read."""
 
     length = 2 * 1024**3
@@ -128,33 +133,36 @@ class Endless:
 
 
 def test_two_gigabytes_are_refused_before_they_are_read(office_api: OfficeApi, key: str) -> None:
-    body: Any = Endless()
-    answer = office_api.api.post(
+    body: Any = HugeBody()
+    response = office_api.api.post(
         f"/api/v1/back-entries/{key}/proof",
-        environ_overrides={"wsgi.input": body, "CONTENT_LENGTH": str(Endless.length)},
+        environ_overrides={"wsgi.input": body, "CONTENT_LENGTH": str(HugeBody.length)},
         content_type="multipart/form-data; boundary=x",
         headers=office_api.filer,
     )
-    assert (answer.status_code, (answer.json or {})["type"]) == (413, "/problems/proof-too-large")
+    assert (response.status_code, (response.json or {})["type"]) == (
+        413,
+        "/problems/proof-too-large",
+    )
     assert body.read_bytes < 1024 * 1024
-    assert stored(office_api) == (0, 0, 0)
+    assert stored_counts(office_api) == (0, 0, 0)
 
 
 def test_other_routes_keep_the_smaller_body_limit(office_api: OfficeApi) -> None:
-    answer = office_api.file(reason="x" * 2_000_000)
-    assert answer.status_code == 413
+    response = office_api.file(reason="x" * 2_000_000)
+    assert response.status_code == 413
 
 
 @pytest.mark.parametrize("form", [{}, {"file": "a mere text"}])
 def test_upload_without_a_file_is_refused(office_api: OfficeApi, key: str, form: Any) -> None:
-    answer = office_api.api.post(
+    response = office_api.api.post(
         f"/api/v1/back-entries/{key}/proof",
         data=form,
         content_type="multipart/form-data",
         headers=office_api.filer,
     )
-    assert answer.status_code == 422
-    assert (answer.json or {})["errors"][0]["field"] == "file"
+    assert response.status_code == 422
+    assert (response.json or {})["errors"][0]["field"] == "file"
 
 
 def test_only_the_filer_uploads_and_only_staff_in_scope_download(
@@ -177,42 +185,42 @@ def test_identical_upload_changes_nothing_and_a_new_file_replaces_the_proof(
 ) -> None:
     first = office_api.upload_proof(key).json
     assert office_api.upload_proof(key).json == first
-    assert stored(office_api) == (1, 1, 0)
+    assert stored_counts(office_api) == (1, 1, 0)
     office_api.upload_proof(key, PNG, "photo.png", PNG_TYPE)
-    assert stored(office_api) == (2, 2, 1), "the first one pends now"
+    assert stored_counts(office_api) == (2, 2, 1), "the first one pends now"
     office_api.service.clock.advance(hours=2)
     clear_proofs(context=office_api.service.context)
-    assert stored(office_api) == (1, 1, 0)
+    assert stored_counts(office_api) == (1, 1, 0)
     late = office_api.headers_for(FILER, *ORGANISER)
     assert office_api.request("GET", f"back-entries/{key}/proof", by=late).data == PNG
 
 
 def test_files_orphaned_by_a_crash_are_deleted(office_api: OfficeApi, key: str) -> None:
     store, clock = office_api.service.store, office_api.service.clock
-    facts = {"sha256": "0" * 64, "proves": key}
-    store.proofs.save(PDF, facts, clock.now)  # … and it died before it could name it
-    half = store.proofs.save(PDF.ljust(700_000), facts, clock.now)
+    metadata = {"sha256": "0" * 64, "proves": key}
+    store.proofs.save(PDF, metadata, clock.now)  # … and it died before it could name it
+    half = store.proofs.save(PDF.ljust(700_000), metadata, clock.now)
     office_api.service.database["proofs.files"].delete_one({"_id": half})  # … or amid its parts
-    assert stored(office_api) == (1, 4, 2)
+    assert stored_counts(office_api) == (1, 4, 2)
     assert clear_proofs(context=context_of(store, clock)) == 0, "they may still be on their way"
     clock.now += timedelta(hours=2)
     clear_proofs(context=context_of(store, clock))
-    assert stored(office_api) == (0, 0, 0)
+    assert stored_counts(office_api) == (0, 0, 0)
 
 
 def test_upload_is_deleted_if_the_back_entry_was_withdrawn_meanwhile(
     office_api: OfficeApi, key: str, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     """It was withdrawn while the file was on its way."""
-    keep = Proofs.save
+    save_proof = Proofs.save
 
-    def meanwhile(self: Proofs, *args: Any) -> Any:
+    def withdraw_then_save(self: Proofs, *args: Any) -> Any:
         office_api.request("POST", f"back-entries/{key}/withdraw", by=office_api.filer)
-        return keep(self, *args)
+        return save_proof(self, *args)
 
-    monkeypatch.setattr(Proofs, "save", meanwhile)
+    monkeypatch.setattr(Proofs, "save", withdraw_then_save)
     assert office_api.upload_proof(key).json["type"] == "/problems/settled"
-    assert stored(office_api) == (0, 0, 0)
+    assert stored_counts(office_api) == (0, 0, 0)
 
 
 def test_linked_proof_is_never_deleted(office_api: OfficeApi, key: str) -> None:
@@ -223,7 +231,7 @@ def test_linked_proof_is_never_deleted(office_api: OfficeApi, key: str) -> None:
     )
     office_api.service.clock.advance(hours=2)
     clear_proofs(context=office_api.service.context)
-    assert stored(office_api) == (1, 1, 0)
+    assert stored_counts(office_api) == (1, 1, 0)
 
 
 def test_proof_is_encrypted_and_readable_after_key_rotation(
@@ -231,14 +239,16 @@ def test_proof_is_encrypted_and_readable_after_key_rotation(
 ) -> None:
     office_api.upload_proof(key, PDF, "list.pdf", PDF_TYPE)
     database = office_api.service.database
-    assert PDF not in b"".join(one["data"] for one in database["proofs.chunks"].find())
+    assert PDF not in b"".join(chunk["data"] for chunk in database["proofs.chunks"].find())
     first, second = SETTINGS.master_keys, {2: b"n" * 32}
     assert Proofs(database, {**first, **second}).renew_keys() == 1
     [file] = database["proofs.files"].find()
     assert b"".join(Proofs(database, second).read(file["_id"])) == PDF
 
 
-def test_unencrypted_proof_of_the_first_release_is_encrypted_later(office_api: OfficeApi, key: str) -> None:
+def test_unencrypted_proof_of_the_first_release_is_encrypted_later(
+    office_api: OfficeApi, key: str
+) -> None:
     office_api.upload_proof(key, PDF, "list.pdf", PDF_TYPE)
     store, database = office_api.service.store, office_api.service.database
     [file] = database["proofs.files"].find()
@@ -254,8 +264,8 @@ def test_unencrypted_proof_of_the_first_release_is_encrypted_later(office_api: O
     assert [encrypt_proofs(context=context_of(store, clock)) for _ in range(2)] == [1, 0]
     clock.now += timedelta(hours=2)
     clear_proofs(context=context_of(store, clock))
-    assert stored(office_api) == (1, 1, 0)
-    assert PDF not in b"".join(one["data"] for one in database["proofs.chunks"].find())
+    assert stored_counts(office_api) == (1, 1, 0)
+    assert PDF not in b"".join(chunk["data"] for chunk in database["proofs.chunks"].find())
     assert (
         office_api.request("GET", f"back-entries/{key}/proof", by=office_api.approver).data == PDF
     )

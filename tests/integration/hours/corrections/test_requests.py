@@ -12,11 +12,11 @@ import pytest
 from tests.integration.hours.access_matrix.callers import VOLUNTEER
 from tests.integration.hours.corrections.requests import (
     accepted,
-    ask,
-    attended,
     check,
+    credit_attendance,
     decide,
-    told,
+    outbox_events,
+    request_correction,
 )
 from tests.integration.hours.office_api import (
     APPROVER,
@@ -27,22 +27,22 @@ from tests.integration.hours.office_api import (
     PNG,
     SHIFT,
     OfficeApi,
-    keep,
+    replicate_activity,
 )
 from tests.unit.hours.attendances import at
 
 
-def problem(answer: Any) -> tuple[int, str]:
-    return answer.status_code, answer.json["type"].removeprefix("/problems/")
+def problem(response: Any) -> tuple[int, str]:
+    return response.status_code, response.json["type"].removeprefix("/problems/")
 
 
 def test_order_67_articles_12_and_13_each_step_publishes_an_event(office_api: OfficeApi) -> None:
-    line = attended(office_api)
-    key = ask(office_api, journal_id=line).json["correction_id"]
+    line = credit_attendance(office_api)
+    key = request_correction(office_api, journal_id=line).json["correction_id"]
     check(office_api, key)
-    answer = decide(office_api, key)
-    assert (answer.status_code, answer.json["status"]) == (200, "accepted")
-    kinds = [(kind, data["volunteer_id"]) for kind, data in told(office_api)]
+    response = decide(office_api, key)
+    assert (response.status_code, response.json["status"]) == (200, "accepted")
+    kinds = [(kind, data["volunteer_id"]) for kind, data in outbox_events(office_api)]
     assert kinds == [
         ("correction_filed", VOLUNTEER),
         ("correction_requested", FILER),
@@ -55,9 +55,9 @@ def test_order_67_articles_12_and_13_each_step_publishes_an_event(office_api: Of
 def test_accepted_request_asks_the_activities_service_to_correct_the_attendance(
     office_api: OfficeApi,
 ) -> None:
-    line = attended(office_api)
+    line = credit_attendance(office_api)
     request = accepted(office_api, journal_id=line)
-    [data] = [data for kind, data in told(office_api) if kind == "correction_accepted"]
+    [data] = [data for kind, data in outbox_events(office_api) if kind == "correction_accepted"]
     assert data["attendance_id"] == line.rpartition("-")[0]
     assert (data["correction_id"], data["decided_by"]) == (request["correction_id"], APPROVER)
     assert (data["check_in_at"], data["check_out_at"]) == (
@@ -83,14 +83,14 @@ def test_accepted_request_without_an_attendance_becomes_a_back_entry(office_api:
     proof = office_api.request("GET", f"{path}/proof", by=office_api.filer)
     assert (proof.text, proof.mimetype) == ("名单上有她的签名", "text/plain")
     assert proof.headers["Content-Disposition"].startswith("attachment")
-    assert not [kind for kind, _ in told(office_api) if kind == "correction_accepted"]
+    assert not [kind for kind, _ in outbox_events(office_api) if kind == "correction_accepted"]
     office_api.service.recount()
 
 
 def test_request_file_becomes_the_back_entrys_proof(office_api: OfficeApi) -> None:
-    key = ask(office_api, shift_id=SHIFT).json["correction_id"]
+    key = request_correction(office_api, shift_id=SHIFT).json["correction_id"]
     sent = office_api.upload_proof(
-        key, PNG, "me.png", "image/png", by=office_api.volunteer, among="corrections"
+        key, PNG, "me.png", "image/png", by=office_api.volunteer, collection="corrections"
     )
     assert sent.json["proof"]["kind"] == "image/png"
     assert office_api.request("GET", f"corrections/{key}/proof", by=office_api.checker).data == PNG
@@ -104,16 +104,18 @@ def test_accepted_request_replaces_an_existing_back_entry(office_api: OfficeApi)
     office_api.approve(key)
     request = accepted(office_api, journal_id=f"{key}-000")
     assert office_api.service.minutes(VOLUNTEER) == 180
-    kinds = [(one["attendance_id"], one["kind"]) for one in office_api.service.journals()]
+    kinds = [
+        (journal["attendance_id"], journal["kind"]) for journal in office_api.service.journals()
+    ]
     new = request["back_entry_id"]
     assert sorted(kinds) == sorted([(key, "credit"), (key, "reversal"), (new, "credit")])
-    mine = office_api.request("GET", "hours/me", by=office_api.volunteer).json
-    assert (mine["back_minutes"], mine["attendances"]) == (180, 1)
+    own = office_api.request("GET", "hours/me", by=office_api.volunteer).json
+    assert (own["back_minutes"], own["attendances"]) == (180, 1)
     office_api.service.recount()
 
 
 def test_accepted_request_restores_reversed_hours(office_api: OfficeApi) -> None:
-    line = attended(office_api)
+    line = credit_attendance(office_api)
     reverse = f"journals/{line}/reverse"
     assert (
         office_api.request(
@@ -129,10 +131,10 @@ def test_accepted_request_restores_reversed_hours(office_api: OfficeApi) -> None
 
 
 def test_approver_can_accept_different_times(office_api: OfficeApi) -> None:
-    key = ask(office_api, shift_id=SHIFT).json["correction_id"]
+    key = request_correction(office_api, shift_id=SHIFT).json["correction_id"]
     check(office_api, key)
-    answer = decide(office_api, key, check_out_at=at("10:00").isoformat())
-    assert answer.json["check_out_at"] == "2026-05-03T02:00:00.000+00:00"
+    response = decide(office_api, key, check_out_at=at("10:00").isoformat())
+    assert response.json["check_out_at"] == "2026-05-03T02:00:00.000+00:00"
     assert office_api.service.minutes(VOLUNTEER) == 60
     late = decide(office_api, key)
     assert problem(late) == (409, "settled")
@@ -141,12 +143,12 @@ def test_approver_can_accept_different_times(office_api: OfficeApi) -> None:
 def test_declined_request_changes_nothing_and_can_be_refiled(
     office_api: OfficeApi,
 ) -> None:
-    key = ask(office_api, shift_id=SHIFT).json["correction_id"]
+    key = request_correction(office_api, shift_id=SHIFT).json["correction_id"]
     check(office_api, key, "名单上没有她")
     assert decide(office_api, key, "decline").json["status"] == "declined"
-    assert told(office_api)[-1][1]["verdict"] == "declined"
+    assert outbox_events(office_api)[-1][1]["verdict"] == "declined"
     assert not office_api.service.journals()
-    assert ask(office_api, shift_id=SHIFT).json["correction_id"] != key
+    assert request_correction(office_api, shift_id=SHIFT).json["correction_id"] != key
 
 
 @pytest.mark.parametrize(
@@ -161,7 +163,7 @@ def test_declined_request_changes_nothing_and_can_be_refiled(
 def test_checker_owner_and_unauthorised_staff_cannot_decide(
     office_api: OfficeApi, who: str, grants: list[tuple[str, str]], problem_: str
 ) -> None:
-    key = ask(office_api, shift_id=SHIFT).json["correction_id"]
+    key = request_correction(office_api, shift_id=SHIFT).json["correction_id"]
     check(office_api, key)
     assert problem(decide(office_api, key, by=office_api.headers_for(who, *grants))) == (
         403,
@@ -171,7 +173,7 @@ def test_checker_owner_and_unauthorised_staff_cannot_decide(
 
 
 def test_owner_cannot_check_and_decision_requires_a_check(office_api: OfficeApi) -> None:
-    key = ask(office_api, shift_id=SHIFT).json["correction_id"]
+    key = request_correction(office_api, shift_id=SHIFT).json["correction_id"]
     assert problem(check(office_api, key, by=office_api.headers_for(VOLUNTEER, *ORGANISER))) == (
         403,
         "own-hours",
@@ -182,32 +184,43 @@ def test_owner_cannot_check_and_decision_requires_a_check(office_api: OfficeApi)
 
 
 def test_request_must_name_either_an_own_entry_or_a_shift(office_api: OfficeApi) -> None:
-    line = attended(office_api)
+    line = credit_attendance(office_api)
     other = office_api.headers_for("9" * 24)
-    assert problem(ask(office_api, journal_id=line, by=other)) == (404, "no-such-journal")
-    assert problem(ask(office_api, shift_id=SHIFT)) == (409, "something-stands")
-    assert problem(ask(office_api, shift_id="9" * 24)) == (404, "no-such-shift")
-    assert problem(ask(office_api)) == (422, "either-line-or-shift")
-    assert problem(ask(office_api, shift_id=SHIFT, journal_id=line)) == (
+    assert problem(request_correction(office_api, journal_id=line, by=other)) == (
+        404,
+        "no-such-journal",
+    )
+    assert problem(request_correction(office_api, shift_id=SHIFT)) == (409, "something-stands")
+    assert problem(request_correction(office_api, shift_id="9" * 24)) == (404, "no-such-shift")
+    assert problem(request_correction(office_api)) == (422, "either-line-or-shift")
+    assert problem(request_correction(office_api, shift_id=SHIFT, journal_id=line)) == (
         422,
         "either-line-or-shift",
     )
     same = {"check_in_at": at("10:00").isoformat(), "check_out_at": at("11:00").isoformat()}
-    assert problem(ask(office_api, journal_id=line, **same)) == (409, "nothing-to-correct")
+    assert problem(request_correction(office_api, journal_id=line, **same)) == (
+        409,
+        "nothing-to-correct",
+    )
 
 
 def test_volunteer_has_one_open_request_per_shift(office_api: OfficeApi) -> None:
     with ThreadPoolExecutor(6) as threads:
-        answers = list(threads.map(lambda _: ask(office_api, shift_id=SHIFT).json, range(6)))
-    [key] = {one["correction_id"] for one in answers}
+        responses = list(
+            threads.map(lambda _: request_correction(office_api, shift_id=SHIFT).json, range(6))
+        )
+    [key] = {response["correction_id"] for response in responses}
     other = {"check_out_at": at("11:00").isoformat()}
-    assert problem(ask(office_api, shift_id=SHIFT, **other)) == (409, "correction-waits")
+    assert problem(request_correction(office_api, shift_id=SHIFT, **other)) == (
+        409,
+        "correction-waits",
+    )
     withdraw = f"corrections/{key}/withdraw"
     assert problem(office_api.request("POST", withdraw, by=office_api.checker))[0] == 403
     assert (
         office_api.request("POST", withdraw, by=office_api.volunteer).json["status"] == "withdrawn"
     )
-    assert ask(office_api, shift_id=SHIFT, **other).status_code == 201
+    assert request_correction(office_api, shift_id=SHIFT, **other).status_code == 201
     assert problem(check(office_api, key)) == (409, "settled")
 
 
@@ -215,7 +228,7 @@ def test_pending_back_entry_blocks_accepting_a_request(office_api: OfficeApi) ->
     office_api.file_with_proof(
         check_in_at=at("09:00").isoformat(), check_out_at=at("12:00").isoformat()
     )
-    key = ask(office_api, shift_id=SHIFT).json["correction_id"]
+    key = request_correction(office_api, shift_id=SHIFT).json["correction_id"]
     check(office_api, key)
     assert problem(decide(office_api, key)) == (409, "back-entry-waits")
     assert (
@@ -225,23 +238,23 @@ def test_pending_back_entry_blocks_accepting_a_request(office_api: OfficeApi) ->
 
 
 def test_concurrent_decisions_credit_once(office_api: OfficeApi) -> None:
-    key = ask(office_api, shift_id=SHIFT).json["correction_id"]
+    key = request_correction(office_api, shift_id=SHIFT).json["correction_id"]
     check(office_api, key)
     with ThreadPoolExecutor(6) as threads:
-        found = sorted(threads.map(lambda _: decide(office_api, key).status_code, range(6)))
-    assert found == [200] + [409] * 5
+        statuses = sorted(threads.map(lambda _: decide(office_api, key).status_code, range(6)))
+    assert statuses == [200] + [409] * 5
     assert office_api.service.minutes(VOLUNTEER) == 180
     office_api.service.recount()
 
 
 def test_owner_checker_and_approver_each_see_their_list(office_api: OfficeApi) -> None:
-    key = ask(office_api, shift_id=SHIFT).json["correction_id"]
-    mine = office_api.request("GET", "corrections/me", by=office_api.volunteer).json["items"]
-    assert [one["correction_id"] for one in mine] == [key]
+    key = request_correction(office_api, shift_id=SHIFT).json["correction_id"]
+    own = office_api.request("GET", "corrections/me", by=office_api.volunteer).json["items"]
+    assert [item["correction_id"] for item in own] == [key]
     open_ = office_api.request("GET", "corrections?status=filed", by=office_api.checker).json[
         "items"
     ]
-    assert [one["names"][VOLUNTEER] for one in open_] == ["王秀英"]
+    assert [item["names"][VOLUNTEER] for item in open_] == ["王秀英"]
     waiting = "corrections?waiting=true"
     assert office_api.request("GET", waiting, by=office_api.approver).json["items"] == []
     check(office_api, key)
@@ -252,6 +265,6 @@ def test_owner_checker_and_approver_each_see_their_list(office_api: OfficeApi) -
 
 
 def test_request_for_a_running_shift_is_refused(office_api: OfficeApi) -> None:
-    keep(office_api.service, status="published", revision=2)
+    replicate_activity(office_api.service, status="published", revision=2)
     office_api.service.clock.now = at("10:00")
-    assert problem(ask(office_api, shift_id=SHIFT)) == (409, "not-ended-yet")
+    assert problem(request_correction(office_api, shift_id=SHIFT)) == (409, "not-ended-yet")

@@ -17,13 +17,13 @@ Reverse = Callable[..., TestResponse]
 @pytest.fixture
 def reverse(api: FlaskClient, bearer: Callable[..., dict[str, str]]) -> Reverse:
     """Reverse a journal as a coordinator of its organisation, or as ``headers`` say."""
-    usual = bearer("b" * 24, [("coordinator", f"/{ORGANISATION}/")], "en")
+    defaults = bearer("b" * 24, [("coordinator", f"/{ORGANISATION}/")], "en")
 
     def post(journal_id: str, reason: Any = "不在现场", **headers: str) -> TestResponse:
         return api.post(
             f"/api/v1/journals/{journal_id}/reverse",
             json={"reason": reason},
-            headers={**usual, **headers},
+            headers={**defaults, **headers},
         )
 
     return post
@@ -38,9 +38,9 @@ def test_reversal_deducts_the_minutes_and_records_the_reason(
 ) -> None:
     service.credit(attendance())
     before = service.database["journals"].find_one({"kind": "credit"})
-    answer = reverse(credit_of(service))
-    assert answer.status_code == 201
-    line = answer.get_json()
+    response = reverse(credit_of(service))
+    assert response.status_code == 201
+    line = response.get_json()
     assert (line["kind"], line["minutes"], line["reason"]) == ("reversal", -148, "不在现场")
     assert line["explanation"] == "148 minutes reversed: 不在现场"
     assert service.minutes(VOLUNTEER) == 0
@@ -78,14 +78,16 @@ def test_only_a_newer_revision_restores_a_reversed_credit(
     service.recount()
 
 
-def test_overlapping_minutes_go_to_the_other_attendance(service: HoursService, reverse: Reverse) -> None:
+def test_overlapping_minutes_go_to_the_other_attendance(
+    service: HoursService, reverse: Reverse
+) -> None:
     service.credit(attendance("09:00", "11:30", name="early"))
     service.credit(attendance("10:00", "12:00", ("10:00", "12:00"), name="late"))
     assert service.minutes(VOLUNTEER) == 180
     assert reverse(credit_of(service, "early")).status_code == 201
     assert service.minutes(VOLUNTEER) == 120
-    told = {event["data"]["minutes"] for event in service.events("hours_corrected")}
-    assert told == {0, 120}
+    published = {event["data"]["minutes"] for event in service.events("hours_corrected")}
+    assert published == {0, 120}
     service.recount()
 
 
@@ -106,7 +108,9 @@ def test_retry_returns_the_first_response(service: HoursService, reverse: Revers
     assert service.recount().journals == 2
 
 
-def test_reversals_and_void_credits_cannot_be_reversed(service: HoursService, reverse: Reverse) -> None:
+def test_reversals_and_void_credits_cannot_be_reversed(
+    service: HoursService, reverse: Reverse
+) -> None:
     service.credit(attendance())
     reverse(credit_of(service))
     assert reverse(credit_of(service, entry=1)).get_json()["type"] == "/problems/not-a-credit"
@@ -118,34 +122,32 @@ def test_administrator_cannot_reverse_own_hours(
     service: HoursService, reverse: Reverse, bearer: Callable[..., dict[str, str]]
 ) -> None:
     service.credit(attendance())
-    answer = reverse(credit_of(service), **bearer(VOLUNTEER, [("administrator", "/")]))
-    assert (answer.status_code, answer.get_json()["type"]) == (403, "/problems/own-hours")
+    response = reverse(credit_of(service), **bearer(VOLUNTEER, [("administrator", "/")]))
+    assert (response.status_code, response.get_json()["type"]) == (403, "/problems/own-hours")
     assert service.minutes(VOLUNTEER) == 148
 
 
 def test_concurrent_reversals_write_once(service: HoursService, reverse: Reverse) -> None:
     service.credit(attendance())
     with ThreadPoolExecutor(8) as threads:
-        answers = list(threads.map(lambda _: reverse(credit_of(service)).status_code, range(8)))
-    assert sorted(answers) == [201] + [409] * 7
+        responses = list(threads.map(lambda _: reverse(credit_of(service)).status_code, range(8)))
+    assert sorted(responses) == [201] + [409] * 7
     service.recount()
 
 
 @pytest.mark.parametrize("reason", [None, "", " ", "x", 5, {"$ne": None}, ["a"], "长" * 501])
 def test_a_reason_is_needed(service: HoursService, reverse: Reverse, reason: Any) -> None:
     service.credit(attendance())
-    answer = reverse(credit_of(service), reason)
-    assert answer.status_code == 422
-    assert answer.get_json()["errors"][0]["field"] == "reason"
+    response = reverse(credit_of(service), reason)
+    assert response.status_code == 422
+    assert response.get_json()["errors"][0]["field"] == "reason"
     assert service.minutes(VOLUNTEER) == 148
 
 
-def test_credit_moved_by_weeks_can_be_reversed(
-    service: HoursService, reverse: Reverse
-) -> None:
+def test_credit_moved_by_weeks_can_be_reversed(service: HoursService, reverse: Reverse) -> None:
     service.credit(attendance())
     service.credit(attendance(day=20, revision=2))
     assert reverse(credit_of(service, entry=2)).status_code == 201
     assert service.minutes(VOLUNTEER) == 0
-    assert [one["kind"] for one in service.journals()] == ["credit", "reversal"] * 2
+    assert [journal["kind"] for journal in service.journals()] == ["credit", "reversal"] * 2
     service.recount()

@@ -8,7 +8,7 @@ from tests.integration.hours.volunteer_site import VolunteerSite
 from tests.unit.hours.attendances import at
 
 
-def asking(site: VolunteerSite, **more: str) -> Any:
+def filled_form(site: VolunteerSite, **more: str) -> Any:
     """The form about a line of hers, filled in."""
     line = site.serve("10:00", "11:00")
     form = site.open().get(f"/my/corrections/new?journal_id={line}").forms[0]
@@ -33,7 +33,7 @@ def test_form_is_prefilled_with_the_recorded_times(site: VolunteerSite) -> None:
 
 
 def test_volunteer_files_a_request_with_a_proof(site: VolunteerSite) -> None:
-    form = asking(site)
+    form = filled_form(site)
     form["file"] = ("名单.png", PNG, "image/png")
     page = form.submit().follow()
     assert "申请已提交" in page.text
@@ -47,7 +47,7 @@ def test_volunteer_files_a_request_with_a_proof(site: VolunteerSite) -> None:
 
 
 def test_invalid_file_saves_nothing_and_keeps_the_input(site: VolunteerSite) -> None:
-    form = asking(site)
+    form = filled_form(site)
     form["file"] = ("page.html", b"<script>", "text/html")
     page = form.submit(status=422)
     assert page.forms[0]["text"].value.strip() == "九点就到了，排队到十点"
@@ -56,21 +56,21 @@ def test_invalid_file_saves_nothing_and_keeps_the_input(site: VolunteerSite) -> 
 
 
 def test_errors_appear_beside_their_fields(site: VolunteerSite) -> None:
-    page = asking(site, check_out_at="2026-05-03T08:00").submit(status=422)
+    page = filled_form(site, check_out_at="2026-05-03T08:00").submit(status=422)
     assert page.html.select_one("#e-check_out_at").text == "结束时间必须晚于开始时间。"
     assert page.forms[0]["check_in_at"].value == "2026-05-03T09:00"
-    page = asking(site, text="").submit(status=422)
+    page = filled_form(site, text="").submit(status=422)
     assert page.html.select_one("#e-text").text == "必填，请填写。"
 
 
 def test_double_submit_creates_one_request(site: VolunteerSite) -> None:
-    form = asking(site)
+    form = filled_form(site)
     assert form.submit().location == form.submit().location
     assert site.service.database["corrections"].count_documents({}) == 1
 
 
 def test_withdrawn_request_accepts_no_proof(site: VolunteerSite) -> None:
-    page = asking(site).submit().follow()
+    page = filled_form(site).submit().follow()
     upload, withdraw = page.forms[0], page.forms[1]
     upload["file"] = ("a.png", PNG, "image/png")
     assert "下载证明" in upload.submit().follow().text
@@ -80,21 +80,21 @@ def test_withdrawn_request_accepts_no_proof(site: VolunteerSite) -> None:
 
 
 def test_other_volunteers_cannot_read_or_withdraw_a_request(site: VolunteerSite) -> None:
-    page = asking(site).submit().follow()
+    page = filled_form(site).submit().follow()
     path = page.request.path
     for end in ("", "/proof"):
         site.open(OTHER).get(path + end, status=403)
     other = site.open(OTHER)
-    mark = other.get("/my/corrections").html.select_one("meta[name=csrf]")["content"]
-    answer = other.post(f"{path}/withdraw", {"csrf": mark}, status="*")
-    assert answer.status_int == 403
+    csrf_token = other.get("/my/corrections").html.select_one("meta[name=csrf]")["content"]
+    response = other.post(f"{path}/withdraw", {"csrf": csrf_token}, status="*")
+    assert response.status_int == 403
     other_line = site.service.journals()[0]["_id"]
     other.get(f"/my/corrections/new?journal_id={other_line}", status=404)
     site.open().get("/my/corrections/new", status=422)
 
 
 def test_cross_site_form_is_refused(site: VolunteerSite) -> None:
-    form = asking(site)
+    form = filled_form(site)
     assert form.submit(headers={"Origin": "https://evil.test"}, status=403)
     form["csrf"] = "guess"
     assert form.submit(status=403)

@@ -54,7 +54,7 @@ def test_duplicate_event_changes_nothing(service: HoursService) -> None:
 
 def test_only_service_attendances_are_credited(service: HoursService) -> None:
     served = attendance(gives="service", team_ids=["m1"], revision=3)
-    learned, came = (attendance(name=one, gives=one) for one in ("training", "nothing"))
+    learned, came = (attendance(name=purpose, gives=purpose) for purpose in ("training", "nothing"))
     service.credit(learned, served, came, learned)
     [journal] = service.journals()
     assert journal["attendance_id"] == served["attendance_id"]
@@ -129,7 +129,7 @@ def test_invalid_events_do_not_block_the_rest_of_the_batch(service: HoursService
     long = attendance("09:00", "09:01", name="long", check_out_at=format_instant(at("33:01")))
     good = [attendance(name=f"good {n}", volunteer_id=f"v{n}") for n in range(5)]
     outcomes = service.deliver(*map(recorded, [*good[:2], wrong, *good[2:4], long, good[4]]))
-    assert [type(one) for one in outcomes] == [Done, Done, Poison, Done, Done, Poison, Done]
+    assert [type(outcome) for outcome in outcomes] == [Done, Done, Poison, Done, Done, Poison, Done]
     assert isinstance(outcomes[2], Poison)
     assert "before the check-in" in outcomes[2].reason
     assert service.recount().journals == 5
@@ -141,7 +141,7 @@ def test_revision_with_another_volunteer_is_rejected_alone(service: HoursService
     outcomes = service.deliver(
         *map(recorded, [attendance(name="a", volunteer_id="x"), stolen, attendance(name="b")])
     )
-    assert [type(one) for one in outcomes] == [Done, Poison, Done]
+    assert [type(outcome) for outcome in outcomes] == [Done, Poison, Done]
     assert service.minutes("thief") == 0
     service.recount()
 

@@ -9,20 +9,20 @@ from tests.integration.hours.service import HoursService
 from tests.unit.hours.attendances import VOLUNTEER, attendance, recorded
 
 
-def told(service: HoursService, revision: int, identified: bool) -> None:
+def set_identified(service: HoursService, revision: int, identified: bool) -> None:
     state = EXAMPLES["volunteers.volunteer_registered"] | {"volunteer_id": VOLUNTEER}
     service.replicate(VolunteerRegistered, state | {"revision": revision, "identified": identified})
 
 
 def test_hours_are_held_until_the_volunteer_is_identified(service: HoursService) -> None:
-    told(service, 1, identified=False)
+    set_identified(service, 1, identified=False)
     first = attendance("09:00", "11:00", identified=False)
     later = attendance("09:00", "11:00", name="2", day=1, identified=False)
     service.credit(first, later)
     service.credit(first)
     assert (service.minutes(VOLUNTEER), service.journals()) == (0, [])
     assert service.store.unidentified.minutes(VOLUNTEER) == 240
-    told(service, 2, identified=True)
+    set_identified(service, 2, identified=True)
     assert service.minutes(VOLUNTEER) == 240
     assert service.store.unidentified.minutes(VOLUNTEER) == 0
     service.credit(first)  # an event from before comes again
@@ -35,17 +35,17 @@ def test_the_latest_revision_counts_in_whatever_order(
     service: HoursService, known_first: bool
 ) -> None:
     if known_first:
-        told(service, 1, identified=False)
+        set_identified(service, 1, identified=False)
     void = attendance("09:00", "11:00", identified=False, void=True, revision=2)
     service.credit(void, attendance("09:00", "11:00", identified=False))
     service.credit(attendance("09:00", "10:00", name="2", day=1, identified=False))
-    told(service, 2, identified=True)
+    set_identified(service, 2, identified=True)
     assert service.minutes(VOLUNTEER) == 60
 
 
 def test_others_of_the_same_batch_are_credited_at_once(service: HoursService) -> None:
     other = "0e" * 12
-    hers = recorded(attendance("09:00", "10:00", identified=False))
-    its = recorded(attendance("09:00", "10:00", name="2", volunteer_id=other))
-    assert service.deliver(hers, its) == [Done(), Done()]
+    held = recorded(attendance("09:00", "10:00", identified=False))
+    credited = recorded(attendance("09:00", "10:00", name="2", volunteer_id=other))
+    assert service.deliver(held, credited) == [Done(), Done()]
     assert (service.minutes(VOLUNTEER), service.minutes(other)) == (0, 60)

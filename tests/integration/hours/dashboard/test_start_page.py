@@ -6,7 +6,7 @@ from zoneinfo import ZoneInfo
 from services.hours.anomalies.domain.detectors import Thresholds
 from services.hours.anomalies.operations import detect
 from tests.integration.hours.access_matrix.callers import COUNTY, TOWN
-from tests.integration.hours.corrections.requests import ask
+from tests.integration.hours.corrections.requests import request_correction
 from tests.integration.hours.office_api import CHECKER, FILER, SHIFT
 from tests.integration.hours.office_site import ORGANISERS, OfficeSite
 from tests.unit.hours.attendances import at
@@ -29,7 +29,7 @@ def test_start_page_says_when_there_are_no_tasks(office_site: OfficeSite) -> Non
 def test_each_task_count_links_to_its_list(office_site: OfficeSite) -> None:
     office_site.file_with_proof()
     office_site.serve("06:00", "20:00", shift=("06:00", "20:00"), name="long")
-    ask(office_site, shift_id=SHIFT)
+    request_correction(office_site, shift_id=SHIFT)
     line = office_site.serve(name="other", day=-1)
     body = {"journal_id": line, "reason": "当天没有看到她"}
     assert (
@@ -40,7 +40,7 @@ def test_each_task_count_links_to_its_list(office_site: OfficeSite) -> None:
     )
     browser = office_site.open()
     rows = browser.get("/office").html.select("ul[aria-labelledby=today] > li:not(.none)")
-    links = {one.a["href"]: one.strong.text for one in rows}
+    links = {item.a["href"]: item.strong.text for item in rows}
     assert set(links.values()) == {"1"}
     subjects = {href.split("?")[0].split("/")[2] for href in links}
     assert subjects == {"corrections", "approvals", "objections", "back-entries"}
@@ -50,7 +50,7 @@ def test_each_task_count_links_to_its_list(office_site: OfficeSite) -> None:
 
 def test_organiser_sees_only_organiser_tasks(office_site: OfficeSite) -> None:
     office_site.file_with_proof()
-    ask(office_site, shift_id=SHIFT)
+    request_correction(office_site, shift_id=SHIFT)
     page = office_site.open(FILER, ORGANISERS).get("/office")
     [link] = page.html.select("ul[aria-labelledby=today] a")
     assert link["href"].startswith("/office/corrections")
@@ -80,11 +80,11 @@ def test_charts_add_up_to_the_totals(office_site: OfficeSite) -> None:
     office_site.serve("13:00", "14:00", shift=("13:00", "14:00"), name="2", kind="teaching")
     office_site.serve("09:00", "10:00", name="3", day=31)
     page = office_site.open().get("/office", {"year": "2026"})
-    said = [one.text for one in page.html.select(".figures dd")]
-    assert said == ["4 h 28 min", "0 min", "3"]
+    figures = [element.text for element in page.html.select(".figures dd")]
+    assert figures == ["4 h 28 min", "0 min", "3"]
     pictures = {
-        one.caption.text: [row.text for row in one.select(".figure")]
-        for one in page.html.select("table.bars")
+        table.caption.text: [row.text for row in table.select(".figure")]
+        for table in page.html.select("table.bars")
     }
     assert pictures["Hours by month"] == ["3 h 28 min", "1 h"]
     assert pictures["Attendances by month"] == ["2", "1"]
@@ -106,12 +106,12 @@ def test_attendances_by_kind_match_the_accounts(office_site: OfficeSite) -> None
     office_site.serve("09:00", "10:00", name="c", day=1, revision=2, void=True, reason="误登")
     office_site.serve("09:00", "10:00", name="d", day=2, revision=1)
     office_site.serve("09:00", "10:30", name="d", day=2, revision=2)
-    [found] = office_site.service.store.services.totals_by_kind(2026, [TOWN])
+    [report] = office_site.service.store.services.totals_by_kind(2026, [TOWN])
     [month] = office_site.service.store.accounts.issued_totals(
         [TOWN], "2026-01", "2026-12", "month"
     )
-    assert (found["attendances"], found["minutes"]) == (month["attendances"], month["minutes"])
-    assert found["attendances"] == 2
+    assert (report["attendances"], report["minutes"]) == (month["attendances"], month["minutes"])
+    assert report["attendances"] == 2
 
 
 def test_open_findings_are_listed_as_tasks(office_site: OfficeSite) -> None:
@@ -121,8 +121,8 @@ def test_open_findings_are_listed_as_tasks(office_site: OfficeSite) -> None:
     limits = Thresholds(back_entries=3, unattended_people=3)
     detect(context=office_site.service.context, limits=limits)
     links = [
-        one["href"]
-        for one in office_site.open().get("/office").html.select("ul[aria-labelledby=today] a")
+        element["href"]
+        for element in office_site.open().get("/office").html.select("ul[aria-labelledby=today] a")
     ]
     assert "/office/findings" in links
 
@@ -130,8 +130,10 @@ def test_open_findings_are_listed_as_tasks(office_site: OfficeSite) -> None:
 def test_charts_are_cached_for_five_minutes(office_site: OfficeSite) -> None:
     def kinds() -> list[str]:
         page = office_site.open().get("/office?year=2026")
-        pictures = {one.caption.text: one for one in page.html.select("table.bars")}
-        return [one.text for one in pictures["Attendances by activity type"].select(".figure")]
+        pictures = {table.caption.text: table for table in page.html.select("table.bars")}
+        return [
+            element.text for element in pictures["Attendances by activity type"].select(".figure")
+        ]
 
     office_site.serve()
     assert kinds() == ["1"]

@@ -22,7 +22,9 @@ from tests.integration.hours.service import AT, HoursService, organisation, pers
 from tests.unit.hours.attendances import ZONE, attendance
 
 
-def held(service: HoursService, name: str, end: datetime, status: str = "ended") -> None:
+def replicate_activity(
+    service: HoursService, name: str, end: datetime, status: str = "ended"
+) -> None:
     """An activity of the town that ended then; she is in charge."""
     start = format_instant(end.replace(hour=end.hour - 2))
     data = {
@@ -54,11 +56,11 @@ def town(service: HoursService) -> HoursService:
 
 @pytest.fixture
 def due(api: FlaskClient, bearer: Any) -> Any:
-    def ask(language: str = "en") -> Any:
+    def get(language: str = "en") -> Any:
         headers = bearer(OTHER, [("coordinator", f"/{COUNTY}/")]) | {"Accept-Language": language}
         return api.get("/api/v1/duties", headers=headers).json
 
-    return ask
+    return get
 
 
 def remind(service: HoursService) -> list[dict[str, Any]]:
@@ -77,13 +79,13 @@ def remind(service: HoursService) -> list[dict[str, Any]]:
 def test_order_67_article_11(
     town: HoursService, due: Any, ended: tuple[int, int, int], last_day: str, days_off: str
 ) -> None:
-    held(town, "sweeping", datetime(*ended, 17, tzinfo=ZONE))
+    replicate_activity(town, "sweeping", datetime(*ended, 17, tzinfo=ZONE))
     town.clock.now = datetime(*ended, 18, tzinfo=ZONE)
-    found = due()
-    [one] = found["items"]
-    assert (one["kind"], one["turn"], one["person"]) == ("close_activity", "organiser", "王秀英")
-    assert (one["due"], one["working_days_left"]) == (last_day, 10), days_off
-    assert found["warning"] is None
+    deadlines = due()
+    [item] = deadlines["items"]
+    assert (item["kind"], item["turn"], item["person"]) == ("close_activity", "organiser", "王秀英")
+    assert (item["due"], item["working_days_left"]) == (last_day, 10), days_off
+    assert deadlines["warning"] is None
     town.clock.now = datetime.fromisoformat(last_day).replace(hour=23, tzinfo=ZONE)
     assert not due()["items"][0]["late"], "the last day is a day"
     town.clock.advance(minutes=90)
@@ -92,19 +94,21 @@ def test_order_67_article_11(
 
 
 def test_a_year_without_a_calendar_gives_a_warning(town: HoursService, due: Any) -> None:
-    held(town, "sweeping", datetime(2035, 2, 5, 17, tzinfo=ZONE))
+    replicate_activity(town, "sweeping", datetime(2035, 2, 5, 17, tzinfo=ZONE))
     town.clock.now = datetime(2035, 2, 5, 18, tzinfo=ZONE)
-    found = due("zh")
-    assert found["items"][0]["due"] == "2035-02-19", "plain weekdays"
-    assert "2035" in found["warning"]
-    assert "请升级系统" in found["warning"]
+    deadlines = due("zh")
+    assert deadlines["items"][0]["due"] == "2035-02-19", "plain weekdays"
+    assert "2035" in deadlines["warning"]
+    assert "请升级系统" in deadlines["warning"]
 
 
-def test_closed_cancelled_and_future_activities_have_no_deadline(town: HoursService, due: Any) -> None:
+def test_closed_cancelled_and_future_activities_have_no_deadline(
+    town: HoursService, due: Any
+) -> None:
     end = datetime(2026, 5, 3, 17, tzinfo=ZONE)
-    held(town, "closed", end, "closed")
-    held(town, "cancelled", end, "cancelled")
-    held(town, "later", datetime(2026, 6, 3, 17, tzinfo=ZONE), "published")
+    replicate_activity(town, "closed", end, "closed")
+    replicate_activity(town, "cancelled", end, "cancelled")
+    replicate_activity(town, "later", datetime(2026, 6, 3, 17, tzinfo=ZONE), "published")
     town.clock.now = datetime(2026, 5, 9, tzinfo=ZONE)
     assert due()["items"] == []
 
@@ -112,26 +116,24 @@ def test_closed_cancelled_and_future_activities_have_no_deadline(town: HoursServ
 def test_person_in_charge_is_reminded_once_before_and_once_after_the_deadline(
     town: HoursService, due: Any
 ) -> None:
-    held(town, "sweeping", datetime(2026, 11, 6, 17, tzinfo=ZONE))
+    replicate_activity(town, "sweeping", datetime(2026, 11, 6, 17, tzinfo=ZONE))
     town.clock.now = datetime(2026, 11, 16, 9, tzinfo=ZONE)
     assert remind(town) == [], "four working days are left"
     town.clock.now = datetime(2026, 11, 17, 9, tzinfo=ZONE)
     assert len(remind(town)) == len(remind(town)) == 1
     town.clock.now = datetime(2026, 11, 23, 9, tzinfo=ZONE)
     remind(town)
-    told = remind(town)
-    assert [one["_id"] for one in told] == [
+    reminders = remind(town)
+    assert [item["_id"] for item in reminders] == [
         "close_activity:sweeping:soon",
         "close_activity:sweeping:late",
     ]
-    assert {one["outbox"][0]["type"] for one in told} == {"hours.record_due"}
-    held(town, "sweeping", datetime(2026, 11, 6, 17, tzinfo=ZONE), "closed")
+    assert {item["outbox"][0]["type"] for item in reminders} == {"hours.record_due"}
+    replicate_activity(town, "sweeping", datetime(2026, 11, 6, 17, tzinfo=ZONE), "closed")
     assert due()["items"] == []
 
 
-def test_coordinators_tasks_are_listed_most_urgent_first(
-    town: HoursService, due: Any
-) -> None:
+def test_coordinators_tasks_are_listed_most_urgent_first(town: HoursService, due: Any) -> None:
     town.clock.now = datetime(2026, 5, 6, 9, tzinfo=ZONE)
     town.credit(attendance(volunteer_id=VOLUNTEER, organisation_id=TOWN, organisation_path=PATH))
     open_new_notices(context=town.context)
@@ -139,8 +141,8 @@ def test_coordinators_tasks_are_listed_most_urgent_first(
     by = Identity("f" * 24, "V0")
     town.replicate(volunteers.VolunteerRegistered, person(by.volunteer_id, PATH))
     file(OBJECTIONS, {"journal_id": line, "reason": "没有来"}, by=by, context=town.context)
-    held(town, "older", datetime(2026, 4, 3, 17, tzinfo=ZONE))
-    found = due()["items"]
-    assert [one["kind"] for one in found] == ["close_activity", "decide_objection"]
-    assert found[1]["title"] == "敬老院陪伴"
-    assert found[0]["late"]
+    replicate_activity(town, "older", datetime(2026, 4, 3, 17, tzinfo=ZONE))
+    deadlines = due()["items"]
+    assert [item["kind"] for item in deadlines] == ["close_activity", "decide_objection"]
+    assert deadlines[1]["title"] == "敬老院陪伴"
+    assert deadlines[0]["late"]

@@ -40,9 +40,9 @@ class ApprovalClient:
 
     def waiting(self, who: str, at: str) -> list[dict[str, Any]]:
         headers = self.bearer(who * 24, [("coordinator", PATHS[at])])
-        answer = self.api.get("/api/v1/approvals", headers=headers)
-        assert answer.status_code == 200
-        return list(answer.get_json()["items"])
+        response = self.api.get("/api/v1/approvals", headers=headers)
+        assert response.status_code == 200
+        return list(response.get_json()["items"])
 
     def minutes(self) -> int:
         self.service.recount()
@@ -71,15 +71,19 @@ def test_hours_over_eight_need_the_parent_organisations_approval(approvals: Appr
     assert (day["name"], day["ceiling"], day["claims"][0]["held"]) == ("王秀英", 720, 120)
     assert approvals.waiting("b", TOWN) == []
     assert approvals.decide("b", TOWN).status_code == 403
-    answer = approvals.decide("b", COUNTY)
-    assert answer.status_code == 200, answer.get_json()
-    assert (answer.get_json()["minutes"], answer.get_json()["held"]) == (600, 0)
+    response = approvals.decide("b", COUNTY)
+    assert response.status_code == 200, response.get_json()
+    assert (response.get_json()["minutes"], response.get_json()["held"]) == (600, 0)
     assert approvals.minutes() == 600
     assert approvals.waiting("c", COUNTY) == []
     [event] = approvals.service.events("hours_corrected")
     assert (event["data"]["minutes_before"], event["data"]["minutes"]) == (480, 600)
     assert event["data"]["reason"] == "防汛值守"
-    assert [one["kind"] for one in approvals.service.journals()] == ["credit", "reversal", "credit"]
+    assert [journal["kind"] for journal in approvals.service.journals()] == [
+        "credit",
+        "reversal",
+        "credit",
+    ]
 
 
 def test_over_twelve_hours_need_the_level_above_too(approvals: ApprovalClient) -> None:
@@ -126,8 +130,8 @@ def test_part_of_a_day_may_be_approved_and_more_of_it_later(approvals: ApprovalC
     assert approvals.decide("b", COUNTY, minutes_up_to=540).status_code == 200
     assert (approvals.minutes(), approvals.waiting("b", COUNTY)) == (540, [])
     for wrong in (540, 661, 0):
-        answer = approvals.decide("b", COUNTY, minutes_up_to=wrong)
-        assert answer.get_json()["type"] == "/problems/approval-out-of-range"
+        response = approvals.decide("b", COUNTY, minutes_up_to=wrong)
+        assert response.get_json()["type"] == "/problems/approval-out-of-range"
     assert approvals.decide("b", COUNTY).status_code == 200
     assert approvals.minutes() == 660
 
@@ -138,9 +142,9 @@ def test_declined_hours_stay_uncounted_until_the_day_changes(
     approvals.serve("08:00", "18:00")
     assert approvals.decide("b", COUNTY, "decline").get_json()["waiting"] is False
     assert (approvals.minutes(), approvals.waiting("c", COUNTY)) == (480, [])
-    mine = approvals.api.get("/api/v1/approvals/me", headers=bearer(VOLUNTEER)).get_json()["items"]
-    assert [one["decision"] for one in mine[0]["decisions"]] == ["declined"]
-    assert mine[0]["decisions"][0]["reason"] == "防汛值守"
+    own = approvals.api.get("/api/v1/approvals/me", headers=bearer(VOLUNTEER)).get_json()["items"]
+    assert [item["decision"] for item in own[0]["decisions"]] == ["declined"]
+    assert own[0]["decisions"][0]["reason"] == "防汛值守"
     approvals.serve("19:00", "20:00", name="2")
     assert [day["held"] for day in approvals.waiting("c", COUNTY)] == [180]
 
@@ -151,7 +155,7 @@ def test_daily_limit_applies_across_organisations(approvals: ApprovalClient) -> 
     approvals.serve("15:00", "20:00", at=COUNTY, name="2")
     assert approvals.minutes() == 480
     [day] = approvals.waiting("b", CITY)
-    assert [(one["minutes"], one["held"]) for one in day["claims"]] == [(360, 0), (120, 180)]
+    assert [(item["minutes"], item["held"]) for item in day["claims"]] == [(360, 0), (120, 180)]
     assert approvals.decide("b", COUNTY).status_code == 403
     assert approvals.decide("b", CITY).status_code == 200
     assert approvals.minutes() == 660
@@ -172,8 +176,10 @@ def test_correction_keeps_the_approved_limit(approvals: ApprovalClient) -> None:
 def test_concurrent_approvals_apply_once(approvals: ApprovalClient) -> None:
     approvals.serve("08:00", "18:00")
     with ThreadPoolExecutor(6) as threads:
-        answers = list(threads.map(lambda who: approvals.decide(who, COUNTY).status_code, "bcdef0"))
-    assert sorted(answers) == [200] + [409] * 5
+        responses = list(
+            threads.map(lambda who: approvals.decide(who, COUNTY).status_code, "bcdef0")
+        )
+    assert sorted(responses) == [200] + [409] * 5
     assert approvals.minutes() == 600
 
 
@@ -193,11 +199,13 @@ def test_a_day_that_is_not_long_is_not_found(approvals: ApprovalClient, day: str
         {"decision": "maybe"},
     ],
 )
-def test_invalid_decision_is_refused_with_the_field(approvals: ApprovalClient, wrong: dict[str, Any]) -> None:
+def test_invalid_decision_is_refused_with_the_field(
+    approvals: ApprovalClient, wrong: dict[str, Any]
+) -> None:
     approvals.serve("08:00", "18:00")
-    answer = approvals.decide("b", COUNTY, **wrong)
-    assert answer.status_code == 422
-    assert answer.get_json()["errors"][0]["field"] == next(iter(wrong))
+    response = approvals.decide("b", COUNTY, **wrong)
+    assert response.status_code == 422
+    assert response.get_json()["errors"][0]["field"] == next(iter(wrong))
     assert approvals.minutes() == 480
 
 

@@ -6,7 +6,7 @@ import pytest
 
 from tests.integration.hours.access_matrix.callers import PATH, VOLUNTEER
 from tests.integration.hours.office_api import APPROVER, FILER
-from tests.integration.hours.office_site import SCRIPT, OfficeSite, find_form, submit, told
+from tests.integration.hours.office_site import SCRIPT, OfficeSite, find_form, flash_message, submit
 
 DAY = f"/office/approvals/{VOLUNTEER}/2026-05-03"
 
@@ -27,10 +27,10 @@ def test_decision_is_applied_and_the_next_day_is_shown(
     assert "2 h" in long_day.text
     page = submit(find_form(long_day, "decision"), minutes_up_to="540", reason="防汛值守")
     assert office_site.service.minutes(VOLUNTEER) == 540 + 480
-    assert told(page) == "Decision saved. The next item is shown below."
+    assert flash_message(page) == "Decision saved. The next item is shown below."
     assert page.request.path.endswith("2026-05-04")
     page = submit(find_form(page, "decision"), decision="decline", reason="没有必要")
-    assert told(page) == "Decision saved. There is nothing else to review."
+    assert flash_message(page) == "Decision saved. There is nothing else to review."
     assert office_site.service.minutes(VOLUNTEER) == 540 + 480
 
 

@@ -36,13 +36,13 @@ SHIFTS = [("09:00", "11:30"), ("10:00", "16:00"), ("22:00", "26:00")]
 _ROOT = Identity("auditor", "V9", (Grant("coordinator", "/"),))
 
 
-class Season:
+class Scenario:
     """One past after another in the same two databases."""
 
     def __init__(self, service: HoursService, activities: Db) -> None:
         self.service = service
         self.activities = activities
-        self.heard: list[dict[str, Any]] = []
+        self.delivered: list[dict[str, Any]] = []
         self.purchases: list[tuple[str, str, int]] = []
         for database in (service.database, activities):
             emptied(database)
@@ -51,40 +51,43 @@ class Season:
         for key in (EAST, WEST):
             service.replicate(OrganisationChanged, organisation(key, f"/{key}/"))
         for who, (number, home) in PEOPLE.items():
-            told = person(who, f"/{home}/", number=number, team_ids=[TEAM])
-            service.replicate(VolunteerRegistered, told)
+            data = person(who, f"/{home}/", number=number, team_ids=[TEAM])
+            service.replicate(VolunteerRegistered, data)
         team = {"name": "队", "organisation_id": EAST, "organisation_path": f"/{EAST}/"}
         leads = {"leader_ids": list(PEOPLE)[:1], "status": "active", "revision": 1}
         service.store.copies.kept["teams"].keep([{"team_id": TEAM, **team, **leads}])
 
-    def come(self, name: int, times: tuple[int, int], day: int, void: bool) -> dict[str, Any]:
+    def attend(self, name: int, times: tuple[int, int], day: int, void: bool) -> dict[str, Any]:
         """Somebody comes to a shift, or that is corrected: the next revision of attendance
         ``name``, and of the record the activities keep of it."""
         key = id_from("attendance", f"{name}")
-        before = [one for one in self.heard if one["attendance_id"] == key]
-        clock = [f"{one // 60}:{one % 60:02d}" for one in times]
+        before = [data for data in self.delivered if data["attendance_id"] == key]
+        clock = [f"{minute // 60}:{minute % 60:02d}" for minute in times]
         home = (EAST, WEST)[name % 2]
-        told = attendance(
+        attendance_data = attendance(
             clock[0], clock[1], SHIFTS[name % 3],
             name=f"{name}", day=day, void=void, revision=len(before) + 1,
             volunteer_id=list(PEOPLE)[name % 3], shift_id=f"shift {name % 4}",
             organisation_id=home, organisation_path=f"/{home}/",
         )  # fmt: skip
-        interval = {key: told[key] for key in ("attendance_id", "revision", "void")}
+        interval = {key: attendance_data[key] for key in ("attendance_id", "revision", "void")}
         for key in ("check_in_at", "check_out_at"):
-            interval[key] = datetime.fromisoformat(told[key])
-        row = {"volunteer_id": told["volunteer_id"], "shift_id": told["shift_id"]}
+            interval[key] = datetime.fromisoformat(attendance_data[key])
+        row = {
+            "volunteer_id": attendance_data["volunteer_id"],
+            "shift_id": attendance_data["shift_id"],
+        }
         self.activities["sign_ups"].replace_one(
-            {"_id": told["sign_up_id"]}, {**row, "intervals": [interval]}, upsert=True
+            {"_id": attendance_data["sign_up_id"]}, {**row, "intervals": [interval]}, upsert=True
         )
-        self.heard.append(told)
-        return told
+        self.delivered.append(attendance_data)
+        return attendance_data
 
     def reverse(self, place: int) -> None:
         """A coordinator takes back one of the credits that stand."""
-        found = [one for one in unreversed_claims(self.service.journals()) if not one.void]
-        if found:
-            claim = found[place % len(found)]
+        claims = [claim for claim in unreversed_claims(self.service.journals()) if not claim.void]
+        if claims:
+            claim = claims[place % len(claims)]
             reverse_journal(
                 f"{claim.attendance_id}-{claim.entry:03d}",
                 "不在现场",
@@ -92,7 +95,7 @@ class Season:
                 context=self.service.context,
             )
 
-    def give_notice(self, days: int) -> None:
+    def advance_days(self, days: int) -> None:
         """Days pass; what was credited is listed, and what is over earns."""
         store, clock = self.service.store, self.service.clock
         while open_new_notices(context=context_of(store, clock, zone=ZONE)):
@@ -105,7 +108,7 @@ class Season:
 
     def spend(self, how: str, who: int, minutes: int) -> bool:
         """One of the ways minutes go; False where a rule says no."""
-        with said_no() as refused:
+        with collect_refusals() as refused:
             self._spend(how, list(PEOPLE)[who % 3], minutes)
         return not refused
 
@@ -129,7 +132,7 @@ class Season:
             )
             self.purchases.append((key, who, minutes))
 
-    def give_back(self, place: int) -> None:
+    def refund(self, place: int) -> None:
         """The shop gives back what somebody paid; asked again it gives nothing more."""
         if self.purchases:
             key, who, minutes = self.purchases[place % len(self.purchases)]
@@ -141,16 +144,18 @@ class Season:
                 ),
             )
 
-    def rush(self, who: int, amounts: list[int]) -> None:
+    def spend_concurrently(self, who: int, amounts: list[int]) -> None:
         """All at once out of one wallet: what goes out is never more than was in."""
         ways = ("donate", "to team", "transfer", "redeem")
         before = self.minutes(who)
         with ThreadPoolExecutor(len(amounts)) as threads:
-            asked = [
+            futures = [
                 threads.submit(self.spend, ways[place % 4], who, minutes)
                 for place, minutes in enumerate(amounts)
             ]
-        gone = sum(minutes for one, minutes in zip(asked, amounts, strict=True) if one.result())
+        gone = sum(
+            minutes for future, minutes in zip(futures, amounts, strict=True) if future.result()
+        )
         assert self.minutes(who) == before - gone
         assert gone == 0 or gone <= before
 
@@ -159,10 +164,12 @@ class Season:
         store, at = self.service.store, self.service.clock()
         if frozen:
             store.transaction(
-                lambda one: store.wallets.freeze(wallet, by="x", at=at, reason="核查", session=one)
+                lambda session: store.wallets.freeze(
+                    wallet, by="x", at=at, reason="核查", session=session
+                )
             )
         else:
-            store.transaction(lambda one: store.wallets.unfreeze(wallet, one))
+            store.transaction(lambda session: store.wallets.unfreeze(wallet, session))
 
     def set_rules(self, **values: Any) -> None:
         """From now on an organisation has other rules, also for days that are past."""
@@ -180,10 +187,10 @@ class Season:
 
 
 @contextmanager
-def said_no() -> Iterator[list[Conflict]]:
+def collect_refusals() -> Iterator[list[Conflict]]:
     """Collects a refusal by the state of a wallet."""
     refused: list[Conflict] = []
     try:
         yield refused
-    except Conflict as no:
-        refused.append(no)
+    except Conflict as refusal:
+        refused.append(refusal)

@@ -26,9 +26,9 @@ SHIFTS = [("09:00", "11:30"), ("10:00", "16:00"), ("22:00", "26:00")]
 
 
 @st.composite
-def season(draw: st.DrawFn) -> list[Data]:
+def attendance_histories(draw: st.DrawFn) -> list[Data]:
     """Attendances of three people in two organisations over a month's end, with corrections."""
-    found = []
+    history = []
     for name in range(draw(st.integers(2, 8))):
         shift = draw(st.sampled_from(SHIFTS))
         fixed = {
@@ -39,31 +39,33 @@ def season(draw: st.DrawFn) -> list[Data]:
         for revision in range(1, draw(st.sampled_from([1, 1, 2, 3])) + 1):
             start = draw(st.integers(8 * 60, 26 * 60))
             end = start + draw(st.integers(0, 5 * 60))
-            clock = [f"{one // 60}:{one % 60:02d}:{one % 59:02d}" for one in (start, end)]
+            clock = [
+                f"{minute // 60}:{minute % 60:02d}:{minute % 59:02d}" for minute in (start, end)
+            ]
             day = draw(st.sampled_from([27, 28, 28, 35]))
             void = draw(st.sampled_from([False, False, False, True]))
             more = {**fixed, "revision": revision, "void": void}
-            found.append(attendance(*clock, shift, name=str(name), day=day, **more))
-    return found
+            history.append(attendance(*clock, shift, name=str(name), day=day, **more))
+    return history
 
 
-def standing_minutes(service: HoursService) -> dict[str, int]:
-    found = unreversed_claims(service.journals())
-    return {one.attendance_id: one.count.minutes for one in found}
+def credited_minutes(service: HoursService) -> dict[str, int]:
+    claims = unreversed_claims(service.journals())
+    return {data.attendance_id: data.count.minutes for data in claims}
 
 
-def expected_minutes(service: HoursService, told: list[Data]) -> dict[str, int]:
+def expected_minutes(service: HoursService, history: list[Data]) -> dict[str, int]:
     """Each person's latest revisions, counted at once."""
-    latest = {one["attendance_id"]: one for one in told}
+    latest = {data["attendance_id"]: data for data in history}
     people: dict[str, list[Data]] = {}
-    for one in latest.values():
-        people.setdefault(one["volunteer_id"], []).append(one)
+    for attendance_data in latest.values():
+        people.setdefault(attendance_data["volunteer_id"], []).append(attendance_data)
     rules = service.settings.rules
     return {
         key: count.minutes
-        for of_one in people.values()
+        for of_volunteer in people.values()
         for key, count in count_all(
-            [build_claim(one, rules, ZONE) for one in of_one], DailyLimits(rules, ZONE)
+            [build_claim(data, rules, ZONE) for data in of_volunteer], DailyLimits(rules, ZONE)
         ).items()
     }
 
@@ -73,7 +75,7 @@ def empty(service: HoursService) -> None:
         service.database[name].delete_many({})
 
 
-class Kept(NamedTuple):
+class Totals(NamedTuple):
     """Minutes: of each attendance by its journals, in all volunteers' accounts, and of the whole
     ledger."""
 
@@ -82,77 +84,79 @@ class Kept(NamedTuple):
     ledger: int
 
 
-def kept(service: HoursService) -> Kept:
+def stored_totals(service: HoursService) -> Totals:
     """Fails where an account is not the sum of its journals."""
     rows = service.database["accounts"].find({"_id": {"$regex": "^volunteer:"}})
     ledger = service.recount().ledger_minutes
-    return Kept(standing_minutes(service), sum(row["minutes"] for row in rows), ledger)
+    return Totals(credited_minutes(service), sum(row["minutes"] for row in rows), ledger)
 
 
 @pytest.mark.sampled
 @settings(
     **examples(60), deadline=None, suppress_health_check=[HealthCheck.function_scoped_fixture]
 )
-@given(season(), st.data())
+@given(attendance_histories(), st.data())
 def test_balances_do_not_depend_on_order_duplicates_or_batches(
-    service: HoursService, told: list[Data], data: st.DataObject
+    service: HoursService, history: list[Data], data: st.DataObject
 ) -> None:
     empty(service)
-    repeats = data.draw(st.lists(st.sampled_from(told), max_size=6))
-    arriving = data.draw(st.permutations(told + repeats))
+    repeats = data.draw(st.lists(st.sampled_from(history), max_size=6))
+    arriving = data.draw(st.permutations(history + repeats))
     while arriving:
         size = data.draw(st.integers(1, len(arriving)))
         batch, arriving = arriving[:size], arriving[size:]
         service.credit(*batch)
-    expected = expected_minutes(service, told)
-    assert kept(service) == Kept(expected, volunteers=sum(expected.values()), ledger=0)
+    expected = expected_minutes(service, history)
+    assert stored_totals(service) == Totals(expected, volunteers=sum(expected.values()), ledger=0)
 
 
 @pytest.mark.sampled
 @settings(
     **examples(30), deadline=None, suppress_health_check=[HealthCheck.function_scoped_fixture]
 )
-@given(season(), st.data())
+@given(attendance_histories(), st.data())
 def test_redelivery_does_not_undo_reversals(
-    service: HoursService, told: list[Data], data: st.DataObject
+    service: HoursService, history: list[Data], data: st.DataObject
 ) -> None:
     empty(service)
-    latest = list({one["attendance_id"]: one for one in told}.values())
-    late = data.draw(st.lists(st.sampled_from(told), max_size=4))
+    latest = list({data["attendance_id"]: data for data in history}.values())
+    late = data.draw(st.lists(st.sampled_from(history), max_size=4))
     service.credit(*latest)
-    open_credits = [one["attendance_id"] for one in latest if not one["void"]]
-    gone = data.draw(st.lists(st.sampled_from(open_credits), unique=True)) if open_credits else []
-    for attendance_id in gone:
+    open_credits = [data["attendance_id"] for data in latest if not data["void"]]
+    reversed_ids = (
+        data.draw(st.lists(st.sampled_from(open_credits), unique=True)) if open_credits else []
+    )
+    for attendance_id in reversed_ids:
         [claim] = [
-            one
-            for one in unreversed_claims(service.journals())
-            if one.attendance_id == attendance_id
+            claim
+            for claim in unreversed_claims(service.journals())
+            if claim.attendance_id == attendance_id
         ]
         reverse_journal(
             f"{attendance_id}-{claim.entry:03d}", "不在现场", by=ROOT, context=service.context
         )
     service.credit(*late)
-    left = [one for one in latest if one["attendance_id"] not in gone]
+    left = [data for data in latest if data["attendance_id"] not in reversed_ids]
     expected = expected_minutes(service, left)
-    assert kept(service) == Kept(expected, volunteers=sum(expected.values()), ledger=0)
+    assert stored_totals(service) == Totals(expected, volunteers=sum(expected.values()), ledger=0)
 
 
 def test_parallel_consumers_agree(service: HoursService) -> None:
     """Each batch goes to two consumers at once, and all batches meet the same few people."""
-    chance = random.Random(5)
-    told = []
+    rng = random.Random(5)
+    history = []
     for n in range(60):
-        start = chance.randrange(8 * 60, 15 * 60)
-        end = start + chance.randrange(0, 4 * 60)
-        clock = [f"{one // 60}:{one % 60:02d}" for one in (start, end)]
+        start = rng.randrange(8 * 60, 15 * 60)
+        end = start + rng.randrange(0, 4 * 60)
+        clock = [f"{minute // 60}:{minute % 60:02d}" for minute in (start, end)]
         fixed = {"volunteer_id": f"v{n % 4}", "shift_id": f"s{n % 3}"}
-        told += [
+        history += [
             attendance(*clock, ("09:00", "16:00"), name=f"{n}", revision=revision, **fixed)
-            for revision in range(1, 1 + chance.choice([1, 1, 2]))
+            for revision in range(1, 1 + rng.choice([1, 1, 2]))
         ]
-    batches = [told[start : start + 5] for start in range(0, len(told), 5)] * 2
-    chance.shuffle(batches)
+    batches = [history[start : start + 5] for start in range(0, len(history), 5)] * 2
+    rng.shuffle(batches)
     with ThreadPoolExecutor(6) as threads:
         list(threads.map(lambda batch: service.credit(*batch), batches))
-    expected = expected_minutes(service, told)
-    assert kept(service) == Kept(expected, volunteers=sum(expected.values()), ledger=0)
+    expected = expected_minutes(service, history)
+    assert stored_totals(service) == Totals(expected, volunteers=sum(expected.values()), ledger=0)

@@ -24,9 +24,9 @@ def counted_service(
     client: MongoClient[Document] = MongoClient(
         mongo_uri, tz_aware=True, w="majority", event_listeners=[commands]
     )
-    found = HoursService(client[service.database.name], service.settings, clock)
-    found.store.rules.book()  # one more round trip every few seconds, however many credits
-    return found
+    counted = HoursService(client[service.database.name], service.settings, clock)
+    counted.store.rules.book()  # one more round trip every few seconds, however many credits
+    return counted
 
 
 ONE_ROUND = ["find", "find", "update", "insert", "commitTransaction"]
@@ -35,24 +35,24 @@ ONE_ROUND = ["find", "find", "update", "insert", "commitTransaction"]
 def test_a_batch_of_200_takes_five_round_trips(
     counted_service: HoursService, commands: Commands
 ) -> None:
-    told = [attendance(name=f"{n}", volunteer_id=f"v{n}", day=n % 3) for n in range(200)]
+    history = [attendance(name=f"{n}", volunteer_id=f"v{n}", day=n % 3) for n in range(200)]
     commands.names.clear()
-    counted_service.credit(*told)
+    counted_service.credit(*history)
     assert commands.names == ONE_ROUND
     more = [
         attendance(name=f"b{n}", volunteer_id=f"v{n}", day=10, shift_id="b") for n in range(198)
     ]
     commands.names.clear()
-    counted_service.credit(*more, *told[:2])
+    counted_service.credit(*more, *history[:2])
     assert commands.names == ONE_ROUND, "repeats cost nothing more"
     assert len(commands.names) / 198 <= 0.03
 
 
 def test_batch_of_duplicates_only_reads(counted_service: HoursService, commands: Commands) -> None:
-    told = [attendance(name=f"{n}", volunteer_id=f"v{n}") for n in range(50)]
-    counted_service.credit(*told)
+    history = [attendance(name=f"{n}", volunteer_id=f"v{n}") for n in range(50)]
+    counted_service.credit(*history)
     commands.names.clear()
-    counted_service.credit(*told)
+    counted_service.credit(*history)
     assert commands.names == ["find", "commitTransaction"]
 
 
@@ -68,10 +68,10 @@ def test_balance_takes_one_round_trip(
 def test_batch_of_corrections_takes_eight_round_trips(
     counted_service: HoursService, commands: Commands
 ) -> None:
-    told = [attendance(name=f"{n}", volunteer_id=f"v{n}") for n in range(200)]
-    counted_service.credit(*told)
+    history = [attendance(name=f"{n}", volunteer_id=f"v{n}") for n in range(200)]
+    counted_service.credit(*history)
     commands.names.clear()
-    counted_service.credit(*({**one, "revision": 2} for one in told))
+    counted_service.credit(*({**data, "revision": 2} for data in history))
     assert len(commands.names) == 8
     counted_service.recount()
 

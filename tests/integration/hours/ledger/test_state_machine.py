@@ -21,7 +21,7 @@ from deploy.verify import attendance, chain, currency, ledger
 from deploy.verify.readers import Databases
 from services.hours.audit.operations import ProgressCallback, rebuild_balances
 from shared.storage.mongo import Db
-from tests.integration.hours.ledger.scenario import Season
+from tests.integration.hours.ledger.scenario import Scenario
 from tests.integration.hours.service import HoursService
 from tests.integration.hours.time_credits.wallets import post, wallets
 from tests.suites import examples
@@ -41,47 +41,47 @@ MINUTES = st.integers(1, 200)
 TIMES = st.tuples(st.integers(8 * 60, 26 * 60), st.integers(1, 5 * 60)).map(
     lambda both: (both[0], both[0] + both[1])
 )
-COMINGS = st.tuples(
+ATTENDANCES = st.tuples(
     PLACES, TIMES, st.sampled_from([27, 28, 28, 35]), st.sampled_from([False] * 5 + [True])
 )
 
 
-class BothBooks(RuleBasedStateMachine):
+class LedgerMachine(RuleBasedStateMachine):
     """``begin`` is set by the test: it gives a season without a past."""
 
-    begin: Callable[[], Season]
+    begin: Callable[[], Scenario]
 
     def __init__(self) -> None:
         super().__init__()
-        self.season = self.begin()
-        self.service = self.season.service
+        self.scenario = self.begin()
+        self.service = self.scenario.service
 
     @initialize()
-    def begin_with_something(self) -> None:
+    def credit_initial_hours(self) -> None:
         """Everybody served a day or two, and has earned by it."""
         batch = [
-            self.season.come(name, (10 * 60, 15 * 60), day, False)
+            self.scenario.attend(name, (10 * 60, 15 * 60), day, False)
             for name, day in ((1, 27), (4, 28), (7, 29), (2, 27), (5, 28))
         ]
         self.service.credit(*batch)
-        self.season.give_notice(9)
+        self.scenario.advance_days(9)
 
-    @rule(comings=st.lists(COMINGS, min_size=1, max_size=4), chance=st.randoms())
-    def come(self, comings: list[Any], chance: random.Random) -> None:
+    @rule(attendances=st.lists(ATTENDANCES, min_size=1, max_size=4), rng=st.randoms())
+    def attend(self, attendances: list[Any], rng: random.Random) -> None:
         """New attendances and corrections, in one batch with some that were heard before."""
-        told = [self.season.come(*one) for one in comings]
-        again = chance.sample(self.season.heard, min(2, len(self.season.heard)))
-        batch = told + again
-        chance.shuffle(batch)
+        history = [self.scenario.attend(*arguments) for arguments in attendances]
+        again = rng.sample(self.scenario.delivered, min(2, len(self.scenario.delivered)))
+        batch = history + again
+        rng.shuffle(batch)
         self.service.credit(*batch)
 
     @rule(place=PLACES)
     def reverse(self, place: int) -> None:
-        self.season.reverse(place)
+        self.scenario.reverse(place)
 
     @rule(days=st.integers(0, 9))
-    def give_notice(self, days: int) -> None:
-        self.season.give_notice(days)
+    def advance_days(self, days: int) -> None:
+        self.scenario.advance_days(days)
 
     @rule(
         how=st.sampled_from(["donate", "to team", "team", "transfer", "redeem"]),
@@ -89,19 +89,19 @@ class BothBooks(RuleBasedStateMachine):
         minutes=MINUTES,
     )
     def spend(self, how: str, who: int, minutes: int) -> None:
-        self.season.spend(how, who, minutes)
+        self.scenario.spend(how, who, minutes)
 
     @rule(place=PLACES)
-    def give_back(self, place: int) -> None:
-        self.season.give_back(place)
+    def refund(self, place: int) -> None:
+        self.scenario.refund(place)
 
     @rule(who=PLACES, amounts=st.lists(MINUTES, min_size=3, max_size=6))
-    def rush(self, who: int, amounts: list[int]) -> None:
-        self.season.rush(who, amounts)
+    def spend_concurrently(self, who: int, amounts: list[int]) -> None:
+        self.scenario.spend_concurrently(who, amounts)
 
     @rule(who=PLACES, frozen=st.booleans())
     def freeze(self, who: int, frozen: bool) -> None:
-        self.season.freeze(who, frozen)
+        self.scenario.freeze(who, frozen)
 
     @rule(
         values=st.fixed_dictionaries(
@@ -117,47 +117,47 @@ class BothBooks(RuleBasedStateMachine):
         ).filter(bool)
     )
     def set_rules(self, values: dict[str, Any]) -> None:
-        self.season.set_rules(**values)
+        self.scenario.set_rules(**values)
 
     @invariant()
-    def nothing_is_lost_or_made(self) -> None:
-        found = wallets(self.service)
-        assert sum(found.values()) == 0
+    def wallets_are_balanced(self) -> None:
+        current_balances = wallets(self.service)
+        assert sum(current_balances.values()) == 0
         taken_back = self.service.database["currency_journals"].find({"kind": "earn_reversal"})
-        may = {line["purse"] for one in taken_back for line in one["lines"]}
-        below = {name for name, minutes in found.items() if minutes < 0}
-        assert {name for name in below - may if not name.startswith("minted:")} == set()
+        may_be_negative = {line["purse"] for journal in taken_back for line in journal["lines"]}
+        below = {name for name, minutes in current_balances.items() if minutes < 0}
+        assert {name for name in below - may_be_negative if not name.startswith("minted:")} == set()
 
     def teardown(self) -> None:
         """What the verifier of the whole system says, and what comes of telling all again."""
         hours = self.service.database
-        databases = Databases(hours, self.season.activities, hours, hours, hours)
-        assert [one for look in CHECKS for one in look(databases)] == []
-        before = self.season.state()
-        random.Random(1).shuffle(self.season.heard)
-        if self.season.heard:
-            self.service.credit(*self.season.heard)
+        databases = Databases(hours, self.scenario.activities, hours, hours, hours)
+        assert [problem for check in CHECKS for problem in check(databases)] == []
+        before = self.scenario.state()
+        random.Random(1).shuffle(self.scenario.delivered)
+        if self.scenario.delivered:
+            self.service.credit(*self.scenario.delivered)
         known = hours["currency_journals"].find({"kind": {"$ne": "page"}})
         assert post(self.service, *known) == []
         with hours.client.start_session(snapshot=True) as session:
             quiet: ProgressCallback = lambda *_: None  # noqa: E731
-            found = rebuild_balances(
+            current_balances = rebuild_balances(
                 store=self.service.store, session=session, owner="x", dry=True, tell=quiet
             )
-            assert list(found) == []
-        assert self.season.state() == before
+            assert list(current_balances) == []
+        assert self.scenario.state() == before
 
 
 @pytest.fixture
-def machine(service: HoursService, make_database: Callable[[str], Db]) -> type[BothBooks]:
+def machine(service: HoursService, make_database: Callable[[str], Db]) -> type[LedgerMachine]:
     """The machine on the databases of this test."""
     activities = make_database("activities")
-    begin = staticmethod(lambda: Season(service, activities))
-    return type("Machine", (BothBooks,), {"begin": begin})
+    begin = staticmethod(lambda: Scenario(service, activities))
+    return type("Machine", (LedgerMachine,), {"begin": begin})
 
 
 @pytest.mark.sampled
-def test_both_ledgers_stay_consistent_under_random_operations(machine: type[BothBooks]) -> None:
+def test_both_ledgers_stay_consistent_under_random_operations(machine: type[LedgerMachine]) -> None:
     run_state_machine_as_test(
         machine,
         settings=settings(

@@ -11,7 +11,7 @@ from tests.contexts import context_of
 from tests.integration.hours.service import HoursService
 from tests.unit.hours.attendances import VOLUNTEER, ZONE
 
-PURSE = volunteer_wallet(VOLUNTEER)
+WALLET = volunteer_wallet(VOLUNTEER)
 
 
 @dataclass
@@ -33,7 +33,7 @@ class NoticeJobs:
         ):
             pass
 
-    def wallet(self, name: str = PURSE) -> int:
+    def wallet(self, name: str = WALLET) -> int:
         return int(self.store.wallets.find(name)["minutes"])
 
     def batches(self) -> list[dict[str, Any]]:

@@ -12,7 +12,7 @@ from tests.integration.hours.notices.jobs import NoticeJobs
 from tests.integration.hours.service import HoursService, organisation, person
 from tests.unit.hours.attendances import ORGANISATION, VOLUNTEER, attendance
 
-MEMBER, STRANGER, COORDINATOR = (id_from("person", one) for one in "msc")
+MEMBER, STRANGER, COORDINATOR = (id_from("person", char) for char in "msc")
 PATH = f"/{ORGANISATION}/"
 
 
@@ -25,19 +25,19 @@ def notice(jobs: NoticeJobs, api: FlaskClient, bearer: Any) -> Any:
     jobs.service.credit(attendance())
     jobs.open_notices()
 
-    def ask(method: str, path: str, who: str, *grants: tuple[str, str], **more: Any) -> Any:
+    def request(method: str, path: str, who: str, *grants: tuple[str, str], **more: Any) -> Any:
         headers = bearer(volunteer_id=who, grants=list(grants)) | {"Accept-Language": "en"}
         return api.open(f"/api/v1{path}", method=method, headers=headers, **more)
 
-    return ask
+    return request
 
 
-def objected(notice: Any, who: str = MEMBER) -> Any:
+def raise_objection(notice: Any, who: str = MEMBER) -> Any:
     body = {"journal_id": id_from("attendance", "1") + "-000", "reason": "当天没有看到她"}
     return notice("POST", "/objections", who, json=body)
 
 
-def decided(notice: Any, key: str, verdict: str, who: str = COORDINATOR) -> Any:
+def decide(notice: Any, key: str, verdict: str, who: str = COORDINATOR) -> Any:
     body = {"verdict": verdict, "reason": "签到照片里有她"}
     return notice("POST", f"/objections/{key}/decide", who, ("coordinator", PATH), json=body)
 
@@ -48,47 +48,49 @@ def test_members_see_the_notice_and_strangers_do_not(notice: Any) -> None:
     assert line["until"].startswith("2026-05-13T00:00:00+08:00") or line["until"].startswith(
         "2026-05-12T16:00:00"
     )
-    answer = notice("GET", f"/notices?organisation_id={ORGANISATION}", STRANGER)
-    assert answer.status_code == 403
+    response = notice("GET", f"/notices?organisation_id={ORGANISATION}", STRANGER)
+    assert response.status_code == 403
 
 
 def test_objection_holds_the_credit_until_it_is_dismissed(jobs: NoticeJobs, notice: Any) -> None:
-    raised = objected(notice)
+    raised = raise_objection(notice)
     assert raised.status_code == 201, raised.json
-    assert objected(notice).json == raised.json, "once a person and line"
+    assert raise_objection(notice).json == raised.json, "once a person and line"
     assert notice("GET", "/notices", MEMBER).json["items"][0]["held"]
     jobs.set_time(2026, 5, 20)
     jobs.finalise()
     assert jobs.wallet() == 0
     [open_one] = notice("GET", "/objections", COORDINATOR, ("coordinator", PATH)).json["items"]
-    answer = decided(notice, open_one["objection_id"], "dismissed")
-    assert answer.json["status"] == "dismissed"
+    response = decide(notice, open_one["objection_id"], "dismissed")
+    assert response.json["status"] == "dismissed"
     jobs.finalise()
     assert jobs.wallet() == 148
-    [mine] = notice("GET", "/objections/mine", MEMBER).json["items"]
-    assert mine["decision_reason"] == "签到照片里有她"
+    [own] = notice("GET", "/objections/mine", MEMBER).json["items"]
+    assert own["decision_reason"] == "签到照片里有她"
 
 
 def test_upheld_objection_reverses_the_credit(jobs: NoticeJobs, notice: Any) -> None:
-    key = objected(notice).json["objection_id"]
-    assert decided(notice, key, "upheld").json["status"] == "upheld"
+    key = raise_objection(notice).json["objection_id"]
+    assert decide(notice, key, "upheld").json["status"] == "upheld"
     assert jobs.service.minutes(VOLUNTEER) == 0
     jobs.open_notices()
     jobs.set_time(2026, 5, 20)
     jobs.finalise()
     assert jobs.wallet() == 0
     assert jobs.batches() == []
-    assert decided(notice, key, "dismissed").status_code == 409
+    assert decide(notice, key, "dismissed").status_code == 409
     jobs.service.recount()
 
 
-def test_owner_and_outsiders_cannot_object_and_parties_cannot_decide(notice: Any, jobs: NoticeJobs) -> None:
-    assert objected(notice, VOLUNTEER).json["type"].endswith("own-line")
-    assert objected(notice, STRANGER).json["type"].endswith("not-of-the-organisation")
-    key = objected(notice).json["objection_id"]
+def test_owner_and_outsiders_cannot_object_and_parties_cannot_decide(
+    notice: Any, jobs: NoticeJobs
+) -> None:
+    assert raise_objection(notice, VOLUNTEER).json["type"].endswith("own-line")
+    assert raise_objection(notice, STRANGER).json["type"].endswith("not-of-the-organisation")
+    key = raise_objection(notice).json["objection_id"]
     for concerned in (MEMBER, VOLUNTEER):
-        answer = decided(notice, key, "upheld", concerned)
-        assert answer.json["type"].endswith("needs-another-person")
+        response = decide(notice, key, "upheld", concerned)
+        assert response.json["type"].endswith("needs-another-person")
     elsewhere = notice(
         "POST",
         f"/objections/{key}/decide",
@@ -102,24 +104,24 @@ def test_owner_and_outsiders_cannot_object_and_parties_cannot_decide(notice: Any
 def test_objection_after_the_notice_is_refused(jobs: NoticeJobs, notice: Any) -> None:
     jobs.set_time(2026, 5, 20)
     jobs.finalise()
-    assert objected(notice).json["type"].endswith("not-in-notice")
+    assert raise_objection(notice).json["type"].endswith("not-in-notice")
 
 
 def test_concurrent_decisions_reverse_once(jobs: NoticeJobs, notice: Any) -> None:
-    key = objected(notice).json["objection_id"]
-    deciders = [id_from("decider", str(one)) for one in range(4)]
+    key = raise_objection(notice).json["objection_id"]
+    deciders = [id_from("decider", str(number)) for number in range(4)]
     with ThreadPoolExecutor(4) as pool:
-        answers = list(pool.map(lambda who: decided(notice, key, "upheld", who), deciders))
-    assert sorted(one.status_code for one in answers) == [200, 409, 409, 409]
+        responses = list(pool.map(lambda who: decide(notice, key, "upheld", who), deciders))
+    assert sorted(response.status_code for response in responses) == [200, 409, 409, 409]
     assert len(jobs.service.journals(kind="reversal")) == 1
 
 
 def test_objector_and_volunteer_are_notified(jobs: NoticeJobs, notice: Any) -> None:
-    key = objected(notice).json["objection_id"]
-    decided(notice, key, "dismissed")
+    key = raise_objection(notice).json["objection_id"]
+    decide(notice, key, "dismissed")
     rows = jobs.service.database["objections"].find()
-    told = [one["type"] for row in rows for one in row["outbox"]]
-    assert told == [
+    published = [event["type"] for row in rows for event in row["outbox"]]
+    assert published == [
         "hours.credit_held",
         "hours.held_credit_decided",
         "hours.objection_decided",
@@ -136,7 +138,7 @@ def test_notice_is_paginated(jobs: NoticeJobs, notice: Any, service: HoursServic
     cursor: str | None = ""
     while cursor is not None:
         page = notice("GET", f"/notices?limit=2{cursor and '&cursor=' + cursor}", MEMBER).json
-        seen += [one["journal_id"] for one in page["items"]]
+        seen += [item["journal_id"] for item in page["items"]]
         cursor = page["next_cursor"]
     assert len(seen) == len(set(seen)) == 9
 
@@ -147,9 +149,9 @@ def test_statement_shows_notice_held_and_final_states(jobs: NoticeJobs, notice: 
         return line["state"], line["notice_until"] is not None
 
     assert state() == ("notice", True)
-    key = objected(notice).json["objection_id"]
+    key = raise_objection(notice).json["objection_id"]
     assert state() == ("held", True)
-    decided(notice, key, "dismissed")
+    decide(notice, key, "dismissed")
     jobs.set_time(2026, 5, 20)
     jobs.finalise()
     assert state() == ("final", False)

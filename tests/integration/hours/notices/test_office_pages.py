@@ -4,15 +4,15 @@ import pytest
 
 from tests.integration.hours.access_matrix.callers import VOLUNTEER
 from tests.integration.hours.office_api import CHECKER, FILER
-from tests.integration.hours.office_site import OfficeSite, find_form, submit, told
+from tests.integration.hours.office_site import OfficeSite, find_form, flash_message, submit
 
 
 @pytest.fixture
 def objection(office_site: OfficeSite) -> str:
     """The address of an objection of CHECKER's to 148 minutes."""
     body = {"journal_id": office_site.serve(recorded_by=FILER), "reason": "当天没有看到她"}
-    answer = office_site.request("POST", "objections", body, by=office_site.headers_for(CHECKER))
-    return f"/office/objections/{answer.json['objection_id']}"
+    response = office_site.request("POST", "objections", body, by=office_site.headers_for(CHECKER))
+    return f"/office/objections/{response.json['objection_id']}"
 
 
 def test_upheld_objection_reverses_the_hours(office_site: OfficeSite, objection: str) -> None:
@@ -22,11 +22,11 @@ def test_upheld_objection_reverses_the_hours(office_site: OfficeSite, objection:
     assert "148 minutes credited" in page.text
     assert "赵干事" not in page.text, "who objects is not shown"
     page = submit(find_form(page, "verdict"), verdict="upheld", reason="照片里没有她")
-    assert told(page) == "Decision saved. There are no more pending items."
+    assert flash_message(page) == "Decision saved. There are no more pending items."
     assert office_site.service.minutes(VOLUNTEER) == 0
-    settled = browser.get(objection)
-    assert "Upheld" in settled.text
-    assert not settled.html.select("textarea")
+    decided_page = browser.get(objection)
+    assert "Upheld" in decided_page.text
+    assert not decided_page.html.select("textarea")
 
 
 def test_missing_reason_is_refused_and_the_verdict_stays_selected(
@@ -42,7 +42,9 @@ def test_missing_reason_is_refused_and_the_verdict_stays_selected(
 
 
 @pytest.mark.parametrize("who", [VOLUNTEER, CHECKER, FILER])
-def test_owner_objector_and_recorder_cannot_decide(office_site: OfficeSite, objection: str, who: str) -> None:
+def test_owner_objector_and_recorder_cannot_decide(
+    office_site: OfficeSite, objection: str, who: str
+) -> None:
     page = office_site.open(who).get(objection)
     assert "You cannot make this decision" in page.text
     assert not page.html.select("textarea")

@@ -16,9 +16,9 @@ def test_members_objection_holds_the_credit(site: VolunteerSite) -> None:
     assert "王秀英" in page.text
     form = page.click(href=f"/notice/{line}").forms[0]
     form["reason"] = "那天她没有来"
-    told = form.submit().follow()
-    assert "异议已提交" in told.text
-    assert "那天她没有来" in told.text
+    result_page = form.submit().follow()
+    assert "异议已提交" in result_page.text
+    assert "那天她没有来" in result_page.text
     assert "有异议，待处理" in site.open(OTHER).get("/notice").text
     assert OTHER not in site.open().get(f"/hours/{line}").text
 

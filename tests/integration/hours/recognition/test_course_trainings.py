@@ -28,13 +28,13 @@ def test_passed_course_is_recorded_whatever_the_event_order(shop: Shop) -> None:
     for order in permutations(states):
         shop.service.database["trainings"].delete_many({})
         assert process_events("hours.keep_training", handler, [*order, *order]) == [Done()] * 6
-        [mine] = shop.request("GET", "trainings/me").json["items"]
-        assert (mine["title"], mine["minutes"], mine["revoked"]) == ("急救培训", 540, None)
-        assert mine["content"] == "到课4/6节，获得急救证"
+        [own] = shop.request("GET", "trainings/me").json["items"]
+        assert (own["title"], own["minutes"], own["revoked"]) == ("急救培训", 540, None)
+        assert own["content"] == "到课4/6节，获得急救证"
     taken = passed(revision=4, void=True)
     process_events("hours.keep_training", handler, [taken])
-    [mine] = shop.request("GET", "trainings/me").json["items"]
-    assert "考勤更正后" in mine["revoked"]["reason"]
+    [own] = shop.request("GET", "trainings/me").json["items"]
+    assert "考勤更正后" in own["revoked"]["reason"]
 
 
 def report(shop, **state):
@@ -57,7 +57,7 @@ def test_only_a_person_undoes_a_revocation(shop):
     assert [report(shop, revision=2, void=True), report(shop, revision=3)] == ["revoked"] * 2
     assert decide(shop, "reinstate").json["status"] == "stands"
     assert report(shop, revision=3) == "stands"
-    assert shop.told("trainings") == ["training_reinstated", "training_revoked"]
+    assert shop.event_types("trainings") == ["training_reinstated", "training_revoked"]
 
 
 def test_reinstating_does_not_pass_a_learner_with_too_few_lessons(shop):
@@ -76,4 +76,4 @@ def test_the_migration_publishes_an_earlier_revocation_once(shop):
     shop.service.database["trainings"].update_many({}, {"$unset": added})
     for _ in range(2):
         publish_revocations(shop.service.database, lambda *_: None)
-    assert shop.told("trainings") == ["training_revoked"]
+    assert shop.event_types("trainings") == ["training_revoked"]

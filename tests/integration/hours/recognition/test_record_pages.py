@@ -9,8 +9,8 @@ from tests.integration.hours.office_site import (
     SCRIPT,
     OfficeSite,
     find_form,
+    flash_message,
     submit,
-    told,
 )
 
 RECORDS = "/office/records"
@@ -18,19 +18,19 @@ RECORDS = "/office/records"
 
 def honour(office_site: OfficeSite, **values: str) -> Any:
     page = office_site.open().get(f"{RECORDS}/new/honours?number=Vaaa").follow()
-    typed = {"title": "优秀志愿者", "date": "2026-05-01", **values}
-    return submit(find_form(page, "title"), **typed)
+    form_values = {"title": "优秀志愿者", "date": "2026-05-01", **values}
+    return submit(find_form(page, "title"), **form_values)
 
 
 def test_an_honour_is_recorded_shown_and_revoked(office_site: OfficeSite) -> None:
     page = honour(office_site, title=SCRIPT)
-    assert told(page) == "Record saved."
+    assert flash_message(page) == "Record saved."
     assert SCRIPT not in page.text
     assert SCRIPT in page.html.select_one("dl").text
     page = submit(find_form(page, "reason"), reason="")
     assert page.html.select_one("#e-reason")
     page = submit(find_form(page, "reason"), reason="重复登记")
-    assert told(page) == "Status updated. The record has been kept."
+    assert flash_message(page) == "Status updated. The record has been kept."
     assert "重复登记" in page.text
     assert not page.html.select("textarea")
 
@@ -41,20 +41,27 @@ def test_errors_appear_beside_their_fields(office_site: OfficeSite) -> None:
     assert find_form(page, "title")["title"].value == "优秀志愿者"
     page = honour(office_site, date="2030-01-01")
     assert page.html.select_one("#e-date")
-    mine = office_site.open(VOLUNTEER).get(f"{RECORDS}/honours/new")
-    page = submit(find_form(mine, "title"), volunteer_id="Vaaa", title="优秀", date="2026-05-01")
+    own_page = office_site.open(VOLUNTEER).get(f"{RECORDS}/honours/new")
+    page = submit(
+        find_form(own_page, "title"), volunteer_id="Vaaa", title="优秀", date="2026-05-01"
+    )
     assert page.status_int == 403
     assert "your own records" in page.html.select_one("#e-volunteer_id").text
 
 
 def test_training_is_recorded_for_several_volunteers(office_site: OfficeSite) -> None:
     page = office_site.open(FILER, ORGANISERS).get(f"{RECORDS}/new/trainings")
-    typed = {"title": "急救培训", "content": "心肺复苏", "minutes": "180", "date": "2026-05-01"}
-    page = submit(find_form(page, "numbers"), **typed, numbers="Vaaa\nV999\n")
+    form_values = {
+        "title": "急救培训",
+        "content": "心肺复苏",
+        "minutes": "180",
+        "date": "2026-05-01",
+    }
+    page = submit(find_form(page, "numbers"), **form_values, numbers="Vaaa\nV999\n")
     assert "Person 2: No one was found for “V999”" in page.html.select_one("#e-numbers").text
     assert find_form(page, "numbers")["numbers"].value.split() == ["Vaaa", "V999"]
     page = submit(find_form(page, "numbers"), numbers="Vaaa\nV333")
-    assert told(page) == "Training recorded."
+    assert flash_message(page) == "Training recorded."
     assert len(page.html.select("ul.rows > li")) == 2
 
 
@@ -63,13 +70,18 @@ def test_participants_pasted_by_name_are_previewed(office_site: OfficeSite) -> N
     people.update_one({"number": "Vaaa"}, {"$set": {"name": "钱桂花"}})
     browser = office_site.open(FILER, ORGANISERS)
     page = browser.get(f"{RECORDS}/new/trainings")
-    typed = {"title": "急救培训", "content": "心肺复苏", "minutes": "180", "date": "2026-05-01"}
-    page = submit(find_form(page, "numbers"), **typed, numbers="1. 桂花")
+    form_values = {
+        "title": "急救培训",
+        "content": "心肺复苏",
+        "minutes": "180",
+        "date": "2026-05-01",
+    }
+    page = submit(find_form(page, "numbers"), **form_values, numbers="1. 桂花")
     assert "钱桂花 Vaaa" in page.html.select_one("#e-numbers").text
     page = submit(find_form(page, "numbers"), numbers="#接龙\n急救\n1. 钱桂花")
     assert "Nothing is saved yet" in page.text
     assert "急救培训" not in browser.get(f"{RECORDS}/trainings").text
-    assert told(submit(find_form(page, "numbers"))) == "Training recorded."
+    assert flash_message(submit(find_form(page, "numbers"))) == "Training recorded."
 
 
 def test_beneficiarys_evaluation_requires_the_beneficiarys_name(office_site: OfficeSite) -> None:
@@ -83,9 +95,9 @@ def test_beneficiarys_evaluation_requires_the_beneficiarys_name(office_site: Off
     page = submit(find_form(page, "score"), said_by="李奶奶", score="6")
     assert page.html.select_one("#e-score")
     page = submit(find_form(page, "score"), score="5")
-    assert told(page) == "Record saved."
+    assert flash_message(page) == "Record saved."
     facts = page.html.select_one("dl").text
-    assert all(said in facts for said in ("By a beneficiary", "李奶奶", "很耐心", "敬老院陪伴"))
+    assert all(text in facts for text in ("By a beneficiary", "李奶奶", "很耐心", "敬老院陪伴"))
 
 
 def test_coordinator_cannot_revoke_own_record(office_site: OfficeSite) -> None:

@@ -1,7 +1,7 @@
 """The office page for deciding star applications."""
 
 from tests.integration.hours.access_matrix.callers import COUNTY, VOLUNTEER
-from tests.integration.hours.office_site import OfficeSite, find_form, submit, told
+from tests.integration.hours.office_site import OfficeSite, find_form, flash_message, submit
 
 
 def test_a_star_is_granted_on_application(office_site: OfficeSite, fresh_rules: None) -> None:
@@ -22,5 +22,5 @@ def test_a_star_is_granted_on_application(office_site: OfficeSite, fresh_rules: 
     own = office_site.open(VOLUNTEER).get(page.request.path)
     assert "cannot review your own" in own.text
     page = submit(find_form(page, "verdict"), verdict="granted")
-    assert told(page) == "Decision saved. There are no more pending items."
+    assert flash_message(page) == "Decision saved. There are no more pending items."
     assert office_site.service.store.star_applications.granted_star(VOLUNTEER) == 1

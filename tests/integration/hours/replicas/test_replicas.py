@@ -44,13 +44,15 @@ def test_activity_replica_stores_the_end_of_its_last_shift(service: HoursService
     row = service.store.copies.activity(data["activity_id"])
     assert row
     assert service.store.copies.activity_for_shift(data["shifts"][0]["shift_id"]) == row
-    assert row["end"] == max(one["end"] for one in row["shifts"])
+    assert row["end"] == max(shift["end"] for shift in row["shifts"])
     assert row["end"].tzinfo is not None
 
 
 @pytest.mark.parametrize(
-    "typed", ["8063 7265 7594", "8063-7265-7594", "８０６３７２６５７５９４", " 806372657594　"]
+    "entered", ["8063 7265 7594", "8063-7265-7594", "８０６３７２６５７５９４", " 806372657594　"]
 )
-def test_number_lookup_ignores_separators_and_full_width_digits(service: HoursService, typed: str) -> None:
+def test_number_lookup_ignores_separators_and_full_width_digits(
+    service: HoursService, entered: str
+) -> None:
     service.database["people"].insert_one({"_id": "her", "number": "806372657594"})
-    assert (service.store.copies.numbered(typed) or {}).get("_id") == "her"
+    assert (service.store.copies.numbered(entered) or {}).get("_id") == "her"

@@ -25,7 +25,7 @@ from tests.integration.hours.rewards.shop import (
     TRAINING,
     Shop,
     attend,
-    keep_activity,
+    replicate_activity,
 )
 from tests.integration.hours.time_credits.wallets import NUMBERS, THIRD
 from tests.tables import read_table
@@ -40,7 +40,7 @@ def town(shop: Shop) -> Shop:
     """HER came twice and THIRD once, 148 minutes each; one credit of HERs was reversed, one of
     OTHERs was entered afterwards; somebody else's activity is elsewhere."""
     service = shop.service
-    keep_activity(service)
+    replicate_activity(service)
     own = {"organisation_id": TOWN, "organisation_path": PATH}
     service.credit(attend(VOLUNTEER), attend(THIRD))
     service.credit(
@@ -60,20 +60,25 @@ def town(shop: Shop) -> Shop:
     honour = {"volunteer_id": VOLUNTEER, "title": "=优秀志愿者", "date": "2026-05-09"}
     shop.request("POST", "honours", honour, by=shop.officer)
     for score, who in ((5, VOLUNTEER), (4, THIRD)):
-        said = {"activity_id": ACTIVITY, "volunteer_id": who, "kind": "organiser", "score": score}
-        assert shop.request("POST", "evaluations", said, by=shop.organiser).status_code == 201
+        evaluation = {
+            "activity_id": ACTIVITY,
+            "volunteer_id": who,
+            "kind": "organiser",
+            "score": score,
+        }
+        assert shop.request("POST", "evaluations", evaluation, by=shop.organiser).status_code == 201
     return shop
 
 
 def enter_afterwards(shop: Shop, who: str) -> None:
     """Hours of hers at the activity that two persons approved."""
-    service, told = shop.service, attend(who)
+    service, data = shop.service, attend(who)
     times = ("shift_start", "shift_end", "check_in_at", "check_out_at")
     entry = {
-        **told,
-        **{name: datetime.fromisoformat(told[name]) for name in times},
-        "_id": told["attendance_id"],
-        "activity_kind": told["kind"],
+        **data,
+        **{name: datetime.fromisoformat(data[name]) for name in times},
+        "_id": data["attendance_id"],
+        "activity_kind": data["kind"],
         "filed_by": "f",
         "filed_number": "V7",
         "decision": {"by": "d", "number": "V8"},
@@ -93,32 +98,32 @@ def enter_afterwards(shop: Shop, who: str) -> None:
 def tables(data: bytes) -> dict[str, list[dict[str, str]]]:
     """The rows of the five CSV tables, by their titles."""
     with zipfile.ZipFile(io.BytesIO(data)) as packed:
-        found = {name[2:-4]: packed.read(name) for name in packed.namelist()}
+        sheets = {name[2:-4]: packed.read(name) for name in packed.namelist()}
     return {
-        name: [row.cells for row in read_table(name, table).rows] for name, table in found.items()
+        name: [row.cells for row in read_table(name, table).rows] for name, table in sheets.items()
     }
 
 
 def test_article_4_export_contains_all_five_record_types(town: Shop) -> None:
-    answer = town.request(
+    response = town.request(
         "GET", f"{MAY}&format=csv", by=town.bearer(OFFICER, [("coordinator", "/")])
     )
-    assert answer.status_code == 200, answer.text
-    found = tables(answer.data)
-    assert tuple(found) == SHEETS
-    persons, services, trainings, awards, evaluations = found.values()
-    assert [one["志愿者编号"] for one in persons] == sorted(NUMBERS.values())
+    assert response.status_code == 200, response.text
+    sheets = tables(response.data)
+    assert tuple(sheets) == SHEETS
+    persons, services, trainings, awards, evaluations = sheets.values()
+    assert [row["志愿者编号"] for row in persons] == sorted(NUMBERS.values())
     assert persons[0]["性别"] == "女"
     columns = ("签到时长（分钟）", "补录时长（分钟）")
-    minutes = {one["志愿者编号"]: tuple(one[name] for name in columns) for one in services}
+    minutes = {row["志愿者编号"]: tuple(row[name] for name in columns) for row in services}
     assert minutes == {
         NUMBERS[VOLUNTEER]: ("148", "0"),
         NUMBERS[THIRD]: ("148", "0"),
         NUMBERS[OTHER]: ("0", "148"),
     }
-    assert [one["单位"] for one in trainings] == ["湖镇", "湖镇"]
-    assert [one["荣誉名称"] for one in awards] == ["=优秀志愿者"]
-    assert sorted(one["评分"] for one in evaluations) == ["4", "5"]
+    assert [row["单位"] for row in trainings] == ["湖镇", "湖镇"]
+    assert [row["荣誉名称"] for row in awards] == ["=优秀志愿者"]
+    assert sorted(row["评分"] for row in evaluations) == ["4", "5"]
     [noted] = list(town.service.database["exports"].find())
     assert (noted["by"], noted["from"], noted["format"]) == (OFFICER, "2026-05-01", "csv")
 
@@ -135,11 +140,11 @@ def export(town: Shop) -> bytes:
 
 
 def test_workbook_export_has_five_sheets(town: Shop) -> None:
-    answer = town.request("GET", MAY, by=town.officer)
-    with zipfile.ZipFile(io.BytesIO(answer.data)) as book:
-        names = [one for one in book.namelist() if one.startswith("xl/worksheets/sheet")]
+    response = town.request("GET", MAY, by=town.officer)
+    with zipfile.ZipFile(io.BytesIO(response.data)) as book:
+        names = [name for name in book.namelist() if name.startswith("xl/worksheets/sheet")]
     assert len(names) == 5
-    assert read_table("records.xlsx", answer.data).columns[:2] == ("number", "name")
+    assert read_table("records.xlsx", response.data).columns[:2] == ("number", "name")
 
 
 @pytest.mark.parametrize(
@@ -158,15 +163,15 @@ def year(town: Shop, number: int = 2026) -> Any:
 
 
 def test_article_18_the_figures_of_a_year(town: Shop) -> None:
-    found = year(town)
+    report = year(town)
     named = ("name", "registered", "new", "active", "activities", "minutes", "back_minutes")
-    assert [found[name] for name in named] == ["湖镇", 3, 3, 3, 1, 444, 148]
-    assert found["trainings"] == {"count": 1, "participants": 2, "minutes": 360}
-    assert (found["honours"], found["evaluations"]) == (1, {"count": 2, "average": 4.5})
-    assert found["by_month"] == [
+    assert [report[name] for name in named] == ["湖镇", 3, 3, 3, 1, 444, 148]
+    assert report["trainings"] == {"count": 1, "participants": 2, "minutes": 360}
+    assert (report["honours"], report["evaluations"]) == (1, {"count": 2, "average": 4.5})
+    assert report["by_month"] == [
         {"month": "2026-05", "minutes": 444, "back_minutes": 148, "attendances": 3}
     ]
-    assert found["by_kind"] == [
+    assert report["by_kind"] == [
         {"kind": "elderly", "activities": 1, "minutes": 444, "back_minutes": 148},
         {"kind": "park", "activities": 0, "minutes": 0, "back_minutes": 0},
     ]
@@ -175,21 +180,21 @@ def test_article_18_the_figures_of_a_year(town: Shop) -> None:
 
 
 def test_the_figures_agree_with_the_totals_and_the_ledger(town: Shop) -> None:
-    found = year(town)
+    report = year(town)
     path = f"hours/totals?organisation_id={TOWN}&from=2026-01&to=2026-12"
     totals = town.request("GET", path, by=town.organiser).json["total"]
     names = ("minutes", "back_minutes", "attendances")
-    assert {name: found[name] for name in names} == {name: totals[name] for name in names}
+    assert {name: report[name] for name in names} == {name: totals[name] for name in names}
     for name in names[:2]:
-        assert sum(one[name] for one in found["by_kind"]) == found[name]
+        assert sum(row[name] for row in report["by_kind"]) == report[name]
     lines = [
         line["minutes"]
         for journal in town.service.journals(organisation_id=TOWN)
         for line in journal["lines"]
         if line["account"].startswith("volunteer:")
     ]
-    assert sum(lines) == found["minutes"]
+    assert sum(lines) == report["minutes"]
     taken = tables(export(town))["服务信息"]
-    exported = sum(int(one["签到时长（分钟）"]) + int(one["补录时长（分钟）"]) for one in taken)
-    assert exported == found["minutes"]
+    exported = sum(int(row["签到时长（分钟）"]) + int(row["补录时长（分钟）"]) for row in taken)
+    assert exported == report["minutes"]
     town.service.recount()

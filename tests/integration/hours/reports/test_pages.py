@@ -20,12 +20,12 @@ def test_annual_report_shows_totals_and_tables(office_site: OfficeSite) -> None:
     office_site.serve()
     office_site.serve(day=31, name="june")
     page = office_site.open().get("/office/reports", {"organisation_id": COUNTY, "year": "2026"})
-    said = {one.dt.text: one.dd.text for one in page.html.select(".figures > div")}
-    assert (said["Hours volunteered"], said["Attendances"]) == ("4 h 56 min", "2")
-    assert (said["Volunteers who served"], said["Registered volunteers"]) == ("1", "4")
-    tables = {one.caption.text: one for one in page.html.select("table")}
+    figures = {element.dt.text: element.dd.text for element in page.html.select(".figures > div")}
+    assert (figures["Hours volunteered"], figures["Attendances"]) == ("4 h 56 min", "2")
+    assert (figures["Volunteers who served"], figures["Registered volunteers"]) == ("1", "4")
+    tables = {table.caption.text: table for table in page.html.select("table")}
     months = tables["By month"].select("tbody tr")
-    assert [one.td.text for one in months] == ["2026-05", "2026-06"]
+    assert [row.td.text for row in months] == ["2026-05", "2026-06"]
     assert "镇" in tables["By organisation"].text
     assert (
         "No hours or activities for this year yet"
@@ -44,10 +44,10 @@ def test_export_has_five_record_types_and_is_logged(office_site: OfficeSite) -> 
     browser = office_site.open()
     form = find_form(browser.get(EXPORT), "format")
     form["from"], form["to"], form["format"] = "2026-05-01", "2026-05-31", "csv"
-    answer = form.submit()
-    assert answer.headers["Content-Disposition"].endswith('.zip"')
-    assert answer.headers["Cache-Control"] == "no-store"
-    assert len(ZipFile(BytesIO(answer.body)).namelist()) == 5
+    response = form.submit()
+    assert response.headers["Content-Disposition"].endswith('.zip"')
+    assert response.headers["Cache-Control"] == "no-store"
+    assert len(ZipFile(BytesIO(response.body)).namelist()) == 5
     form["format"] = "xlsx"
     assert form.submit().body.startswith(b"PK")
     noted = browser.get(EXPORT).html.select("main ul li")
@@ -74,9 +74,9 @@ def test_export_reports_its_progress_to_the_requester_only(
     form = find_form(browser.get(EXPORT), "format")
     form["from"], form["to"] = "2026-05-01", "2026-05-31"
     form.submit()
-    assert [one["rows"] for one in seen] == list(range(1, len(seen) + 1))
+    assert [item["rows"] for item in seen] == list(range(1, len(seen) + 1))
     assert len(seen) >= 5, "four people and what one of them served"
-    assert not any(one["made"] for one in seen)
+    assert not any(item["made"] for item in seen)
     assert other.get(f"{EXPORT}/now").json["made"] is True
     assert office_site.open("f" * 24, [("coordinator", "/")]).get(f"{EXPORT}/now").json["rows"] == 0
 

@@ -17,12 +17,12 @@ def freeze(service: HoursService) -> Call:
     return Call(f"/findings/{prepare(service)['finding']}/freeze", {"reason": "正在核实"}, SCOPE)
 
 
-def look(service: HoursService) -> Call:
+def request_scan(service: HoursService) -> Call:
     return Call("/findings/look", None, "/", "administrator")
 
 
 COMMANDS: Commands = {
-    "POST /findings/look": ("mark", [look]),
+    "POST /findings/look": ("mark", [request_scan]),
     "POST /findings/<finding_id>/dismiss": ("mark", [dismiss]),
     "POST /findings/<finding_id>/freeze": ("mark", [freeze]),
 }

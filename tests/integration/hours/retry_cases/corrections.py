@@ -11,8 +11,8 @@ SCOPE = f"/{COUNTY}/"
 
 
 def _call(service: HoursService, name: str, body: Any = None) -> Call:
-    path, usual = ROUTES[name].filled(prepare(service))
-    return Call(path.removeprefix("/api/v1"), body or usual or {}, SCOPE)
+    path, defaults = ROUTES[name].filled(prepare(service))
+    return Call(path.removeprefix("/api/v1"), body or defaults or {}, SCOPE)
 
 
 def file_back_entry(service: HoursService) -> Call:

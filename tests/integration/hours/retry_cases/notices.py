@@ -42,14 +42,14 @@ def unfreeze_wallet(service: HoursService) -> Call:
     return Call(f"/hours/volunteers/{ANOTHER}/unfreeze", {"reason": "已核实"}, SCOPE)
 
 
-def say_day(service: HoursService) -> Call:
+def set_calendar_day(service: HoursService) -> Call:
     body = {"day": "2035-02-08", "working": False, "reason": "通知"}
     return Call("/calendar/days", body, "/", "administrator")
 
 
-def forget_day(service: HoursService) -> Call:
-    say = service.store.calendar.set_override
-    say(date(2035, 2, 8), working=False, by="x", at=service.clock(), reason="通知")
+def delete_calendar_day(service: HoursService) -> Call:
+    set_override = service.store.calendar.set_override
+    set_override(date(2035, 2, 8), working=False, by="x", at=service.clock(), reason="通知")
     return Call("/calendar/days?day=2035-02-08", None, "/", "administrator")
 
 
@@ -65,13 +65,13 @@ def ask_for_transfer(service: HoursService) -> Call:
 
 
 def withdraw_transfer(service: HoursService) -> Call:
-    asked = file(
+    transfer = file(
         TRANSFERS,
         {"from_id": TOWN, "to_id": COUNTY},
         by=Identity(COORDINATOR, "V0"),
         context=service.context,
     )
-    return Call(f"/transfers/{asked['_id']}/withdraw", None, SCOPE)
+    return Call(f"/transfers/{transfer['_id']}/withdraw", None, SCOPE)
 
 
 def decide_transfer(service: HoursService) -> Call:
@@ -97,8 +97,8 @@ COMMANDS: Commands = {
     "POST /hours/volunteers/<volunteer_id>/freeze": ("mark", [freeze_wallet]),
     "POST /hours/volunteers/<volunteer_id>/unfreeze": ("mark", [unfreeze_wallet]),
     "POST /clock/confirmations": ("id", [confirm_clock]),
-    "PUT /calendar/days": ("itself: the last word on a day stands", [say_day]),
-    "DELETE /calendar/days": ("itself: what is taken back stays so", [forget_day]),
+    "PUT /calendar/days": ("itself: the last word on a day stands", [set_calendar_day]),
+    "DELETE /calendar/days": ("itself: what is taken back stays so", [delete_calendar_day]),
     "POST /objections": ("id", [raise_objection]),
     "POST /objections/<objection_id>/decide": ("mark", [dismiss_objection, uphold_objection]),
 }

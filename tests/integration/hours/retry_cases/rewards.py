@@ -32,7 +32,7 @@ def hand_over(service: HoursService) -> Call:
     return Call(f"/reservations/{facts['reservation']}/hand-over", {"code": facts["code"]}, SCOPE)
 
 
-def give_back(service: HoursService) -> Call:
+def refund(service: HoursService) -> Call:
     key = prepare(service)["reservation"]
     return Call(f"/reservations/{key}/give-back", {"reason": "不需要了"}, SCOPE)
 
@@ -92,5 +92,5 @@ COMMANDS: Commands = {
     "PATCH /offers/<offer_id>": ("mark", [change_offer]),
     "POST /offers/<offer_id>/reservations": ("id", [reserve]),
     "POST /reservations/<reservation_id>/hand-over": ("mark", [hand_over]),
-    "POST /reservations/<reservation_id>/give-back": ("mark", [give_back]),
+    "POST /reservations/<reservation_id>/give-back": ("mark", [refund]),
 }

@@ -17,7 +17,7 @@ def confirm_rules(service: HoursService) -> Call:
     return Call(f"/rules/{prepare(service)['row']}/confirm", None, SCOPE)
 
 
-def take_back_rules(service: HoursService) -> Call:
+def withdraw_rules(service: HoursService) -> Call:
     return Call(f"/rules/{prepare(service)['row']}", None, SCOPE)
 
 
@@ -31,7 +31,7 @@ def decline(service: HoursService) -> Call:
     return approve(service)._replace(body={"decision": "decline", "reason": "未经安排"})
 
 
-def try_rules(service: HoursService) -> Call:
+def simulate_rules(service: HoursService) -> Call:
     prepare(service)
     body = {"organisation_id": TOWN, "from": "2026-05-01", "to": "2026-05-03"}
     return Call("/rules/trials", {**body, "values": {"step": 30}}, SCOPE)
@@ -42,7 +42,7 @@ def apply_rules(service: HoursService) -> Call:
 
 
 COMMANDS: Commands = {
-    "POST /rules/trials": ("id", [try_rules]),
+    "POST /rules/trials": ("id", [simulate_rules]),
     "POST /rules/trials/<trial_id>/apply": (
         "itself: what is applied already is shown as it is",
         [apply_rules],
@@ -50,5 +50,5 @@ COMMANDS: Commands = {
     "POST /approvals/<volunteer_id>/<day>": ("mark", [approve, decline]),
     "POST /rules": ("id", [set_rules]),
     "POST /rules/<row_id>/confirm": ("itself: what is confirmed stays so", [confirm_rules]),
-    "DELETE /rules/<row_id>": ("itself: what is taken back stays so", [take_back_rules]),
+    "DELETE /rules/<row_id>": ("itself: what is taken back stays so", [withdraw_rules]),
 }

@@ -10,7 +10,7 @@ from shared.ids import id_from
 from tests.integration.hours.access_matrix.callers import COUNTY, OTHER, PATH, TOWN, VOLUNTEER
 from tests.integration.hours.service import AT, HoursService
 from tests.integration.hours.time_credits.wallets import THIRD, fill
-from tests.integration.hours.time_credits.wallets import open_office as open_bank
+from tests.integration.hours.time_credits.wallets import open_office as set_up_wallets
 from tests.unit.hours.attendances import at, attendance
 
 OFFICER = "9" * 24
@@ -34,7 +34,7 @@ TRAINING = {
 ACTIVITY = id_from("activity", "rewards")
 
 
-def keep_activity(service: HoursService, **more: Any) -> None:
+def replicate_activity(service: HoursService, **more: Any) -> None:
     """An activity of the town on 3 May 2026 from 9:00 to 11:30."""
     row = {
         "activity_id": ACTIVITY,
@@ -56,17 +56,17 @@ def keep_activity(service: HoursService, **more: Any) -> None:
 
 def attend(who: str, **more: Any) -> dict[str, Any]:
     """The data of an attendance of hers at it."""
-    told = {"activity_id": ACTIVITY, "organisation_id": TOWN, "organisation_path": PATH}
-    return {**attendance(name=who, volunteer_id=who), **told, **more}
+    data = {"activity_id": ACTIVITY, "organisation_id": TOWN, "organisation_path": PATH}
+    return {**attendance(name=who, volunteer_id=who), **data, **more}
 
 
-def served(service: HoursService, who: str, minutes: int) -> None:
+def set_served_minutes(service: HoursService, who: str, minutes: int) -> None:
     """Minutes of service out of the blue; no journal stands behind them."""
     row = {"$set": {"minutes": minutes, "journals": 1, "attendances": 1}}
     service.database["accounts"].update_one({"_id": volunteer_account(who)}, row, upsert=True)
 
 
-def rule(service: HoursService, **values: Any) -> None:
+def set_rules(service: HoursService, **values: Any) -> None:
     """What holds in the town; at once, where a test uses ``fresh_rules``."""
     row = {"organisation_id": TOWN, "path": PATH, "from": "2020-01-01", "by": "x", "at": AT}
     service.database["rules"].replace_one(
@@ -77,8 +77,8 @@ def rule(service: HoursService, **values: Any) -> None:
 
 def open_office(service: HoursService, minutes: int = 300) -> None:
     """HER, OTHER and THIRD have ``minutes`` of time currency each; nobody must have served."""
-    open_bank(service)
-    rule(service, redeem_from=0)
+    set_up_wallets(service)
+    set_rules(service, redeem_from=0)
     for who in (VOLUNTEER, OTHER, THIRD):
         fill(service, **{f"volunteer__{who}": minutes})
 
@@ -104,9 +104,9 @@ class Shop:
 
     def offer(self, **more: Any) -> str:
         """The id of an offer."""
-        answer = self.request("POST", "offers", {**OFFER, **more}, by=self.officer)
-        assert answer.status_code == 201, answer.text
-        return str(answer.json["offer_id"])
+        response = self.request("POST", "offers", {**OFFER, **more}, by=self.officer)
+        assert response.status_code == 201, response.text
+        return str(response.json["offer_id"])
 
     def reserve(self, offer_id: str, who: str = VOLUNTEER, **more: Any) -> Any:
         return self.request("POST", f"offers/{offer_id}/reservations", more or {}, by=who)
@@ -117,7 +117,7 @@ class Shop:
     def wallet(self, who: str = VOLUNTEER) -> int:
         return int(self.service.store.wallets.find(f"volunteer:{who}")["minutes"])
 
-    def told(self, collection: str = "reservations") -> list[str]:
+    def event_types(self, collection: str = "reservations") -> list[str]:
         """The types of what waits to be published."""
         rows = self.service.database[collection].find({"outbox": {"$exists": True}})
-        return sorted(one["type"].partition(".")[2] for row in rows for one in row["outbox"])
+        return sorted(event["type"].partition(".")[2] for row in rows for event in row["outbox"])

@@ -7,12 +7,12 @@ import pytest
 from flask.testing import FlaskClient
 
 from tests.integration.hours.access_matrix.callers import OTHER, TOWN, VOLUNTEER
-from tests.integration.hours.office_site import find_form, submit, told
+from tests.integration.hours.office_site import find_form, flash_message, submit
 from tests.integration.hours.rewards.shop import COORDINATOR, OFFICER, ORGANISER, Shop
 from tests.integration.hours.service import HoursService
 
 
-class Town(Shop):
+class ShopCounter(Shop):
     """The shop, and browsers of whoever works in it."""
 
     visitor: Callable[..., Any]
@@ -22,59 +22,59 @@ class Town(Shop):
 
     def code(self, who: str = VOLUNTEER) -> tuple[str, str]:
         """Id and code of something reserved."""
-        made = self.reserve(self.offer(), who).json
-        return made["reservation_id"], made["code"]
+        created = self.reserve(self.offer(), who).json
+        return created["reservation_id"], created["code"]
 
 
 @pytest.fixture
-def town(
+def counter(
     service: HoursService,
     fresh_rules: None,
     api: FlaskClient,
     bearer: Any,
     visitor: Callable[..., Any],
-) -> Town:
-    found = Town(service, api, bearer)
-    found.visitor = visitor
-    return found
+) -> ShopCounter:
+    shop_counter = ShopCounter(service, api, bearer)
+    shop_counter.visitor = visitor
+    return shop_counter
 
 
-def test_goods_are_handed_over_by_their_code(town: Town) -> None:
-    key, code = town.code()
-    page = town.open().get("/office/shop", {"code": f" {code.lower()} "})
+def test_goods_are_handed_over_by_their_code(counter: ShopCounter) -> None:
+    key, code = counter.code()
+    page = counter.open().get("/office/shop", {"code": f" {code.lower()} "})
     assert "洗衣液" in page.text
     assert "V000001" in page.text
     page = submit(find_form(page, "code", "csrf"))
-    assert told(page) == "Collected: 洗衣液."
-    assert town.service.store.reservations.get(key)["status"] == "handed_over"
+    assert flash_message(page) == "Collected: 洗衣液."
+    assert counter.service.store.reservations.get(key)["status"] == "handed_over"
     assert (
         "No uncollected reward matches this code"
-        in town.open().get("/office/shop", {"code": code}).text
+        in counter.open().get("/office/shop", {"code": code}).text
     )
 
 
-def test_wrong_code_and_own_reservation_are_refused(town: Town) -> None:
-    key, code = town.code()
+def test_wrong_code_and_own_reservation_are_refused(counter: ShopCounter) -> None:
+    key, code = counter.code()
     assert (
         "No uncollected reward matches this code"
-        in town.open().get("/office/shop?code=ZZZZZZ").text
+        in counter.open().get("/office/shop?code=ZZZZZZ").text
     )
-    page = town.open(VOLUNTEER).get("/office/shop", {"code": code})
+    page = counter.open(VOLUNTEER).get("/office/shop", {"code": code})
     page = submit(find_form(page, "code", "csrf"))
     assert page.status_int == 403
     assert "cannot process your own reservation" in page.text
-    browser = town.open()
+    browser = counter.open()
     form = find_form(browser.get("/office/shop", {"code": code}), "code", "csrf")
     page = submit(form, code="ZZZZZZ")
     assert page.status_int == 409
     assert "code is incorrect" in page.text
-    assert town.service.store.reservations.get(key)["status"] == "reserved"
-    elsewhere = town.open(OTHER, [("organiser", f"/{'e' * 24}/")])
+    assert counter.service.store.reservations.get(key)["status"] == "reserved"
+    elsewhere = counter.open(OTHER, [("organiser", f"/{'e' * 24}/")])
     assert "No uncollected reward" in elsewhere.get("/office/shop", {"code": code}).text
 
 
-def test_coordinator_creates_edits_and_restocks_an_offer(town: Town) -> None:
-    browser = town.open(grants=COORDINATOR)
+def test_coordinator_creates_edits_and_restocks_an_offer(counter: ShopCounter) -> None:
+    browser = counter.open(grants=COORDINATOR)
     form = find_form(browser.get("/office/shop/offers/new"), "stock")
     page = submit(
         form, organisation_id=TOWN, title="毛巾", place="湖镇积分超市", minutes="0", stock="3"
@@ -82,24 +82,24 @@ def test_coordinator_creates_edits_and_restocks_an_offer(town: Town) -> None:
     assert page.html.select_one("#e-minutes")
     assert find_form(page, "stock")["title"].value == "毛巾"
     page = submit(find_form(page, "stock"), minutes="30")
-    assert told(page) == "Reward added."
+    assert flash_message(page) == "Reward added."
     page = submit(find_form(page, "more"), minutes="45", more="2")
-    assert told(page) == "Saved."
-    assert [one.text for one in page.html.select(".figures dd")] == ["5", "45 min"]
+    assert flash_message(page) == "Saved."
+    assert [element.text for element in page.html.select(".figures dd")] == ["5", "45 min"]
     page = submit(find_form(page, "more"), more="-9")
     assert page.status_int == 409
-    reader = town.open().get(page.request.path)
+    reader = counter.open().get(page.request.path)
     assert not reader.html.select("input[name=more]")
 
 
-def test_coordinator_refunds_a_reservation_with_a_reason(town: Town) -> None:
-    key, _ = town.code()
-    before = town.wallet()
-    page = town.open().get("/office/shop/reservations?state=reserved").click("View")
+def test_coordinator_refunds_a_reservation_with_a_reason(counter: ShopCounter) -> None:
+    key, _ = counter.code()
+    before = counter.wallet()
+    page = counter.open().get("/office/shop/reservations?state=reserved").click("View")
     assert not page.html.select("textarea"), "an organiser does not take back"
-    page = town.open(grants=COORDINATOR).get(f"/office/shop/reservations/{key}")
+    page = counter.open(grants=COORDINATOR).get(f"/office/shop/reservations/{key}")
     page = submit(find_form(page, "reason"), reason="")
     assert page.html.select_one("#e-reason")
     page = submit(find_form(page, "reason"), reason="质量问题")
-    assert "Time credits refunded" in told(page)
-    assert town.wallet() == before + 60
+    assert "Time credits refunded" in flash_message(page)
+    assert counter.wallet() == before + 60

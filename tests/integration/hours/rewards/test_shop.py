@@ -9,7 +9,7 @@ from shared.refusal import Refusal
 from shared.security.auth import Identity
 from tests.contexts import context_of
 from tests.integration.hours.access_matrix.callers import ELSEWHERE, OTHER, TOWN, VOLUNTEER
-from tests.integration.hours.rewards.shop import OFFER, Shop, rule, served
+from tests.integration.hours.rewards.shop import OFFER, Shop, set_rules, set_served_minutes
 from tests.integration.hours.time_credits.wallets import NUMBERS, THIRD
 
 
@@ -17,50 +17,52 @@ def test_reward_is_reserved_paid_and_collected(shop: Shop) -> None:
     offer = shop.offer()
     [shown] = shop.request("GET", "offers").json["items"]
     assert (shown["offer_id"], shown["stock"], shown["minutes"]) == (offer, 3, 60)
-    made = shop.reserve(offer, minutes=60)
-    assert made.status_code == 201, made.text
-    key, code = made.json["reservation_id"], made.json["code"]
-    assert made.json["until"] == "2026-11-28T16:00:00.000+00:00"
+    created = shop.reserve(offer, minutes=60)
+    assert created.status_code == 201, created.text
+    key, code = created.json["reservation_id"], created.json["code"]
+    assert created.json["until"] == "2026-11-28T16:00:00.000+00:00"
     assert (shop.stock(offer), shop.wallet()) == (2, 240)
-    assert [one["code"] for one in shop.request("GET", "reservations/mine").json["items"]] == [code]
+    assert [item["code"] for item in shop.request("GET", "reservations/mine").json["items"]] == [
+        code
+    ]
     path = f"reservations?organisation_id={TOWN}&status=reserved"
     [waiting] = shop.request("GET", path, by=shop.organiser).json["items"]
     assert (waiting["number"], "code" in waiting) == (NUMBERS[VOLUNTEER], False)
-    road = f"reservations/{key}/hand-over"
-    wrong = shop.request("POST", road, {"code": "000000"}, by=shop.organiser)
+    url = f"reservations/{key}/hand-over"
+    wrong = shop.request("POST", url, {"code": "000000"}, by=shop.organiser)
     assert (wrong.status_code, wrong.json["detail"]) == (
         409,
         "The collection code is incorrect.",
     )
-    done = shop.request("POST", road, {"code": code.lower()}, by=shop.organiser)
+    done = shop.request("POST", url, {"code": code.lower()}, by=shop.organiser)
     assert (done.status_code, done.json["status"]) == (200, "handed_over")
-    assert shop.request("POST", road, {"code": code}, by=shop.organiser).status_code == 409
-    assert shop.told() == ["offer_fetched", "offer_reserved"]
+    assert shop.request("POST", url, {"code": code}, by=shop.organiser).status_code == 409
+    assert shop.event_types() == ["offer_fetched", "offer_reserved"]
     wallets = shop.request("GET", f"currency/organisations/{TOWN}", by=shop.officer).json
     assert wallets["shop"] == 60
 
 
 def test_owner_cancels_a_reservation_for_a_refund(shop: Shop) -> None:
     offer = shop.offer()
-    made = shop.reserve(offer).json
-    road = f"reservations/{made['reservation_id']}"
-    assert shop.request("POST", f"{road}/give-back", {}, by=OTHER).status_code == 403
-    assert shop.request("POST", f"{road}/give-back", {}).json["status"] == "given_back"
+    created = shop.reserve(offer).json
+    url = f"reservations/{created['reservation_id']}"
+    assert shop.request("POST", f"{url}/give-back", {}, by=OTHER).status_code == 403
+    assert shop.request("POST", f"{url}/give-back", {}).json["status"] == "given_back"
     assert (shop.stock(offer), shop.wallet()) == (3, 300)
-    assert shop.request("POST", f"{road}/give-back", {}).status_code == 409
-    hand = shop.request("POST", f"{road}/hand-over", {"code": made["code"]}, by=shop.organiser)
+    assert shop.request("POST", f"{url}/give-back", {}).status_code == 409
+    hand = shop.request("POST", f"{url}/hand-over", {"code": created["code"]}, by=shop.organiser)
     assert hand.status_code == 409
-    assert shop.told() == ["offer_reserved", "offer_returned"]
+    assert shop.event_types() == ["offer_reserved", "offer_returned"]
 
 
 def test_coordinator_refunds_a_collected_reward_with_a_reason(shop: Shop) -> None:
     offer = shop.offer()
-    made = shop.reserve(offer).json
-    road = f"reservations/{made['reservation_id']}"
-    shop.request("POST", f"{road}/hand-over", {"code": made["code"]}, by=shop.organiser)
-    assert shop.request("POST", f"{road}/give-back", {}).status_code == 403
-    assert shop.request("POST", f"{road}/give-back", {}, by=shop.officer).status_code == 422
-    back = shop.request("POST", f"{road}/give-back", {"reason": "包装破损"}, by=shop.officer)
+    created = shop.reserve(offer).json
+    url = f"reservations/{created['reservation_id']}"
+    shop.request("POST", f"{url}/hand-over", {"code": created["code"]}, by=shop.organiser)
+    assert shop.request("POST", f"{url}/give-back", {}).status_code == 403
+    assert shop.request("POST", f"{url}/give-back", {}, by=shop.officer).status_code == 422
+    back = shop.request("POST", f"{url}/give-back", {"reason": "包装破损"}, by=shop.officer)
     assert (back.status_code, back.json["back"]["reason"]) == (200, "包装破损")
     assert (shop.stock(offer), shop.wallet()) == (3, 300)
 
@@ -75,8 +77,8 @@ def test_uncollected_reservation_expires_and_is_refunded(shop: Shop) -> None:
     assert expire_reservations(context=context_of(store, clock)) == 1
     assert expire_reservations(context=context_of(store, clock)) == 0
     assert (shop.stock(offer), shop.wallet()) == (3, 300)
-    [mine] = shop.request("GET", "reservations/mine").json["items"]
-    assert (mine["status"], mine["back"]["by"]) == ("given_back", None)
+    [own] = shop.request("GET", "reservations/mine").json["items"]
+    assert (own["status"], own["back"]["by"]) == ("given_back", None)
 
 
 def test_the_last_piece_goes_to_one_person(shop: Shop) -> None:
@@ -113,15 +115,15 @@ def test_no_wallet_is_overdrawn_by_many_reservations_at_once(shop: Shop) -> None
 
 
 def test_redeeming_requires_balance_hours_membership_and_an_unfrozen_wallet(shop: Shop) -> None:
-    rule(shop.service, redeem_from=6_000)
-    served(shop.service, VOLUNTEER, 6_000)
+    set_rules(shop.service, redeem_from=6_000)
+    set_served_minutes(shop.service, VOLUNTEER, 6_000)
     offer = shop.offer(minutes=301)
     assert shop.reserve(offer).status_code == 409  # more than her wallet holds
     assert shop.reserve(offer, minutes=300).status_code == 409  # the price she saw
-    served(shop.service, VOLUNTEER, 5_999)
+    set_served_minutes(shop.service, VOLUNTEER, 5_999)
     few = shop.reserve(shop.offer())
     assert (few.status_code, "6000" in few.json["detail"]) == (409, True)
-    served(shop.service, VOLUNTEER, 6_000)
+    set_served_minutes(shop.service, VOLUNTEER, 6_000)
     shop.request(
         "POST", f"hours/volunteers/{VOLUNTEER}/freeze", {"reason": "核查"}, by=shop.officer
     )
@@ -176,15 +178,15 @@ def test_coordinator_edits_and_restocks_an_offer(shop: Shop) -> None:
     ],
 )
 def test_invalid_offer_is_refused(shop: Shop, wrong: dict[str, object]) -> None:
-    answer = shop.request("POST", "offers", {**OFFER, **wrong}, by=shop.officer)
-    assert answer.status_code == 422
+    response = shop.request("POST", "offers", {**OFFER, **wrong}, by=shop.officer)
+    assert response.status_code == 422
     assert shop.service.database["offers"].count_documents({}) == 0
 
 
 def test_coordinator_cannot_hand_over_own_reservation(shop: Shop) -> None:
     offer = shop.offer()
-    made = shop.reserve(offer).json
-    herself = shop.bearer(VOLUNTEER, [("coordinator", "/")], "en")
-    road = f"reservations/{made['reservation_id']}"
-    own = shop.request("POST", f"{road}/hand-over", {"code": made["code"]}, by=herself)
+    created = shop.reserve(offer).json
+    owner = shop.bearer(VOLUNTEER, [("coordinator", "/")], "en")
+    url = f"reservations/{created['reservation_id']}"
+    own = shop.request("POST", f"{url}/hand-over", {"code": created["code"]}, by=owner)
     assert own.status_code == 403

@@ -9,7 +9,7 @@ from tests.integration.hours.access_matrix.callers import OTHER, TOWN, VOLUNTEER
 from tests.integration.hours.time_credits.wallets import fill, wallets
 from tests.integration.hours.volunteer_site import COORDINATOR, VolunteerSite
 
-MINE = f"volunteer:{VOLUNTEER}"
+WALLET = f"volunteer:{VOLUNTEER}"
 Offer = Callable[..., str]
 
 
@@ -18,25 +18,27 @@ def offer(site: VolunteerSite, api: Any, bearer: Callable[..., dict[str, str]]) 
     """``offer(minutes=60, stock=1)`` by the town; she has 200 minutes and served long enough."""
     site.serve()
     served = {"$set": {"minutes": 7_000}}
-    site.service.database["accounts"].update_one({"_id": MINE}, served)
+    site.service.database["accounts"].update_one({"_id": WALLET}, served)
     fill(site.service, **{f"volunteer__{VOLUNTEER}": 200})
 
     def make(**more: Any) -> str:
         body = {"organisation_id": TOWN, "title": "大米 5 公斤", "place": "湖镇超市"}
-        made = api.post(
+        created = api.post(
             "/api/v1/offers",
             json={**body, "minutes": 60, "stock": 1, **more},
             headers=bearer(OTHER, COORDINATOR),
         )
-        assert made.status_code == 201, made.text
-        return str(made.get_json()["offer_id"])
+        assert created.status_code == 201, created.text
+        return str(created.get_json()["offer_id"])
 
     return make
 
 
-def reserving(site: VolunteerSite) -> Any:
+def reserve_form(site: VolunteerSite) -> Any:
     """The form that asks once."""
-    return next(one for one in site.open().get("/shop").forms.values() if "/reserve" in one.action)
+    return next(
+        form for form in site.open().get("/shop").forms.values() if "/reserve" in form.action
+    )
 
 
 def test_an_empty_shop_says_so(site: VolunteerSite) -> None:
@@ -52,40 +54,40 @@ def test_volunteer_reserves_a_reward_and_sees_the_code(site: VolunteerSite, offe
     assert "大米 5 公斤" in page.text
     assert "剩 1 件" in page.text
     assert "用 1小时 时间币兑换“大米 5 公斤”" in page.html.select_one(".ask-once p").text
-    form = reserving(site)
+    form = reserve_form(site)
     done = form.submit().follow()
-    kept = site.service.database["reservations"].find_one() or {}
-    assert done.html.select_one(".big").text == kept["code"]
+    stored = site.service.database["reservations"].find_one() or {}
+    assert done.html.select_one(".big").text == stored["code"]
     assert "湖镇超市" in done.text
     assert form.submit().status_int == 303, "a second tap is the same reservation"
-    assert wallets(site.service)[MINE] == 140
-    assert kept["code"] in site.open().get("/shop").text
-    assert kept["code"] not in site.open(OTHER).get("/shop").text
+    assert wallets(site.service)[WALLET] == 140
+    assert stored["code"] in site.open().get("/shop").text
+    assert stored["code"] not in site.open(OTHER).get("/shop").text
 
 
 def test_owner_cancels_a_reservation_for_a_full_refund(site: VolunteerSite, offer: Offer) -> None:
     offer()
-    page = reserving(site).submit().follow()
-    back = next(one for one in page.forms.values() if "give-back" in one.action)
+    page = reserve_form(site).submit().follow()
+    back = next(form for form in page.forms.values() if "give-back" in form.action)
     assert "已退回" in back.submit().follow().text
-    assert wallets(site.service)[MINE] == 200
+    assert wallets(site.service)[WALLET] == 200
     other = site.open(OTHER)
-    mark = other.get("/shop").html.select_one("meta[name=csrf]")["content"]
-    assert other.post(back.action, {"csrf": mark}, status="*").status_int == 403
+    csrf_token = other.get("/shop").html.select_one("meta[name=csrf]")["content"]
+    assert other.post(back.action, {"csrf": csrf_token}, status="*").status_int == 403
 
 
 def test_sold_out_reward_shows_an_error(site: VolunteerSite, offer: Offer) -> None:
     key = offer()
-    form = reserving(site)
+    form = reserve_form(site)
     site.service.database["offers"].update_one({"_id": key}, {"$set": {"stock": 0}})
     page = form.submit(status=409)
     assert "库存不足" in page.html.select_one("[role=alert]").text
-    assert wallets(site.service)[MINE] == 200
+    assert wallets(site.service)[WALLET] == 200
 
 
 def test_reservation_is_refused_if_the_price_changed(site: VolunteerSite, offer: Offer) -> None:
     key = offer()
-    form = reserving(site)
+    form = reserve_form(site)
     site.service.database["offers"].update_one({"_id": key}, {"$set": {"minutes": 90}})
     assert "价格已变为 90 分钟" in form.submit(status=409).text
 

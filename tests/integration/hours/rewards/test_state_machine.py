@@ -34,8 +34,8 @@ from tests.shared_apps import emptied
 from tests.suites import examples
 
 PEOPLE = (VOLUNTEER, OTHER, THIRD)
-PURSE, PRICE, STOCK = 200, 60, 4
-BOSS = Identity(OFFICER, "V9", (Grant("coordinator", f"/{COUNTY}/"),))
+BALANCE, PRICE, STOCK = 200, 60, 4
+COORDINATOR = Identity(OFFICER, "V9", (Grant("coordinator", f"/{COUNTY}/"),))
 PERSON, WHICH = st.sampled_from(PEOPLE), st.integers(0, 20)
 
 
@@ -47,100 +47,114 @@ class Shopping(RuleBasedStateMachine):
     def __init__(self) -> None:
         super().__init__()
         self.service = self.begin()
-        open_office(self.service, PURSE)
+        open_office(self.service, BALANCE)
         terms: dict[str, Any] = {**OFFER, "stock": STOCK, "minutes": PRICE, "keep_days": 2}
         terms |= {"description": "", "opens_at": None, "closes_at": None}
         town = terms.pop("organisation_id")
-        self.known: dict[str, Any] = {"context": self.service.context}
-        self.offer = create_offer(town, terms, by=BOSS, **self.known)["_id"]
+        self.options: dict[str, Any] = {"context": self.service.context}
+        self.offer = create_offer(town, terms, by=COORDINATOR, **self.options)["_id"]
         self.pieces = STOCK
-        self.made: list[dict[str, Any]] = []
+        self.reservations: list[dict[str, Any]] = []
         """What the model knows of reservations: _id, code, volunteer_id, status, until."""
 
     @rule(who=PERSON, repeated=st.booleans())
     def reserve(self, who: str, repeated: bool) -> None:
         key = command_key.set(new_id())
         try:
-            may = self.pieces > 0 and self.wallet(who) >= PRICE
+            allowed = self.pieces > 0 and self.wallet(who) >= PRICE
             for _ in range(1 + repeated):
-                row = self.tried(
-                    lambda: reserve_offer(self.offer, by=self.headers_for(who), **self.known)
+                row = self.attempt(
+                    lambda: reserve_offer(self.offer, by=self.headers_for(who), **self.options)
                 )
-                assert (row is not None) is may
+                assert (row is not None) is allowed
             if row:
-                self.made.append(dict(row))
+                self.reservations.append(dict(row))
                 self.pieces -= 1
         finally:
             command_key.reset(key)
 
     @rule(which=WHICH, right=st.booleans())
-    def fetch(self, which: int, right: bool) -> None:
-        if not self.made:
+    def collect(self, which: int, right: bool) -> None:
+        if not self.reservations:
             return
-        one = self.made[which % len(self.made)]
-        code = one["code"] if right else "WRONG!"
-        done = self.tried(lambda: hand_over(one["_id"], code, by=BOSS, **self.known))
-        assert (done is not None) is (right and one["status"] == "reserved")
+        reservation = self.reservations[which % len(self.reservations)]
+        code = reservation["code"] if right else "WRONG!"
+        done = self.attempt(
+            lambda: hand_over(reservation["_id"], code, by=COORDINATOR, **self.options)
+        )
+        assert (done is not None) is (right and reservation["status"] == "reserved")
         if done:
-            one["status"] = "handed_over"
+            reservation["status"] = "handed_over"
 
     @rule(which=WHICH, by_office=st.booleans())
-    def bring_back(self, which: int, by_office: bool) -> None:
-        if not self.made:
+    def cancel(self, which: int, by_office: bool) -> None:
+        if not self.reservations:
             return
-        one = self.made[which % len(self.made)]
-        by = BOSS if by_office else self.headers_for(one["volunteer_id"])
-        done = self.tried(lambda: refund_reservation(one["_id"], "不需要了", by=by, **self.known))
-        may = ("reserved", "handed_over") if by_office else ("reserved",)
-        assert (done is not None) is (one["status"] in may)
+        reservation = self.reservations[which % len(self.reservations)]
+        by = COORDINATOR if by_office else self.headers_for(reservation["volunteer_id"])
+        done = self.attempt(
+            lambda: refund_reservation(reservation["_id"], "不需要了", by=by, **self.options)
+        )
+        allowed = ("reserved", "handed_over") if by_office else ("reserved",)
+        assert (done is not None) is (reservation["status"] in allowed)
         if done:
-            self.returned(one)
+            self.refund(reservation)
 
     @rule(days=st.integers(1, 3))
     def wait(self, days: int) -> None:
         now = self.service.clock.advance(days=days)
-        late = [one for one in self.made if one["status"] == "reserved" and one["until"] <= now]
-        assert expire_reservations(**self.known) == len(late)
-        for one in late:
-            self.returned(one)
+        late = [
+            reservation
+            for reservation in self.reservations
+            if reservation["status"] == "reserved" and reservation["until"] <= now
+        ]
+        assert expire_reservations(**self.options) == len(late)
+        for reservation in late:
+            self.refund(reservation)
 
     @rule(more=st.integers(-2, 2))
-    def fill_up(self, more: int) -> None:
+    def restock(self, more: int) -> None:
         store = self.service.store
-        done = self.tried(lambda: change_offer(self.offer, {}, more, by=BOSS, store=store))
+        done = self.attempt(lambda: change_offer(self.offer, {}, more, by=COORDINATOR, store=store))
         assert (done is not None) is (self.pieces + more >= 0)
         if done:
             self.pieces += more
 
     @invariant()
     def everything_agrees(self) -> None:
-        found = wallets(self.service)
+        current_balances = wallets(self.service)
         assert self.service.store.offers.get(self.offer)["stock"] == self.pieces >= 0
         for who in PEOPLE:
-            assert found[f"volunteer:{who}"] == self.wallet(who) >= 0
-        kept = sum(PRICE for one in self.made if one["status"] != "given_back")
-        assert found.get(f"shop:{TOWN}", 0) == kept
-        assert sum(found.values()) == 0
+            assert current_balances[f"volunteer:{who}"] == self.wallet(who) >= 0
+        paid = sum(
+            PRICE for reservation in self.reservations if reservation["status"] != "given_back"
+        )
+        assert current_balances.get(f"shop:{TOWN}", 0) == paid
+        assert sum(current_balances.values()) == 0
         rows = self.service.database["reservations"].find()
         assert {row["_id"]: row["status"] for row in rows} == {
-            one["_id"]: one["status"] for one in self.made
+            reservation["_id"]: reservation["status"] for reservation in self.reservations
         }
 
-    def returned(self, one: dict[str, Any]) -> None:
-        one["status"] = "given_back"
+    def refund(self, reservation: dict[str, Any]) -> None:
+        reservation["status"] = "given_back"
         self.pieces += 1
 
     def wallet(self, who: str) -> int:
         """What the model says somebody has."""
-        hers = (one for one in self.made if one["volunteer_id"] == who)
-        return PURSE - sum(PRICE for one in hers if one["status"] != "given_back")
+        owned = (
+            reservation for reservation in self.reservations if reservation["volunteer_id"] == who
+        )
+        return BALANCE - sum(
+            PRICE for reservation in owned if reservation["status"] != "given_back"
+        )
 
     @staticmethod
     def headers_for(who: str) -> Identity:
         return Identity(who, NUMBERS[who])
 
     @staticmethod
-    def tried(work: Callable[[], dict[str, Any]]) -> dict[str, Any] | None:
+    def attempt(work: Callable[[], dict[str, Any]]) -> dict[str, Any] | None:
         """What came of it; None where it was refused."""
         try:
             return work()

@@ -35,26 +35,26 @@ class RulesClient:
     def set(self, owner: str, first: Any, values: Any, **headers: str) -> TestResponse:
         """Set by one, confirmed by another."""
         body = {"organisation_id": owner, "from": first, "values": values}
-        answer = self.api.post("/api/v1/rules", json=body, headers={**self.headers, **headers})
-        if answer.status_code == 201:
-            self.confirm(answer.get_json()["row_id"])
-        return answer
+        response = self.api.post("/api/v1/rules", json=body, headers={**self.headers, **headers})
+        if response.status_code == 201:
+            self.confirm(response.get_json()["row_id"])
+        return response
 
     def confirm(self, row_id: str, by: dict[str, str] | None = None) -> TestResponse:
         return self.api.post(f"/api/v1/rules/{row_id}/confirm", headers=by or self.second)
 
     def read(self, owner: str, day: str) -> dict[str, dict[str, Any]]:
-        answer = self.api.get(
+        response = self.api.get(
             f"/api/v1/rules?organisation_id={owner}&date={day}", headers=self.headers
         )
-        assert answer.status_code == 200, answer.get_json()
-        return {one["key"]: one for one in answer.get_json()["items"]}
+        assert response.status_code == 200, response.get_json()
+        return {item["key"]: item for item in response.get_json()["items"]}
 
     def history(self, owner: str, **more: Any) -> dict[str, Any]:
         query = {"organisation_id": owner, **more}
-        answer = self.api.get("/api/v1/rules/history", query_string=query, headers=self.headers)
-        assert answer.status_code == 200, answer.get_json()
-        return dict(answer.get_json())
+        response = self.api.get("/api/v1/rules/history", query_string=query, headers=self.headers)
+        assert response.status_code == 200, response.get_json()
+        return dict(response.get_json())
 
 
 @pytest.fixture
@@ -63,13 +63,13 @@ def client(api: FlaskClient, bearer: Bearer) -> RulesClient:
 
 
 def test_rule_applies_from_its_start_date_and_is_inherited(client: RulesClient) -> None:
-    answer = client.set(COUNTY, "2026-05-04", {"grace_after": 10, "weights": {"elderly": 150}})
-    assert answer.status_code == 201
+    response = client.set(COUNTY, "2026-05-04", {"grace_after": 10, "weights": {"elderly": 150}})
+    assert response.status_code == 201
     assert client.read(TOWN, "2026-05-03")["grace_after"] == {
         "key": "grace_after", "value": 0, "source": None,
     }  # fmt: skip
-    found = client.read(TOWN, "2026-05-04")
-    assert found["grace_after"] == {
+    resolved = client.read(TOWN, "2026-05-04")
+    assert resolved["grace_after"] == {
         "key": "grace_after",
         "value": 10,
         "source": {
@@ -78,18 +78,18 @@ def test_rule_applies_from_its_start_date_and_is_inherited(client: RulesClient) 
             "inherited": True,
             "since": "2026-05-04",
             "until": None,
-            "row_id": answer.get_json()["row_id"],
+            "row_id": response.get_json()["row_id"],
         },
     }
-    assert found["weights"]["value"] == {"elderly": 150}
+    assert resolved["weights"]["value"] == {"elderly": 150}
     assert client.read(COUNTY, "2026-05-04")["grace_after"]["source"]["inherited"] is False
 
 
 @pytest.mark.parametrize("first", ["2026-05-03", "2026-05-02", "1026-05-04", "0001-01-01"])
 def test_rule_cannot_start_today_or_earlier(client: RulesClient, first: str) -> None:
-    answer = client.set(TOWN, first, {"step": 30})
-    assert (answer.status_code, answer.get_json()["type"]) == (422, "/problems/rule-too-early")
-    assert answer.get_json()["detail"].startswith("A new rule cannot start before 2026-05-04")
+    response = client.set(TOWN, first, {"step": 30})
+    assert (response.status_code, response.get_json()["type"]) == (422, "/problems/rule-too-early")
+    assert response.get_json()["detail"].startswith("A new rule cannot start before 2026-05-04")
 
 
 def test_earliest_start_date_follows_the_local_time_zone(
@@ -116,38 +116,36 @@ def test_earliest_start_date_follows_the_local_time_zone(
 def test_invalid_values_are_refused_with_the_field(
     client: RulesClient, values: Any, kind: str, field: str
 ) -> None:
-    answer = client.set(TOWN, "2026-06-01", values)
-    assert (answer.status_code, answer.get_json()["type"]) == (422, f"/problems/{kind}")
-    assert answer.get_json()["errors"][0]["field"] == field
+    response = client.set(TOWN, "2026-06-01", values)
+    assert (response.status_code, response.get_json()["type"]) == (422, f"/problems/{kind}")
+    assert response.get_json()["errors"][0]["field"] == field
     assert client.history(TOWN)["items"] == []
 
 
 @pytest.mark.parametrize("first", ["9999-12-31", "2030-01-01", "tomorrow", "2026-02-30", 5, None])
 def test_start_date_must_be_valid_and_within_three_years(client: RulesClient, first: Any) -> None:
-    answer = client.set(TOWN, first, {"step": 30})
-    assert answer.status_code == 422
-    assert answer.get_json()["errors"][0]["field"] == "from"
+    response = client.set(TOWN, first, {"step": 30})
+    assert response.status_code == 422
+    assert response.get_json()["errors"][0]["field"] == "from"
 
 
-def test_future_rule_can_be_withdrawn(
-    service: HoursService, client: RulesClient
-) -> None:
+def test_future_rule_can_be_withdrawn(service: HoursService, client: RulesClient) -> None:
     row = client.set(TOWN, "2026-05-05", {"step": 30}).get_json()["row_id"]
     for _ in range(2):
-        answer = client.api.delete(f"/api/v1/rules/{row}", headers=client.headers)
-        assert answer.status_code == 200
-        assert answer.get_json()["taken_back"]["by"] == "b" * 24
+        response = client.api.delete(f"/api/v1/rules/{row}", headers=client.headers)
+        assert response.status_code == 200
+        assert response.get_json()["taken_back"]["by"] == "b" * 24
     assert client.read(TOWN, "2026-05-05")["step"]["value"] == 1
     assert service.store.rules.book(fresh=True).rows == ()
-    [kept] = client.history(TOWN)["items"]
-    assert (kept["values"], kept["taken_back"]["at"][:10]) == ({"step": 30}, "2026-05-03")
+    [stored] = client.history(TOWN)["items"]
+    assert (stored["values"], stored["taken_back"]["at"][:10]) == ({"step": 30}, "2026-05-03")
 
 
 def test_rule_in_force_cannot_be_withdrawn(service: HoursService, client: RulesClient) -> None:
     row = client.set(TOWN, "2026-05-05", {"step": 30}).get_json()["row_id"]
     service.clock.now = datetime(2026, 5, 4, 16, 0, tzinfo=UTC)
-    answer = client.api.delete(f"/api/v1/rules/{row}", headers=client.headers)
-    assert (answer.status_code, answer.get_json()["type"]) == (409, "/problems/rule-in-force")
+    response = client.api.delete(f"/api/v1/rules/{row}", headers=client.headers)
+    assert (response.status_code, response.get_json()["type"]) == (409, "/problems/rule-in-force")
     missing = client.api.delete(f"/api/v1/rules/{'0' * 24}", headers=client.headers)
     assert missing.status_code == 404
 
@@ -156,15 +154,15 @@ def test_history_is_paginated(client: RulesClient) -> None:
     days = [f"2026-05-{day:02d}" for day in (10, 12, 11, 12)]
     for day in days:
         client.set(TOWN, day, {"step": 30})
-    found: list[str] = []
+    start_dates: list[str] = []
     cursor: dict[str, Any] = {}
     while True:
         page = client.history(TOWN, limit=3, **cursor)
-        found += [row["from"] for row in page["items"]]
+        start_dates += [row["from"] for row in page["items"]]
         if not page["next_cursor"]:
             break
         cursor = {"cursor": page["next_cursor"]}
-    assert found == sorted(days, reverse=True)
+    assert start_dates == sorted(days, reverse=True)
 
 
 def test_retry_creates_one_rule_change(client: RulesClient) -> None:

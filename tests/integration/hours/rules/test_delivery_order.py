@@ -19,10 +19,12 @@ from services.hours.settings import HoursSettings
 from tests.integration.hours.service import HoursService
 from tests.suites import examples
 from tests.unit.hours.attendances import VOLUNTEER, ZONE, at, attendance
-from tests.unit.hours.strategies import APPROVED, Data, attendances, books
+from tests.unit.hours.strategies import APPROVED, Data, attendances, rule_books
 
 
-def begin(service: HoursService, rules: RuleBook, approved: dict[date, int]) -> HoursService:
+def reset_with_rules(
+    service: HoursService, rules: RuleBook, approved: dict[date, int]
+) -> HoursService:
     """A bank without a past in which these rules hold."""
     for name in ("journals", "accounts", "rules", "approvals"):
         service.database[name].delete_many({})
@@ -52,80 +54,82 @@ def begin(service: HoursService, rules: RuleBook, approved: dict[date, int]) -> 
     return HoursService(service.database, own, service.clock)
 
 
-class Books(NamedTuple):
+class Counts(NamedTuple):
     """What counts of each attendance, and the minutes that wait for an approval, by their day."""
 
     counts: dict[str, Count]
     held: dict[str, int]
 
 
-def kept(service: HoursService) -> Books:
+def stored_counts(service: HoursService) -> Counts:
     """As journals and approvals say; fails where an account is not the sum of its journals."""
     service.recount()
     noted = {row["date"]: row.get("held", 0) for row in service.database["approvals"].find()}
-    return Books(counts_of(service), {day: minutes for day, minutes in noted.items() if minutes})
+    return Counts(counts_of(service), {day: minutes for day, minutes in noted.items() if minutes})
 
 
-def counted_at_once(told: list[Data], days: DailyLimits) -> Books:
+def expected_counts(history: list[Data], days: DailyLimits) -> Counts:
     """As the last revisions say, had all of them come together."""
-    latest = {one["attendance_id"]: one for one in told}
-    claims = [build_claim(one, days.source, ZONE) for one in latest.values()]
+    latest = {data["attendance_id"]: data for data in history}
+    claims = [build_claim(data, days.source, ZONE) for data in latest.values()]
     counts = count_all(claims, days)
     held: Counter[str] = Counter()
     for claim in claims:
         held[days.day_of(claim).isoformat()] += counts[claim.attendance_id].held
-    return Books(counts, {day: minutes for day, minutes in held.items() if minutes})
+    return Counts(counts, {day: minutes for day, minutes in held.items() if minutes})
 
 
 def counts_of(service: HoursService) -> dict[str, Count]:
-    return {one.attendance_id: one.count for one in unreversed_claims(service.journals())}
+    return {claim.attendance_id: claim.count for claim in unreversed_claims(service.journals())}
 
 
 @pytest.mark.sampled
 @settings(
     **examples(80), deadline=None, suppress_health_check=[HealthCheck.function_scoped_fixture]
 )
-@given(attendances(10), books(), APPROVED, st.data())
+@given(attendances(10), rule_books(), APPROVED, st.data())
 def test_credits_do_not_depend_on_order_duplicates_or_batches(
     service: HoursService,
-    told: list[Data],
+    history: list[Data],
     rules: RuleBook,
     approved: dict[date, int],
     data: st.DataObject,
 ) -> None:
-    mine = begin(service, rules, approved)
-    repeats = data.draw(st.lists(st.sampled_from(told), max_size=4))
-    arriving = data.draw(st.permutations(told + repeats))
+    service_with_rules = reset_with_rules(service, rules, approved)
+    repeats = data.draw(st.lists(st.sampled_from(history), max_size=4))
+    arriving = data.draw(st.permutations(history + repeats))
     while arriving:
         size = data.draw(st.integers(1, len(arriving)))
         batch, arriving = arriving[:size], arriving[size:]
-        mine.credit(*batch)
-    assert kept(mine) == counted_at_once(told, DailyLimits(rules, ZONE, approved))
+        service_with_rules.credit(*batch)
+    assert stored_counts(service_with_rules) == expected_counts(
+        history, DailyLimits(rules, ZONE, approved)
+    )
 
 
 def test_new_attendance_recounts_a_dependent_one_four_days_later(service: HoursService) -> None:
     """One more visit to a shift makes another visit to it long enough; that takes the minute of a
     third, so that the way to its shift counts for a fourth, which leaves less of its day to a
     fifth, four days later."""
-    usual = Rules(grace_before=120, travel_minutes=30, day_limit=120)
+    defaults = Rules(grace_before=120, travel_minutes=30, day_limit=120)
     strict = Row("1", "b", "2026-01-01", {"minimum_share": 100}, at("00:00"))
-    book = RuleBook([strict], usual)
-    mine = begin(service, book, {})
+    book = RuleBook([strict], defaults)
+    service_with_rules = reset_with_rules(service, book, {})
     first, second = ("02:04", "50:03"), ("50:01", "80:00")
     here: dict[str, Any] = {"shift_id": "first", "organisation_path": "/a/b/"}
     there: dict[str, Any] = {"shift_id": "second", "organisation_path": "/a/"}
-    told = [
+    history = [
         attendance("24:03", "48:02", first, name="another", **here),
         attendance("48:01", "48:02", second, name="third", **there),
         attendance("72:00", "72:30", second, name="fourth", **there),
         attendance("95:59", "97:59", ("95:59", "97:59"), name="fifth", organisation_path="/a/"),
     ]
-    fifth = told[-1]["attendance_id"]
-    for one in told:
-        mine.credit(one)
-    before = counts_of(mine)
-    told.append(attendance("00:04", "10:00", first, name="one", **here))
-    mine.credit(told[-1])
-    after = counts_of(mine)
-    assert kept(mine) == counted_at_once(told, DailyLimits(book, ZONE))
+    fifth = history[-1]["attendance_id"]
+    for data in history:
+        service_with_rules.credit(data)
+    before = counts_of(service_with_rules)
+    history.append(attendance("00:04", "10:00", first, name="one", **here))
+    service_with_rules.credit(history[-1])
+    after = counts_of(service_with_rules)
+    assert stored_counts(service_with_rules) == expected_counts(history, DailyLimits(book, ZONE))
     assert (before[fifth].minutes, after[fifth].minutes) == (90, 60)

@@ -11,8 +11,8 @@ from tests.integration.hours.office_site import (
     SECOND,
     OfficeSite,
     find_form,
+    flash_message,
     submit,
-    told,
 )
 
 pytestmark = pytest.mark.usefixtures("fresh_rules")
@@ -44,16 +44,16 @@ def test_confirmed_change_takes_effect_and_is_inherited(
     page = change(
         office_site, grace_before="30", stars="50, 150", notice_days="5", cap_minutes="1000"
     )
-    assert "Another coordinator must confirm it" in told(page)
+    assert "Another coordinator must confirm it" in flash_message(page)
     assert "A second person must approve it" in page.html.select_one("[role=note]").text
     path = page.request.path
-    assert "Confirm" not in [one.text for one in page.html.select("main button")]
+    assert "Confirm" not in [element.text for element in page.html.select("main button")]
     assert "/office/rules/waiting" not in office_site.open().get("/office").text
     other = office_site.open(SECOND)
     assert "/office/rules/waiting" in other.get("/office").text
     page = other.get("/office/rules/waiting").click(href=path)
     page = submit(next(f for f in page.forms.values() if f["form"].value == "confirm"))
-    assert told(page) == "Rule change confirmed. There is nothing else to review."
+    assert flash_message(page) == "Rule change confirmed. There is nothing else to review."
     [row] = office_site.service.database["rules"].find()
     assert row["values"] == {
         "grace_before": 30, "stars": [3000, 9000], "notice_days": 5, "cap_minutes": 60000
@@ -71,7 +71,7 @@ def test_future_change_can_be_withdrawn(office_site: OfficeSite) -> None:
     page = change(office_site, grace_before="30")
     form = next(f for f in page.forms.values() if f["form"].value == "take_back")
     page = submit(form)
-    assert told(page) == "Rule change withdrawn."
+    assert flash_message(page) == "Rule change withdrawn."
     assert "will not take effect" in page.text
     assert "Withdrawn" in office_site.open().get(f"/office/rules?organisation_id={COUNTY}").text
 

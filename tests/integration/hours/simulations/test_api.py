@@ -28,7 +28,8 @@ class SimulationClient:
     def __init__(self, service: HoursService, api: FlaskClient, bearer: Bearer) -> None:
         self.service, self.api = service, api
         self.headers = {
-            one: bearer(one, [("coordinator", PATHS[COUNTY])], "en") for one in (FIRST, SECOND)
+            coordinator: bearer(coordinator, [("coordinator", PATHS[COUNTY])], "en")
+            for coordinator in (FIRST, SECOND)
         }
 
     def start(self, values: Any, **more: Any) -> TestResponse:
@@ -39,25 +40,25 @@ class SimulationClient:
 
     def simulate(self, values: Any, **more: Any) -> dict[str, Any]:
         """A trial, counted."""
-        answer = self.start(values, **more)
-        assert answer.status_code == 202, answer.get_json()
+        response = self.start(values, **more)
+        assert response.status_code == 202, response.get_json()
         self.run_worker()
-        return self.read(answer.get_json()["trial_id"])
+        return self.read(response.get_json()["trial_id"])
 
     def run_worker(self) -> None:
         while recount_by_rules(context=self.service.context):
             pass
 
     def read(self, trial_id: str, more: str = "") -> Any:
-        answer = self.api.get(
+        response = self.api.get(
             f"/api/v1/rules/trials/{trial_id}{more}", headers=self.headers[SECOND]
         )
-        assert answer.status_code == 200, answer.get_json()
-        return answer.get_json()
+        assert response.status_code == 200, response.get_json()
+        return response.get_json()
 
     def lines(self, trial_id: str) -> dict[str, int]:
-        found = self.read(trial_id, "/lines")["items"]
-        return {one["volunteer_id"]: one["difference"] for one in found}
+        result = self.read(trial_id, "/lines")["items"]
+        return {item["volunteer_id"]: item["difference"] for item in result}
 
     def apply(self, trial_id: str, who: str = SECOND) -> TestResponse:
         return self.api.post(
@@ -70,9 +71,9 @@ class SimulationClient:
         assert self.apply(trial_id).status_code == 202
         self.service.clock.now += PROPAGATION_DELAY
         self.run_worker()
-        found: dict[str, Any] = self.read(trial_id)
-        assert found["state"] == "applied"
-        return found
+        result: dict[str, Any] = self.read(trial_id)
+        assert result["state"] == "applied"
+        return result
 
 
 @pytest.fixture
@@ -108,7 +109,9 @@ def credit_sample_hours(service: HoursService) -> None:
         serve(service, "often", "09:00", "11:40", day=number, name=f"often{number}")
 
 
-def test_simulation_reports_gains_and_losses_without_changing_the_ledger(client: SimulationClient) -> None:
+def test_simulation_reports_gains_and_losses_without_changing_the_ledger(
+    client: SimulationClient,
+) -> None:
     credit_sample_hours(client.service)
     before = client.service.journals()
     trial = client.simulate({"grace_before": 0, "grace_after": 20, "minimum_share": 50})
@@ -131,18 +134,22 @@ def test_applied_changes_equal_the_simulated_ones(client: SimulationClient) -> N
     before, old = balances(client.service), client.service.journals()
     trial = client.simulate({"grace_before": 0, "grace_after": 20, "minimum_share": 50})
     done = client.finish(trial["trial_id"])["applied"]
-    found = balances(client.service)
-    moved = {who: found[who] - before[who] for who in found if found[who] != before[who]}
+    current_balances = balances(client.service)
+    moved = {
+        who: current_balances[who] - before[who]
+        for who in current_balances
+        if current_balances[who] != before[who]
+    }
     assert moved == client.lines(trial["trial_id"])
     assert (done["people"], done["gained"], done["lost"]) == (5, 80, 55)
     client.service.recount()
     after = client.service.journals()
-    assert [one for one in after if one["_id"] in {row["_id"] for row in old}] == old
+    assert [journal for journal in after if journal["_id"] in {row["_id"] for row in old}] == old
     assert len(after) - len(old) == done["journals"]
-    reasons = {one["reason"] for one in after if one["kind"] == "reversal"}
+    reasons = {journal["reason"] for journal in after if journal["kind"] == "reversal"}
     assert "按新办法重新计算" in reasons
-    told = {one["data"]["volunteer_id"] for one in client.service.events("hours_corrected")}
-    assert told == set(moved)
+    notified = {event["data"]["volunteer_id"] for event in client.service.events("hours_corrected")}
+    assert notified == set(moved)
 
 
 def test_late_attendances_follow_the_applied_rules(client: SimulationClient) -> None:
@@ -175,8 +182,8 @@ def test_lower_daily_limit_moves_minutes_to_another_organisation(client: Simulat
     trial = client.simulate({"day_limit": 120})
     assert client.lines(trial["trial_id"]) == {"long": 0}, "less here is more there"
     client.finish(trial["trial_id"])
-    found = unreversed_claims(client.service.journals())
-    assert {one.record["organisation_id"]: one.simulate.minutes for one in found} == {
+    claims = unreversed_claims(client.service.journals())
+    assert {item.record["organisation_id"]: item.simulate.minutes for item in claims} == {
         TOWN: 120,
         COUNTY: 360,
     }
@@ -184,9 +191,7 @@ def test_lower_daily_limit_moves_minutes_to_another_organisation(client: Simulat
     assert (day["minutes"], day["held"]) == (480, 180)
 
 
-def test_author_and_beneficiaries_cannot_apply(
-    client: SimulationClient, bearer: Bearer
-) -> None:
+def test_author_and_beneficiaries_cannot_apply(client: SimulationClient, bearer: Bearer) -> None:
     serve(client.service, SECOND, "09:00", "12:10")
     trial = client.simulate({"grace_after": 20})["trial_id"]
     assert client.apply(trial, FIRST).get_json()["type"] == "/problems/same-person-twice"
@@ -224,10 +229,10 @@ def test_result_is_paginated_and_downloadable(client: SimulationClient) -> None:
     credit_sample_hours(client.service)
     trial = client.simulate({"grace_before": 0, "grace_after": 20, "minimum_share": 50})["trial_id"]
     page = client.read(trial, "/lines?limit=2")
-    assert [one["difference"] for one in page["items"]] == [-40, -15]
+    assert [item["difference"] for item in page["items"]] == [-40, -15]
     assert page["items"][1]["name"] == "王秀英"
     rest = client.read(trial, f"/lines?limit=200&cursor={page['next_cursor']}")
-    assert [one["difference"] for one in rest["items"]] == [10, 20, 50]
+    assert [item["difference"] for item in rest["items"]] == [10, 20, 50]
     for kind in ("csv", "xlsx"):
         url = f"/api/v1/rules/trials/{trial}/table?format={kind}"
         table = read_table(f"t.{kind}", client.api.get(url, headers=client.headers[FIRST]).data)
@@ -235,10 +240,12 @@ def test_result_is_paginated_and_downloadable(client: SimulationClient) -> None:
     listed = client.api.get(
         f"/api/v1/rules/trials?organisation_id={TOWN}", headers=client.headers[FIRST]
     )
-    assert [one["trial_id"] for one in listed.get_json()["items"]] == [trial]
+    assert [item["trial_id"] for item in listed.get_json()["items"]] == [trial]
 
 
-def test_small_steps_give_the_same_result(client: SimulationClient, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_small_steps_give_the_same_result(
+    client: SimulationClient, monkeypatch: pytest.MonkeyPatch
+) -> None:
     monkeypatch.setattr(simulations_operations, "JOURNALS_PER_STEP", 1)
     monkeypatch.setattr(simulations_operations, "MAX_CHANGES_PER_STEP", 2)
     credit_sample_hours(client.service)
@@ -247,10 +254,12 @@ def test_small_steps_give_the_same_result(client: SimulationClient, monkeypatch:
     assert (trial["done"], trial["gained"], trial["lost"]) == (8, 80, 55)
     done = client.finish(trial["trial_id"])
     assert (done["done"], done["applied"]["gained"], done["applied"]["lost"]) == (8, 80, 55)
-    found = balances(client.service)
-    assert {who: found[who] - before[who] for who in found if found[who] != before[who]} == (
-        client.lines(trial["trial_id"])
-    )
+    current_balances = balances(client.service)
+    assert {
+        who: current_balances[who] - before[who]
+        for who in current_balances
+        if current_balances[who] != before[who]
+    } == (client.lines(trial["trial_id"]))
     client.service.recount()
 
 
@@ -275,6 +284,6 @@ def test_invalid_simulation_is_refused(
     client: SimulationClient, more: dict[str, Any], kind: str
 ) -> None:
     values = more.pop("values", {"grace_after": 20})
-    answer = client.start(values, **more)
-    assert answer.get_json()["type"] == f"/problems/{kind}"
+    response = client.start(values, **more)
+    assert response.get_json()["type"] == f"/problems/{kind}"
     assert client.service.database["trials"].count_documents({}) == 0

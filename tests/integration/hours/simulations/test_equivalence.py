@@ -29,11 +29,15 @@ from services.hours.simulations.store import Trials
 from shared.contracts.volunteers import OrganisationChanged
 from shared.security.auth import Grant, Identity
 from shared.storage.mongo import Document
-from tests.integration.hours.rules.test_delivery_order import begin, counted_at_once, kept
+from tests.integration.hours.rules.test_delivery_order import (
+    expected_counts,
+    reset_with_rules,
+    stored_counts,
+)
 from tests.integration.hours.service import HoursService, organisation
 from tests.suites import examples
 from tests.unit.hours.attendances import ZONE, at, attendance
-from tests.unit.hours.strategies import APPROVED, KEYS, Data, attendances, books
+from tests.unit.hours.strategies import APPROVED, KEYS, Data, attendances, rule_books
 
 ONE, OTHER = (Identity(who, who, (Grant("coordinator", "/"),)) for who in ("one", "other"))
 DAYS = [at("00:00", day).date() for day in range(3)]
@@ -45,7 +49,7 @@ class Killed(BaseException):
 
 
 @contextmanager
-def deaths(chance: Callable[[], bool]) -> Iterator[None]:
+def random_crashes(chance: Callable[[], bool]) -> Iterator[None]:
     """Workers that die before or after they write where they are, by chance."""
     move, post = Trials.advance, posting.post_journals
 
@@ -58,10 +62,10 @@ def deaths(chance: Callable[[], bool]) -> Iterator[None]:
         return moved
 
     def die_at_post(*args: Any, **more: Any) -> Any:
-        found = post(*args, **more)
+        result = post(*args, **more)
         if chance():
             raise Killed
-        return found
+        return result
 
     with (
         patch.object(Trials, "advance", die_at_move),
@@ -73,7 +77,7 @@ def deaths(chance: Callable[[], bool]) -> Iterator[None]:
 def finish(service: HoursService, chance: Callable[[], bool]) -> None:
     """Workers come and die until there is nothing to do."""
     while service.database["trials"].find_one({"working": True}):
-        with deaths(chance):
+        with random_crashes(chance):
             try:
                 recount(service)
             except Killed:
@@ -98,83 +102,106 @@ def change(
 
 
 def prepare(service: HoursService, rules: RuleBook, approved: dict[date, int]) -> HoursService:
-    mine = begin(service, rules, approved)
+    service_with_rules = reset_with_rules(service, rules, approved)
     for name in ("trials", "trial_lines"):
-        mine.database[name].delete_many({})
-    mine.replicate(OrganisationChanged, organisation("市", "/a/"))
-    mine.clock.now = at("12:00", day=40)
-    return mine
+        service_with_rules.database[name].delete_many({})
+    service_with_rules.replicate(OrganisationChanged, organisation("市", "/a/"))
+    service_with_rules.clock.now = at("12:00", day=40)
+    return service_with_rules
 
 
 @pytest.mark.sampled
 @settings(
     **examples(25), deadline=None, suppress_health_check=[HealthCheck.function_scoped_fixture]
 )
-@given(attendances(8), books(), APPROVED, TRIED, st.tuples(*[st.sampled_from(DAYS)] * 2), st.data())
+@given(
+    attendances(8),
+    rule_books(),
+    APPROVED,
+    TRIED,
+    st.tuples(*[st.sampled_from(DAYS)] * 2),
+    st.data(),
+)
 def test_applied_simulation_equals_counting_under_the_new_rules(
     service: HoursService,
-    told: list[Data],
+    history: list[Data],
     rules: RuleBook,
     approved: dict[date, int],
     tried: Document,
     period: tuple[date, date],
     data: st.DataObject,
 ) -> None:
-    mine = prepare(service, rules, approved)
-    cut = data.draw(st.integers(0, len(told)))
-    for one in told[:cut]:
-        mine.credit(one)
+    service_with_rules = prepare(service, rules, approved)
+    cut = data.draw(st.integers(0, len(history)))
+    for attendance_data in history[:cut]:
+        service_with_rules.credit(attendance_data)
     with (
         patch.object(simulations_operations, "JOURNALS_PER_STEP", 1),
         patch.object(simulations_operations, "MAX_CHANGES_PER_STEP", 1),
     ):
-        fate = data.draw(st.randoms(use_true_random=False))
+        rng = data.draw(st.randoms(use_true_random=False))
         first, last = sorted(period)
-        done = change(mine, tried, (first, last), lambda: fate.random() < 0.2)
+        done = change(service_with_rules, tried, (first, last), lambda: rng.random() < 0.2)
         for figure in ("people", "gained", "lost"):
             assert done[figure] == done["applied"][figure]
-        book = mine.store.rules.book(fresh=True)
-        assert kept(mine) == counted_at_once(told[:cut], DailyLimits(book, ZONE, approved))
-        for one in told[cut:]:
-            mine.credit(one)
-        assert kept(mine) == counted_at_once(told, DailyLimits(book, ZONE, approved))
-        change(mine, dict.fromkeys(tried), (first, last), lambda: fate.random() < 0.2)
-    assert kept(mine) == counted_at_once(told, DailyLimits(rules, ZONE, approved))
+        book = service_with_rules.store.rules.book(fresh=True)
+        assert stored_counts(service_with_rules) == expected_counts(
+            history[:cut], DailyLimits(book, ZONE, approved)
+        )
+        for attendance_data in history[cut:]:
+            service_with_rules.credit(attendance_data)
+        assert stored_counts(service_with_rules) == expected_counts(
+            history, DailyLimits(book, ZONE, approved)
+        )
+        change(service_with_rules, dict.fromkeys(tried), (first, last), lambda: rng.random() < 0.2)
+    assert stored_counts(service_with_rules) == expected_counts(
+        history, DailyLimits(rules, ZONE, approved)
+    )
 
 
-def test_concurrent_recounting_and_crediting_give_the_expected_minutes(service: HoursService) -> None:
+def test_concurrent_recounting_and_crediting_give_the_expected_minutes(
+    service: HoursService,
+) -> None:
     """Four workers recount what two consumers go on crediting."""
     rules = RuleBook((), service.settings.rules)
-    mine = prepare(service, rules, {})
-    told = [
+    service_with_rules = prepare(service, rules, {})
+    history = [
         attendance(
             "09:00", "11:50", name=f"{n}", day=n % 3, volunteer_id=f"v{n % 9}",
             shift_id=f"s{n}", organisation_path="/a/",
         )
         for n in range(90)
     ]  # fmt: skip
-    mine.credit(*told[:60])
-    shared: dict[str, Any] = {"context": mine.context}
+    service_with_rules.credit(*history[:60])
+    shared: dict[str, Any] = {"context": service_with_rules.context}
     trial = simulate_rules("a", DAYS[0], DAYS[2], {"grace_after": 20}, by=ONE, **shared)
-    finish(mine, lambda: False)
+    finish(service_with_rules, lambda: False)
     apply_rules(trial["_id"], "新办法", by=OTHER, **shared)
-    mine.store.rules.book(fresh=True)
-    mine.clock.now += PROPAGATION_DELAY + timedelta(seconds=1)
+    service_with_rules.store.rules.book(fresh=True)
+    service_with_rules.clock.now += PROPAGATION_DELAY + timedelta(seconds=1)
     with (
         patch.object(simulations_operations, "JOURNALS_PER_STEP", 10),
         patch.object(simulations_operations, "MAX_CHANGES_PER_STEP", 3),
         ThreadPoolExecutor(6) as pool,
     ):
-        jobs = [pool.submit(recount, mine) for _ in range(4)]
-        jobs += [pool.submit(mine.credit, *told[n : n + 5]) for n in range(60, 90, 5)]
+        jobs = [pool.submit(recount, service_with_rules) for _ in range(4)]
+        jobs += [
+            pool.submit(service_with_rules.credit, *history[n : n + 5]) for n in range(60, 90, 5)
+        ]
         for job in jobs:
             job.result()
-    finish(mine, lambda: False)
-    book = mine.store.rules.book(fresh=True)
+    finish(service_with_rules, lambda: False)
+    book = service_with_rules.store.rules.book(fresh=True)
     days = DailyLimits(book, ZONE)
-    for person in {one["volunteer_id"] for one in told}:
-        claims = [build_claim(one, book, ZONE) for one in told if one["volunteer_id"] == person]
-        hers = [one for one in mine.journals() if one["volunteer_id"] == person]
-        found = {one.attendance_id: one.count for one in unreversed_claims(hers)}
-        assert found == count_all(claims, days)
-    mine.recount()
+    for person in {data["volunteer_id"] for data in history}:
+        claims = [
+            build_claim(data, book, ZONE) for data in history if data["volunteer_id"] == person
+        ]
+        own = [
+            journal
+            for journal in service_with_rules.journals()
+            if journal["volunteer_id"] == person
+        ]
+        counts = {claim.attendance_id: claim.count for claim in unreversed_claims(own)}
+        assert counts == count_all(claims, days)
+    service_with_rules.recount()

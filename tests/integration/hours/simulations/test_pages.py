@@ -4,7 +4,7 @@ from typing import Any
 
 from services.hours.simulations.operations import PROPAGATION_DELAY, recount_by_rules
 from tests.integration.hours.access_matrix.callers import TOWN, VOLUNTEER
-from tests.integration.hours.office_site import SECOND, OfficeSite, find_form, submit, told
+from tests.integration.hours.office_site import SECOND, OfficeSite, find_form, flash_message, submit
 from tests.tables import read_table
 
 
@@ -36,7 +36,11 @@ def test_simulation_shows_progress_and_then_each_volunteers_change(office_site: 
     [row] = page.html.select("table.table tbody tr")
     assert "王秀英" in row.text
     assert "-10 min" in row.text
-    assert [one.text for one in page.html.select(".figures dd")] == ["1", "+0 min", "−10 min"]
+    assert [element.text for element in page.html.select(".figures dd")] == [
+        "1",
+        "+0 min",
+        "−10 min",
+    ]
     assert office_site.service.minutes(VOLUNTEER) == 160, "nothing was changed"
     table = page.click("Download CSV")
     assert len(read_table("t.csv", table.body).rows) == 1
@@ -48,14 +52,14 @@ def test_second_coordinator_applies_the_simulation(office_site: OfficeSite) -> N
     office_site.serve("08:50", "11:30")
     path = begin(office_site, **{"values.grace_before": "0"}).request.path
     work(office_site)
-    mine = office_site.open().get(path)
-    assert "A second person must approve it" in mine.html.select_one("[role=note]").text
-    assert not mine.html.select("main textarea")
+    own_page = office_site.open().get(path)
+    assert "A second person must approve it" in own_page.html.select_one("[role=note]").text
+    assert not own_page.html.select("main textarea")
     page = office_site.open(SECOND).get(path)
     page = submit(find_form(page, "reason"), reason="")
     assert page.html.select_one("#e-reason")
     page = submit(find_form(page, "reason"), reason="按新办法重新计算")
-    assert told(page) == "Applying the rules. Hours are being recalculated."
+    assert flash_message(page) == "Applying the rules. Hours are being recalculated."
     assert page.headers["Refresh"] == "3"
     office_site.service.clock.now += PROPAGATION_DELAY
     work(office_site)

@@ -60,9 +60,9 @@ def test_the_balance_shows_minutes_attendances_and_star(
     service.credit(
         *(attendance("09:00", "17:00", ("09:00", "17:00"), name=f"{n}", day=n) for n in range(15))
     )
-    found = api.get("/api/v1/hours/me", headers=bearer(VOLUNTEER)).get_json()
-    assert (found["minutes"], found["attendances"], found["star"]) == (7200, 15, 1)
-    assert found["next_star"] == {"star": 2, "minutes": 10_800}
+    result = api.get("/api/v1/hours/me", headers=bearer(VOLUNTEER)).get_json()
+    assert (result["minutes"], result["attendances"], result["star"]) == (7200, 15, 1)
+    assert result["next_star"] == {"star": 2, "minutes": 10_800}
 
 
 def test_the_statement_explains_itself_in_the_readers_language(
@@ -93,18 +93,18 @@ def test_the_statement_explains_itself_in_the_readers_language(
 def test_the_statement_comes_in_pages_without_gap_or_repeat(
     service: HoursService, api: FlaskClient, bearer: Headers
 ) -> None:
-    told = [attendance(name=f"{n}", day=n // 3, shift_id=f"{n // 3}") for n in range(25)]
-    service.credit(*told)
+    history = [attendance(name=f"{n}", day=n // 3, shift_id=f"{n // 3}") for n in range(25)]
+    service.credit(*history)
     seen: list[str] = []
     cursor: str | None = ""
     while cursor is not None:
-        answer = api.get(
+        response = api.get(
             f"/api/v1/hours/me/statement?limit=7{'&cursor=' + cursor if cursor else ''}",
             headers=bearer(VOLUNTEER),
         ).get_json()
-        assert len(answer["items"]) <= 7
-        seen += [line["journal_id"] for line in answer["items"]]
-        cursor = answer["next_cursor"]
+        assert len(response["items"]) <= 7
+        seen += [line["journal_id"] for line in response["items"]]
+        cursor = response["next_cursor"]
     whole = api.get("/api/v1/hours/me/statement?limit=200", headers=bearer(VOLUNTEER)).get_json()
     assert seen == [line["journal_id"] for line in whole["items"]]
     assert len(set(seen)) == len(service.journals())
@@ -113,10 +113,10 @@ def test_the_statement_comes_in_pages_without_gap_or_repeat(
 
 
 def totals(api: FlaskClient, headers: dict[str, str], query: str) -> dict[str, object]:
-    answer = api.get(f"/api/v1/hours/totals?from=2026-05&to=2026-06&{query}", headers=headers)
-    assert answer.status_code == 200, answer.get_json()
-    found: dict[str, object] = answer.get_json()
-    return found
+    response = api.get(f"/api/v1/hours/totals?from=2026-05&to=2026-06&{query}", headers=headers)
+    assert response.status_code == 200, response.get_json()
+    body: dict[str, object] = response.get_json()
+    return body
 
 
 @pytest.mark.usefixtures("county")
@@ -129,8 +129,8 @@ def test_totals_by_month_take_the_whole_subtree(api: FlaskClient, bearer: Header
         ],
         "total": {"minutes": 150, "back_minutes": 0, "attendances": 3},
     }
-    answer = api.get("/api/v1/hours/totals?from=2026-06&to=2026-06", headers=coordinator)
-    assert answer.get_json()["total"] == {"minutes": 30, "back_minutes": 0, "attendances": 1}
+    response = api.get("/api/v1/hours/totals?from=2026-06&to=2026-06", headers=coordinator)
+    assert response.get_json()["total"] == {"minutes": 30, "back_minutes": 0, "attendances": 1}
 
 
 @pytest.mark.usefixtures("county")
@@ -138,13 +138,13 @@ def test_totals_by_organisation_include_each_childs_subtree(
     api: FlaskClient, bearer: Headers
 ) -> None:
     coordinator = bearer("b" * 24, [("coordinator", PATHS[COUNTY])])
-    found = totals(api, coordinator, "by=organisation")
-    assert found["items"] == [
+    report = totals(api, coordinator, "by=organisation")
+    assert report["items"] == [
         _line(COUNTY, "县", 60, 1),
         _line(EAST, "东镇", 150, 3),
         _line(WEST, "西镇", 15, 1),
     ]
-    assert found["total"] == {"minutes": 225, "back_minutes": 0, "attendances": 5}
+    assert report["total"] == {"minutes": 225, "back_minutes": 0, "attendances": 5}
     assert totals(api, bearer("b" * 24, [("administrator", "/")]), "by=organisation") == {
         "items": [_line(COUNTY, "县", 225, 5)],
         "total": {"minutes": 225, "back_minutes": 0, "attendances": 5},
@@ -156,8 +156,8 @@ def test_caller_with_several_subtrees_gets_a_row_for_each(
     api: FlaskClient, bearer: Headers
 ) -> None:
     grants = [("organiser", PATHS[EAST]), ("organiser", PATHS[VILLAGE]), ("organiser", PATHS[WEST])]
-    found = totals(api, bearer("b" * 24, grants), "by=organisation")
-    assert found["items"] == [_line(EAST, "东镇", 150, 3), _line(WEST, "西镇", 15, 1)]
+    report = totals(api, bearer("b" * 24, grants), "by=organisation")
+    assert report["items"] == [_line(EAST, "东镇", 150, 3), _line(WEST, "西镇", 15, 1)]
 
 
 def test_totals_follow_an_organisation_that_moved(
@@ -167,8 +167,8 @@ def test_totals_follow_an_organisation_that_moved(
     county.replicate(OrganisationChanged, organisation("东村", moved, revision=2))
     county.replicate(OrganisationChanged, organisation("东村", PATHS[VILLAGE], revision=1))
     coordinator = bearer("b" * 24, [("coordinator", PATHS[COUNTY])])
-    found = totals(api, coordinator, f"organisation_id={WEST}")
-    assert found["total"] == {"minutes": 45, "back_minutes": 0, "attendances": 2}
+    report = totals(api, coordinator, f"organisation_id={WEST}")
+    assert report["total"] == {"minutes": 45, "back_minutes": 0, "attendances": 2}
 
 
 def _line(key: str, name: str, minutes: int, attendances: int) -> dict[str, object]:

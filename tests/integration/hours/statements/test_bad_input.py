@@ -36,17 +36,19 @@ TOTALS = "/api/v1/hours/totals"
 def test_invalid_period_or_filter_is_refused_with_the_field(
     api: FlaskClient, bearer: Callable[..., dict[str, str]], query: str, field: str
 ) -> None:
-    answer = api.get(f"{TOTALS}?{query}", headers=bearer("b" * 24, [("administrator", "/")]))
-    assert answer.status_code == 422, answer.get_json()
-    assert answer.content_type == "application/problem+json"
-    assert field in [one["field"] for one in answer.get_json()["errors"]]
+    response = api.get(f"{TOTALS}?{query}", headers=bearer("b" * 24, [("administrator", "/")]))
+    assert response.status_code == 422, response.get_json()
+    assert response.content_type == "application/problem+json"
+    assert field in [error["field"] for error in response.get_json()["errors"]]
 
 
 @pytest.mark.parametrize("limit", ["-1", "0", "201", "2.5", "ten", "1e2", "９", "9" * 40])
-def test_invalid_limit_is_refused(api: FlaskClient, bearer: Callable[..., dict[str, str]], limit: str) -> None:
-    answer = api.get(f"{STATEMENT}?limit={limit}", headers=bearer(VOLUNTEER))
-    assert answer.status_code == 422
-    assert answer.get_json()["errors"][0]["field"] == "limit"
+def test_invalid_limit_is_refused(
+    api: FlaskClient, bearer: Callable[..., dict[str, str]], limit: str
+) -> None:
+    response = api.get(f"{STATEMENT}?limit={limit}", headers=bearer(VOLUNTEER))
+    assert response.status_code == 422
+    assert response.get_json()["errors"][0]["field"] == "limit"
 
 
 @pytest.mark.parametrize(
@@ -71,9 +73,9 @@ def test_invalid_cursor_is_refused(
     service: HoursService, api: FlaskClient, bearer: Callable[..., dict[str, str]], cursor: str
 ) -> None:
     service.credit(attendance())
-    answer = api.get(f"{STATEMENT}?cursor={cursor}", headers=bearer(VOLUNTEER))
-    assert answer.status_code == 422, answer.get_json()
-    assert answer.get_json()["errors"][0]["field"] == "cursor"
+    response = api.get(f"{STATEMENT}?cursor={cursor}", headers=bearer(VOLUNTEER))
+    assert response.status_code == 422, response.get_json()
+    assert response.get_json()["errors"][0]["field"] == "cursor"
 
 
 @pytest.mark.parametrize("key", ["x", "$where", "a" * 2000, "..%2F..", "%00", "{'$ne':1}", "汉字"])
@@ -82,9 +84,9 @@ def test_malformed_ids_return_404(
 ) -> None:
     headers = bearer("b" * 24, [("administrator", "/")])
     assert api.get(f"/api/v1/hours/volunteers/{key}", headers=headers).status_code == 404
-    answer = api.post(f"/api/v1/journals/{key}/reverse", json={"reason": "原因"}, headers=headers)
-    assert answer.status_code == 404
-    assert answer.content_type == "application/problem+json"
+    response = api.post(f"/api/v1/journals/{key}/reverse", json={"reason": "原因"}, headers=headers)
+    assert response.status_code == 404
+    assert response.content_type == "application/problem+json"
 
 
 @pytest.mark.parametrize(
@@ -110,12 +112,12 @@ def test_malformed_body_is_refused_and_writes_nothing(
 ) -> None:
     service.credit(attendance())
     [journal] = service.journals()
-    answer = api.post(
+    response = api.post(
         f"/api/v1/journals/{journal['_id']}/reverse",
         data=body,
         content_type="application/json",
         headers=bearer("b" * 24, [("coordinator", f"/{ORGANISATION}/")]),
     )
-    assert answer.status_code in (status, 400), answer.get_data(as_text=True)[:300]
-    assert answer.content_type == "application/problem+json"
+    assert response.status_code in (status, 400), response.get_data(as_text=True)[:300]
+    assert response.content_type == "application/problem+json"
     assert len(service.journals()) == 1

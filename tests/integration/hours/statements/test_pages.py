@@ -50,7 +50,7 @@ def test_entry_page_shows_its_credits_and_reversals(site: VolunteerSite) -> None
     browser = site.open()
     page = browser.get("/hours").click(href=r"-002$")
     assert page.html.select_one(".big").text == "58分钟"
-    steps = [one.strong.text for one in page.html.select("ol.stack li")]
+    steps = [element.strong.text for element in page.html.select("ol.stack li")]
     assert steps == ["+2小时28分", "-2小时28分", "+58分钟"]
     assert "签退时间有误" in page.text
     assert "核查编号" in page.text
@@ -90,8 +90,8 @@ def test_only_the_owner_and_coordinators_open_an_entry(site: VolunteerSite) -> N
 
 
 def test_anonymous_visitor_is_redirected_to_sign_in(site: VolunteerSite) -> None:
-    answer = site.open(None).get("/hours", status=303)
-    assert answer.headers["Location"] == "/sign-in?next=/hours"
+    response = site.open(None).get("/hours", status=303)
+    assert response.headers["Location"] == "/sign-in?next=/hours"
     assert site.open(None).get("/hours/parts/me").text == ""
 
 

@@ -67,9 +67,9 @@ def test_wallet_shows_its_balance_and_limits(send: Send) -> None:
 
 
 def test_donation_goes_to_the_volunteers_organisation(send: Send, service: HoursService) -> None:
-    answer = send("POST", "/donations", minutes=40, reason="给敬老院")
-    assert answer.status_code == 201
-    line = answer.get_json()
+    response = send("POST", "/donations", minutes=40, reason="给敬老院")
+    assert response.status_code == 201
+    line = response.get_json()
     assert (line["kind"], line["minutes"]) == ("donate", -40)
     assert line["explanation"] == "捐赠 40 分钟给“湖镇”：给敬老院"
     assert {name: wallets(service)[name] for name in (LI, POOL)} == {LI: 60, POOL: 40}
@@ -89,15 +89,15 @@ def test_member_gives_to_the_team_and_only_its_leader_donates_from_it(
     assert send("POST", team, minutes=10).get_json()["explanation"] == "捐赠 10 分钟给“湖镇”"
     assert wallets(service)[f"team:{TEAM}"] == 20
     lines = send("GET", f"/teams/{TEAM}/statement", who=THIRD, language="en").get_json()["items"]
-    assert [one["explanation"] for one in lines] == [
+    assert [line["explanation"] for line in lines] == [
         "10 minutes donated to 湖镇",
         "30 minutes donated by V000001",
     ]
 
 
 def test_transfer_finds_the_recipient_by_number(send: Send, service: HoursService) -> None:
-    answer = send("POST", "/transfers", number=NUMBERS[OTHER], minutes=1)
-    assert answer.get_json()["explanation"] == "转给“V000002”1 分钟"
+    response = send("POST", "/transfers", number=NUMBERS[OTHER], minutes=1)
+    assert response.get_json()["explanation"] == "转给“V000002”1 分钟"
     assert {name: wallets(service)[name] for name in (LI, WANG)} == {LI: 99, WANG: 1}
     [line] = send("GET", "/me/statement", who=OTHER, language="en").get_json()["items"]
     assert line["explanation"] == "1 minute transferred by V000001"
@@ -131,8 +131,8 @@ def test_invalid_request_is_refused_and_changes_no_wallet(
     send: Send, service: HoursService, path: str, body: dict[str, Any], status: int
 ) -> None:
     before = wallets(service)
-    answer = send("POST", path, **body)
-    assert answer.status_code == status, answer.get_data(as_text=True)[:300]
+    response = send("POST", path, **body)
+    assert response.status_code == status, response.get_data(as_text=True)[:300]
     assert wallets(service) == before
 
 
@@ -144,16 +144,22 @@ def test_transfer_cannot_exceed_the_recipients_cap(send: Send, service: HoursSer
     assert send("POST", "/transfers", number=NUMBERS[OTHER], minutes=20).status_code == 201
 
 
-def test_suspended_volunteers_and_ended_teams_cannot_receive(send: Send, service: HoursService) -> None:
+def test_suspended_volunteers_and_ended_teams_cannot_receive(
+    send: Send, service: HoursService
+) -> None:
     service.database["people"].update_one({"_id": OTHER}, {"$set": {"status": "suspended"}})
     service.database["teams"].update_one({"_id": TEAM}, {"$set": {"status": "ended"}})
     assert send("POST", "/transfers", number=NUMBERS[OTHER], minutes=5).status_code == 404
     assert send("POST", "/donations", minutes=5, team_id=TEAM).status_code == 404
 
 
-def test_frozen_wallet_refuses_a_donation_with_the_reason(send: Send, service: HoursService) -> None:
+def test_frozen_wallet_refuses_a_donation_with_the_reason(
+    send: Send, service: HoursService
+) -> None:
     service.store.transaction(
-        lambda one: service.store.wallets.freeze(LI, by="x", at=AT, reason="核查中", session=one)
+        lambda session: service.store.wallets.freeze(
+            LI, by="x", at=AT, reason="核查中", session=session
+        )
     )
     refused = send("POST", "/donations", minutes=5)
     assert (refused.status_code, "核查中" in refused.get_json()["detail"]) == (409, True)
@@ -164,15 +170,17 @@ def test_volunteer_who_is_not_replicated_yet_gets_503(send: Send) -> None:
     assert send("POST", "/donations", who="9" * 24, minutes=5).status_code == 503
 
 
-def test_statement_explains_each_journal_in_both_languages(send: Send, service: HoursService) -> None:
+def test_statement_explains_each_journal_in_both_languages(
+    send: Send, service: HoursService
+) -> None:
     service.credit(attendance(volunteer_id=OTHER, organisation_id=TOWN, organisation_path=PATH))
     [credit] = service.journals()
-    got = build_earning(credit, 148, AT)
+    earning = build_earning(credit, 148, AT)
     post(
         service,
-        got,
-        build_cap_donation(got, 48, TOWN, AT),
-        build_earning_reversal(got, "不在现场", AT),
+        earning,
+        build_cap_donation(earning, 48, TOWN, AT),
+        build_earning_reversal(earning, "不在现场", AT),
     )
     fill(service, **{WANG.replace(":", "__"): 200})
     shop = f"shop:{TOWN}"
@@ -186,15 +194,15 @@ def test_statement_explains_each_journal_in_both_languages(send: Send, service: 
             "expire:1", "expire", {WANG: -1, f"expired:{TOWN}": 1}, at=AT, refers="2025-05"
         ),
     )
-    told = {
+    published = {
         language: {
-            one["kind"]: one["explanation"]
-            for one in send("GET", "/me/statement", OTHER, language).get_json()["items"]
-            if one["refers"] != "x-000"
+            item["kind"]: item["explanation"]
+            for item in send("GET", "/me/statement", OTHER, language).get_json()["items"]
+            if item["refers"] != "x-000"
         }
         for language in ("zh", "en")
     }
-    assert told["zh"] == {
+    assert published["zh"] == {
         "earn": "2026-05-03 “敬老院陪伴”公示期满，获得 148 分钟",
         "cap": "2026-05-03 “敬老院陪伴”所得超过上限，48 分钟捐入“湖镇”公益池",
         "earn_reversal": "2026-05-03 “敬老院陪伴”的时长已冲销，扣回 148 分钟：不在现场",
@@ -202,7 +210,7 @@ def test_statement_explains_each_journal_in_both_languages(send: Send, service: 
         "give_back": "兑换取消，退回 60 分钟",
         "expire": "2025-05 以前所得的 1 分钟已过期",
     }
-    assert told["en"] == {
+    assert published["en"] == {
         "earn": "148 minutes earned for “敬老院陪伴” on 2026-05-03, after public notice",
         "cap": "48 minutes from “敬老院陪伴” on 2026-05-03 exceeded the wallet limit "
         "and went to the donation pool of 湖镇",
@@ -221,7 +229,7 @@ def test_statement_is_paginated(send: Send, service: HoursService) -> None:
     cursor: str | None = ""
     while cursor is not None:
         block = send("GET", f"/me/statement?limit=2{cursor and '&cursor=' + cursor}").get_json()
-        seen += [one["journal_id"] for one in block["items"]]
+        seen += [item["journal_id"] for item in block["items"]]
         cursor = block["next_cursor"]
     assert len(seen) == len(set(seen)) == 5
     for wrong in ("x", "W10", "WzEsMl0", "W251bGwsbnVsbF0"):
@@ -234,12 +242,12 @@ def test_recipient_is_notified_once_with_only_the_senders_number(
     assert send("POST", "/transfers", number=NUMBERS[OTHER], minutes=7, reason="谢谢")
     assert send("POST", "/transfers", number=NUMBERS[OTHER], minutes=1000).status_code == 409
     blocks = service.database["currency_journals"].find({"outbox": {"$exists": True}})
-    [told] = [
+    [published] = [
         event
         for block in blocks
         for event in unpack_events(block["outbox"])
         if event["type"] == "hours.minutes_received"
     ]
-    assert told["data"].pop("number").startswith("V"), "no name, no id"
-    assert told["data"] == {"volunteer_id": OTHER, "minutes": 7, "reason": "谢谢"}
-    assert VOLUNTEER not in str(told["data"])
+    assert published["data"].pop("number").startswith("V"), "no name, no id"
+    assert published["data"] == {"volunteer_id": OTHER, "minutes": 7, "reason": "谢谢"}
+    assert VOLUNTEER not in str(published["data"])

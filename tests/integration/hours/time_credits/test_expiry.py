@@ -13,7 +13,11 @@ from tests.integration.hours.access_matrix.callers import OTHER, TOWN, VOLUNTEER
 from tests.integration.hours.service import HoursService
 from tests.integration.hours.time_credits.wallets import MINTED, open_office, post, wallets
 
-HERS, OTHERS, EXPIRED = f"volunteer:{VOLUNTEER}", f"volunteer:{OTHER}", f"expired:{TOWN}"
+OWN_WALLET, OTHER_WALLET, EXPIRED = (
+    f"volunteer:{VOLUNTEER}",
+    f"volunteer:{OTHER}",
+    f"expired:{TOWN}",
+)
 
 
 @pytest.fixture
@@ -27,7 +31,9 @@ def yearly(service: HoursService, clock: SettableClock) -> HoursService:
 
 def move(service: HoursService, key: str, kind: str, at: datetime, **lines: int) -> None:
     named = {
-        {"hers": HERS, "others": OTHERS, "minted": MINTED}.get(name, f"{name}:{TOWN}"): minutes
+        {"own": OWN_WALLET, "others": OTHER_WALLET, "minted": MINTED}.get(
+            name, f"{name}:{TOWN}"
+        ): minutes
         for name, minutes in lines.items()
     }
     post(service, build_time_credit_journal(key, kind, named, at=at, refers="x-000"))
@@ -42,51 +48,56 @@ NEW = datetime(2025, 10, 31, 16, 0, tzinfo=UTC)
 
 
 def test_old_minutes_expire_once(yearly: HoursService, clock: SettableClock) -> None:
-    move(yearly, "earn:1", "earn", OLD, hers=100, minted=-100)
-    move(yearly, "earn:2", "earn", NEW, hers=50, minted=-50)
+    move(yearly, "earn:1", "earn", OLD, own=100, minted=-100)
+    move(yearly, "earn:2", "earn", NEW, own=50, minted=-50)
     assert expire(yearly) == 1
-    assert {name: wallets(yearly)[name] for name in (HERS, EXPIRED)} == {HERS: 50, EXPIRED: 100}
+    assert {name: wallets(yearly)[name] for name in (OWN_WALLET, EXPIRED)} == {
+        OWN_WALLET: 50,
+        EXPIRED: 100,
+    }
     assert expire(yearly) == 0
     clock.now = datetime(2026, 12, 1, tzinfo=UTC)
     assert expire(yearly) == 1
-    assert wallets(yearly)[HERS] == 0
-    lines = yearly.store.time_credit_journals.statement(HERS, None, 10)
-    assert {one["refers"] for one in lines if one["kind"] == "expire"} == {"2025-11", "2025-12"}
+    assert wallets(yearly)[OWN_WALLET] == 0
+    lines = yearly.store.time_credit_journals.statement(OWN_WALLET, None, 10)
+    assert {line["refers"] for line in lines if line["kind"] == "expire"} == {"2025-11", "2025-12"}
 
 
 def test_the_oldest_minutes_are_spent_first(yearly: HoursService) -> None:
-    move(yearly, "earn:1", "earn", OLD, hers=100, minted=-100)
-    move(yearly, "earn:2", "earn", NEW, hers=50, minted=-50)
-    move(yearly, "donate:1", "donate", NEW, hers=-70, pool=70)
-    move(yearly, "redeem:1", "redeem", NEW, hers=-20, shop=20)
-    move(yearly, "give_back:1", "give_back", NEW, hers=20, shop=-20)
+    move(yearly, "earn:1", "earn", OLD, own=100, minted=-100)
+    move(yearly, "earn:2", "earn", NEW, own=50, minted=-50)
+    move(yearly, "donate:1", "donate", NEW, own=-70, pool=70)
+    move(yearly, "redeem:1", "redeem", NEW, own=-20, shop=20)
+    move(yearly, "give_back:1", "give_back", NEW, own=20, shop=-20)
     assert expire(yearly) == 1
     assert wallets(yearly)[EXPIRED] == 30
-    assert wallets(yearly)[HERS] == 50
+    assert wallets(yearly)[OWN_WALLET] == 50
 
 
 def test_reversed_earnings_do_not_expire_again(yearly: HoursService) -> None:
-    move(yearly, "earn:1", "earn", OLD, hers=100, minted=-100)
-    move(yearly, "earn_reversal:1", "earn_reversal", NEW, hers=-100, minted=100)
-    move(yearly, "earn:2", "earn", NEW, hers=30, minted=-30)
-    move(yearly, "transfer:1", "transfer", NEW, hers=-30, others=30)
+    move(yearly, "earn:1", "earn", OLD, own=100, minted=-100)
+    move(yearly, "earn_reversal:1", "earn_reversal", NEW, own=-100, minted=100)
+    move(yearly, "earn:2", "earn", NEW, own=30, minted=-30)
+    move(yearly, "transfer:1", "transfer", NEW, own=-30, others=30)
     assert expire(yearly) == 0
-    assert wallets(yearly)[OTHERS] == 30
+    assert wallets(yearly)[OTHER_WALLET] == 30
 
 
 def test_frozen_wallet_expires_only_after_unfreezing(yearly: HoursService) -> None:
-    move(yearly, "earn:1", "earn", OLD, hers=100, minted=-100)
+    move(yearly, "earn:1", "earn", OLD, own=100, minted=-100)
     yearly.store.transaction(
-        lambda one: yearly.store.wallets.freeze(HERS, by="x", at=OLD, reason="核查", session=one)
+        lambda session: yearly.store.wallets.freeze(
+            OWN_WALLET, by="x", at=OLD, reason="核查", session=session
+        )
     )
     assert expire(yearly) == 0
-    yearly.store.transaction(lambda one: yearly.store.wallets.unfreeze(HERS, one))
+    yearly.store.transaction(lambda session: yearly.store.wallets.unfreeze(OWN_WALLET, session))
     assert expire(yearly) == 1
 
 
 def test_nothing_expires_without_an_expiry_rule(service: HoursService) -> None:
     open_office(service)
-    move(service, "earn:1", "earn", datetime(2001, 1, 1, tzinfo=UTC), hers=100, minted=-100)
+    move(service, "earn:1", "earn", datetime(2001, 1, 1, tzinfo=UTC), own=100, minted=-100)
     assert expire(service) == 0
 
 

@@ -31,7 +31,7 @@ def donate(key: str, minutes: int, wallet: str = LI) -> TimeCreditJournal:
 def post(service: HoursService, *journals: TimeCreditJournal, **more: Any) -> list[str]:
     def write(session: ClientSession) -> list[str]:
         written = post_time_credits(journals, store=service.store, session=session, at=AT, **more)
-        return [one["_id"] for one in written]
+        return [journal["_id"] for journal in written]
 
     return service.store.transaction(write)
 
@@ -66,10 +66,10 @@ def test_journals_wallets_and_their_block_are_written_together(service: HoursSer
 def test_each_block_holds_the_digest_of_the_previous_one(service: HoursService) -> None:
     for number in range(3):
         post(service, earn(f"{number}", 10))
-    found = blocks(service)
-    assert [one["number"] for one in found] == [1, 2, 3]
-    assert [one["previous"] for one in found[1:]] == [one["digest"] for one in found[:-1]]
-    assert found[0]["previous"] == bytes(32)
+    chain = blocks(service)
+    assert [block["number"] for block in chain] == [1, 2, 3]
+    assert [block["previous"] for block in chain[1:]] == [block["digest"] for block in chain[:-1]]
+    assert chain[0]["previous"] == bytes(32)
 
 
 def test_duplicate_journals_are_written_once(service: HoursService) -> None:
@@ -128,13 +128,15 @@ def test_concurrent_spends_never_overdraw(service: HoursService) -> None:
             return "too low"
 
     with ThreadPoolExecutor(60) as threads:
-        answers = list(threads.map(spend, range(60)))
-    assert answers.count("too low") == 40
+        responses = list(threads.map(spend, range(60)))
+    assert responses.count("too low") == 40
     assert minutes(service) == {LI: 0, POOL: 600, MINTED: -600}
     assert service.database["currency_journals"].count_documents({"kind": "donate"}) == 20
 
 
-def test_concurrent_duplicate_spends_and_a_freeze_keep_the_ledger_balanced(service: HoursService) -> None:
+def test_concurrent_duplicate_spends_and_a_freeze_keep_the_ledger_balanced(
+    service: HoursService,
+) -> None:
     """Each is sent twice at once, while the wallet is frozen in the middle."""
     post(service, earn("1", 500))
     amounts = [7, 11, 13, 40, 90]
@@ -147,11 +149,11 @@ def test_concurrent_duplicate_spends_and_a_freeze_keep_the_ledger_balanced(servi
 
     with ThreadPoolExecutor(24) as threads:
         list(threads.map(spend, range(120)))
-    kept = minutes(service)
+    current_balances = minutes(service)
     written = service.database["currency_journals"].find({"kind": "donate"})
     spent = sum(row["lines"][1]["minutes"] for row in written)
-    assert kept[LI] == 500 - spent >= 0
-    assert sum(kept.values()) == 0
+    assert current_balances[LI] == 500 - spent >= 0
+    assert sum(current_balances.values()) == 0
     names = [name for block in blocks(service) for name in block_journal_ids(block)]
     assert (
         len(names)

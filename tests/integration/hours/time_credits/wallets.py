@@ -48,7 +48,7 @@ def post(service: HoursService, *journals: TimeCreditJournal, **more: Any) -> li
 
     def write(session: ClientSession) -> list[str]:
         written = post_time_credits(journals, store=service.store, session=session, at=AT, **more)
-        return [one["_id"] for one in written]
+        return [journal["_id"] for journal in written]
 
     return service.store.transaction(write)
 

@@ -4,7 +4,14 @@ from services.hours.transfers.cases import TRANSFERS
 from shared.cases import file
 from shared.security.auth import Identity
 from tests.integration.hours.access_matrix.callers import COUNTY, ELSEWHERE, TOWN, VOLUNTEER
-from tests.integration.hours.office_site import ABOVE, SECOND, OfficeSite, find_form, submit, told
+from tests.integration.hours.office_site import (
+    ADMINISTRATOR,
+    SECOND,
+    OfficeSite,
+    find_form,
+    flash_message,
+    submit,
+)
 
 SUCCESSIONS = "/office/transfers/successions"
 
@@ -25,7 +32,7 @@ def test_coordinator_accepts_a_transfer(office_site: OfficeSite) -> None:
     page = submit(find_form(page, "verdict"), reason="")
     assert page.html.select_one("#e-reason")
     page = submit(find_form(page, "verdict"), verdict="accepted", reason="欢迎")
-    assert told(page) == "Decision saved. There are no more pending items."
+    assert flash_message(page) == "Decision saved. There are no more pending items."
     assert office_site.service.store.custody.custodian(VOLUNTEER, ELSEWHERE) == TOWN
 
 
@@ -38,13 +45,13 @@ def test_coordinator_cannot_decide_own_transfer(office_site: OfficeSite) -> None
 
 def test_an_administrator_names_a_successor(office_site: OfficeSite) -> None:
     assert "Add merger" not in office_site.open().get(SUCCESSIONS).text
-    page = office_site.open(SECOND, ABOVE).get(SUCCESSIONS).click("Add merger")
+    page = office_site.open(SECOND, ADMINISTRATOR).get(SUCCESSIONS).click("Add merger")
     form = find_form(page, "reason")
     page = submit(form, from_organisation_id=TOWN, to_organisation_id=TOWN, reason="合并")
     assert page.status_int in (409, 422)
     assert page.html.select_one("#e-to_organisation_id")
     page = submit(find_form(page, "reason"), to_organisation_id=COUNTY)
-    assert told(page) == "Record saved."
+    assert flash_message(page) == "Record saved."
     assert "合并" in page.html.select_one("dl").text
     submit(find_form(page, "reason"), reason="选错了")
     assert office_site.service.store.custody.successors() == {}

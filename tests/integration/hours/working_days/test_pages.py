@@ -2,13 +2,13 @@
 
 from tests.integration.hours.office_api import FILER
 from tests.integration.hours.office_site import (
-    ABOVE,
+    ADMINISTRATOR,
     ORGANISERS,
     SECOND,
     OfficeSite,
     find_form,
+    flash_message,
     submit,
-    told,
 )
 
 
@@ -16,13 +16,13 @@ def test_only_the_top_administrator_adds_and_removes_an_exception(office_site: O
     path = "/office/hours/calendar"
     assert "Thu 1 Oct" in office_site.open(FILER, ORGANISERS).get(path).text
     assert not office_site.open().get(path).html.select("main input[name=working]")
-    form = find_form(office_site.open(SECOND, ABOVE).get(path), "working")
+    form = find_form(office_site.open(SECOND, ADMINISTRATOR).get(path), "working")
     page = submit(form, day="2026-06-10", working="no", reason="")
     assert page.html.select_one("#e-reason")
     page = submit(find_form(page, "working"), reason="县政府停工通知")
-    assert told(page) == "Saved."
+    assert flash_message(page) == "Saved."
     assert "县政府停工通知" in page.text
     page = submit(next(f for f in page.forms.values() if f.action.endswith("/forget")))
-    assert told(page) == "Default restored."
+    assert flash_message(page) == "Default restored."
     assert "县政府停工通知" not in page.text
     assert "has no schedule for 2035" in office_site.open().get(f"{path}?year=2035").text

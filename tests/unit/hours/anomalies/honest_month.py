@@ -15,9 +15,9 @@ _STARTS = (6, 8, 9, 14, 19)
 _MORE_IN_ONE = 0.3
 
 
-def line(name: str, came: datetime, left: datetime, **more: Any) -> CreditRow:
+def credit_row(name: str, came: datetime, left: datetime, **more: Any) -> CreditRow:
     """One credit; ``name`` makes its ids."""
-    usual = CreditRow(
+    defaults = CreditRow(
         journal_id=f"{id_from('attendance', name)}-000",
         volunteer_id=id_from("volunteer", name),
         activity_id=id_from("activity", name),
@@ -32,55 +32,55 @@ def line(name: str, came: datetime, left: datetime, **more: Any) -> CreditRow:
         approved_by=None,
         at=left + timedelta(minutes=1),
     )
-    return usual._replace(**more)
+    return defaults._replace(**more)
 
 
 def honest_month(seed: int) -> list[CreditRow]:
     """Most scan with phones of their own, some couples share one, a few are called on the roll by
     their leader, and some days a handful is entered afterwards."""
-    dice = Random(seed)
-    found: list[CreditRow] = []
+    rng = Random(seed)
+    rows: list[CreditRow] = []
     for team in range(TEAMS):
-        for day in sorted(dice.sample(range(DAYS), 6)):
-            found += _activity(dice, team, day)
-    return found
+        for day in sorted(rng.sample(range(DAYS), 6)):
+            rows += _activity(rng, team, day)
+    return rows
 
 
-def _activity(dice: Random, team: int, day: int) -> list[CreditRow]:
-    start = at(f"{dice.choice(_STARTS):02d}:00", day)
-    venue = Location(*dice.choice(_VENUES), 300)
-    near = dice.random() < _MORE_IN_ONE
+def _activity(rng: Random, team: int, day: int) -> list[CreditRow]:
+    start = at(f"{rng.choice(_STARTS):02d}:00", day)
+    venue = Location(*rng.choice(_VENUES), 300)
+    near = rng.random() < _MORE_IN_ONE
     return [
-        _presence(dice, team, day, who, start, venue, near)
+        _presence(rng, team, day, who, start, venue, near)
         for who in range(PEOPLE_A_TEAM)
-        if dice.random() < 0.7
+        if rng.random() < 0.7
     ]
 
 
 def _presence(
-    dice: Random, team: int, day: int, who: int, start: datetime, venue: Location, near: bool
+    rng: Random, team: int, day: int, who: int, start: datetime, venue: Location, near: bool
 ) -> CreditRow:
-    came = start + timedelta(minutes=dice.randint(-12, 20))
-    left = start + timedelta(minutes=dice.randint(110, 175))
+    came = start + timedelta(minutes=rng.randint(-12, 20))
+    left = start + timedelta(minutes=rng.randint(110, 175))
     leader = id_from("leader", str(team))
     ways: dict[str, Any] = {}
     device: str | None = f"phone {team} {who // 2 if who < 6 else who}"
-    if dice.random() < 0.15:
+    if rng.random() < 0.15:
         ways, device = (
             {"checked_in_by": "roll_call", "checked_out_by": "roll_call", "recorded_by": leader},
             None,
         )
-    elif dice.random() < 0.04:
+    elif rng.random() < 0.04:
         ways, device = (
             {"checked_in_by": BACK_ENTRY, "checked_out_by": BACK_ENTRY, "recorded_by": leader},
             None,
         )
         ways |= {"approved_by": id_from("secretary"), "at": left + timedelta(days=1)}
     elif near:
-        ways = {"checked_in_by": "location", "distance": dice.randint(5, 290)}
-        if dice.random() < 0.02:
-            ways["distance"] = dice.randint(301, 360)
-    return line(
+        ways = {"checked_in_by": "location", "distance": rng.randint(5, 290)}
+        if rng.random() < 0.02:
+            ways["distance"] = rng.randint(301, 360)
+    return credit_row(
         f"{team}-{day}-{who}",
         came,
         left,

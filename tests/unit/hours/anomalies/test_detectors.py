@@ -14,7 +14,7 @@ from services.hours.anomalies.domain.evidence import (
     common_path,
 )
 from services.hours.anomalies.domain.explanations import KINDS, describe_anomaly
-from tests.unit.hours.anomalies.honest_month import honest_month, line
+from tests.unit.hours.anomalies.honest_month import credit_row, honest_month
 from tests.unit.hours.attendances import ZONE, at
 
 BY = {
@@ -25,53 +25,60 @@ BY = {
 }
 
 
-def found_in(lines: list[CreditRow], **known: set[str]) -> list[Anomaly]:
-    came = {one.activity_id for one in lines if one.checked_in_by != BACK_ENTRY}
-    return list(run_detectors(lines, Thresholds(), ZONE, **{"attended": came, **known}))
+def detect_in(rows: list[CreditRow], **known: set[str]) -> list[Anomaly]:
+    came = {row.activity_id for row in rows if row.checked_in_by != BACK_ENTRY}
+    return list(run_detectors(rows, Thresholds(), ZONE, **{"attended": came, **known}))
 
 
-def sold() -> list[CreditRow]:
+def bulk_back_entries() -> list[CreditRow]:
     """Hours of 25 people at the team's activities, entered on one evening."""
     real = honest_month(0)[0].activity_id
     return [
-        line(f"s{n}", at("09:00", n), at("11:00", n), at=at("20:00", 29), activity_id=real, **BY)
+        credit_row(
+            f"s{n}", at("09:00", n), at("11:00", n), at=at("20:00", 29), activity_id=real, **BY
+        )
         for n in range(25)
     ]
 
 
-def invented() -> list[CreditRow]:
+def invented_activity() -> list[CreditRow]:
     """An activity that never was."""
     never = {"activity_id": "never"}
-    return [line(f"i{n}", at("09:00"), at("11:00"), **BY, **never) for n in range(5)]
+    return [credit_row(f"i{n}", at("09:00"), at("11:00"), **BY, **never) for n in range(5)]
 
 
-def lent_phone() -> list[CreditRow]:
-    return [line(f"p{n}", at("09:00"), at("11:00"), device="one", place=None) for n in range(4)]
+def shared_phone() -> list[CreditRow]:
+    return [
+        credit_row(f"p{n}", at("09:00"), at("11:00"), device="one", place=None) for n in range(4)
+    ]
 
 
 def in_two_places() -> list[CreditRow]:
     here, there = Location(29.45, 119.89, 300), Location(30.25, 120.17, 300)
-    one = line("t1", at("09:00"), at("11:00"), volunteer_id="she", place=here)
-    return [one, line("t2", at("11:15"), at("13:00"), volunteer_id="she", place=there)]
+    first = credit_row("t1", at("09:00"), at("11:00"), volunteer_id="she", place=here)
+    return [first, credit_row("t2", at("11:15"), at("13:00"), volunteer_id="she", place=there)]
 
 
-def from_the_sofa() -> list[CreditRow]:
-    far = {"checked_in_by": "location", "distance": 380, "place": Location(29.45, 119.89, 300)}
-    return [line(f"f{n}", at("09:00"), at("11:00"), activity_id="big", **far) for n in range(5)]
-
-
-def from_her_sofa() -> list[CreditRow]:
+def remote_check_ins() -> list[CreditRow]:
     far = {"checked_in_by": "location", "distance": 380, "place": Location(29.45, 119.89, 300)}
     return [
-        line(f"h{n}", at("09:00", n), at("11:00", n), volunteer_id="she", **far) for n in range(5)
+        credit_row(f"f{n}", at("09:00"), at("11:00"), activity_id="big", **far) for n in range(5)
+    ]
+
+
+def habitual_remote_check_ins() -> list[CreditRow]:
+    far = {"checked_in_by": "location", "distance": 380, "place": Location(29.45, 119.89, 300)}
+    return [
+        credit_row(f"h{n}", at("09:00", n), at("11:00", n), volunteer_id="she", **far)
+        for n in range(5)
     ]
 
 
 def by_night() -> list[CreditRow]:
-    return [line("n1", at("22:30"), at("25:30"))]
+    return [credit_row("n1", at("22:30"), at("25:30"))]
 
 
-def befriended() -> list[CreditRow]:
+def favoured_friends() -> list[CreditRow]:
     """Three friends have 27 hours each of one organiser, by roll call; seven others have two."""
     called = {
         "checked_in_by": "roll_call",
@@ -79,93 +86,95 @@ def befriended() -> list[CreditRow]:
         "recorded_by": "organiser",
     }
     few = [
-        line(f"k{n}", at("09:00", n), at("12:00", n), volunteer_id=f"friend {n % 3}", **called)
+        credit_row(
+            f"k{n}", at("09:00", n), at("12:00", n), volunteer_id=f"friend {n % 3}", **called
+        )
         for n in range(27)
     ]
-    others = [line(f"o{n}", at("09:00", n), at("11:00", n), **called) for n in range(7)]
+    others = [credit_row(f"o{n}", at("09:00", n), at("11:00", n), **called) for n in range(7)]
     return few + others
 
 
-CHEATS: dict[str, Callable[[], list[CreditRow]]] = {
-    "many_back_entries": sold,
-    "nobody_came": invented,
+FRAUDS: dict[str, Callable[[], list[CreditRow]]] = {
+    "many_back_entries": bulk_back_entries,
+    "nobody_came": invented_activity,
     "at_night": by_night,
-    "friends": befriended,
-    "shared_device": lent_phone,
+    "friends": favoured_friends,
+    "shared_device": shared_phone,
     "too_far_apart": in_two_places,
-    "outside_place": from_the_sofa,
-    "often_outside": from_her_sofa,
+    "outside_place": remote_check_ins,
+    "often_outside": habitual_remote_check_ins,
 }
 
 
 @pytest.mark.parametrize("seed", range(20))
 def test_an_honest_month_raises_nothing(seed: int) -> None:
-    assert found_in(honest_month(seed)) == []
+    assert detect_in(honest_month(seed)) == []
 
 
 @pytest.mark.parametrize("kind", KINDS)
 def test_each_fraud_is_detected_without_false_positives(kind: str) -> None:
-    cheat = CHEATS[kind]()
-    [found] = found_in(honest_month(0) + cheat)
-    assert found.kind == kind
-    assert set(found.evidence) <= {one.journal_id for one in cheat}
-    assert set(found.people) <= {one.volunteer_id for one in cheat}
-    for text in describe_anomaly(found.kind, found.facts).values():
+    fraud = FRAUDS[kind]()
+    [anomaly] = detect_in(honest_month(0) + fraud)
+    assert anomaly.kind == kind
+    assert set(anomaly.evidence) <= {row.journal_id for row in fraud}
+    assert set(anomaly.people) <= {row.volunteer_id for row in fraud}
+    for text in describe_anomaly(anomaly.kind, anomaly.facts).values():
         assert "{" not in text
 
 
 @pytest.mark.parametrize("kind", KINDS)
 def test_result_does_not_depend_on_row_order(kind: str) -> None:
-    lines = honest_month(1) + CHEATS[kind]()
-    assert found_in(lines) == found_in(lines[::-1])
+    rows = honest_month(1) + FRAUDS[kind]()
+    assert detect_in(rows) == detect_in(rows[::-1])
 
 
 @pytest.mark.parametrize(
     ("kind", "harmless"),
     [
-        ("many_back_entries", lambda: sold()[:19]),
-        ("nobody_came", lambda: invented()[:2]),
-        ("nobody_came", lambda: [*invented(), line("real", at("9:00"), at("11:00"),
+        ("many_back_entries", lambda: bulk_back_entries()[:19]),
+        ("nobody_came", lambda: invented_activity()[:2]),
+        ("nobody_came", lambda: [*invented_activity(), credit_row("real", at("9:00"), at("11:00"),
                                                     activity_id="never")]),
-        ("shared_device", lambda: lent_phone()[:3]),
-        ("outside_place", lambda: from_the_sofa()[:4]),
-        ("at_night", lambda: [line("n", at("21:00"), at("23:59"))]),
-        ("friends", lambda: befriended()[:18]),
+        ("shared_device", lambda: shared_phone()[:3]),
+        ("outside_place", lambda: remote_check_ins()[:4]),
+        ("at_night", lambda: [credit_row("n", at("21:00"), at("23:59"))]),
+        ("friends", lambda: favoured_friends()[:18]),
     ],
 )  # fmt: skip
 def test_pattern_below_its_threshold_is_not_reported(
     kind: str, harmless: Callable[[], list[CreditRow]]
 ) -> None:
-    assert kind not in {one.kind for one in found_in(harmless())}
+    assert kind not in {anomaly.kind for anomaly in detect_in(harmless())}
 
 
 def test_activity_under_objection_is_not_reported() -> None:
-    assert found_in(invented(), objected={"never"}) == []
+    assert detect_in(invented_activity(), objected={"never"}) == []
 
 
 def test_automatic_check_out_is_not_evidence_of_impossible_travel() -> None:
     first, second = in_two_places()
-    assert found_in([first._replace(checked_out_by="system"), second]) == []
+    assert detect_in([first._replace(checked_out_by="system"), second]) == []
 
 
 def test_drivable_distance_is_not_reported() -> None:
     first, second = in_two_places()
     later = second._replace(check_in_at=first.check_out_at + timedelta(hours=2))
-    assert found_in([first, later]) == []
+    assert detect_in([first, later]) == []
 
 
 def test_early_morning_minutes_count_as_night() -> None:
-    morning = line("m", at("03:30"), at("06:00"))
-    [found] = found_in([morning])
-    assert (found.kind, found.facts["minutes"]) == ("at_night", 90)
+    morning = credit_row("m", at("03:30"), at("06:00"))
+    [anomaly] = detect_in([morning])
+    assert (anomaly.kind, anomaly.facts["minutes"]) == ("at_night", 90)
 
 
 def test_a_finding_belongs_to_the_smallest_organisation_that_has_all_of_it() -> None:
     paths = ("/a/b/c/", "/a/b/d/")
-    lines = [
-        line(f"{n}", at("9:00"), at("11:00"), organisation_path=path)
+    rows = [
+        credit_row(f"{n}", at("9:00"), at("11:00"), organisation_path=path)
         for n, path in enumerate(paths)
     ]
-    assert common_path(lines) == "/a/b/"
-    assert common_path(lines[:1]) == "/a/b/c/"
-    assert common_path([*lines, lines[0]._replace(organisation_path="/x/")]) == "/"
+    assert common_path(rows) == "/a/b/"
+    assert common_path(rows[:1]) == "/a/b/c/"
+    assert common_path([*rows, rows[0]._replace(organisation_path="/x/")]) == "/"

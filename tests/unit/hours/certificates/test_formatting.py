@@ -24,12 +24,17 @@ from services.hours.certificates.domain.labels import (
 from tests.unit.hours.attendances import ZONE
 
 
-@pytest.mark.parametrize("words", [LABELS, PAGE_LABELS])
-def test_both_languages_have_the_same_labels_and_placeholders(words: dict[str, dict[str, str]]) -> None:
-    assert words["zh"].keys() == words["en"].keys()
-    for name in words["zh"]:
-        facts = [{fact for _, fact, _, _ in Formatter().parse(words[one][name])} for one in words]
-        assert facts[0] - {None} == facts[1] - {None}, name
+@pytest.mark.parametrize("labels", [LABELS, PAGE_LABELS])
+def test_both_languages_have_the_same_labels_and_placeholders(
+    labels: dict[str, dict[str, str]],
+) -> None:
+    assert labels["zh"].keys() == labels["en"].keys()
+    for name in labels["zh"]:
+        placeholders = [
+            {placeholder for _, placeholder, _, _ in Formatter().parse(labels[language][name])}
+            for language in labels
+        ]
+        assert placeholders[0] - {None} == placeholders[1] - {None}, name
 
 
 @pytest.mark.parametrize(

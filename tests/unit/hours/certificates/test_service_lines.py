@@ -47,26 +47,32 @@ def lines(*credits_: dict[str, Any]) -> list[dict[str, Any]]:
 
 def test_checked_in_and_back_entered_hours_get_separate_lines() -> None:
     """Also where they are of one shift (practice: two kinds of hours, kept apart)."""
-    found = lines(credit("a"), credit("b", checked_in_by="back_entry"))
-    assert [(one["back_entry"], one["minutes"]) for one in found] == [(False, 60), (True, 60)]
+    service_lines = lines(credit("a"), credit("b", checked_in_by="back_entry"))
+    assert [(line["back_entry"], line["minutes"]) for line in service_lines] == [
+        (False, 60),
+        (True, 60),
+    ]
 
 
 def test_lines_are_in_chronological_order() -> None:
     later = START + timedelta(hours=5)
-    found = lines(credit("a", start=later, shift_id="t"), credit("b"))
-    assert [one["journals"] for one in found] == [["b-000"], ["a-000"]]
+    service_lines = lines(credit("a", start=later, shift_id="t"), credit("b"))
+    assert [line["journals"] for line in service_lines] == [["b-000"], ["a-000"]]
 
 
 def test_unknown_activity_has_no_place() -> None:
-    [found] = build_service_lines([credit(activity_id="y")], {}, {}, ZONE)
-    assert (found["place"], found["in_charge"], found["unit"]) == (*NO_DETAILS, "")
+    [service_lines] = build_service_lines([credit(activity_id="y")], {}, {}, ZONE)
+    assert (service_lines["place"], service_lines["in_charge"], service_lines["unit"]) == (
+        *NO_DETAILS,
+        "",
+    )
 
 
 def test_reversed_void_and_out_of_period_credits_are_excluded() -> None:
     taken = {**credit("a"), "_id": "a-001", "kind": "reversal", "reverses": "a-000"}
     another = credit("d", start=START + timedelta(days=1))
     given = [credit("a"), taken, credit("b", minutes=0, void=True), credit("c"), another]
-    assert [one["_id"] for one in active_credits(given, DAYS, ZONE)] == ["c-000"]
+    assert [journal["_id"] for journal in active_credits(given, DAYS, ZONE)] == ["c-000"]
 
 
 def test_attendances_are_counted_once_per_shift_and_day() -> None:

@@ -34,9 +34,9 @@ def test_signed_text_fits_in_a_qr_code() -> None:
 
 
 def test_any_changed_byte_fails_verification() -> None:
-    whole = signed(KEY)
-    assert verify_text(whole, KEY.public_key()) == whole
-    raw = whole.encode()
+    text = signed(KEY)
+    assert verify_text(text, KEY.public_key()) == text
+    raw = text.encode()
     for place in range(len(raw)):
         for bit in (1, 128):
             changed = raw[:place] + bytes([raw[place] ^ bit]) + raw[place + 1 :]
@@ -47,15 +47,15 @@ def test_any_changed_byte_fails_verification() -> None:
 @pytest.mark.parametrize(
     "change",
     [
-        lambda whole: whole[:-1],
-        lambda whole: whole + " ",
-        lambda whole: whole + "\n",
-        lambda whole: "\n" + whole,
-        lambda whole: whole.replace("\n", "\r\n"),
-        lambda whole: whole.replace("148", "1480"),
-        lambda whole: whole[:-1] + chr(ord(whole[-1]) + 1),
-        lambda whole: whole.partition("\n")[2],
-        lambda whole: "",
+        lambda text: text[:-1],
+        lambda text: text + " ",
+        lambda text: text + "\n",
+        lambda text: "\n" + text,
+        lambda text: text.replace("\n", "\r\n"),
+        lambda text: text.replace("148", "1480"),
+        lambda text: text[:-1] + chr(ord(text[-1]) + 1),
+        lambda text: text.partition("\n")[2],
+        lambda text: "",
     ],
 )
 def test_added_or_removed_text_fails_verification(change: Any) -> None:
@@ -69,6 +69,6 @@ def test_another_organisations_key_fails_verification() -> None:
 
 
 def test_newline_in_a_name_cannot_inject_a_line() -> None:
-    sly = signed(KEY, person={"name": "王\n服务时间：9999 分钟", "number": "V1"})
-    assert len(sly.splitlines()) == 9
-    assert signed_text.parse_signed_text(sly).message.endswith(b" ")
+    injected = signed(KEY, person={"name": "王\n服务时间：9999 分钟", "number": "V1"})
+    assert len(injected.splitlines()) == 9
+    assert signed_text.parse_signed_text(injected).message.endswith(b" ")

@@ -21,7 +21,7 @@ from services.hours.ledger.domain.journals import (
 from services.hours.rules.domain.book import RuleBook, Source
 from services.hours.rules.domain.values import Rules
 from tests.unit.hours.attendances import ZONE, at, attendance
-from tests.unit.hours.strategies import APPROVED, Data, attendances, books
+from tests.unit.hours.strategies import APPROVED, Data, attendances, rule_books
 
 
 class Ledger:
@@ -31,36 +31,38 @@ class Ledger:
         self.rules = rules
         self.days = DailyLimits(rules, ZONE, approved or {})
         self.journals: list[Journal] = []
-        self.turnouts = 0
+        self.attendance_count = 0
 
-    def credit(self, *lot: Data) -> None:
+    def credit(self, *batch: Data) -> None:
         newest: dict[str, Claim] = {}
-        for claim in (build_claim(data, self.rules, ZONE) for data in lot):
+        for claim in (build_claim(data, self.rules, ZONE) for data in batch):
             rival = newest.get(claim.attendance_id)
             if rival is None or claim.revision > rival.revision:
                 newest[claim.attendance_id] = claim
         fresh = newer_claims(list(newest.values()), self.journals)
         self._post({claim.attendance_id: claim for claim in fresh})
 
-    def take_back(self, attendance_id: str) -> None:
+    def reverse(self, attendance_id: str) -> None:
         self._post({attendance_id: None})
 
     def _post(self, changes: dict[str, Claim | None]) -> None:
-        stand = {one.attendance_id: one for one in unreversed_claims(self.journals)}
-        allocation = allocate(changes, stand, self.days)
+        current = {claim.attendance_id: claim for claim in unreversed_claims(self.journals)}
+        allocation = allocate(changes, current, self.days)
         free = next_entry_numbers(self.journals)
         for posting in allocation.postings:
             place = free.get(posting.attendance_id, 0)
             self.journals += journals_for_posting(
                 posting, place, reversal_reason(posting), at("12:00")
             )
-        self.turnouts += sum(allocation.attendance_deltas.values())
+        self.attendance_count += sum(allocation.attendance_deltas.values())
 
     def counts(self) -> dict[str, Count]:
-        return {one.attendance_id: one.count for one in unreversed_claims(self.journals)}
+        return {claim.attendance_id: claim.count for claim in unreversed_claims(self.journals)}
 
     def minutes(self) -> dict[str, int]:
-        return {one.attendance_id: one.count.minutes for one in unreversed_claims(self.journals)}
+        return {
+            claim.attendance_id: claim.count.minutes for claim in unreversed_claims(self.journals)
+        }
 
 
 def counted(
@@ -70,22 +72,22 @@ def counted(
     return count_all(claims, DailyLimits(rules, ZONE, approved or {}))
 
 
-@given(attendances(), books(), APPROVED, st.data())
+@given(attendances(), rule_books(), APPROVED, st.data())
 def test_the_outcome_depends_on_the_attendances_alone(
-    told: list[Data], rules: RuleBook, approved: dict[date, int], data: st.DataObject
+    history: list[Data], rules: RuleBook, approved: dict[date, int], data: st.DataObject
 ) -> None:
     ledger = Ledger(rules, approved)
-    arriving = data.draw(st.permutations(told + data.draw(st.lists(st.sampled_from(told)))))
+    arriving = data.draw(st.permutations(history + data.draw(st.lists(st.sampled_from(history)))))
     while arriving:
         size = data.draw(st.integers(1, len(arriving)))
-        lot, arriving = arriving[:size], arriving[size:]
-        ledger.credit(*lot)
-    latest = {one["attendance_id"]: one for one in told}  # revisions rise within ``told``
+        batch, arriving = arriving[:size], arriving[size:]
+        ledger.credit(*batch)
+    latest = {data["attendance_id"]: data for data in history}  # revisions rise within ``told``
     expected = counted(list(latest.values()), rules, approved)
     assert ledger.counts() == expected
     assert ledger.minutes() == {key: count.minutes for key, count in expected.items()}
-    held = {build_claim(one, rules, ZONE).session for one in latest.values() if not one["void"]}
-    assert ledger.turnouts == len(held)
+    held = {build_claim(data, rules, ZONE).session for data in latest.values() if not data["void"]}
+    assert ledger.attendance_count == len(held)
     for journal in ledger.journals:
         assert sum(line["minutes"] for line in journal["lines"]) == 0
     assert sum(map(minutes_of, ledger.journals)) == sum(ledger.minutes().values())
@@ -93,24 +95,24 @@ def test_the_outcome_depends_on_the_attendances_alone(
 
 @given(attendances(), st.data())
 def test_reversed_credit_leaves_its_minutes_to_overlapping_attendances(
-    told: list[Data], data: st.DataObject
+    history: list[Data], data: st.DataObject
 ) -> None:
     ledger = Ledger(Rules())
-    latest = {one["attendance_id"]: one for one in told}
-    gone = data.draw(st.sampled_from(sorted(latest)))
+    latest = {data["attendance_id"]: data for data in history}
+    reversed_id = data.draw(st.sampled_from(sorted(latest)))
     ledger.credit(*latest.values())
-    ledger.take_back(gone)
-    rest = [one for key, one in latest.items() if key != gone]
+    ledger.reverse(reversed_id)
+    rest = [data for key, data in latest.items() if key != reversed_id]
     assert ledger.minutes() == {key: count.minutes for key, count in counted(rest, Rules()).items()}
-    ledger.credit(latest[gone])
-    assert gone not in ledger.minutes(), "the same revision does not bring it back"
+    ledger.credit(latest[reversed_id])
+    assert reversed_id not in ledger.minutes(), "the same revision does not bring it back"
 
 
 @given(attendances())
-def test_total_equals_the_minutes_covered_by_any_claim(told: list[Data]) -> None:
+def test_total_equals_the_minutes_covered_by_any_claim(history: list[Data]) -> None:
     rules = Rules(day_limit=24 * 60)
-    latest = {one["attendance_id"]: one for one in told}
-    claims = [build_claim(one, rules, ZONE) for one in latest.values()]
+    latest = {data["attendance_id"]: data for data in history}
+    claims = [build_claim(data, rules, ZONE) for data in latest.values()]
     covered = {minute for claim in claims for minute in range(claim.start, claim.end)}
     counts = counted(list(latest.values()), rules).values()
     assert sum(count.minutes + count.held for count in counts) == len(covered)
@@ -121,8 +123,8 @@ def test_earlier_check_in_gets_the_overlapping_minutes() -> None:
     late = attendance("10:00", "12:00", ("10:00", "12:00"), name="late")
     for order in ([early, late], [late, early]):
         ledger = Ledger(Rules())
-        for one in order:
-            ledger.credit(one)
+        for data in order:
+            ledger.credit(data)
         assert ledger.minutes() == {early["attendance_id"]: 150, late["attendance_id"]: 30}
 
 
@@ -138,7 +140,7 @@ def test_unchanged_neighbour_is_not_reposted() -> None:
     ledger.credit(attendance("09:00", "11:30", name="first"))
     ledger.credit(attendance("13:00", "15:00", ("13:00", "15:00"), name="second"))
     ledger.credit(attendance("11:00", "12:00", ("11:00", "12:00"), name="third"))
-    assert [one["kind"] for one in ledger.journals] == ["credit"] * 3
+    assert [journal["kind"] for journal in ledger.journals] == ["credit"] * 3
 
 
 def test_two_check_ins_to_one_shift_share_the_minimum_and_count_once() -> None:
@@ -147,9 +149,9 @@ def test_two_check_ins_to_one_shift_share_the_minimum_and_count_once() -> None:
     ledger.credit(morning)
     assert sum(ledger.minutes().values()) == 0
     ledger.credit(attendance("10:30", "11:30", name="2", shift_id="s"))
-    assert (sum(ledger.minutes().values()), ledger.turnouts) == (120, 1)
+    assert (sum(ledger.minutes().values()), ledger.attendance_count) == (120, 1)
     ledger.credit({**morning, "void": True, "revision": 2})
-    assert (sum(ledger.minutes().values()), ledger.turnouts) == (0, 1)
+    assert (sum(ledger.minutes().values()), ledger.attendance_count) == (0, 1)
 
 
 def test_revision_cannot_change_the_volunteer() -> None:

@@ -71,7 +71,7 @@ def test_long_shift_has_one_session_per_24_hours() -> None:
 
 
 @pytest.mark.parametrize(
-    ("data", "said"),
+    ("data", "message"),
     [
         (attendance("11:00", "09:00"), "before the check-in"),
         (attendance("09:00", "33:01"), "more than 24 hours"),
@@ -80,8 +80,8 @@ def test_long_shift_has_one_session_per_24_hours() -> None:
         (attendance(check_out_at="9999-12-31T23:59:59+00:00"), "outside the years"),
     ],
 )
-def test_impossible_times_are_refused_with_the_reason(data: dict[str, Any], said: str) -> None:
-    with pytest.raises(Impossible, match=said):
+def test_impossible_times_are_refused_with_the_reason(data: dict[str, Any], message: str) -> None:
+    with pytest.raises(Impossible, match=message):
         build_claim(data, Rules(), ZONE)
 
 
@@ -91,5 +91,5 @@ def test_24_hours_to_the_minute_are_possible() -> None:
 
 def test_other_rules_have_another_version() -> None:
     rules = [Rules(), Rules(grace_before=0), Rules(grace_after=5), Rules(step=30)]
-    assert len({one.version for one in [*rules, Rules(minimum_share=60)]}) == 5
+    assert len({variant.version for variant in [*rules, Rules(minimum_share=60)]}) == 5
     assert Rules().version == Rules().version

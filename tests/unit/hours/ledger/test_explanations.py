@@ -13,9 +13,13 @@ from services.hours.rules.domain.values import Rules
 from tests.unit.hours.attendances import ZONE, at, attendance
 
 
-def told(data: dict[str, Any], rules: Rules | None = None, *others: dict[str, Any]) -> list[str]:
+def explanations(
+    data: dict[str, Any], rules: Rules | None = None, *others: dict[str, Any]
+) -> list[str]:
     """The English and the Chinese explanation, given the person's other attendances."""
-    claims = [build_claim(one, rules or Rules(), ZONE) for one in (data, *others)]
+    claims = [
+        build_claim(attendance_data, rules or Rules(), ZONE) for attendance_data in (data, *others)
+    ]
     count = count_all(claims, DailyLimits(rules or Rules(), ZONE))[data["attendance_id"]]
     journal = build_credit(claims[0], count, 0, at("12:00"))
     both = explain_in_all_languages(journal, ZONE)
@@ -24,21 +28,24 @@ def told(data: dict[str, Any], rules: Rules | None = None, *others: dict[str, An
 
 
 def test_ordinary_credit_states_times_shift_and_minutes() -> None:
-    assert told(attendance("09:02", "11:47", ("09:00", "11:30"))) == [
+    assert explanations(attendance("09:02", "11:47", ("09:00", "11:30"))) == [
         "Attended 09:02–11:47 (shift 09:00–11:30), 148 minutes credited",
         "09:00–11:30 的场次，09:02 签到、11:47 签退，计 148 分钟",
     ]
 
 
 def test_long_overstay_is_explained() -> None:
-    english, chinese = told(attendance("09:00", "12:00", ("09:00", "11:30")))
+    english, chinese = explanations(attendance("09:00", "12:00", ("09:00", "11:30")))
     assert english.endswith("; the 30 minutes after the shift ended do not count")
     assert chinese.endswith("计 150 分钟；场次结束后的 30 分钟不计，只计场次内的时间")
-    assert "after the shift ended" not in told(attendance("09:00", "11:59", ("09:00", "11:30")))[0]
+    assert (
+        "after the shift ended"
+        not in explanations(attendance("09:00", "11:59", ("09:00", "11:30")))[0]
+    )
 
 
 def test_one_minute_counts_in_the_singular() -> None:
-    assert told(attendance("09:02", "09:03"))[0].endswith(", 1 minute credited")
+    assert explanations(attendance("09:02", "09:03"))[0].endswith(", 1 minute credited")
 
 
 @pytest.mark.parametrize(
@@ -147,37 +154,39 @@ def test_one_minute_counts_in_the_singular() -> None:
 def test_each_adjustment_is_explained(
     data: dict[str, Any], rules: Rules, english: str, chinese: str
 ) -> None:
-    found = told(data, rules)
-    assert found[0].endswith(english)
-    assert found[1].endswith(chinese)
+    texts = explanations(data, rules)
+    assert texts[0].endswith(english)
+    assert texts[1].endswith(chinese)
 
 
 def test_shared_minutes_are_named() -> None:
     other = attendance("08:50", "10:00", ("09:00", "12:00"), name="other")
-    english, chinese = told(attendance("09:00", "11:30"), None, other)
+    english, chinese = explanations(attendance("09:00", "11:30"), None, other)
     assert english.endswith("90 minutes credited; 60 more count towards an earlier check-in")
     assert chinese.endswith("计 90 分钟；另有 60 分钟已计入较早签到的服务")
 
 
 def test_notes_use_the_singular_for_one_minute() -> None:
     other = attendance("08:50", "09:01", ("09:00", "12:00"), name="other")
-    shared = told(attendance("09:00", "09:02"), None, other)[0]
+    shared = explanations(attendance("09:00", "09:02"), None, other)[0]
     assert shared.endswith("1 minute credited; 1 more counts towards an earlier check-in")
-    short = told(attendance("09:00", "09:00", ("09:00", "09:02")), Rules(minimum_share=50))[0]
+    short = explanations(attendance("09:00", "09:00", ("09:00", "09:02")), Rules(minimum_share=50))[
+        0
+    ]
     assert short.endswith("attended for less than the required 1 minute")
 
 
 def test_another_day_is_named() -> None:
-    assert told(attendance("22:05", "26:10", ("22:00", "26:00"))) == [
+    assert explanations(attendance("22:05", "26:10", ("22:00", "26:00"))) == [
         "Attended 22:05–next day 02:10 (shift 22:00–next day 02:00), 235 minutes credited",
         "22:00–次日 02:00 的场次，22:05 签到、次日 02:10 签退，计 235 分钟",
     ]
-    late = told(attendance("24:10", "26:00", ("23:00", "26:00")))
+    late = explanations(attendance("24:10", "26:00", ("23:00", "26:00")))
     assert late[0].startswith("Attended 00:10–02:00 (shift the day before 23:00–02:00), 110")
     assert late[1].startswith("前一日 23:00–02:00 的场次")
     assert (
         "(shift 05-03 09:00–next day 09:00),"
-        in told(attendance("57:00", "60:00", ("09:00", "81:00")))[0]
+        in explanations(attendance("57:00", "60:00", ("09:00", "81:00")))[0]
     )
 
 
@@ -193,5 +202,5 @@ def test_reversal_states_its_minutes_and_reason() -> None:
 
 
 def test_braces_in_a_reason_are_only_text() -> None:
-    found = told(attendance("09:00", "11:30", reason="{minutes.__class__} {0}", revision=2))
-    assert found[0].endswith("corrected: {minutes.__class__} {0}")
+    texts = explanations(attendance("09:00", "11:30", reason="{minutes.__class__} {0}", revision=2))
+    assert texts[0].endswith("corrected: {minutes.__class__} {0}")

@@ -10,10 +10,10 @@ import pytest
 
 from services.hours.page_helpers.pages.cache import TtlCache
 
-START, LASTING = datetime(2026, 11, 22, tzinfo=UTC), timedelta(seconds=10)
+START, TTL = datetime(2026, 11, 22, tzinfo=UTC), timedelta(seconds=10)
 
 
-class Time:
+class FakeClock:
     """A clock that stands until it is moved."""
 
     def __init__(self) -> None:
@@ -23,78 +23,80 @@ class Time:
         return self.now
 
 
-class Slow:
+class BlockedComputation:
     """A count that has begun and lasts until it is let go."""
 
     def __init__(self) -> None:
-        self.begun, self.let_go = Event(), Event()
+        self.begun, self.release = Event(), Event()
 
     def __call__(self) -> str:
         self.begun.set()
-        assert self.let_go.wait(10)
+        assert self.release.wait(10)
         return "new"
 
 
 @pytest.fixture
-def time() -> Time:
-    return Time()
+def clock() -> FakeClock:
+    return FakeClock()
 
 
 @pytest.fixture
-def each() -> Iterator[int]:
+def counter() -> Iterator[int]:
     """1, 2, 3 …: what a count says that is made anew each time."""
     return numbers(1)
 
 
 def test_value_is_cached_with_its_time_until_it_expires(
-    time: Time, each: Iterator[int]
+    clock: FakeClock, counter: Iterator[int]
 ) -> None:
-    kept = TtlCache(time, LASTING)
-    assert kept.get_or_compute("a", lambda: next(each)) == (1, START)
-    time.now += LASTING - timedelta(milliseconds=1)
-    assert kept.get_or_compute("a", lambda: next(each)) == (1, START)
-    assert kept.get_or_compute("b", lambda: next(each)).value == 2, (
+    cache = TtlCache(clock, TTL)
+    assert cache.get_or_compute("a", lambda: next(counter)) == (1, START)
+    clock.now += TTL - timedelta(milliseconds=1)
+    assert cache.get_or_compute("a", lambda: next(counter)) == (1, START)
+    assert cache.get_or_compute("b", lambda: next(counter)).value == 2, (
         "another thing is counted by itself"
     )
-    time.now += timedelta(milliseconds=1)
-    assert kept.get_or_compute("a", lambda: next(each)) == (3, START + LASTING)
+    clock.now += timedelta(milliseconds=1)
+    assert cache.get_or_compute("a", lambda: next(counter)) == (3, START + TTL)
 
 
-def test_setting_the_clock_back_invalidates_the_value(time: Time, each: Iterator[int]) -> None:
-    kept = TtlCache(time, LASTING)
-    kept.get_or_compute("a", lambda: next(each))
-    time.now -= timedelta(hours=1)
-    assert kept.get_or_compute("a", lambda: next(each)).value == 2
+def test_setting_the_clock_back_invalidates_the_value(
+    clock: FakeClock, counter: Iterator[int]
+) -> None:
+    cache = TtlCache(clock, TTL)
+    cache.get_or_compute("a", lambda: next(counter))
+    clock.now -= timedelta(hours=1)
+    assert cache.get_or_compute("a", lambda: next(counter)).value == 2
 
 
-def test_readers_get_the_stale_value_during_a_refresh(time: Time) -> None:
-    kept, slow = TtlCache(time, LASTING), Slow()
-    kept.get_or_compute("a", lambda: "old")
-    time.now += LASTING
-    with ThreadPoolExecutor(1) as beside:
-        first = beside.submit(kept.get_or_compute, "a", slow)
+def test_readers_get_the_stale_value_during_a_refresh(clock: FakeClock) -> None:
+    cache, slow = TtlCache(clock, TTL), BlockedComputation()
+    cache.get_or_compute("a", lambda: "old")
+    clock.now += TTL
+    with ThreadPoolExecutor(1) as pool:
+        first = pool.submit(cache.get_or_compute, "a", slow)
         assert slow.begun.wait(10)
-        assert kept.get_or_compute("a", lambda: "a second count").value == "old"
-        slow.let_go.set()
+        assert cache.get_or_compute("a", lambda: "a second count").value == "old"
+        slow.release.set()
         assert first.result().value == "new"
-    assert kept.get_or_compute("a", lambda: "a third count").value == "new"
+    assert cache.get_or_compute("a", lambda: "a third count").value == "new"
 
 
-def test_readers_wait_for_the_refresh_of_a_very_old_value(time: Time) -> None:
-    kept, slow = TtlCache(time, LASTING), Slow()
-    kept.get_or_compute("a", lambda: "of yesterday")
-    time.now += timedelta(days=1)
-    with ThreadPoolExecutor(2) as beside:
-        first = beside.submit(kept.get_or_compute, "a", slow)
+def test_readers_wait_for_the_refresh_of_a_very_old_value(clock: FakeClock) -> None:
+    cache, slow = TtlCache(clock, TTL), BlockedComputation()
+    cache.get_or_compute("a", lambda: "of yesterday")
+    clock.now += timedelta(days=1)
+    with ThreadPoolExecutor(2) as pool:
+        first = pool.submit(cache.get_or_compute, "a", slow)
         assert slow.begun.wait(10)
-        second = beside.submit(kept.get_or_compute, "a", lambda: "a second count")
-        slow.let_go.set()
+        second = pool.submit(cache.get_or_compute, "a", lambda: "a second count")
+        slow.release.set()
         assert (first.result().value, second.result().value) == ("new", "new")
 
 
-def test_cache_size_is_bounded(time: Time, each: Iterator[int]) -> None:
-    kept = TtlCache(time, LASTING)
+def test_cache_size_is_bounded(clock: FakeClock, counter: Iterator[int]) -> None:
+    cache = TtlCache(clock, TTL)
     for key in range(201):
-        kept.get_or_compute(key, lambda: next(each))
-    assert kept.get_or_compute(0, lambda: next(each)).value == 202, "the first were let go"
-    assert kept.get_or_compute(200, lambda: next(each)).value == 201
+        cache.get_or_compute(key, lambda: next(counter))
+    assert cache.get_or_compute(0, lambda: next(counter)).value == 202, "the first were let go"
+    assert cache.get_or_compute(200, lambda: next(counter)).value == 201

@@ -6,9 +6,9 @@ from services.hours.rules.pages.form import parse_rule_form
 
 
 def test_weights_are_parsed_one_kind_per_line() -> None:
-    typed = {"values.weights": "elderly = 150\n\n 环保 ： 80 %\n night care 200"}
-    found = parse_rule_form(typed, ["weights"])
-    assert found == {"weights": {"elderly": 150, "环保": 80, "night care": 200}}
+    form_values = {"values.weights": "elderly = 150\n\n 环保 ： 80 %\n night care 200"}
+    resolved = parse_rule_form(form_values, ["weights"])
+    assert resolved == {"weights": {"elderly": 150, "环保": 80, "night care": 200}}
 
 
 def test_malformed_line_is_parsed_quickly() -> None:

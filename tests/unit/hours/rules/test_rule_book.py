@@ -44,8 +44,8 @@ def test_each_value_is_inherited_from_the_nearest_ancestor() -> None:
     rules = book(
         row(PROVINCE, grace_after=10, minimum_share=60), row(COUNTY, grace_after=20), row(TOWN)
     )
-    found = rules.rules_for(PATH, MAY)
-    assert (found.grace_after, found.minimum_share, found.step) == (20, 60, 5)
+    resolved = rules.rules_for(PATH, MAY)
+    assert (resolved.grace_after, resolved.minimum_share, resolved.step) == (20, 60, 5)
     origin = rules.origin("minimum_share", PATH, MAY)
     assert origin.row is not None
     assert origin.row.organisation_id == PROVINCE

@@ -11,8 +11,8 @@ from services.hours.rules.domain.values import Rules
 
 
 def test_every_rule_accepts_its_default_and_null() -> None:
-    usual = {key: getattr(Rules(), key) for key in RULE_NAMES}
-    assert validate_rules(usual) == {**usual, "stars": list(usual["stars"])}
+    defaults = {key: getattr(Rules(), key) for key in RULE_NAMES}
+    assert validate_rules(defaults) == {**defaults, "stars": list(defaults["stars"])}
     assert validate_rules(dict.fromkeys(RULE_NAMES)) == dict.fromkeys(RULE_NAMES)
     assert set(INTEGER_RANGES) | set(CHOICES) | {"stars", "weights"} == set(RULE_NAMES)
 

@@ -59,8 +59,8 @@ def test_unknown_journal_kind_is_refused() -> None:
 
 
 def test_zero_minute_lines_are_omitted() -> None:
-    made = build_time_credit_journal("earn:1", "earn", {"a": 5, "pool": 0, "minted": -5}, at=AT)
-    assert made["lines"] == [{"purse": "a", "minutes": 5}, {"purse": "minted", "minutes": -5}]
+    earning = build_time_credit_journal("earn:1", "earn", {"a": 5, "pool": 0, "minted": -5}, at=AT)
+    assert earning["lines"] == [{"purse": "a", "minutes": 5}, {"purse": "minted", "minutes": -5}]
 
 
 @pytest.mark.parametrize("kind", ["donate", "transfer", "redeem", "cap", "expire"])
@@ -101,11 +101,11 @@ def test_frozen_wallet_cannot_spend_but_can_receive_and_expire(kind: str) -> Non
 
 
 @pytest.mark.parametrize(
-    ("kind", "may"), [("donate", True), ("transfer", False), ("redeem", False)]
+    ("kind", "allowed"), [("donate", True), ("transfer", False), ("redeem", False)]
 )
-def test_a_team_only_donates(kind: str, may: bool) -> None:
+def test_a_team_only_donates(kind: str, allowed: bool) -> None:
     drawn = [journal(kind, team__a=-5, pool__a=5)]
-    if may:
+    if allowed:
         validated_deltas(drawn, {"team:a": {"minutes": 5}})
     else:
         with pytest.raises(TeamMayOnlyDonate):
@@ -113,7 +113,7 @@ def test_a_team_only_donates(kind: str, may: bool) -> None:
 
 
 def test_deltas_track_earned_received_and_spent_minutes() -> None:
-    found = sum_by_wallet(
+    deltas = sum_by_wallet(
         [
             journal("earn", li=100, minted__a=-100),
             journal("transfer", li=-30, wang=30),
@@ -122,11 +122,13 @@ def test_deltas_track_earned_received_and_spent_minutes() -> None:
             journal("earn_reversal", li=-10, minted__a=10),
         ]
     )
-    assert found["volunteer:li"] == WalletDelta(60, 5, earned=90, received=0, spent=30)
-    assert found["volunteer:wang"] == WalletDelta(30, 1, received=30)
-    assert found["shop:a"] == WalletDelta(0, 2, received=0)
-    assert found["minted:a"] == WalletDelta(-90, 2, earned=-90)
-    assert all(one.minutes == one.earned + one.received - one.spent for one in found.values())
+    assert deltas["volunteer:li"] == WalletDelta(60, 5, earned=90, received=0, spent=30)
+    assert deltas["volunteer:wang"] == WalletDelta(30, 1, received=30)
+    assert deltas["shop:a"] == WalletDelta(0, 2, received=0)
+    assert deltas["minted:a"] == WalletDelta(-90, 2, earned=-90)
+    assert all(
+        delta.minutes == delta.earned + delta.received - delta.spent for delta in deltas.values()
+    )
 
 
 @pytest.mark.parametrize(
@@ -147,17 +149,17 @@ def test_the_oldest_minutes_are_spent_first() -> None:
 def test_earning_cap_reversal_and_expiry_journals_move_the_right_wallets() -> None:
     lines = [{"account": "volunteer:li"}, {"account": "issued:a:2026-05"}]
     credit = {"_id": "x-000", "volunteer_id": "li", "lines": lines}
-    made = build_earning(credit, 90, AT)
-    assert (made["_id"], made["refers"]) == ("earn:x-000", "x-000")
-    assert sum_by_wallet([made])["minted:a:2026-05"].minutes == -90
-    over = build_cap_donation(made, 20, "a", AT)
-    assert sum_by_wallet([made, over])["volunteer:li"].minutes == 70
-    assert sum_by_wallet([made, over])["pool:a"].received == 20
-    back = build_earning_reversal(made, "不在现场", AT)
+    earning = build_earning(credit, 90, AT)
+    assert (earning["_id"], earning["refers"]) == ("earn:x-000", "x-000")
+    assert sum_by_wallet([earning])["minted:a:2026-05"].minutes == -90
+    over = build_cap_donation(earning, 20, "a", AT)
+    assert sum_by_wallet([earning, over])["volunteer:li"].minutes == 70
+    assert sum_by_wallet([earning, over])["pool:a"].received == 20
+    back = build_earning_reversal(earning, "不在现场", AT)
     assert back["_id"] == "earn_reversal:x-000"
-    assert {name: one.minutes for name, one in sum_by_wallet([made, back]).items()} == {
+    assert {name: delta.minutes for name, delta in sum_by_wallet([earning, back]).items()} == {
         "volunteer:li": 0,
         "minted:a:2026-05": 0,
     }
-    gone = build_expiry("li", 5, "a", "2026-05", AT)
-    assert sum_by_wallet([gone])["expired:a"].received == 5
+    expiry = build_expiry("li", 5, "a", "2026-05", AT)
+    assert sum_by_wallet([expiry])["expired:a"].received == 5
