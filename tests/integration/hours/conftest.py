@@ -26,7 +26,7 @@ from tests.shared_apps import Standing, emptied
 
 @pytest.fixture(scope="session")
 def hours_database(mongo_uri: str) -> Iterator[Db]:
-    """One database for all tests of the bank: indexes take longer than most tests."""
+    """Share one database between tests: creating indexes takes longer than most tests."""
     settings = Settings("hours", mongo_uri, f"test_hours_{new_id()}", "", "", "")
     database = mongo.connect(settings)
     Store(database).prepare()
@@ -37,20 +37,20 @@ def hours_database(mongo_uri: str) -> Iterator[Db]:
 
 @pytest.fixture
 def service(hours_database: Db, clock: SettableClock) -> HoursService:
-    """A bank without a past."""
+    """The hours service on an empty database."""
     emptied(hours_database)
     return HoursService(hours_database, SETTINGS, clock)
 
 
 @pytest.fixture
 def fresh_rules(monkeypatch: pytest.MonkeyPatch) -> None:
-    """Rules hold as soon as they are written, instead of seconds later."""
+    """Disable the rule cache, so that changes apply immediately."""
     monkeypatch.setattr(rules_store, "CACHE_SECONDS", 0.0)
 
 
 @pytest.fixture(scope="session")
 def shared_app(hours_database: Db, mongo_uri: str, token_keys: tuple[str, str]) -> Standing:
-    """The web application for all tests of the bank."""
+    """Build the web application once for all tests."""
     settings = Settings(
         "hours", mongo_uri, hours_database.name, "", token_keys[1], "http://kindhours.test"
     )
@@ -60,7 +60,7 @@ def shared_app(hours_database: Db, mongo_uri: str, token_keys: tuple[str, str]) 
 
 @pytest.fixture
 def app(service: HoursService, shared_app: Standing) -> Flask:
-    """The web application on the bank's database."""
+    """The web application on this test's database and clock."""
     return shared_app.on(web_store(service.database), service.clock)
 
 

@@ -1,4 +1,4 @@
-"""A town whose activity is over: who files back-entries and asks for corrections there."""
+"""A town with an ended activity, and API clients for its staff and one volunteer."""
 
 from collections.abc import Callable
 from io import BytesIO
@@ -25,7 +25,7 @@ COORDINATOR = [("coordinator", f"/{COUNTY}/")]
 
 
 def activity(**more: Any) -> dict[str, Any]:
-    """The data of an activity's state: a shift from 9 to 12."""
+    """Return the event data of an activity with one shift, 09:00 to 12:00."""
     return {
         "activity_id": ACTIVITY,
         "title": "敬老院陪伴",
@@ -48,7 +48,7 @@ def activity(**more: Any) -> dict[str, Any]:
 
 
 def replicate_activity(service: HoursService, **more: Any) -> None:
-    """Deliver an activity's state."""
+    """Deliver the activity to the replica."""
     contract = CONTRACTS[ActivityClosed.type]
     data = activity(**more)
     event = new_event(contract, "x", data, event_id=new_id(), at=at("12:00"), request_id="")
@@ -56,7 +56,7 @@ def replicate_activity(service: HoursService, **more: Any) -> None:
 
 
 def open_office(service: HoursService) -> None:
-    """The town, its people and its activity, on the evening of the day."""
+    """Replicate the town, its people and its activity; set the clock to that evening."""
     service.clock.now = at("18:00")
     service.replicate(
         OrganisationChanged,
@@ -71,7 +71,7 @@ def open_office(service: HoursService) -> None:
 
 
 class OfficeApi:
-    """What people of the town do over HTTP."""
+    """Calls the API as the filer, checker, approver or volunteer."""
 
     def __init__(
         self, service: HoursService, api: FlaskClient, bearer: Callable[..., dict[str, str]]
@@ -90,7 +90,7 @@ class OfficeApi:
         return self.api.open(f"/api/v1/{path}", method=method, json=body, headers=by)
 
     def file(self, *, by: Any = None, **more: Any) -> Any:
-        """File that she was there from 9:30 to 11:00, or what ``more`` says."""
+        """File a back-entry, by default for VOLUNTEER from 09:30 to 11:00."""
         body = {
             "shift_id": SHIFT,
             "volunteer_id": VOLUNTEER,
@@ -117,13 +117,13 @@ class OfficeApi:
         return self.api.post(f"/api/v1/{collection}/{key}/proof", data=form, headers=headers)
 
     def file_with_proof(self, **more: Any) -> str:
-        """The id of a back-entry that waits for its approval."""
+        """File a back-entry with a proof and return its id."""
         key = str(self.file(**more).json["back_entry_id"])
         assert self.upload_proof(key).status_code == 200
         return key
 
     def approve(self, key: str, *, by: Any = None, **body: Any) -> Any:
-        """Approve, having looked at the proof that stands there now."""
+        """Approve the back-entry with the digest of its current proof."""
         row = self.service.database["back_entries"].find_one({"_id": key}) or {}
         seen = (row.get("proof") or {"sha256": "0" * 64})["sha256"]
         body = {"proof_sha256": seen, **body}

@@ -1,4 +1,4 @@
-"""Coordinators and organisers at their browsers, in the town of ``late/office.py``."""
+"""Browse the office pages of the town that ``office_api.py`` sets up."""
 
 from collections.abc import Callable, Sequence
 from typing import Any
@@ -19,7 +19,7 @@ SCRIPT = "<script>alert(1)</script>"
 
 
 class OfficeSite(OfficeApi):
-    """The office, and browsers of whoever works in it."""
+    """Adds staff browsers to the API client."""
 
     def __init__(
         self,
@@ -32,12 +32,12 @@ class OfficeSite(OfficeApi):
         self.visitor = visitor
 
     def open(self, who: str = APPROVER, grants: Grants = (), language: str = "en") -> Any:
-        """A browser of a coordinator of the county, or of whoever is named."""
+        """Open a browser, by default as a coordinator of the county."""
         roles = list(grants or COORDINATORS)
         return self.visitor(self.api.application, who, roles, language=language)
 
     def serve(self, start: str = "09:02", end: str = "11:47", **more: Any) -> str:
-        """She served at a shift of the town; returns the id of the journal."""
+        """Credit an attendance, put it on notice and return the journal id."""
         where = {"organisation_id": TOWN, "organisation_path": PATH, "volunteer_id": VOLUNTEER}
         flash_message = attendance(start, end, **{**where, **more})
         self.service.credit(flash_message)
@@ -46,12 +46,12 @@ class OfficeSite(OfficeApi):
 
 
 def find_form(page: Any, *names: str) -> Any:
-    """The form of a page that has these fields."""
+    """Return the page's form that has these fields."""
     return next(form for form in page.forms.values() if set(names) <= set(form.fields))
 
 
 def submit(form: Any, **values: str) -> Any:
-    """The form filled in and sent; the page that follows, or the same with what is wrong."""
+    """Fill in and submit the form; return the next page, or the same one with errors."""
     for name, value in values.items():
         form[name] = value
     response = form.submit(status="*")
@@ -59,7 +59,7 @@ def submit(form: Any, **values: str) -> Any:
 
 
 def flash_message(page: Any) -> str:
-    """What the page says was done."""
+    """Return the page's confirmation message."""
     element = page.html.select_one(".notice")
     return str(element.text) if element else ""
 

@@ -1,12 +1,13 @@
-"""What a release answers where somebody files and somebody decides, by role and state.
+"""Replay the requests recorded from a release and compare the responses.
 
-``tests/releases/<release>/decisions.json.gz`` holds, by subject, records in every state as that
-release stored them, and what its routes answered, each on just these records:
+``tests/releases/<release>/decisions.json.gz`` holds, for each subject:
 
-    now    the moment it was at
-    data   {collection: [documents as extended JSON]}
-    asked  [who, method, path, body, status, told, events]: ``told`` is the answer, of a refusal its
-           type and the fields it names; ``events`` are those it led to, as [type, subject, data]
+``now``: the time of the recording.
+
+``data``: the release's records in every state, as {collection: [extended JSON]}.
+
+``asked``: rows of [caller, method, path, body, status, response, events], each run on exactly those
+records. A refusal's response is its type and fields; an event is [type, subject, data].
 """
 
 import gzip
@@ -45,7 +46,7 @@ CALLERS: dict[str, tuple[str, list[tuple[str, str]]]] = {
 
 
 class ReleaseReplay:
-    """One subject of a release, asked again."""
+    """Replays the recorded requests of one subject."""
 
     def __init__(self, subject: Plain, database: Db, api: FlaskClient, bearer: Any) -> None:
         self.now = datetime.fromisoformat(subject["now"])
@@ -53,8 +54,7 @@ class ReleaseReplay:
         self._api, self._bearer = api, bearer
 
     def differences(self) -> Iterator[str]:
-        """A line for each request that is answered otherwise. Where too little was asked for (422),
-        it may be enough by now."""
+        """Describe each response that differs. A GET that lacked arguments (422) may succeed."""
         self.restore()
         for who, method, path, body, *recording in self._subject["asked"]:
             actual = self.respond(who, method, path, body)
@@ -71,7 +71,7 @@ class ReleaseReplay:
             step.work(self._database, lambda *_: None)
 
     def respond(self, who: str, method: str, path: str, body: Any) -> list[Any]:
-        """[status, told, events]; afterwards all is as it was."""
+        """Return [status, response, events], and restore the data afterwards."""
         headers = self._bearer(*CALLERS[who], "en")
         if method != "GET":
             self._database[ACCESS_LOG].delete_many({})  # events of the reads before this command
@@ -92,8 +92,10 @@ class ReleaseReplay:
 
 
 def is_compatible(recording: Any, actual: Any) -> bool:
-    """Whether all that was said is said; there may be more of it by now. Records come in any order,
-    as the release had some by id, which says nothing of their age; so any may be on a first page.
+    """Return whether the actual value contains everything that was recorded.
+
+    Records may come in any order, because the release sorted some by id; first pages are therefore
+    compared only by length.
     """
     if isinstance(recording, dict) and isinstance(actual, dict):
         if recording.get("next_cursor"):

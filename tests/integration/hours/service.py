@@ -29,7 +29,7 @@ SETTINGS = HoursSettings(master_keys={1: b"m" * 32})
 
 @dataclass
 class HoursService:
-    """What tests do to the hour bank and ask of it."""
+    """The hours service's consumers and store on a test database."""
 
     database: Db
     settings: HoursSettings
@@ -41,7 +41,7 @@ class HoursService:
 
     @property
     def context(self) -> Context:
-        """What operations work with; a test may have changed the settings."""
+        """Build the context from the current settings, which a test may have replaced."""
         return context_of(self.store, self.clock, self.settings)
 
     def deliver(self, *events: Event) -> list[Outcome]:
@@ -50,12 +50,12 @@ class HoursService:
         return process_events(name, self.handlers[name], list(events))
 
     def credit(self, *payloads: dict[str, Any]) -> None:
-        """Deliver one batch with these attendances; all are taken."""
+        """Deliver these attendances as one batch, and assert that all are accepted."""
         outcomes = self.deliver(*(recorded(payload) for payload in payloads))
         assert outcomes == [Done()] * len(payloads)
 
     def replicate(self, contract: type[Contract], *payloads: dict[str, Any]) -> None:
-        """Deliver what volunteers tells of people and organisations."""
+        """Deliver the volunteers service's events about people or organisations."""
         name = {
             volunteers.OrganisationChanged: "hours.keep_organisation",
             volunteers.VolunteerRegistered: "hours.keep_volunteer",
@@ -73,11 +73,11 @@ class HoursService:
         return int(row["minutes"]) if row else 0
 
     def journals(self, **query: Any) -> list[dict[str, Any]]:
-        """The journals of the record, without the blocks they stand on."""
+        """Return the hours ledger's journals, without its blocks."""
         return list(self.database["journals"].find({"kind": {"$ne": "page"}, **query}).sort("_id"))
 
     def events(self, kind: str = "") -> list[Event]:
-        """What waits to be published, each checked against its contract, as it was written."""
+        """Return the unpublished events in order, each validated against its contract."""
         rows = self.database["journals"].find({"outbox": {"$exists": True}}).sort("at", 1)
         events = [event for row in rows for event in unpack_events(row["outbox"])]
         for event in events:
@@ -91,7 +91,7 @@ class HoursService:
 
 
 def web_store(database: Db) -> Store:
-    """A store as a web process has it, without a past."""
+    """Return a new store, configured as in a web process."""
     store = Store(database, SETTINGS.master_keys, partition="web", rules=SETTINGS.rules)
     store.rules.book(fresh=True)
     return store

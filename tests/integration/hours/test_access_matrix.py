@@ -1,4 +1,4 @@
-"""Every route against every role: who may, who may not, and who is not even signed in."""
+"""Every API route returns the expected status to every role, and to anonymous callers."""
 
 from collections.abc import Callable
 from types import ModuleType
@@ -39,12 +39,12 @@ OTHER_ROUTES = {
         "/api/v1/hours/me/statement",
         [401, 200, 200, 200, 200, 200, 200, 200, 200],
     ),
-    "her hours": Route(
+    "a volunteer's hours": Route(
         "GET",
         f"/api/v1/hours/volunteers/{VOLUNTEER}",
         [401, 200, 403, 403, 403, 200, 403, 200, 200],
     ),
-    "her statement": Route(
+    "a volunteer's statement": Route(
         "GET",
         f"/api/v1/hours/volunteers/{VOLUNTEER}/statement",
         [401, 200, 403, 403, 403, 200, 403, 200, 200],
@@ -73,7 +73,7 @@ ROUTES: dict[str, Route] = OTHER_ROUTES | {
 
 @pytest.fixture
 def journal(service: HoursService) -> str:
-    """A credit of hers in the town."""
+    """Credit the volunteer in the town and return the journal id."""
     service.replicate(
         OrganisationChanged, organisation("县", f"/{COUNTY}/"), organisation("镇", PATH)
     )
@@ -103,7 +103,7 @@ def test_route_returns_the_expected_status_to_each_caller(
         headers = bearer(*who) if who else {}
         response = api.open(path, method=definition.method, headers=headers, json=body)
         statuses.append(response.status_code)
-        if route == "reversal":  # so that the next may try the same
+        if route == "reversal":  # so that the next caller can reverse it
             service.database["journals"].delete_one({"kind": "reversal"})
     assert dict(zip(CALLERS, statuses, strict=True)) == dict(
         zip(CALLERS, definition.expected, strict=True)

@@ -1,4 +1,4 @@
-"""The mechanism of shared/cases on a small kind of its own: things an organisation lends."""
+"""The case framework (shared/cases), tested with a small sample kind: equipment loans."""
 
 from collections.abc import Callable, Iterator
 from typing import Any
@@ -76,7 +76,7 @@ LOAN_FIELDS = {
 
 @pytest.fixture
 def app(service: HoursService, shared_app: Any) -> Iterator[Flask]:
-    """An application with nothing but loans, on the bank's store."""
+    """Build an application with only the loan routes, on the service's store."""
     service.replicate(
         OrganisationChanged, organisation("县", f"/{COUNTY}/"), organisation("湖镇", PATH)
     )
@@ -159,15 +159,15 @@ def test_invalid_or_missing_fields_are_refused(request: Request) -> None:
 
 
 def test_retry_returns_the_first_response(request: Request, service: HoursService) -> None:
-    """Also where its process died before it could answer."""
-    value = {"Idempotency-Key": "once"}
-    first = request("", LOAN_FIELDS, **value).json
+    """This holds even if the process died before storing the response."""
+    headers = {"Idempotency-Key": "once"}
+    first = request("", LOAN_FIELDS, **headers).json
     step = f"/{first['loan_id']}/lend"
-    lent = request(step, {}, by=OTHER, grant=COORDINATOR, **value).json
+    lent = request(step, {}, by=OTHER, grant=COORDINATOR, **headers).json
     service.database["idempotency"].delete_many({})
     service.clock.advance(minutes=1)
-    assert request("", LOAN_FIELDS, **value).json["loan_id"] == first["loan_id"]
-    assert request(step, {}, by=OTHER, grant=COORDINATOR, **value).json == lent
+    assert request("", LOAN_FIELDS, **headers).json["loan_id"] == first["loan_id"]
+    assert request(step, {}, by=OTHER, grant=COORDINATOR, **headers).json == lent
     [row] = service.database["loans"].find()
     assert len(row["outbox"]) == 1
 

@@ -1,4 +1,4 @@
-"""Hours of who is suspended, or has left, stay where they are: nothing would undo it."""
+"""A suspended or departed volunteer's hours cannot be spent, moved or certified."""
 
 from collections.abc import Callable
 
@@ -13,16 +13,16 @@ from tests.integration.hours.test_access_matrix import FEATURES, ROUTES
 from tests.unit.hours.attendances import attendance
 
 GIVING = (
-    "making certificates",
+    "issuing certificates",
     "donation",
     "team's donation",
     "transfer",
     "reserving",
     "asking for a transfer",
 )
-"""What herself may do that takes hours out of an account or certifies them."""
+"""The volunteer's own commands that spend, move or certify hours."""
 OFFICE = ("handing over", "deciding a transfer")
-"""What others do for her to the same end."""
+"""Staff commands that complete those."""
 
 
 @pytest.mark.usefixtures("fresh_rules")

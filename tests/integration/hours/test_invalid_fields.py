@@ -1,6 +1,6 @@
-"""Every field of every route, filled with what cannot be: a clear refusal, and nothing half done.
+"""Invalid values in any field of any route cause no server error and no partial write.
 
-The bodies and queries are those of the matrix, which are right, with one value of each exchanged.
+Each request is a valid one from the access matrix with one value replaced.
 """
 
 from collections.abc import Callable, Iterator, Mapping
@@ -34,11 +34,11 @@ INVALID_MINUTES: tuple[Any, ...] = (
     {"$ne": None},
 )
 IGNORED_COLLECTIONS = {"knocks"}
-"""How often somebody asked; no part of the bank."""
+"""Rate-limit counters, which refused requests may change."""
 
 
 def caller(expected: list[int]) -> str:
-    """The first of WHO whom the route serves."""
+    """Return the first of CALLERS who is allowed to use the route."""
     served = (name for name, status in zip(CALLERS, expected, strict=True) if 200 <= status < 300)
     return next(served)
 
@@ -52,7 +52,7 @@ def invalid_bodies(
 
 
 def invalid_urls(route: str, path: str) -> Iterator[str]:
-    """The path with each value of its query exchanged."""
+    """Yield the path with each query value replaced by invalid ones."""
     base, _, query = path.partition("?")
     pairs = parse_qsl(query)
     for index, (name, _) in enumerate(pairs):

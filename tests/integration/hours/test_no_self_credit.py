@@ -1,7 +1,7 @@
-"""Whoever has every role still gains no minute by herself, on any road there is.
+"""An administrator cannot gain minutes without a second person.
 
-Every command of the hour bank is walked by the person whose hours it is about, as administrator of
-everything. It is refused, or it is known why nobody gains by it; a new command says which.
+Each command is sent by the volunteer it concerns, who holds every role. It must be listed as either
+refused or harmless.
 """
 
 from collections.abc import Callable
@@ -52,37 +52,37 @@ REFUSED = {
     "deciding about a star": "own-application",
     "revoking a certificate": "own-hours",
 }
-"""By route: the problem she is told. None of these is hers to do."""
+"""The problem type with which each of these routes refuses the volunteer."""
 NO_GAIN = {
-    "looking for findings": "only looks",
-    "proving a back-entry": "another person looks at the proof and approves",
-    "proving a correction": "another person looks at it and decides",
+    "requesting a scan": "only scans",
+    "uploading a back-entry's proof": "another person looks at the proof and approves",
+    "uploading a correction's proof": "another person looks at it and decides",
     "asking for a correction": "two others check and decide it",
-    "withdrawing a correction": "takes back what she asked for",
+    "withdrawing a correction": "only withdraws the caller's request",
     "donation": "gives away",
-    "team's donation": "gives away; a team's currency can only be donated",
-    "transfer": "gives away; to herself it is refused, see below",
+    "team's donation": "gives away; a team can only donate",
+    "transfer": "gives away; a transfer to oneself is refused, see below",
     "offering": "another person hands the goods over",
     "changing an offer": "what is reserved keeps its price, another person hands it over",
     "reserving": "pays",
     "setting rules": "they hold when another person confirms them before their day",
-    "confirming rules": "somebody else's; her own is refused, see below",
-    "trying rules": "changes nothing; another person applies it",
-    "applying rules": "she does not gain by these; where she does she is refused, see below",
-    "taking rules back": "only days to come",
-    "freeing": "somebody else's; her own is refused, see below",
-    "applying for a star": "a coordinator who is not her decides",
-    "making certificates": "says what is credited",
-    "naming who signs": "changes no hours, and stands on the paper",
+    "confirming rules": "another person's; one's own is refused, see below",
+    "simulating rules": "changes nothing; another person applies it",
+    "applying rules": "refused if the caller would gain, see below",
+    "withdrawing rules": "only days to come",
+    "unfreezing": "another person's; one's own is refused, see below",
+    "applying for a star": "another coordinator decides",
+    "issuing certificates": "only states what is credited",
+    "setting signatories": "changes no hours",
     "asking for a transfer": "moves who certifies, no minutes",
-    "withdrawing a transfer": "takes back what she asked for",
+    "withdrawing a transfer": "only withdraws the caller's request",
     "naming a successor": "moves who certifies, no minutes",
     "revoking a succession": "moves who certifies, no minutes",
-    "saying a day": "moves the ends of public notice, no minutes",
-    "taking a day back": "moves the ends of public notice, no minutes",
+    "adding a calendar exception": "moves the ends of public notice, no minutes",
+    "removing a calendar exception": "moves the ends of public notice, no minutes",
 }
-"""By route: why whoever may do it gains no minutes."""
-RETURNS = {"giving back": "what she has paid comes back: 60 minutes, once"}
+"""Why each of these routes cannot give its caller minutes."""
+RETURNS = {"refunding": "refunds the 60 minutes paid, once"}
 COMMANDS = sorted(name for name, route in ROUTES.items() if route.method != "GET")
 
 
@@ -108,7 +108,7 @@ def office_api(
 
 
 def balances(service: HoursService) -> tuple[int, int]:
-    """Her minutes of service, and those in her wallet."""
+    """Return the volunteer's credited minutes and wallet balance."""
     wallet = service.database["purses"].find_one({"_id": volunteer_wallet(VOLUNTEER)})
     return service.minutes(VOLUNTEER), wallet["minutes"] if wallet else 0
 

@@ -1,4 +1,4 @@
-"""Every page of the office opens, in both languages, for whoever may see it and nobody else."""
+"""Every office page opens in both languages, and only for its role."""
 
 import pytest
 
@@ -28,7 +28,7 @@ def test_a_page_opens_for_its_role_in_both_languages(office_site: OfficeSite, pa
         assert sign in page.text
         assert len(page.html.find_all("h1")) == 1
         ids = [element["id"] for element in page.html.find_all(id=True)]
-        assert len(ids) == len(set(ids)), "an id stands twice"
+        assert len(ids) == len(set(ids)), "duplicate element id"
         for field in page.html.select("main input:not([type=hidden]), main select, main textarea"):
             assert page.html.select(f"label[for='{field['id']}']"), field
     organiser = office_site.open(FILER, ORGANISERS).get(path, status="*")

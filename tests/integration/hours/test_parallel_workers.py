@@ -1,4 +1,4 @@
-"""Copies of the worker, as `--scale hours-worker=2` starts them: each on its own partition."""
+"""Parallel workers (`--scale hours-worker=2`) each write to their own partition."""
 
 import base64
 import os
@@ -32,7 +32,7 @@ Worker = subprocess.Popen[bytes]
 
 @pytest.fixture
 def bus(amqp_uri: str) -> Iterator[Connection]:
-    """A declared bus; nothing waits for the hour bank."""
+    """Connect to the broker, with the service's queue declared and empty."""
     with Connection(amqp_uri) as connection:
         topology.declare(connection)
         connection.default_channel.queue_purge(QUEUE)
@@ -43,7 +43,7 @@ def bus(amqp_uri: str) -> Iterator[Connection]:
 def start(
     service: HoursService, amqp_uri: str, mongo_uri: str, token_keys: tuple[str, str]
 ) -> Iterator[Callable[[], Worker]]:
-    """Starts one copy more."""
+    """Yield a function that starts another worker process."""
     environment = {
         **os.environ,
         "MONGO_URI": mongo_uri,
@@ -67,7 +67,7 @@ def start(
 
 
 def partitions(service: HoursService) -> dict[str, int]:
-    """Who has which: {"0": process id}."""
+    """Return the process id that holds each partition."""
     rows = service.database["leases"].find({"_id": {"$regex": "^shelf:"}})
     return {row["_id"].partition(":")[2]: int(row["owner"].rpartition(":")[2]) for row in rows}
 
@@ -77,7 +77,7 @@ def lease(service: HoursService, partition: str, **change: Any) -> None:
 
 
 def publish_attendances(bus: Connection, first: int) -> None:
-    """Messages of attendances that nobody told before."""
+    """Publish messages of new attendances."""
     bodies = [
         encode([recorded(data) for data in _attendances(number)])
         for number in range(first, first + MESSAGES)

@@ -1,4 +1,4 @@
-"""What people file and others decide is answered as the first release answered it."""
+"""The routes that file and decide cases respond as the first release did."""
 
 from typing import Any
 

@@ -1,4 +1,4 @@
-"""Every command of the hour bank, repeated after its process died before it could answer."""
+"""Every command retried after a crash returns its first response."""
 
 from collections.abc import Callable
 from types import ModuleType
@@ -32,7 +32,7 @@ def reverse(service: HoursService) -> Call:
 
 
 def reverse_what_others_share(service: HoursService) -> Call:
-    """What it shared goes to the other claim, in journals of the same command."""
+    """This reversal also recounts an overlapping attendance, in the same command."""
     service.credit(attendance("09:00", "11:30", name="early"))
     service.credit(attendance("10:00", "12:30", name="late"))
     path = f"/journals/{attendance(name='early')['attendance_id']}-000/reverse"
@@ -45,7 +45,10 @@ def confirm_secrets(service: HoursService) -> Call:
 
 
 COMMANDS: Commands = {
-    "POST /health/secrets-confirmation": ("itself: the first one stands", [confirm_secrets]),
+    "POST /health/secrets-confirmation": (
+        "itself: only the first confirmation is stored",
+        [confirm_secrets],
+    ),
     "POST /journals/<journal_id>/reverse": ("mark", [reverse, reverse_what_others_share]),
 }
 for feature in FEATURES:

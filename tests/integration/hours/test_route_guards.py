@@ -7,7 +7,7 @@ from tests.integration.shared.provisional import open_commands, provisional
 from tests.integration.shared.walk import strays
 
 OPEN: set[str] = set()
-"""What is done about hours is done by whom they belong to."""
+"""No command of this service is open to a provisional sign-in."""
 
 
 def test_routes_refuse_callers_without_the_role_or_after_dismissal(

@@ -1,4 +1,4 @@
-"""Stars, honours, the record that goes elsewhere, the account a coordinator reads, the public."""
+"""Pages for stars, honours, record transfers, a volunteer's account and public totals."""
 
 from datetime import timedelta
 from typing import Any

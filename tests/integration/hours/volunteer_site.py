@@ -16,7 +16,7 @@ COORDINATOR = [("coordinator", PATH)]
 
 @dataclass
 class VolunteerSite:
-    """``open()`` is a browser of hers, or of ``who``."""
+    """``open()`` returns a browser signed in as VOLUNTEER, or as ``who``."""
 
     service: HoursService
     app: Flask
@@ -31,7 +31,7 @@ class VolunteerSite:
         return self.visitor(self.app, who, list(grants), language)
 
     def serve(self, check_in: str = "09:02", check_out: str = "11:47", **more: Any) -> str:
-        """She served at a shift from 09:00 to 11:30; returns the id of the journal."""
+        """Credit an attendance at the 09:00 to 11:30 shift and return the journal id."""
         data: Any = {
             "volunteer_id": VOLUNTEER,
             "organisation_id": TOWN,
@@ -45,7 +45,7 @@ class VolunteerSite:
         return str(chain[-1]["_id"])
 
     def serve_days(self, days: int) -> None:
-        """She served on so many days, the last one yesterday."""
+        """Credit one attendance a day, ending yesterday."""
         place: Any = {"organisation_id": TOWN, "organisation_path": PATH}
         history = (
             attendance(name=str(day), day=-day, volunteer_id=VOLUNTEER, **place)
@@ -55,5 +55,5 @@ class VolunteerSite:
         self.publish()
 
     def publish(self) -> None:
-        """What was credited is put in public notice."""
+        """Put the new credits on public notice."""
         open_new_notices(context=self.service.context)

@@ -1,4 +1,4 @@
-"""Made-up attendances, as the activities service tells them. Times are "HH:MM" in Shanghai."""
+"""Sample attendance events of the activities service. Times are "HH:MM" in Shanghai."""
 
 from datetime import datetime, timedelta
 from typing import Any

@@ -1,4 +1,4 @@
-"""Made-up seasons of one person, and rules under which they may be counted."""
+"""Hypothesis strategies for one volunteer's attendances, rules and approvals."""
 
 from typing import Any
 
@@ -13,7 +13,7 @@ Data = dict[str, Any]
 
 @st.composite
 def attendances(draw: st.DrawFn, max_count: int = 6, **more: Any) -> list[Data]:
-    """Up to ``most`` attendances of one person in three days, some of them in several revisions."""
+    """Draw attendances of one volunteer over three days, some with several revisions."""
     history = []
     for name in range(draw(st.integers(1, max_count))):
         shift = draw(st.sampled_from([("09:00", "11:30"), ("10:00", "16:00"), ("22:00", "26:00")]))

@@ -1,4 +1,4 @@
-"""The hour bank's settings are read once, and all that is wrong is said at once."""
+"""The hours service reads and validates its environment variables."""
 
 import base64
 from dataclasses import replace

@@ -1,4 +1,4 @@
-"""Who may read findings, dismiss them and freeze wallets because of them."""
+"""Expected statuses of the routes that list, dismiss and act on findings."""
 
 from typing import Any
 
@@ -20,7 +20,7 @@ ROUTES = {
         "/api/v1/findings/{finding}",
         [401, 403, 403, 403, 403, 200, 403, 200, 200],
     ),
-    "looking for findings": Route(
+    "requesting a scan": Route(
         "POST", "/api/v1/findings/look", [401, 403, 403, 403, 403, 403, 403, 202, 403]
     ),
     "dismissing a finding": Route(
@@ -39,7 +39,7 @@ ROUTES = {
 
 
 def prepare(service: HoursService) -> dict[str, str]:
-    """An evening of hers that went on until one at night; nothing of an earlier try."""
+    """Reset the data and create a finding about a night shift."""
     for name in ("findings", "looks", "freezes", "journals", "accounts", "purses"):
         service.database[name].delete_many({})
     service.clock.now = at("30:00")

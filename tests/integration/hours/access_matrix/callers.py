@@ -1,8 +1,7 @@
-"""Who asks in the matrix of access, and what the rows of it look like.
+"""The callers of the access matrix, and the type of its rows.
 
-A subject with routes of its own has them in ``<subject>/routes.py``: ``ROUTES``, and ``prepare``,
-which is called before each try and names what the paths and bodies stand for. ``test_access.py``
-lists the subjects.
+Each feature's module has ``ROUTES`` and ``prepare``, which sets up the data for a call and returns
+the values of the placeholders in paths and bodies.
 """
 
 from collections.abc import Mapping
@@ -13,21 +12,22 @@ COUNTY, TOWN, ELSEWHERE = "c" * 24, "d" * 24, "e" * 24
 PATH = f"/{COUNTY}/{TOWN}/"
 
 CALLERS: dict[str, tuple[str, list[tuple[str, str]]] | None] = {
-    "nobody": None,
-    "herself": (VOLUNTEER, []),
+    "anonymous": None,
+    "owner": (VOLUNTEER, []),
     "another volunteer": (OTHER, []),
     "organiser of the town": (OTHER, [("organiser", PATH)]),
     "organiser elsewhere": (OTHER, [("organiser", f"/{ELSEWHERE}/")]),
     "coordinator of the county": (OTHER, [("coordinator", f"/{COUNTY}/")]),
     "coordinator elsewhere": (OTHER, [("coordinator", f"/{ELSEWHERE}/")]),
     "administrator of all": (OTHER, [("administrator", "/")]),
-    "herself as coordinator": (VOLUNTEER, [("coordinator", f"/{COUNTY}/")]),
+    "owner as coordinator": (VOLUNTEER, [("coordinator", f"/{COUNTY}/")]),
 }
 
 
 class Route(NamedTuple):
-    """``path`` and the texts of ``body`` may name facts: "{journal}"; ``expected``: one status for
-    each of WHO."""
+    """``path`` and ``body`` may hold placeholders ("{journal}"); ``expected`` has one status for
+    each of CALLERS.
+    """
 
     method: str
     path: str
@@ -35,7 +35,7 @@ class Route(NamedTuple):
     body: Mapping[str, Any] | None = None
 
     def filled(self, facts: Mapping[str, str]) -> tuple[str, dict[str, Any] | None]:
-        """Path and body with the facts in them."""
+        """Return the path and body with their placeholders filled in."""
         body = {
             key: value.format_map(facts) if isinstance(value, str) else value
             for key, value in (self.body or {}).items()

@@ -1,4 +1,4 @@
-"""Who may make certificates, look at them, check them and name who signs."""
+"""Expected statuses of the certificate routes."""
 
 from datetime import date
 
@@ -23,7 +23,7 @@ SIGNATORIES = {"name": None, "responsible": "陈月华", "handler": "李敏", "c
 EVERYBODY = [200, 200, 200, 200, 200, 200, 200, 200, 200]
 
 ROUTES = {
-    "making certificates": Route(
+    "issuing certificates": Route(
         "POST",
         "/api/v1/certificates",
         [401, 201, 409, 409, 409, 409, 409, 409, 201],
@@ -32,12 +32,12 @@ ROUTES = {
     "my certificates": Route(
         "GET", "/api/v1/certificates", [401, 200, 200, 200, 200, 200, 200, 200, 200]
     ),
-    "my paper": Route(
+    "my certificate's PDF": Route(
         "GET",
         "/api/v1/certificates/{number}.pdf",
         [401, 200, 404, 404, 404, 404, 404, 404, 200],
     ),
-    "checking a certificate": Route(
+    "verifying a certificate": Route(
         "GET", "/api/v1/certificates/{number}/check?c={code}", EVERYBODY
     ),
     "a public key": Route("GET", "/api/v1/certificates/keys/{key}", EVERYBODY),
@@ -48,10 +48,10 @@ ROUTES = {
         [401, 403, 403, 403, 403, 200, 403, 200, 403],
         {"reason": "误开"},
     ),
-    "reading who signs": Route(
+    "reading signatories": Route(
         "GET", f"/api/v1/certificates/issuers/{TOWN}", [401, 403, 403, 403, 403, 200, 403, 200, 200]
     ),
-    "naming who signs": Route(
+    "setting signatories": Route(
         "PUT",
         f"/api/v1/certificates/issuers/{TOWN}",
         [401, 403, 403, 403, 403, 200, 403, 200, 200],
@@ -61,7 +61,7 @@ ROUTES = {
 
 
 def prepare(service: HoursService) -> dict[str, str]:
-    """A certificate of hers, made today."""
+    """Issue a certificate to the volunteer."""
     for name in ("certificates", "knocks"):
         service.database[name].delete_many({})
     service.replicate(VolunteerRegistered, person(OTHER, PATH))

@@ -1,4 +1,4 @@
-"""Who may enter hours afterwards, ask for corrections, and answer them."""
+"""Expected statuses of the back-entry and correction routes."""
 
 from collections.abc import Mapping
 from datetime import datetime
@@ -36,7 +36,7 @@ ROUTES = {
         "/api/v1/back-entries/{entry}/proof",
         [401, 403, 403, 200, 403, 200, 403, 200, 200],
     ),
-    "proving a back-entry": Route(
+    "uploading a back-entry's proof": Route(
         "POST",
         "/api/v1/back-entries/{entry}/proof",
         [401, 403, 403, *[_NO_FILE] * 6],
@@ -67,7 +67,7 @@ ROUTES = {
     ),
     "a correction": Route("GET", "/api/v1/corrections/{filed}", _READERS),
     "the proof of a correction": Route("GET", "/api/v1/corrections/{filed}/proof", _READERS),
-    "proving a correction": Route(
+    "uploading a correction's proof": Route(
         "POST", "/api/v1/corrections/{filed}/proof", [401, *[_NO_FILE] * 8]
     ),
     "withdrawing a correction": Route(
@@ -91,8 +91,7 @@ ROUTES = {
 
 
 def prepare(service: HoursService) -> dict[str, str]:
-    """A back-entry of hers that waits with its proof, a request of hers, and one that was checked;
-    nothing of an earlier try."""
+    """Reset the data; store a pending back-entry, a filed request and a checked request."""
     open_office(service)
     for name in ("back_entries", "corrections", "journals", "accounts"):
         service.database[name].delete_many({})

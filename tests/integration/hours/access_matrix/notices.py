@@ -1,4 +1,4 @@
-"""Who may read public notice, object and decide."""
+"""Expected statuses of the notice, freeze, transfer, deadline, clock and calendar routes."""
 
 from services.hours.notices.cases import OBJECTIONS
 from services.hours.notices.operations import open_new_notices
@@ -56,7 +56,7 @@ ROUTES = {
         [401, 403, 403, 403, 403, 200, 403, 200, 403],
         {"reason": "正在核实"},
     ),
-    "freeing": Route(
+    "unfreezing": Route(
         "POST",
         f"/api/v1/hours/volunteers/{ANOTHER}/unfreeze",
         [401, 403, 403, 403, 403, 200, 403, 200, 200],
@@ -100,7 +100,7 @@ ROUTES = {
         [401, 403, 403, 403, 403, 403, 403, 200, 403],
         {"reason": "选错了"},
     ),
-    "what is due": Route(
+    "deadlines": Route(
         "GET",
         f"/api/v1/duties?organisation_id={TOWN}",
         [401, 403, 403, 200, 403, 200, 403, 200, 200],
@@ -115,13 +115,13 @@ ROUTES = {
     "the calendar": Route(
         "GET", "/api/v1/calendar/2026", [401, 200, 200, 200, 200, 200, 200, 200, 200]
     ),
-    "saying a day": Route(
+    "adding a calendar exception": Route(
         "PUT",
         "/api/v1/calendar/days",
         [401, 403, 403, 403, 403, 403, 403, 200, 403],
         {"day": "2027-02-08", "working": False, "reason": "通知"},
     ),
-    "taking a day back": Route(
+    "removing a calendar exception": Route(
         "DELETE",
         "/api/v1/calendar/days?day=2027-02-08",
         [401, 403, 403, 403, 403, 403, 403, 204, 403],
@@ -130,7 +130,7 @@ ROUTES = {
 
 
 def prepare(service: HoursService) -> dict[str, str]:
-    """A line of hers in notice, under one objection."""
+    """Create an objection, a wallet freeze, a transfer and a succession."""
     service.database["objections"].delete_many({})
     data = attendance(volunteer_id=VOLUNTEER, organisation_id=TOWN, organisation_path=PATH)
     service.credit(data)

@@ -1,4 +1,4 @@
-"""Who may offer, reserve, hand over and give back."""
+"""Expected statuses of the reward, recognition and report routes."""
 
 from typing import Any
 
@@ -25,10 +25,8 @@ ROOT = Identity("root", "V0", (Grant("administrator", "/"),))
 ALL = [401, 200, 200, 200, 200, 200, 200, 200, 200]
 OFFICE = [401, 403, 403, 200, 403, 200, 403, 200, 200]
 SHOP = {
-    "what I can have": Route("GET", "/api/v1/offers", ALL),
-    "what the town ever offered": Route(
-        "GET", f"/api/v1/offers/all?organisation_id={TOWN}", OFFICE
-    ),
+    "available offers": Route("GET", "/api/v1/offers", ALL),
+    "all of the town's offers": Route("GET", f"/api/v1/offers/all?organisation_id={TOWN}", OFFICE),
     "offering": Route(
         "POST", "/api/v1/offers", [401, 403, 403, 403, 403, 201, 403, 201, 201], OFFER
     ),
@@ -47,15 +45,15 @@ SHOP = {
         [401, 201, 201, 201, 201, 201, 201, 201, 201],
         {"minutes": None},
     ),
-    "what was reserved": Route("GET", f"/api/v1/reservations?organisation_id={TOWN}", OFFICE),
-    "what I reserved": Route("GET", "/api/v1/reservations/mine", ALL),
+    "the town's reservations": Route("GET", f"/api/v1/reservations?organisation_id={TOWN}", OFFICE),
+    "my reservations": Route("GET", "/api/v1/reservations/mine", ALL),
     "handing over": Route(
         "POST",
         "/api/v1/reservations/{reservation}/hand-over",
         [401, 403, 403, 200, 403, 200, 403, 200, 403],
         {"code": "{code}"},
     ),
-    "giving back": Route(
+    "refunding": Route(
         "POST",
         "/api/v1/reservations/{reservation}/give-back",
         [401, 200, 403, 403, 403, 200, 403, 200, 200],
@@ -87,7 +85,7 @@ RECORDS = RECORDING | {
     for kind in ("honours", "trainings", "evaluations")
     for what, route in {
         "my": Route("GET", f"/api/v1/{kind}/me", ALL),
-        "her": Route(
+        "a volunteer's": Route(
             "GET",
             f"/api/v1/{kind}?volunteer_id={VOLUNTEER}",
             [401, 200, 403, 403, 403, 200, 403, 200, 200],
@@ -144,7 +142,7 @@ ROUTES = {**SHOP, **RECORDS, **REPORTS, **STARS}
 
 
 def prepare(service: HoursService) -> dict[str, str]:
-    """Something is on offer, and she reserved a piece."""
+    """Create an offer, a reservation, records and a star application."""
     open_office(service)
     terms = {**OFFER, "description": "", "keep_days": 7, "opens_at": None, "closes_at": None}
     town = str(terms.pop("organisation_id"))
@@ -156,7 +154,7 @@ def prepare(service: HoursService) -> dict[str, str]:
 
 
 def _record(service: HoursService) -> dict[str, str]:
-    """She was given an honour, took part in a training, and was evaluated by those she served."""
+    """Record an honour, trainings and an evaluation for the volunteer."""
     by: dict[str, Any] = {"by": ROOT, "context": service.context}
     given = {"volunteer_id": VOLUNTEER, "title": "优秀志愿者", "date": "2026-05-03", "unit": None}
     honour = file(RECORDED["honours"], given, **by)
@@ -180,7 +178,7 @@ def _record(service: HoursService) -> dict[str, str]:
 
 
 def _apply(service: HoursService) -> str:
-    """Whoever served an hour may apply for a star; she did."""
+    """File a star application for the volunteer."""
     set_rules(service, redeem_from=0, stars=[60], stars_on_application=True)
     service.database["star_applications"].delete_many({})
     if service.database["journals"].count_documents({"volunteer_id": OTHER}) == 0:

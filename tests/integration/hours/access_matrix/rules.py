@@ -1,4 +1,4 @@
-"""Who may read and set rules."""
+"""Expected statuses of the rule, simulation and extra-hours routes."""
 
 from services.hours.rules.operations import set_rules
 from services.hours.simulations.operations import recount_by_rules, simulate_rules
@@ -26,7 +26,7 @@ ROUTES = {
         [401, 403, 403, 403, 403, 201, 403, 201, 201],
         {"organisation_id": TOWN, "from": "{tomorrow}", "values": {"step": 30}},
     ),
-    "what waits for my approval": Route(
+    "pending approvals": Route(
         "GET", "/api/v1/approvals", [401, 403, 403, 403, 403, 200, 200, 200, 200]
     ),
     "my long days": Route(
@@ -38,21 +38,21 @@ ROUTES = {
         [401, 403, 403, 403, 403, 200, 403, 200, 403],
         {"decision": "decline", "reason": "未经安排"},
     ),
-    "trials of rules": Route(
+    "simulations": Route(
         "GET",
         f"/api/v1/rules/trials?organisation_id={TOWN}",
         [401, 403, 403, 403, 403, 200, 403, 200, 200],
     ),
-    "a trial of rules": Route(
+    "a simulation": Route(
         "GET", "/api/v1/rules/trials/{trial}", [401, 403, 403, 403, 403, 200, 403, 200, 200]
     ),
-    "lines of a trial": Route(
+    "rows of a simulation": Route(
         "GET", "/api/v1/rules/trials/{trial}/lines", [401, 403, 403, 403, 403, 200, 403, 200, 200]
     ),
-    "table of a trial": Route(
+    "table of a simulation": Route(
         "GET", "/api/v1/rules/trials/{trial}/table", [401, 403, 403, 403, 403, 200, 403, 200, 200]
     ),
-    "trying rules": Route(
+    "simulating rules": Route(
         "POST",
         "/api/v1/rules/trials",
         [401, 403, 403, 403, 403, 202, 403, 202, 202],
@@ -74,7 +74,7 @@ ROUTES = {
         "/api/v1/rules/{row}/confirm",
         [401, 403, 403, 403, 403, 200, 403, 200, 200],
     ),
-    "taking rules back": Route(
+    "withdrawing rules": Route(
         "DELETE",
         "/api/v1/rules/{row}",
         [401, 403, 403, 403, 403, 200, 403, 200, 200],
@@ -83,8 +83,7 @@ ROUTES = {
 
 
 def prepare(service: HoursService) -> dict[str, str]:
-    """A row of the town that holds from tomorrow; a day of hers that is over the limit; a trial of
-    rules, counted."""
+    """Create a rule change for tomorrow, a day over the limit and a finished simulation."""
     tomorrow = at("12:00", day=1).date()
     service.clock.now = at("12:00")
     row = set_rules(TOWN, tomorrow, {"step": 5}, by=ROOT, context=service.context)

@@ -1,4 +1,4 @@
-"""Who may read wallets and give minutes away."""
+"""Expected statuses of the wallet, donation and transfer routes."""
 
 from tests.integration.hours.access_matrix.callers import OTHER, TOWN, VOLUNTEER, Route
 from tests.integration.hours.service import HoursService
@@ -10,8 +10,10 @@ ANY_VOLUNTEER = [401, 201, 201, 201, 201, 201, 201, 201, 201]
 ROUTES = {
     "my wallet": Route("GET", "/api/v1/currency/me", ALL),
     "my wallet's statement": Route("GET", "/api/v1/currency/me/statement", ALL),
-    "her wallet": Route("GET", f"/api/v1/currency/volunteers/{VOLUNTEER}", OWNER_AND_COORDINATORS),
-    "her wallet's statement": Route(
+    "a volunteer's wallet": Route(
+        "GET", f"/api/v1/currency/volunteers/{VOLUNTEER}", OWNER_AND_COORDINATORS
+    ),
+    "a volunteer's wallet statement": Route(
         "GET", f"/api/v1/currency/volunteers/{VOLUNTEER}/statement", OWNER_AND_COORDINATORS
     ),
     "the team's wallet": Route("GET", f"/api/v1/currency/teams/{TEAM}", OWNER_AND_COORDINATORS),
@@ -40,7 +42,7 @@ ROUTES = {
 
 
 def prepare(service: HoursService) -> dict[str, str]:
-    """Everybody has enough to give."""
+    """Fund the wallets of all callers."""
     open_office(service)
     fill(service, **{f"volunteer__{VOLUNTEER}": 60, f"volunteer__{OTHER}": 60, f"team__{TEAM}": 60})
     return {}

@@ -1,4 +1,4 @@
-"""What phones told at check-in, kept for a while beside the ledger and held against it."""
+"""Anomaly detection from device and location traces, which are stored outside the ledger."""
 
 from datetime import timedelta
 from typing import Any
@@ -20,7 +20,7 @@ THERE = {"latitude": 30.25, "longitude": 120.17, "radius": None}
 
 
 def publish(service: HoursService, name: str, place: Any) -> str:
-    """An activity at a place; its id."""
+    """Replicate an activity at this place and return its id."""
     key = id_from("activity", name)
     data = {
         "activity_id": key,
@@ -61,7 +61,7 @@ def test_device_shared_by_many_volunteers_is_detected(service: HoursService) -> 
     assert service.database["traces"].count_documents({}) == 4
     assert detected_kinds(service) == ["shared_device"]
     assert all("device" not in journal for journal in service.journals()), (
-        "the ledger keeps none of it"
+        "the ledger stores no device data"
     )
 
 

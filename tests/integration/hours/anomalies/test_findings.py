@@ -1,4 +1,4 @@
-"""From credits to a finding, and from a finding to what becomes of it."""
+"""Detecting findings, dismissing them and freezing wallets because of them."""
 
 from typing import Any
 
@@ -25,7 +25,7 @@ def scan(service: HoursService, limits: Thresholds = LOW) -> int:
 def credit_night_shift(
     service: HoursService, *people: str, day: int = 0, activity: str = "night"
 ) -> None:
-    """These people were at one activity from nine in the evening to one at night."""
+    """Credit these volunteers with a shift from 21:00 to 01:00."""
     for who in people:
         service.replicate(VolunteerRegistered, person(who, PATH, number=f"V{who[:4]}"))
         service.credit(
@@ -105,9 +105,9 @@ def test_open_finding_gains_evidence_instead_of_being_duplicated(
     credit_night_shift(office_api.service, PEOPLE[0])
     assert scan(office_api.service) == 1
     credit_night_shift(office_api.service, PEOPLE[1])
-    assert scan(office_api.service) == 0, "it has looked today"
+    assert scan(office_api.service) == 0, "today's scan has already run"
     office_api.service.clock.advance(days=1)
-    assert scan(office_api.service) == 0, "it is known"
+    assert scan(office_api.service) == 0, "the finding already exists"
     [finding] = list_findings(office_api, inspector)
     assert finding["size"] == 2
     assert {who["volunteer_id"] for who in finding["people"]} == set(PEOPLE[:2])

@@ -1,4 +1,4 @@
-"""Findings on pages: words and evidence; dismissed with a reason, or wallets frozen meanwhile."""
+"""Office pages for reviewing findings and freezing wallets."""
 
 from typing import Any
 
@@ -21,7 +21,7 @@ from tests.unit.hours.attendances import at
 
 @pytest.fixture
 def finding(office_site: OfficeSite) -> str:
-    """The address of a finding: HER hours in the night, which FILER wrote down."""
+    """Return the URL of a finding about night hours that FILER recorded for VOLUNTEER."""
     office_site.serve("21:00", "25:00", shift=("21:00", "25:00"), recorded_by=FILER, name="night")
     office_site.service.clock.now = at("26:00")
     assert detect(context=office_site.service.context, limits=Thresholds())
@@ -54,7 +54,7 @@ def test_dismissing_requires_a_reason(office_site: OfficeSite, finding: str) -> 
     assert page.status_int == 422
     assert page.html.select_one("#trouble a")["href"] == "#f-reason"
     form = next(form for form in page.forms.values() if form["form"].value == "dismiss")
-    assert form["reason"].id == "f-reason", "the one that is wrong"
+    assert form["reason"].id == "f-reason", "the error links to this form's field"
     page = submit(form, reason="夜间值守，有签到表")
     assert flash_message(page) == "Decision saved. There is nothing else to review."
     decided_page = (

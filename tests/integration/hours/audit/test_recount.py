@@ -1,4 +1,4 @@
-"""The recount finds what no longer agrees."""
+"""The recount detects accounts that differ from their journals."""
 
 from typing import Any
 

@@ -17,7 +17,7 @@ ROOT = "c" * 24
 
 @pytest.fixture
 def sealing(service: HoursService) -> HoursService:
-    """A bank that can sign: it has a master key and knows the top of the tree."""
+    """Give the service a master key and the root organisation, so that it can sign."""
     service.store = Store(service.database, {1: bytes(32)})
     service.replicate(OrganisationChanged, organisation("市", f"/{ROOT}/"))
     return service
@@ -46,7 +46,7 @@ def test_a_grown_chain_is_sealed_once_a_day_and_signed(
         assert public is not None
         public.verify(daily_seal["signature"], daily_seal["seal"])
     clock.advance(days=1)
-    assert seal(sealing) == [], "it has not grown"
+    assert seal(sealing) == [], "the chain has no new block"
 
 
 def test_duplicate_seal_is_stored_once(sealing: HoursService) -> None:

@@ -27,7 +27,7 @@ URL = "https://zhiyuan.example.cn"
 
 @dataclass
 class CertificateClient:
-    """What tests ask of the client; ``api`` is signed in as nobody."""
+    """Calls the certificate API; ``api`` itself is not signed in."""
 
     service: HoursService
     store: Store
@@ -35,7 +35,7 @@ class CertificateClient:
     bearer: Callable[..., dict[str, str]]
 
     def serve(self, *, name: str = "1", day: int = 0, unit: str = TOWN, **more: Any) -> None:
-        """The volunteer serves 09:02 to 11:30 of a shift that ends then, 148 minutes."""
+        """Credit the volunteer with 148 minutes (09:02 to 11:30)."""
         place = {"organisation_id": unit, "organisation_path": PATHS[unit]}
         self.service.credit(attendance(name=name, day=day, **{**place, **more}))
 
@@ -46,7 +46,7 @@ class CertificateClient:
         return self.api.post("/api/v1/certificates", json={**MAY, **body}, headers=headers)
 
     def issue(self, **body: Any) -> dict[str, Any]:
-        """The one certificate that is made."""
+        """Issue exactly one certificate and return it."""
         response = self.request_issue(**body)
         assert response.status_code == 201, response.text
         [certificate] = response.get_json()["items"]
@@ -78,7 +78,7 @@ class CertificateClient:
         )
 
     def reverse(self, name: str = "1", reason: str = "重复记录") -> None:
-        """A coordinator takes the first credit of an attendance back, and the bank hears of it."""
+        """Reverse the first credit of an attendance, as a coordinator."""
         key = f"{id_from('attendance', name)}-000"
         response = self.api.post(
             f"/api/v1/journals/{key}/reverse", json={"reason": reason}, headers=self.coordinator()
@@ -93,5 +93,5 @@ class CertificateClient:
 
 
 def text_of(pdf: bytes) -> str:
-    """What can be copied out of it."""
+    """Extract the text of a PDF."""
     return "\n".join(page.extract_text() for page in PdfReader(BytesIO(pdf)).pages)

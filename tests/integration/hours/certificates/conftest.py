@@ -1,4 +1,4 @@
-"""A client that makes certificates: a county, its town and a volunteer with hours in May 2026."""
+"""Fixtures for the certificate tests."""
 
 from collections.abc import Callable
 
@@ -37,7 +37,7 @@ from tests.unit.hours.attendances import VOLUNTEER
 
 @pytest.fixture(scope="session")
 def certificates_app(hours_database: Db, mongo_uri: str, token_keys: tuple[str, str]) -> Standing:
-    """The web application under an address that can be printed."""
+    """The web application with a public URL to print on certificates."""
     settings = Settings("hours", mongo_uri, hours_database.name, "", token_keys[1], URL)
     first = web_store(hours_database)
     return Standing(wsgi, first, lambda clock: wsgi.create(settings, clock=clock, own=SETTINGS))
@@ -47,7 +47,7 @@ def certificates_app(hours_database: Db, mongo_uri: str, token_keys: tuple[str, 
 def client(
     service: HoursService, certificates_app: Standing, bearer: Callable[..., dict[str, str]]
 ) -> CertificateClient:
-    """The units and people are known, the county has named who signs."""
+    """Replicate the organisations and volunteers, and set the county's signatories."""
     service.replicate(OrganisationChanged, *(organisation(NAMES[key], PATHS[key]) for key in PATHS))
     service.replicate(
         VolunteerRegistered,

@@ -1,4 +1,4 @@
-"""Making certificates: what the law names, by whom, of what, and what is refused."""
+"""Issuing certificates: the legally required contents, the issuer, and refusals."""
 
 from concurrent.futures import ThreadPoolExecutor
 from datetime import date
@@ -39,17 +39,17 @@ def test_order_67_article_14_volunteer_gets_a_certificate_free_of_charge(
 
 
 def test_order_67_article_14_only_the_owner_gets_a_certificate(client: CertificateClient) -> None:
-    """Nor does she print hers: whoever asks gets a certificate of her own hours, or none."""
+    """Callers can neither issue nor download another volunteer's certificate."""
     client.serve()
     certificate = client.issue()
     other = id_from("somebody else")
-    assert client.request_issue(by=other).status_code == 503, "our copy of her has not arrived"
+    assert client.request_issue(by=other).status_code == 503, "this volunteer is not replicated yet"
     assert client.download(certificate["number"], by=other).status_code == 404
     assert client.api.post("/api/v1/certificates", json={}).status_code == 401
 
 
 def test_order_67_article_5_the_person(client: CertificateClient) -> None:
-    """Name, sex, number; an identity number is in no certificate, for it is in no copy of ours."""
+    """Name, sex and number; this service never holds an identity number."""
     client.serve()
     facts = client.verify(client.issue())["certificate"]
     assert facts["person"] == {"name": "王秀英", "sex": "female", "number": "V000123"}
@@ -75,7 +75,7 @@ def test_order_67_articles_7_and_15_the_services(client: CertificateClient) -> N
 
 
 def test_notice_149_number_issuer_persons_contact_and_date(client: CertificateClient) -> None:
-    """民发〔2015〕149号. The persons are those its coordinator named, or the unit above named."""
+    """民发〔2015〕149号. Signatories are the organisation's own, or inherited from its parent."""
     client.serve()
     certificate = client.issue()
     assert certificate["issuer"] == {"name": NAMES[TOWN], **SIGNATORIES}
@@ -85,7 +85,7 @@ def test_notice_149_number_issuer_persons_contact_and_date(client: CertificateCl
     assert client.set_signatories(TOWN, **own).status_code == 200
     assert client.issue()["issuer"] == own
     assert client.verify(certificate)["certificate"]["issuer"]["responsible"] == "陈月华", (
-        "as it was then"
+        "issued certificates do not change"
     )
 
 
@@ -110,7 +110,7 @@ def test_notice_149_a_superior_unit_certifies_for_one_that_was_closed(
     certificate = client.issue()
     assert (certificate["issuer_id"], certificate["issuer"]["name"]) == (COUNTY, NAMES[COUNTY])
     [line] = client.verify(certificate)["certificate"]["services"]
-    assert line["unit"] == NAMES[TOWN], "who recorded it is still named"
+    assert line["unit"] == NAMES[TOWN], "the recording organisation is still named"
 
 
 def test_notice_149_issuing_requires_signatories(client: CertificateClient) -> None:
@@ -190,7 +190,7 @@ def test_retry_returns_the_same_certificate(client: CertificateClient) -> None:
     client.serve()
     first = client.issue(key="mine-1")
     assert client.issue(key="mine-1") == first
-    client.service.database[RESPONSES].delete_many({})  # as if it had died before its answer
+    client.service.database[RESPONSES].delete_many({})  # as after a crash before responding
     assert client.issue(key="mine-1") == first
     assert client.issue(key="mine-2")["number"] != first["number"]
     assert client.service.database["certificates"].count_documents({}) == 2

@@ -1,4 +1,4 @@
-"""A volunteer makes her own certificate on a page: the period, what stands on it, the PDF."""
+"""Pages on which a volunteer issues and downloads certificates."""
 
 from io import BytesIO
 from typing import Any
@@ -16,7 +16,7 @@ MAY = "/my/certificates/new?from=2026-05-01&to=2026-05-04"
 
 @pytest.fixture
 def signed(site: VolunteerSite, api: Any, bearer: Any) -> VolunteerSite:
-    """The town has named who signs; she served twice."""
+    """Set the town's signatories and credit two attendances."""
     path = f"/api/v1/certificates/issuers/{TOWN}"
     county = bearer(OTHER, [("coordinator", f"/{COUNTY}/")])
     assert api.put(path, json=SIGNATORIES, headers=county).status_code == 200
@@ -42,7 +42,7 @@ def test_volunteer_issues_and_downloads_a_certificate_that_anyone_can_verify(
     result_page = page.forms[1].submit().follow()
     assert "已开具 1 份证明" in result_page.text
     assert "2026年5月1日 至 2026年5月4日" in result_page.text
-    assert "2026-05-0" not in result_page.html.get_text(), "days are written as on the paper"
+    assert "2026-05-0" not in result_page.html.get_text(), "dates are formatted as in the PDF"
     paper = result_page.click("下载 PDF")
     assert paper.content_type == "application/pdf"
     text = "".join(page.extract_text() for page in PdfReader(BytesIO(paper.body)).pages)

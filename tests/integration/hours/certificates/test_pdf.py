@@ -1,4 +1,4 @@
-"""The certificate on paper: what can be read, copied and verified of it."""
+"""The certificate's PDF: its text, layout and signature."""
 
 from io import BytesIO
 from pathlib import Path
@@ -105,7 +105,7 @@ def test_the_qr_code_leads_to_the_check_page(client: CertificateClient) -> None:
 
 
 def test_changed_pdf_fails_verification(client: CertificateClient, tmp_path: Path) -> None:
-    """Every byte near its ends, and one in each stretch between."""
+    """Change every byte near both ends, and a sample of those between."""
     client.serve()
     certificate = client.issue()
     pdf = client.download(certificate["number"]).data

@@ -1,4 +1,4 @@
-"""The commands of certificates, repeated after their process died before it could answer."""
+"""Certificate commands retried after a crash return their first response."""
 
 from collections.abc import Callable
 from typing import Any

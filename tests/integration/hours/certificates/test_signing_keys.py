@@ -1,4 +1,4 @@
-"""The organisations' signing keys: one each, sealed, verifiable for ever."""
+"""Each organisation has one signing key, stored encrypted."""
 
 from concurrent.futures import ThreadPoolExecutor
 

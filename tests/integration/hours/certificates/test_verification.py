@@ -1,4 +1,4 @@
-"""Checking certificates: whoever has one in hand sees whether it stands, and nothing else."""
+"""Public verification shows a certificate's status and only what it prints."""
 
 import re
 
@@ -70,7 +70,7 @@ def test_verification_tolerates_typing_variations(client: CertificateClient) -> 
 
 
 def test_reversal_supersedes_the_certificate_immediately(client: CertificateClient) -> None:
-    """One of two credits is enough; since when is the time of the reversal."""
+    """Reversing one of two credits is enough; ``since`` is the time of the reversal."""
     client.serve(name="1")
     client.serve(name="2", day=1)
     certificate = client.issue()

@@ -1,4 +1,4 @@
-"""What a volunteer asks for, and what is answered."""
+"""File, check and decide correction requests through the API."""
 
 from typing import Any
 
@@ -10,7 +10,7 @@ from tests.unit.hours.attendances import at, attendance
 
 
 def credit_attendance(office_api: OfficeApi) -> str:
-    """She was checked in from 10 to 11 of the shift from 9 to 12; returns the journal's id."""
+    """Credit 10:00 to 11:00 of the 09:00 to 12:00 shift; return the journal id."""
     location: Any = {"volunteer_id": VOLUNTEER, "organisation_id": TOWN, "organisation_path": PATH}
     activity: Any = {"activity_id": ACTIVITY, "shift_id": SHIFT}
     office_api.service.credit(
@@ -20,7 +20,7 @@ def credit_attendance(office_api: OfficeApi) -> str:
 
 
 def request_correction(office_api: OfficeApi, *, by: Any = None, **more: Any) -> Any:
-    """Ask to have been there from 9 to 12; ``more``: about which line or shift, other times."""
+    """Request 09:00 to 12:00; ``more`` names the entry or shift, or other times."""
     body = {
         "check_in_at": at("09:00").isoformat(),
         "check_out_at": at("12:00").isoformat(),
@@ -47,7 +47,7 @@ def decide(
 
 
 def accepted(office_api: OfficeApi, **about: Any) -> dict[str, Any]:
-    """A request that went the whole way."""
+    """File, check and accept a request."""
     key = request_correction(office_api, **about).json["correction_id"]
     assert check(office_api, key).status_code == 200
     response = decide(office_api, key)
@@ -57,7 +57,7 @@ def accepted(office_api: OfficeApi, **about: Any) -> dict[str, Any]:
 
 
 def outbox_events(office_api: OfficeApi) -> list[tuple[str, Event]]:
-    """What waits to be published about requests, with its kind."""
+    """Return the type and data of the requests' unpublished events."""
     rows = office_api.service.database["corrections"].find().sort("filed_at", 1)
     events = [event for row in rows for event in unpack_events(row["outbox"])]
     return [(event["type"].split(".")[1], event["data"]) for event in events]

@@ -1,4 +1,4 @@
-"""Back-entries: filed by one, proven, approved by another, counted apart from checked-in hours."""
+"""Back-entries are filed with a proof, approved by a second person and reported separately."""
 
 from concurrent.futures import ThreadPoolExecutor
 from typing import Any
@@ -88,7 +88,7 @@ def test_back_entered_minutes_are_reported_separately(office_api: OfficeApi) -> 
     assert (own["minutes"], own["back_minutes"]) == (60, 0)
     office_api.service.recount()
     again = office_api.file()
-    assert again.json["back_entry_id"] != key, "what was reversed makes room"
+    assert again.json["back_entry_id"] != key, "a reversed back-entry can be filed again"
 
 
 def test_overlap_with_checked_in_hours_counts_once(office_api: OfficeApi) -> None:

@@ -1,4 +1,4 @@
-"""Back-entries on pages: filed with a proof by one person, approved by another."""
+"""Office pages for filing and approving back-entries."""
 
 from typing import Any
 
@@ -20,7 +20,7 @@ NEW = f"/office/back-entries/new?shift_id={SHIFT}&number=Vaaa"
 
 
 def file(office_site: OfficeSite, who: str = FILER, **values: str) -> Any:
-    """The page after somebody filed that she was there from 9:30 to 11:00."""
+    """File a back-entry for 09:30 to 11:00 and return the resulting page."""
     page = office_site.open(who, ORGANISERS).get(NEW)
     form_values = {"check_in_at": "2026-05-03T09:30", "check_out_at": "2026-05-03T11:00"}
     return submit(find_form(page, "shift_id"), **{**form_values, "reason": "手机没电", **values})
@@ -39,12 +39,12 @@ def test_organiser_files_a_back_entry_and_a_coordinator_approves_it(
 ) -> None:
     page = office_site.open(FILER, ORGANISERS).get(NEW)
     form = find_form(page, "shift_id")
-    assert form["check_in_at"].value == "2026-05-03T09:00", "the shift's own times at first"
+    assert form["check_in_at"].value == "2026-05-03T09:00", "prefilled with the shift's times"
     page = file(office_site)
     assert "Upload evidence so that someone else" in flash_message(page)
     page = prove(page)
     assert flash_message(page) == "Evidence uploaded."
-    assert not page.html.select("input[name=proof_sha256]"), "she filed it herself"
+    assert not page.html.select("input[name=proof_sha256]"), "the filer cannot approve"
     assert "another coordinator must approve it" in page.text
     browser = office_site.open()
     page = browser.get("/office/back-entries").click(href=page.request.path)
@@ -100,7 +100,7 @@ def test_invalid_proof_is_refused(
     page = prove(file(office_site), name, data, kind)
     assert page.status_int in (413, 422)
     assert page.html.select_one("#e-file")
-    assert page.html.select_one("input[type=file]"), "another one can be chosen at once"
+    assert page.html.select_one("input[type=file]"), "the upload form is shown again"
 
 
 def test_declining_requires_a_reason(office_site: OfficeSite) -> None:

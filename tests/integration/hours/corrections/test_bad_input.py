@@ -1,4 +1,4 @@
-"""What makes no sense is refused with the field and what to do, and nothing is half done."""
+"""Invalid back-entries and correction requests are refused and write nothing."""
 
 from typing import Any
 

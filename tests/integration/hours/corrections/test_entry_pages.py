@@ -1,4 +1,4 @@
-"""A credit on the office's page: explained, and put right by somebody else."""
+"""The office page of a ledger entry, with its correction and reversal forms."""
 
 from tests.integration.hours.access_matrix.callers import VOLUNTEER
 from tests.integration.hours.office_site import SECOND, OfficeSite, find_form, flash_message, submit
@@ -7,7 +7,7 @@ from tests.integration.hours.office_site import SECOND, OfficeSite, find_form, f
 def test_entry_page_explains_the_credit_and_offers_a_correction_form(
     office_site: OfficeSite,
 ) -> None:
-    """Activities takes it (tests/integration/activities/attendance/test_correction_page.py)."""
+    """Activities handles it (tests/integration/activities/attendance/test_correction_page.py)."""
     key = office_site.serve()
     page = office_site.open().get(f"/office/hours/lines/{key}")
     assert "148 minutes credited" in page.text

@@ -1,4 +1,4 @@
-"""Requests for correction on the office's pages: checked by one person, decided by another."""
+"""Office pages for checking and deciding correction requests."""
 
 from typing import Any
 
@@ -20,7 +20,7 @@ from tests.integration.hours.office_site import (
 
 
 def file_request(office_site: OfficeSite, **about: Any) -> str:
-    """The address of a request to have been there from 9 to 12."""
+    """File a request for 09:00 to 12:00 and return its page's URL."""
     key = request_correction(office_site, **(about or {"shift_id": SHIFT})).json["correction_id"]
     return f"/office/corrections/{key}"
 
@@ -33,7 +33,7 @@ def test_organiser_checks_and_coordinator_decides(office_site: OfficeSite) -> No
     page = submit(find_form(page, "finding"), finding="名单上有她的签名")
     assert flash_message(page) == "Saved. There is nothing else to review."
     page = office_site.open(CHECKER).get(path)
-    assert "You cannot make this decision" in page.text, "she checked it"
+    assert "You cannot make this decision" in page.text, "the checker cannot decide"
     page = office_site.open().get("/office/corrections").click(href=path)
     assert "名单上有她的签名" in page.text
     assert "View volunteer profile" in page.text

@@ -1,4 +1,4 @@
-"""Proofs: what they hold against what they say, how large, and that nothing half stored stays."""
+"""Proof uploads: type and size checks, access, encryption and clean-up."""
 
 import hashlib
 from collections.abc import Iterator
@@ -26,7 +26,7 @@ def key(office_api: OfficeApi) -> str:
 
 
 def stored_counts(office_api: OfficeApi) -> tuple[int, int, int]:
-    """Files, their parts, and files that pend."""
+    """Count the stored files, chunks and pending (unlinked) files."""
     names = ("proofs.files", "proofs.chunks", "proofs.pending")
     files, parts, pending = (
         office_api.service.database[collection].count_documents({}) for collection in names
@@ -114,7 +114,7 @@ def test_a_phone_photo_is_stored_as_a_small_jpeg(office_api, key, kind, padding)
 
 
 class HugeBody:
-    """A body of two gigabytes that says how much of it was read."""
+    """A two-gigabyte request body that counts the bytes read from it."""
 
     length = 2 * 1024**3
 
@@ -187,7 +187,7 @@ def test_identical_upload_changes_nothing_and_a_new_file_replaces_the_proof(
     assert office_api.upload_proof(key).json == first
     assert stored_counts(office_api) == (1, 1, 0)
     office_api.upload_proof(key, PNG, "photo.png", PNG_TYPE)
-    assert stored_counts(office_api) == (2, 2, 1), "the first one pends now"
+    assert stored_counts(office_api) == (2, 2, 1), "the replaced file awaits deletion"
     office_api.service.clock.advance(hours=2)
     clear_proofs(context=office_api.service.context)
     assert stored_counts(office_api) == (1, 1, 0)
@@ -198,11 +198,11 @@ def test_identical_upload_changes_nothing_and_a_new_file_replaces_the_proof(
 def test_files_orphaned_by_a_crash_are_deleted(office_api: OfficeApi, key: str) -> None:
     store, clock = office_api.service.store, office_api.service.clock
     metadata = {"sha256": "0" * 64, "proves": key}
-    store.proofs.save(PDF, metadata, clock.now)  # … and it died before it could name it
+    store.proofs.save(PDF, metadata, clock.now)  # crashed before linking it
     half = store.proofs.save(PDF.ljust(700_000), metadata, clock.now)
-    office_api.service.database["proofs.files"].delete_one({"_id": half})  # … or amid its parts
+    office_api.service.database["proofs.files"].delete_one({"_id": half})  # crashed between chunks
     assert stored_counts(office_api) == (1, 4, 2)
-    assert clear_proofs(context=context_of(store, clock)) == 0, "they may still be on their way"
+    assert clear_proofs(context=context_of(store, clock)) == 0, "recent uploads may still be linked"
     clock.now += timedelta(hours=2)
     clear_proofs(context=context_of(store, clock))
     assert stored_counts(office_api) == (0, 0, 0)
@@ -211,7 +211,7 @@ def test_files_orphaned_by_a_crash_are_deleted(office_api: OfficeApi, key: str) 
 def test_upload_is_deleted_if_the_back_entry_was_withdrawn_meanwhile(
     office_api: OfficeApi, key: str, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    """It was withdrawn while the file was on its way."""
+    """The back-entry is withdrawn between storing the file and linking it."""
     save_proof = Proofs.save
 
     def withdraw_then_save(self: Proofs, *args: Any) -> Any:

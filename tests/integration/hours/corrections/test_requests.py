@@ -1,7 +1,7 @@
-"""Requests for correction: filed, checked by one person, decided by another, told at each step.
+"""Correction requests are filed, checked by one person and decided by another.
 
-Order 67 of 2021: article 12 (who finds her record wrong may ask for a correction), article 13 (who
-recorded it checks and corrects it).
+Order 67 of 2021: volunteers may request a correction (article 12), which the recording organisation
+checks and makes (article 13).
 """
 
 from concurrent.futures import ThreadPoolExecutor
@@ -65,14 +65,16 @@ def test_accepted_request_asks_the_activities_service_to_correct_the_attendance(
         "2026-05-03T04:00:00+00:00",
     )
     assert "back_entry_id" not in request
-    assert office_api.service.minutes(VOLUNTEER) == 60, "it follows from the corrected attendance"
+    assert office_api.service.minutes(VOLUNTEER) == 60, (
+        "hours change only when the corrected attendance arrives"
+    )
 
 
 def test_accepted_request_without_an_attendance_becomes_a_back_entry(office_api: OfficeApi) -> None:
     request = accepted(office_api, shift_id=SHIFT)
     [journal] = office_api.service.journals()
     assert journal["attendance_id"] == request["back_entry_id"]
-    assert journal["role"] == "敬老院陪伴", "what the activity is called"
+    assert journal["role"] == "敬老院陪伴", "defaults to the activity's title"
     evidence = journal["evidence"]
     assert (evidence["filed_by"], evidence["approved_by"]) == (CHECKER, APPROVER)
     assert office_api.service.minutes(VOLUNTEER) == 180

@@ -16,7 +16,7 @@ Reverse = Callable[..., TestResponse]
 
 @pytest.fixture
 def reverse(api: FlaskClient, bearer: Callable[..., dict[str, str]]) -> Reverse:
-    """Reverse a journal as a coordinator of its organisation, or as ``headers`` say."""
+    """Reverse a journal as its organisation's coordinator, unless ``headers`` override that."""
     defaults = bearer("b" * 24, [("coordinator", f"/{ORGANISATION}/")], "en")
 
     def post(journal_id: str, reason: Any = "不在现场", **headers: str) -> TestResponse:

@@ -1,4 +1,4 @@
-"""Asking for a correction on a page, with a proof, and taking it back."""
+"""Pages on which a volunteer files and withdraws correction requests."""
 
 from typing import Any
 
@@ -9,7 +9,7 @@ from tests.unit.hours.attendances import at
 
 
 def filled_form(site: VolunteerSite, **more: str) -> Any:
-    """The form about a line of hers, filled in."""
+    """Return the filled-in request form for one of the volunteer's entries."""
     line = site.serve("10:00", "11:00")
     form = site.open().get(f"/my/corrections/new?journal_id={line}").forms[0]
     form["check_in_at"] = "2026-05-03T09:00"

@@ -1,4 +1,4 @@
-"""Attendance becomes hours: exactly once, whatever is delivered how often."""
+"""Attendance events are credited exactly once, however often they are delivered."""
 
 from shared.contracts.envelope import format_instant
 from shared.messaging.outcomes import Done, Poison

@@ -1,4 +1,4 @@
-"""The hours of somebody who is known by name only wait until it is known who she is."""
+"""Hours of a volunteer known only by name are held until the volunteer is identified."""
 
 import pytest
 

@@ -1,4 +1,4 @@
-"""The start page: what needs a decision today, what is late, and the year's figures."""
+"""The office's start page: pending tasks, deadlines and the year's charts."""
 
 from datetime import datetime
 from zoneinfo import ZoneInfo
@@ -99,7 +99,7 @@ def test_charts_add_up_to_the_totals(office_site: OfficeSite) -> None:
 
 
 def test_attendances_by_kind_match_the_accounts(office_site: OfficeSite) -> None:
-    """In and out twice is once; what was voided or reversed is not there."""
+    """Two check-ins to one shift count once; voided and reversed credits do not count."""
     office_site.serve("09:00", "10:00", name="a", shift_id="5" * 24)
     office_site.serve("10:10", "11:00", name="b", shift_id="5" * 24)
     office_site.serve("09:00", "10:00", name="c", day=1)

@@ -1,4 +1,4 @@
-"""The statutory clock: who has to do what until when (order 67, articles 11 to 13)."""
+"""Statutory deadlines and their reminders (order 67, articles 11 to 13)."""
 
 from datetime import datetime
 from typing import Any
@@ -25,7 +25,7 @@ from tests.unit.hours.attendances import ZONE, attendance
 def replicate_activity(
     service: HoursService, name: str, end: datetime, status: str = "ended"
 ) -> None:
-    """An activity of the town that ended then; she is in charge."""
+    """Replicate an activity that ends at ``end``, with VOLUNTEER in charge."""
     start = format_instant(end.replace(hour=end.hour - 2))
     data = {
         **EXAMPLES["activities.activity_changed"],
@@ -87,7 +87,7 @@ def test_order_67_article_11(
     assert (item["due"], item["working_days_left"]) == (last_day, 10), days_off
     assert deadlines["warning"] is None
     town.clock.now = datetime.fromisoformat(last_day).replace(hour=23, tzinfo=ZONE)
-    assert not due()["items"][0]["late"], "the last day is a day"
+    assert not due()["items"][0]["late"], "the deadline includes its last day"
     town.clock.advance(minutes=90)
     assert due()["items"][0]["late"]
     assert due()["late"] == 1

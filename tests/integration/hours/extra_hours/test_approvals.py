@@ -1,4 +1,4 @@
-"""What is over the daily limit waits for the parent organisation, and for the level above it."""
+"""Hours over the daily limit need approval by one or two higher organisations."""
 
 from collections.abc import Callable
 from concurrent.futures import ThreadPoolExecutor
@@ -19,7 +19,7 @@ Bearer = Callable[..., dict[str, str]]
 
 
 class ApprovalClient:
-    """Coordinators who decide about her day, 2026-05-03."""
+    """Credits and approves the volunteer's hours of 2026-05-03."""
 
     def __init__(self, service: HoursService, api: FlaskClient, bearer: Bearer) -> None:
         self.service, self.api, self.bearer = service, api, bearer
@@ -101,7 +101,7 @@ def test_over_twelve_hours_need_the_level_above_too(approvals: ApprovalClient) -
 
 def test_two_approvals_by_one_person_under_two_roles_are_refused(approvals: ApprovalClient) -> None:
     approvals.serve("06:00", "20:00")
-    assert approvals.decide("b", CITY).status_code == 200, "whoever is above may act for the parent"
+    assert approvals.decide("b", CITY).status_code == 200, "a higher level may act for the parent"
     again = approvals.decide("b", CITY)
     assert (again.status_code, again.get_json()["type"]) == (403, "/problems/same-person-twice")
     assert approvals.minutes() == 720
@@ -150,7 +150,7 @@ def test_declined_hours_stay_uncounted_until_the_day_changes(
 
 
 def test_daily_limit_applies_across_organisations(approvals: ApprovalClient) -> None:
-    """The limit is of the person and the day: the later service waits, and its levels decide."""
+    """The later attendance is held, and its organisation's parents decide."""
     approvals.serve("08:00", "14:00", name="1")
     approvals.serve("15:00", "20:00", at=COUNTY, name="2")
     assert approvals.minutes() == 480

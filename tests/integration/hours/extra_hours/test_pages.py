@@ -1,4 +1,4 @@
-"""Long days on pages: approved up to so much, never by whom it concerns, the next one offered."""
+"""Office pages for approving hours over the daily limit."""
 
 from typing import Any
 
@@ -13,7 +13,7 @@ DAY = f"/office/approvals/{VOLUNTEER}/2026-05-03"
 
 @pytest.fixture
 def long_day(office_site: OfficeSite) -> Any:
-    """She served ten hours, of which two wait."""
+    """Credit ten hours, two of them held, and open the approval page."""
     office_site.serve("08:00", "18:00", shift=("08:00", "18:00"), activity_title=SCRIPT)
     return office_site.open().get("/office/approvals").click(href=DAY)
 

@@ -1,4 +1,4 @@
-"""The administrator is reminded to store the secrets until she confirms, and after a rotation."""
+"""The administrator is reminded to store the secrets until confirming, and after a rotation."""
 
 from typing import Any
 

@@ -1,4 +1,4 @@
-"""/office/health: all services, each told by itself; one that does not answer is seen."""
+"""The system status page, its banner and its API."""
 
 from datetime import timedelta
 from typing import Any

@@ -1,4 +1,4 @@
-"""A season of the hour bank in which anything may happen in any order: the steps of the machine."""
+"""The operations that the ledger's state machine runs in random order."""
 
 from collections.abc import Iterator
 from concurrent.futures import ThreadPoolExecutor
@@ -37,7 +37,7 @@ _ROOT = Identity("auditor", "V9", (Grant("coordinator", "/"),))
 
 
 class Scenario:
-    """One past after another in the same two databases."""
+    """One run of the state machine; it starts by emptying both databases."""
 
     def __init__(self, service: HoursService, activities: Db) -> None:
         self.service = service
@@ -58,8 +58,7 @@ class Scenario:
         service.store.copies.kept["teams"].keep([{"team_id": TEAM, **team, **leads}])
 
     def attend(self, name: int, times: tuple[int, int], day: int, void: bool) -> dict[str, Any]:
-        """Somebody comes to a shift, or that is corrected: the next revision of attendance
-        ``name``, and of the record the activities keep of it."""
+        """Create the next revision of attendance ``name``, also in the activities database."""
         key = id_from("attendance", f"{name}")
         before = [data for data in self.delivered if data["attendance_id"] == key]
         clock = [f"{minute // 60}:{minute % 60:02d}" for minute in times]
@@ -84,7 +83,7 @@ class Scenario:
         return attendance_data
 
     def reverse(self, place: int) -> None:
-        """A coordinator takes back one of the credits that stand."""
+        """Reverse one of the current credits, as a coordinator."""
         claims = [claim for claim in unreversed_claims(self.service.journals()) if not claim.void]
         if claims:
             claim = claims[place % len(claims)]
@@ -96,7 +95,7 @@ class Scenario:
             )
 
     def advance_days(self, days: int) -> None:
-        """Days pass; what was credited is listed, and what is over earns."""
+        """Advance the clock and run the notice, seal and expiry jobs."""
         store, clock = self.service.store, self.service.clock
         while open_new_notices(context=context_of(store, clock, zone=ZONE)):
             pass
@@ -107,7 +106,7 @@ class Scenario:
         expire_minutes(context=context_of(store, clock, zone=ZONE))
 
     def spend(self, how: str, who: int, minutes: int) -> bool:
-        """One of the ways minutes go; False where a rule says no."""
+        """Spend time credits; return False if that is refused."""
         with collect_refusals() as refused:
             self._spend(how, list(PEOPLE)[who % 3], minutes)
         return not refused
@@ -133,7 +132,7 @@ class Scenario:
             self.purchases.append((key, who, minutes))
 
     def refund(self, place: int) -> None:
-        """The shop gives back what somebody paid; asked again it gives nothing more."""
+        """Refund a purchase; refunding it again has no effect."""
         if self.purchases:
             key, who, minutes = self.purchases[place % len(self.purchases)]
             lines = {f"volunteer:{who}": minutes, f"shop:{EAST}": -minutes}
@@ -145,7 +144,7 @@ class Scenario:
             )
 
     def spend_concurrently(self, who: int, amounts: list[int]) -> None:
-        """All at once out of one wallet: what goes out is never more than was in."""
+        """Spend from one wallet in parallel, and assert that it is not overdrawn."""
         ways = ("donate", "to team", "transfer", "redeem")
         before = self.minutes(who)
         with ThreadPoolExecutor(len(amounts)) as threads:
@@ -172,7 +171,7 @@ class Scenario:
             store.transaction(lambda session: store.wallets.unfreeze(wallet, session))
 
     def set_rules(self, **values: Any) -> None:
-        """From now on an organisation has other rules, also for days that are past."""
+        """Change an organisation's rules, also for past days."""
         row = {"_id": new_id(), "organisation_id": EAST, "path": f"/{EAST}/", "values": values}
         more = {"from": "2026-05-01", "by": "x", "at": self.service.clock()}
         self.service.store.rules.add({**row, **more})
@@ -181,14 +180,14 @@ class Scenario:
         return int(self.service.store.wallets.find(f"volunteer:{list(PEOPLE)[who % 3]}")["minutes"])
 
     def state(self) -> dict[str, list[Document]]:
-        """All that is kept in both books."""
+        """Return all documents of both ledgers."""
         names = ("journals", "accounts", "currency_journals", "purses")
         return {name: list(self.service.database[name].find().sort("_id", 1)) for name in names}
 
 
 @contextmanager
 def collect_refusals() -> Iterator[list[Conflict]]:
-    """Collects a refusal by the state of a wallet."""
+    """Collect a Conflict instead of raising it."""
     refused: list[Conflict] = []
     try:
         yield refused

@@ -1,5 +1,4 @@
-"""The same attendances in any order, any number of times, in any batches, by any number of
-consumers: the same balances, no minute twice, and a ledger that sums to zero."""
+"""Balances do not depend on the order, duplication, batching or concurrency of events."""
 
 import random
 from concurrent.futures import ThreadPoolExecutor
@@ -76,8 +75,7 @@ def empty(service: HoursService) -> None:
 
 
 class Totals(NamedTuple):
-    """Minutes: of each attendance by its journals, in all volunteers' accounts, and of the whole
-    ledger."""
+    """Minutes by attendance, in all volunteers' accounts, and in the whole ledger."""
 
     attendances: dict[str, int]
     volunteers: int
@@ -85,7 +83,7 @@ class Totals(NamedTuple):
 
 
 def stored_totals(service: HoursService) -> Totals:
-    """Fails where an account is not the sum of its journals."""
+    """Read the totals, asserting that each account equals the sum of its journals."""
     rows = service.database["accounts"].find({"_id": {"$regex": "^volunteer:"}})
     ledger = service.recount().ledger_minutes
     return Totals(credited_minutes(service), sum(row["minutes"] for row in rows), ledger)
@@ -142,7 +140,7 @@ def test_redelivery_does_not_undo_reversals(
 
 
 def test_parallel_consumers_agree(service: HoursService) -> None:
-    """Each batch goes to two consumers at once, and all batches meet the same few people."""
+    """Each batch goes to two consumers at once, and all batches share four volunteers."""
     rng = random.Random(5)
     history = []
     for n in range(60):

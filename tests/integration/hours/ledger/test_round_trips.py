@@ -1,4 +1,4 @@
-"""What a batch costs MongoDB, counted: at most 0.03 commands a credit; and a balance."""
+"""MongoDB round trips: at most 0.03 per credit in a batch, and one for a balance."""
 
 import pytest
 from pymongo import MongoClient
@@ -44,7 +44,7 @@ def test_a_batch_of_200_takes_five_round_trips(
     ]
     commands.names.clear()
     counted_service.credit(*more, *history[:2])
-    assert commands.names == ONE_ROUND, "repeats cost nothing more"
+    assert commands.names == ONE_ROUND, "duplicates add no round trip"
     assert len(commands.names) / 198 <= 0.03
 
 

@@ -1,6 +1,9 @@
-"""Both books under a machine: any order, any repeats, reversals, other rules, spends at once,
-freezes. Whatever it does, I2 to I5 and I8 hold, nobody overdraws, and what is told again changes
-nothing (I9)."""
+"""A Hypothesis state machine over the ledgers of hours and time credits.
+
+It mixes deliveries, duplicates, reversals, rule changes, concurrent spending and freezes. The
+consistency checks must pass (I2 to I5, I8), no wallet is overdrawn, and redelivery changes nothing
+(I9).
+"""
 
 import random
 from collections.abc import Callable
@@ -47,7 +50,7 @@ ATTENDANCES = st.tuples(
 
 
 class LedgerMachine(RuleBasedStateMachine):
-    """``begin`` is set by the test: it gives a season without a past."""
+    """The test sets ``begin``, which returns a new scenario."""
 
     begin: Callable[[], Scenario]
 
@@ -58,7 +61,7 @@ class LedgerMachine(RuleBasedStateMachine):
 
     @initialize()
     def credit_initial_hours(self) -> None:
-        """Everybody served a day or two, and has earned by it."""
+        """Give every volunteer some hours and time credits."""
         batch = [
             self.scenario.attend(name, (10 * 60, 15 * 60), day, False)
             for name, day in ((1, 27), (4, 28), (7, 29), (2, 27), (5, 28))
@@ -68,7 +71,7 @@ class LedgerMachine(RuleBasedStateMachine):
 
     @rule(attendances=st.lists(ATTENDANCES, min_size=1, max_size=4), rng=st.randoms())
     def attend(self, attendances: list[Any], rng: random.Random) -> None:
-        """New attendances and corrections, in one batch with some that were heard before."""
+        """Deliver new attendances and corrections in one batch with some duplicates."""
         history = [self.scenario.attend(*arguments) for arguments in attendances]
         again = rng.sample(self.scenario.delivered, min(2, len(self.scenario.delivered)))
         batch = history + again
@@ -129,7 +132,7 @@ class LedgerMachine(RuleBasedStateMachine):
         assert {name for name in below - may_be_negative if not name.startswith("minted:")} == set()
 
     def teardown(self) -> None:
-        """What the verifier of the whole system says, and what comes of telling all again."""
+        """Run the consistency checks, then assert that redelivering everything changes nothing."""
         hours = self.service.database
         databases = Databases(hours, self.scenario.activities, hours, hours, hours)
         assert [problem for check in CHECKS for problem in check(databases)] == []
@@ -150,7 +153,7 @@ class LedgerMachine(RuleBasedStateMachine):
 
 @pytest.fixture
 def machine(service: HoursService, make_database: Callable[[str], Db]) -> type[LedgerMachine]:
-    """The machine on the databases of this test."""
+    """Bind the state machine to this test's databases."""
     activities = make_database("activities")
     begin = staticmethod(lambda: Scenario(service, activities))
     return type("Machine", (LedgerMachine,), {"begin": begin})

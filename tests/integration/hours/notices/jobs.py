@@ -16,7 +16,7 @@ WALLET = volunteer_wallet(VOLUNTEER)
 
 @dataclass
 class NoticeJobs:
-    """The bank with its jobs."""
+    """Runs the notice jobs and reads their results."""
 
     service: HoursService
     store: Store

@@ -1,4 +1,4 @@
-"""Credits stand in public notice and then earn time currency, each once, whatever dies."""
+"""Credits earn time credits exactly once when their public notice ends."""
 
 from datetime import date, datetime
 from typing import Any
@@ -123,7 +123,7 @@ def test_credit_reversed_during_the_notice_earns_nothing(jobs: NoticeJobs) -> No
 
 
 def test_credit_with_an_unprocessed_reversal_earns_nothing(jobs: NoticeJobs) -> None:
-    """It may stand on another chain, whose blocks come later."""
+    """The reversal may be on another chain, which is processed later."""
     jobs.service.credit(attendance())
     jobs.open_notices()
     jobs.service.credit(attendance(revision=2, void=True, reason="没有来"))
@@ -150,14 +150,14 @@ def test_later_reversal_deducts_the_earning_and_its_cap_donation(jobs: NoticeJob
 
 @pytest.mark.parametrize("dies_after", ["open", "close", "follow"])
 def test_credit_earns_once_after_a_crash_at_any_step(jobs: NoticeJobs, dies_after: str) -> None:
-    """Each step is done again from where the last one that was noted ended."""
+    """The jobs rerun from their last saved position."""
     set_rules(jobs, notice_days=0)
     jobs.service.credit(attendance(name="1"), attendance(name="2", day=1))
     marks = list(jobs.service.database["followed"].find())
     jobs.open_notices()
     if dies_after != "open":
         jobs.finalise()
-    jobs.service.database["followed"].delete_many({})  # the note of what was followed is lost
+    jobs.service.database["followed"].delete_many({})  # lose the saved position
     jobs.service.database["followed"].insert_many(marks) if marks else None
     if dies_after == "follow":
         jobs.service.credit(attendance(name="1", revision=2, void=True, reason="没有来"))

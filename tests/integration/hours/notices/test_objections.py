@@ -1,4 +1,4 @@
-"""Public notice over HTTP: members see it and object; a line is held until it is decided."""
+"""Public notice over HTTP: members object, and the credit is held until a decision."""
 
 from concurrent.futures import ThreadPoolExecutor
 from typing import Any
@@ -18,7 +18,7 @@ PATH = f"/{ORGANISATION}/"
 
 @pytest.fixture
 def notice(jobs: NoticeJobs, api: FlaskClient, bearer: Any) -> Any:
-    """A credit of 148 minutes in notice, and ways to ask about it."""
+    """Put a credit of 148 minutes on notice; return a function that calls the API."""
     jobs.service.replicate(volunteers.OrganisationChanged, organisation("东门街道", PATH))
     for who, path in ((VOLUNTEER, PATH), (MEMBER, PATH), (STRANGER, "/other/")):
         jobs.service.replicate(volunteers.VolunteerRegistered, person(who, path))
@@ -55,7 +55,7 @@ def test_members_see_the_notice_and_strangers_do_not(notice: Any) -> None:
 def test_objection_holds_the_credit_until_it_is_dismissed(jobs: NoticeJobs, notice: Any) -> None:
     raised = raise_objection(notice)
     assert raised.status_code == 201, raised.json
-    assert raise_objection(notice).json == raised.json, "once a person and line"
+    assert raise_objection(notice).json == raised.json, "one objection per person and credit"
     assert notice("GET", "/notices", MEMBER).json["items"][0]["held"]
     jobs.set_time(2026, 5, 20)
     jobs.finalise()

@@ -1,4 +1,4 @@
-"""Objections on pages: decided by whoever is not concerned; nobody is shown who objects."""
+"""Office pages for deciding objections."""
 
 import pytest
 
@@ -9,7 +9,7 @@ from tests.integration.hours.office_site import OfficeSite, find_form, flash_mes
 
 @pytest.fixture
 def objection(office_site: OfficeSite) -> str:
-    """The address of an objection of CHECKER's to 148 minutes."""
+    """Return the URL of CHECKER's objection to a credit of 148 minutes."""
     body = {"journal_id": office_site.serve(recorded_by=FILER), "reason": "当天没有看到她"}
     response = office_site.request("POST", "objections", body, by=office_site.headers_for(CHECKER))
     return f"/office/objections/{response.json['objection_id']}"
@@ -20,7 +20,7 @@ def test_upheld_objection_reverses_the_hours(office_site: OfficeSite, objection:
     page = browser.get("/office/objections").click(href=objection)
     assert "当天没有看到她" in page.text
     assert "148 minutes credited" in page.text
-    assert "赵干事" not in page.text, "who objects is not shown"
+    assert "赵干事" not in page.text, "the objector is not shown"
     page = submit(find_form(page, "verdict"), verdict="upheld", reason="照片里没有她")
     assert flash_message(page) == "Decision saved. There are no more pending items."
     assert office_site.service.minutes(VOLUNTEER) == 0

@@ -1,4 +1,4 @@
-"""The public notice on a page, and objecting to a line of it."""
+"""Pages on which members read the public notice and object."""
 
 from tests.integration.hours.access_matrix.callers import OTHER, TOWN, VOLUNTEER
 from tests.integration.hours.volunteer_site import VolunteerSite

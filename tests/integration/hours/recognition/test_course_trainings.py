@@ -1,4 +1,4 @@
-"""A passed course is a training of her record (order 67, article 8), by itself."""
+"""A passed course automatically becomes a training record (order 67, article 8)."""
 
 from itertools import permutations
 from typing import Any

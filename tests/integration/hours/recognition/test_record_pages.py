@@ -1,4 +1,4 @@
-"""Honours, trainings and evaluations on pages: recorded by number, revoked with a reason."""
+"""Office pages for recording and revoking honours, trainings and evaluations."""
 
 from typing import Any
 

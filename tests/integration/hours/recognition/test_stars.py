@@ -1,4 +1,4 @@
-"""Stars: by the rules of each organisation, by themselves or on application."""
+"""Stars follow each organisation's thresholds, automatically or on application."""
 
 from tests.integration.hours.access_matrix.callers import TOWN, VOLUNTEER
 from tests.integration.hours.rewards.shop import Shop, attend, set_rules

@@ -1,4 +1,4 @@
-"""Our copies of people, teams and activities: the highest revision, in whatever order they come."""
+"""Replicas of other services' records keep the highest revision, in any event order."""
 
 from typing import Any
 

@@ -1,4 +1,4 @@
-"""The five kinds of record together, and the figures of a year (order 67, articles 4 and 18)."""
+"""The export of records and the annual statistics (order 67, articles 4 and 18)."""
 
 import io
 import zipfile
@@ -37,8 +37,10 @@ SHEETS = ("志愿者信息", "服务信息", "培训信息", "表彰奖励", "�
 
 @pytest.fixture
 def town(shop: Shop) -> Shop:
-    """HER came twice and THIRD once, 148 minutes each; one credit of HERs was reversed, one of
-    OTHERs was entered afterwards; somebody else's activity is elsewhere."""
+    """Credit 148 minutes each to VOLUNTEER, THIRD and (as a back-entry) OTHER.
+
+    VOLUNTEER also has a reversed credit and one in another county.
+    """
     service = shop.service
     replicate_activity(service)
     own = {"organisation_id": TOWN, "organisation_path": PATH}
@@ -71,7 +73,7 @@ def town(shop: Shop) -> Shop:
 
 
 def enter_afterwards(shop: Shop, who: str) -> None:
-    """Hours of hers at the activity that two persons approved."""
+    """Credit an approved back-entry for the activity."""
     service, data = shop.service, attend(who)
     times = ("shift_start", "shift_end", "check_in_at", "check_out_at")
     entry = {

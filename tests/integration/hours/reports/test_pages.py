@@ -1,4 +1,4 @@
-"""Reports on pages: the year's figures add up, and whoever takes records out is noted."""
+"""Office pages for the annual report and the export."""
 
 from datetime import datetime
 from io import BytesIO
@@ -59,7 +59,7 @@ def test_export_has_five_record_types_and_is_logged(office_site: OfficeSite) -> 
 def test_export_reports_its_progress_to_the_requester_only(
     office_site: OfficeSite, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    """Asked from another window, while the rows are written."""
+    """A second browser polls while the rows are written."""
     office_site.serve()
     monkeypatch.setattr(reports_operations, "PROGRESS_INTERVAL", 1)
     browser, other, seen = office_site.open(), office_site.open(), []
@@ -70,12 +70,12 @@ def test_export_reports_its_progress_to_the_requester_only(
         seen.append(other.get(f"{EXPORT}/now").json)
 
     monkeypatch.setattr(People, "set_export_progress", write)
-    assert other.get(f"{EXPORT}/now").json == {"rows": 0, "made": True}, "nothing is waited for"
+    assert other.get(f"{EXPORT}/now").json == {"rows": 0, "made": True}, "no export is running"
     form = find_form(browser.get(EXPORT), "format")
     form["from"], form["to"] = "2026-05-01", "2026-05-31"
     form.submit()
     assert [item["rows"] for item in seen] == list(range(1, len(seen) + 1))
-    assert len(seen) >= 5, "four people and what one of them served"
+    assert len(seen) >= 5, "four volunteers and one service row"
     assert not any(item["made"] for item in seen)
     assert other.get(f"{EXPORT}/now").json["made"] is True
     assert office_site.open("f" * 24, [("coordinator", "/")]).get(f"{EXPORT}/now").json["rows"] == 0

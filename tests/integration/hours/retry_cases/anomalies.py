@@ -1,4 +1,4 @@
-"""What is done about findings, as it is repeated."""
+"""Retry cases for findings."""
 
 from tests.integration.hours.access_matrix.anomalies import prepare
 from tests.integration.hours.access_matrix.callers import COUNTY

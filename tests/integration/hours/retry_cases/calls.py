@@ -1,4 +1,4 @@
-"""A command of the hour bank, ready to be sent: what each subject lists in its ``COMMANDS``."""
+"""The types of the ``COMMANDS`` that each feature's module lists."""
 
 from collections.abc import Callable
 from typing import Any, NamedTuple
@@ -9,8 +9,7 @@ COORDINATOR = "b" * 24
 
 
 class Call(NamedTuple):
-    """``path`` behind /api/v1; ``scope``: the path of the organisation whose coordinator, or
-    what ``role`` says, asks."""
+    """A request: ``path`` is under /api/v1; the caller has ``role`` in ``scope``."""
 
     path: str
     body: Any
@@ -19,6 +18,6 @@ class Call(NamedTuple):
 
 
 Make = Callable[[HoursService], Call]
-# By route: how it bears a repeat, and commands that show it. How: "id" made of its key, "mark" in
-# the record it writes (shared/storage/repeats.py), or "itself" and why it needs neither.
+# By route: how it is made idempotent, and calls that test it. "id": the record's id derives from
+# the key; "mark": the record stores the command's id; "itself": followed by why it needs neither.
 Commands = dict[str, tuple[str, list[Make]]]

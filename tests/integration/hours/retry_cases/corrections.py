@@ -1,4 +1,4 @@
-"""The commands of hours that come late, as they are repeated."""
+"""Retry cases for back-entries and correction requests."""
 
 from typing import Any
 
@@ -43,7 +43,7 @@ def decline_correction(service: HoursService) -> Call:
     return _call(service, "deciding a correction", {"decision": "decline", "reason": "没有签名"})
 
 
-_WITHDRAWN = "itself: what is withdrawn stays so"
+_WITHDRAWN = "itself: withdrawing again changes nothing"
 _PROVEN = "itself: the same file again changes nothing"
 COMMANDS: Commands = {
     "POST /back-entries": ("id", [file_back_entry]),

@@ -1,4 +1,4 @@
-"""The commands of public notice, as they are repeated."""
+"""Retry cases for objections, freezes, transfers, the clock and the calendar."""
 
 from datetime import date
 
@@ -97,8 +97,8 @@ COMMANDS: Commands = {
     "POST /hours/volunteers/<volunteer_id>/freeze": ("mark", [freeze_wallet]),
     "POST /hours/volunteers/<volunteer_id>/unfreeze": ("mark", [unfreeze_wallet]),
     "POST /clock/confirmations": ("id", [confirm_clock]),
-    "PUT /calendar/days": ("itself: the last word on a day stands", [set_calendar_day]),
-    "DELETE /calendar/days": ("itself: what is taken back stays so", [delete_calendar_day]),
+    "PUT /calendar/days": ("itself: the last value for a day applies", [set_calendar_day]),
+    "DELETE /calendar/days": ("itself: withdrawing again changes nothing", [delete_calendar_day]),
     "POST /objections": ("id", [raise_objection]),
     "POST /objections/<objection_id>/decide": ("mark", [dismiss_objection, uphold_objection]),
 }

@@ -1,4 +1,4 @@
-"""The commands of the shop and of what is recorded beside the hours, as they are repeated."""
+"""Retry cases for rewards and recognition."""
 
 from tests.integration.hours.access_matrix.callers import COUNTY, PATH, VOLUNTEER
 from tests.integration.hours.access_matrix.rewards import ROUTES, prepare
@@ -16,12 +16,12 @@ def make_offer(service: HoursService) -> Call:
 
 
 def change_offer(service: HoursService) -> Call:
-    """A second time would be refused: there are two pieces."""
+    """Remove the last two items, so that running it again would be refused."""
     return Call(f"/offers/{prepare(service)['offer']}", {"more": -2}, SCOPE)
 
 
 def reserve(service: HoursService) -> Call:
-    """The last pieces: a second time there is none left."""
+    """Reserve the last item, so that running it again would be refused."""
     offer = prepare(service)["offer"]
     service.database["offers"].update_one({"_id": offer}, {"$set": {"stock": 1}})
     return Call(f"/offers/{offer}/reservations", {}, SCOPE)

@@ -1,4 +1,4 @@
-"""The commands of the rules, as they are repeated."""
+"""Retry cases for rules, simulations and extra hours."""
 
 from tests.integration.hours.access_matrix.callers import COUNTY, TOWN, VOLUNTEER
 from tests.integration.hours.access_matrix.rules import prepare
@@ -44,11 +44,11 @@ def apply_rules(service: HoursService) -> Call:
 COMMANDS: Commands = {
     "POST /rules/trials": ("id", [simulate_rules]),
     "POST /rules/trials/<trial_id>/apply": (
-        "itself: what is applied already is shown as it is",
+        "itself: applying again returns the current state",
         [apply_rules],
     ),
     "POST /approvals/<volunteer_id>/<day>": ("mark", [approve, decline]),
     "POST /rules": ("id", [set_rules]),
-    "POST /rules/<row_id>/confirm": ("itself: what is confirmed stays so", [confirm_rules]),
-    "DELETE /rules/<row_id>": ("itself: what is taken back stays so", [withdraw_rules]),
+    "POST /rules/<row_id>/confirm": ("itself: confirming again changes nothing", [confirm_rules]),
+    "DELETE /rules/<row_id>": ("itself: withdrawing again changes nothing", [withdraw_rules]),
 }

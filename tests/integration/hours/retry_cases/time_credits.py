@@ -1,4 +1,4 @@
-"""The commands of the time currency, as they are repeated by OTHER, who leads the team here."""
+"""Retry cases for time credits; the caller, OTHER, leads the team here."""
 
 from tests.integration.hours.access_matrix.callers import OTHER, PATH
 from tests.integration.hours.access_matrix.time_credits import prepare
@@ -19,7 +19,7 @@ def donate_for_team(service: HoursService) -> Call:
 
 
 def transfer(service: HoursService) -> Call:
-    """It fills the receiver's wallet to the cap: a second one would be refused."""
+    """Fill the recipient's wallet to its cap, so that running it again would be refused."""
     prepare(service)
     fill(service, **{f"volunteer__{THIRD}": 90_000 - 60})
     return Call("/currency/transfers", {"minutes": 60, "number": NUMBERS[THIRD]}, PATH)

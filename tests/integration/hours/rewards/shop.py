@@ -1,4 +1,4 @@
-"""A town with a shop, and people who have served long enough to redeem."""
+"""A town with a reward shop and volunteers who can redeem."""
 
 from collections.abc import Callable
 from typing import Any
@@ -55,19 +55,19 @@ def replicate_activity(service: HoursService, **more: Any) -> None:
 
 
 def attend(who: str, **more: Any) -> dict[str, Any]:
-    """The data of an attendance of hers at it."""
+    """Return the event data of an attendance at that activity."""
     data = {"activity_id": ACTIVITY, "organisation_id": TOWN, "organisation_path": PATH}
     return {**attendance(name=who, volunteer_id=who), **data, **more}
 
 
 def set_served_minutes(service: HoursService, who: str, minutes: int) -> None:
-    """Minutes of service out of the blue; no journal stands behind them."""
+    """Set an account's minutes directly, without a journal."""
     row = {"$set": {"minutes": minutes, "journals": 1, "attendances": 1}}
     service.database["accounts"].update_one({"_id": volunteer_account(who)}, row, upsert=True)
 
 
 def set_rules(service: HoursService, **values: Any) -> None:
-    """What holds in the town; at once, where a test uses ``fresh_rules``."""
+    """Set the town's rules; they apply immediately with ``fresh_rules``."""
     row = {"organisation_id": TOWN, "path": PATH, "from": "2020-01-01", "by": "x", "at": AT}
     service.database["rules"].replace_one(
         {"_id": "town"}, {**row, "values": values, "taken_back": None}, upsert=True
@@ -76,7 +76,7 @@ def set_rules(service: HoursService, **values: Any) -> None:
 
 
 def open_office(service: HoursService, minutes: int = 300) -> None:
-    """HER, OTHER and THIRD have ``minutes`` of time currency each; nobody must have served."""
+    """Give three volunteers ``minutes`` of time credits, with no minimum hours to redeem."""
     set_up_wallets(service)
     set_rules(service, redeem_from=0)
     for who in (VOLUNTEER, OTHER, THIRD):
@@ -84,7 +84,7 @@ def open_office(service: HoursService, minutes: int = 300) -> None:
 
 
 class Shop:
-    """What people of the town do over HTTP."""
+    """Calls the API as the filer, checker, approver or volunteer."""
 
     def __init__(
         self, service: HoursService, api: FlaskClient, bearer: Callable[..., dict[str, str]]
@@ -103,7 +103,7 @@ class Shop:
         return self.api.open(f"/api/v1/{path}", method=method, json=body, headers=headers)
 
     def offer(self, **more: Any) -> str:
-        """The id of an offer."""
+        """Create an offer and return its id."""
         response = self.request("POST", "offers", {**OFFER, **more}, by=self.officer)
         assert response.status_code == 201, response.text
         return str(response.json["offer_id"])
@@ -118,6 +118,6 @@ class Shop:
         return int(self.service.store.wallets.find(f"volunteer:{who}")["minutes"])
 
     def event_types(self, collection: str = "reservations") -> list[str]:
-        """The types of what waits to be published."""
+        """Return the types of the collection's unpublished events."""
         rows = self.service.database[collection].find({"outbox": {"$exists": True}})
         return sorted(event["type"].partition(".")[2] for row in rows for event in row["outbox"])

@@ -1,4 +1,4 @@
-"""The counter of the shop: hand over by code, offers and stock, and taking goods back."""
+"""Office pages for handing over rewards, managing offers and refunding."""
 
 from collections.abc import Callable
 from typing import Any
@@ -13,7 +13,7 @@ from tests.integration.hours.service import HoursService
 
 
 class ShopCounter(Shop):
-    """The shop, and browsers of whoever works in it."""
+    """Adds staff browsers to the shop client."""
 
     visitor: Callable[..., Any]
 
@@ -21,7 +21,7 @@ class ShopCounter(Shop):
         return self.visitor(self.api.application, who, grants, language="en")
 
     def code(self, who: str = VOLUNTEER) -> tuple[str, str]:
-        """Id and code of something reserved."""
+        """Reserve a reward; return the reservation's id and code."""
         created = self.reserve(self.offer(), who).json
         return created["reservation_id"], created["code"]
 
@@ -96,7 +96,7 @@ def test_coordinator_refunds_a_reservation_with_a_reason(counter: ShopCounter) -
     key, _ = counter.code()
     before = counter.wallet()
     page = counter.open().get("/office/shop/reservations?state=reserved").click("View")
-    assert not page.html.select("textarea"), "an organiser does not take back"
+    assert not page.html.select("textarea"), "an organiser cannot refund"
     page = counter.open(grants=COORDINATOR).get(f"/office/shop/reservations/{key}")
     page = submit(find_form(page, "reason"), reason="")
     assert page.html.select_one("#e-reason")

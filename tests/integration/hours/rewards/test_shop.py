@@ -1,4 +1,4 @@
-"""The shop: what is reserved is paid, handed over by its code, or given back whole."""
+"""Rewards are reserved and paid for, then collected by code or refunded."""
 
 from concurrent.futures import ThreadPoolExecutor
 
@@ -118,8 +118,8 @@ def test_redeeming_requires_balance_hours_membership_and_an_unfrozen_wallet(shop
     set_rules(shop.service, redeem_from=6_000)
     set_served_minutes(shop.service, VOLUNTEER, 6_000)
     offer = shop.offer(minutes=301)
-    assert shop.reserve(offer).status_code == 409  # more than her wallet holds
-    assert shop.reserve(offer, minutes=300).status_code == 409  # the price she saw
+    assert shop.reserve(offer).status_code == 409  # more than the wallet holds
+    assert shop.reserve(offer, minutes=300).status_code == 409  # not the current price
     set_served_minutes(shop.service, VOLUNTEER, 5_999)
     few = shop.reserve(shop.offer())
     assert (few.status_code, "6000" in few.json["detail"]) == (409, True)

@@ -1,4 +1,4 @@
-"""The shop: what is on offer, reserving asked once, the code, and giving back."""
+"""Pages on which a volunteer reserves rewards and cancels reservations."""
 
 from collections.abc import Callable
 from typing import Any
@@ -15,7 +15,7 @@ Offer = Callable[..., str]
 
 @pytest.fixture
 def offer(site: VolunteerSite, api: Any, bearer: Callable[..., dict[str, str]]) -> Offer:
-    """``offer(minutes=60, stock=1)`` by the town; she has 200 minutes and served long enough."""
+    """Fund the volunteer with 200 minutes; return a function that creates an offer."""
     site.serve()
     served = {"$set": {"minutes": 7_000}}
     site.service.database["accounts"].update_one({"_id": WALLET}, served)
@@ -35,7 +35,7 @@ def offer(site: VolunteerSite, api: Any, bearer: Callable[..., dict[str, str]]) 
 
 
 def reserve_form(site: VolunteerSite) -> Any:
-    """The form that asks once."""
+    """Return the shop's confirmation form."""
     return next(
         form for form in site.open().get("/shop").forms.values() if "/reserve" in form.action
     )
@@ -44,7 +44,7 @@ def reserve_form(site: VolunteerSite) -> Any:
 def test_an_empty_shop_says_so(site: VolunteerSite) -> None:
     page = site.open().get("/shop")
     assert "现在没有可以兑换的物品" in page.text
-    assert "还差" in page.text, "she has not served long enough"
+    assert "还差" in page.text, "too few hours to redeem"
     assert "您还没有兑换过" in site.open().get("/shop/reservations").text
 
 

@@ -1,5 +1,4 @@
-"""The shop under a machine: whatever people do in whatever order, stock, wallets and reservations
-agree with a plain model, and not a minute is made or lost."""
+"""A Hypothesis state machine that compares stock, wallets and reservations with a model."""
 
 from collections.abc import Callable
 from typing import Any
@@ -40,7 +39,7 @@ PERSON, WHICH = st.sampled_from(PEOPLE), st.integers(0, 20)
 
 
 class Shopping(RuleBasedStateMachine):
-    """``begin`` is set by the test: it gives a bank without a past."""
+    """The test sets ``begin``, which returns the service with an empty database."""
 
     begin: Callable[[], HoursService]
 
@@ -55,7 +54,7 @@ class Shopping(RuleBasedStateMachine):
         self.offer = create_offer(town, terms, by=COORDINATOR, **self.options)["_id"]
         self.pieces = STOCK
         self.reservations: list[dict[str, Any]] = []
-        """What the model knows of reservations: _id, code, volunteer_id, status, until."""
+        """The model's reservations: _id, code, volunteer_id, status, until."""
 
     @rule(who=PERSON, repeated=st.booleans())
     def reserve(self, who: str, repeated: bool) -> None:
@@ -141,7 +140,7 @@ class Shopping(RuleBasedStateMachine):
         self.pieces += 1
 
     def wallet(self, who: str) -> int:
-        """What the model says somebody has."""
+        """Return the balance according to the model."""
         owned = (
             reservation for reservation in self.reservations if reservation["volunteer_id"] == who
         )
@@ -155,7 +154,7 @@ class Shopping(RuleBasedStateMachine):
 
     @staticmethod
     def attempt(work: Callable[[], dict[str, Any]]) -> dict[str, Any] | None:
-        """What came of it; None where it was refused."""
+        """Return the result, or None if the operation was refused."""
         try:
             return work()
         except Refusal:

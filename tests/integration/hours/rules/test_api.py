@@ -1,4 +1,4 @@
-"""Rules are set for the days to come, inherited down the tree, and every change can be read."""
+"""Rule changes start on a future date, are inherited by descendants and have a history."""
 
 from collections.abc import Callable
 from datetime import UTC, date, datetime
@@ -25,7 +25,7 @@ def _tree(service: HoursService) -> None:
 
 
 class RulesClient:
-    """A coordinator of the county who sets rules."""
+    """Calls the rules API as coordinators of the county."""
 
     def __init__(self, api: FlaskClient, bearer: Bearer) -> None:
         self.api = api
@@ -33,7 +33,7 @@ class RulesClient:
         self.second = bearer("a" * 24, [("coordinator", f"/{COUNTY}/")], "en")
 
     def set(self, owner: str, first: Any, values: Any, **headers: str) -> TestResponse:
-        """Set by one, confirmed by another."""
+        """Propose a change and have the second coordinator confirm it."""
         body = {"organisation_id": owner, "from": first, "values": values}
         response = self.api.post("/api/v1/rules", json=body, headers={**self.headers, **headers})
         if response.status_code == 201:
@@ -186,10 +186,12 @@ def test_rule_book_is_cached_for_a_few_seconds(
 ) -> None:
     book = service.store.rules.book()
     client.set(TOWN, "2026-05-05", {"step": 30})
-    assert service.store.rules.book() is book, "another process knows a little later"
+    assert service.store.rules.book() is book, "still cached"
     monkeypatch.setattr("services.hours.rules.store.CACHE_SECONDS", -1.0)
     assert service.store.rules.book().value("step", PATH, date(2026, 5, 5)) == 30
-    assert service.store.rules.book() is service.store.rules.book(), "the same rows, the same book"
+    assert service.store.rules.book() is service.store.rules.book(), (
+        "unchanged rows reuse the cached book"
+    )
 
 
 def test_rule_change_needs_a_second_coordinators_confirmation(

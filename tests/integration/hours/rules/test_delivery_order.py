@@ -1,4 +1,4 @@
-"""Under whatever rules and approvals: the order in which attendances come does not matter."""
+"""Under any rules and approvals, credits do not depend on the order of delivery."""
 
 from collections import Counter
 from datetime import date
@@ -25,7 +25,7 @@ from tests.unit.hours.strategies import APPROVED, Data, attendances, rule_books
 def reset_with_rules(
     service: HoursService, rules: RuleBook, approved: dict[date, int]
 ) -> HoursService:
-    """A bank without a past in which these rules hold."""
+    """Return a service with an empty ledger and these rules and approvals."""
     for name in ("journals", "accounts", "rules", "approvals"):
         service.database[name].delete_many({})
     for row in rules.rows:
@@ -55,21 +55,21 @@ def reset_with_rules(
 
 
 class Counts(NamedTuple):
-    """What counts of each attendance, and the minutes that wait for an approval, by their day."""
+    """The count of each attendance, and the minutes awaiting approval by day."""
 
     counts: dict[str, Count]
     held: dict[str, int]
 
 
 def stored_counts(service: HoursService) -> Counts:
-    """As journals and approvals say; fails where an account is not the sum of its journals."""
+    """Read the counts, asserting that each account equals the sum of its journals."""
     service.recount()
     noted = {row["date"]: row.get("held", 0) for row in service.database["approvals"].find()}
     return Counts(counts_of(service), {day: minutes for day, minutes in noted.items() if minutes})
 
 
 def expected_counts(history: list[Data], days: DailyLimits) -> Counts:
-    """As the last revisions say, had all of them come together."""
+    """Count the latest revisions all at once."""
     latest = {data["attendance_id"]: data for data in history}
     claims = [build_claim(data, days.source, ZONE) for data in latest.values()]
     counts = count_all(claims, days)
@@ -108,9 +108,11 @@ def test_credits_do_not_depend_on_order_duplicates_or_batches(
 
 
 def test_new_attendance_recounts_a_dependent_one_four_days_later(service: HoursService) -> None:
-    """One more visit to a shift makes another visit to it long enough; that takes the minute of a
-    third, so that the way to its shift counts for a fourth, which leaves less of its day to a
-    fifth, four days later."""
+    """The longest chain of dependencies between attendances.
+
+    A new visit lifts a second one over the minimum share. The second takes the only minute of a
+    third, whose travel time moves to a fourth, which leaves less of the daily limit to a fifth.
+    """
     defaults = Rules(grace_before=120, travel_minutes=30, day_limit=120)
     strict = Row("1", "b", "2026-01-01", {"minimum_share": 100}, at("00:00"))
     book = RuleBook([strict], defaults)

@@ -1,4 +1,4 @@
-"""Rules on pages: in plain words, set by one from a day on, confirmed by another before it."""
+"""Office pages for reading, changing and confirming rules."""
 
 from typing import Any
 
@@ -20,7 +20,7 @@ CHANGE = f"/office/rules/change?organisation_id={COUNTY}"
 
 
 def change(office_site: OfficeSite, **values: str) -> Any:
-    """The page after somebody set rules of the county from 10 May on."""
+    """Propose county rules from 10 May and return the resulting page."""
     form = find_form(office_site.open().get(CHANGE), "from")
     form["from"] = "2026-05-10"
     for name, value in values.items():
@@ -104,7 +104,7 @@ def test_invalid_value_shows_an_error_and_stays_in_the_form(
 
 def test_change_cannot_start_today(office_site: OfficeSite) -> None:
     form = find_form(office_site.open().get(CHANGE + "&key=step"), "from", "values.step")
-    assert "values.grace_before" not in form.fields, "only the rule that was asked for"
+    assert "values.grace_before" not in form.fields, "only the requested rule is shown"
     form["from"], form["values.step"] = "2026-05-03", "15"
     page = submit(form)
     assert "cannot start before 2026-05-04" in page.html.select_one("#e-from").text

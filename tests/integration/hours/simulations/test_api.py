@@ -1,4 +1,4 @@
-"""A change of rules is tried dry on a past period, then applied by a second person."""
+"""A rule change is simulated on a past period, then applied by a second person."""
 
 from collections.abc import Callable
 from datetime import UTC, datetime, timedelta
@@ -23,7 +23,7 @@ Bearer = Callable[..., dict[str, str]]
 
 
 class SimulationClient:
-    """Two coordinators of the county, and the worker that counts for them."""
+    """Calls the simulation API as two coordinators, and runs the worker."""
 
     def __init__(self, service: HoursService, api: FlaskClient, bearer: Bearer) -> None:
         self.service, self.api = service, api
@@ -39,7 +39,7 @@ class SimulationClient:
         )
 
     def simulate(self, values: Any, **more: Any) -> dict[str, Any]:
-        """A trial, counted."""
+        """Start a simulation, run it to its end and return it."""
         response = self.start(values, **more)
         assert response.status_code == 202, response.get_json()
         self.run_worker()
@@ -95,7 +95,7 @@ def balances(service: HoursService) -> dict[str, int]:
 
 
 def credit_sample_hours(service: HoursService) -> None:
-    """Some come early, some stay long, some serve the county meanwhile, or outside the period."""
+    """Credit early, late and short attendances, and some outside the town or period."""
     serve(service, "early", "08:20", "11:30")
     serve(service, "late", "09:00", "12:10")
     serve(service, "short", "09:00", "09:40")
@@ -180,7 +180,9 @@ def test_lower_daily_limit_moves_minutes_to_another_organisation(client: Simulat
     serve(client.service, "long", "14:00", "20:00", shift=("14:00", "20:00"), **elsewhere)
     assert balances(client.service) == {"long": 480}
     trial = client.simulate({"day_limit": 120})
-    assert client.lines(trial["trial_id"]) == {"long": 0}, "less here is more there"
+    assert client.lines(trial["trial_id"]) == {"long": 0}, (
+        "the other organisation gains what this one loses"
+    )
     client.finish(trial["trial_id"])
     claims = unreversed_claims(client.service.journals())
     assert {item.record["organisation_id"]: item.simulate.minutes for item in claims} == {

@@ -1,5 +1,4 @@
-"""Whatever is tried, applied and undone, whenever workers die: the bank counts as if the rules had
-been those all along."""
+"""Applying or undoing a simulation equals counting under those rules, despite crashes."""
 
 from collections.abc import Callable, Iterator
 from concurrent.futures import ThreadPoolExecutor
@@ -45,12 +44,12 @@ TRIED = st.fixed_dictionaries({}, optional=KEYS).filter(bool)
 
 
 class Killed(BaseException):
-    """The process is gone."""
+    """Simulates the death of the worker process."""
 
 
 @contextmanager
 def random_crashes(chance: Callable[[], bool]) -> Iterator[None]:
-    """Workers that die before or after they write where they are, by chance."""
+    """Crash the worker at random, before or after it saves its position."""
     move, post = Trials.advance, posting.post_journals
 
     def die_at_move(self: Trials, *args: Any) -> bool:
@@ -75,7 +74,7 @@ def random_crashes(chance: Callable[[], bool]) -> Iterator[None]:
 
 
 def finish(service: HoursService, chance: Callable[[], bool]) -> None:
-    """Workers come and die until there is nothing to do."""
+    """Restart the crashing worker until no work is left."""
     while service.database["trials"].find_one({"working": True}):
         with random_crashes(chance):
             try:
@@ -91,7 +90,7 @@ def recount(service: HoursService) -> int:
 def change(
     service: HoursService, values: Document, period: tuple[date, date], chance: Any
 ) -> Document:
-    """Try it, apply it, see it through; the trial at its end."""
+    """Simulate and apply the rules; return the finished simulation."""
     shared: dict[str, Any] = {"context": service.context}
     trial = simulate_rules("a", *period, values, by=ONE, **shared)
     finish(service, chance)
@@ -162,7 +161,7 @@ def test_applied_simulation_equals_counting_under_the_new_rules(
 def test_concurrent_recounting_and_crediting_give_the_expected_minutes(
     service: HoursService,
 ) -> None:
-    """Four workers recount what two consumers go on crediting."""
+    """Four workers recount while two consumers keep crediting."""
     rules = RuleBook((), service.settings.rules)
     service_with_rules = prepare(service, rules, {})
     history = [

@@ -1,4 +1,4 @@
-"""Trials of rules on pages: progress, who would gain or lose what, and applied by another."""
+"""Office pages for simulating rules and applying the result."""
 
 from typing import Any
 
@@ -9,14 +9,14 @@ from tests.tables import read_table
 
 
 def work(office_site: OfficeSite) -> None:
-    """The worker's part."""
+    """Run the simulation worker until it is idle."""
     service = office_site.service
     while recount_by_rules(context=service.context):
         pass
 
 
 def begin(office_site: OfficeSite, **values: str) -> Any:
-    """The page after grace before the shift was tried away for the month so far."""
+    """Start a simulation of 1 to 3 May and return the resulting page."""
     page = office_site.open().get(f"/office/rules/trials/new?organisation_id={TOWN}")
     form = find_form(page, "from", "to")
     for name, value in {"from": "2026-05-01", "to": "2026-05-03", **values}.items():

@@ -1,4 +1,4 @@
-"""What makes no sense is refused with the field and what to do, never with a 500."""
+"""Invalid queries, ids and bodies are refused with a problem response, never a 500."""
 
 from collections.abc import Callable
 from datetime import datetime, timedelta, timezone

@@ -1,4 +1,4 @@
-"""The pass book: what she has, each line with its evidence, and where she says what is wrong."""
+"""Pages that show a volunteer's balance, statement and entries."""
 
 from typing import Any
 

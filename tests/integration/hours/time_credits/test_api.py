@@ -1,4 +1,4 @@
-"""Time currency as its owners see and give it."""
+"""The time-credit API: wallets, statements, donations and transfers."""
 
 from collections.abc import Callable
 from typing import Any
@@ -32,7 +32,7 @@ LI, WANG, POOL = f"volunteer:{VOLUNTEER}", f"volunteer:{OTHER}", f"pool:{TOWN}"
 
 @pytest.fixture
 def send(service: HoursService, api: FlaskClient, bearer: Callable[..., dict[str, str]]) -> Send:
-    """``send("POST", "/donations", minutes=5)`` as HER, or ``who``, in ``language``."""
+    """Return a function that calls the time-credit API, by default as VOLUNTEER."""
     open_office(service)
     fill(service, **{f"volunteer__{VOLUNTEER}": 100})
 

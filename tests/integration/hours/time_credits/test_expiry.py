@@ -1,4 +1,4 @@
-"""Minutes that nobody used in time expire, the oldest first, where a rule says so."""
+"""Unused time credits expire, oldest first, if the rules set an expiry."""
 
 from datetime import UTC, date, datetime
 
@@ -22,7 +22,7 @@ OWN_WALLET, OTHER_WALLET, EXPIRED = (
 
 @pytest.fixture
 def yearly(service: HoursService, clock: SettableClock) -> HoursService:
-    """A bank whose minutes are worth something for twelve months; it is 10 November 2026."""
+    """Set a twelve-month expiry, and the clock to 10 November 2026."""
     open_office(service)
     service.store = Store(service.database, rules=Rules(expire_months=12))
     clock.now = datetime(2026, 11, 10, tzinfo=UTC)

@@ -1,4 +1,4 @@
-"""A wallet that one person has frozen is freed by another one, on whichever road it was frozen."""
+"""A frozen wallet can be unfrozen only by a second person."""
 
 from collections.abc import Callable
 
@@ -18,7 +18,7 @@ FIRST, SECOND = "1f" * 12, "2f" * 12
 def post_step(
     service: HoursService, api: FlaskClient, bearer: Callable[..., dict[str, str]]
 ) -> PostStep:
-    """Freeze or free her wallet, as somebody with a role somewhere; status and problem."""
+    """Return a function that freezes or unfreezes the wallet, giving status and problem type."""
     service.replicate(
         OrganisationChanged, organisation("县", f"/{COUNTY}/"), organisation("镇", PATH)
     )

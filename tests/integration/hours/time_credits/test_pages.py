@@ -1,4 +1,4 @@
-"""The time currency on pages: each gift is asked once, with who would receive it."""
+"""Pages for the wallet, donations and transfers."""
 
 from typing import Any
 
@@ -10,7 +10,7 @@ SENDER, RECIPIENT = f"volunteer:{VOLUNTEER}", f"volunteer:{OTHER}"
 
 
 def submit_gift(site: VolunteerSite, path: str, **form_values: Any) -> Any:
-    """What comes after the form of a gift was sent; her wallet holds 100 minutes."""
+    """Submit a donation or transfer form, from a wallet of 100 minutes."""
     if SENDER not in wallets(site.service):
         fill(site.service, **{f"volunteer__{VOLUNTEER}": 100})
     form = site.open().get(f"/hours/currency/{path}").forms[0]
@@ -23,7 +23,7 @@ def test_wallet_page_shows_the_balance_and_statement(site: VolunteerSite) -> Non
     fill(site.service, **{f"volunteer__{VOLUNTEER}": 100})
     page = site.open().get("/hours/currency")
     assert page.html.select_one(".big").text == "1小时40分"
-    assert len(page.html.select("ul.stack > li")) == 2, "a team and a line"
+    assert len(page.html.select("ul.stack > li")) == 2, "one team and one statement entry"
     assert "还没有明细" in site.open(OTHER).get("/hours/currency").text
 
 

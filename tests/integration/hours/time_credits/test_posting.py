@@ -1,4 +1,4 @@
-"""The one road into the currency's book, over a real MongoDB."""
+"""Posting time-credit journals is atomic, idempotent and safe under concurrency."""
 
 import contextlib
 from concurrent.futures import ThreadPoolExecutor
@@ -118,7 +118,7 @@ def test_empty_wallet_can_be_frozen(service: HoursService) -> None:
 
 
 def test_concurrent_spends_never_overdraw(service: HoursService) -> None:
-    """60 at once, each for 30 of 600 minutes: exactly 20 are written, however they meet."""
+    """Of 60 concurrent spends of 30 from 600 minutes, exactly 20 succeed."""
     post(service, earn("1", 600))
 
     def spend(number: int) -> str:
@@ -137,7 +137,7 @@ def test_concurrent_spends_never_overdraw(service: HoursService) -> None:
 def test_concurrent_duplicate_spends_and_a_freeze_keep_the_ledger_balanced(
     service: HoursService,
 ) -> None:
-    """Each is sent twice at once, while the wallet is frozen in the middle."""
+    """Each spend is sent twice, and the wallet is frozen midway."""
     post(service, earn("1", 500))
     amounts = [7, 11, 13, 40, 90]
 

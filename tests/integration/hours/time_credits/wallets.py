@@ -1,4 +1,4 @@
-"""People, a team and wallets with minutes, for the tests of the time currency."""
+"""Set up volunteers, a team and funded wallets for the time-credit tests."""
 
 from typing import Any
 
@@ -18,7 +18,7 @@ NUMBERS = {VOLUNTEER: "V000001", OTHER: "V000002", THIRD: "V000003"}
 
 
 def open_office(service: HoursService) -> None:
-    """Her and THIRD are members of TEAM, which she leads; OTHER is in no team."""
+    """Replicate TEAM, with VOLUNTEER as leader and THIRD as member; OTHER has no team."""
     service.replicate(
         OrganisationChanged, organisation("县", f"/{COUNTY}/"), organisation("湖镇", PATH)
     )
@@ -34,7 +34,7 @@ def open_office(service: HoursService) -> None:
 
 
 def fill(service: HoursService, **minutes: int) -> None:
-    """Minutes earned out of the blue; ``volunteer__<id>=60`` is the wallet "volunteer:<id>"."""
+    """Fund wallets without attendances; ``volunteer__<id>=60`` funds "volunteer:<id>"."""
     for name, amount in minutes.items():
         lines = {name.replace("__", ":"): amount, MINTED: -amount}
         post(

@@ -1,4 +1,4 @@
-"""Who certifies what another organisation recorded: transfers with consent, and successors."""
+"""Transfers and successions change which organisation certifies recorded hours."""
 
 from typing import Any
 
@@ -50,7 +50,7 @@ def test_accepted_transfer_changes_the_issuer_for_that_volunteer_only(
     )
     assert response.json["status"] == "accepted"
     assert issuer(service) == WEST
-    assert issuer(service, who=OTHER) == EAST, "only hers"
+    assert issuer(service, who=OTHER) == EAST, "other volunteers are unaffected"
     [row] = service.database["custody"].find()
     assert [event["type"] for event in row["outbox"]] == ["hours.transfer_decided"]
 

@@ -1,4 +1,4 @@
-"""Stars, transfers, successors, certificates and working days on the office's pages."""
+"""Pages for record transfers and successions."""
 
 from services.hours.transfers.cases import TRANSFERS
 from shared.cases import file
@@ -17,7 +17,7 @@ SUCCESSIONS = "/office/transfers/successions"
 
 
 def transfer(office_site: OfficeSite) -> str:
-    """Where she asks that the town certifies what the other county recorded."""
+    """File a transfer from the other county to the town; return its page's URL."""
     by = Identity(VOLUNTEER, "Vaaa")
     service = office_site.service
     row = file(TRANSFERS, {"from_id": ELSEWHERE, "to_id": TOWN}, by=by, context=service.context)

@@ -36,8 +36,9 @@ def credit_row(name: str, came: datetime, left: datetime, **more: Any) -> Credit
 
 
 def honest_month(seed: int) -> list[CreditRow]:
-    """Most scan with phones of their own, some couples share one, a few are called on the roll by
-    their leader, and some days a handful is entered afterwards."""
+    """Most volunteers scan with their own phone; some share one, are marked on a roll call or are
+    back-entered.
+    """
     rng = Random(seed)
     rows: list[CreditRow] = []
     for team in range(TEAMS):

@@ -1,4 +1,4 @@
-"""Each kind of cheating is found in a month that is honest otherwise, and nothing else is."""
+"""The detectors find each kind of fraud in an otherwise honest month, and nothing else."""
 
 from collections.abc import Callable
 from datetime import timedelta
@@ -42,7 +42,7 @@ def bulk_back_entries() -> list[CreditRow]:
 
 
 def invented_activity() -> list[CreditRow]:
-    """An activity that never was."""
+    """Back-entries for an activity to which nobody checked in."""
     never = {"activity_id": "never"}
     return [credit_row(f"i{n}", at("09:00"), at("11:00"), **BY, **never) for n in range(5)]
 

@@ -1,4 +1,4 @@
-"""Blocks prove their journals: each way to cheat is found and named."""
+"""The ledger verifier detects and names each kind of tampering."""
 
 from collections.abc import Callable, Iterable
 from datetime import UTC, datetime, timedelta
@@ -25,7 +25,7 @@ Ledger = list[tuple[str, Any]]
 
 
 def build_ledger(batches: Iterable[Iterable[str]], chain: str = CHAIN) -> Ledger:
-    """A book of these journals, a block a lot."""
+    """Build a ledger with one block for each batch of journal ids."""
     ledger: Ledger = []
     head = Head()
     for number, batch in enumerate(batches):
@@ -68,7 +68,7 @@ def forge(ledger: Ledger) -> None:
 
 
 def rewrite(ledger: Ledger) -> None:
-    """A block made anew over a changed journal: its own digest is right, the next one's is not."""
+    """Rebuild a block over a changed journal, so that only the next block's link is wrong."""
     ids, stored = ["c"], [b"another"]
     ledger[3] = ("c", stored[0])
     digests = [journal_digest(raw) for raw in stored]
@@ -94,7 +94,8 @@ def corrupt_ids(ledger: Ledger) -> None:
         (rewrite, [f"block {BLOCK[3]} does not follow {BLOCK[2]}"]),
         (change_time, [f"block {BLOCK[3]} was changed"]),
         (lambda ledger: block(ledger, 3).update(count=2), [f"block {BLOCK[3]} was changed"]),
-        (lambda ledger: block(ledger, 3).update(marks=bytes(12)), [f"block {BLOCK[3]} was changed"]),
+        (lambda ledger: block(ledger, 3).update(marks=bytes(12)),
+         [f"block {BLOCK[3]} was changed"]),
         (lambda ledger: block(ledger, 3).update(previous="x"),
          [f"block {BLOCK[3]} was changed: it cannot be read",
           "journal d is not in any block", "journal e is not in any block",

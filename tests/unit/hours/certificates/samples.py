@@ -1,4 +1,4 @@
-"""A certificate as it is kept, signed."""
+"""A sample certificate and its signed text."""
 
 from datetime import UTC, datetime
 from typing import Any

@@ -1,4 +1,4 @@
-"""Numbers, lengths and words on certificates."""
+"""Formatting and parsing of a certificate's numbers, durations, dates and labels."""
 
 from datetime import UTC, date, datetime, timedelta
 from string import Formatter

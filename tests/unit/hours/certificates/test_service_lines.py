@@ -46,7 +46,7 @@ def lines(*credits_: dict[str, Any]) -> list[dict[str, Any]]:
 
 
 def test_checked_in_and_back_entered_hours_get_separate_lines() -> None:
-    """Also where they are of one shift (practice: two kinds of hours, kept apart)."""
+    """This holds even within one shift."""
     service_lines = lines(credit("a"), credit("b", checked_in_by="back_entry"))
     assert [(line["back_entry"], line["minutes"]) for line in service_lines] == [
         (False, 60),
@@ -81,7 +81,7 @@ def test_attendances_are_counted_once_per_shift_and_day() -> None:
     assert count_attendances(lines(*both)) == 1
     assert count_attendances(lines(*both, again)) == 2
     assert count_attendances([{"minutes": 1}, {"minutes": 2}]) == 2, (
-        "as older certificates keep them"
+        "older certificates store only the minutes"
     )
 
 

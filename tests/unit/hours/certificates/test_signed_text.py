@@ -1,4 +1,4 @@
-"""The signed text: what it says, and that nothing of it can be changed."""
+"""The contents of a certificate's signed text, and the detection of changes to it."""
 
 from typing import Any
 

@@ -1,4 +1,4 @@
-"""No minute counts twice, in whatever order, how often and in what lots attendances arrive."""
+"""No minute counts twice, whatever the order, duplication and batching of attendances."""
 
 from collections.abc import Mapping, Sequence
 from datetime import date
@@ -25,7 +25,7 @@ from tests.unit.hours.strategies import APPROVED, Data, attendances, rule_books
 
 
 class Ledger:
-    """One person's journals in memory; ``approved``: what was approved of her long days."""
+    """One volunteer's journals in memory; ``approved`` holds the approved daily limits."""
 
     def __init__(self, rules: Source, approved: Mapping[date, int] | None = None) -> None:
         self.rules = rules
@@ -82,7 +82,7 @@ def test_the_outcome_depends_on_the_attendances_alone(
         size = data.draw(st.integers(1, len(arriving)))
         batch, arriving = arriving[:size], arriving[size:]
         ledger.credit(*batch)
-    latest = {data["attendance_id"]: data for data in history}  # revisions rise within ``told``
+    latest = {data["attendance_id"]: data for data in history}  # revisions are in order
     expected = counted(list(latest.values()), rules, approved)
     assert ledger.counts() == expected
     assert ledger.minutes() == {key: count.minutes for key, count in expected.items()}

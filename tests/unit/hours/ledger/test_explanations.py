@@ -1,4 +1,4 @@
-"""Why so many minutes count, as a volunteer reads it."""
+"""The explanation of each credit, as a volunteer reads it."""
 
 from typing import Any
 

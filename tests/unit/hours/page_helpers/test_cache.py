@@ -1,4 +1,4 @@
-"""What takes long is counted by one thread, and the others read what was counted last."""
+"""One thread refreshes a cached value while the others read the previous one."""
 
 from collections.abc import Iterator
 from concurrent.futures import ThreadPoolExecutor
@@ -14,7 +14,7 @@ START, TTL = datetime(2026, 11, 22, tzinfo=UTC), timedelta(seconds=10)
 
 
 class FakeClock:
-    """A clock that stands until it is moved."""
+    """A clock that moves only when the test sets it."""
 
     def __init__(self) -> None:
         self.now = START
@@ -24,7 +24,7 @@ class FakeClock:
 
 
 class BlockedComputation:
-    """A count that has begun and lasts until it is let go."""
+    """A computation that blocks until the test releases it."""
 
     def __init__(self) -> None:
         self.begun, self.release = Event(), Event()
@@ -42,7 +42,7 @@ def clock() -> FakeClock:
 
 @pytest.fixture
 def counter() -> Iterator[int]:
-    """1, 2, 3 …: what a count says that is made anew each time."""
+    """Count from 1, so that every computation has a new value."""
     return numbers(1)
 
 
@@ -53,9 +53,7 @@ def test_value_is_cached_with_its_time_until_it_expires(
     assert cache.get_or_compute("a", lambda: next(counter)) == (1, START)
     clock.now += TTL - timedelta(milliseconds=1)
     assert cache.get_or_compute("a", lambda: next(counter)) == (1, START)
-    assert cache.get_or_compute("b", lambda: next(counter)).value == 2, (
-        "another thing is counted by itself"
-    )
+    assert cache.get_or_compute("b", lambda: next(counter)).value == 2, "keys are cached separately"
     clock.now += timedelta(milliseconds=1)
     assert cache.get_or_compute("a", lambda: next(counter)) == (3, START + TTL)
 
@@ -98,5 +96,7 @@ def test_cache_size_is_bounded(clock: FakeClock, counter: Iterator[int]) -> None
     cache = TtlCache(clock, TTL)
     for key in range(201):
         cache.get_or_compute(key, lambda: next(counter))
-    assert cache.get_or_compute(0, lambda: next(counter)).value == 202, "the first were let go"
+    assert cache.get_or_compute(0, lambda: next(counter)).value == 202, (
+        "the oldest keys were evicted"
+    )
     assert cache.get_or_compute(200, lambda: next(counter)).value == 201

@@ -1,4 +1,4 @@
-"""What somebody types about rules, read as values."""
+"""Parsing the rules form."""
 
 from time import process_time
 

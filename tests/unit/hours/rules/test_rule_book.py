@@ -1,4 +1,4 @@
-"""Which rules hold for an organisation on a day."""
+"""Resolving the rules that apply to an organisation on a date."""
 
 from datetime import UTC, date, datetime, timedelta
 from typing import Any

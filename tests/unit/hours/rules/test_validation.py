@@ -1,4 +1,4 @@
-"""What an organisation may set, and what it is told otherwise."""
+"""Validation of rule values."""
 
 from typing import Any
 

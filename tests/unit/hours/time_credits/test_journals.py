@@ -1,4 +1,4 @@
-"""The rules of the time currency, without a database."""
+"""Time-credit journals and their effect on wallets, without a database."""
 
 from datetime import UTC, datetime
 from typing import Any
