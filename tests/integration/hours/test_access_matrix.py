@@ -22,6 +22,7 @@ from tests.integration.hours.access_matrix.callers import (
 )
 from tests.integration.hours.service import HoursService, organisation, person
 from tests.moving import MOVING_ROUTES
+from tests.suites import sample
 from tests.unit.hours.attendances import attendance
 
 FEATURES: tuple[ModuleType, ...] = (certificates, findings, late, ledger, rewards, rules, notice)
@@ -85,7 +86,8 @@ def journal(service: HoursService) -> str:
 
 @pytest.mark.usefixtures("fresh_rules")
 @pytest.mark.usefixtures("answers_as_documented")
-@pytest.mark.parametrize("route", ROUTES)
+@pytest.mark.sampled
+@pytest.mark.parametrize("route", sample(list(ROUTES), "access"))
 def test_route_returns_the_expected_status_to_each_caller(
     route: str,
     journal: str,

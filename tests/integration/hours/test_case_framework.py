@@ -27,7 +27,7 @@ from tests.integration.hours.access_matrix.callers import (
 from tests.integration.hours.service import HoursService, organisation, person
 from tests.unit.hours.attendances import ZONE
 
-Request = Callable[..., Any]
+CallApi = Callable[..., Any]
 THIRD = "8" * 24
 ORGANISER, COORDINATOR = ("organiser", PATH), ("coordinator", f"/{COUNTY}/")
 
@@ -103,7 +103,7 @@ def app(service: HoursService, shared_app: Any) -> Iterator[Flask]:
 
 
 @pytest.fixture
-def request(app: Flask, api: FlaskClient, bearer: Callable[..., dict[str, str]]) -> Request:
+def call_api(app: Flask, api: FlaskClient, bearer: Callable[..., dict[str, str]]) -> CallApi:
     def send(
         path: str, body: Any = None, *, by: str = VOLUNTEER, grant: Any = ORGANISER, **h: str
     ) -> Any:
@@ -116,58 +116,58 @@ def request(app: Flask, api: FlaskClient, bearer: Callable[..., dict[str, str]])
 
 @pytest.mark.usefixtures("answers_as_documented")
 def test_case_is_filed_approved_by_a_second_person_and_closed(
-    request: Request, service: HoursService
+    call_api: CallApi, service: HoursService
 ) -> None:
-    created = request("", LOAN_FIELDS)
+    created = call_api("", LOAN_FIELDS)
     assert created.status_code == 201, created.text
     assert (
         created.json.items()
         >= {**LOAN_FIELDS, "status": "open", "lent": None, "keeper_id": None}.items()
     )
     key = created.json["loan_id"]
-    own = request(f"/{key}/lend", {}, grant=COORDINATOR)
+    own = call_api(f"/{key}/lend", {}, grant=COORDINATOR)
     assert (own.status_code, own.json["type"]) == (403, "/problems/own-case")
-    assert request(f"/{key}/lend", {}, by=OTHER).json["type"] == "/problems/role-missing"
-    away = request(f"/{key}/lend", {}, by=OTHER, grant=("coordinator", f"/{ELSEWHERE}/"))
+    assert call_api(f"/{key}/lend", {}, by=OTHER).json["type"] == "/problems/role-missing"
+    away = call_api(f"/{key}/lend", {}, by=OTHER, grant=("coordinator", f"/{ELSEWHERE}/"))
     assert away.json["type"] == "/problems/out-of-scope"
-    assert request(f"/{key}/return", {}).json["type"] == "/problems/step-taken"
-    lent = request(f"/{key}/lend", {}, by=OTHER, grant=COORDINATOR)
+    assert call_api(f"/{key}/return", {}).json["type"] == "/problems/step-taken"
+    lent = call_api(f"/{key}/lend", {}, by=OTHER, grant=COORDINATOR)
     assert (lent.json["status"], lent.json["lent"]["at"]) == ("lent", lent.json["at"])
     [row] = service.database["loans"].find()
     assert row["lent_on"] == row["at"]
     assert [event["data"]["organisation"] for event in unpack_events(row["outbox"])] == ["帐篷"]
-    assert request(f"/{key}/return", {}).json["status"] == "back"
-    assert [item["loan_id"] for item in request("?status=back").json["items"]] == [key]
-    assert request("").json["items"] == []
+    assert call_api(f"/{key}/return", {}).json["status"] == "back"
+    assert [item["loan_id"] for item in call_api("?status=back").json["items"]] == [key]
+    assert call_api("").json["items"] == []
 
 
-def test_invalid_or_missing_fields_are_refused(request: Request) -> None:
+def test_invalid_or_missing_fields_are_refused(call_api: CallApi) -> None:
     for wrong in (
         {**LOAN_FIELDS, "way": "fly"},
         {**LOAN_FIELDS, "until": "soon"},
         {**LOAN_FIELDS, "pieces": 0},
         {},
     ):
-        assert request("", wrong).status_code == 422
-    assert request("", {**LOAN_FIELDS, "organisation_id": "9" * 24}).status_code == 404
-    assert request("", {**LOAN_FIELDS, "organisation_id": COUNTY}).status_code == 403
-    key = request("", LOAN_FIELDS).json["loan_id"]
-    assert request(f"/{key}/decline", {}, by=OTHER, grant=COORDINATOR).status_code == 422
-    no = request(f"/{key}/decline", {"reason": "没有了"}, by=OTHER, grant=COORDINATOR)
+        assert call_api("", wrong).status_code == 422
+    assert call_api("", {**LOAN_FIELDS, "organisation_id": "9" * 24}).status_code == 404
+    assert call_api("", {**LOAN_FIELDS, "organisation_id": COUNTY}).status_code == 403
+    key = call_api("", LOAN_FIELDS).json["loan_id"]
+    assert call_api(f"/{key}/decline", {}, by=OTHER, grant=COORDINATOR).status_code == 422
+    no = call_api(f"/{key}/decline", {"reason": "没有了"}, by=OTHER, grant=COORDINATOR)
     assert no.json["declined"]["reason"] == "没有了"
-    assert request(f"/{'9' * 24}/lend", {}, by=OTHER, grant=COORDINATOR).status_code == 404
+    assert call_api(f"/{'9' * 24}/lend", {}, by=OTHER, grant=COORDINATOR).status_code == 404
 
 
-def test_retry_returns_the_first_response(request: Request, service: HoursService) -> None:
+def test_retry_returns_the_first_response(call_api: CallApi, service: HoursService) -> None:
     """This holds even if the process died before storing the response."""
     headers = {"Idempotency-Key": "once"}
-    first = request("", LOAN_FIELDS, **headers).json
+    first = call_api("", LOAN_FIELDS, **headers).json
     step = f"/{first['loan_id']}/lend"
-    lent = request(step, {}, by=OTHER, grant=COORDINATOR, **headers).json
+    lent = call_api(step, {}, by=OTHER, grant=COORDINATOR, **headers).json
     service.database["idempotency"].delete_many({})
     service.clock.advance(minutes=1)
-    assert request("", LOAN_FIELDS, **headers).json["loan_id"] == first["loan_id"]
-    assert request(step, {}, by=OTHER, grant=COORDINATOR, **headers).json == lent
+    assert call_api("", LOAN_FIELDS, **headers).json["loan_id"] == first["loan_id"]
+    assert call_api(step, {}, by=OTHER, grant=COORDINATOR, **headers).json == lent
     [row] = service.database["loans"].find()
     assert len(row["outbox"]) == 1
 

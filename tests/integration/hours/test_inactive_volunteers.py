@@ -10,6 +10,7 @@ from shared.contracts.volunteers import OrganisationChanged, VolunteerRegistered
 from tests.integration.hours.access_matrix.callers import COUNTY, OTHER, PATH, TOWN, VOLUNTEER
 from tests.integration.hours.service import HoursService, organisation, person
 from tests.integration.hours.test_access_matrix import FEATURES, ROUTES
+from tests.suites import sample
 from tests.unit.hours.attendances import attendance
 
 GIVING = (
@@ -27,7 +28,8 @@ OFFICE = ("handing over", "deciding a transfer")
 
 @pytest.mark.usefixtures("fresh_rules")
 @pytest.mark.parametrize("status", ["suspended", "left"])
-@pytest.mark.parametrize("route", GIVING + OFFICE)
+@pytest.mark.sampled
+@pytest.mark.parametrize("route", sample(GIVING + OFFICE, "inactive"))
 def test_inactive_volunteers_hours_cannot_be_spent_moved_or_certified(
     route: str,
     status: str,

@@ -14,8 +14,9 @@ from shared.contracts.volunteers import OrganisationChanged, VolunteerRegistered
 from tests.integration.hours.access_matrix.callers import CALLERS, COUNTY, PATH, TOWN, VOLUNTEER
 from tests.integration.hours.service import HoursService, organisation, person
 from tests.integration.hours.test_access_matrix import FEATURES, ROUTES
-from tests.suites import sample
 from tests.unit.hours.attendances import attendance
+
+pytestmark = pytest.mark.system
 
 INVALID_VALUES: tuple[Any, ...] = (
     -1, 0, 2.5, True, None, 10**20, 1e308, "-1", "2.5", "", "\x00", "$where", "長" * 20_000,
@@ -43,20 +44,18 @@ def caller(expected: list[int]) -> str:
     return next(served)
 
 
-def invalid_bodies(
-    route: str, body: Mapping[str, Any]
-) -> Iterator[tuple[str, Any, dict[str, Any]]]:
+def invalid_bodies(body: Mapping[str, Any]) -> Iterator[tuple[str, Any, dict[str, Any]]]:
     for name in body:
-        for wrong in sample(INVALID_VALUES, f"{route} {name}"):
+        for wrong in INVALID_VALUES:
             yield name, wrong, {**body, name: wrong}
 
 
-def invalid_urls(route: str, path: str) -> Iterator[str]:
+def invalid_urls(path: str) -> Iterator[str]:
     """Yield the path with each query value replaced by invalid ones."""
     base, _, query = path.partition("?")
     pairs = parse_qsl(query)
     for index, (name, _) in enumerate(pairs):
-        for wrong in sample(INVALID_VALUES, f"{route} {name}"):
+        for wrong in INVALID_VALUES:
             changed = [*pairs[:index], (name, wrong), *pairs[index + 1 :]]
             yield f"{base}?{urlencode(changed)}"[:8000]
 
@@ -83,7 +82,6 @@ def prepared(route: str, town: HoursService) -> tuple[str, dict[str, Any] | None
     return ROUTES[route].filled(prepare(town) if prepare else own)
 
 
-@pytest.mark.sampled
 @pytest.mark.usefixtures("fresh_rules")
 @pytest.mark.parametrize("route", [name for name, definition in ROUTES.items() if definition.body])
 def test_invalid_field_causes_no_server_error_or_partial_write(
@@ -111,9 +109,7 @@ def test_invalid_field_causes_no_server_error_or_partial_write(
         return True
 
     rejected = [
-        (name, payload)
-        for name, _, payload in invalid_bodies(route, body or {})
-        if refused(name, payload)
+        (name, payload) for name, _, payload in invalid_bodies(body or {}) if refused(name, payload)
     ]
     before = collection_digests(town)
     again = [refused(name, payload) for name, payload in rejected]
@@ -121,7 +117,6 @@ def test_invalid_field_causes_no_server_error_or_partial_write(
     assert collection_digests(town) == before
 
 
-@pytest.mark.sampled
 @pytest.mark.usefixtures("fresh_rules")
 @pytest.mark.parametrize(
     "route", [name for name, definition in ROUTES.items() if "?" in definition.path]
@@ -131,7 +126,7 @@ def test_invalid_query_causes_no_server_error(
 ) -> None:
     who = CALLERS[caller(ROUTES[route].expected)]
     path, _ = prepared(route, town)
-    for url in invalid_urls(route, path):
+    for url in invalid_urls(path):
         headers = bearer(*who) if who else {}
         response = api.open(url, method=ROUTES[route].method, headers=headers)
         assert response.status_code < 500, (url[:300], response.get_data(as_text=True))

@@ -5,6 +5,7 @@ import pytest
 from tests.integration.hours.access_matrix.callers import VOLUNTEER
 from tests.integration.hours.office_api import APPROVER, FILER
 from tests.integration.hours.office_site import COORDINATORS, ORGANISERS, OfficeSite
+from tests.suites import sample
 
 FOR_ORGANISERS = (
     "/office", "/office/hours", "/office/back-entries", "/office/back-entries/new",
@@ -21,7 +22,8 @@ FOR_COORDINATORS = (
 )  # fmt: skip
 
 
-@pytest.mark.parametrize("path", [*FOR_ORGANISERS, *FOR_COORDINATORS])
+@pytest.mark.sampled
+@pytest.mark.parametrize("path", sample([*FOR_ORGANISERS, *FOR_COORDINATORS], "office pages"))
 def test_a_page_opens_for_its_role_in_both_languages(office_site: OfficeSite, path: str) -> None:
     for language, sign in (("zh", "办公"), ("en", "Office")):
         page = office_site.open(APPROVER, COORDINATORS, language).get(path)

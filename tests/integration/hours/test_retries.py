@@ -20,6 +20,7 @@ from tests.integration.hours.retry_cases import time_credits as ledger
 from tests.integration.hours.retry_cases.calls import COORDINATOR, Call, Commands, Make
 from tests.integration.hours.service import HoursService, organisation
 from tests.integration.shared.repeating import commands_of, two_tries
+from tests.suites import sample
 from tests.unit.hours.attendances import ORGANISATION, attendance
 
 FEATURES: tuple[ModuleType, ...] = (findings, late, ledger, rewards, rules, notice)
@@ -53,9 +54,10 @@ COMMANDS: Commands = {
 }
 for feature in FEATURES:
     COMMANDS |= feature.COMMANDS
-CASES = [(line, make) for line, (_, makes) in COMMANDS.items() for make in makes]
+CASES = sample([(line, make) for line, (_, makes) in COMMANDS.items() for make in makes], "retries")
 
 
+@pytest.mark.sampled
 @pytest.mark.usefixtures("fresh_rules")
 @pytest.mark.parametrize(("line", "make"), CASES, ids=[make.__name__ for _, make in CASES])
 def test_retry_returns_the_first_response(

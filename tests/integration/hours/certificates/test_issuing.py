@@ -255,6 +255,7 @@ def test_period_without_hours_is_refused(client: CertificateClient) -> None:
     assert client.request_issue(**{"from": "0002-01-01", "to": "0005-01-01"}).status_code == 409
 
 
+@pytest.mark.system
 def test_issuing_is_rate_limited(client: CertificateClient) -> None:
     client.serve()
     statuses = [client.request_issue().status_code for _ in range(61)]

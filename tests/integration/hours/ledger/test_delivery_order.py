@@ -139,6 +139,7 @@ def test_redelivery_does_not_undo_reversals(
     assert stored_totals(service) == Totals(expected, volunteers=sum(expected.values()), ledger=0)
 
 
+@pytest.mark.system
 def test_parallel_consumers_agree(service: HoursService) -> None:
     """Each batch goes to two consumers at once, and all batches share four volunteers."""
     rng = random.Random(5)

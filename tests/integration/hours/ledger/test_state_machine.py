@@ -27,7 +27,6 @@ from shared.storage.mongo import Db
 from tests.integration.hours.ledger.scenario import Scenario
 from tests.integration.hours.service import HoursService
 from tests.integration.hours.time_credits.wallets import post, wallets
-from tests.suites import examples
 
 CHECKS = (
     ledger.check_no_double_counting,
@@ -159,12 +158,12 @@ def machine(service: HoursService, make_database: Callable[[str], Db]) -> type[L
     return type("Machine", (LedgerMachine,), {"begin": begin})
 
 
-@pytest.mark.sampled
+@pytest.mark.system
 def test_both_ledgers_stay_consistent_under_random_operations(machine: type[LedgerMachine]) -> None:
     run_state_machine_as_test(
         machine,
         settings=settings(
-            **examples(20),
+            max_examples=20,
             stateful_step_count=25,
             deadline=None,
             suppress_health_check=list(HealthCheck),

@@ -30,7 +30,6 @@ from tests.integration.hours.rewards.shop import OFFER, OFFICER, open_office
 from tests.integration.hours.service import HoursService
 from tests.integration.hours.time_credits.wallets import NUMBERS, THIRD, wallets
 from tests.shared_apps import emptied
-from tests.suites import examples
 
 PEOPLE = (VOLUNTEER, OTHER, THIRD)
 BALANCE, PRICE, STOCK = 200, 60, 4
@@ -161,7 +160,7 @@ class Shopping(RuleBasedStateMachine):
             return None
 
 
-@pytest.mark.sampled
+@pytest.mark.system
 def test_stock_and_wallets_match_the_model_under_random_operations(service: HoursService) -> None:
     def begin(_: Shopping) -> HoursService:
         emptied(service.database)
@@ -171,7 +170,7 @@ def test_stock_and_wallets_match_the_model_under_random_operations(service: Hour
     run_state_machine_as_test(
         machine,
         settings=settings(
-            **examples(20),
+            max_examples=20,
             stateful_step_count=25,
             deadline=None,
             suppress_health_check=list(HealthCheck),

@@ -185,7 +185,7 @@ def test_lower_daily_limit_moves_minutes_to_another_organisation(client: Simulat
     )
     client.finish(trial["trial_id"])
     claims = unreversed_claims(client.service.journals())
-    assert {item.record["organisation_id"]: item.simulate.minutes for item in claims} == {
+    assert {item.record["organisation_id"]: item.count.minutes for item in claims} == {
         TOWN: 120,
         COUNTY: 360,
     }

@@ -34,7 +34,6 @@ from tests.integration.hours.rules.test_delivery_order import (
     stored_counts,
 )
 from tests.integration.hours.service import HoursService, organisation
-from tests.suites import examples
 from tests.unit.hours.attendances import ZONE, at, attendance
 from tests.unit.hours.strategies import APPROVED, KEYS, Data, attendances, rule_books
 
@@ -109,9 +108,9 @@ def prepare(service: HoursService, rules: RuleBook, approved: dict[date, int]) -
     return service_with_rules
 
 
-@pytest.mark.sampled
+@pytest.mark.system
 @settings(
-    **examples(25), deadline=None, suppress_health_check=[HealthCheck.function_scoped_fixture]
+    max_examples=25, deadline=None, suppress_health_check=[HealthCheck.function_scoped_fixture]
 )
 @given(
     attendances(8),
@@ -158,6 +157,7 @@ def test_applied_simulation_equals_counting_under_the_new_rules(
     )
 
 
+@pytest.mark.system
 def test_concurrent_recounting_and_crediting_give_the_expected_minutes(
     service: HoursService,
 ) -> None:

@@ -2,6 +2,8 @@
 
 from typing import Any
 
+import pytest
+
 from tests.integration.hours.access_matrix.callers import OTHER, TOWN, VOLUNTEER
 from tests.integration.hours.time_credits.wallets import NUMBERS, TEAM, THIRD, fill, wallets
 from tests.integration.hours.volunteer_site import VolunteerSite
@@ -63,6 +65,7 @@ def test_amount_can_be_entered_in_hours(site: VolunteerSite) -> None:
     assert page.html.select_one("#f-minutes")["type"] == "text"
 
 
+@pytest.mark.system
 def test_guessing_volunteer_numbers_is_rate_limited(site: VolunteerSite) -> None:
     statuses = [
         submit_gift(site, "transfer", number=f"V9{number:05d}", minutes=1).status_int
