@@ -168,7 +168,7 @@ def _filled(rule: str, office: SampleOffice) -> str:
         if name == "token":
             return str(office.code(office.known["shift_id"])["url"]).rpartition("/")[2]
         if name not in office.known:
-            raise LookupError(f"{rule}: the scene has no {name}; see tests/browser/page_urls.py")
+            raise LookupError(f"{rule}: the sample office has no {name}; see tests/browser/page_urls.py")
         return office.known[name]
 
     return _PART.sub(fill, rule) + _QUERIES.get(rule, "").format(**office.known)
