@@ -7,15 +7,15 @@ from shared.pages.navigation import MENU
 from tests.browser.browser_sessions import Browsers
 
 GROUP = "/office/records"
-"""Honours, trainings and evaluations: each of the three is called as it is."""
+"""Honours, trainings and evaluations: each of the three pages has its own heading."""
 
 
 @pytest.mark.parametrize("language", ["zh", "en"])
 def test_each_page_heading_matches_its_menu_label(browsers: Browsers, language: str) -> None:
     with browsers.opened("administrator", language=language) as page:
-        for profile in (link for part in MENU for link in part.pages if not link.desk_only):
-            page.goto(profile.href)
-            expect(page.locator(".ways [aria-current]")).to_have_text(getattr(profile, language))
-            if profile.href != GROUP:
+        for link in (item for part in MENU for item in part.pages if not item.desk_only):
+            page.goto(link.href)
+            expect(page.locator(".ways [aria-current]")).to_have_text(getattr(link, language))
+            if link.href != GROUP:
                 title = page.locator("h1").inner_text().casefold()
-                assert getattr(profile, language).casefold() in title, profile.href
+                assert getattr(link, language).casefold() in title, link.href

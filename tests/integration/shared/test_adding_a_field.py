@@ -36,7 +36,7 @@ VOLUNTEER_EDITS: Edits = {
         '    dialect: str = ""',
     ),
 }
-FIELD_TESTS = ("activities", "volunteers")
+SERVICES = ("activities", "volunteers")
 
 
 def test_a_new_text_field_needs_only_two_lines(tmp_path: Path, mongo_uri: str) -> None:
@@ -48,9 +48,9 @@ def test_a_new_text_field_needs_only_two_lines(tmp_path: Path, mongo_uri: str) -
         text = path.read_text(encoding="utf-8")
         assert text.count(f"\n{before}") == 1
         path.write_text(text.replace(f"\n{before}", f"\n{line}\n{before}"), encoding="utf-8")
-    walks = [f"tests/integration/{service}/walk_of_a_field.py" for service in FIELD_TESTS]
+    checks = [f"tests/integration/{service}/walk_of_a_field.py" for service in SERVICES]
     done = subprocess.run(
-        [sys.executable, "-m", "pytest", "-q", "-p", "no:cacheprovider", *walks],
+        [sys.executable, "-m", "pytest", "-q", "-p", "no:cacheprovider", *checks],
         cwd=tmp_path,
         env={**os.environ, "KINDHOURS_TEST_MONGO_URI": mongo_uri, "SUITE": ""},
         capture_output=True,

@@ -67,10 +67,12 @@ def save_snapshot(database: Db, **more: Any) -> None:
     bus_store.save_snapshot(database, snapshot, system_clock())
 
 
-@pytest.mark.parametrize("told", [activities, hours, notifications], ids=lambda one: one.__name__)
-def test_every_handler_has_a_label(told: Any) -> None:
-    service = told.__name__.split(".")[1]
-    assert set(told._HANDLER_LABELS) == set(handlers_of(service))
+@pytest.mark.parametrize(
+    "contracts", [activities, hours, notifications], ids=lambda module: module.__name__
+)
+def test_every_handler_has_a_label(contracts: Any) -> None:
+    service = contracts.__name__.split(".")[1]
+    assert set(contracts._HANDLER_LABELS) == set(handlers_of(service))
 
 
 def test_each_bus_state_has_its_message(coordinator: Any, database: Db) -> None:
