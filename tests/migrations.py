@@ -52,7 +52,7 @@ def carried(database: Db, step: Migration, before: Data) -> dict[str, list[Docum
         step.work(database, _ignore_progress)
         after = _all(database)
         step.work(database, _ignore_progress)
-        assert _all(database) == after, "a second time it changes what it has made"
+        assert _all(database) == after, "a rerun changes migrated data"
         for writes in range(1_000):
             _fill(database, before)
             try:

@@ -142,7 +142,7 @@ def rules(office: SampleOffice, service: str) -> list[dict[str, str]]:
     stack = office.live_system.stack
     output = stack.run_module(service, "tests.browser.routes", SERVICE=service)
     routes: list[dict[str, str]] = json.loads(output)
-    return sorted(routes, key=lambda one: one["rule"])
+    return sorted(routes, key=lambda route: route["rule"])
 
 
 def pages_of(office: SampleOffice, service: str) -> Iterator[PageUrl]:
@@ -168,7 +168,9 @@ def _filled(rule: str, office: SampleOffice) -> str:
         if name == "token":
             return str(office.code(office.known["shift_id"])["url"]).rpartition("/")[2]
         if name not in office.known:
-            raise LookupError(f"{rule}: the sample office has no {name}; see tests/browser/page_urls.py")
+            raise LookupError(
+                f"{rule}: the sample office has no {name}; see tests/browser/page_urls.py"
+            )
         return office.known[name]
 
     return _PART.sub(fill, rule) + _QUERIES.get(rule, "").format(**office.known)

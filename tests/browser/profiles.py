@@ -47,4 +47,6 @@ def select_profiles(test_name: str, *, every: bool, needs_script: bool) -> list[
 def profiles_using(fixture: str, request: pytest.FixtureRequest) -> list[BrowserProfile]:
     """Return the profiles of all selected tests that use a fixture, to prepare them together."""
     items = [item for item in request.session.items if isinstance(item, pytest.Function)]
-    return sorted({one.callspec.params["profile"] for one in items if fixture in one.fixturenames})
+    return sorted(
+        {test.callspec.params["profile"] for test in items if fixture in test.fixturenames}
+    )

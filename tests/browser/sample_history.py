@@ -109,10 +109,10 @@ def _requests(office: SampleOffice, over: Plain) -> None:
     wait_for(lambda: in_notice(office, doubted), "the public notice")
     body = {"journal_id": doubted, "reason": "当天没有看到她，请核实"}
     office.known["objection_id"] = office.post("objections", body, late)["objection_id"]
-    hers = office.get("hours/me/statement", volunteer)["items"][0]
+    credited = office.get("hours/me/statement", volunteer)["items"][0]
     body = {
         "journal_id": line,
-        "check_in_at": hers["check_in_at"],
+        "check_in_at": credited["check_in_at"],
         "check_out_at": (office.clock.now() - 8 * HOUR).isoformat(),
         "text": "我比签退的时间晚走二十分钟，请更正。",
     }

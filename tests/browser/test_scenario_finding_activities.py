@@ -34,19 +34,19 @@ def programme(office: SampleOffice) -> Programme:
     hour, start = timedelta(hours=1), office.clock.now() + timedelta(hours=2)
     near = office.publish(NEAR, begins=2 * hour, lasts=hour, kind=_KIND)
     later = office.publish(LATER, begins=2 * hour + _LATER, lasts=hour)
-    one = {"start": start.isoformat(), "end": (start + hour).isoformat()}
-    shifts = [one | {"roles": [{"name": "队员", "places": 1}]}]
+    item = {"start": start.isoformat(), "end": (start + hour).isoformat()}
+    shifts = [item | {"roles": [{"name": "队员", "places": 1}]}]
     full = office.publish(FULL, begins=2 * hour, lasts=hour, shifts=shifts)
     office.sign_up(full, office.newcomer())
     body = {
         "title": FAR, "kind": "助老", "description": "县里统一组织。", "risks": "无特殊风险",
         "address": "县城广场", "organisation_id": office.coordinator.organisation_id,
-        "shifts": [one | {"roles": [{"name": "队员", "places": 9}]}],
+        "shifts": [item | {"roles": [{"name": "队员", "places": 9}]}],
     }  # fmt: skip
     far = office.post("activities", body, office.coordinator)["activity_id"]
     office.post(f"activities/{far}/publish", None, office.coordinator)
     activities = {NEAR: near, LATER: later, FULL: full}
-    ids = {title: str(one["activity_id"]) for title, one in activities.items()}
+    ids = {title: str(item["activity_id"]) for title, item in activities.items()}
     return Programme(start, ids | {FAR: str(far)})
 
 
@@ -93,8 +93,8 @@ def test_the_volunteer_finds_activities_from_the_front_page(
         assert page_checks.layout(page) == []
 
 
-def same_week(one: datetime, other: datetime) -> bool:
-    return one.astimezone(ZONE).isocalendar()[:2] == other.astimezone(ZONE).isocalendar()[:2]
+def same_week(moment: datetime, other: datetime) -> bool:
+    return moment.astimezone(ZONE).isocalendar()[:2] == other.astimezone(ZONE).isocalendar()[:2]
 
 
 def search_within_filter(page: Page, programme: Programme) -> set[str]:

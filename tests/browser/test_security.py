@@ -54,7 +54,7 @@ def test_a_cross_site_form_changes_nothing(browsers: Browsers, office: SampleOff
         page.goto("/")
         ask = page.context.request
         host = urlsplit(office.url).netloc
-        cookie = next(one["value"] for one in page.context.cookies() if one["name"] == "csrf")
+        cookie = next(item["value"] for item in page.context.cookies() if item["name"] == "csrf")
         forged: list[tuple[dict[str, Any], str]] = [
             ({}, f"http://{host}"),
             ({"csrf": "made up"}, f"http://{host}"),

@@ -21,11 +21,11 @@ def resolve(document: Plain, node: Any) -> Plain:
     if not node:
         return {}
     if node.get("anyOf", [None])[-1] == {"type": "null"}:
-        one = resolve(document, node["anyOf"][0])
-        return {**one, "type": [*_types(one), "null"]}
+        member = resolve(document, node["anyOf"][0])
+        return {**member, "type": [*_types(member), "null"]}
     if "allOf" in node:
-        parts = [resolve(document, one) for one in node["allOf"]]
-        fields = {k: v for one in parts for k, v in one.get("properties", {}).items()}
+        parts = [resolve(document, member) for member in node["allOf"]]
+        fields = {k: v for member in parts for k, v in member.get("properties", {}).items()}
         return {"properties": fields, "required": [n for p in parts for n in p.get("required", ())]}
     return dict(node)
 

@@ -18,9 +18,9 @@ AT = datetime(2026, 11, 21, 3, tzinfo=UTC)
 def save_snapshot(client: Client, service: str, seconds_ago: int = 5, **overrides: Any) -> None:
     """Store a worker's bus snapshot. Its queues are empty unless ``queues`` is given."""
     empty = {"waiting": 0, "dead": 0}
-    queues = {one: empty for one in SUBSCRIPTIONS if one.startswith(f"{service}.")} | overrides.get(
-        "queues", {}
-    )
+    queues = {
+        name: empty for name in SUBSCRIPTIONS if name.startswith(f"{service}.")
+    } | overrides.get("queues", {})
     rows = [{"handler": handler, **counts} for handler, counts in queues.items()]
     snapshot = {"trouble": overrides.get("trouble"), "queues": rows}
     bus_store.save_snapshot(

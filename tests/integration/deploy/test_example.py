@@ -224,14 +224,14 @@ def test_declining_the_example_after_an_interrupted_start_gives_an_empty_install
 
 
 def test_real_volunteers_are_counted_and_example_volunteers_are_not(mongo_uri: str) -> None:
-    names = {one: f"left_{one}" for one in SERVICES}
+    names = {key: f"left_{key}" for key in SERVICES}
     databases = open_databases(mongo_uri, names)
     rows = [("made up", [1], None), ("left", [1], None), ("is here", [], {}), ("signed", [], None)]
     databases.activities["sign_ups"].insert_many(
         [{"volunteer_id": who, "intervals": had, "open": now} for who, had, now in rows]
     )
     databases.hours["journals"].insert_many(
-        [{"volunteer_id": one, "kind": "credit"} for one in ("left", "imported")]
+        [{"volunteer_id": key, "kind": "credit"} for key in ("left", "imported")]
     )
     try:
         assert people_with_hours(databases, {"people": ["made up"]}) == 3

@@ -161,4 +161,4 @@ def test_a_certificate_mismatch_is_refused_with_the_reason(
     assert refused.returncode == 1
     assert refused.stderr.startswith("Error: a server is not responding: ")
     reasons = (reason,) if isinstance(reason, str) else reason
-    assert any(one in refused.stderr for one in reasons), refused.stderr
+    assert any(phrase in refused.stderr for phrase in reasons), refused.stderr

@@ -37,8 +37,12 @@ def open_commands(app: Flask, bearer: str) -> set[str]:
 
 
 def _methods(app: Flask, rule: Rule) -> set[str]:
-    there = (rule.methods or set()) & _COMMANDS
-    return {one for one in there if policy_of(app, rule.endpoint, one) not in (None, "public")}
+    methods = (rule.methods or set()) & _COMMANDS
+    return {
+        method
+        for method in methods
+        if policy_of(app, rule.endpoint, method) not in (None, "public")
+    }
 
 
 def _is_admitted(app: Flask, method: str, rule: Rule, bearer: str) -> bool:

@@ -52,9 +52,9 @@ def test_a_changed_byte_is_detected(place: int, change: int) -> None:
 def test_reordered_blocks_are_detected() -> None:
     same = encrypt([b"one", b"two", b"end"])
     start, size = BEGINNING + 24, 4 + 3 + 17
-    one, two = same[start : start + size], same[start + size : start + 2 * size]
+    first, second = same[start : start + size], same[start + size : start + 2 * size]
     with pytest.raises(Unreadable, match="block 1 failed its integrity check"):
-        read(same[:start] + two + one + same[start + 2 * size :])
+        read(same[:start] + second + first + same[start + 2 * size :])
     with pytest.raises(Unreadable, match="block 1"):
         read(same[:start] + same[start + size :])
 

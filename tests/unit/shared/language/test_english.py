@@ -35,7 +35,7 @@ def test_words_agree_with_the_number(number: float, said: str) -> None:
         yearly.plan_item_sentence("key", "Talks", ("leaflet",)),
         *yearly.AFTER_THE_PLAN,
     ],
-    ids=lambda one: str(one.name),
+    ids=lambda sentence: str(sentence.name),
 )
 def test_no_report_sentence_uses_a_plural_for_one(sentence: Sentence) -> None:
     numbers = {clause.name: Number(1, clause.unit) for clause in sentence.clauses}
@@ -43,5 +43,5 @@ def test_no_report_sentence_uses_a_plural_for_one(sentence: Sentence) -> None:
     assert "[" not in text
     words = text.replace(",", " ").replace(".", " ").split()
     words = [word for word in words if not word.endswith("'s")]  # "1 children's home" counts homes
-    after = [word for one, word in pairwise(words) if one == "1"]
+    after = [word for previous, word in pairwise(words) if previous == "1"]
     assert not [word for word in after if word.endswith("s") or word in ("people", "women")], text
