@@ -126,6 +126,7 @@ def test_each_table_is_imported_once_and_reaches_the_registers(seeded):
     ("language", "options"),
     [("zh", {}), ("en", {"identity_numbers": "true", "reason": "迁往市级平台"})],
 )
+@pytest.mark.system
 def test_an_export_gives_an_empty_installation_the_same_balances(seeded, bearer, language, options):
     for kind, table in (TABLES | {"hours": HOURS}).items():
         seeded.load(kind, table)

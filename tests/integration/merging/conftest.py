@@ -133,7 +133,7 @@ class System:
                 patch.setattr(bus, check, lambda *_: [])
             return [finding.what for finding in verify(self.db, "").findings]
 
-    def at(self, **delta):
+    def from_now(self, **delta):
         return self.clock.now + timedelta(**delta)
 
     def register(self, count):
@@ -160,7 +160,10 @@ class System:
         self.clock.advance(days=1)
         shift_id, rows = self.shift(length, **fields), []
         for person, start, end in spans:
-            times = {"came_at": self.at(hours=1 + start), "left_at": self.at(hours=1 + end)}
+            times = {
+                "came_at": self.from_now(hours=1 + start),
+                "left_at": self.from_now(hours=1 + end),
+            }
             rows.append({name: time.isoformat() for name, time in times.items()})
             rows[-1]["volunteer_id" if person.isascii() else "written"] = person
         self.call("activities", f"GET /shifts/{shift_id}/sheet", "organiser")
@@ -193,7 +196,10 @@ class System:
         return self.db.activities["sign_ups"].find_one({"_id": id_from(shift_id, person)})
 
     def certify(self, person):
-        period = {"from": str(self.at(days=-60).date()), "to": str(self.contexts["hours"].today)}
+        period = {
+            "from": str(self.from_now(days=-60).date()),
+            "to": str(self.contexts["hours"].today),
+        }
         return self.call("hours", "POST /certificates", person, **period)["items"][0]
 
     def states(self, *certificates):

@@ -122,6 +122,7 @@ def test_late_attendance_and_corrections_reach_the_survivor(system):
 
 
 @pytest.mark.parametrize("seed", [1])
+@pytest.mark.system
 def test_chains_converge_in_any_order_and_on_replay(system, seed):
     people = first, second, third = system.register(3)
     shift = system.serve((first, 0, 2), (second, 1, 3), (third, 2, 3))
@@ -132,7 +133,7 @@ def test_chains_converge_in_any_order_and_on_replay(system, seed):
     system.merge(second, third)
     system.deliver(seed)
     assert system.minutes(*people) == [0, 0, 180]
-    correct(system, attendance, check_out_at=system.at(seconds=-8).isoformat())
+    correct(system, attendance, check_out_at=system.from_now(seconds=-8).isoformat())
     system.undo(second)
     system.enqueue(system.history)
     system.deliver(seed)
@@ -227,7 +228,9 @@ def test_answers_messages_and_saved_searches_return_after_an_undo(system):
     assert system.sign_up(shift, old)["emergency_contact"] == contact
     system.merge(old, new)
     system.deliver()
-    system.contexts["activities"].store.merged_sign_ups.delete_emergency_contacts(system.at(days=1))
+    system.contexts["activities"].store.merged_sign_ups.delete_emergency_contacts(
+        system.from_now(days=1)
+    )
     assert "emergency_contact" not in system.sign_up(shift, new)["displaced"][old]
 
 
@@ -252,8 +255,8 @@ def test_approved_extra_hours_and_a_pending_back_entry_follow(system):
     day = system.db.hours["approvals"].find_one({"volunteer_id": old})["date"]
     system.call("hours", f"POST /approvals/{old}/{day}", decision="approve", reason="防汛值守")
     times = {
-        "check_in_at": system.at(hours=-2).isoformat(),
-        "check_out_at": system.at(hours=-1).isoformat(),
+        "check_in_at": system.from_now(hours=-2).isoformat(),
+        "check_out_at": system.from_now(hours=-1).isoformat(),
     }
     entry = system.call(
         "hours",
@@ -325,15 +328,19 @@ def test_a_family_and_a_roster_saved_offline_follow_the_guardian(system):
     organiser = Identity(
         system.volunteers.person("organiser")["_id"], "", (Grant("organiser", "/"),), "zh"
     )
-    roster, saved_at = prepare_roster(shift, organiser, context=context), system.at()
+    roster, saved_at = prepare_roster(shift, organiser, context=context), system.from_now()
     key = system.sign_up(shift, old)["_id"]
-    taps = [Tap("1", "in", system.at(hours=1), key), Tap("2", "out", system.at(hours=2), key)]
+    taps = [
+        Tap("1", "in", system.from_now(hours=1), key),
+        Tap("2", "out", system.from_now(hours=2), key),
+    ]
     system.merge(old, new)
     system.deliver()
     assert [system.sign_up(shift, key)["guardian_id"] for key in (new, child)] == [new, new]
     system.clock.advance(hours=3)
     sync_taps(
-        Batch(shift, roster["prepared"], saved_at, system.at(), taps, organiser), context=context
+        Batch(shift, roster["prepared"], saved_at, system.from_now(), taps, organiser),
+        context=context,
     )
     system.deliver()
     assert system.minutes(old, new) == [0, 60]
@@ -376,6 +383,7 @@ def test_spending_freezes_reversals_and_objections_outlast_a_merge(system):
     assert system.wallets(old, new) == [70, -70]
 
 
+@pytest.mark.system
 def test_imported_hours_follow_and_a_row_imported_for_both_counts_once(system):
     old, new = system.register(2)
     first, second = (system.volunteers.store.people.get(key)["number"] for key in (old, new))

@@ -97,6 +97,7 @@ def test_a_desk_member_keeps_both_sms_of_the_day(watch):
     assert watch.count_sent() == (1, 0, 1)
 
 
+@pytest.mark.system
 def test_the_last_known_contacts_are_used_while_the_database_is_down(watch, monkeypatch):
     watch.run(1)
     working = watch.databases
