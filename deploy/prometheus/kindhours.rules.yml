@@ -38,3 +38,23 @@ groups:
         annotations:
           summary: kindhours watch is not running, or is not being scraped.
           runbook: docs/operate/health.md
+      # These name the handler, and work without kindhours watch. Released alert routes use them.
+      - alert: KindhoursConsumerStopped
+        expr: max by (handler) (kindhours_consumer_stopped) == 1
+        for: 1m
+        labels: {severity: page}
+        annotations:
+          summary: "{{ $labels.handler }} has stopped consuming: too many events were unreadable."
+          runbook: docs/operate/daily.md#dead-letters
+      - alert: KindhoursBatchHeld
+        expr: max by (handler) (kindhours_batch_holds) >= 9
+        for: 2m
+        labels: {severity: page}
+        annotations:
+          summary: "{{ $labels.handler }} is blocked: its database is rejecting writes."
+      - alert: KindhoursDeadLetters
+        expr: sum by (handler) (increase(kindhours_events_settled_total{outcome="poison"}[15m])) > 0
+        labels: {severity: ticket}
+        annotations:
+          summary: "{{ $labels.handler }} has new dead letters."
+          runbook: docs/operate/daily.md#dead-letters

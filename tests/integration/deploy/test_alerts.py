@@ -12,10 +12,16 @@ import yaml
 from deploy.local.service_environment import ROOT
 
 RULES = ROOT / "deploy/prometheus/kindhours.rules.yml"
+HANDLER = 'handler="hours.credit_attendance"'
 FAULTS = {
     "KindhoursUnhealthy": {'kindhours_health_fault{check="disk"}': "1x30"},
     "KindhoursWarning": {'kindhours_health_warning{check="disk"}': "1x30"},
     "KindhoursNotWatched": {"up": "1x30"},
+    "KindhoursConsumerStopped": {f"kindhours_consumer_stopped{{{HANDLER}}}": "1x30"},
+    "KindhoursBatchHeld": {f"kindhours_batch_holds{{{HANDLER}}}": "9x30"},
+    "KindhoursDeadLetters": {
+        f'kindhours_events_settled_total{{{HANDLER},outcome="poison"}}': "0+1x30"
+    },
     "KindhoursErrors": {
         'kindhours_request_seconds_count{status="200"}': "0+95x30",
         'kindhours_request_seconds_count{status="500"}': "0+5x30",
@@ -66,9 +72,11 @@ def test_each_rule_fires_on_its_fault(tmp_path: Path) -> None:
 
 
 def _rule_test(name: str, rule: dict[str, Any]) -> dict[str, Any]:
-    labels = {"check": "disk"} if "{{" in rule["annotations"]["summary"] else {}
+    values = {"check": "disk", "handler": "hours.credit_attendance"}
+    placeholder = re.compile(r"\{\{ \$labels\.(\w+) \}\}")
+    labels = {key: values[key] for key in placeholder.findall(rule["annotations"]["summary"])}
     fields = {
-        key: text.replace("{{ $labels.check }}", labels.get("check", ""))
+        key: placeholder.sub(lambda match: values[match[1]], text)
         for key, text in rule["annotations"].items()
     }
     fires = [{"exp_labels": {**rule["labels"], **labels}, "exp_annotations": fields}]
