@@ -9,7 +9,7 @@ from zipfile import ZipFile
 import bagit
 from pypdf import PdfReader
 
-from tests.integration.shared.repeating import KEY
+from tests.integration.shared.retries import KEY
 
 
 def unpack(content, folder):

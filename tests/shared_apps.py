@@ -26,7 +26,7 @@ class Proxy:
         return self.target()
 
 
-class Standing:
+class SharedApp:
     """A service's application, built once and reused with each test's store and clock."""
 
     def __init__(self, wsgi: Any, first_store: Any, create: Callable[..., Flask]) -> None:

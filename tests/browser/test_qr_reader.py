@@ -24,15 +24,15 @@ _VIEWS = (
 
 @pytest.fixture(scope="module")
 def page(chromium: Browser) -> Iterator[Page]:
-    """An empty page that can read."""
+    """An empty page with the QR reader loaded."""
     context = chromium.new_context()
-    found = context.new_page()
-    load_reader(found)
-    yield found
+    reader_page = context.new_page()
+    load_reader(reader_page)
+    yield reader_page
     context.close()
 
 
-def drawn(text: str) -> Image.Image:
+def draw_code(text: str) -> Image.Image:
     file = io.BytesIO()
     segno.make(text).save(file, kind="png", scale=10)
     return Image.open(io.BytesIO(file.getvalue()))
@@ -40,14 +40,14 @@ def drawn(text: str) -> Image.Image:
 
 @pytest.mark.parametrize("text", [_PERSONAL, _SCREEN], ids=["personal", "screen"])
 @pytest.mark.parametrize("view", _VIEWS, ids=str)
-def test_a_code_before_a_camera(page: Page, text: str, view: View) -> None:
+def test_a_photographed_code_is_decoded(page: Page, text: str, view: View) -> None:
     """Turned, tilted, out of focus, in uneven light."""
-    assert read(page, photograph_code(drawn(text), view)) == text
+    assert read(page, photograph_code(draw_code(text), view)) == text
 
 
-def test_each_size_level_and_kind_of_text(page: Page) -> None:
-    """Versions 1 to 10, and four modules that are wrong."""
-    asked = []
+def test_every_version_level_and_text_mode_is_decoded(page: Page) -> None:
+    """Versions 1 to 10, with up to four wrong modules."""
+    grids = []
     for version in range(1, 11):
         for level in "LMQH":
             for text in ("3141592", "KH 1:2", "爱-é"):
@@ -55,17 +55,17 @@ def test_each_size_level_and_kind_of_text(page: Page) -> None:
                 rows = [list(row) for row in code.matrix]
                 for at in range(4 if version > 1 else 1):
                     rows[-2 - at][-2] ^= 1
-                asked.append((text, rows))
-    told = page.evaluate(
+                grids.append((text, rows))
+    decoded = page.evaluate(
         "(all) => all.map(([, rows]) => decodeQrGrid((x, y) => rows[y][x] ? 1 : 0, rows.length))",
-        asked,
+        grids,
     )
-    assert told == [text for text, _ in asked]
+    assert decoded == [text for text, _ in grids]
 
 
-def test_what_is_no_code_is_not_read(page: Page) -> None:
+def test_noise_and_a_torn_code_are_not_decoded(page: Page) -> None:
     blank = Image.effect_noise((300, 300), 90)
-    torn = drawn(_PERSONAL)
+    torn = draw_code(_PERSONAL)
     torn.paste(255, (0, 0, torn.width // 2, torn.height // 2))
     assert read(page, photograph_code(blank, View())) is None
     assert read(page, photograph_code(torn, View())) is None

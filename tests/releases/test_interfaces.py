@@ -55,9 +55,9 @@ MISTAKES: dict[str, Callable[[Plain], object]] = {
 }
 
 
-@pytest.mark.parametrize("said", MISTAKES)
-def test_a_breaking_change_is_reported(said: str, now: Plain) -> None:
+@pytest.mark.parametrize("message", MISTAKES)
+def test_a_breaking_change_is_reported(message: str, now: Plain) -> None:
     later = deepcopy(now)
     assert breaking_changes(now, later) == []
-    MISTAKES[said](later)
-    assert said in "\n".join(breaking_changes(now, later))
+    MISTAKES[message](later)
+    assert message in "\n".join(breaking_changes(now, later))

@@ -15,7 +15,7 @@ from shared.storage.mongo import Document, connect
 from tests.conftest import SettableClock
 from tests.integration.activities.harness import ACTIVITY_SETTINGS, ActivitiesService
 from tests.integration.activities.samples import ids, shift_fields
-from tests.shared_apps import Standing, emptied
+from tests.shared_apps import SharedApp, emptied
 
 
 @pytest.fixture(scope="session")
@@ -31,13 +31,13 @@ def database_name(mongo_uri: str) -> Iterator[str]:
 @pytest.fixture(scope="session")
 def shared_app(
     database_name: str, mongo_uri: str, token_keys: tuple[str, str]
-) -> Iterator[Standing]:
+) -> Iterator[SharedApp]:
     """The web application for all tests of this service."""
     settings = Settings(
         "activities", mongo_uri, database_name, "", token_keys[1], "http://kindhours.test"
     )
     first = Store(connect(settings))
-    yield Standing(
+    yield SharedApp(
         wsgi, first, lambda clock: wsgi.create(settings, clock=clock, own=ACTIVITY_SETTINGS)
     )
     first.database.client.close()
@@ -45,7 +45,7 @@ def shared_app(
 
 @pytest.fixture
 def service(
-    shared_app: Standing,
+    shared_app: SharedApp,
     make_settings: Callable[..., Settings],
     clock: SettableClock,
     bearer: Callable[..., dict[str, str]],

@@ -73,13 +73,7 @@ from tests.integration.activities.samples import (
     PATHS,
 )
 from tests.integration.activities.scenario import ShiftScenario, in_parallel
-from tests.integration.shared.repeating import (
-    KEY,
-    commands_of,
-    die_unanswered,
-    state,
-    two_tries,
-)
+from tests.integration.shared.retries import KEY, commands_of, die_before_response, state, two_tries
 
 WALK_IN = "0e" * 12
 
@@ -178,7 +172,7 @@ def test_retry_does_not_check_in_a_volunteer_who_was_checked_out(
     scenario.advance(seconds=5)
     scenario.roll_call({"sign_up_id": scenario.sign_up_ids[0], "action": "out"})
     before = state(service.store.database)
-    die_unanswered(service.store.database, service.clock)
+    die_before_response(service.store.database, service.clock)
     service.clock.advance(seconds=-50)  # the code is still valid
     again = service.request("POST", "/check-ins", body, by=volunteer_id, **KEY)
     assert (again.status_code, again.json) == (200, first.json)
@@ -195,7 +189,7 @@ def test_different_key_is_a_different_command(service: ActivitiesService) -> Non
 def test_retry_after_losing_the_role_is_refused(service: ActivitiesService) -> None:
     call = publish(service)
     assert service.request("POST", call.path, by=call.by, **KEY).status_code == 200
-    die_unanswered(service.store.database, service.clock)
+    die_before_response(service.store.database, service.clock)
     elsewhere = service.bearer("0a" * 12, [("organiser", PATHS[COUNTY] + "ff/")])
     assert service.request("POST", call.path, by=elsewhere, **KEY).status_code == 403
 
@@ -207,7 +201,7 @@ def test_retry_does_not_undo_a_later_correction(service: ActivitiesService) -> N
     back = {"check_out_at": voided["check_out_at"], "reason": "核实后恢复"}
     restored = service.request("POST", call.path, back, by=call.by).json
     before = state(service.store.database)
-    die_unanswered(service.store.database, service.clock)
+    die_before_response(service.store.database, service.clock)
     again = service.request("POST", call.path, call.body, by=call.by, **KEY)
     assert (voided["void"], restored["void"]) == (True, False)
     assert (again.status_code, again.json) == (200, restored), "the current record"

@@ -3,7 +3,7 @@
 from tests.conftest import SettableClock
 from tests.integration.activities.harness import ActivitiesService
 from tests.integration.shared.provisional import open_commands, provisional
-from tests.integration.shared.walk import strays
+from tests.integration.shared.route_guards import wrongly_admitted
 
 OPEN_TO_PROVISIONAL = {
     "POST /api/v1/shifts/<string:shift_id>/sign-ups",
@@ -35,5 +35,5 @@ def test_provisional_session_reaches_only_the_listed_commands(
 def test_routes_refuse_callers_without_the_role_or_after_dismissal(
     service: ActivitiesService, token_keys: tuple[str, str], clock: SettableClock
 ) -> None:
-    [counted] = strays(service.client.application, token_keys[0], clock)
+    [counted] = wrongly_admitted(service.client.application, token_keys[0], clock)
     assert int(counted.split()[0]) > 10

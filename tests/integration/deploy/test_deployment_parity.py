@@ -160,20 +160,20 @@ def complaints(folder: Path) -> str:
 
 
 @pytest.mark.parametrize(
-    ("line", "said"),
+    ("line", "message"),
     [
         ("BUS_AT=", "not set: BUS_AT"),
         ("SMTP_PASSWORD='a\\b'", "SMTP_PASSWORD must not contain a line break or backslash"),
     ],
 )
 def test_missing_or_unwritable_settings_are_reported(
-    known: Path, tmp_path: Path, line: str, said: str
+    known: Path, tmp_path: Path, line: str, message: str
 ) -> None:
     (tmp_path / ".env").write_text(f"{known.read_text()}\n{line}\n")
     words = ["systemd", str(tmp_path / "units"), "--settings", str(tmp_path / ".env")]
     ran = CliRunner().invoke(command, words)
     assert ran.exit_code == 1
-    assert said in ran.output
+    assert message in ran.output
     assert not (tmp_path / "units").exists()
 
 

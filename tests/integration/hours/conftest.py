@@ -21,7 +21,7 @@ from tests.integration.hours.rewards.shop import Shop
 from tests.integration.hours.service import SETTINGS, HoursService, web_store
 from tests.integration.hours.time_credits.wallets import open_office
 from tests.integration.hours.volunteer_site import VolunteerSite
-from tests.shared_apps import Standing, emptied
+from tests.shared_apps import SharedApp, emptied
 
 
 @pytest.fixture(scope="session")
@@ -49,17 +49,17 @@ def fresh_rules(monkeypatch: pytest.MonkeyPatch) -> None:
 
 
 @pytest.fixture(scope="session")
-def shared_app(hours_database: Db, mongo_uri: str, token_keys: tuple[str, str]) -> Standing:
+def shared_app(hours_database: Db, mongo_uri: str, token_keys: tuple[str, str]) -> SharedApp:
     """Build the web application once for all tests."""
     settings = Settings(
         "hours", mongo_uri, hours_database.name, "", token_keys[1], "http://kindhours.test"
     )
     first = web_store(hours_database)
-    return Standing(wsgi, first, lambda clock: wsgi.create(settings, clock=clock, own=SETTINGS))
+    return SharedApp(wsgi, first, lambda clock: wsgi.create(settings, clock=clock, own=SETTINGS))
 
 
 @pytest.fixture
-def app(service: HoursService, shared_app: Standing) -> Flask:
+def app(service: HoursService, shared_app: SharedApp) -> Flask:
     """The web application on this test's database and clock."""
     return shared_app.on(web_store(service.database), service.clock)
 

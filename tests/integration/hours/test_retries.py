@@ -19,7 +19,7 @@ from tests.integration.hours.retry_cases import rewards, rules
 from tests.integration.hours.retry_cases import time_credits as ledger
 from tests.integration.hours.retry_cases.calls import COORDINATOR, Call, Commands, Make
 from tests.integration.hours.service import HoursService, organisation
-from tests.integration.shared.repeating import commands_of, two_tries
+from tests.integration.shared.retries import commands_of, two_tries
 from tests.suites import sample
 from tests.unit.hours.attendances import ORGANISATION, attendance
 

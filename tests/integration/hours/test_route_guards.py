@@ -4,7 +4,7 @@ from flask import Flask
 
 from tests.conftest import SettableClock
 from tests.integration.shared.provisional import open_commands, provisional
-from tests.integration.shared.walk import strays
+from tests.integration.shared.route_guards import wrongly_admitted
 
 OPEN: set[str] = set()
 """No command of this service is open to a provisional sign-in."""
@@ -13,7 +13,7 @@ OPEN: set[str] = set()
 def test_routes_refuse_callers_without_the_role_or_after_dismissal(
     app: Flask, token_keys: tuple[str, str], clock: SettableClock
 ) -> None:
-    [counted] = strays(app, token_keys[0], clock)
+    [counted] = wrongly_admitted(app, token_keys[0], clock)
     assert int(counted.split()[0]) > 10
 
 

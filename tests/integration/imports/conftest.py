@@ -25,7 +25,7 @@ from shared.storage.mongo import Db, Document, connect
 from tests.contexts import context_of
 from tests.integration.imports.fruit import FruitImporter
 from tests.integration.imports.lists import OTHER, TOWN, VILLAGE
-from tests.shared_apps import Standing, emptied
+from tests.shared_apps import SharedApp, emptied
 
 ACTIVITY_SETTINGS = ActivitySettings(code_secret="secret")
 VOLUNTEER_SETTINGS = VolunteerSettings("", {1: b"k" * 32}, {1: b"i" * 32}, password_profile="quick")
@@ -81,24 +81,24 @@ def settings_for(mongo_uri: str, token_keys: tuple[str, str]) -> Callable[[str],
 
 
 @pytest.fixture(scope="session")
-def volunteers_app(settings_for: Callable[[str], Settings]) -> Iterator[Standing]:
+def volunteers_app(settings_for: Callable[[str], Settings]) -> Iterator[SharedApp]:
     """The web application of volunteers, for all tests of imports."""
     wsgi, settings = services.volunteers.wsgi, settings_for("volunteers")
     first_store = VolunteerStore(connect(settings), VOLUNTEER_SETTINGS)
     first_store.prepare()
-    yield Standing(
+    yield SharedApp(
         wsgi, first_store, lambda clock: wsgi.create(settings, clock=clock, own=VOLUNTEER_SETTINGS)
     )
     _drop(first_store.database)
 
 
 @pytest.fixture(scope="session")
-def activities_app(settings_for: Callable[[str], Settings]) -> Iterator[Standing]:
+def activities_app(settings_for: Callable[[str], Settings]) -> Iterator[SharedApp]:
     """The web application of activities, for all tests of imports."""
     wsgi, settings = services.activities.wsgi, settings_for("activities")
     first_store = ActivityStore(connect(settings))
     first_store.prepare()
-    yield Standing(
+    yield SharedApp(
         wsgi, first_store, lambda clock: wsgi.create(settings, clock=clock, own=ACTIVITY_SETTINGS)
     )
     _drop(first_store.database)
@@ -111,7 +111,7 @@ def _drop(database: Db) -> None:
 
 @pytest.fixture
 def volunteers(
-    volunteers_app: Standing, clock: Any, bearer: Callable[..., dict[str, str]]
+    volunteers_app: SharedApp, clock: Any, bearer: Callable[..., dict[str, str]]
 ) -> ImportClient:
     emptied(volunteers_app.store.database)
     store = VolunteerStore(volunteers_app.store.database, VOLUNTEER_SETTINGS)
@@ -134,7 +134,7 @@ def volunteers(
 
 @pytest.fixture
 def activities(
-    activities_app: Standing, clock: Any, bearer: Callable[..., dict[str, str]]
+    activities_app: SharedApp, clock: Any, bearer: Callable[..., dict[str, str]]
 ) -> ImportClient:
     emptied(activities_app.store.database)
     store = ActivityStore(activities_app.store.database)

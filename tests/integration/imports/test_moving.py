@@ -17,7 +17,7 @@ from tests.conftest import SettableClock
 from tests.integration.imports.fruit import WorkerKilled
 from tests.integration.imports.installation import SETTINGS, Installation
 from tests.integration.imports.lists import card, counts
-from tests.integration.shared.repeating import die_unanswered
+from tests.integration.shared.retries import die_before_response
 from tests.moments import START
 from tests.moving import IMPORTS, MOVING_ROUTES
 from tests.unit.hours.attendances import attendance, recorded
@@ -334,7 +334,7 @@ def test_every_route_needs_a_coordinator_of_the_organisation_and_can_be_retried(
         first = send(service, rule, headers)
         assert first.status_code in (200, 202), rule
         if "POST" in rule.methods:
-            die_unanswered(seeded.database(service), seeded.clock)
+            die_before_response(seeded.database(service), seeded.clock)
             assert send(service, rule, headers).json == first.json, rule
 
 

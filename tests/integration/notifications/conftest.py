@@ -32,7 +32,7 @@ from shared.settings import Settings
 from shared.storage.mongo import connect
 from tests.conftest import SettableClock
 from tests.contexts import context_of
-from tests.shared_apps import Standing, emptied
+from tests.shared_apps import SharedApp, emptied
 from tests.unit.notifications.events import event
 
 URL = "https://hours.example.org"
@@ -95,11 +95,11 @@ def settings(mongo_uri: str, token_keys: tuple[str, str]) -> Settings:
 
 
 @pytest.fixture(scope="session")
-def shared_app(settings: Settings) -> Iterator[Standing]:
+def shared_app(settings: Settings) -> Iterator[SharedApp]:
     """The web application for all tests of notifications."""
     first_store = Store(connect(settings))
     first_store.prepare()
-    yield Standing(
+    yield SharedApp(
         wsgi, first_store, lambda clock: wsgi.create(settings, clock=clock, own=SERVICE_SETTINGS)
     )
     first_store.database.client.drop_database(settings.mongo_database)
@@ -107,14 +107,14 @@ def shared_app(settings: Settings) -> Iterator[Standing]:
 
 
 @pytest.fixture
-def store(shared_app: Standing) -> Store:
+def store(shared_app: SharedApp) -> Store:
     """An empty store."""
     emptied(shared_app.store.database)
     return Store(shared_app.store.database)
 
 
 @pytest.fixture
-def app(shared_app: Standing, store: Store, clock: SettableClock) -> Flask:
+def app(shared_app: SharedApp, store: Store, clock: SettableClock) -> Flask:
     return shared_app.on(store, clock)
 
 

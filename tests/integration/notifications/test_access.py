@@ -8,7 +8,7 @@ from flask.testing import FlaskClient
 
 from tests.conftest import SettableClock
 from tests.integration.shared.provisional import open_commands, provisional
-from tests.integration.shared.walk import strays
+from tests.integration.shared.route_guards import wrongly_admitted
 
 MESSAGE = "0123456789abcdef01234567"
 ROUTES = {
@@ -74,7 +74,7 @@ def test_expired_token_gets_401(
 def test_every_route_rejects_callers_without_the_role_and_dismissed_staff(
     client: FlaskClient, token_keys: tuple[str, str], clock: SettableClock
 ) -> None:
-    [summary] = strays(client.application, token_keys[0], clock)
+    [summary] = wrongly_admitted(client.application, token_keys[0], clock)
     assert int(summary.split()[0]) > 10
 
 

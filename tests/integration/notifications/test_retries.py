@@ -9,7 +9,7 @@ from flask.testing import FlaskClient
 from services.notifications.store import Store
 from shared.contracts import hours
 from tests.conftest import SettableClock
-from tests.integration.shared.repeating import KEY, commands_of, die_unanswered, two_tries
+from tests.integration.shared.retries import KEY, commands_of, die_before_response, two_tries
 from tests.unit.notifications.events import event
 
 Bearer = Callable[..., dict[str, str]]
@@ -67,7 +67,7 @@ def test_retried_read_all_leaves_newer_messages_unread(
 ) -> None:
     headers = bearer("v1")
     assert client.post("/api/v1/messages/read-all", headers=headers | KEY).json == {"read": 2}
-    die_unanswered(store.database, clock)
+    die_before_response(store.database, clock)
     notify(event(hours.HoursCredited, event_id="2" * 24))
     assert client.post("/api/v1/messages/read-all", headers=headers | KEY).json == {"read": 2}
     assert client.get("/api/v1/messages/unread", headers=headers).json == {"unread": 1}

@@ -10,7 +10,7 @@ from services.registers.figures.views.confidential_types import REGISTERED
 from services.registers.office.cases.catalogue import KINDS
 from tests.conftest import SettableClock
 from tests.integration.registers.conftest import Deliver
-from tests.integration.shared.walk import strays
+from tests.integration.shared.route_guards import wrongly_admitted
 from tests.moving import SHARED_ROUTES
 from tests.unit.registers import sample_events
 from tests.unit.registers.sample_events import TOWN, TOWN_PATH, event
@@ -89,5 +89,5 @@ def test_route_admits_only_its_roles(
 def test_no_route_admits_a_caller_whose_role_is_missing_or_revoked(
     client: FlaskClient, token_keys: tuple[str, str], clock: SettableClock
 ) -> None:
-    [summary] = strays(client.application, token_keys[0], clock)
+    [summary] = wrongly_admitted(client.application, token_keys[0], clock)
     assert int(summary.split()[0]) > 2

@@ -29,7 +29,7 @@ from shared.storage.outbox import unpack_events
 from tests.conftest import SettableClock
 from tests.contexts import context_of
 from tests.databases import Snapshot, borrowed_database, restore, take_snapshot
-from tests.shared_apps import Standing, emptied
+from tests.shared_apps import SharedApp, emptied
 from tests.unit.volunteers.samples import PASSWORD, card, registration_body
 
 Response = Any
@@ -212,13 +212,13 @@ def _initial_account(role: str, number: str) -> InitialAccount:
 
 
 @pytest.fixture(scope="session")
-def shared_app(mongo_uri: str, token_keys: tuple[str, str]) -> Iterator[tuple[Standing, Any]]:
+def shared_app(mongo_uri: str, token_keys: tuple[str, str]) -> Iterator[tuple[SharedApp, Any]]:
     """The web application that all users of ``service`` share, and its settings."""
     settings, service_settings = _settings(mongo_uri, f"test_volunteers_{new_id()}", token_keys)
     first_store = Store(connect(settings), service_settings)
     first_store.prepare()
     yield (
-        Standing(
+        SharedApp(
             wsgi, first_store, lambda clock: create(settings, clock=clock, own=service_settings)
         ),
         service_settings,
@@ -229,7 +229,7 @@ def shared_app(mongo_uri: str, token_keys: tuple[str, str]) -> Iterator[tuple[St
 
 @pytest.fixture(scope="session")
 def bootstrapped(
-    shared_app: tuple[Standing, VolunteerSettings],
+    shared_app: tuple[SharedApp, VolunteerSettings],
 ) -> tuple[BootstrapResult, Snapshot]:
     """The records that every test starts with."""
     app, service_settings = shared_app
@@ -240,7 +240,7 @@ def bootstrapped(
 
 @pytest.fixture
 def service(
-    shared_app: tuple[Standing, VolunteerSettings], bootstrapped: tuple[BootstrapResult, Snapshot]
+    shared_app: tuple[SharedApp, VolunteerSettings], bootstrapped: tuple[BootstrapResult, Snapshot]
 ) -> VolunteersService:
     """A service reset to its initial records, for tests that change data."""
     (app, service_settings), clock = shared_app, _clock()

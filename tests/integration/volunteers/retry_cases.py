@@ -5,7 +5,7 @@ from collections.abc import Callable
 from dataclasses import dataclass
 from typing import Any
 
-from tests.integration.shared.repeating import Send
+from tests.integration.shared.retries import Send
 from tests.integration.volunteers.access_matrix import (
     Factory,
     erasure,

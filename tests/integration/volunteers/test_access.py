@@ -6,7 +6,7 @@ import pytest
 
 from shared.web import revocation_cache
 from tests.integration.shared.provisional import open_commands, provisional
-from tests.integration.shared.walk import strays
+from tests.integration.shared.route_guards import wrongly_admitted
 from tests.integration.volunteers.access_matrix import EVERYBODY, REFUSED, ROUTES, Factory
 from tests.integration.volunteers.conftest import VolunteersService, start_service
 from tests.moving import MOVING_ROUTES
@@ -87,7 +87,7 @@ def test_matrix_lists_every_route(service_with_callers: ServiceWithCallers) -> N
 def test_every_route_rejects_callers_without_the_role_and_dismissed_staff(
     service: VolunteersService, token_keys: tuple[str, str]
 ) -> None:
-    [summary] = strays(service.app, token_keys[0], service.clock)
+    [summary] = wrongly_admitted(service.app, token_keys[0], service.clock)
     assert int(summary.split()[0]) > 10
 
 

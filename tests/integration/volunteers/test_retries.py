@@ -4,11 +4,11 @@ from collections.abc import Callable
 
 import pytest
 
-from tests.integration.shared.repeating import (
+from tests.integration.shared.retries import (
     KEY,
     Send,
     commands_of,
-    die_unanswered,
+    die_before_response,
     state,
     two_tries,
 )
@@ -66,6 +66,6 @@ def test_refresh_cannot_be_retried_once_its_new_token_is_used(service: Volunteer
     send = refresh(Factory(service))
     successor = {"refresh_token": send(KEY).get_json()["refresh_token"]}
     assert service.call("POST", "/sessions/refresh", json=successor).status_code == 200
-    die_unanswered(service.store.database, service.clock)
+    die_before_response(service.store.database, service.clock)
     assert send(KEY).status_code == 401
     assert state(service.store.database)["sessions"] == []

@@ -60,7 +60,7 @@ def test_reordered_blocks_are_detected() -> None:
 
 
 @pytest.mark.parametrize(
-    ("data", "keys", "said"),
+    ("data", "keys", "message"),
     [
         (FILE + b"x", KEYS, "unexpected data after its end"),
         (b"PK\x03\x04", KEYS, "not a Kindhours backup"),
@@ -71,7 +71,7 @@ def test_reordered_blocks_are_detected() -> None:
     ],
 )
 def test_an_unreadable_file_is_refused_with_the_reason(
-    data: bytes, keys: dict[int, bytes], said: str
+    data: bytes, keys: dict[int, bytes], message: str
 ) -> None:
-    with pytest.raises(Unreadable, match=said):
+    with pytest.raises(Unreadable, match=message):
         read(data, keys)

@@ -12,7 +12,7 @@ from services.activities.offline_roll_call.domain.taps import Tap
 from tests.integration.activities.harness import ActivitiesService
 from tests.integration.activities.offline_roll_call.phone import Phone, outcomes
 from tests.integration.activities.scenario import OTHER_ORGANISER, ShiftScenario, in_parallel
-from tests.integration.shared.repeating import state
+from tests.integration.shared.retries import state
 
 
 def test_taps_keep_their_time_and_are_flagged_offline(service: ActivitiesService) -> None:

@@ -11,7 +11,7 @@ from tests.integration.activities.harness import ActivitiesService
 from tests.integration.activities.offline_roll_call.phone import ORGANISER_IDENTITY, Phone, outcomes
 from tests.integration.activities.samples import COUNTY, OTHER, PATHS, shift_fields
 from tests.integration.activities.scenario import ShiftScenario
-from tests.integration.shared.repeating import state
+from tests.integration.shared.retries import state
 
 
 def test_organiser_cannot_record_their_own_attendance(service: ActivitiesService) -> None:

@@ -3,7 +3,7 @@
 from tests.integration.activities.harness import ActivitiesService
 from tests.integration.activities.publishing.series_builders import get_activity, repeat
 from tests.integration.activities.samples import shift_body, shift_fields
-from tests.integration.shared.repeating import KEY, die_unanswered
+from tests.integration.shared.retries import KEY, die_before_response
 
 
 def starts(service: ActivitiesService, *statuses: str) -> list[str]:
@@ -83,7 +83,7 @@ def test_series_edit_changes_all_following_weeks(service: ActivitiesService) -> 
         assert [week["status"] for week in response.json["items"]] == ["done", "done"], (
             response.json
         )
-        die_unanswered(service.store.database, service.clock)
+        die_before_response(service.store.database, service.clock)
     last = get_activity(service, third["activity_id"])
     assert (last["title"], last["address"]) == ("敬老日", "老年大学")
     assert [(r["name"], r["places"]) for r in last["shifts"][0]["roles"]] == [

@@ -31,21 +31,21 @@ from tests.integration.hours.service import (
     person,
     web_store,
 )
-from tests.shared_apps import Standing
+from tests.shared_apps import SharedApp
 from tests.unit.hours.attendances import VOLUNTEER
 
 
 @pytest.fixture(scope="session")
-def certificates_app(hours_database: Db, mongo_uri: str, token_keys: tuple[str, str]) -> Standing:
+def certificates_app(hours_database: Db, mongo_uri: str, token_keys: tuple[str, str]) -> SharedApp:
     """The web application with a public URL to print on certificates."""
     settings = Settings("hours", mongo_uri, hours_database.name, "", token_keys[1], URL)
     first = web_store(hours_database)
-    return Standing(wsgi, first, lambda clock: wsgi.create(settings, clock=clock, own=SETTINGS))
+    return SharedApp(wsgi, first, lambda clock: wsgi.create(settings, clock=clock, own=SETTINGS))
 
 
 @pytest.fixture
 def client(
-    service: HoursService, certificates_app: Standing, bearer: Callable[..., dict[str, str]]
+    service: HoursService, certificates_app: SharedApp, bearer: Callable[..., dict[str, str]]
 ) -> CertificateClient:
     """Replicate the organisations and volunteers, and set the county's signatories."""
     service.replicate(OrganisationChanged, *(organisation(NAMES[key], PATHS[key]) for key in PATHS))

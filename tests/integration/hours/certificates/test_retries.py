@@ -6,7 +6,7 @@ from typing import Any
 import pytest
 
 from tests.integration.hours.certificates.client import MAY, SIGNATORIES, TOWN, CertificateClient
-from tests.integration.shared.repeating import two_tries
+from tests.integration.shared.retries import two_tries
 from tests.unit.hours.attendances import VOLUNTEER
 
 Call = tuple[str, Any, dict[str, str]]

@@ -3,7 +3,7 @@
 import pytest
 
 from tests.integration.registers.office_records import USER_ID, api, organisation_tree
-from tests.integration.shared.repeating import two_tries
+from tests.integration.shared.retries import two_tries
 from tests.unit.registers.sample_events import AT, TOWN, TOWN_PATH, VILLAGE_PATH, activity
 
 __all__ = ["api", "organisation_tree"]

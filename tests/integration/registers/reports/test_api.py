@@ -14,7 +14,7 @@ from tests.conftest import SettableClock
 from tests.databases import build_once
 from tests.integration.registers.conftest import Deliver
 from tests.integration.registers.figures.season import JULY, season
-from tests.integration.shared.repeating import two_tries
+from tests.integration.shared.retries import two_tries
 from tests.unit.registers import sample_events
 from tests.unit.registers.sample_events import TOWN, TOWN_PATH, VILLAGE, VILLAGE_PATH, event
 

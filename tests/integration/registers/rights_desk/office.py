@@ -22,7 +22,7 @@ from tests.integration.registers.desks import (
     add_person,
 )
 from tests.pages import open_browser
-from tests.shared_apps import Standing
+from tests.shared_apps import SharedApp
 
 SETTINGS = RegistersSettings(case_keys=KEYS)
 STORY = "He locked me in on Tuesday"
@@ -115,7 +115,7 @@ class Office:
 @pytest.fixture(scope="module")
 def with_keys(settings, shared_app):
     store = Store(shared_app.store.database, KEYS)
-    return Standing(wsgi, store, lambda clock: wsgi.create(settings, clock=clock, own=SETTINGS))
+    return SharedApp(wsgi, store, lambda clock: wsgi.create(settings, clock=clock, own=SETTINGS))
 
 
 @pytest.fixture

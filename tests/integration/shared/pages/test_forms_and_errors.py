@@ -112,15 +112,15 @@ def test_a_form_is_parsed_by_its_schema(app: Flask, visitor: Any, saved: list[An
     assert saved[0]["places"] == 12
     assert saved[0]["start"].isoformat() == "2026-11-22T01:00:00+00:00"
     assert saved[0]["open"] is False, "a box that is not ticked is false"
-    assert "已保存。" not in page.test_app.get("/plain"), "said once"
+    assert "已保存。" not in page.test_app.get("/plain"), "shown only once"
 
 
 @pytest.mark.parametrize(
-    ("field", "typed", "said"),
+    ("field", "typed", "error_text"),
     [("name", "", "请填写"), ("places", "0", ""), ("name", "taken", "已被使用")],
 )
 def test_an_invalid_form_keeps_its_input_and_shows_the_error(
-    app: Flask, visitor: Any, saved: list[Any], field: str, typed: str, said: str
+    app: Flask, visitor: Any, saved: list[Any], field: str, typed: str, error_text: str
 ) -> None:
     form = visitor(app).get("/thing").forms[0]
     form["name"], form["places"] = "甲", "7"
@@ -128,7 +128,7 @@ def test_an_invalid_form_keeps_its_input_and_shows_the_error(
     page = form.submit(status=422)
     again = page.forms[0]
     assert again[field].value == typed
-    assert said in page.html.find(id=f"e-{field}").text
+    assert error_text in page.html.find(id=f"e-{field}").text
     assert again[field].attrs["aria-invalid"] == "true"
     assert saved == []
 

@@ -17,15 +17,15 @@ TEXT = "[woman|women] on {} day[s], [it is|they are] counted"
 
 
 @pytest.mark.parametrize(
-    ("number", "said"),
+    ("number", "expected"),
     [
         (0, "women on {} days, they are counted"),
         (1, "woman on {} day, it is counted"),
         (1.5, "women on {} days, they are counted"),
     ],
 )
-def test_words_agree_with_the_number(number: float, said: str) -> None:
-    assert agree(TEXT, number) == said
+def test_words_agree_with_the_number(number: float, expected: str) -> None:
+    assert agree(TEXT, number) == expected
 
 
 @pytest.mark.parametrize(

@@ -46,13 +46,13 @@ def two_tries(
     first = send(KEY)
     assert 200 <= first.status_code < 300, first.text
     done = Outcome(first.status_code, _without(first, new), state(database, noted))
-    die_unanswered(database, clock, later)
+    die_before_response(database, clock, later)
     again = send(KEY)
     assert "Idempotent-Replayed" not in again.headers, "it was not run again"
     return done, Outcome(again.status_code, _without(again, new), state(database, noted))
 
 
-def die_unanswered(database: Db, clock: SettableClock, later: float = 70) -> None:
+def die_before_response(database: Db, clock: SettableClock, later: float = 70) -> None:
     """Leave the state of a process killed a minute ago, before it stored its response.
 
     By then its idempotency key is released, and any code that it showed has expired.

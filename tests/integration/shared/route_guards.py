@@ -21,7 +21,7 @@ from tests.integration.shared.provisional import filling
 Route = tuple[str, Rule, str]
 
 
-def strays(app: Flask, private_key: str, clock: SettableClock) -> list[str]:
+def wrongly_admitted(app: Flask, private_key: str, clock: SettableClock) -> list[str]:
     """Return the routes that admit somebody they should not, as "suspended GET /office".
 
     The last line gives the number of routes tried.
