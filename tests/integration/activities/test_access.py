@@ -24,6 +24,7 @@ from tests.integration.activities.samples import (
     ids,
 )
 from tests.moving import SHARED_ROUTES
+from tests.suites import sample
 
 # An anonymous caller, the sign-up's owner, another volunteer, an administrator elsewhere, and
 # an organiser, a coordinator and an administrator of the activity's organisation.
@@ -248,8 +249,9 @@ BODIES: dict[str, Callable[[ActivitiesService], Any]] = {
 }
 
 
+@pytest.mark.sampled
 @pytest.mark.usefixtures("answers_as_documented")
-@pytest.mark.parametrize("line", TABLE)
+@pytest.mark.parametrize("line", sample(list(TABLE), "routes"))
 def test_route_admits_only_the_listed_callers(service: ActivitiesService, line: str) -> None:
     scene = Scene(service)
     actual = "".join(outcome(scene.status_for(line, caller)) for caller in CALLERS)

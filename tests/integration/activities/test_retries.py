@@ -74,6 +74,7 @@ from tests.integration.activities.samples import (
 )
 from tests.integration.activities.scenario import ShiftScenario, in_parallel
 from tests.integration.shared.retries import KEY, commands_of, die_before_response, state, two_tries
+from tests.suites import sample
 
 WALK_IN = "0e" * 12
 
@@ -128,9 +129,10 @@ COMMANDS: dict[str, tuple[str, list[Callable[[ActivitiesService], Call]]]] = {
     "PUT /rosters/views": ("id", [save_view]),
     "DELETE /rosters/views/<view_id>": ("id", [delete_view]),
 }
-CASES = [(line, make) for line, (_, makes) in COMMANDS.items() for make in makes]
+CASES = sample([(line, make) for line, (_, makes) in COMMANDS.items() for make in makes], "retries")
 
 
+@pytest.mark.sampled
 @pytest.mark.parametrize(("line", "make"), CASES, ids=[make.__name__ for _, make in CASES])
 def test_retry_gets_the_first_response(
     service: ActivitiesService, line: str, make: Callable[[ActivitiesService], Call]

@@ -1,9 +1,13 @@
 """The pages on which an organiser adds people and moves them."""
 
+import pytest
+
 from tests.integration.activities.browsers import main_text, organiser_browser
 from tests.integration.activities.harness import ActivitiesService
 from tests.integration.activities.samples import shift_fields
 from tests.integration.activities.scenario import ShiftScenario
+
+pytestmark = pytest.mark.system
 
 
 def test_incomplete_line_can_be_completed_after_the_others_are_added(

@@ -22,6 +22,8 @@ from shared.storage.archives import ArchiveStore
 from tests.archives import catalogue, check_access_and_retries, item_text, pdf_text, unpack
 from tests.integration.activities.samples import COUNTY, OTHER, PATHS, problem_type
 
+pytestmark = pytest.mark.system
+
 URL = "/api/v1/archives/activities"
 REQUEST = {"organisation_id": COUNTY, "year": 2026, "fonds": "J001"}
 

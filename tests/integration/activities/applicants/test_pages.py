@@ -2,9 +2,13 @@
 
 from typing import Any
 
+import pytest
+
 from tests.integration.activities.browsers import browser_for, form_to, main_text, organiser_browser
 from tests.integration.activities.harness import ActivitiesService
 from tests.integration.activities.samples import ORGANISER, OTHER, PATHS, ids, shift_fields
+
+pytestmark = pytest.mark.system
 
 
 def activity_with_applicants(

@@ -14,6 +14,7 @@ from shared.ids import id_from, new_id
 from tests.integration.activities.harness import ActivitiesService
 from tests.integration.activities.samples import ORGANISER, PATHS, TOWN, problem_type, shift_fields
 from tests.integration.activities.scenario import ShiftScenario, in_parallel
+from tests.suites import sample
 from tests.unit.activities.sign_up_rows import RULES, START, opened, row
 
 
@@ -238,32 +239,36 @@ def test_retry_after_check_out_replays_the_first_response(service: ActivitiesSer
     assert scenario.row()["open"] is None
 
 
+@pytest.mark.sampled
 @pytest.mark.parametrize(
     "body",
-    [
-        {},
-        [],
-        "token",
-        {"token": {"$ne": None}},
-        {"token": None},
-        {"token": ""},
-        {"token": "x", "shift_id": "b" * 24},
-        {"shift_id": "b" * 24},
-        {"shift_id": "b" * 24, "digits": 123456},
-        {"shift_id": "b" * 24, "digits": "12345"},
-        {"shift_id": "b" * 24, "digits": "12345a"},
-        {"shift_id": {"$gt": ""}, "digits": "123456"},
-        {"shift_id": "../../etc", "digits": "123456"},
-        {"shift_id": "b" * 24, "latitude": 38},
-        {"shift_id": "b" * 24, "latitude": "38", "longitude": 114},
-        {"shift_id": "b" * 24, "latitude": 91, "longitude": 114},
-        {"shift_id": "b" * 24, "latitude": 1e400, "longitude": 114},
-        {"shift_id": "b" * 24, "latitude": 38, "longitude": 114, "accuracy": -1},
-        {"token": "x", "accuracy": 5},
-        {"token": "x", "volunteer_id": "1" * 24},
-        {"token": "https://kindhours.test/c/" + "A" * 39},
-        {"token": "好" * 39},
-    ],
+    sample(
+        [
+            {},
+            [],
+            "token",
+            {"token": {"$ne": None}},
+            {"token": None},
+            {"token": ""},
+            {"token": "x", "shift_id": "b" * 24},
+            {"shift_id": "b" * 24},
+            {"shift_id": "b" * 24, "digits": 123456},
+            {"shift_id": "b" * 24, "digits": "12345"},
+            {"shift_id": "b" * 24, "digits": "12345a"},
+            {"shift_id": {"$gt": ""}, "digits": "123456"},
+            {"shift_id": "../../etc", "digits": "123456"},
+            {"shift_id": "b" * 24, "latitude": 38},
+            {"shift_id": "b" * 24, "latitude": "38", "longitude": 114},
+            {"shift_id": "b" * 24, "latitude": 91, "longitude": 114},
+            {"shift_id": "b" * 24, "latitude": 1e400, "longitude": 114},
+            {"shift_id": "b" * 24, "latitude": 38, "longitude": 114, "accuracy": -1},
+            {"token": "x", "accuracy": 5},
+            {"token": "x", "volunteer_id": "1" * 24},
+            {"token": "https://kindhours.test/c/" + "A" * 39},
+            {"token": "好" * 39},
+        ],
+        "invalid body",
+    ),
 )
 @pytest.mark.parametrize("endpoint", ["check-ins", "check-outs"])
 def test_invalid_body_gives_field_errors(

@@ -3,8 +3,12 @@
 from collections import Counter
 from typing import Any
 
+import pytest
+
 from tests.integration.activities.harness import ActivitiesService
 from tests.integration.activities.scenario import ShiftScenario, in_parallel
+
+pytestmark = pytest.mark.system
 
 PHONES = 24
 

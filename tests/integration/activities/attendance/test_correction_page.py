@@ -9,6 +9,8 @@ from tests.integration.activities.harness import ActivitiesService
 from tests.integration.activities.samples import COUNTY, PATHS
 from tests.integration.activities.scenario import OTHER_ORGANISER, ShiftScenario
 
+pytestmark = pytest.mark.system
+
 
 @pytest.fixture
 def scenario(service: ActivitiesService) -> ShiftScenario:

@@ -7,6 +7,7 @@ import pytest
 from tests.integration.activities.harness import ActivitiesService
 from tests.integration.activities.samples import COUNTY, problem_type
 from tests.integration.activities.scenario import OTHER_ORGANISER, ShiftScenario, in_parallel
+from tests.suites import sample
 
 
 @pytest.fixture
@@ -81,21 +82,25 @@ def test_impossible_times_and_stale_revisions_are_refused(
     assert scenario.attendance_events() == []
 
 
+@pytest.mark.sampled
 @pytest.mark.parametrize(
     "body",
-    [
-        {},
-        {"reason": "没有内容"},
-        {"check_out_at": "2026-11-23T11:00:00+08:00"},
-        {"check_out_at": "2026-11-23T11:00:00", "reason": "没有时区"},
-        {"check_out_at": "下午三点", "reason": "不是时间"},
-        {"check_out_at": {"$gt": ""}, "reason": "不是时间"},
-        {"check_out_at": "2026-11-23T11:00:00+08:00", "void": True, "reason": "两样"},
-        {"void": "true", "reason": "不是布尔"},
-        {"void": True, "reason": " "},
-        {"void": True, "reason": "好", "minutes": 60},
-        {"void": True, "reason": "长" * 501},
-    ],
+    sample(
+        [
+            {},
+            {"reason": "没有内容"},
+            {"check_out_at": "2026-11-23T11:00:00+08:00"},
+            {"check_out_at": "2026-11-23T11:00:00", "reason": "没有时区"},
+            {"check_out_at": "下午三点", "reason": "不是时间"},
+            {"check_out_at": {"$gt": ""}, "reason": "不是时间"},
+            {"check_out_at": "2026-11-23T11:00:00+08:00", "void": True, "reason": "两样"},
+            {"void": "true", "reason": "不是布尔"},
+            {"void": True, "reason": " "},
+            {"void": True, "reason": "好", "minutes": 60},
+            {"void": True, "reason": "长" * 501},
+        ],
+        "invalid body",
+    ),
 )
 def test_invalid_body_is_refused(scenario: ShiftScenario, body: Any) -> None:
     response = correct(scenario, body)

@@ -13,6 +13,8 @@ from tests.integration.activities.harness import ActivitiesService
 from tests.integration.activities.samples import COUNTY, PATHS, shift_body
 from tests.integration.activities.scenario import ShiftScenario
 
+pytestmark = pytest.mark.system
+
 LENGTH = 2.0
 
 

@@ -19,6 +19,8 @@ from tests.integration.activities.samples import (
 )
 from tests.integration.activities.scenario import OTHER_ORGANISER, ShiftScenario
 
+pytestmark = pytest.mark.system
+
 PAGES = ("", "/screen", "/roll", "/walk-in", "/kept", "/now", "/screen/now", "/screen/code.svg")
 
 

@@ -15,6 +15,7 @@ from tests.integration.activities.samples import (
     ids,
     shift_fields,
 )
+from tests.suites import sample
 
 SAFE = "=&%"
 
@@ -38,31 +39,35 @@ def seeded(service: ActivitiesService) -> ActivitiesService:
     return service
 
 
+@pytest.mark.sampled
 @pytest.mark.parametrize(
     ("query", "expected"),
-    [
-        ("", "ABC"),
-        ("q=敬老", "A"),
-        ("q=jinglao", "A"),
-        ("q=YIZHEN", "B"),
-        ("q=jz", "C"),
-        ("q=湿地", "B"),
-        ("q=.*", ""),
-        ("kind=健康", "B"),
-        ("free=1", "BC"),
-        ("when=today", "A"),
-        ("when=week", "AB"),
-        ("when=next", "C"),
-        ("when=2026-11-22", "B"),
-        ("when=2026-11-30", "C"),
-        ("when=2026-11-29", ""),
-        ("when=nonsense", "ABC"),
-        (f"district={TOWN}", "ABC"),
-        (f"district={COUNTY}", "ABC"),
-        ("district=" + "c2" * 12, ""),
-        ("district=%24ne", "ABC"),
-        ("kind=" + "x" * 500, ""),
-    ],
+    sample(
+        [
+            ("", "ABC"),
+            ("q=敬老", "A"),
+            ("q=jinglao", "A"),
+            ("q=YIZHEN", "B"),
+            ("q=jz", "C"),
+            ("q=湿地", "B"),
+            ("q=.*", ""),
+            ("kind=健康", "B"),
+            ("free=1", "BC"),
+            ("when=today", "A"),
+            ("when=week", "AB"),
+            ("when=next", "C"),
+            ("when=2026-11-22", "B"),
+            ("when=2026-11-30", "C"),
+            ("when=2026-11-29", ""),
+            ("when=nonsense", "ABC"),
+            (f"district={TOWN}", "ABC"),
+            (f"district={COUNTY}", "ABC"),
+            ("district=" + "c2" * 12, ""),
+            ("district=%24ne", "ABC"),
+            ("kind=" + "x" * 500, ""),
+        ],
+        "filters",
+    ),
 )
 def test_filters_select_the_matching_activities(
     seeded: ActivitiesService, query: str, expected: str

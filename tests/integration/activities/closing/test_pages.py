@@ -14,6 +14,8 @@ from tests.integration.activities.harness import ActivitiesService
 from tests.integration.activities.samples import COUNTY, OTHER, PATHS
 from tests.integration.activities.scenario import OTHER_ORGANISER, ShiftScenario
 
+pytestmark = pytest.mark.system
+
 _TWO_PHOTOS = (("a.png", (40, 30)), ("b.png", (30, 40)))
 _GPS, _MAKE = 0x8825, 0x010F
 

@@ -14,6 +14,8 @@ from tests.integration.activities.courses.builders import (
 from tests.integration.activities.harness import ActivitiesService
 from tests.integration.activities.samples import ids, shift_fields
 
+pytestmark = pytest.mark.system
+
 ROLE_FIELDS = ("role_id", "name", "places", "gives")
 
 

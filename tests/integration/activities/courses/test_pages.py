@@ -12,6 +12,8 @@ from tests.integration.activities.courses.builders import CourseRun
 from tests.integration.activities.harness import ActivitiesService
 from tests.integration.activities.samples import COUNTY, PATHS, ids, problem_type, shift_fields
 
+pytestmark = pytest.mark.system
+
 
 @pytest.fixture
 def course_run(service: ActivitiesService) -> CourseRun:

@@ -14,6 +14,8 @@ from tests.integration.activities.courses.builders import FIRST_AID_TERMS, Cours
 from tests.integration.activities.harness import ActivitiesService
 from tests.integration.activities.samples import ids, problem_type, shift_fields
 
+pytestmark = pytest.mark.system
+
 
 @pytest.fixture
 def course_run(service: ActivitiesService) -> CourseRun:

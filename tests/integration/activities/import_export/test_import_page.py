@@ -11,6 +11,8 @@ from tests.integration.activities.harness import ActivitiesService
 from tests.integration.activities.samples import COUNTY, ORGANISER, OTHER, PATHS, TOWN, shift_fields
 from tests.tables import read_table
 
+pytestmark = pytest.mark.system
+
 HEAD = "编号,活动名称,活动类别,日期,起止时间,人数\n"
 GOOD = HEAD + "a1,义诊,健康,2027-03-01,09:00-12:00,5\na2,<script>,健康,2027-03-02,09:00-12:00,5\n"
 MIXED = GOOD + "a3,缺日期,健康,,09:00-12:00,5\n"

@@ -11,6 +11,8 @@ from tests.integration.activities.harness import ActivitiesService
 from tests.integration.activities.samples import COUNTY, OTHER, PATHS
 from tests.integration.activities.scenario import OTHER_ORGANISER, ShiftScenario
 
+pytestmark = pytest.mark.system
+
 JSON = {"Accept": "application/json"}
 
 

@@ -11,28 +11,33 @@ from tests.integration.activities.samples import (
     ids,
     shift_fields,
 )
+from tests.suites import sample
 
 
+@pytest.mark.sampled
 @pytest.mark.parametrize(
     ("query", "expected"),
-    [
-        ("", ["A", "B", "C"]),
-        ("kind=健康", ["B"]),
-        ("q=敬老", ["A"]),
-        ("q=jinglao", ["A"]),
-        ("q=JingLao", ["A"]),
-        ("q=cyj", ["A"]),
-        ("q=.*", []),
-        ("q=重阳节敬老 A", ["A"]),
-        ("q=义诊Ｂ", ["B"]),
-        (f"organisation_id={OTHER}", ["C"]),
-        (f"organisation_id={COUNTY}", ["A", "B"]),
-        ("free=true", ["B", "C"]),
-        ("latitude=30.25&longitude=120.16&radius=3000", ["B"]),
-        ("to=2026-11-24T00:00:00Z", ["A"]),
-        ("from=2026-11-24T00:00:00%2B08:00", ["B", "C"]),
-        ("status=cancelled", []),
-    ],
+    sample(
+        [
+            ("", ["A", "B", "C"]),
+            ("kind=健康", ["B"]),
+            ("q=敬老", ["A"]),
+            ("q=jinglao", ["A"]),
+            ("q=JingLao", ["A"]),
+            ("q=cyj", ["A"]),
+            ("q=.*", []),
+            ("q=重阳节敬老 A", ["A"]),
+            ("q=义诊Ｂ", ["B"]),
+            (f"organisation_id={OTHER}", ["C"]),
+            (f"organisation_id={COUNTY}", ["A", "B"]),
+            ("free=true", ["B", "C"]),
+            ("latitude=30.25&longitude=120.16&radius=3000", ["B"]),
+            ("to=2026-11-24T00:00:00Z", ["A"]),
+            ("from=2026-11-24T00:00:00%2B08:00", ["B", "C"]),
+            ("status=cancelled", []),
+        ],
+        "filters",
+    ),
 )
 def test_filters_select_the_matching_activities(
     service: ActivitiesService, query: str, expected: list[str]

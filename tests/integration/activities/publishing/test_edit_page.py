@@ -12,6 +12,8 @@ from tests.integration.activities.browsers import (
 from tests.integration.activities.harness import ActivitiesService
 from tests.integration.activities.samples import event_names, ids, shift_fields
 
+pytestmark = pytest.mark.system
+
 
 def test_edit_is_previewed_and_keeps_the_shift_ids(service: ActivitiesService) -> None:
     old = service.create_published(shifts=[shift_fields(service, places=3)])

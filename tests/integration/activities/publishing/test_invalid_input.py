@@ -7,6 +7,7 @@ import pytest
 
 from tests.integration.activities.harness import ActivitiesService
 from tests.integration.activities.samples import activity_fields
+from tests.suites import sample
 
 ROLE = {"name": "A", "places": 1}
 
@@ -71,8 +72,9 @@ INVALID_FIELDS: list[tuple[dict[str, Any], str]] = [
 ]
 
 
+@pytest.mark.sampled
 @pytest.mark.parametrize("language", ["zh", "en"])
-@pytest.mark.parametrize(("wrong", "field"), INVALID_FIELDS)
+@pytest.mark.parametrize(("wrong", "field"), sample(INVALID_FIELDS, "invalid field"))
 def test_invalid_field_is_named_in_the_callers_language(
     service: ActivitiesService, wrong: dict[str, Any], field: str, language: str
 ) -> None:

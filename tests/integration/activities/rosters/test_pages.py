@@ -18,6 +18,8 @@ from tests.integration.activities.samples import (
     shift_fields,
 )
 
+pytestmark = pytest.mark.system
+
 COORDINATOR = [("coordinator", PATHS[COUNTY])]
 
 

@@ -8,6 +8,7 @@ from tests.integration.activities.harness import ActivitiesService
 from tests.integration.activities.rosters.people import TEAM, name_volunteers
 from tests.integration.activities.samples import COUNTY, ORGANISER, OTHER, PATHS, TOWN, problem_type
 from tests.integration.activities.scenario import OTHER_ORGANISER, ShiftScenario
+from tests.suites import sample
 
 
 @pytest.fixture
@@ -203,31 +204,35 @@ def test_each_access_is_logged_and_coordinators_read_the_log(scenario: ShiftScen
     )
 
 
+@pytest.mark.sampled
 @pytest.mark.parametrize(
     ("query", "status"),
-    [
-        ({"activity_id": "x"}, 422),
-        ({"activity_id": "0" * 24}, 404),
-        ({"shift_id": "0" * 24}, 404),
-        ({"team_id": "0" * 24}, 404),
-        ({"organisation_id": "0" * 24}, 404),
-        ({"activity_id[$ne]": "x"}, 422),
-        ({"status": "present"}, 422),
-        ({"status": "accepted,{$ne:1}"}, 422),
-        ({"phone_tail": "1"}, 422),
-        ({"phone_tail": "12a4"}, 422),
-        ({"phone_tail": "123456789012"}, 422),
-        ({"sort": "phone"}, 422),
-        ({"presence": "away"}, 422),
-        ({"cursor": "garbage"}, 422),
-        ({"cursor": "WyJhIl0"}, 422),
-        ({"limit": "0"}, 422),
-        ({"limit": "201"}, 422),
-        ({"from": "2026-11-23"}, 422),
-        ({"from": "2026-11-23T02:00:00"}, 422),
-        ({"q": "长" * 41}, 422),
-        ({"sick": "1"}, 422),
-    ],
+    sample(
+        [
+            ({"activity_id": "x"}, 422),
+            ({"activity_id": "0" * 24}, 404),
+            ({"shift_id": "0" * 24}, 404),
+            ({"team_id": "0" * 24}, 404),
+            ({"organisation_id": "0" * 24}, 404),
+            ({"activity_id[$ne]": "x"}, 422),
+            ({"status": "present"}, 422),
+            ({"status": "accepted,{$ne:1}"}, 422),
+            ({"phone_tail": "1"}, 422),
+            ({"phone_tail": "12a4"}, 422),
+            ({"phone_tail": "123456789012"}, 422),
+            ({"sort": "phone"}, 422),
+            ({"presence": "away"}, 422),
+            ({"cursor": "garbage"}, 422),
+            ({"cursor": "WyJhIl0"}, 422),
+            ({"limit": "0"}, 422),
+            ({"limit": "201"}, 422),
+            ({"from": "2026-11-23"}, 422),
+            ({"from": "2026-11-23T02:00:00"}, 422),
+            ({"q": "长" * 41}, 422),
+            ({"sick": "1"}, 422),
+        ],
+        "invalid query",
+    ),
 )
 def test_invalid_query_is_refused(
     scenario: ShiftScenario, query: dict[str, str], status: int

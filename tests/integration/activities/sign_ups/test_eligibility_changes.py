@@ -24,6 +24,8 @@ from tests.integration.activities.samples import (
     shift_fields,
 )
 
+pytestmark = pytest.mark.system
+
 TEAM = "7e" * 12
 ELIGIBLE = {"qualifications": ["驾驶证"], "team_ids": [TEAM], "birth_date": "1985-03-12"}
 REQUIRED = {"qualifications": ["驾驶证"], "team_ids": [TEAM], "minimum_age": 18, "maximum_age": 60}

@@ -5,6 +5,10 @@ import subprocess
 import sys
 from pathlib import Path
 
+import pytest
+
+pytestmark = pytest.mark.system
+
 ROOT = Path(__file__).parents[4]
 PROGRAM = """
 from services.activities.sign_ups.domain.roster_rows import serialise_roster_row
