@@ -33,8 +33,6 @@ def test_the_pages_that_code_and_messages_refer_to_exist() -> None:
         ),
         *(ROOT / name for name in (".env.example", "docker-compose.yml", "Makefile")),
     ]
-    # The AsyncAPI document's description is published text.
-    sources.remove(ROOT / "deploy/documents/asyncapi.py")
     assert [
         f"{source.relative_to(ROOT)}: {page}"
         for source in sources
