@@ -3,6 +3,8 @@
 from collections.abc import Mapping
 from typing import TypedDict
 
+from tests.benchmarks.markdown import table
+
 
 class Row(TypedDict):
     """A measurement; ``limit`` is the most that its target allows, if it has one."""
@@ -66,22 +68,29 @@ def is_missed(result: Row) -> bool:
     return result["limit"] is not None and result["value"] > result["limit"]
 
 
-def table(rows: list[Row]) -> str:
+def _quantity(result: Row) -> str:
+    return f"{result['value']:,g} {result['unit']}"
+
+
+def console_table(rows: list[Row]) -> str:
     lines = ["| Measurement | Result | Target | Met |", "|---|---|---|---|"]
     for result in rows:
         met = "**no**" if is_missed(result) else "yes"
         target = "– | –" if result["limit"] is None else f"≤ {result['limit']:,} | {met}"
-        lines.append(f"| {result['title']} | {result['value']:,g} {result['unit']} | {target} |")
+        lines.append(f"| {result['title']} | {_quantity(result)} | {target} |")
     return "\n".join(lines)
 
 
 def page(runs: Mapping[str, FeatureRun], reasons: Mapping[str, str]) -> str:
-    """Describe the benchmarks that have been run, with the reason for any missed target."""
+    """Describe the benchmarks that have been run, with the cause of any slow or costly result."""
     parts = []
     for name, method in METHODS.items():
         if run := runs.get(name):
             command = f"`.venv/bin/python -m tests.benchmarks.{name} --publish`"
-            parts += [method, table(run["rows"]), f"Measured with {command} on {run['machine']}."]
-            if any(map(is_missed, run["rows"])):
-                parts.append(f"Missed: {reasons.get(name, 'Not investigated.')}")
+            lines = ([result["title"], _quantity(result)] for result in run["rows"])
+            results = table(["Measurement", "Result"], lines)
+            parts += [method, results, f"Measured with {command} on {run['machine']}."]
+            if slow := [result for result in run["rows"] if is_missed(result)]:
+                figures = "; ".join(f"{result['title']}: {_quantity(result)}" for result in slow)
+                parts.append(f"**Limit.** {figures}.\n{reasons.get(name, 'Not investigated.')}")
     return "\n\n".join([_INTRODUCTION, *parts]) + "\n"

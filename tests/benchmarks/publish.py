@@ -39,7 +39,7 @@ def report_feature(
     name: str, rows: list[features.Row], *, publish: bool, docs: Path = PAGES
 ) -> None:
     """Print a feature benchmark's results, and optionally replace them on the page."""
-    click.echo(features.table(rows))
+    click.echo(features.console_table(rows))
     if publish:
         path, machine = (
             docs / "large-office.md",

@@ -15,14 +15,6 @@ from tests.rush import CONNECTIONS
 _SIZES = {"City": 10, "Province": 100}
 _RUSH_SECONDS, _UTILISATION = 60, 0.5
 _ATTENDANCES_A_YEAR, _CACHED_SHARE = 10, 0.25
-_VERDICT = ["Target", "Met"]
-
-
-def verdict(row: JsonDict | None) -> list[str]:
-    """Return the cells for a result's target and whether it is met."""
-    if not row or not row["goal"]:
-        return ["", ""]
-    return [row["goal"], "–" if row["value"] is None else yes_or_no(row["reached"])]
 
 
 def rush(results: JsonDict) -> list[str]:
@@ -33,23 +25,23 @@ def rush(results: JsonDict) -> list[str]:
         if own := [row for row in results["S11"]["rounds"] if row["release"] == release]:
             rounds[release] = own
 
-    def line(title: str, read: Callable[[JsonDict], float], goal: str = "") -> list[str]:
+    def line(title: str, read: Callable[[JsonDict], float]) -> list[str]:
         values = {release: [read(row) for row in own] for release, own in rounds.items()}
         baseline = middle(values.get(BASELINE, []))
         ratio = f"{figure(middle(values[CURRENT]) / baseline)} ×" if baseline else "–"
         cells = [", ".join(map(figure, own)) for own in values.values()]
-        return [title, *cells, ratio, *verdict(results.get(goal))]
+        return [title, *cells, ratio]
 
     verified = [", ".join(yes_or_no(not row["faults"]) for row in own) for own in rounds.values()]
     lines = [
-        line("Sign-ups per second", lambda row: row["sign_up"]["per_second"], "S12"),
+        line("Sign-ups per second", lambda row: row["sign_up"]["per_second"]),
         line("Check-ins per second", lambda row: row["check_in"]["per_second"]),
         line("Check-outs per second", lambda row: row["check_out"]["per_second"]),
         line("CPU per sign-up, ms", lambda row: row["sign_up"]["cpu_ms"]),
         line("CPU per check-in, ms", lambda row: row["check_in"]["cpu_ms"]),
-        line("CPU per check-out, ms", lambda row: row["check_out"]["cpu_ms"], "S11"),
+        line("CPU per check-out, ms", lambda row: row["check_out"]["cpu_ms"]),
         line("Memory afterwards, MiB", lambda row: row["memory_mib"]),
-        ["`verify` passed", *verified, "", "", ""],
+        ["`verify` passed", *verified, ""],
     ]
     note = results["S11"]["note"]
     return [
@@ -58,7 +50,7 @@ out through nginx, {CONNECTIONS} requests at a time.
 Each figure is one round on a new installation, with imported volunteers. The releases take turns,
 on the same Python, MongoDB and RabbitMQ.
 CPU covers every process until the background work ends.""",
-        table(["", *rounds, f"Against {BASELINE}", *_VERDICT], lines),
+        table(["", *rounds, f"Against {BASELINE}"], lines),
         *([f"Incomplete: {note}"] if note else []),
         _cpu_by_process(rounds),
     ]
@@ -99,7 +91,6 @@ Each page is requested up to 100 times through nginx, one at a time, without sty
         [
             f"{title}, {figure(row['details']['rate'])}/s",
             *(row["details"][key] for key in ("count", "p50", "p99")),
-            *verdict(row),
         ]
         for name, title in loads.items()
         if (row := results.get(name))
@@ -109,7 +100,7 @@ Each page is requested up to 100 times through nginx, one at a time, without sty
             """Hours are visible once their journal is committed; the time counts from the \
 check-out's response.
 **Peak** is the rate at which this installation checks out and credits a rush.""",
-            table(["Hours visible", "Check-outs", "p50, ms", "p99, ms", *_VERDICT], lines),
+            table(["Hours visible", "Check-outs", "p50, ms", "p99, ms"], lines),
         ]
     return paragraphs
 
@@ -117,7 +108,7 @@ check-out's response.
 def resources(results: JsonDict) -> list[str]:
     titles = {"S2": "Memory (PSS) right after the rush", "S1": "CPU when idle"}
     lines = [
-        [title, f"{figure(row['value'])} {row['unit']}", *verdict(row)]
+        [title, f"{figure(row['value'])} {row['unit']}"]
         for name, title in titles.items()
         if (row := results.get(name))
     ]
@@ -131,7 +122,7 @@ def resources(results: JsonDict) -> list[str]:
             groups[group] = groups.get(group, 0) + size
         ranked = sorted(groups.items(), key=lambda item: -item[1])
         text += f"\nIn MiB: {', '.join(f'{name} {size:.0f}' for name, size in ranked)}."
-    return [table(["", "Result", *_VERDICT], lines), text]
+    return [table(["", "Result"], lines), text]
 
 
 def overload(results: JsonDict) -> list[str]:
@@ -182,15 +173,14 @@ def _ephios(results: JsonDict) -> list[str]:
             "Sign-ups per second",
             *(side["per_second"] for side in sides),
             f"{figure(row['value'])} ×",
-            *verdict(row),
         ],
-        ["Sign-up at p99, ms", *(side["p99_ms"] for side in sides), "", "", ""],
-        ["Sign-ups in the run", *(side["sign_ups"] for side in sides), "", "", ""],
-        [roster, *(side["roster_seconds"] for side in sides), "", "", ""],
-        [f"Overbooked when {APPLICANTS} apply for {PLACES} places", *overbooked, "", "", ""],
+        ["Sign-up at p99, ms", *(side["p99_ms"] for side in sides), ""],
+        ["Sign-ups in the run", *(side["sign_ups"] for side in sides), ""],
+        [roster, *(side["roster_seconds"] for side in sides), ""],
+        [f"Overbooked when {APPLICANTS} apply for {PLACES} places", *overbooked, ""],
     ]
     return [
-        table(["", "Kindhours", f"ephios {versions['ephios']}", "Ratio", *_VERDICT], lines),
+        table(["", "Kindhours", f"ephios {versions['ephios']}", "Ratio"], lines),
         f"""[ephios](https://github.com/ephios-dev/ephios) manages volunteers' shifts for medical \
 services. It runs as its installation guide
 advises: production settings, PostgreSQL {versions["PostgreSQL"]}, Redis {versions["Redis"]} and \
@@ -216,7 +206,7 @@ def _components(results: JsonDict) -> list[str]:
     if not rows:
         return []
     lines = [
-        [title, row["ours"], row["other"], f"{figure(row['value'])} ×", *verdict(row)]
+        [title, row["ours"], row["other"], f"{figure(row['value'])} ×"]
         for title, row in rows.items()
     ]
     laps = {
@@ -228,7 +218,7 @@ def _components(results: JsonDict) -> list[str]:
         for name, own in laps.items()
     )
     return [
-        table(["One component alone, per second", "Kindhours", "Other", "Ratio", *_VERDICT], lines),
+        table(["One component alone, per second", "Kindhours", "Other", "Ratio"], lines),
         f"""Ratios are medians over interleaved rounds. Both web applications have the same gunicorn
 settings. A credit is one check-out posted to the ledger. All consumers get the same events, 1% of
 them twice, and write the same documents with the same indexes and majority writes. Only Kindhours

@@ -1,4 +1,4 @@
-"""The benchmark page explains missed targets, and two runs can be compared."""
+"""The benchmark page publishes slow results with their causes, and two runs can be compared."""
 
 import json
 from pathlib import Path
@@ -28,20 +28,24 @@ def page(**results: Any) -> str:
 @pytest.fixture(autouse=True)
 def reasons(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     path = tmp_path / "obstacles.toml"
-    path.write_text('[missed]\nP3 = "The disk is slow."\n')
+    path.write_text('[causes]\nP3 = "The disk is slow."\n')
     monkeypatch.setattr(report, "_OBSTACLES", path)
 
 
-def test_a_missed_target_shows_its_figure_and_cause() -> None:
+def test_a_slow_result_is_published_with_its_cause_and_no_target() -> None:
     text = page(P3=row(8.0), P4=row(4.0))
-    assert "batching consumer**: 8 times against ≥ 10 ×. The disk is slow." in text
-    assert "minimal consumer**: 4 times against ≥ 10 ×. Not investigated." in text
+    assert "batching consumer**: 8 times its rate. The disk is slow." in text
+    assert "minimal consumer**: 4 times its rate. Not investigated." in text
+    assert "| Credits against the minimal consumer | 4 | 1 | 4 × |\n" in text
+    assert "## Limits" in text
+    assert "≥" not in text
+    assert "target" not in text.lower()
 
 
-def test_a_met_target_shows_no_cause() -> None:
+def test_a_fast_result_is_not_listed_as_a_limit() -> None:
     text = page(P3=row(12.0))
     assert "The disk is slow" not in text
-    assert "## Missed" not in text
+    assert "## Limits" not in text
 
 
 def test_the_page_discloses_repeats_gaps_and_failed_verification() -> None:
@@ -57,9 +61,11 @@ def test_feature_results_replace_only_their_own_rows(tmp_path: Path) -> None:
         rows = [features.row(name, value, "s", 300)]
         publish.report_feature(name, rows, publish=True, docs=tmp_path)
     text = (tmp_path / "large-office.md").read_text(encoding="utf-8")
-    assert "| imports | 300 s | ≤ 300 | yes |" in text
-    assert "| directory | 301 s | ≤ 300 | **no** |" in text
-    assert text.count("Missed:") == 1
+    assert "| imports | 300 s |\n" in text
+    assert "| directory | 301 s |\n" in text
+    assert "**Limit.** directory: 301 s.\nNot investigated." in text
+    assert text.count("**Limit.**") == 1
+    assert "≤" not in text
     assert "benchmarks.figures" not in text
 
 
