@@ -4,6 +4,8 @@ import json
 import os
 import signal
 
+import pytest
+
 from deploy.local import forks, processes
 from deploy.local.processes import Process, wait_until
 from deploy.local.supervisor import Supervisor
@@ -28,6 +30,7 @@ def test_supervisor_rotates_and_restarts_when_it_cannot_print(tmp_path, monkeypa
         supervisor.stop()
 
 
+@pytest.mark.system
 def test_supervisor_restarts_only_the_frozen_process(tmp_path, monkeypatch):
     monkeypatch.setattr(forks, "FROZEN_SECONDS", 1)
     (tmp_path / "beat.py").write_text("import time\nwhile True: time.sleep(0.05)")

@@ -11,7 +11,7 @@ import eventlet
 eventlet.monkey_patch()
 import re, sys, threading, time
 import pymongo
-from shared import watchdog
+from shared.observability import watchdog
 
 watchdog.CHECK_SECONDS, watchdog.STUCK_SECONDS = 0.1, 1.5
 client = None

@@ -152,7 +152,7 @@ def test_the_migration_check_detects_a_step_that_is_not_repeatable(database: Db)
     def add(found: Db, _: Progress) -> None:
         found["people"].update_many({}, {"$inc": {"n": 1}})
 
-    with pytest.raises(AssertionError, match="a second time"):
+    with pytest.raises(AssertionError, match="a rerun changes"):
         carried(database, Migration(2, "", add), {"people": [{"_id": 1}]})
 
 

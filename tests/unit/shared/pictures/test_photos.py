@@ -106,7 +106,7 @@ def test_a_damaged_picture_is_decoded_or_refused(kind):
 def replace_decoder(monkeypatch, tmp_path, source):
     script = tmp_path / "decoder.py"
     script.write_text(source)
-    monkeypatch.setattr(pictures.picture_decoder, "__file__", str(script))
+    monkeypatch.setattr(pictures.decoder, "__file__", str(script))
 
 
 def test_the_decoder_gets_no_secrets(monkeypatch, tmp_path):
@@ -129,7 +129,7 @@ def test_the_decoder_gets_no_secrets(monkeypatch, tmp_path):
 def test_a_decoder_that_misbehaves_leads_to_a_refusal(monkeypatch, tmp_path, source, refusal):
     replace_decoder(monkeypatch, tmp_path, source)
     if "sleep" in source:
-        monkeypatch.setattr(pictures.picture_decoder, "MAX_SECONDS", 0.2)
+        monkeypatch.setattr(pictures.decoder, "MAX_SECONDS", 0.2)
     with pytest.raises(refusal):
         pictures.resize_photo(HEIC, 100)
 
