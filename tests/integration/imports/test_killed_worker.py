@@ -24,7 +24,7 @@ import sys
 from shared.imports import processing
 from shared.settings import Settings
 from shared.storage.mongo import connect
-from services.volunteers.operations.move_in import run_imports
+from services.volunteers.moving.operations.jobs import run_imports
 from services.volunteers.context import Context
 from services.volunteers.settings import VolunteerSettings
 from services.volunteers.store import Store
