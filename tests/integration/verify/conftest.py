@@ -1,47 +1,34 @@
-"""The dataset is built once per module, and restored after each test."""
+"""The dataset is built once, and restored after each test."""
 
 from collections.abc import Iterator
 
 import pytest
 
-from deploy.verify.readers import Databases, Document, open_databases
+from deploy.verify.readers import open_databases
 from shared.contracts.catalogue import SERVICES
 from shared.ids import new_id
+from tests.databases import Snapshot, restore, take_snapshot
 from tests.integration.verify.dataset import Dataset
 from tests.integration.verify.ledgers import write_history
 
-Snapshot = dict[tuple[str, str], list[Document]]
 
-
-@pytest.fixture(scope="module")
-def module_dataset(mongo_uri: str) -> Iterator[Dataset]:
+@pytest.fixture(scope="session")
+def shared_dataset(mongo_uri: str) -> Iterator[tuple[Dataset, dict[str, Snapshot]]]:
+    """Yield the dataset, and a snapshot of each service's database."""
     names = {service: f"test_{service}_{new_id()}" for service in SERVICES}
     databases = open_databases(mongo_uri, names)
-    yield Dataset(databases)
+    dataset = Dataset(databases)
+    yield dataset, {service: take_snapshot(databases.of(service)) for service in SERVICES}
     for service, name in names.items():
         databases.of(service).client.drop_database(name)
 
 
 @pytest.fixture
-def dataset(module_dataset: Dataset) -> Iterator[Dataset]:
-    before = _snapshot(module_dataset.databases)
-    yield module_dataset
-    after = _snapshot(module_dataset.databases)
-    for service, collection in before.keys() | after.keys():
-        documents = before.get((service, collection), [])
-        if documents != after.get((service, collection), []):
-            rows = module_dataset.databases.of(service)[collection]
-            rows.delete_many({})
-            if documents:
-                rows.insert_many(documents)
-
-
-def _snapshot(databases: Databases) -> Snapshot:
-    return {
-        (service, name): list(databases.of(service)[name].find().sort("_id", 1))
-        for service in SERVICES
-        for name in databases.of(service).list_collection_names()
-    }
+def dataset(shared_dataset: tuple[Dataset, dict[str, Snapshot]]) -> Iterator[Dataset]:
+    dataset, snapshots = shared_dataset
+    yield dataset
+    for service, snapshot in snapshots.items():
+        restore(dataset.databases.of(service), snapshot)
 
 
 @pytest.fixture
