@@ -1,0 +1,28 @@
+"""Every template and static file that a service names literally exists."""
+
+import re
+
+import pytest
+
+from tests.architecture.sources import ROOT, SERVICES, name_of
+
+SHARED = ROOT / "shared/pages"
+TEMPLATE = re.compile(r"""["'](\w+/[\w/]+\.html)["']""")
+ASSET = re.compile(r"""asset\(["']([\w.-]+)["']\)""")
+
+
+@pytest.mark.parametrize("service", SERVICES)
+def test_named_templates_and_static_files_exist(service):
+    folder = ROOT / "services" / service
+    assets = {path.name for path in (*folder.glob("*/static/*"), *SHARED.glob("static/*"))}
+    assets.add("bootstrap.min.css")
+    missing = []
+    for path in (*folder.rglob("*.py"), *folder.rglob("*.html")):
+        text = path.read_text()
+        missing += [f"{name_of(path)}: {name}" for name in set(ASSET.findall(text)) - assets]
+        for name in TEMPLATE.findall(text):
+            feature, _, rest = name.partition("/")
+            places = (folder / feature / "templates" / rest, SHARED / "templates" / name)
+            if not any(place.exists() for place in places):
+                missing.append(f"{name_of(path)}: {name}")
+    assert missing == []
