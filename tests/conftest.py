@@ -234,8 +234,14 @@ def clock() -> SettableClock:
 
 
 @pytest.fixture
-def bearer(token_keys: tuple[str, str], clock: SettableClock) -> Callable[..., dict[str, str]]:
-    """Headers of a person who is signed in: ``bearer(volunteer_id, [("organiser", "/a/")])``."""
+def bearer(
+    token_keys: tuple[str, str], clock: SettableClock, monkeypatch: pytest.MonkeyPatch
+) -> Callable[..., dict[str, str]]:
+    """Headers of a person who is signed in: ``bearer(volunteer_id, [("organiser", "/a/")])``.
+
+    They stay valid when a test moves its clock by up to a year, in either direction.
+    """
+    monkeypatch.setattr("shared.security.tokens._MAX_AHEAD", timedelta(days=365))
 
     def make(
         volunteer_id: str = "0" * 24,

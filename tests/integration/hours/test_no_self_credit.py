@@ -55,6 +55,8 @@ REFUSED = {
 }
 """The problem type with which each of these routes refuses the volunteer."""
 NO_GAIN = {
+    "confirming the clock": "only lets the periodic jobs run again",
+    "confirming unchecked secrets": "only ends a reminder",
     "requesting a scan": "only scans",
     "uploading a back-entry's proof": "another person looks at the proof and approves",
     "uploading a correction's proof": "another person looks at it and decides",
