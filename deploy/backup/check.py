@@ -4,6 +4,8 @@ import os
 from datetime import datetime, timedelta
 from zoneinfo import ZoneInfo
 
+from rich.filesize import decimal
+
 from deploy.backup import status
 from deploy.backup.failures import INTERRUPTED
 from deploy.backup.status import BackupStatus
@@ -49,7 +51,8 @@ def examine(database: Db, now: datetime) -> tuple[Status, Bilingual] | None:
     if not state["is_enabled"]:
         return "warning", _SWITCHED_OFF
     result, advice = _judge(state, now)
-    texts = [_describe_last(state, now), *advice]
+    last = _describe_last(state, now)
+    texts = [*advice, last] if result == "failing" else [last, *advice]
     return result, Bilingual(
         "".join(text.zh for text in texts), " ".join(text.en for text in texts)
     )
@@ -90,7 +93,7 @@ def _describe_last(state: BackupStatus, now: datetime) -> Bilingual:
     if not (last := state.get("last")):
         return Bilingual("尚无备份。", "There is no backup yet.")
     zone = ZoneInfo(os.environ.get("TIMEZONE") or DEFAULT_TIMEZONE)
-    at, size = f"{last['at'].astimezone(zone):%Y-%m-%d %H:%M}", f"{last['size'] / 1e6:,.1f} MB"
+    at, size = f"{last['at'].astimezone(zone):%Y-%m-%d %H:%M}", decimal(last["size"])
     hours = max(0, (now - last["at"]) // timedelta(hours=1))
     if hours >= 48:
         age = Bilingual(f"{hours // 24} 天前", f"{hours // 24} days ago")

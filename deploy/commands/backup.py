@@ -6,6 +6,7 @@ from pathlib import Path
 import click
 from pymongo import MongoClient
 from rich.console import Console
+from rich.filesize import decimal
 
 from deploy.backup import nightly
 from deploy.backup.contents import Document
@@ -62,7 +63,7 @@ def _back_up_to(file: Path) -> None:
             )
     except (SnapshotExpired, Unfit, OSError) as error:
         raise click.ClickException(str(error)) from None
-    size = "" if str(file) == "-" else f", {file.stat().st_size / 1e6:,.1f} MB"
+    size = "" if str(file) == "-" else f", {decimal(file.stat().st_size)}"
     console.print(
         f"{file}: {documents:,} documents as of {manifest.at:%Y-%m-%d %H:%M:%S} UTC{size}"
     )

@@ -42,8 +42,8 @@ _NO_ROUTE = Bilingual(
     "出现故障时，目前只能发站内消息。请设置邮件发送，并在系统管理员的“我的资料”中填写邮箱，"
     "或设置企业微信群。短信仅在不占用紧急提醒的额度时发送。",
     "A fault can currently be reported only in the inbox. Set up email and add an address to an "
-    "administrator's profile, or set up a WeCom group. SMS is used only while the number has "
-    "enough left for danger alerts.",
+    "administrator's profile, or set up a WeCom group. An SMS may not be sent, because the "
+    "daily allowance is kept for danger alerts.",
 )
 _NOT_REACHED = Bilingual(
     "上一条故障通知未能通过邮件、短信或企业微信发出。请在发送设置中发送测试消息，查明原因。",

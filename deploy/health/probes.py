@@ -13,6 +13,7 @@ from pathlib import Path
 from urllib.parse import urlsplit
 
 import pymongo
+from click import ClickException
 from cryptography import x509
 
 from deploy.backup import check as backup_check
@@ -217,11 +218,12 @@ def run_checks(site: Installation) -> list[Check]:
 
 def database_fault(error: Exception) -> Check:
     """Report an unusable database, naming only the error's type."""
-    cause = type(error).__name__
+    cause = "stopped" if isinstance(error, ClickException) else type(error).__name__
     text = Bilingual(
-        f"数据库无法使用（{cause}），网站不能正常工作。请检查磁盘空间，然后启动或重启爱心计时。",
-        f"It cannot be used ({cause}), so the site does not work. Check the disk space, then start "
-        "or restart Kindhours.",
+        f"数据库无法使用（{cause}），网站不能正常工作，备份等项目也无法检查。"
+        "请检查磁盘空间，然后启动或重启爱心计时。",
+        f"It cannot be used ({cause}), so the site does not work, and the backups and services "
+        "cannot be checked. Check the disk space, then start or restart Kindhours.",
     )
     return Check("database", Bilingual("数据库", "Database"), "failing", text)
 

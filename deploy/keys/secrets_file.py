@@ -11,6 +11,7 @@ from dotenv import dotenv_values
 from deploy import layout
 from deploy.keys import secret_store
 from deploy.local.discovery import STATE
+from deploy.local.service_environment import ROOT
 from shared.pages import Bilingual
 
 _HEADER = """\
@@ -24,7 +25,8 @@ def how_to_export() -> Bilingual:
     """Return the instruction that suits this installation."""
     if os.environ.get("BACKUP_KEYS") or not (STATE / "secrets.json").exists():
         return Bilingual("请复制部署所用的 .env 文件。", "Copy the .env file of this deployment.")
-    command = "kindhours secrets export kindhours-secrets.env"
+    program = "./kindhours" if (ROOT / "kindhours").is_file() else "kindhours"
+    command = f"{program} secrets export kindhours-secrets.env"
     if STATE == layout.DATA:  # the command runs as a user who cannot write to her folder
         command = "sudo kindhours secrets export - > kindhours-secrets.env"
     return Bilingual(f"请在服务器上运行“{command}”。", f"On the server, run “{command}”.")

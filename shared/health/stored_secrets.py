@@ -19,7 +19,7 @@ COLLECTION = "secrets_confirmations"
 OPERATOR = "operator"
 _NAME, _TITLE = "secrets", Bilingual("密钥保管", "Stored secrets")
 _CONFIRMED = Bilingual(
-    "管理员已确认密钥另有保存。",
+    "系统管理员已确认密钥另有保存。",
     "An administrator has confirmed that they are stored safely.",
 )
 _NEVER_STORED = Bilingual(
@@ -31,10 +31,10 @@ _CHANGED = Bilingual(
     "The keys have changed: store them again, and keep the old file for 30 more days.",
 )
 _WHERE = Bilingual(
-    "将该文件存入 U 盘并锁好，与服务器和备份分开存放，然后在“系统状态”页确认，"
-    "或运行 kindhours secrets confirm。",
-    "Keep that file on a USB stick in a safe, away from the server and the backups. Then confirm "
-    "on the status page, or run kindhours secrets confirm.",
+    "将该文件存入 U 盘并锁好，与服务器和备份分开存放，然后点击“我已保存密钥”，"
+    "或在服务器上运行 secrets confirm 命令。",
+    "Keep that file on a USB stick in a safe, away from the server and the backups. Then choose "
+    "“I have stored the secrets”, or run the command secrets confirm.",
 )
 
 
