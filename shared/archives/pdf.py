@@ -7,11 +7,13 @@ from io import BytesIO
 from PIL import Image
 
 from shared.archives.items import Section
-from shared.tables.pdf import GREY, INK, MARGIN, PdfDocument
+from shared.tables.pdf import GREY, MARGIN, PdfDocument
+from shared.tables.pdf_table import Column, PdfTable, Row, RowStyle, TextLine
 from shared.tables.typeface import FONT
 
 _TEXT_SIZE, _TABLE_SIZE = 10.5, 8.5  # points
-_LINE, _PADDING, _PHOTO_HEIGHT, _NARROW_COLUMN = 4.6, 1.2, 112.0, 12.0  # millimetres
+_PADDING, _PHOTO_HEIGHT, _NARROW_COLUMN = 1.2, 112.0, 12.0  # millimetres
+_ROW_STYLE = RowStyle(line_height=4.6, padding=_PADDING, boxed=True, split_after=6)
 _PORTRAIT_COLUMNS = 8
 # In place of fpdf2's metadata, which holds the current time.
 _XMP = """<x:xmpmeta xmlns:x="adobe:ns:meta/">
@@ -71,10 +73,9 @@ class ArchivePdf(PdfDocument):
     def _table(self, section: Section) -> None:
         rows = [["" if cell is None else str(cell) for cell in row] for row in section.rows]
         widths = self._widths([section.columns, *rows]) if section.columns else [42, self.epw - 42]
-        if section.columns:
-            self._row(section.columns, widths)
-        for row in rows:
-            self._row(row, widths, section.columns)
+        header = self._row(section.columns, widths) if section.columns else None
+        table = PdfTable(self, [*map(Column, widths)], header, self.h - MARGIN, self._new_page)
+        self._top = table.draw([self._row(row, widths) for row in rows], self._top)
 
     def _widths(self, rows: Sequence[Sequence[str]]) -> list[float]:
         """Give narrow columns the width that they need, and share the rest among the others."""
@@ -89,44 +90,24 @@ class ArchivePdf(PdfDocument):
             left -= widths[index]
         return [width + left / len(widths) for width in widths]
 
-    def _row(
-        self, texts: Sequence[str], widths: Sequence[float], header: Sequence[str] = ()
-    ) -> None:
-        """Draw a row. A tall one continues on the next page, below the repeated ``header``."""
+    def _row(self, texts: Sequence[str], widths: Sequence[float]) -> Row:
         cells = [
             self._lines(text, _TABLE_SIZE, max(4, width - 2 * _PADDING)) or [""]
             for text, width in zip(texts, widths, strict=True)
         ]
-        while remaining := max(map(len, cells)):
-            if self._make_room(min(remaining, 6) * _LINE + 2 * _PADDING) and header:
-                self._row(header, widths)
-            count = max(1, min(remaining, int((self._room() - 2 * _PADDING) / _LINE)))
-            left, height = MARGIN, count * _LINE + 2 * _PADDING
-            self.set_font(FONT, size=_TABLE_SIZE)
-            self.set_text_color(*INK)
-            for lines, width in zip(cells, widths, strict=True):
-                self.rect(left, self._top, width, height)
-                for index, line in enumerate(lines[:count], 1):
-                    self.text(left + _PADDING, self._top + index * _LINE, line)
-                left += width
-            self._top += height
-            cells = [lines[count:] for lines in cells]
+        return Row([[TextLine(line, _TABLE_SIZE) for line in cell] for cell in cells], _ROW_STYLE)
 
     def _lines(self, text: str, size: float, width: float) -> list[str]:
         return [line for part in text.splitlines() for line in self.wrap(part, size, width)]
 
-    def _room(self) -> float:
-        return self.h - MARGIN - self._top
-
-    def _make_room(self, height: float) -> bool:
-        """Start a new page if ``height`` does not fit, and return whether it did so."""
-        if is_full := height > self._room():
+    def _make_room(self, height: float) -> None:
+        if height > self.h - MARGIN - self._top:
             self._new_page()
-        return is_full
 
-    def _new_page(self) -> None:
+    def _new_page(self) -> float:
         self.add_page(orientation="L" if self._is_wide else "P")
         self.set_draw_color(*GREY)
         self.write_at(MARGIN, 9, self._number, 9, colour=GREY, width=self.epw, align="R")
         self.write_at(MARGIN, self.h - 13, f"— {self.page} —", 9, width=self.epw, align="C")
         self._top = MARGIN + 2
+        return self._top

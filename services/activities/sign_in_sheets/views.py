@@ -17,7 +17,7 @@ BLANK_LINES = 8
 
 _RENDER_LOCK = Lock()
 _TOP, _BOTTOM, _LINE = 16.0, 275.0, 9.5
-_COLUMNS = (0.0, 10.0, 52.0, 72.0, 97.0, 122.0, 178.0)  # millimetres from the margin
+_WIDTHS = (10.0, 42.0, 20.0, 25.0, 25.0, 56.0)  # millimetres
 _HEADINGS = {
     "zh": ("序号", "姓名", "电话尾号", "签到时间", "签退时间", "签名"),
     "en": ("No.", "Name", "Phone ending", "In", "Out", "Signature"),
@@ -67,43 +67,38 @@ def _draw_role_table(
 ) -> float:
     """Draw one role's table across as many pages as needed, and return the next y position."""
     from shared.tables.pdf import GREY, MARGIN, WIDTH
+    from shared.tables.pdf_table import Column, PdfTable, Row, RowStyle, TextLine
+
+    def new_page() -> float:
+        pdf.add_page()
+        return _TOP
+
+    def cells(person: Mapping[str, Any]) -> list[list[TextLine]]:
+        if not person:
+            return [[] for _ in _WIDTHS]
+        lines, size = _fit_name(pdf, person["name"])
+        return [
+            [TextLine(str(person["at"]), 10, GREY, drop=2.5)],
+            [TextLine(line, size, drop=1 if lines[1:] else 2) for line in lines],
+            [TextLine(person["tail"], 10, GREY, drop=2.5)],
+            *([] for _ in _WIDTHS[3:]),
+        ]
 
     if y + 4 * _LINE > _BOTTOM:
-        pdf.add_page()
-        y = _TOP
+        y = new_page()
     pdf.write_at(MARGIN, y + 2, pdf.wrap(name, 12, WIDTH)[0], 12)
-    y = _draw_column_headings(pdf, y + 9, language)
-    for person in people:
-        if y + _LINE > _BOTTOM:
-            pdf.add_page()
-            y = _draw_column_headings(pdf, _TOP, language)
-        if person:
-            pdf.write_at(MARGIN, y + 2.5, str(person["at"]), 10, colour=GREY)
-            _draw_name(pdf, person["name"], y)
-            pdf.write_at(MARGIN + _COLUMNS[2], y + 2.5, person["tail"], 10, colour=GREY)
-        y += _LINE
-        pdf.rule(y)
-    return y + 3
+    headings = [[TextLine(heading, 8, GREY)] for heading in _HEADINGS[language]]
+    header = Row(headings, RowStyle(line_height=5, rule_below="dark"))
+    style = RowStyle(line_height=4, min_height=_LINE, rule_below="light")
+    table = PdfTable(pdf, [*map(Column, _WIDTHS)], header, _BOTTOM, new_page)
+    return table.draw([Row(cells(person), style) for person in people], y + 9) + 3
 
 
-def _draw_name(pdf: Any, name: str, y: float) -> None:
-    """Draw a name, using a smaller font and up to two lines if it is long."""
-    from shared.tables.pdf import MARGIN
-
-    x, width = MARGIN + _COLUMNS[1], _COLUMNS[2] - _COLUMNS[1] - 1
+def _fit_name(pdf: Any, name: str) -> tuple[list[str], int]:
+    """Return a name's lines and font size: smaller and on up to two lines if it is long."""
+    width = _WIDTHS[1] - 1
     size = next((points for points in (12, 10) if len(pdf.wrap(name, points, width)) == 1), 8)
-    lines = pdf.wrap(name, size, width)[:2]
-    for index, line in enumerate(lines):
-        pdf.write_at(x, y + (2 if len(lines) == 1 else 1 + 4 * index), line, size)
-
-
-def _draw_column_headings(pdf: Any, y: float, language: str) -> float:
-    from shared.tables.pdf import GREY, MARGIN
-
-    for offset, heading in zip(_COLUMNS, _HEADINGS[language], strict=False):
-        pdf.write_at(MARGIN + offset, y, heading, 8, colour=GREY)
-    pdf.rule(y + 5, dark=True)
-    return y + 5
+    return pdf.wrap(name, size, width)[:2], size
 
 
 def _number_pages(pdf: Any) -> None:

@@ -1,11 +1,13 @@
-"""Draw a certificate's table of services, wrapping cells and repeating the header on each page."""
+"""The columns, cells and subtotal of a certificate's tables of services."""
 
 from collections.abc import Sequence
+from dataclasses import replace
 from datetime import tzinfo
 
 from services.hours.certificates.domain.labels import LABELS, format_duration, format_spans
 from services.hours.certificates.domain.lines import ServiceLine
-from shared.tables.pdf import GREY, MARGIN, WIDTH, PdfDocument
+from shared.tables.pdf import GREY, INK, MARGIN, WIDTH, PdfDocument
+from shared.tables.pdf_table import Cell, Column, PdfTable, Row, RowStyle, TextLine
 
 _COLUMNS = (
     ("date", 27.0),
@@ -15,13 +17,10 @@ _COLUMNS = (
     ("in_charge", 16.0),
     ("time", 22.0),
 )
-_SIZE, _STEP, _PAD = 8.5, 4.3, 1.4
-_LINE_HEIGHT = 2 * _PAD + _STEP
-Cell = tuple[list[str], list[str]]  # main text lines, and secondary lines in grey
-
-
-def _row_height(cells: Sequence[Cell]) -> float:
-    return 2 * _PAD + _STEP * max(len(main) + len(small) for main, small in cells)
+_SIZE = 8.5
+_ROW_STYLE = RowStyle(line_height=4.3, padding=1.4, rule_below="light")
+_HEADER_STYLE = replace(_ROW_STYLE, rule_above="dark")
+_LINE_HEIGHT = _ROW_STYLE.height(1)
 
 
 class Table:
@@ -43,53 +42,25 @@ class Table:
 
         The last row shares its page with the subtotal and ``reserve`` millimetres of free space.
         """
-        rows = [self._cells(line) for line in lines]
-        needed = [_row_height(cells) for cells in rows]
-        needed[-1] += _LINE_HEIGHT + reserve
-        if y + 8 + _LINE_HEIGHT + needed[0] > self._bottom:
+        rows = [Row(self._cells(line), _ROW_STYLE) for line in lines]
+        reserve += _LINE_HEIGHT
+        first_row = rows[0].height + (0 if rows[1:] else reserve)
+        if y + 8 + _LINE_HEIGHT + first_row > self._bottom:
             y = self._next_page()
         self._sheet.write_at(MARGIN, y, heading, 11)
-        y = self._draw_header(y + 8)
-        for cells, space in zip(rows, needed, strict=True):
-            if y + space > self._bottom:
-                y = self._draw_header(self._next_page())
-            self._draw_row(cells, y)
-            y += _row_height(cells)
-            self._sheet.rule(y)
+        columns = [Column(width, "R" if name == "time" else "L") for name, width in self.columns]
+        headings = [[TextLine(self._labels[name], 8, GREY)] for name, _ in self.columns]
+        header = Row(headings, _HEADER_STYLE)
+        table = PdfTable(self._sheet, columns, header, self._bottom, self._next_page)
+        y = table.draw(rows, y + 8, reserve)
         total = format_duration(sum(line["minutes"] for line in lines), self._language)
         subtotal = f"{self._labels['sum']} {total}"
-        self._sheet.write_at(MARGIN, y + _PAD, subtotal, 9.5, width=WIDTH, align="R")
+        self._sheet.write_at(MARGIN, y + _ROW_STYLE.padding, subtotal, 9.5, width=WIDTH, align="R")
         return y + _LINE_HEIGHT
 
     def _next_page(self) -> float:
         self._sheet.add_page()
         return self._top
-
-    def _draw_header(self, y: float) -> float:
-        self._sheet.rule(y, dark=True)
-        x = MARGIN
-        for name, width in self.columns:
-            align = "R" if name == "time" else "L"
-            text = self._labels[name]
-            self._sheet.write_at(x, y + _PAD, text, 8, width=width, align=align, colour=GREY)
-            x += width
-        y += _LINE_HEIGHT
-        self._sheet.rule(y)
-        return y
-
-    def _draw_row(self, cells: Sequence[Cell], y: float) -> None:
-        x = MARGIN
-        for (name, width), (main, small) in zip(self.columns, cells, strict=True):
-            align = "R" if name == "time" else "L"
-            at = y + _PAD
-            for lines, colour in ((main, None), (small, GREY)):
-                for line in lines:
-                    if colour:
-                        self._sheet.write_at(x, at, line, _SIZE - 1, colour=colour)
-                    else:
-                        self._sheet.write_at(x, at, line, _SIZE, width=width, align=align)
-                    at += _STEP
-            x += width
 
     def _cells(self, line: ServiceLine) -> list[Cell]:
         texts: dict[str, tuple[str, list[str]]] = {
@@ -106,9 +77,13 @@ class Table:
         return [self._labels["in_notice"]] if line["in_notice"] else []
 
     def _wrap_cell(self, main: str, small: Sequence[str], width: float) -> Cell:
-        wrap = self._sheet.wrap
-        below = [part for text in small for part in wrap(text, _SIZE - 1, width)]
-        return wrap(main, _SIZE, width), below
+        """Wrap the main text, and the secondary texts that follow it in grey."""
+        texts = [(main, _SIZE, INK), *((text, _SIZE - 1, GREY) for text in small)]
+        return [
+            TextLine(line, size, colour)
+            for text, size, colour in texts
+            for line in self._sheet.wrap(text, size, width)
+        ]
 
 
 class ImportedTable(Table):
