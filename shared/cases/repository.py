@@ -250,6 +250,10 @@ class CaseRepository:
     def find_one(self, where: Filter, *, by: Principal) -> CaseView | None:
         return next(iter(self.find(where, by=by, limit=1)), None)
 
+    def find_by_id(self, case_id: str | None, *, by: Principal) -> CaseView | None:
+        """Return a case as ``page`` would list it, or None if it is not visible."""
+        return self.find_one({"_id": case_id}, by=by) if case_id else None
+
     def find_by_ids(self, ids: Sequence[str], *, by: Principal) -> list[CaseView]:
         """Return the visible cases with these ids, in the same order."""
         cases = self.find({"_id": {"$in": [*ids]}}, by=by, limit=len(ids)) if ids else ()
@@ -267,6 +271,18 @@ class CaseRepository:
             return []
         where = {**self.lookup_filter(field.blind_index, value), "_id": {"$ne": document["_id"]}}
         return self.find(where, by=by, limit=limit)
+
+    def linked_page(
+        self,
+        field_name: str,
+        case_id: str,
+        *,
+        by: Principal,
+        cursor: str | None = None,
+        limit: int = PAGE_SIZE,
+    ) -> CasePage:
+        """List the cases whose field links to another case, newest first."""
+        return self.page(by=by, where={field_name: case_id}, cursor=cursor, limit=limit)
 
     def count(self, where: Filter | None = None, *, by: Principal) -> int:
         authoriser = self._authoriser(by)

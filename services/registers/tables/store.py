@@ -1,10 +1,11 @@
-"""The ``layouts`` collection: custom column layouts for registers.
+"""Custom column layouts for registers, and the filters that select each register's cases.
 
-_id = derived from organisation, register and name; organisation_id, register, name,
+layouts: _id = derived from organisation, register and name; organisation_id, register, name,
 heads [{head: the custom heading, column: the register's column, or "" if none matches}]
 """
 
 from collections.abc import Iterable, Sequence
+from datetime import date, datetime, time, tzinfo
 
 from pymongo import ASCENDING, IndexModel
 
@@ -53,10 +54,39 @@ class Layouts:
 def active_during(organisation_ids: Iterable[str], period: Period) -> Document:
     """Return the filter for these organisations' venues or projects active in the period."""
     return {
-        "organisation_id": {"$in": [*organisation_ids]},
+        **in_organisations(organisation_ids),
         "status": {"$ne": "void"},
         "starts": {"$not": {"$gt": period.last}},
         "since": {"$not": {"$gt": period.last}},
         "ends": {"$not": {"$lt": period.first}},
         "left_on": {"$not": {"$lt": period.first}},
     }
+
+
+def in_organisations(organisation_ids: Iterable[str]) -> Document:
+    return {"organisation_id": {"$in": [*organisation_ids]}}
+
+
+def with_ids(case_ids: Iterable[str]) -> Document:
+    return {"_id": {"$in": [*case_ids]}}
+
+
+def open_during(period: Period, zone: tzinfo) -> Document:
+    """Return the filter for the families or pairings that were open at some time in the period."""
+    end = datetime.combine(date.fromisoformat(period.last), time.max, zone)
+    return {"at": {"$lte": end}, "closed_on": {"$not": {"$lt": period.first}}}
+
+
+def with_children_during(period: Period, zone: tzinfo) -> Document:
+    return {**open_during(period, zone), "child_count": {"$gt": 0}}
+
+
+def dated_within(period: Period, _zone: tzinfo) -> Document:
+    """Return the filter for the visits or gifts that took place in the period."""
+    days = {"$gte": period.first, "$lte": period.last}
+    return {"day": days, "status": {"$nin": ["void", "planned"]}}
+
+
+def still_planned(_period: Period, _zone: tzinfo) -> Document:
+    """Return the filter for the gifts not yet handed over, whatever their date."""
+    return {"status": "planned"}

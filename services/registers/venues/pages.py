@@ -8,7 +8,7 @@ from flask import Response
 
 from services.registers.context import Context
 from services.registers.figures.store.subjects import next_shift
-from services.registers.venues.cases.venues import PLACES, position_of
+from services.registers.venues.cases.venues import PLACES, list_open_venues, position_of
 from shared.cases import (
     SYSTEM,
     CaseRepository,
@@ -29,7 +29,7 @@ def public_pages(context: Context) -> Pages:
     @routes.get("")
     @allow("public")
     def list_venues() -> Response:
-        venues = places.find({"status": PLACES.initial_state}, by=SYSTEM, limit=_MAX_PLACES)
+        venues = list_open_venues(context, _MAX_PLACES)
         return show(
             "venues/places.html",
             title=t("阵地", "Venues"),

@@ -95,6 +95,12 @@ def list_in_round(change: CaseChange, award_id: str, *states: str) -> list[CaseV
     return CaseRepository.joining(change, NOMINATIONS).find(where, by=SYSTEM, limit=MAX_NOMINATIONS)
 
 
+def count_awarded(award_id: str, context: Context) -> int:
+    """Count a round's winners, whoever may read their nominations."""
+    where = {"award_id": award_id, "status": "awarded"}
+    return CaseRepository(NOMINATIONS, context).count(where, by=SYSTEM)
+
+
 def disqualify_nominee(change: CaseChange, nomination: Record) -> None:
     """Reject the nominee's pending nominations in the round, even one made after a withdrawal."""
     change.context.store.awards.lock(change.session)

@@ -203,3 +203,8 @@ def count_award_work(by: Identity, context: Context) -> AwardWork:
         CaseRepository(NOMINATIONS, context).count(waiting, by=by),
         CaseRepository(OBJECTIONS, context).count({"status": "open"}, by=by),
     )
+
+
+def count_open_objections(nomination_id: str, by: Identity, context: Context) -> int:
+    where = {"nomination_id": nomination_id, "status": "open"}
+    return CaseRepository(OBJECTIONS, context).count(where, by=by)

@@ -6,8 +6,17 @@ from services.registers.awards import domain as awards_domain
 from services.registers.awards.cases.nominations import NOMINATIONS, list_in_round, round_details
 from services.registers.awards.cases.policies import RoundPolicy
 from services.registers.awards.domain import LEVELS, NOMINEE_TYPES, PENDING, RoundInUse
+from services.registers.context import Context
 from services.registers.forms.cases.options import reopen_transition
-from shared.cases import SYSTEM, CaseChange, CaseField, CaseRepository, CaseType, Transition
+from shared.cases import (
+    SYSTEM,
+    CaseChange,
+    CaseField,
+    CaseRepository,
+    CaseType,
+    CaseView,
+    Transition,
+)
 from shared.cases.refusals import FieldMissing
 
 _ON_CERTIFICATE = ("title", "level", "awarded_by", "approval", "until")
@@ -202,3 +211,9 @@ ROUNDS = CaseType(
     on_create=_validate,
     on_edit=_edit,
 )
+
+
+def list_started_rounds(context: Context, limit: int) -> list[CaseView]:
+    """List the newest rounds that have started. Every field of a round is public."""
+    started = {"starts": {"$lte": context.today.isoformat()}}
+    return CaseRepository(ROUNDS, context).find(started, by=SYSTEM, limit=limit)

@@ -8,8 +8,13 @@ from flask import Response, request
 
 from services.registers.awards.cases import documents
 from services.registers.awards.cases.nomination_fields import GROUP_ONLY, PERSON_ONLY
-from services.registers.awards.cases.nominations import NOMINATIONS, held_honours, last_notice_day
-from services.registers.awards.cases.notices import OBJECTIONS
+from services.registers.awards.cases.nominations import (
+    NOMINATIONS,
+    count_awarded,
+    held_honours,
+    last_notice_day,
+)
+from services.registers.awards.cases.notices import OBJECTIONS, count_open_objections
 from services.registers.awards.cases.rounds import MIN_NOTICE_DAYS, ROUNDS
 from services.registers.awards.domain import (
     PENDING,
@@ -68,15 +73,16 @@ class RoundPages(_AwardPages):
         return super().initial_values() | defaults
 
     def detail_context(self, case: CaseView) -> dict[str, Any]:
-        nominations, where = CaseRepository(NOMINATIONS, self.context), {"award_id": case["_id"]}
-        page = nominations.page(by=current(), where=where, cursor=request.args.get("after") or None)
+        page = CaseRepository(NOMINATIONS, self.context).linked_page(
+            "award_id", case["_id"], by=current(), cursor=request.args.get("after") or None
+        )
         names = Names(NOMINATIONS, page["items"], self.context)
         return {
             "rows": [
                 list_row(NOMINATIONS, row, names, "/desk/nominations") for row in page["items"]
             ],
             "after": page["next_cursor"],
-            "awarded": nominations.count({**where, "status": "awarded"}, by=SYSTEM),
+            "awarded": count_awarded(case["_id"], self.context),
             "is_accepting": accepts_nominations(case, self.context.today.isoformat()),
         }
 
@@ -122,7 +128,7 @@ class NominationPages(_AwardPages):
     ) -> Response:
         """Leave out the fields that do not apply to this nominee or nominator."""
         case_type, case_id = (NOMINATIONS, key) if key else (ROUNDS, form.value("award_id"))
-        if case := CaseRepository(case_type, self.context).find_one({"_id": case_id}, by=SYSTEM):
+        if case := CaseRepository(case_type, self.context).find_by_id(case_id, by=SYSTEM):
             unused = {*(GROUP_ONLY if case["nominee_type"] == "person" else PERSON_ONLY)}
             if request.args.get("self"):
                 unused |= {"name", "organisation_id", "sex", "birth_date"}
@@ -161,7 +167,6 @@ class NominationPages(_AwardPages):
             if case["status"] in PENDING
             else ()
         )
-        where = {"nomination_id": case["_id"], "status": "open"}
         obstacle = self.cases.permissions(case["_id"], by=current()).obstacle
         return {
             # The standard page gives a reason only if no button at all is left.
@@ -173,7 +178,7 @@ class NominationPages(_AwardPages):
             "back": (f"/desk/awards/{award['_id']}", award["title"]),
             "extra_rows": rows,
             "unmet": [refusal.text(language()) for refusal in unmet],
-            "objections": CaseRepository(OBJECTIONS, context).count(where, by=current()),
+            "objections": count_open_objections(case["_id"], current(), context),
         }
 
 

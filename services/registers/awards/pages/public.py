@@ -10,7 +10,7 @@ from services.registers.awards.cases.notices import (
     list_winners,
     submit_objection,
 )
-from services.registers.awards.cases.rounds import ROUNDS
+from services.registers.awards.cases.rounds import ROUNDS, list_started_rounds
 from services.registers.awards.domain import accepts_nominations
 from services.registers.context import Context
 from shared.cases import ANONYMOUS, SYSTEM, CaseRepository, DetailRow, schemas
@@ -30,12 +30,11 @@ def pages(context: Context) -> Pages:
     @routes.get("")
     @allow("public")
     def list_awards() -> Response:
-        started = {"starts": {"$lte": context.today.isoformat()}}
         return show(
             "awards/public_list.html",
             title=_back()[1],
             notices=list_notices(context),
-            rounds=rounds.find(started, by=SYSTEM, limit=_MAX_ROUNDS),
+            rounds=list_started_rounds(context, _MAX_ROUNDS),
         )
 
     @routes.get("/<string:award_id>")

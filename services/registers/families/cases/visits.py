@@ -2,6 +2,7 @@
 
 from dataclasses import replace
 from functools import partial
+from typing import NamedTuple
 
 from services.registers.context import Context
 from services.registers.families.cases.concerns import (
@@ -50,6 +51,7 @@ from shared.cases import (
     CaseChange,
     CaseField,
     CaseLink,
+    CasePage,
     CaseRepository,
     CaseType,
     CaseView,
@@ -242,3 +244,24 @@ VISITS = CaseType(
     on_create=_create_visit,
     on_save=_save_visit,
 )
+
+
+class OwnVisits(NamedTuple):
+    """A volunteer's current pairings, their running visits, and a page of all their visits."""
+
+    pairings: list[CaseView]
+    running: list[CaseView]
+    page: CasePage
+
+
+def list_own_visits(
+    visitor: Visitor, cursor: str | None, *, by: Identity, context: Context
+) -> OwnVisits:
+    pairings = [
+        pairing
+        for where in visitor.pairing_filters()
+        for pairing in CaseRepository(PAIRINGS, context).iterate(where, by=by)
+    ]
+    visits, own = CaseRepository(VISITS, context), {"volunteer_id": {"$in": visitor.ids}}
+    running = [*visits.iterate({**own, "status": "running"}, by=by)]
+    return OwnVisits(pairings, running, visits.page(by=by, where=own, cursor=cursor))

@@ -110,15 +110,15 @@ class CarePages(CasePages):
         return super().show_form(form, title, remaining, key, **variables)
 
     def _family(self, family_id: str | None) -> CaseView | None:
-        families = CaseRepository(FAMILIES, self.context)
-        family = families.find_one({"_id": family_id}, by=current()) if family_id else None
+        family = CaseRepository(FAMILIES, self.context).find_by_id(family_id, by=current())
         return family if family and family.has_content else None
 
     def _section(self, path: str, case: CaseView) -> dict[str, Any]:
         case_type, url, link = CARE_TYPES[path], f"/desk/{path}", f"{self.case_type.name}_id"
-        page = CaseRepository(case_type, self.context).page(
+        page = CaseRepository(case_type, self.context).linked_page(
+            link,
+            case["_id"],
             by=current(),
-            where={link: case["_id"]},
             cursor=request.args.get(path) or None,
             limit=_SECTION_SIZE,
         )

@@ -14,7 +14,7 @@ from services.registers.families.cases.confirmation import confirm_visits, pendi
 from services.registers.families.cases.families import PAIRINGS, families_to_visit
 from services.registers.families.cases.safeguards import Visitor
 from services.registers.families.cases.visit_hours import CONFIRM, CORRECT, END, OUTCOME
-from services.registers.families.cases.visits import VISITS, start_visit
+from services.registers.families.cases.visits import VISITS, list_own_visits, start_visit
 from services.registers.families.domain import FAMILY_TYPES, VisitNeverEnded, is_never_ended
 from services.registers.families.pages.records import (
     CarePages,
@@ -23,7 +23,7 @@ from services.registers.families.pages.records import (
     care_rows,
 )
 from services.registers.rights_desk.cases import incidents
-from shared.cases import CaseField, CaseRepository, CaseView, Transition
+from shared.cases import CaseField, CaseView, Transition
 from shared.language.english import agree
 from shared.pages import Form, Pages, done, show, t
 from shared.refusal import Invalid
@@ -91,16 +91,9 @@ def _confirm_selected(form: Form, context: Context) -> int:
 
 
 def _show_pairings(form: Form, context: Context) -> Response:
-    by, visits = current(), CaseRepository(VISITS, context)
+    by, cursor = current(), request.args.get("cursor") or None
     visitor = Visitor(by.volunteer_id, context)
-    pairings = [
-        pairing
-        for where in visitor.pairing_filters()
-        for pairing in CaseRepository(PAIRINGS, context).iterate(where, by=by)
-    ]
-    own = {"volunteer_id": {"$in": visitor.ids}}
-    running = [*visits.iterate({**own, "status": "running"}, by=by)]
-    page = visits.page(by=by, where=own, cursor=request.args.get("cursor") or None)
+    pairings, running, page = list_own_visits(visitor, cursor, by=by, context=context)
     rows = care_rows(PAIRINGS, _without_visitor(pairings), "/desk/pairings", context)
     rows += care_rows(VISITS, _without_visitor([*running, *page["items"]]), "/desk/visits", context)
     cases, now = [*pairings, *running, *page["items"]], context.clock()

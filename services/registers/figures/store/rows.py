@@ -323,6 +323,11 @@ def build_filter(
     return {**conditions, **when, **organisations}
 
 
+def any_of(*filters: Document) -> Document:
+    """Return the filter for the rows that match at least one of these."""
+    return {"$or": [*filters]}
+
+
 def _days_within(period: Period) -> Document:
     """Match the days, and the bare months and years, that lie wholly within the period.
 

@@ -37,7 +37,7 @@ from services.registers.figures.domain.privacy import (
     is_confidential,
 )
 from services.registers.figures.domain.rows import organisation_id_of
-from services.registers.figures.store.rows import build_filter, only_readable
+from services.registers.figures.store.rows import any_of, build_filter, only_readable
 from services.registers.figures.views.case_statistics import CaseStatistics
 from services.registers.figures.views.confidential_types import counted_types
 from shared.contracts.envelope import format_instant
@@ -161,7 +161,7 @@ class FigureScope:
         after = _decode_cursor(cursor) if cursor else None
         match = self._readable(figure)
         if parts := self._recorded_parts(figure):
-            match = {"$or": [match, *map(self.row_filter, parts)]}
+            match = any_of(match, *map(self.row_filter, parts))
         rows = self.context.store.lines.page(match, after, limit + 1)
         items, has_more = rows[:limit], len(rows) > limit
         next_cursor = paging.encode([items[-1]["day"], items[-1]["_id"]]) if has_more else None

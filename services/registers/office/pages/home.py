@@ -11,11 +11,12 @@ from services.registers.documents.domain import format_exact
 from services.registers.families.cases.confirmation import count_overdue
 from services.registers.families.cases.families import FAMILIES, count_overdue_families
 from services.registers.families.cases.fields import NEXT_VISIT
-from services.registers.families.cases.gifts import GIFTS
+from services.registers.families.cases.gifts import list_pending_repeats
 from services.registers.families.pages.visits import PENDING
 from services.registers.figures.domain.figures import period_of
 from services.registers.figures.views.confidential_types import REGISTERED
 from services.registers.figures.views.figures import FigureScope
+from services.registers.office.cases.deadlines import list_due
 from services.registers.projects.cases.calls import count_awaiting_review
 from services.registers.projects.domain.rules import FIGURES
 from services.registers.replicas.views import resolve_organisation
@@ -26,7 +27,6 @@ from shared.cases.display import format_title
 from shared.pages import Pages, fragment, show, t
 from shared.pages.rendering import empty_fragment
 from shared.security.auth import Identity, OutOfScope
-from shared.storage.mongo import Document
 from shared.web import allow, current
 from shared.web.problems import language
 
@@ -70,21 +70,17 @@ def _due_items(by: Identity, context: Context) -> list[DueItem]:
     items = []
     for entry in REGISTERED.values():
         case_type, cases = entry.case_type, CaseRepository(entry.case_type, context)
-        if not (case_type.deadlines and (own := cases.handled_organisations(by=by))):
-            continue
         is_visit = NEXT_VISIT in case_type.deadlines
-        where: Document = {"organisation_id": {"$in": own}}
-        if is_visit:
-            # A pairing is its helper's task, and the coordinator's only once it is overdue.
-            notice = _VISIT_NOTICE if case_type is FAMILIES else timedelta()
-            where["next_due"] = {"$lte": context.clock() + notice}
-        for case in cases.page(by=by, where=where, order="due", limit=_MAX_ITEMS + 1)["items"]:
+        # A pairing is its helper's task, and the coordinator's only once it is overdue.
+        notice = _VISIT_NOTICE if case_type is FAMILIES else timedelta()
+        until = context.clock() + notice if is_visit else None
+        for case in list_due(cases, until, by=by, limit=_MAX_ITEMS + 1):
             row = format_title(case_type, case), f"{entry.url}/{case['_id']}", t("办理", "Open")
             if case_type is FAMILIES:
                 href = f"/desk/visits/new?family_id={case['_id']}"
                 row = case["name"], href, t("记走访", "Record visit")
             items.append(DueItem(is_visit, case["next_due"], *row))
-    for gift in CaseRepository(GIFTS, context).find({"repeat": "pending"}, by=by, limit=_MAX_ITEMS):
+    for gift in list_pending_repeats(by, context, _MAX_ITEMS):
         title = t("一次性救助重复登记 ", "Grant recorded again: ") + gift["number"]
         row = title, f"/desk/gifts/{gift['_id']}", t("办理", "Open")
         items.append(DueItem(False, context.clock(), *row))

@@ -5,7 +5,6 @@ from dataclasses import replace
 from typing import Any
 
 from flask import Response, request
-from pymongo.client_session import ClientSession
 
 from services.registers.context import Context
 from services.registers.documents.cases import check_can_export
@@ -15,12 +14,13 @@ from services.registers.rights_desk.cases.help_requests import exports
 from services.registers.rights_desk.cases.help_requests.requests import (
     HELP_REQUESTS,
     URL,
+    count_in_triage,
+    create_answered,
     passed_on_by,
 )
 from services.registers.rights_desk.cases.policy import own_desks
 from services.registers.rights_desk.cases.routing import EXCLUSION_LISTS
 from services.registers.rights_desk.domain.desks import is_urgent, waiting_desk_ids
-from services.registers.rights_desk.domain.errors import OnlyDeskMembers
 from services.registers.rights_desk.domain.help_requests import (
     OUTCOMES,
     has_unread_addition,
@@ -28,7 +28,7 @@ from services.registers.rights_desk.domain.help_requests import (
     needs_police_report,
     needs_safety_plan,
 )
-from shared.cases import Access, CaseField, CaseRepository, CaseView
+from shared.cases import Access, CaseField, CaseView
 from shared.cases.display import Names
 from shared.cases.pages import CasePages
 from shared.cases.schemas import input_schema
@@ -70,7 +70,7 @@ class HelpRequestPages(CasePages):
         return self._desk_context() | {
             "organisations": [],
             "waiting": awaiting_user(self.cases, current(), self.context),
-            "triage_count": self.cases.count({"status": "triage"}, by=current()),
+            "triage_count": count_in_triage(current(), self.context),
         }
 
     def detail_context(self, case: CaseView) -> dict[str, Any]:
@@ -105,17 +105,7 @@ class HelpRequestPages(CasePages):
         """Record a request and, if it was answered on the spot, close it in the same write."""
         if request.form.get("next") != "answer_now":
             return super().create(values)
-
-        def create_and_close(session: ClientSession) -> CaseView:
-            # Only the second save runs ``on_save``, so no colleague is called to a closed case.
-            unannounced = replace(HELP_REQUESTS, on_save=None)
-            case = CaseRepository(unannounced, self.context, session).create(values, by=current())
-            cases = CaseRepository(HELP_REQUESTS, self.context, session)
-            if case.access < Access.CONTENT:
-                raise OnlyDeskMembers
-            return cases.apply(case["_id"], "answer_now", by=current())
-
-        return self.context.store.transaction(create_and_close)
+        return create_answered(values, current(), self.context)
 
     def after_write(self, case: CaseView) -> Response:
         if request.form.get("next") == "answer_now":
@@ -136,7 +126,7 @@ class HelpRequestPages(CasePages):
     def show_form(
         self, form: Form, title: str, fields: Sequence[CaseField], key: str = "", **variables: Any
     ) -> Response:
-        case = self.cases.find_one({"_id": key}, by=current()) if key else None
+        case = self.cases.find_by_id(key, by=current())
         if case and is_dangerous(case):
             fields = [
                 replace(field, choices=_WITHOUT_MEDIATION) if field.name == "outcome" else field

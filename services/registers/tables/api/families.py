@@ -6,16 +6,25 @@ each record. Higher levels get only record numbers, organisations and dates.
 
 from collections.abc import Callable, Iterable, Iterator, Sequence
 from dataclasses import dataclass
-from datetime import date, datetime, time
+from datetime import date, tzinfo
 from itertools import islice
 
 from services.registers.families.cases.families import FAMILIES, PAIRINGS
 from services.registers.families.cases.gifts import GIFTS
 from services.registers.families.cases.visits import VISITS
 from services.registers.families.domain import children_of
+from services.registers.figures.domain.figures import Period
 from services.registers.figures.views.figures import FigureScope
 from services.registers.tables.api.definition import MAX_ROWS, UNIT, Register, Row
 from services.registers.tables.domain import Column
+from services.registers.tables.store import (
+    dated_within,
+    in_organisations,
+    open_during,
+    still_planned,
+    with_children_during,
+    with_ids,
+)
 from shared.cases import CaseField, CaseRepository, CaseType, CaseView, Record, Sensitivity
 from shared.cases.context import Filter
 from shared.cases.display import Names, format_state, format_value
@@ -36,16 +45,6 @@ _OTHER_COLUMNS = {
 }
 
 
-def _open_during(scope: FigureScope) -> Filter:
-    end = datetime.combine(date.fromisoformat(scope.period.last), time.max, scope.context.zone)
-    return {"at": {"$lte": end}, "closed_on": {"$not": {"$lt": scope.period.first}}}
-
-
-def _dated_within(scope: FigureScope) -> Filter:
-    days = {"$gte": scope.period.first, "$lte": scope.period.last}
-    return {"day": days, "status": {"$nin": ["void", "planned"]}}
-
-
 def _each_child(family: CaseView, scope: FigureScope) -> Sequence[Record]:
     if "birth_date" in family:  # unmasked
         children = children_of(family, date.fromisoformat(scope.period.last))
@@ -59,7 +58,7 @@ class _Source:
     """The cases of a register. ``expand`` turns one case into its rows."""
 
     case_type: CaseType
-    where: Callable[[FigureScope], Filter]
+    where: Callable[[Period, tzinfo], Filter]
     expand: Callable[[CaseView, FigureScope], Sequence[Record]] = lambda case, _: [case]
 
     def register(self, title: Words, *names: str) -> Register:
@@ -69,9 +68,10 @@ class _Source:
         return Register(title, columns, self.rows, summed=summed, unmasked_rows=self.rows)
 
     def rows(self, scope: FigureScope, reason: str = "") -> list[Row]:
-        where = {"organisation_id": {"$in": [row["_id"] for row in scope.members]}}
-        cases = _read(self.case_type, {**where, **self.where(scope)}, scope, reason)
-        linked = {"_id": {"$in": _ids(cases, "family_id")}}
+        where = in_organisations(row["_id"] for row in scope.members)
+        where |= self.where(scope.period, scope.context.zone)
+        cases = _read(self.case_type, where, scope, reason)
+        linked = with_ids(_ids(cases, "family_id"))
         families = {family["_id"]: family for family in _read(FAMILIES, linked, scope, reason)}
         teams = scope.context.store.copies.teams(_ids(cases, "team_id"))
         names, rows = Names(self.case_type, cases, scope.context), list[Row]()
@@ -126,33 +126,31 @@ def _column(field: CaseField) -> Column:
 
 _GIFT_COLUMNS = ("kind", "occasion", "cash", "goods", "quantity", "goods_value")
 CARE_REGISTERS = {
-    "families": _Source(FAMILIES, _open_during).register(
+    "families": _Source(FAMILIES, open_during).register(
         ("困难妇女和家庭台账", "Families in need"),
         *("record", "organisation", "name", "types", "phone", "address", "needs", "aid"),
         *("last_seen", "state"),
     ),
-    "children": _Source(
-        FAMILIES, lambda scope: {**_open_during(scope), "child_count": {"$gt": 0}}, _each_child
-    ).register(
+    "children": _Source(FAMILIES, with_children_during, _each_child).register(
         ("留守和困境儿童台账", "Children in need"),
         *("organisation", "name", "sex", "ethnicity", "birth_date", "identity_number"),
         *("registered_address", "address", "health", "schooling", "parents", "guardian"),
         *("assessment", "aid", "types"),
     ),
-    "pairings": _Source(PAIRINGS, _open_during).register(
+    "pairings": _Source(PAIRINGS, open_during).register(
         ("结对台账", "Pairings"),
         *("record", "organisation", "family", "village_id", "volunteer_id", "team", "visitors"),
         *("every_days", "last_seen", "state"),
     ),
-    "visits": _Source(VISITS, _dated_within).register(
+    "visits": _Source(VISITS, dated_within).register(
         ("走访记录", "Visits"),
         *("day", "organisation", "family", "volunteer_id", "outcome", "worries", "note", "record"),
     ),
-    "gifts": _Source(GIFTS, _dated_within).register(
+    "gifts": _Source(GIFTS, dated_within).register(
         ("慰问台账", "Gifts and grants"),
         *("day", "organisation", "recipient", "family_address", *_GIFT_COLUMNS, "signature"),
     ),
-    "distribution": _Source(GIFTS, lambda _: {"status": "planned"}).register(
+    "distribution": _Source(GIFTS, still_planned).register(
         ("慰问发放表", "Distribution sheet"),
         *("recipient", "family_address", *_GIFT_COLUMNS, "signature", "day"),
     ),

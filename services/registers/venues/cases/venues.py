@@ -12,7 +12,17 @@ from services.registers.forms.cases.options import (
 )
 from services.registers.venues.domain import parse_coordinates
 from services.registers.venues.views import USAGE_FIGURES, venue_usage
-from shared.cases import CaseChange, CaseField, CaseType, DetailRow, Record, Transition
+from shared.cases import (
+    SYSTEM,
+    CaseChange,
+    CaseField,
+    CaseRepository,
+    CaseType,
+    CaseView,
+    DetailRow,
+    Record,
+    Transition,
+)
 from shared.pages import t
 from shared.pages.words import on_day
 from shared.parsing.coordinates import MAP_DESCRIPTION, MAPS, MapMissing, to_wgs84
@@ -190,3 +200,10 @@ PLACES = CaseType(
     detail_rows=_detail_rows,
     **OFFICE_RECORD,
 )
+
+
+def list_open_venues(context: Context, limit: int) -> list[CaseView]:
+    """List the open venues with all their fields, of which the public may see only some."""
+    return CaseRepository(PLACES, context).find(
+        {"status": PLACES.initial_state}, by=SYSTEM, limit=limit
+    )

@@ -7,6 +7,8 @@ from dataclasses import replace
 from datetime import datetime
 from typing import TypedDict
 
+from pymongo.client_session import ClientSession
+
 from services.registers.context import Context
 from services.registers.forms.store import collections
 from services.registers.rights_desk.cases.alerts import (
@@ -44,6 +46,7 @@ from services.registers.rights_desk.domain.desks import is_urgent
 from services.registers.rights_desk.domain.errors import (
     AdditionUnread,
     CategoryNeeded,
+    OnlyDeskMembers,
     RequestEmpty,
 )
 from services.registers.rights_desk.domain.help_requests import (
@@ -55,7 +58,16 @@ from services.registers.rights_desk.domain.help_requests import (
     must_report_by_law,
 )
 from services.registers.rights_desk.views import Notification, notification_of
-from shared.cases import CaseChange, CaseType, Fact, Record, Retention
+from shared.cases import (
+    Access,
+    CaseChange,
+    CaseRepository,
+    CaseType,
+    CaseView,
+    Fact,
+    Record,
+    Retention,
+)
 from shared.cases.principals import actor_id
 from shared.cases.repository import PAGE_SIZE
 from shared.security.auth import Identity
@@ -216,3 +228,22 @@ def passed_on_by(
         for case in page["items"]
     ]
     return {"items": items, "next_cursor": page["next_cursor"]}
+
+
+def count_in_triage(by: Identity, context: Context) -> int:
+    return CaseRepository(HELP_REQUESTS, context).count({"status": "triage"}, by=by)
+
+
+def create_answered(values: Record, by: Identity, context: Context) -> CaseView:
+    """Record a request that was answered on the spot, and close it. Raises OnlyDeskMembers."""
+
+    def create_and_close(session: ClientSession) -> CaseView:
+        # Only the second save runs ``on_save``, so no colleague is called to a closed case.
+        unannounced = replace(HELP_REQUESTS, on_save=None)
+        case = CaseRepository(unannounced, context, session).create(values, by=by)
+        cases = CaseRepository(HELP_REQUESTS, context, session)
+        if case.access < Access.CONTENT:
+            raise OnlyDeskMembers
+        return cases.apply(case["_id"], "answer_now", by=by)
+
+    return context.store.transaction(create_and_close)
