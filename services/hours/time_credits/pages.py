@@ -8,12 +8,13 @@ from typing import Any
 
 from flask import Response, request
 
+from services.hours.access.domain import RateLimit
 from services.hours.access.operations import count_attempt
 from services.hours.context import Context
 from services.hours.page_helpers.pages.display import PAGE_SIZE, cursor, next_page_url
 from services.hours.time_credits.api import DonationBody, Gift, TransferBody
 from services.hours.time_credits.domain.journals import team_wallet, volunteer_wallet
-from services.hours.time_credits.domain.rate_limits import RECIPIENT_LOOKUP_LIMIT
+from services.hours.time_credits.domain.refusals import TooManyReceivers
 from services.hours.time_credits.operations import donate_for_team, donate_minutes, transfer_minutes
 from services.hours.time_credits.views import (
     Receiver,
@@ -29,6 +30,8 @@ from shared.web import allow, current
 from shared.web.problems import language
 
 HREF = "/hours/currency"
+# Enough for normal use, too low to enumerate volunteer numbers.
+RECIPIENT_LOOKUP_LIMIT = RateLimit("receiver", 30, 600, TooManyReceivers)
 SendGift = Callable[[dict[str, Any]], Any]
 FindRecipient = Callable[[dict[str, Any]], Receiver]
 

@@ -6,10 +6,10 @@ placeholders.
 """
 
 from services.notifications.messages.domain.courses import COURSE_TEMPLATES
+from services.notifications.messages.domain.formatting import MessageTemplate
 from services.notifications.messages.domain.hours import DECISION_TEMPLATES, REWARD_TEMPLATES
 from services.notifications.messages.domain.office import ACCOUNT_TEMPLATES, OFFICE_TEMPLATES
 from services.notifications.messages.domain.sign_ups import SIGN_UP_TEMPLATES
-from services.notifications.messages.domain.template import MessageTemplate
 
 TEMPLATES: dict[str, dict[str, MessageTemplate]] = {
     **ACCOUNT_TEMPLATES,

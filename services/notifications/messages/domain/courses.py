@@ -7,7 +7,7 @@ giving the reason.
 from collections.abc import Mapping
 from typing import Any
 
-from services.notifications.messages.domain.template import MessageTemplate
+from services.notifications.messages.domain.formatting import MessageTemplate
 
 COURSE_TEMPLATES: dict[str, dict[str, MessageTemplate]] = {
     "course_passed": {

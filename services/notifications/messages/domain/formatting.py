@@ -1,5 +1,6 @@
-"""Format times, durations, field names and verdicts for notifications in both languages."""
+"""The type of a message template, and the wording of its times, durations, fields and verdicts."""
 
+from dataclasses import dataclass
 from datetime import datetime, tzinfo
 
 from shared.contracts.activity_fields import FIELD_LABELS
@@ -19,6 +20,14 @@ _WEEKDAYS = {
     "en": ("Mon", "Tue", "Wed", "Thu", "Fri", "Sat", "Sun"),
 }
 _MONTHS = ("Jan", "Feb", "Mar", "Apr", "May", "Jun", "Jul", "Aug", "Sep", "Oct", "Nov", "Dec")
+
+
+@dataclass(frozen=True)
+class MessageTemplate:
+    """Title and body in one language: ``str.format`` templates."""
+
+    title: str
+    body: str
 
 
 def format_time_range(start: datetime, end: datetime, language: str, zone: tzinfo) -> str:

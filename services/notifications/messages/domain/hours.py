@@ -7,7 +7,7 @@ Keys are event names, in which "offer" means a reward bought with time credits. 
 optional sentence giving the reason.
 """
 
-from services.notifications.messages.domain.template import MessageTemplate
+from services.notifications.messages.domain.formatting import MessageTemplate
 
 DECISION_TEMPLATES: dict[str, dict[str, MessageTemplate]] = {
     "credit_held": {

@@ -1,6 +1,6 @@
 """Templates for reminders to office staff and for account security events."""
 
-from services.notifications.messages.domain.template import MessageTemplate
+from services.notifications.messages.domain.formatting import MessageTemplate
 
 OFFICE_TEMPLATES: dict[str, dict[str, MessageTemplate]] = {
     "danger_reported": {

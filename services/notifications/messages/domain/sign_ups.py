@@ -10,8 +10,7 @@ from collections.abc import Mapping
 from datetime import datetime, tzinfo
 from typing import Any
 
-from services.notifications.messages.domain.formatting import format_datetime
-from services.notifications.messages.domain.template import MessageTemplate
+from services.notifications.messages.domain.formatting import MessageTemplate, format_datetime
 
 Data = Mapping[str, Any]
 _HAD_PLACE = ("accepted", "waitlisted")
