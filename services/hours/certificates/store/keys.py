@@ -72,12 +72,6 @@ class Keys:
         row = self._rows.find_one({"_id": key_id}, {"organisation_id": 1})
         return str(row["organisation_id"]) if row else None
 
-    def retire(self, organisation_id: str) -> None:
-        """Retire the organisation's current key; its signatures stay verifiable."""
-        self._rows.update_one(
-            {"organisation_id": organisation_id, "in_use": True}, {"$unset": {"in_use": ""}}
-        )
-
     def reencrypt(self, limit: int = 500) -> int:
         """Re-encrypt up to ``limit`` keys with the newest master key and return the count.
 

@@ -52,15 +52,6 @@ class WalletDelta:
             self.spent -= minutes
 
 
-def sum_by_wallet(journals: Iterable[TimeCreditJournal]) -> dict[str, WalletDelta]:
-    """Sum the journals by wallet."""
-    deltas: defaultdict[str, WalletDelta] = defaultdict(WalletDelta)
-    for journal in journals:
-        for line in journal["lines"]:
-            deltas[line["purse"]].add(journal["kind"], line["minutes"])
-    return dict(deltas)
-
-
 def forwarding_journals(
     journals: Iterable[TimeCreditJournal], wallets: Mapping[str, Mapping[str, Any]]
 ) -> list[TimeCreditJournal]:

@@ -62,10 +62,12 @@ def test_encrypted_key_cannot_be_copied_to_another_organisation(
         store.keys.signer(other)
 
 
-def test_retired_key_stops_signing_but_still_verifies(store: Store) -> None:
+def test_retired_key_stops_signing_but_still_verifies(service: HoursService, store: Store) -> None:
     organisation = new_id()
     before = store.keys.signer(organisation)
-    store.keys.retire(organisation)
+    service.database["signing_keys"].update_one(
+        {"organisation_id": organisation}, {"$unset": {"in_use": ""}}
+    )
     after = store.keys.signer(organisation)
     assert after.key_id != before.key_id
     public = store.keys.public(before.key_id)

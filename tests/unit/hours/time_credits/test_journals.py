@@ -1,13 +1,16 @@
 """Time-credit journals and their effect on wallets, without a database."""
 
+from collections import defaultdict
+from collections.abc import Iterable
 from datetime import UTC, datetime
 from typing import Any
 
 import pytest
 
-from services.hours.time_credits.domain.balances import WalletDelta, sum_by_wallet, validated_deltas
+from services.hours.time_credits.domain.balances import WalletDelta, validated_deltas
 from services.hours.time_credits.domain.journals import (
     KINDS,
+    TimeCreditJournal,
     Unbalanced,
     build_cap_donation,
     build_earning,
@@ -24,6 +27,15 @@ from services.hours.time_credits.domain.refusals import (
 )
 
 AT = datetime(2026, 5, 3, tzinfo=UTC)
+
+
+def sum_by_wallet(journals: Iterable[TimeCreditJournal]) -> dict[str, WalletDelta]:
+    """Sum the journals by wallet."""
+    deltas: defaultdict[str, WalletDelta] = defaultdict(WalletDelta)
+    for journal in journals:
+        for line in journal["lines"]:
+            deltas[line["purse"]].add(journal["kind"], line["minutes"])
+    return dict(deltas)
 
 
 def journal(kind: str, **lines: int) -> dict[str, Any]:
