@@ -12,6 +12,11 @@ from services.volunteers.accounts.store.throttles import Throttles, TooManyTries
 NOW = datetime(2026, 11, 21, 8, 1, tzinfo=UTC)
 
 
+@pytest.fixture
+def database(make_database):
+    return make_database("hours")
+
+
 def stored_key(text):
     return hashlib.sha256(text.encode()).hexdigest()
 
