@@ -23,6 +23,7 @@ from tests.case_inputs import PHONE, TEXT, api_body, form_values
 from tests.contexts import context_of
 from tests.integration.registers import desks
 from tests.integration.registers.desks import CITY, COUNTY, OTHER_TOWN, TOWN, VILLAGE
+from tests.suites import quick_first
 
 CASE_ID, CSRF = id_from("case"), "c" * 32
 _VARYING = re.compile(r'name="command" value="[^"]*"')
@@ -131,7 +132,7 @@ def sender(app, token):
     return send
 
 
-@pytest.mark.parametrize("name", REGISTERED)
+@pytest.mark.parametrize("name", quick_first(2, REGISTERED))
 def test_an_unreadable_case_looks_missing(name, store, shared_app, clock, token_keys, monkeypatch):
     entry, database = REGISTERED[name], store.database
     context = context_of(Store(database, desks.KEYS), clock, RegistersSettings())
