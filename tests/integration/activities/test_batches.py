@@ -1,4 +1,11 @@
-"""Requests that share a batch get the same results as if they had come one after another."""
+"""Requests that share a batch get the same results as if they had come one after another.
+
+The service handles simultaneous sign-ups, check-ins or check-outs in one batch. ``post_together``
+forces this, and returns the responses in the order of ``people``. ``position`` is the place on the
+waitlist, and RESPONSES stores responses by idempotency key. A volunteer's ``busy`` list holds the
+times for which she has a place. ``shift_fields(service, 49, 2, 3)`` is a shift that starts in 49
+hours, lasts 2 and has 3 places. ``scenario.row(n)`` is volunteer n's stored sign-up.
+"""
 
 from functools import partial
 
@@ -87,7 +94,7 @@ def test_a_sign_up_that_cannot_be_stored_does_not_fail_the_others(service, monke
     assert {row["volunteer_id"] for row in service.sign_ups()} == {first, last}
 
 
-def test_check_ins_that_partly_match_get_their_own_results(service):
+def test_valid_duplicate_and_refused_check_ins_in_one_batch_get_their_own_results(service):
     scenario = ShiftScenario(service, people=2)
     first, second = scenario.people
     people = [first, id_from("stranger"), first, second]
@@ -100,7 +107,7 @@ def test_check_ins_that_partly_match_get_their_own_results(service):
     assert scenario.row(0)["commands"] != scenario.row(1)["commands"]
 
 
-def test_check_outs_that_partly_match_are_recorded_once(service, monkeypatch):
+def test_batch_of_check_outs_racing_a_roll_call_records_each_volunteer_once(service, monkeypatch):
     scenario = ShiftScenario(service, people=4)
     first, called, last, absent = scenario.people
     for person in (first, called, last):

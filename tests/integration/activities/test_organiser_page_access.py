@@ -1,4 +1,9 @@
-"""Access to the organiser's pages for each kind of user, and malformed requests to them."""
+"""Access to the organiser's pages for each kind of user, and malformed requests to them.
+
+"elsewhere" administers an unrelated organisation, and "in charge" is the activity's person in
+charge, without a role. "sheet" is the activity form, and the element "trouble" holds a page's error
+message.
+"""
 
 from collections.abc import Callable
 from typing import Any
@@ -64,7 +69,9 @@ def test_action_by_another_organisation_is_refused(service: ActivitiesService, s
     assert service.store.activities.require(key)["status"] == "published"
 
 
-def test_on_now_lists_running_shifts_within_scope(service: ActivitiesService) -> None:
+def test_running_shifts_fragment_lists_only_shifts_within_the_users_scope(
+    service: ActivitiesService,
+) -> None:
     path = "/activities/parts/on-now"
     [shift] = service.store.activities.require(service.create_published()["activity_id"])["shifts"]
     assert not organiser_browser(service).get(path).text.strip()

@@ -1,4 +1,9 @@
-"""Every command is retried after its process crashed before responding."""
+"""Every command is retried after its process crashed before responding.
+
+COMMANDS maps each route to (how it is idempotent, functions that prepare data and return a valid
+``Call``). ``two_tries`` sends a request, simulates the crash, sends it again and returns both
+results. KEY is an Idempotency-Key header, and ``state`` is a snapshot of the database.
+"""
 
 import io
 from collections.abc import Callable

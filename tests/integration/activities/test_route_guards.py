@@ -1,4 +1,10 @@
-"""Every route checks the caller's role, and provisional sessions reach only the listed routes."""
+"""Every route checks the caller's role, and provisional sessions reach only the listed routes.
+
+A provisional session is a restricted one, for an account whose owner has yet to be confirmed.
+``open_commands`` returns the writing routes that it can use. ``wrongly_admitted`` returns a line
+for each route that admits the wrong caller, then a line with the number of routes tried; only that
+last line is expected.
+"""
 
 from tests.conftest import SettableClock
 from tests.integration.activities.harness import ActivitiesService

@@ -1,4 +1,10 @@
-"""An organiser adds people to a shift by name, phone or number, and registers new ones."""
+"""An organiser adds people to a shift by name, phone or number, and registers new ones.
+
+``enter`` sends typed lines such as "王桂花 女 62岁" (name, sex, age) as the organiser. ``word``
+records how the people consented, and ``here`` also checks them in. A line's outcome is "done",
+"repeated" (already on the shift), "choose" (the organiser must say who is meant), "unknown" or
+"refused".
+"""
 
 from concurrent.futures import ThreadPoolExecutor
 from typing import Any
@@ -170,7 +176,9 @@ def test_concurrent_entries_register_a_new_person_once(scenario: ShiftScenario) 
     )
 
 
-def test_an_upgrade_replays_the_sex_into_older_replicas(scenario: ShiftScenario) -> None:
+def test_replayed_event_adds_the_missing_sex_to_an_older_volunteer_replica(
+    scenario: ShiftScenario,
+) -> None:
     service = scenario.service
     person_id = service.put_volunteer(name="孙兰")
     service.store.people.rows.update_one({"_id": person_id}, {"$unset": {"sex": ""}})

@@ -1,4 +1,8 @@
-"""The pages on which an organiser adds people and moves them."""
+"""The pages on which an organiser adds people and moves them.
+
+The organiser types one person a line (name, sex, age, phone) into the form ``people``. The preview
+is the form ``rows``, where ``who.N`` says who line N is: a volunteer's id, "new" or "skip".
+"""
 
 import pytest
 

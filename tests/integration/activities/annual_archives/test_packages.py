@@ -1,4 +1,11 @@
-"""The annual archive package of activities, including the shared package writer."""
+"""The annual archive package of activities, including the shared package writer.
+
+``archivist`` is a county coordinator in January 2027. Its ``activity`` logs a past activity,
+``change`` edits the stored record, and ``export`` requests the package for 2026, runs the build job
+and returns the ZIP (a BagIt bag). A fonds is the archive's code for an organisation. An item number
+such as J001-WS·2026-D30-ZYF-0001 includes the fonds, the year, the retention period (D30 is 30
+years, Y permanent) and a serial number.
+"""
 
 import hashlib
 import io
@@ -149,7 +156,7 @@ def test_numbers_are_never_changed_or_reused(archivist, tmp_path):
     assert catalogue(unpack(archivist.export(year=2027), tmp_path)) == []
 
 
-def test_damage_is_reported_and_nothing_else_is_lost(archivist, tmp_path):
+def test_damaged_photos_and_records_are_reported_and_the_rest_is_exported(archivist, tmp_path):
     archivist.photos(archivist.activity("讲座"), b"lost", jpeg()[:-900], b"no image", jpeg())
     archivist.database["photo_files.chunks"].delete_one({"data": b"lost"})
     archivist.activity("坏记录", "2026-12-21", shifts=None)

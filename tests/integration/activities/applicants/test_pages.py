@@ -1,4 +1,10 @@
-"""The organiser's list of applicants: decisions, removal and access."""
+"""The organiser's list of applicants: decisions, removal and access.
+
+The applicants are named 李000, 李001 and so on. ORGANISER is the activity's person in charge, who
+needs no role to manage it. ``tick`` selects applicants by position. The ``looks`` collection is the
+access log: an entry has the reader (``by``), the format (``form``), and the numbers of ``rows`` and
+of unmasked phones (``whole_phones``).
+"""
 
 from typing import Any
 

@@ -1,4 +1,9 @@
-"""A correction request approved in the hours service corrects the attendance."""
+"""A correction request approved in the hours service corrects the attendance.
+
+DECIDER is the person who approved the request. ``consume`` returns an outcome for each event:
+``Done``, or ``Poison`` for an event that can never be applied. ``scenario.row()`` is the first
+volunteer's stored sign-up; each of its ``intervals`` is one attendance.
+"""
 
 from typing import Any
 

@@ -1,4 +1,10 @@
-"""The jobs that close forgotten check-outs and mark no-shows."""
+"""The jobs that close forgotten check-outs and mark no-shows.
+
+``run_jobs`` returns (check-ins closed, no-shows marked). The jobs act once check-out has closed, an
+hour after the shift. A ``ShiftScenario`` is a published activity with the volunteers ``people``
+signed up, and the clock at the start of its shift (by default 10:00–12:00 on 2026-11-23).
+``scenario.row(n)`` is volunteer n's stored sign-up.
+"""
 
 from typing import Any
 

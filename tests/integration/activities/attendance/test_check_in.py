@@ -1,4 +1,12 @@
-"""Check-in writes once, is idempotent, and gives a reason for each refusal."""
+"""Check-in writes once, is idempotent, and gives a reason for each refusal.
+
+A ``ShiftScenario`` is a published activity with the volunteers ``people`` signed up, and the clock
+at the start of its shift (by default 10:00–12:00 on 2026-11-23). ``scenario.row(n)`` is volunteer
+n's stored sign-up. ``scenario.code()`` is the rotating code that an organiser displays, as a QR URL
+and six digits. In a sign-up, ``open`` is the current check-in and ``pairs`` counts check-ins per
+date ("pairs-used" is the daily limit). ORGANISER is the activity's person in charge, who needs no
+role to manage it.
+"""
 
 from datetime import timedelta
 from typing import Any

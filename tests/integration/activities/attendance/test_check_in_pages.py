@@ -1,4 +1,10 @@
-"""The volunteer's check-in pages: QR code, six digits and location."""
+"""The volunteer's check-in pages: QR code, six digits and location.
+
+A ``ShiftScenario`` is a published activity with the volunteers ``people`` signed up, and the clock
+at the start of its shift (by default 10:00–12:00 on 2026-11-23). ``scenario.row(n)`` is volunteer
+n's stored sign-up. ``scenario.code()`` is the rotating code that an organiser displays, as a QR URL
+and six digits. Volunteers type the digits at /c. A sign-up's ``open`` is its current check-in.
+"""
 
 from datetime import timedelta
 from typing import Any

@@ -1,4 +1,11 @@
-"""Check-out closes the interval and publishes one event in the same write."""
+"""Check-out closes the interval and publishes one event in the same write.
+
+A ``ShiftScenario`` is a published activity with the volunteers ``people`` signed up, and the clock
+at the start of its shift (by default 10:00–12:00 on 2026-11-23). ``scenario.row(n)`` is volunteer
+n's stored sign-up. ``scenario.code()`` is the rotating code that an organiser displays, as a QR URL
+and six digits. An interval is the time from a check-in to its check-out, which is allowed until an
+hour after the shift (the grace period).
+"""
 
 from datetime import timedelta
 from typing import Any

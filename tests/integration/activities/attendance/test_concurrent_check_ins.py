@@ -1,4 +1,9 @@
-"""Concurrent check-ins and check-outs each get their own result."""
+"""Concurrent check-ins and check-outs each get their own result.
+
+Twelve volunteers scan from two phones each. The first three (six responses) are refused: one is
+waitlisted, one displays the code and one has no sign-up. A sign-up's ``pairs`` counts its
+check-ins.
+"""
 
 from collections import Counter
 from typing import Any

@@ -1,4 +1,8 @@
-"""An organiser corrects an attendance with a reason; earlier revisions are kept."""
+"""An organiser corrects an attendance with a reason; earlier revisions are kept.
+
+``correct`` acts as OTHER_ORGANISER, a county organiser who is not signed up, on the first
+volunteer's attendance. ``scenario.row()`` is that volunteer's stored sign-up.
+"""
 
 from typing import Any
 

@@ -1,4 +1,9 @@
-"""Extending a running shift adds no hours for a volunteer who forgets to check out."""
+"""Extending a running shift adds no hours for a volunteer who forgets to check out.
+
+``scenario.move(6)`` moves the shift's end to 6 hours after its original start, and ``hours_until``
+converts a time to the same unit. ``moves`` lists successive ends, and ``closed`` is the expected
+time of the automatic check-out.
+"""
 
 from collections.abc import Sequence
 from datetime import datetime, timedelta
@@ -117,7 +122,7 @@ def test_each_check_in_uses_the_end_that_applied_at_its_time(scenario: MovableSh
     assert scenario.hours_until(scenario.auto_check_out()["check_out_at"]) == 4
 
 
-def test_check_in_during_propagation_keeps_the_old_end(
+def test_check_in_before_the_edit_reaches_the_sign_up_keeps_the_old_end(
     scenario: MovableShift, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     follow = SignUps.save_many

@@ -1,4 +1,13 @@
-"""The on-site pages without JavaScript: code screen, roll call, walk-ins and personal codes."""
+"""The on-site pages without JavaScript: code screen, roll call, walk-ins and personal codes.
+
+A ``ShiftScenario`` is a published activity with the volunteers ``people`` signed up, and the clock
+at the start of its shift (by default 10:00–12:00 on 2026-11-23). ``scenario.row(n)`` is volunteer
+n's stored sign-up. Its volunteers are named 李000, 李001 and so on. ``staff_browser`` is a county
+organiser. ORGANISER is the activity's person in charge, who needs no role to manage it. A walk-in
+is a volunteer whom the organiser accepts on site; ``over_places`` allows it when the shift is full.
+A personal code is a volunteer's daily QR code, /kept is the offline roll call, and the ``looks``
+collection is the access log.
+"""
 
 from datetime import timedelta
 from typing import Any

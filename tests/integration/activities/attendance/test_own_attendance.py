@@ -1,4 +1,10 @@
-"""No role lets a user record their own attendance, by any route."""
+"""No role lets a user record their own attendance, by any route.
+
+An ``Attempt`` tries one route as the first volunteer of the scenario, whose ``headers`` also carry
+the administrator's role, and returns the problem type. ``scenario.roll_call`` without ``by`` is
+another organiser, who may record that volunteer. ``scenario.code(by=…)`` displays the check-in code
+as that user.
+"""
 
 from collections.abc import Callable
 from typing import Any

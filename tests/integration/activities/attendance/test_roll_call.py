@@ -1,4 +1,13 @@
-"""Roll call records many volunteers at once, with an outcome for each and no duplicates."""
+"""Roll call records many volunteers at once, with an outcome for each and no duplicates.
+
+A ``ShiftScenario`` is a published activity with the volunteers ``people`` signed up, and the clock
+at the start of its shift (by default 10:00–12:00 on 2026-11-23). ``scenario.row(n)`` is volunteer
+n's stored sign-up. ``scenario.roll_call`` acts as OTHER_ORGANISER, a county organiser, unless
+``by`` is given. ORGANISER is the activity's person in charge, who needs no role to manage it.
+``outcomes`` gives "done", "repeated" or the problem type for each row; "pairs-used" is the daily
+limit of check-ins, which ``pairs`` counts. A walk-in is a volunteer whom the organiser accepts on
+site; ``over_places`` allows it when the shift is full.
+"""
 
 from typing import Any
 

@@ -1,4 +1,9 @@
-"""The public pages: home page, filtered list, monthly calendar and activity details."""
+"""The public pages: home page, filtered list, monthly calendar and activity details.
+
+It is Saturday 2026-11-21, 09:00. ``browser_for(service)`` is an anonymous visitor; further
+arguments sign in a volunteer, with roles. The sample activities belong to TOWN, within COUNTY.
+``shift_fields(service, 60, 14)`` is a shift that starts in 60 hours and lasts 14, with one place.
+"""
 
 from datetime import datetime, timedelta
 from urllib.parse import quote

@@ -1,4 +1,9 @@
-"""The closing page (check-outs, no-shows, photos, summary) and the activity's archive."""
+"""The closing page (check-outs, no-shows, photos, summary) and the activity's archive.
+
+Closing is the organiser's last step after an activity; the archive page then shows its record.
+``closing.browser`` is a county organiser (OTHER_ORGANISER), and ``closing.scenario.row(n)`` is
+volunteer n's stored sign-up. OTHER is an unrelated organisation.
+"""
 
 import io
 from typing import Any

@@ -1,4 +1,9 @@
-"""An activity's results (people reached, goods and money) are entered and corrected."""
+"""An activity's results (people reached, goods and money) are entered and corrected.
+
+``guests`` is the number of people reached, ``goods`` maps items to quantities, and ``fen`` is money
+in hundredths of a yuan. ``finished`` is an activity whose shift ended an hour ago; county
+organisers act.
+"""
 
 from typing import Any
 
@@ -51,7 +56,9 @@ def test_invalid_or_early_results_are_refused(service: ActivitiesService) -> Non
     assert early.status_code == 409
 
 
-def test_closing_form_saves_results_and_starts_empty_next_time(finished: ShiftScenario) -> None:
+def test_closing_form_saves_results_and_is_empty_for_the_next_activity(
+    finished: ShiftScenario,
+) -> None:
     browser = browser_for(finished.service, OTHER_ORGANISER, [("organiser", PATHS[COUNTY])])
     path = f"/organise/{finished.activity_id}/close"
     form = form_to(browser.get(path), "/close")

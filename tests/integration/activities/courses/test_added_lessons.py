@@ -1,4 +1,10 @@
-"""Adding a lesson to a course that already has learners."""
+"""Adding a lesson to a course that already has learners.
+
+A course is an activity whose shifts are lessons. ``publish_course`` creates three daily lessons
+with two places, the first in 49 hours; ``ids(course, n)[0]`` is lesson n's shift id.
+``lesson_notices`` returns (event name, volunteer id, number of lessons covered or None) for each
+message. A volunteer's ``busy`` list holds the times for which she has a place.
+"""
 
 from typing import Any
 

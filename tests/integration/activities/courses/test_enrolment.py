@@ -1,4 +1,11 @@
-"""Course enrolment: one sign-up covers all lessons, and each change sends one message."""
+"""Course enrolment: one sign-up covers all lessons, and each change sends one message.
+
+A course is an activity whose shifts are lessons. ``publish_course`` creates three daily lessons
+with two places, the first in 49 hours; ``ids(course, n)[0]`` is lesson n's shift id.
+``lesson_notices`` returns (event name, volunteer id, number of lessons covered or None) for each
+message. A volunteer's ``busy`` list holds the times for which she has a place. "take-back" undoes
+the last edit or cancellation.
+"""
 
 from typing import Any
 
@@ -334,7 +341,9 @@ def test_api_returns_the_attendance_sheet_to_organisers_only(service: Activities
 
 
 @pytest.mark.parametrize("free", [[0], [1, 2], [1]])
-def test_a_newcomer_waits_for_the_whole_course(service: ActivitiesService, free: list[int]) -> None:
+def test_newcomer_is_waitlisted_for_all_lessons_when_only_some_have_a_place(
+    service: ActivitiesService, free: list[int]
+) -> None:
     course = publish_course(service)
     first, other, volunteer_id = service.put_volunteers(3)
     for learner_id in (first, other):

@@ -1,4 +1,12 @@
-"""The learner's course page and the organiser's attendance sheet."""
+"""The learner's course page and the organiser's attendance sheet.
+
+``course_run`` is a first aid course with one learner and three two-hour lessons, two of which are
+needed to pass and earn the qualification 急救证. ``attend(n)`` checks the learner in and out of
+lesson n, and ``passes()`` runs the job that ends activities and returns the new ``course_passed``
+events. The ``looks`` collection is the access log: an entry has the reader (``by``), the format
+(``form``), and the numbers of ``rows`` and of unmasked phones (``whole_phones``). A back-entry is a
+claim for hours that were not recorded on site.
+"""
 
 import io
 

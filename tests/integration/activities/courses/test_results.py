@@ -1,4 +1,11 @@
-"""A learner passes by attending enough lessons; corrections update the result."""
+"""A learner passes by attending enough lessons; corrections update the result.
+
+``course_run`` is a first aid course with one learner and three two-hour lessons, two of which are
+needed to pass and earn the qualification 急救证. ``attend(n)`` checks the learner in and out of
+lesson n, and ``passes()`` runs the job that ends activities and returns the new ``course_passed``
+events. A revoked pass is published with ``void`` set. An attested qualification is one in the
+volunteer's own record, not earned in a course here.
+"""
 
 from datetime import date
 

@@ -1,4 +1,9 @@
-"""The roster shows the minutes and back-entries that the hours service has credited."""
+"""The roster shows the minutes and back-entries that the hours service has credited.
+
+A back-entry (ENTRY is the id of one) is attendance that the hours service records afterwards,
+without a check-in. ``credit`` builds that service's event for an attendance id: ``entry`` 0 is the
+first credit, and higher numbers are later corrections of it. The second volunteer is a no-show.
+"""
 
 from typing import Any
 

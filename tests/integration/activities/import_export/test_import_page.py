@@ -1,4 +1,8 @@
-"""The import page: upload, preview and confirm a spreadsheet of activities."""
+"""The import page: upload, preview and confirm a spreadsheet of activities.
+
+``browser`` is a county coordinator. GOOD is a CSV file with two valid rows, and MIXED adds one
+without a date. The background job checks a file, and imports it after confirmation at /decide.
+"""
 
 from typing import Any
 

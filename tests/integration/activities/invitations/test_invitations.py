@@ -1,4 +1,9 @@
-"""Suggestions for a shift, invitations and replies."""
+"""Suggestions for a shift, invitations and replies.
+
+``invite`` and ``listed`` act as the organiser on the activity's first shift. ``notified`` returns
+the volunteers to whom invitations were sent since the last call. A volunteer gets at most five
+invitations in a week.
+"""
 
 from concurrent.futures import ThreadPoolExecutor
 

@@ -1,4 +1,9 @@
-"""News and pictures on the home page."""
+"""News and pictures on the home page.
+
+A county coordinator manages them at /office/front, where /back withdraws an item and /again
+republishes it. ``browser_for(service)`` is an anonymous visitor, and OTHER is an unrelated
+organisation. An illustration is the built-in picture for a kind of activity.
+"""
 
 import io
 from typing import Any

@@ -1,4 +1,9 @@
-"""Offline roll call in a real browser while the server stops and restarts."""
+"""Offline roll call in a real browser while the server stops and restarts.
+
+``context`` is an organiser's phone. The page /kept stores the roster in the browser and queues taps
+(check-ins and check-outs) until they can be sent. The volunteers are named 李000, 李001 and so on,
+and ``scenario.row(n)`` is volunteer n's stored sign-up, with the current check-in in ``open``.
+"""
 
 import threading
 from collections.abc import Iterator

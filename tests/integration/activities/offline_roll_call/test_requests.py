@@ -1,4 +1,10 @@
-"""The HTTP requests of the offline roll call script, including invalid and forged ones."""
+"""The HTTP requests of the offline roll call script, including invalid and forged ones.
+
+A ``Script`` is a county organiser's phone. ``prepare`` downloads the roster with its signed token
+(``prepared``), ``tap`` builds a check-in of the first volunteer, and ``send`` uploads taps. In
+responses, ``told`` is the message for the organiser and ``tail`` the end of a phone number.
+``looks`` is the access log.
+"""
 
 from datetime import datetime, timedelta
 from typing import Any

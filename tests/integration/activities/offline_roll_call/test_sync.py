@@ -1,4 +1,11 @@
-"""Taps recorded offline are applied once, at the time they were made."""
+"""Taps recorded offline are applied once, at the time they were made.
+
+A ``Phone`` is an organiser's phone that has downloaded the roster. ``tap("in", 1)`` queues a
+check-in of the volunteer with index 1 (by default 0), and ``send`` uploads the taps. ``outcomes``
+gives "done", "repeated" or the name of the refusal for each tap. In the result, ``ahead`` is the
+offset of the phone's clock and ``steady`` says that it did not change. ``scenario.row(n)`` is
+volunteer n's stored sign-up for a shift that starts now.
+"""
 
 from datetime import timedelta
 

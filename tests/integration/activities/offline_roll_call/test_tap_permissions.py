@@ -1,4 +1,12 @@
-"""Offline taps: the sender's permissions, personal codes and walk-ins."""
+"""Offline taps: the sender's permissions, personal codes and walk-ins.
+
+A ``Phone`` is an organiser's phone that has downloaded the roster. ``tap("in", 1)`` queues a
+check-in of the volunteer with index 1 (by default 0), and ``send`` uploads the taps. ``outcomes``
+gives "done", "repeated" or the name of the refusal for each tap. With None for the index, a tap
+names the volunteer by number or personal code (a daily QR code). A walk-in is a volunteer whom the
+organiser accepts on site; ``over_places`` allows it when the shift is full. NoPreparation means an
+invalid roster token, and PairsUsed the daily limit of check-ins.
+"""
 
 from datetime import timedelta
 

@@ -1,4 +1,9 @@
-"""An organiser logs a past activity that was never published."""
+"""An organiser logs a past activity that was never published.
+
+"Held" in the URLs means that the activity has already taken place. ``past_activity_fields``
+describes a talk given yesterday to 60 ``guests``; ``fen`` is money in hundredths of a yuan. TASK is
+an item of the annual work plan, one of the "cases" to which an activity can be linked.
+"""
 
 from services.activities.closing.operations.closing import close_overdue_activities
 from tests.integration.activities.browsers import form_to, organiser_browser

@@ -1,4 +1,8 @@
-"""A role's credit type: service earns hours; training and guest roles earn none."""
+"""A role's credit type: service earns hours; training and guest roles earn none.
+
+The API calls the credit type ``gives``: "service", "training" or "nothing". ``lesson`` is a shift
+with one role, and the county's organiser makes the requests.
+"""
 
 import csv
 import io

@@ -1,4 +1,10 @@
-"""The edit page: previews, conflicts between editors, and cancellation."""
+"""The edit page: previews, conflicts between editors, and cancellation.
+
+The county's organiser (王组织) manages the activities, which by default have one shift that starts
+in 49 hours and has one place. ``ids(activity)`` is its (shift id, role id). "sheet" is the activity
+form and "do" its submit buttons; ``shifts__0__start`` fills in the field shifts.0.start.
+"take-back" undoes the last edit or cancellation.
+"""
 
 import pytest
 

@@ -1,4 +1,9 @@
-"""Restrictions on editing a published activity."""
+"""Restrictions on editing a published activity.
+
+The county's organiser (王组织) manages the activities, which by default have one shift that starts
+in 49 hours and has one place. ``ids(activity)`` is its (shift id, role id). ``shift_body`` converts
+a shift from a response for use in an edit.
+"""
 
 from typing import Any
 

@@ -1,4 +1,10 @@
-"""An activity's life cycle (draft, publish, copy, end, close) and the organiser's scope."""
+"""An activity's life cycle (draft, publish, copy, end, close) and the organiser's scope.
+
+The county's organiser (王组织) manages the activities, which by default have one shift that starts
+in 49 hours and has one place. ``ids(activity)`` is its (shift id, role id). TOWN lies within
+COUNTY, and OTHER is unrelated; an organiser's scope is one organisation and those below it. Article
+17 is that of China's Regulations on Volunteer Service.
+"""
 
 from services.activities.closing.operations.closing import close_overdue_activities, end_activities
 from shared.ids import new_id

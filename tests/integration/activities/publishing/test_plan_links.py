@@ -1,4 +1,10 @@
-"""Linking an activity to plan items, projects and places from the registers service."""
+"""Linking an activity to plan items, projects and places from the registers service.
+
+The registers service calls all three "cases". A plan item (kind "task") is an item of an
+organisation's annual work plan. An activity lists its plan items and projects in ``belongs_to``,
+and its place in ``place_id``. The county's organiser acts, in November 2026; TOWN lies within
+COUNTY and OTHER is unrelated. A form's options are (value, selected, label).
+"""
 
 from typing import Any
 
@@ -206,7 +212,7 @@ def test_plan_items_with_the_same_title_are_distinguished(seeded: ActivitiesServ
 
 
 @pytest.mark.parametrize("has_next_plan", [True, False])
-def test_dates_of_a_series_join_the_item_of_their_year(seeded, has_next_plan):
+def test_each_week_of_a_series_is_linked_to_the_plan_item_of_its_year(seeded, has_next_plan):
     county = {"organisation_id": COUNTY, "organisation_path": PATHS[COUNTY]}
     following = [seeded.put_case("d8" * 12, "task", year=2027, **county)] if has_next_plan else []
     first = seeded.create_published(belongs_to=[TASK, PROJECT])

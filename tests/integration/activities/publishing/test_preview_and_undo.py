@@ -1,4 +1,12 @@
-"""An organiser previews an edit and undoes a mistake; no volunteer loses a place."""
+"""An organiser previews an edit and undoes a mistake; no volunteer loses a place.
+
+The county's organiser (王组织) manages the activities, which by default have one shift that starts
+in 49 hours and has one place. ``ids(activity)`` is its (shift id, role id).
+``shift_fields(service, 49, 2, 3)`` is a shift that starts in 49 hours, lasts 2 and has 3 places.
+/effects is the preview. "take-back" undoes the last edit or cancellation. ``full_activity`` has 8
+accepted and 2 waitlisted volunteers. A volunteer's ``busy`` list holds the times for which she has
+a place.
+"""
 
 from typing import Any
 

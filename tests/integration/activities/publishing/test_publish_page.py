@@ -1,4 +1,9 @@
-"""The form for publishing an activity, without JavaScript."""
+"""The form for publishing an activity, without JavaScript.
+
+The county's organiser (ORGANISER) acts, on Saturday 2026-11-21. "sheet" is the activity form and
+"do" its submit buttons. ACTIVITY_FORM holds valid input, and ``point__latitude`` fills in the field
+point.latitude. An element with the id "e-NAME" is the error beside the field NAME.
+"""
 
 from datetime import timedelta
 

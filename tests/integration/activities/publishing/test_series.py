@@ -1,4 +1,9 @@
-"""A series has one activity a week; this one, or all that follow, can change and be cancelled."""
+"""An organiser repeats an activity weekly, and edits or cancels one week or all that follow.
+
+``repeat(service, id, 2)`` publishes the next two weeks and returns an outcome for each: "done" if
+it was created, "repeated" if it existed. ``die_before_response`` simulates a crash, after which the
+request is retried with the same idempotency KEY.
+"""
 
 from tests.integration.activities.harness import ActivitiesService
 from tests.integration.activities.publishing.series_builders import get_activity, repeat

@@ -1,4 +1,11 @@
-"""A series edit applies only what changed, to the corresponding shift, and keeps exceptions."""
+"""A series edit applies only what changed, to the corresponding shift of each later week.
+
+``series_editor`` is an organiser with three weekly activities, numbered 0 to 2, each with shifts at
+10:00 and 15:00. ``edit_week`` changes one week alone; such a change is an "exception", which later
+series edits keep. ``edit_series`` changes a week (by default 0) and those after it, and returns
+each week's outcome, whose ``kept`` names the fields left as exceptions. ``hours(n)`` lists the
+hours at which week n's shifts start.
+"""
 
 from datetime import datetime, timedelta
 
@@ -74,7 +81,7 @@ def test_a_week_keeps_its_own_roles_and_fields(series_editor):
     assert [week["kept"] for week in weeks] == [[], ["address", "shifts"], []]
 
 
-def test_editing_from_an_exceptional_week_changes_the_regular_ones(service):
+def test_series_edit_from_a_separately_edited_week_passes_on_only_the_new_changes(service):
     series_editor = SeriesEditor(service)
     morning, afternoon = series_editor.shifts(0)
     series_editor.edit_week(
@@ -85,7 +92,7 @@ def test_editing_from_an_exceptional_week_changes_the_regular_ones(service):
     assert (week["address"], week["bring"], series_editor.hours(1)) == ("新食堂", "", [12, 15])
 
 
-def test_the_sign_up_window_is_carried_week_by_week(series_editor):
+def test_new_sign_up_deadline_moves_a_week_later_for_each_week(series_editor):
     series_editor.edit_series(closes_at=series_editor.service.from_now(days=1).isoformat())
     assert datetime.fromisoformat(
         series_editor.week(2)["closes_at"]

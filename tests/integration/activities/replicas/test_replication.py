@@ -1,4 +1,10 @@
-"""Sign-ups and activities follow changes to replicated volunteers, cases and organisations."""
+"""Sign-ups and activities follow changes to replicated volunteers, cases and organisations.
+
+``put_volunteer``, ``put_case`` and ``put_organisation`` deliver another service's event, and the
+highest ``revision`` wins. A case is a work plan item (kind "task"), a project or a place. An
+organisation's path lists the ids from the root to itself. ``carried`` runs a migration and returns
+the documents.
+"""
 
 from collections.abc import Callable
 

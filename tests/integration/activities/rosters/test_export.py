@@ -1,4 +1,8 @@
-"""Roster exports open in Excel, contain no formulas and mask phones like the page."""
+"""Roster exports open in Excel, contain no formulas and mask phones like the page.
+
+A county organiser exports unless ``by`` is given. Of the four volunteers, the first (王小芳)
+attended for 61 minutes, the first two are in TEAM, and the fourth (``people[3]``) leads it.
+"""
 
 import csv
 import io

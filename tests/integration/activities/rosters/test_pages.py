@@ -1,4 +1,10 @@
-"""The roster page: filters, saved views, export, phone masking and the access log."""
+"""The roster page: filters, saved views, export, phone masking and the access log.
+
+``full_activity`` has 8 accepted and 2 waitlisted volunteers. The ``looks`` collection is the access
+log: an entry has the reader (``by``), the format (``form``), and the numbers of ``rows`` and of
+unmasked phones (``whole_phones``). A view is a saved set of filters. TOWN lies within COUNTY, and
+OTHER is unrelated.
+"""
 
 from typing import Any
 
@@ -138,7 +144,7 @@ def test_unknown_export_format_shows_an_error(browser: Any, service: ActivitiesS
     assert "导出失败" in page.text
 
 
-def test_a_view_is_saved_opened_replaced_and_deleted(
+def test_coordinator_saves_opens_and_deletes_a_private_view(
     service: ActivitiesService, browser: Any
 ) -> None:
     page = browser.get("/office/rosters?status=accepted&status=waitlisted&sort=-start")

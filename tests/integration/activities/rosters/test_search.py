@@ -1,4 +1,11 @@
-"""Roster search: filters, sorting, phone masking and the access log."""
+"""Roster search: filters, sorting, phone masking and the access log.
+
+The scenario's ``people`` are 王小芳, 单于凤, 王芳 and Anna Smith. The first two are in TEAM, which
+the fourth leads. ``search`` acts as OTHER_ORGANISER, a county organiser, unless ``by`` is given.
+ORGANISER is the activity's person in charge, who needs no role to manage it. TOWN lies within
+COUNTY, and OTHER is unrelated. /rosters/looks is the access log: an entry has the reader (``by``),
+the format (``form``), and the numbers of ``rows`` and of unmasked phones (``whole_phones``).
+"""
 
 from typing import Any
 

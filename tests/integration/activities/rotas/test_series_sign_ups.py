@@ -1,4 +1,10 @@
-"""Signing up for a weekly series, leaving it, and its rota."""
+"""Signing up for a weekly series, leaving it, and its rota.
+
+``series`` is (the first activity's id, the shift ids of four weeks), with three places a week. The
+rota is the table of who comes on which date. ``make_family`` returns a guardian (周秀兰) and two
+children. An event's ``dates`` is the number of dates that its one message covers. ORGANISER is the
+activity's person in charge, who needs no role to manage it.
+"""
 
 import pytest
 
@@ -24,7 +30,7 @@ def statuses(response):
     return [date["status"] for date in response.json["items"]]
 
 
-def test_each_date_has_an_outcome_and_each_status_one_message(service, series):
+def test_family_gets_an_outcome_per_date_and_one_message_per_person_and_status(service, series):
     (activity_id, shifts), (guardian, *children) = series, make_family(service)
     service.sign_up(shifts[1], service.put_volunteer())
     clash = service.create_published(shifts=[shift_fields(service, 49 + 14 * 24)])
@@ -52,7 +58,7 @@ def test_each_date_has_an_outcome_and_each_status_one_message(service, series):
     assert [event["data"]["dates"] for event in service.publish_events()] == [2] * 3
 
 
-def test_a_foreign_date_or_no_bookable_date_is_refused(service, series):
+def test_sign_up_is_refused_for_a_date_outside_the_series_or_with_no_date_left(service, series):
     path, person = f"/shifts/{series[1][0]}/series/sign-ups", service.put_volunteer()
     body = {"shift_ids": [series[1][0], ids(service.create_published())[0]]}
     assert problem_type(service.request("POST", path, body, by=person)) == "not-in-series"

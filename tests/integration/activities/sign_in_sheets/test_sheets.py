@@ -1,4 +1,9 @@
-"""A sign-in sheet is printed, signed on site and entered afterwards."""
+"""A sign-in sheet is printed, signed on site and entered afterwards.
+
+A county organiser acts, and three volunteers (李000 to 李002) are signed up. An entered row names a
+sign-up, or has the ``written`` name, sex and age of somebody not on the list. ``enter_rows``
+returns "done" or the problem type for each row; "tap-after-sending" means a time in the future.
+"""
 
 from datetime import datetime, timedelta
 from io import BytesIO

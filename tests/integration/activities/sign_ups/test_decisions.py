@@ -1,4 +1,9 @@
-"""Applications, the organiser's decisions and walk-ins."""
+"""Applications, the organiser's decisions and walk-ins.
+
+``activity`` has one place, for which volunteers apply; its shift starts in 49 hours. ``decide``
+accepts or declines a sign-up, given by id, as the organiser. A walk-in is a volunteer whom the
+organiser accepts on site; ``over_places`` allows it when the shift is full.
+"""
 
 from typing import Any
 

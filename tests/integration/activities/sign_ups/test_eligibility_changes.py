@@ -1,4 +1,12 @@
-"""Eligibility is checked whenever a place is given, and again whenever something changes."""
+"""Eligibility is checked whenever a place is given, and again whenever something changes.
+
+``roster`` maps each volunteer of the first shift to (status, flags), where a flag names an unmet
+requirement. ``messages`` returns the English texts of new notifications. ``put_volunteer`` with a
+higher ``revision`` replaces a volunteer's details. ``withdraw_from_shift`` takes the shift's index.
+``full_course`` returns (a course of three lessons, an accepted learner, a waitlisted one).
+``SeriesEditor`` edits three weekly activities, and ``CourseRun`` takes one learner through a first
+aid course. "take-back" undoes the last edit or cancellation.
+"""
 
 import pytest
 
@@ -122,7 +130,7 @@ def test_a_shift_postponed_past_a_birthday_is_rechecked(service):
     assert roster(service, activity)[volunteer_id] == ("accepted", ["too_old"])
 
 
-def test_the_preview_names_people_in_later_weeks_too(service):
+def test_series_edit_preview_names_ineligible_volunteers_of_later_weeks(service):
     series_editor = SeriesEditor(service)
     service.sign_up(series_editor.shifts(2)[0]["shift_id"], service.put_volunteer(name="赵无证"))
     assert series_editor.send("POST", "effects", qualifications=["健康证"]).json["people"] == 0
@@ -157,7 +165,7 @@ def test_accepting_moving_and_restoring_run_the_same_check(service):
     assert roster(service, activity)[accepted] == ("waitlisted", ["qualification_missing"])
 
 
-def test_a_revocation_outlasts_corrections_and_late_events(service):
+def test_revoked_training_survives_corrections_and_the_latest_decision_wins(service):
     course_run = CourseRun(service)
     attendance, *_ = [course_run.attend(lesson) for lesson in range(3)]
     [passed] = course_run.passes()

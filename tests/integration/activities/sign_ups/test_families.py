@@ -1,4 +1,10 @@
-"""A guardian and their children get, wait for and lose their places together."""
+"""A guardian and their children get, wait for and lose their places together.
+
+A family is [guardian, child, child]: three volunteer ids. ``publish`` creates a shift with that
+many places, ``join`` signs the family up as the guardian, and ``act`` posts an action on one
+person's sign-up, as that person unless ``by`` is given. The sweep is the job that fills free places
+from waitlists. In a merge, a duplicate volunteer record is replaced by the ``survivor``.
+"""
 
 import pytest
 
@@ -113,7 +119,7 @@ def test_a_family_is_moved_together(service):
     assert status(service, activity, family) == "withdrawn"
 
 
-def test_lifting_a_suspension_restores_nobody_alone(service):
+def test_family_stays_withdrawn_after_a_childs_suspension_is_lifted(service):
     activity, family = publish(service), make_family(service)
     join(service, activity, family)
     service.put_volunteer(family[1], status="suspended", reason="违规", revision=2)
@@ -154,7 +160,7 @@ def test_guardian_signs_up_and_withdraws_the_family_on_the_pages(service):
     assert status(service, activity, family[:1]) == "accepted"
 
 
-def test_the_sweep_forgets_a_waiting_family_once_the_shift_starts(service):
+def test_waitlist_job_stops_considering_a_family_once_the_shift_starts(service):
     activity = publish(service)
     service.sign_up(ids(activity)[0], service.put_volunteer())
     join(service, activity, make_family(service))

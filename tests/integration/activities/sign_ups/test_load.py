@@ -1,4 +1,9 @@
-"""Concurrent sign-ups through a real gunicorn never oversell a shift."""
+"""Concurrent sign-ups through a real gunicorn never oversell a shift.
+
+``base_url`` is a server on loopback that shares its database with ``service``. A response's
+"status" is the sign-up's status, or the HTTP status of a refusal. By default a shift has one place.
+``shift_fields(service, 49, 2, 3)`` is a shift that starts in 49 hours, lasts 2 and has 3 places.
+"""
 
 import json
 import os

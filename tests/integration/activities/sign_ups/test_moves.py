@@ -1,4 +1,10 @@
-"""Moving volunteers between roles and shifts, departed persons in charge, and moved dates."""
+"""Changes after sign-up: a volunteer is moved, the person in charge leaves, or the date changes.
+
+``move`` is the organiser's request to move a sign-up to another role or shift. ORGANISER (王组织)
+is the person in charge of each activity. A sign-up's ``open`` is its current check-in. A
+volunteer's ``busy`` list holds the times for which she has a place. The sign-up window runs from
+``opens_at`` to ``closes_at``.
+"""
 
 from typing import Any
 
@@ -137,7 +143,7 @@ def test_sign_up_window_moves_with_a_postponed_activity(service: ActivitiesServi
     assert service.sign_up(ids(old)[0], service.put_volunteer()).status_code == 201
 
 
-def test_sign_up_window_moves_with_an_earlier_activity(service: ActivitiesService) -> None:
+def test_sign_up_window_moves_with_an_activity_brought_forward(service: ActivitiesService) -> None:
     old = service.create_published(
         shifts=[shift_fields(service, hours=200)], opens_at=service.from_now(days=5).isoformat()
     )

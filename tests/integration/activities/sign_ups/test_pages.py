@@ -1,4 +1,10 @@
-"""The volunteer's pages for signing up, waiting, applying and withdrawing."""
+"""The volunteer's pages for signing up, waiting, applying and withdrawing.
+
+The county's organiser (王组织) manages the activities, which by default have one shift that starts
+in 49 hours and has one place. ``ids(activity)`` is its (shift id, role id).
+``browser_for(service, id)`` is that volunteer's browser, anonymous without an id. The element
+"trouble" holds a page's error message.
+"""
 
 from datetime import timedelta
 

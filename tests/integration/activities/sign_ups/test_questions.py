@@ -1,4 +1,9 @@
-"""The organiser's questions and emergency contacts."""
+"""The organiser's questions and emergency contacts.
+
+SIZE and NOTE are the ids of the two QUESTIONS. ``join`` signs up a new member of TEAM with the
+answers in BODY. ORGANISER is the activity's person in charge, who needs no role to manage it. The
+``looks`` collection is the access log.
+"""
 
 import pytest
 

@@ -1,4 +1,9 @@
-"""A sign-up notices a change that commits between its reads and its write."""
+"""A sign-up notices a change that commits between its reads and its write.
+
+The county's organiser (王组织) manages the activities, which by default have one shift that starts
+in 49 hours and has one place. ``ids(activity)`` is its (shift id, role id). ``before_first_write``
+returns a list that will hold the result of the competing request.
+"""
 
 from collections.abc import Callable
 from concurrent.futures import ThreadPoolExecutor

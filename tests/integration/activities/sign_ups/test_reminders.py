@@ -1,4 +1,10 @@
-"""Shift reminders, messages to one role, and edits too small to notify."""
+"""Shift reminders, messages to one role, and edits too small to notify.
+
+``binds`` is the withdrawal deadline in minutes before the shift's ``start``, and ``when`` is the
+expected time of a reminder set to 24 hours. ``run_reminders`` runs the job and returns the names of
+the new events. By default a shift starts in 49 hours. ``verify`` is the operator's consistency
+check.
+"""
 
 from datetime import UTC, datetime, timedelta
 from zoneinfo import ZoneInfo

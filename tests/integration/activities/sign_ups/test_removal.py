@@ -1,4 +1,9 @@
-"""Organisers and suspensions remove sign-ups; events name the actor and the reason."""
+"""Organisers and suspensions remove sign-ups; events name the actor and the reason.
+
+The organiser (王组织) removes a volunteer with /decline, where ``again`` says whether the volunteer
+may sign up again. ``put_volunteer`` with a higher ``revision`` delivers a change from the
+volunteers service, such as a suspension. ``publish_events`` returns the events since its last call.
+"""
 
 from tests.integration.activities.harness import ActivitiesService
 from tests.integration.activities.samples import event_names, ids, shift_fields

@@ -1,4 +1,10 @@
-"""The effect of editing an activity on its sign-ups."""
+"""The effect of editing an activity on its sign-ups.
+
+``full_activity`` has 8 accepted and 2 waitlisted volunteers. A volunteer's ``busy`` list holds the
+times for which she has a place. ``shift_fields(service, 49, 2, 3)`` is a shift that starts in 49
+hours, lasts 2 and has 3 places. ``crash_after`` kills the consumer after call number ``after`` of
+the store method ``moment``.
+"""
 
 import pytest
 

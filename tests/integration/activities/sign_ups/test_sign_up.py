@@ -1,4 +1,9 @@
-"""Signing up: places, the waitlist and clashing shifts."""
+"""Signing up: places, the waitlist and clashing shifts.
+
+The county's organiser (王组织) manages the activities, which by default have one shift that starts
+in 49 hours and has one place. ``ids(activity)`` is its (shift id, role id).
+``shift_fields(service, 49, 2, 3)`` is a shift that starts in 49 hours, lasts 2 and has 3 places.
+"""
 
 from shared.ids import new_id
 from tests.integration.activities.harness import ActivitiesService

@@ -1,4 +1,10 @@
-"""Withdrawal and promotion from the waitlist."""
+"""Withdrawal and promotion from the waitlist.
+
+The county's organiser (王组织) manages the activities, which by default have one shift that starts
+in 49 hours and has one place. ``ids(activity)`` is its (shift id, role id).
+``shift_fields(service, 50, 2)`` starts in 50 hours and lasts 2. A volunteer's ``busy`` list holds
+the times for which she has a place. The sweep is the job that fills free places from waitlists.
+"""
 
 from services.activities.sign_ups.operations.waitlist import promote_waitlisted, sweep_waitlists
 from services.activities.store import Store

@@ -1,4 +1,10 @@
-"""Voiding an activity strikes out its attendance; restoring brings exactly that back."""
+"""Voiding an activity voids its attendance; restoring it brings exactly that back.
+
+An activity is voided when it should not count, such as a duplicate record. ``step`` voids or
+restores as a county coordinator, while ``service.post_action`` acts as an organiser. ``sessions``
+is the number of rows that an activity event contributes to the statistics. ``scenario.row(n)`` is
+volunteer n's stored sign-up, and ``verify`` is the operator's consistency check.
+"""
 
 from zoneinfo import ZoneInfo
 
@@ -77,7 +83,7 @@ def test_void_and_restore_survive_redelivery(service, scenario):
     assert problem_type(step(scenario, "restore")) == "not-voided"
 
 
-def test_voiding_rejects_stale_writes_without_an_unpublished_revision(service, scenario):
+def test_voiding_keeps_the_sign_up_revision_but_rejects_stale_writes(service, scenario):
     """``verify`` expects a sign-up event for every revision of a sign-up."""
     before = scenario.row()
     step(scenario, "void")
@@ -107,7 +113,7 @@ def test_an_interrupted_voiding_resumes(service, scenario, monkeypatch):
     ) == sorted(scenario.people[:3])
 
 
-def test_restoring_does_not_revive_what_was_struck_out_before(service, scenario):
+def test_restoring_skips_attendance_that_was_voided_or_reversed_earlier(service, scenario):
     key = scenario.row(0)["intervals"][0]["attendance_id"]
     service.request(
         "POST",
@@ -158,7 +164,7 @@ def test_voiding_attendance_needs_a_coordinator_and_a_reason(service, scenario):
     assert service.publish_and_consume() == []
 
 
-def test_a_half_held_activity_is_restored_as_it_was_cancelled(service):
+def test_activity_cancelled_halfway_is_still_cancelled_after_void_and_restore(service):
     scenario = ShiftScenario(service, shifts=[shift_fields(service, 49), shift_fields(service, 73)])
     scenario.advance(hours=3)
     assert problem_type(step(scenario, "void")) == "still-ahead"
@@ -200,7 +206,7 @@ def test_cancelling_a_logged_activity_voids_it(service):
     assert service.post_action(logged, "cancel", REASON).json["voided"] is True
 
 
-def test_the_pages_notice_a_duplicate_and_void_it(service):
+def test_organiser_is_warned_of_a_duplicate_then_voids_and_restores_it(service):
     browser = organiser_browser(service)
     for status in (303, 422):
         form = browser.get("/organise/held").forms[0]

@@ -1,4 +1,8 @@
-"""Rotating check-in codes are valid while displayed, expire soon after and cannot be forged."""
+"""Rotating check-in codes are valid while displayed, expire soon after and cannot be forged.
+
+An organiser's screen shows a code that changes every 30 seconds, as a token (in a QR code) and as
+six digits. ``shared_day`` says that another shift of the activity takes check-ins that day.
+"""
 
 from datetime import UTC, datetime, timedelta
 

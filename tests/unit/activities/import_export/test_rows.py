@@ -1,4 +1,9 @@
-"""An imported row becomes a draft or a closed activity, or is refused."""
+"""An imported row becomes a draft or a closed activity, or is refused.
+
+``row()`` is a spreadsheet row for 2026-12-01, 09:00-12:00, and ``more`` overrides its cells.
+``shifts`` returns each shift's (start, end) as "day hour:minute". The ``gives`` column is a role's
+credit type, and ``past="archive"`` lets past activities be imported as closed.
+"""
 
 from datetime import UTC, date, datetime
 from typing import Any

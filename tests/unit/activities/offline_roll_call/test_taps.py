@@ -1,4 +1,10 @@
-"""Offline taps get server times despite a wrong phone clock; codes and tokens are signed."""
+"""Offline taps get server times despite a wrong phone clock; codes and tokens are signed.
+
+An organiser downloads the roster to a phone (at PREPARED), taps volunteers in and out without a
+network, and uploads the taps (at SENT). ``Tap`` takes an id, "in" or "out", and the phone's time.
+``ClockReadings`` takes the server's and the phone's time at download, then both at upload. A
+personal code is a volunteer's daily QR code; a roster token is the signed record of a download.
+"""
 
 from datetime import UTC, date, datetime, timedelta
 from zoneinfo import ZoneInfo

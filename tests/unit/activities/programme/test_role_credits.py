@@ -1,4 +1,7 @@
-"""The credit types that events report for each shift."""
+"""The credit types that events report for each shift.
+
+A role's credit type (``gives``) says what its volunteers earn; the default is service hours.
+"""
 
 from services.activities.programme.domain.role_credits import credit_types_by_shift
 

@@ -1,4 +1,11 @@
-"""The edits that a published activity allows, and their effect on each sign-up."""
+"""The edits that a published activity allows, and their effect on each sign-up.
+
+``at(n)`` is n hours from now. ``activity()`` is published, with shift "1" from hour 49 to 51 and
+role "2" of three places; ``counters`` gives that role's sign-up counts. ``row(1, 2)`` is the
+accepted sign-up "r" from hour 1 to 2, and TARGET holds its values after the edit. ``busy`` lists
+the times for which the volunteer is booked, as (start hour, end hour, sign-up id). A shift's
+``cancelled`` is the reason for cancelling it.
+"""
 
 from typing import Any
 

@@ -1,4 +1,10 @@
-"""Eligibility rules: age on the local date, the sign-up window and the choice of role."""
+"""Eligibility rules: age on the local date, the sign-up window and the choice of role.
+
+``at(n)`` is n hours after NOW (2026-11-21). ``activity()`` is published, with a shift from hour 49
+to 51; ``shift(60, 61)`` is another. Nobody under 6 may sign up, and children under 10 are flagged
+as accompanied. A walk-in is a volunteer whom the organiser signs up on site; ``word`` records the
+consent of a volunteer whom an organiser added.
+"""
 
 from datetime import UTC, date, datetime, timedelta
 from typing import Any

@@ -1,4 +1,10 @@
-"""Busy times, withdrawal deadlines and repeated sign-ups."""
+"""Busy times, withdrawal deadlines and repeated sign-ups.
+
+A busy time is a period for which a volunteer has a place; two that overlap clash. ``at(n)`` is n
+hours from now, and ``row(2, 4, "other")`` is the accepted sign-up "other" from hour 2 to 4.
+``activity()`` allows withdrawal until 60 minutes before the start, and GRACE is the time allowed
+after getting a place late (at ``bound_at``). A walk-in is signed up on site by the organiser.
+"""
 
 from datetime import UTC, datetime, timedelta
 from itertools import pairwise
