@@ -1,4 +1,9 @@
-"""``kindhours import`` against a running web server and worker."""
+"""``kindhours import`` against a running web server and worker.
+
+``run(*arguments)`` runs the command as a coordinator, whose own record is the one person stored at
+the start. The ``volunteers`` fixture supplies the store and the worker's job. ``person_row(n)`` is
+a woman's valid row, so 性别="男" (sex: male) contradicts her identity number.
+"""
 
 import socket
 import threading

@@ -1,6 +1,12 @@
 """Imports of real third-party exports, with the mappings in docs/examples/imports.
 
 The data sets are not in the repository. These tests are skipped where they are missing.
+
+The ``volunteers`` and ``activities`` fixtures are a coordinator's clients for those two imports.
+``counts(job)`` is (state, accepted rows, duplicate rows, refused rows). A job with an invalid row
+ends as "refused" and writes nothing, unless ``accept_valid`` is set. A mapping is a TOML file that
+turns another system's columns into ours. Its ``past = "archive"`` imports past activities as closed
+records.
 """
 
 from collections import Counter
@@ -30,6 +36,7 @@ def mapping(name: str) -> str:
 
 
 def reasons(job: dict[str, list[dict[str, str]]]) -> dict[tuple[str, str], int]:
+    """Count the job's problems by (column, first sentence of the English reason)."""
     tally: dict[tuple[str, str], int] = {}
     for problem in job["problems"]:
         key = (

@@ -1,4 +1,14 @@
-"""Importing activities through the API."""
+"""Importing activities through the API.
+
+The ``activities`` fixture is an ``ImportClient``: a coordinator of the town ``TOWN`` (幸福镇) who
+uploads tables of activities. Its ``run_import`` uploads a table, runs the worker and returns the
+job. ``VILLAGE`` (和平村) is a closed village in that town, and ``OTHER`` (别的镇) is another town.
+
+``counts(job)`` is (state, accepted rows, duplicate rows, refused rows). A job with an invalid row
+ends as "refused" and writes nothing, unless ``accept_valid`` is set. Rows with the same id (编号)
+form one activity. A past activity is accepted only when marked for the archive (归档), and is then
+stored as closed.
+"""
 
 import io
 from collections.abc import Callable
@@ -64,7 +74,7 @@ def test_invalid_rows_block_the_import_and_are_listed_with_reasons(
     assert activities.store.activities.rows.count_documents({}) == 2
 
 
-def test_an_archive_keeps_its_figures(activities: ImportClient) -> None:
+def test_archived_activity_keeps_its_head_counts_goods_and_money(activities: ImportClient) -> None:
     head = "编号,日期,名称,类型,What is over,时间,志愿者人数,受益人数,发放物资,慰问金\n"
     rows = [
         ("1", "09:00-11:00,12人,80人次,大米20袋、N95口罩×50,1.2万元"),
@@ -205,7 +215,7 @@ def test_filled_in_template_can_be_imported(activities: ImportClient, language: 
     assert "Source" not in text
 
 
-def test_the_documentation_names_every_field_of_the_form(activities: ImportClient) -> None:
+def test_openapi_document_names_every_field_of_the_upload_form(activities: ImportClient) -> None:
     document = activities.client.get("/api/activities/openapi.json").get_json()
     post = document["paths"]["/api/v1/imports/activities"]["post"]
     ((kind, body),) = post["requestBody"]["content"].items()

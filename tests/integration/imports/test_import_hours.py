@@ -1,4 +1,14 @@
-"""Earlier hours, from the uploaded file through approval to the ledger and its documents."""
+"""Importing earlier hours: upload, approval, ledger entries, statements and certificates.
+
+Earlier hours were served before the office used Kindhours. A coordinator uploads them (id
+``"c" * 24``), and they count once a second coordinator (``"d" * 24``) approves. ``SHEN`` and ``LI``
+are the name and phone cells of two volunteers; ``TABLE`` gives Shen 7,950 minutes and Li 180. Two
+more volunteers share the name 王芳 and a phone. ``card(n)`` is an identity number: Shen's is
+``card(2)`` and Li's ``card(4)``.
+
+``counts(job)`` is (state, accepted rows, duplicate rows, refused rows). ``services.balances()`` is
+[Shen's minutes, Li's minutes].
+"""
 
 import io
 import zipfile
@@ -54,11 +64,13 @@ class Services:
         return self.imports.run_import(table, **{"source": "志愿汇", **form})
 
     def decide(self, job, action="approve", by="d" * 24):
+        """Approve, reject or reverse the import as coordinator ``by``; return the response."""
         path = f"{self.imports.path}/{job['id']}/{action}"
         body = None if action == "approve" else {"reason": "表格有误"}
         return self.imports.client.post(path, json=body, headers=self.coordinator(by))
 
     def apply(self, job, action="approve", by="d" * 24):
+        """Decide, run the worker, deliver its events, and return the import's approval record."""
         response = self.decide(job, action, by)
         assert response.status_code in (200, 202), response.text
         self.imports.work()
@@ -78,6 +90,10 @@ class Services:
         return [self.hours.minutes(person["_id"]) for person in self.people[:2]]
 
     def faults(self):
+        """Return the invariants that ``kindhours verify`` finds violated.
+
+        I1 means that approved rows are missing from the ledger, I3 that the amounts differ.
+        """
         databases = Databases(self.imports.store.database, None, self.hours.database, None, None)
         checks = (
             imported.check_imports_posted,
@@ -247,7 +263,7 @@ def test_a_crash_while_publishing_is_resumed(services, monkeypatch):
     assert services.faults() == {"I3"}
 
 
-def test_a_reversal_may_overtake_its_approval(services):
+def test_reversal_delivered_before_its_approval_still_cancels_the_hours(services):
     job = services.upload()
     assert services.decide(job, "reverse").status_code == 409
     for action in ("approve", "reverse"):
@@ -334,7 +350,7 @@ def browse(app, headers):
     return open_browser(app, headers["Authorization"].removeprefix("Bearer "))
 
 
-def test_pages_from_upload_to_reversal(services):
+def test_hours_are_uploaded_approved_and_reversed_in_the_browser(services):
     imports = services.imports
     uploader = browse(imports.client.application, imports.headers)
     approver = browse(imports.client.application, services.coordinator())

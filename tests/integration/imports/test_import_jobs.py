@@ -1,4 +1,12 @@
-"""Import jobs on a real MongoDB: atomicity, error reports and retries."""
+"""Import jobs on a real MongoDB: atomicity, error reports and retries.
+
+``fruit`` is a minimal importer that stores each row in the collection ``fruit.rows``. Its columns
+are a required, secret code (编号), a count (数量) and a basket. It refuses a count of 13 as
+spoiled.
+
+``outcome(job)`` is (state, accepted rows, duplicate rows, refused rows). A job with an invalid row
+ends as "refused" and writes nothing, unless ``accept_valid`` is set.
+"""
 
 from collections.abc import Callable, Sequence
 from typing import Any

@@ -1,4 +1,17 @@
-"""Importing volunteers through the API: validation, consent and secrecy of identity numbers."""
+"""Importing volunteers through the API: validation, consent and secrecy of identity numbers.
+
+The ``volunteers`` fixture is an ``ImportClient``: a coordinator of the town ``TOWN`` (幸福镇) who
+uploads tables of volunteers. Its ``run_import`` uploads a table, runs the worker and returns the
+job. Her id is ``"c" * 24``. ``VILLAGE`` (和平村) lies in that town, and ``OTHER`` (别的镇) is
+another town.
+
+``counts(job)`` is (state, accepted rows, duplicate rows, refused rows). A job with an invalid row
+ends as "refused" and writes nothing, unless ``accept_valid`` is set.
+
+``person_row(n)`` is a valid row for 王小芳 with the identity number ``card(n)``; keywords replace
+cells. The columns of ``HEADER`` are name, sex, birth date, identity number, area code, phone and
+consent. A document is an identity document. At most five accounts may share a phone.
+"""
 
 import io
 import zipfile
@@ -48,7 +61,7 @@ def test_volunteers_are_imported_once_with_consent_recorded(volunteers: ImportCl
     assert [event["type"] for event in first["outbox"]] == ["volunteers.volunteer_registered"]
 
 
-def test_an_imported_person_is_linked_to_the_account_that_had_the_document(
+def test_imported_person_is_linked_to_the_former_holder_of_her_identity_number(
     volunteers: ImportClient,
 ):
     volunteers.run_import(write_csv(HEADER, [person_row(2)]))
@@ -80,7 +93,7 @@ def test_a_known_document_under_another_name_is_refused(volunteers: ImportClient
     assert "另一个姓名" in str(problem)
 
 
-def test_somebody_entered_by_name_is_not_imported_twice(
+def test_row_matching_a_person_recorded_without_a_document_is_refused(
     volunteers: ImportClient, clock: Any
 ) -> None:
     entered = {"volunteer_id": "0e" * 12, "name": "王小芳", "sex": "female", "phone": None}
@@ -183,7 +196,7 @@ def test_repeated_error_is_reported_once_with_its_rows(volunteers: ImportClient)
     assert (mistake["rows"], mistake["count"], mistake["column"]) == ("4–6, 10", 4, "本人同意")
 
 
-def test_full_width_and_excel_s_numbers_are_read(volunteers: ImportClient) -> None:
+def test_full_width_digits_and_numeric_excel_cells_are_read(volunteers: ImportClient) -> None:
     wide = str.maketrans("0123456789X", "０１２３４５６７８９Ｘ")
     row = list(person_row(2, 证件号码=card(2).translate(wide), 居住区域代码="３１０１０１"))
     row[5] = 13800000002.0  # type: ignore[call-overload]

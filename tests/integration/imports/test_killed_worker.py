@@ -1,4 +1,8 @@
-"""After a worker is killed during an import, the next one finishes it without duplicates."""
+"""After a worker is killed during an import, the next one finishes it without duplicates.
+
+The ``volunteers`` fixture is a coordinator's import client. ``PEOPLE`` rows are written in batches
+of ``STEP``. ``counts(job)`` is (state, accepted rows, duplicate rows, refused rows).
+"""
 
 import os
 import subprocess

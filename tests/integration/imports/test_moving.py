@@ -1,4 +1,14 @@
-"""Moving in and out: each import, and the round trip into an empty installation."""
+"""Importing each kind of table, and exporting everything into an empty installation.
+
+``seeded`` is an ``Installation``: four services in one process, with a county, its administrator
+周雅静, and the organisations and volunteers of ``TABLES``. Requests are hers unless they use the
+headers ``seeded.colleague``, a coordinator's. ``load`` imports a valid table, ``upload`` only
+starts a job, ``finish`` runs the workers and returns the job, and ``reset`` empties the
+installation.
+
+``counts(job)`` is (state, accepted rows, duplicate rows, refused rows). ``card(n)`` is an identity
+number.
+"""
 
 import io
 import zlib
@@ -66,6 +76,7 @@ def seeded(installation, bearer, clock):
 
 
 def rows_of(data, *ignored):
+    """Return a workbook's rows as sorted dicts, without empty cells and ``ignored`` columns."""
     head, *lines = (line.cells for line in read_sheets("table.xlsx", data)[0].lines)
     rows = (
         {name: text for name, text in zip(head, line, strict=False) if text and name not in ignored}
@@ -75,12 +86,14 @@ def rows_of(data, *ignored):
 
 
 def people(seeded):
+    """Return the imported volunteers: the elder 王芳, the team member 王芳, the leader 李梅."""
     return list(
         seeded.database("volunteers")["people"].find({"name": {"$ne": "周雅静"}}).sort("phone")
     )
 
 
 def balances(seeded):
+    """Return (minutes served, star rating) by volunteer number."""
     totals = {
         row["number"]: seeded.call("hours", "GET", f"hours/volunteers/{row['_id']}").json
         for row in people(seeded)
@@ -338,7 +351,7 @@ def test_every_route_needs_a_coordinator_of_the_organisation_and_can_be_retried(
             assert send(service, rule, headers).json == first.json, rule
 
 
-def test_a_long_table_is_split_between_records():
+def test_long_export_is_split_into_files_without_splitting_a_record():
     rows = [{"id": key} for key in "aabbc"]
     table = ExportTable("t", [Column("id", "编号", "Id", "", "")], rows, "id", max_rows=3)
     with ZipFile(io.BytesIO(write_archive([table], "en"))) as archive:

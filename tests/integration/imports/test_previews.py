@@ -1,4 +1,10 @@
-"""An import is previewed first and confirmed later, using the previewed file."""
+"""An import is previewed first and confirmed later, using the previewed file.
+
+``fruit`` is a minimal importer that stores each row in the collection ``fruit.rows``. The second
+row of ``MIXED`` lacks its required code. ``outcome(job)`` is (state, accepted rows, duplicate rows,
+refused rows). ``previews.decide`` confirms a preview, and ``previews.work`` runs the worker and
+returns the job.
+"""
 
 from typing import Any
 

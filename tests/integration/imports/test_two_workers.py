@@ -1,4 +1,10 @@
-"""Imports survive workers that crash or process the same job concurrently."""
+"""Imports survive workers that crash or process the same job concurrently.
+
+``fruit`` is a minimal importer that stores each row in the collection ``fruit.rows``. With
+``fruit.dies`` set, the worker is killed while writing. ``processing.run_next`` is one run of a
+worker: it validates (examines) a waiting job, then writes its rows in batches. ``outcome(job)`` is
+(state, accepted rows, duplicate rows, refused rows).
+"""
 
 from collections.abc import Sequence
 from functools import partial

@@ -1,4 +1,10 @@
-"""Importing volunteers without identity documents from another system."""
+"""Importing volunteers without identity documents from another system.
+
+The ``volunteers`` fixture is an ``ImportClient``: a coordinator of the town ``TOWN`` (幸福镇) who
+uploads tables of volunteers. Its ``run_import`` uploads a table, runs the worker and returns the
+job. ``FOREIGN`` is the other system's export, and ``MAPPING`` turns its columns into ours.
+``counts(job)`` is (state, accepted rows, duplicate rows, refused rows).
+"""
 
 from typing import Any
 
@@ -57,7 +63,7 @@ def test_volunteers_without_a_document_are_imported_once_as_unverified(
     assert counts(volunteers.run_import(FOREIGN, MAPPING)) == ("done", 0, 1, 0)
 
 
-def test_a_foreign_list_needs_a_source(volunteers: ImportClient) -> None:
+def test_table_with_external_ids_must_name_its_source_system(volunteers: ImportClient) -> None:
     job = volunteers.run_import(FOREIGN, MAPPING.replace('source = "elsewhere"', ""))
     assert job["state"] == "refused"
     assert "来源" in job["problems"][0]["zh"]

@@ -1,4 +1,10 @@
-"""``kindhours keys``: rotating a key keeps all data readable and signs nobody out."""
+"""``kindhours keys``: rotating a key keeps all data readable and signs nobody out.
+
+``run(*arguments, **environment)`` runs the command as the operator; without arguments it shows each
+key's status. Each ``rotate KEY`` takes the rotation's next step, and ``renew`` re-encrypts the
+stored records with the newest keys. A key setting lists its versions as "2:new,1:old".
+``CODE_SECRET`` signs check-in codes. The time of run.json says when the services last started.
+"""
 
 import json
 import os
@@ -94,11 +100,13 @@ def channel_settings(
 
 
 def case_key(client, secret_values):
+    """Return the data key of a confidential case, which ``CASE_KEYS`` encrypts."""
     store = RegistersStore(client["kindhours_registers"], parse_keys(secret_values["CASE_KEYS"]))
     return store.data_keys.get_or_create("case")
 
 
 def document_of(person: str) -> IdentityDocument:
+    """Return the identity document (a passport) of the person with this id."""
     return IdentityDocument("passport", "CN", f"E{person}")
 
 

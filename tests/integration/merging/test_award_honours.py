@@ -1,4 +1,14 @@
-"""A nomination reads the hours service's records, and its result becomes an honour there."""
+"""An award nomination shows the nominee's hours, and a won award becomes her honour.
+
+The registers service handles awards: a round invites nominations, and the hours service lists a won
+award among the volunteer's honours, where the status "stands" means valid.
+
+``system`` (conftest.py) runs all five services in one process. Events move only on ``deliver()``;
+``publish()`` returns the undelivered ones, so that a test can delay them. ``register(n)`` returns
+the ids of new volunteers. ``serve((volunteer, 0, 2))`` holds a shift that the volunteer attends
+from hour 0 to hour 2. ``call(service, route, caller)`` acts as a coordinator by default.
+``merge(old, new)`` merges a duplicate profile into the surviving one.
+"""
 
 import bson
 import pytest
@@ -19,7 +29,7 @@ DEEDS, EVIDENCE = "照顾独居老人十二年", "派出所复函"
 
 
 class Round:
-    """A round of the town with a nominator and a coordinator who decides."""
+    """An award round of the town. ``nominator`` nominates and ``chair`` decides."""
 
     def __init__(self, system, **rules):
         self.system, context = system, system.contexts["registers"]
@@ -45,6 +55,7 @@ class Round:
         return self.cases.get(key, by=SYSTEM)
 
     def award(self, nomination):
+        """Take the nomination through vetting and public notice to the award; return its id."""
         key, paper = nomination["_id"], {"confirmed": True, "evidence": EVIDENCE}
         if nomination["pending_levels"]:
             self.cases.apply(key, "review", {"opinion": "同意"}, by=self.chair)
@@ -102,7 +113,7 @@ def test_an_award_follows_a_merge_a_revocation_and_an_erasure(system):
 
 
 @pytest.mark.system
-def test_a_revocation_that_overtakes_its_award_stays_in_force(system):
+def test_revocation_delivered_before_its_award_stays_in_force(system):
     [person] = system.register(1)
     award = Round(system)
     key = award.award(award.nominate(volunteer_id=person))

@@ -1,4 +1,21 @@
-"""Hours, time credits, sign-ups and statistics follow a merge and its undo."""
+"""Hours, time credits, sign-ups and statistics follow a merge and its undo.
+
+A coordinator merges a duplicate profile (``old``) into the surviving one (``new``) with
+``system.merge(old, new)``, and separates them again with ``system.undo(old)``.
+
+``system`` (conftest.py) runs all five services in one process. Events move only on ``deliver()``;
+``publish()`` returns the undelivered ones, so that a test can delay them. ``register(n)`` returns
+the ids of new volunteers. ``serve((volunteer, 0, 2))`` holds a shift that the volunteer attends
+from hour 0 to hour 2. ``call(service, route, caller)`` acts as a coordinator by default.
+
+``minutes(*people)`` lists each person's credited minutes, and ``wallets`` their spendable time
+credits. Hours earn time credits after a period of public notice, which ``end_notices()`` ends.
+``certify`` issues a certificate, whose state "stands" means valid. ``verify()`` lists
+inconsistencies between the services.
+
+A walk-in is known only by a name on the attendance sheet; her hours are held, uncredited, until she
+is identified. A back-entry claims hours after the event and needs approval.
+"""
 
 import io
 from hashlib import sha256
@@ -22,6 +39,7 @@ PDF = b"%PDF-1.4\n1 0 obj<<>>endobj\ntrailer<<>>\n%%EOF\n"
 
 
 def correct(system, attendance_id, **body):
+    """Correct an attendance as the organiser."""
     route = f"POST /attendances/{attendance_id}/correct"
     system.call("activities", route, "organiser", reason="核对签到表", **body)
 
@@ -31,6 +49,7 @@ def first_attendance(system, shift_id, person):
 
 
 def counted(system, what, *people):
+    """Return each person's number of statistics rows of the kind ``what``."""
     lines = system.db.registers["lines"]
     return [lines.count_documents({"what": what, "who": person}) for person in people]
 
@@ -123,7 +142,7 @@ def test_late_attendance_and_corrections_reach_the_survivor(system):
 
 @pytest.mark.parametrize("seed", [1])
 @pytest.mark.system
-def test_chains_converge_in_any_order_and_on_replay(system, seed):
+def test_chained_merges_give_the_same_hours_in_any_event_order_and_on_replay(system, seed):
     people = first, second, third = system.register(3)
     shift = system.serve((first, 0, 2), (second, 1, 3), (third, 2, 3))
     attendance = first_attendance(system, shift, first)
@@ -170,7 +189,7 @@ def test_an_interrupted_merge_is_finished_by_redelivery(system, monkeypatch):
     assert system.minutes(old, new) == [0, 180]
 
 
-def test_two_places_become_one_and_the_survivor_can_check_out(system):
+def test_merge_frees_one_of_two_places_on_a_shift_and_the_survivor_can_check_out(system):
     old, new, waiting = system.register(3)
     shift = system.shift(places=2)
     for person in (old, new, waiting):
@@ -234,7 +253,7 @@ def test_answers_messages_and_saved_searches_return_after_an_undo(system):
     assert "emergency_contact" not in system.sign_up(shift, new)["displaced"][old]
 
 
-def test_nobody_gains_hours_that_they_recorded(system):
+def test_organiser_gains_no_hours_by_merging_with_a_profile_whose_hours_she_recorded(system):
     [invented], organiser = system.register(1), system.volunteers.person("organiser")["_id"]
     system.serve((invented, 0, 2))
     system.deliver()
@@ -247,7 +266,7 @@ def test_nobody_gains_hours_that_they_recorded(system):
     assert system.minutes(invented, organiser) == [120, 0]
 
 
-def test_approved_extra_hours_and_a_pending_back_entry_follow(system):
+def test_approved_extra_hours_and_a_pending_back_entry_move_to_the_survivor(system):
     old, new, other = system.register(3)
     system.serve((old, 0, 10), length=10)
     shift = system.serve((other, 0, 1))
@@ -284,7 +303,7 @@ def test_approved_extra_hours_and_a_pending_back_entry_follow(system):
     assert [bool(system.sign_up(shift, key)) for key in (old, new)] == [True, False]
 
 
-def test_a_course_pass_follows_and_the_learner_counts_once(system):
+def test_course_pass_moves_to_the_survivor_and_the_learner_counts_once(system):
     old, new = system.register(2)
     lesson = shift_fields(system, 25, 4, roles=[LEARNER_ROLE | {"places": 5}])
     system.serve((old, 0, 4), (new, 0, 0.5), shifts=[lesson], course=FIRST_AID_TERMS)
@@ -384,7 +403,7 @@ def test_spending_freezes_reversals_and_objections_outlast_a_merge(system):
 
 
 @pytest.mark.system
-def test_imported_hours_follow_and_a_row_imported_for_both_counts_once(system):
+def test_imported_hours_move_to_the_survivor_and_a_row_imported_for_both_counts_once(system):
     old, new = system.register(2)
     first, second = (system.volunteers.store.people.get(key)["number"] for key in (old, new))
     rows = [
@@ -447,7 +466,7 @@ def test_a_duplicate_is_not_counted_as_new_and_is_erased_with_the_survivor(syste
     assert response.json["type"].endswith("merge-closed")
 
 
-def test_deleting_an_account_with_a_claimed_number_leaves_other_text_alone(system):
+def test_deleting_an_account_keeps_its_phone_number_in_an_activitys_contact_text(system):
     [stranger] = system.register(1)
     phone = system.volunteers.store.people.get(stranger)["phone"]
     shift = system.shift(contact=f"电话{phone}")

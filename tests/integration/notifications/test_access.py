@@ -1,4 +1,12 @@
-"""Access to every route: by role, after dismissal, and for provisional accounts."""
+"""Access to every route: by role, after dismissal, and for provisional accounts.
+
+``ROUTES`` gives the status that a signed-in caller gets; the message ``MESSAGE`` does not exist.
+
+A provisional account set its password with a coordinator's code, and nobody has confirmed its owner
+yet. ``open_commands`` returns the POST, PUT, PATCH and DELETE routes that admit it.
+``wrongly_admitted`` returns a line for each route that admits a caller it should refuse, then a
+summary such as "42 routes"; so a single line means that all routes are guarded.
+"""
 
 from collections.abc import Callable
 

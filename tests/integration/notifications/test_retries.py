@@ -1,4 +1,10 @@
-"""Every command is retried after its process died between the write and the response."""
+"""Every command is retried after its process died between the write and the response.
+
+A command is a route that changes data. ``two_tries`` sends it, discards the stored response as a
+crash would, and sends it again with the same Idempotency-Key. It returns each attempt's status,
+body and database contents, which must be equal. ``COMMANDS`` maps each route to (why a retry is
+safe, path, body).
+"""
 
 from collections.abc import Callable
 from typing import Any

@@ -62,7 +62,7 @@ def worker(
 
 
 @pytest.mark.system
-def test_events_become_messages_and_mail_and_sigterm_ends_it(
+def test_worker_turns_events_into_messages_and_email_and_stops_on_sigterm(
     worker: subprocess.Popen[bytes], amqp_uri: str, store: Store, smtp_server: SmtpServer
 ) -> None:
     smtp_server.open()

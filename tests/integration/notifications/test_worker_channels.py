@@ -1,4 +1,8 @@
-"""The worker process sends SMS and WeCom posts, with a real broker and imitated providers."""
+"""The worker process sends SMS and WeCom posts, with a real broker and imitated providers.
+
+``PHONES``, ``PEOPLE``, ``CODES`` and ``GROUP`` name the worker's queues. ``vendor.texts`` holds the
+SMS that the imitation accepted, and ``vendor.posts`` the posts to the WeCom chat group.
+"""
 
 import os
 import subprocess

@@ -1,4 +1,16 @@
-"""Access to every route: by role and scope, after dismissal, and for provisional accounts."""
+"""Access to every route: by role and scope, after dismissal, and for provisional accounts.
+
+``ROUTES`` (access_matrix.py) builds a request about the town 东一镇 for each route, and lists its
+allowed callers. A caller ending in "_out" has the role in the other county (西区, not 东区).
+``SCOPE_LEVELS`` says whether a role covers a town (镇) or a county (区). Routes in ``REFUSED``
+answer even an allowed caller with 422. An entry with ``hides`` admits outsiders but shows them
+nothing of the town. ``MOVING_ROUTES``, for imports and exports, are tested elsewhere.
+
+A provisional account set its password with a coordinator's code, and nobody has confirmed its owner
+yet. ``open_commands`` returns the POST, PUT, PATCH and DELETE routes that admit it.
+``wrongly_admitted`` returns a line for each route that admits a caller it should refuse, then a
+summary such as "42 routes"; so a single line means that all routes are guarded.
+"""
 
 from collections.abc import Iterator
 

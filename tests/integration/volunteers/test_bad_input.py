@@ -1,4 +1,9 @@
-"""Invalid input gets a problem response that names the field, and never a server error."""
+"""Invalid input gets a problem response that names the field, and never a server error.
+
+``ROUTES`` (access_matrix.py) builds a valid request for each route, which the tests then spoil.
+They send it as "root", the top administrator, so that no permission check hides the result.
+``quick_first(n, values)`` leaves all but the first n values to the slower system suite.
+"""
 
 import json
 from typing import Any

@@ -1,4 +1,14 @@
-"""Every command is retried after its process died between the write and the response."""
+"""Every command is retried after its process died between the write and the response.
+
+A command is a route that changes data. ``two_tries`` sends it, discards the stored response as a
+crash would, and sends it again with the same Idempotency-Key. It returns each attempt's status,
+body and database contents, which must be equal.
+
+``COMMANDS`` (retry_cases.py) gives each route a ``RetryCase``, whose ``makes`` each prepare a
+request and return a function that sends it with given headers. ``KEY`` is the Idempotency-Key
+header. ``new`` names response fields that may differ, ``noted`` collections that log every attempt,
+and ``later`` the seconds before the retry. ``SESSION[:2]`` is the access token and its expiry.
+"""
 
 from collections.abc import Callable
 

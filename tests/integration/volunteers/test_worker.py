@@ -1,4 +1,12 @@
-"""The worker process publishes outbox events and propagates organisation moves."""
+"""The worker process publishes outbox events and propagates organisation moves.
+
+The 13 initial events are for six organisations, six accounts and the site's settings. The test
+moves the town 东一镇 to the county 西区.
+
+``service`` is the volunteers service (see conftest.py). Its accounts include "root" (administrator
+of the whole city 试点市), "organiser" (of the town 东一镇) and "volunteer" (in the town 东一镇).
+The third argument of ``call`` is the account that sends the request.
+"""
 
 import base64
 import os

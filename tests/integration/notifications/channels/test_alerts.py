@@ -1,4 +1,15 @@
-"""Danger alerts beside other deliveries, and their events late, twice and out of order."""
+"""Danger alerts never wait for other messages, and tolerate late, repeated or reordered events.
+
+A danger alert (``DangerReported``) tells a desk member, a staff member who handles help requests,
+that somebody is in danger. ``DeskChanged`` marks its recipient as a desk member. A notice is any
+ordinary message, here a cancelled sign-up. ``NOTICE``, ``CODE`` and ``ALERT`` are the ids of the
+SMS templates for notices, password reset codes and alerts.
+
+``notify(*events, by=channels)`` queues messages, for the volunteer "v1" unless the event names
+another, and ``send_deliveries`` sends those that are due. ``vendor`` imitates the SMS provider:
+``texts`` holds the messages it accepted and ``asked`` counts all requests. ``answers`` sets an
+error code for a phone or a template. It limits the SMS per phone number and day.
+"""
 
 from concurrent.futures import ThreadPoolExecutor
 from dataclasses import replace
@@ -130,7 +141,7 @@ def test_concurrent_alerts_leave_one_pending_sms(sms_context, notify, make_event
 
 
 @pytest.mark.parametrize(("limit", "to_member"), [(2, 0), (10, 5)])
-def test_notices_leave_a_desk_members_number_room_for_alerts(
+def test_notices_leave_part_of_a_desk_members_daily_sms_limit_for_alerts(
     sms_context, vendor, add_recipient, notify, make_event, clock, limit, to_member
 ):
     vendor.daily_limit = limit
@@ -163,7 +174,9 @@ def test_reset_codes_cannot_use_up_a_desk_members_last_sms(
     assert templates(vendor) == [CODE]
 
 
-def test_backlog_of_release_0_3_sends_one_sms(sms_context, vendor, make_event, store, clock):
+def test_alerts_queued_by_release_0_3_are_sent_as_one_sms(
+    sms_context, vendor, make_event, store, clock
+):
     store.queues["sms"].add([build_message(make_event(DangerReported), UTC) for _ in range(28)])
     for _ in range(3):
         send_deliveries(sms_context)

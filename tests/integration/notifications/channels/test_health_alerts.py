@@ -1,4 +1,12 @@
-"""``kindhours watch`` messages the administrators without the broker, a worker or the database."""
+"""``kindhours watch`` messages the administrators without the broker, a worker or the database.
+
+``watch.run(minutes, *faults)`` reports these failing checks once a minute, and returns a check that
+says whether the administrators can be reached. ``watch.count_sent()`` is (emails, SMS, WeCom group
+posts). Only ``ADMINISTRATOR``, who runs the whole installation, is notified.
+
+A phone gets two SMS a day here. The last is reserved for an alert that somebody is in danger, and
+both are reserved for a desk member, who handles such alerts.
+"""
 
 from collections.abc import Iterator
 from dataclasses import replace
@@ -90,7 +98,7 @@ def test_the_last_sms_of_the_day_is_left_for_a_danger_alert(watch):
     assert watch.store.sms_allowance(ADMINISTRATOR, 2, watch.clock.now).left == 1
 
 
-def test_a_desk_member_keeps_both_sms_of_the_day(watch):
+def test_administrator_who_is_a_desk_member_gets_no_fault_sms(watch):
     message = {"volunteer_id": ADMINISTRATOR, "kind": "desk_changed"}
     watch.store.database["messages"].insert_one(message)
     watch.run(3, DISK)

@@ -1,4 +1,11 @@
-"""Email through a real SMTP server: recipients, content and exactly-once sending."""
+"""Email through a real SMTP server: recipients, content and exactly-once sending.
+
+``mail_service`` is the notifications service with a local SMTP server, which is down until
+``smtp.open()``. ``add_recipient("v1")`` makes the volunteer v1 known, with the address
+v1@example.org. ``credit_hours`` queues an email about credited hours for each volunteer named,
+``send()`` runs the sending job once, and ``states()`` maps each volunteer to her email's state. The
+state "unwanted" means that the message was dropped because of its recipient's settings or status.
+"""
 
 from datetime import timedelta
 

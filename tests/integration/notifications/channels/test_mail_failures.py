@@ -1,4 +1,11 @@
-"""Email is retried or given up when the SMTP server is down, busy, refuses or disconnects."""
+"""Email is retried or given up when the SMTP server is down, busy, refuses or disconnects.
+
+``mail_service`` is the notifications service with a local SMTP server, which is down until
+``smtp.open()``. ``add_recipient("v1")`` makes the volunteer v1 known, with the address
+v1@example.org. ``credit_hours`` queues an email about credited hours for each volunteer named,
+``send()`` runs the sending job once, and ``states()`` maps each volunteer to her email's state.
+``smtp.errors`` maps an address to the reply that rejects it.
+"""
 
 from datetime import timedelta
 

@@ -1,4 +1,10 @@
-"""QQ and 163 mail: temporary limits reported as 5xx, and a hang-up after a wrong password."""
+"""QQ and 163 mail: temporary limits reported as 5xx, and a hang-up after a wrong password.
+
+``provider`` is a scripted SMTP server. Once it has accepted ``allowance`` mails (0 by default), it
+replies with ``refusal`` at the SMTP step ``stage``, and disconnects if ``hangs_up`` is set.
+``mail_service.send()`` runs the sending job once, and ``states()`` maps each recipient to her
+email's state. These providers need an authorisation code (授权码) in place of the password.
+"""
 
 from dataclasses import replace
 from socketserver import StreamRequestHandler, ThreadingTCPServer
@@ -60,6 +66,7 @@ def queue_mails(mail_service, provider, count):
 
 
 def explanation(mail, language):
+    """Send an email that must fail, and return the explanation shown to the administrator."""
     with pytest.raises(ServerDown) as down, SmtpSender(mail).connect() as connection:
         connection.send(EMAIL_MESSAGE)
     return down.value.user_error(reason=str(down.value)).text(language)

@@ -1,4 +1,11 @@
-"""The page on which an administrator configures channels and sends a test message."""
+"""The page on which an administrator configures channels and sends a test message.
+
+The channels are email, SMS and a WeCom (企业微信) chat group, to which a robot posts through a
+webhook. ``ME`` is the administrator's id. ``smtp_server`` is down until ``open()``. ``vendor``
+imitates the SMS provider and WeCom: ``texts`` and ``posts`` hold what it accepted, and ``answers``
+sets an error code for a phone or a template. The SMS template 1110 is for notices and 2220 for
+reset codes.
+"""
 
 from collections.abc import Callable, Iterator
 from dataclasses import replace
@@ -85,7 +92,7 @@ def send_test(page: Any, channel: str = "email") -> str:
     return str(response.follow().text if response.status_int == 303 else response.text)
 
 
-def test_test_email_goes_to_the_administrator(
+def test_administrator_sends_herself_a_test_email_or_sees_why_it_failed(
     open_page: Any, smtp_server: SmtpServer, add_recipient: Callable[..., None]
 ) -> None:
     page = save_channel(open_page(), "email", **MAIL_FIELDS, port=smtp_server.port)

@@ -1,4 +1,14 @@
-"""SMS through the provider's SDK, tested against a local imitation of its API."""
+"""SMS through the provider's SDK, tested against a local imitation of its API.
+
+``vendor`` imitates the SMS provider: ``texts`` holds the messages it accepted and ``asked`` counts
+all requests. ``answers`` sets an error code for a phone or a template. The template 1110 is for
+notices (ordinary messages), 2220 for password reset codes and 3330 for danger alerts.
+
+``cancel("v1")`` queues an SMS that tells the volunteer v1 of a cancelled sign-up, ``notify``
+delivers any other event, and ``send_deliveries`` runs the sending job once. ``states(store)`` maps
+each volunteer to the state of her SMS. The state "unwanted" means that the message was dropped
+because of its recipient's settings or status.
+"""
 
 from collections.abc import Callable, Iterator
 from dataclasses import replace

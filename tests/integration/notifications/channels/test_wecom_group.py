@@ -1,4 +1,9 @@
-"""Activities are announced in a WeCom group, tested against a local imitation of its API."""
+"""Activities are announced in a WeCom group, tested against a local imitation of its API.
+
+WeCom (企业微信) is a chat app. ``post`` queues an announcement, and ``send_deliveries`` runs the
+sending job once. ``vendor`` is the imitation: ``posts`` holds the texts it accepted and ``asked``
+counts all requests. It refuses posts while it holds 20, and texts over 2,048 bytes.
+"""
 
 from collections.abc import Callable, Iterator
 from datetime import timedelta

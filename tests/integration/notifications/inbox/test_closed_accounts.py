@@ -1,4 +1,12 @@
-"""Nobody who has died or deleted their account receives a message."""
+"""Nobody who has died or deleted their account receives a message.
+
+``mail_service`` is the notifications service with a local SMTP server, which is down until
+``smtp.open()``. ``add_recipient("v1")`` makes the volunteer v1 known, with the address
+v1@example.org. ``credit_hours`` queues an email about credited hours for each volunteer named,
+``send()`` runs the sending job once, and ``states()`` maps each volunteer to her email's state. The
+state "unwanted" means that the message was dropped because of its recipient's settings or status. A
+higher ``revision`` replaces the recipient's details.
+"""
 
 from dataclasses import replace
 

@@ -1,4 +1,10 @@
-"""The inbox and preferences API."""
+"""The inbox and preferences API.
+
+``notify(*events)`` delivers events to the service, which writes an inbox message for each. An event
+is about the volunteer "v1" unless it names another. ``add_recipient`` delivers a volunteer's
+registration, with her contact details and language. ``bearer("v1")`` gives that volunteer's request
+headers.
+"""
 
 from collections.abc import Callable
 from datetime import timedelta

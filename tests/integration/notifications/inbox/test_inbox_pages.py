@@ -1,4 +1,9 @@
-"""The inbox and notification settings pages."""
+"""The inbox and notification settings pages.
+
+``browser`` is signed in as the volunteer ``ME``; ``visitor(app, id)`` opens a browser for somebody
+else. ``KINDS`` holds the pages' label for each kind of message, and ``TOLD`` the kinds that the
+service can write. 未读 means unread.
+"""
 
 from collections.abc import Callable
 from typing import Any

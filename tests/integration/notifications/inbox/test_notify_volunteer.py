@@ -1,4 +1,11 @@
-"""The handlers that turn events into messages and deliveries, and replicate recipients."""
+"""The handlers that turn events into messages and deliveries, and replicate recipients.
+
+``notify(*events)`` delivers events to the service, which writes an inbox message for each. An event
+is about the volunteer "v1" unless it names another. A delivery is the message's queued email.
+``add_recipient`` delivers a volunteer's registration, with her contact details and language. A
+handler returns ``Done`` for a processed event and ``Poison`` for an invalid one. A notice is any
+message except a danger alert.
+"""
 
 import random
 from collections.abc import Callable

@@ -1,4 +1,15 @@
-"""Personal passwords, re-authentication, second-factor changes and revoked tokens."""
+"""Personal passwords, re-authentication, second-factor changes and revoked tokens.
+
+A personal password contains its owner's name, phone, birth date, identity number or volunteer
+number. ``start_session`` signs in and returns (headers, refresh token). ``read_status`` is the HTTP
+status of reading one's own profile with these headers. ``sign_in_changes`` lists the security
+notifications as (what changed, previous email).
+
+``service`` and ``shared_service`` run the volunteers service (see conftest.py). Its accounts
+include "administrator" (of the county 东区), "coordinator" (of the county 东区), "organiser" (of
+the town 东一镇) and "volunteer" (in the town 东一镇). The third argument of ``call`` is the account
+that sends the request.
+"""
 
 import pytest
 
@@ -37,12 +48,12 @@ def test_registration_refuses_a_personal_password(shared_service, password):
     assert "本人" in response.json["detail"]
 
 
-def test_a_syllable_of_the_name_may_occur_by_chance(service):
+def test_password_may_contain_a_syllable_of_the_name_by_chance(service):
     assert service.register(name="安丽", password="lilies and lanterns").status_code == 201
     assert service.register(name="艾欣", password="ai-xin-40718263").status_code == 201
 
 
-def test_a_new_password_is_checked_against_both_numbers(service):
+def test_new_password_must_not_contain_the_volunteer_or_identity_number(service):
     for password in (
         service.person("volunteer")["number"],
         f"id{service.identity_numbers['volunteer'][-6:]}!",
@@ -99,7 +110,7 @@ def test_each_second_factor_change_notifies_and_ends_other_sessions(service):
     assert renewal.status_code == 401
 
 
-def test_recovery_signs_the_lost_phone_out(service):
+def test_administrator_removing_the_second_factor_signs_the_lost_phone_out(service):
     lost = sign_in_with_code(service, enable_second_factor(service))
     path = f"/volunteers/{service.person('coordinator')['_id']}/second-factor"
     service.call("DELETE", path, "administrator")
@@ -116,7 +127,7 @@ def test_a_signed_out_token_reads_nothing_with_the_key_of_its_sign_out(service):
     assert read_status(service, later) == 200
 
 
-def test_a_retry_does_not_outlive_a_later_sign_out(service):
+def test_retried_request_is_refused_after_signing_out(service):
     headers, refresh = start_session(service, "organiser")
     headers["Idempotency-Key"] = "same"
     path = f"/grants/{service.person('organiser')['_id']}/organiser/{service.org('东一镇')}"

@@ -1,4 +1,13 @@
-"""Passwords changed with the old one, or set with a code from a coordinator."""
+"""Passwords changed with the old one, or set with a code from a coordinator.
+
+A sign-in code is a single-use code that a coordinator gives a volunteer, who enters it with her
+volunteer number to set a password.
+
+``service`` is the volunteers service (see conftest.py). Its accounts include "root" (administrator
+of the whole city 试点市), "administrator" (of the county 东区), "coordinator" (陈秀英, of the
+county 东区) and "volunteer" (in the town 东一镇, phone 13900000004). The third argument of ``call``
+is the account that sends the request.
+"""
 
 from typing import Any
 

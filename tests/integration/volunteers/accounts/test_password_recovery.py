@@ -1,4 +1,13 @@
-"""Resetting a forgotten password with a code sent by SMS or email."""
+"""Resetting a forgotten password with a code sent by SMS or email.
+
+A provisional account has no roles and cannot edit until a second staff member vouches for
+(confirms) its owner; ``provisional_by`` names the staff member who could have taken it over. A
+record's ``reached_by`` says who set its contact details, and legacy records lack it.
+
+``service`` is the volunteers service (see conftest.py). Its accounts include "coordinator" (of the
+county 东区), "organiser" (of the town 东一镇) and "volunteer" (王小芳, in the town 东一镇, phone
+13900000004). The third argument of ``call`` is the account that sends the request.
+"""
 
 from dataclasses import replace
 from typing import Any

@@ -1,4 +1,16 @@
-"""A password set with a coordinator's code is provisional until a second person vouches for it."""
+"""A password set with a coordinator's code is provisional until a second person vouches for it.
+
+The issuer of a sign-in code could use it herself. So the account has no roles and cannot edit until
+another staff member vouches, that is, confirms its owner in person. ``provisional_by`` holds the
+issuer's id. In ``take_over(service, account, issuer)`` and ``vouch(service, account, caller)``, the
+second account acts on the first.
+
+``service`` is the volunteers service (see conftest.py). Its accounts include "root" (林月,
+administrator of the whole city 试点市), "administrator" (周兰, of the county 东区), "coordinator"
+(of the county 东区), "organiser" (of the town 东一镇), "volunteer" (王小芳, in the town 东一镇) and
+"stranger" (a volunteer in another county). The third argument of ``call`` is the account that sends
+the request.
+"""
 
 from typing import Any
 

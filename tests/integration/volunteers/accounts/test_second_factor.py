@@ -1,4 +1,12 @@
-"""Two-step verification: once it is enabled, each sign-in needs an unused one-time code."""
+"""Two-step verification: once it is enabled, each sign-in needs an unused one-time code.
+
+``sign_in`` returns (HTTP status, problem type), with "" for a success. The helpers use the
+coordinator's account by default.
+
+``service`` is the volunteers service (see conftest.py). Its accounts include "administrator" (周兰,
+of the county 东区), "coordinator" (of the county 东区) and "organiser" (of the town 东一镇). The
+third argument of ``call`` is the account that sends the request.
+"""
 
 from base64 import b32decode
 from typing import Any

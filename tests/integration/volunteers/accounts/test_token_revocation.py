@@ -1,4 +1,9 @@
-"""Access tokens are revoked as soon as the rights in them end, without waiting for expiry."""
+"""Access tokens are revoked as soon as the rights in them end, without waiting for expiry.
+
+``service`` is the volunteers service (see conftest.py). Its accounts include "coordinator" (of the
+county 东区) and "organiser" (of the town 东一镇). The third argument of ``call`` is the account
+that sends the request.
+"""
 
 from typing import Any
 
@@ -19,6 +24,7 @@ def start_session(service: VolunteersService, role: str) -> tuple[dict[str, str]
 
 
 def read_status(service: VolunteersService, headers: dict[str, str]) -> int:
+    """Return the HTTP status of reading one's own profile with these headers."""
     status: int = service.client.get("/api/v1/volunteers/me", headers=headers).status_code
     return status
 
@@ -26,6 +32,11 @@ def read_status(service: VolunteersService, headers: dict[str, str]) -> int:
 def end_access(
     service: VolunteersService, cause: str, headers: dict[str, str], refresh: str
 ) -> Any:
+    """End the organiser's access by ``cause``, and return the response.
+
+    She changes her password or signs out, here or everywhere; or the coordinator revokes her role
+    ("dismissed"), suspends her or records that she left.
+    """
     person_id = service.person("organiser")["_id"]
     if cause == "password":
         body = {"old_password": PASSWORD, "new_password": NEW_PASSWORD}

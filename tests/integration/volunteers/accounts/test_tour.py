@@ -1,4 +1,15 @@
-"""The tour signs in without a password, so only a local visitor of the example may reach it."""
+"""The guided tour signs in without a password, but only locally and only to example accounts.
+
+The tour belongs to a trial installation with example data: a bar on each page switches between its
+example accounts, which ``tour_file`` lists. Without that file there is no tour. ``LOCAL`` describes
+a request made directly from the same machine. The stranger is not listed, and so stands for a real
+account.
+
+``service`` is the volunteers service (see conftest.py). Its accounts include "root" (administrator
+of the whole city 试点市), "administrator" (of the county 东区), "coordinator" (of the county 东区),
+"organiser" (of the town 东一镇), "volunteer" (in the town 东一镇) and "stranger" (a volunteer in
+another county). The third argument of ``call`` is the account that sends the request.
+"""
 
 from dataclasses import replace
 
@@ -33,6 +44,7 @@ def browser_at(service, **environ):
 
 
 def switch(browser, role, **fields):
+    """Submit the tour's form that signs in as the example account with this role."""
     csrf = browser.get("/about").html.select_one("meta[name=csrf]")["content"]
     return browser.post("/session/tour", {"csrf": csrf, "role": role, **fields}, status="*")
 
@@ -64,7 +76,7 @@ def test_a_production_start_has_no_tour(service):
     assert_no_tour(service, browser_at(service))
 
 
-def test_the_tour_ends_with_the_example(service, tour_file):
+def test_deleting_the_file_of_example_accounts_ends_the_tour(service, tour_file):
     tour_file.unlink()
     assert_no_tour(service, browser_at(service))
 

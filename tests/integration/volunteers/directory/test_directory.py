@@ -1,4 +1,15 @@
-"""The directory's totals, filters, exports, saved searches and group messages."""
+"""The directory's totals, filters, exports, saved searches and group messages.
+
+The directory is the office's list of volunteers. ``county`` is the service with a history of hours.
+``search`` runs as the coordinator, who sees the four accounts of her county, and keys its rows by
+account name. A journal id is an attendance's id and a sequence number: "b-002" replaces "b-000".
+
+``service`` and ``shared_service`` run the volunteers service (see conftest.py). Its accounts
+include "root" (administrator of the whole city 试点市), "administrator" (of the county 东区),
+"coordinator" (of the county 东区), "organiser" (of the town 东一镇), "volunteer" (王小芳, in the
+town 东一镇) and "stranger" (a volunteer in another county). The third argument of ``call`` is the
+account that sends the request.
+"""
 
 import random
 from concurrent.futures import ThreadPoolExecutor
@@ -31,12 +42,14 @@ def event(service, role, kind, **data):
 
 
 def credit(service, role, journal_id, utc_hour, minutes):
+    """Build the event that credits or corrects an attendance that began at ``utc_hour``."""
     kind = "hours.hours_credited" if journal_id.endswith("000") else "hours.hours_corrected"
     data = {"journal_id": journal_id, "attendance_id": journal_id[:-4], "minutes": minutes}
     return event(service, role, kind, check_in_at=f"{utc_hour}:00:00.000+00:00", **data)
 
 
 def imported(service, role, journal_id, day, minutes):
+    """Build the event that imports earlier hours, or reverses them if ``minutes`` is 0."""
     kind = "hours.earlier_hours_credited" if minutes else "hours.earlier_hours_reversed"
     entry = {"journal_id": journal_id, "date": day, "title": None, "minutes": minutes}
     return event(service, role, kind, entries=[entry])
@@ -60,6 +73,7 @@ def search(service, query):
 
 
 def edit(service, role, by="root", **fields):
+    """Edit the profile of the account ``role`` as the account ``by``."""
     return service.call("PATCH", f"/volunteers/{service.person(role)['_id']}", by, json=fields)
 
 
@@ -121,7 +135,9 @@ def county(shared_service):
 
 @pytest.mark.parametrize("sort", search_domain.SORTS)
 @pytest.mark.parametrize("max_ids", [0, 10])
-def test_a_date_range_equals_the_year_with_the_same_service(county, monkeypatch, sort, max_ids):
+def test_date_range_covering_all_of_this_years_service_gives_the_same_rows_as_the_year(
+    county, monkeypatch, sort, max_ids
+):
     monkeypatch.setattr(date_ranges, "_MAX_IDS_IN_QUERY", max_ids)
     for query in (
         "status=active",
@@ -196,7 +212,7 @@ def test_each_filter_selects_the_matching_volunteers(county, query, expected):
         ("recent_service", "oldest_service", ["volunteer", "organiser"]),
     ],
 )
-def test_sorting_pages_through_people_without_service(county, descending, ascending, first_two):
+def test_sorted_pages_include_volunteers_who_never_served(county, descending, ascending, first_two):
     order = list(search(county, f"sort={descending}"))
     assert (order[:2], len(order)) == (first_two, 4)
     assert list(search(county, f"sort={ascending}")) == order[::-1]
@@ -238,7 +254,7 @@ def test_a_search_is_saved_and_exported(county):
     assert "导出了包含您的名单" in browser_as(county, "volunteer").get("/me/accesses")
 
 
-def test_another_county_stays_out_of_reach(county):
+def test_coordinator_finds_nobody_in_another_county(county):
     assert search(county, f"organisation_id={county.org('西区')}") == {}
     assert search(county, f"volunteer_ids={county.person('stranger')['_id']}") == {}
     assert (

@@ -1,4 +1,15 @@
-"""Coordinators search within their scope, and every read is logged."""
+"""Coordinators search within their scope, and every read is logged.
+
+``PEOPLE`` lists further volunteers as (name, phone, organisation). ``search_names`` searches as the
+coordinator by default.
+
+``service`` and ``shared_service`` run the volunteers service (see conftest.py). Its accounts
+include "root" (林月, administrator of the whole city 试点市), "coordinator" (陈秀英, of the county
+东区), "organiser" (张敏, of the town 东一镇), "volunteer" (王小芳, in the town 东一镇) and
+"stranger" (a volunteer in another county). The third argument of ``call`` is the account that sends
+the request. The city 试点市 has the counties 东区 and 西区. 东区 contains the town 东一镇 with its
+village 东一村; 西区 contains the town 西一镇.
+"""
 
 from datetime import timedelta
 from urllib.parse import quote

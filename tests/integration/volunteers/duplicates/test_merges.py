@@ -1,4 +1,14 @@
-"""Suggesting, merging and separating volunteer records."""
+"""Suggesting, merging and separating volunteer records.
+
+A merge closes a duplicate record and moves its teams and qualifications to the survivor. ``merge``
+and ``undo`` act as the coordinator. A document is an identity document. ``factory.team(*members)``
+creates a team and returns its id.
+
+``service`` is the volunteers service (see conftest.py). Its accounts include "administrator" (of
+the county 东区), "coordinator" (of the county 东区), "organiser" (张敏, of the town 东一镇),
+"volunteer" (王小芳, in the town 东一镇) and "stranger" (赵倩, a volunteer in another county). The
+third argument of ``call`` is the account that sends the request.
+"""
 
 from concurrent.futures import ThreadPoolExecutor
 
@@ -19,10 +29,12 @@ def undo(service, duplicate, caller="coordinator"):
 
 
 def problem(response):
+    """Return the response's problem type, such as "not-merged"."""
     return response.json["type"].rpartition("/")[2]
 
 
 def walk_in(service, name, **overrides):
+    """Record a person who was entered by name, without an identity document; return the id."""
     data = {"volunteer_id": new_id(), "name": name, "sex": "female", "birth_date": "1978-07-01"}
     data |= {"phone": None, "organisation_id": service.org("东一镇"), "entered_by": new_id()}
     register_entered(data | overrides, context=service.context)
@@ -30,6 +42,7 @@ def walk_in(service, name, **overrides):
 
 
 def suggested(service):
+    """Return the suggested merges as (duplicate's id, reasons)."""
     pairs, cursor = [], ""
     while cursor is not None:
         query = {"limit": 1, **({"cursor": cursor} if cursor else {})}
@@ -99,6 +112,7 @@ def test_an_undo_removes_only_what_that_duplicate_brought(service):
         people.change_silently(people.get(key), body)
 
     def holdings(key):
+        """Return the person's (team ids, qualification's expiry date)."""
         return people.get(key)["team_ids"], people.get(key)["qualification_expiry"][0]["until"]
 
     merge(service, first, survivor)

@@ -1,4 +1,13 @@
-"""Importing volunteers in the browser, and the pending work on the office's start page."""
+"""Importing volunteers in the browser, and the pending work on the office's start page.
+
+A fragment is the part of the start page that this service renders.
+
+``service`` and ``shared_service`` run the volunteers service (see conftest.py). Its accounts
+include "root" (administrator of the whole city 试点市), "coordinator" (of the county 东区),
+"organiser" (of the town 东一镇) and "volunteer" (in the town 东一镇). The third argument of
+``call`` is the account that sends the request. The city 试点市 has the counties 东区 and 西区. 东区
+contains the town 东一镇 with its village 东一村; 西区 contains the town 西一镇.
+"""
 
 import csv
 import io

@@ -1,4 +1,13 @@
-"""Moving or closing a large subtree takes effect at once; its events follow in batches."""
+"""Moving or closing a large subtree takes effect at once; its events follow in batches.
+
+A grid (网格) is the smallest area, below a village. ``GRIDS`` is more than fit in one batch of
+events.
+
+``service`` is the volunteers service (see conftest.py). Its accounts include "root" (administrator
+of the whole city 试点市) and "administrator" (of the county 东区). The third argument of ``call``
+is the account that sends the request. The city 试点市 has the counties 东区 and 西区. 东区 contains
+the town 东一镇 with its village 东一村; 西区 contains the town 西一镇.
+"""
 
 import pytest
 

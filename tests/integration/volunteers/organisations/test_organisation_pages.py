@@ -1,4 +1,14 @@
-"""The pages that browse, search, edit and paste the organisation tree."""
+"""The pages that browse, search, edit and paste the organisation tree.
+
+An outline is an indented list of organisations. ``follow_moves`` is the worker's job that updates
+the members of a moved organisation.
+
+``service`` and ``shared_service`` run the volunteers service (see conftest.py). Its accounts
+include "root" (administrator of the whole city 试点市), "administrator" (of the county 东区),
+"coordinator" (of the county 东区) and "volunteer" (王小芳, in the town 东一镇). The city 试点市 has
+the counties 东区 and 西区. 东区 contains the town 东一镇 with its village 东一村; 西区 contains the
+town 西一镇.
+"""
 
 from services.volunteers.reorganisation.operations import follow_moves
 from tests.integration.volunteers.browsing import browser_as, field_errors, form_to, form_with

@@ -1,4 +1,16 @@
-"""Adding, renaming, moving and closing organisations, and the effect on their members."""
+"""Adding, renaming, moving and closing organisations, and the effect on their members.
+
+``add`` and ``change`` act as "root" unless ``by`` names another account. An organisation's path
+lists the ids from the top of the tree down to it. ``follow_moves`` is the worker's job that updates
+the paths stored in other records, and returns how many it changed.
+
+``service`` is the volunteers service (see conftest.py). Its accounts include "root" (administrator
+of the whole city 试点市), "administrator" (of the county 东区), "coordinator" (of the county 东区),
+"organiser" (of the town 东一镇), "volunteer" (in the town 东一镇) and "stranger" (a volunteer in
+another county). The third argument of ``call`` is the account that sends the request. The city
+试点市 has the counties 东区 and 西区. 东区 contains the town 东一镇 with its village 东一村; 西区
+contains the town 西一镇.
+"""
 
 from concurrent.futures import ThreadPoolExecutor
 from typing import Any

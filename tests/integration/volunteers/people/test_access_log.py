@@ -1,4 +1,11 @@
-"""Reads in the hours service appear in the access log."""
+"""Reads in the hours service appear in the access log.
+
+A volunteer's access log tells her who has looked at her data.
+
+``service`` is the volunteers service (see conftest.py). Its accounts include "coordinator" (陈秀英,
+of the county 东区) and "volunteer" (in the town 东一镇). The third argument of ``call`` is the
+account that sends the request.
+"""
 
 from services.volunteers.consumers import handlers
 from shared.contracts.hours_people import HoursViewed
@@ -8,7 +15,7 @@ from shared.storage.outbox import outbox_entry, unpack_events
 from tests.integration.volunteers.browsing import browser_as
 
 
-def test_the_owner_sees_a_redelivered_read_once(service):
+def test_coordinators_read_is_logged_once_although_its_event_is_delivered_twice(service):
     reader, owner = (service.person(role)["_id"] for role in ("coordinator", "volunteer"))
     data = {"reader_id": reader, "volunteer_ids": [owner]}
     events = list(unpack_events([outbox_entry(HoursViewed, reader, data, at=service.clock())]))

@@ -36,6 +36,7 @@ def publish(service: VolunteersService) -> None:
 
 
 def purge(service: VolunteersService) -> int:
+    """Run the retention job, and return the number of archived messages that it removed."""
     arguments: dict[str, Any] = {"context": service.context}
     return people_operations.forget_past_states(**arguments)
 

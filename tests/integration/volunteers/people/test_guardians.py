@@ -1,4 +1,12 @@
-"""Only a coordinator's link puts a child in a guardian's access token."""
+"""A child appears in a guardian's access token only after staff have linked their accounts.
+
+The token's ``child_ids`` let a guardian act for those children. ``GUARDIAN`` is what the child's
+registration says about her mother. Here "root" makes the links.
+
+``service`` is the volunteers service (see conftest.py). One of its accounts is "root"
+(administrator of the whole city 试点市). The third argument of ``call`` is the account that sends
+the request.
+"""
 
 from shared.security.tokens import verify
 
@@ -14,7 +22,7 @@ def link(service, child, guardian):
     return service.call("POST", path, "root", json={"guardian_id": guardian})
 
 
-def test_a_matching_name_and_phone_count_only_while_linked(service, token_keys):
+def test_mothers_token_names_the_child_only_while_their_accounts_are_linked(service, token_keys):
     def children(headers):
         token = headers["Authorization"].removeprefix("Bearer ")
         return verify(token, token_keys[1], service.clock.now).child_ids
@@ -32,7 +40,7 @@ def test_a_matching_name_and_phone_count_only_while_linked(service, token_keys):
     assert children(service.sign_in(GUARDIAN["phone"])) == ()
 
 
-def test_a_link_needs_a_child_an_adult_and_a_third_person(service):
+def test_link_needs_a_child_and_an_adult_guardian_other_than_the_caller(service):
     child, adult = register_child(service), service.register().json["volunteer_id"]
     for pair, problem in (
         ((adult, child), "not-a-child"),

@@ -1,4 +1,10 @@
-"""Identity keys rotate in two steps, without allowing duplicate registrations in between."""
+"""Identity keys rotate in two steps, without allowing duplicate registrations in between.
+
+An identity number is stored encrypted, and with a keyed hash (blind index) that finds duplicates.
+``A1`` and ``A2`` are the old and new encryption keys, ``B1`` and ``B2`` the old and new index keys.
+``renew_identity_keys`` re-encrypts records and returns how many. ``service`` starts with six
+accounts under the old keys. ``card()`` makes an identity number.
+"""
 
 from dataclasses import replace
 
@@ -86,7 +92,9 @@ def test_ciphertext_copied_to_another_record_does_not_decrypt(service: Volunteer
         service.store.vault.decrypt(forged["identity"], forged["_id"])
 
 
-def test_a_document_changed_meanwhile_is_not_overwritten(service: VolunteersService) -> None:
+def test_reencryption_does_not_overwrite_an_identity_number_changed_meanwhile(
+    service: VolunteersService,
+) -> None:
     person = service.person("volunteer")
     encrypted = service.store.vault.seal(parse_document("resident_card", card()), person["_id"])
     assert service.store.people.save_reencrypted(person, encrypted)

@@ -1,4 +1,14 @@
-"""Suspending, leaving and returning."""
+"""Suspending, leaving and returning.
+
+``change_status(service, action, account, caller)`` lets the caller change the account's status. A
+profile's ``standings`` is the history of its status.
+
+``service`` is the volunteers service (see conftest.py). Its accounts include "root" (administrator
+of the whole city 试点市), "administrator" (of the county 东区), "coordinator" (of the county 东区),
+"organiser" (of the town 东一镇), "volunteer" (王小芳, in the town 东一镇, phone 13900000004) and
+"stranger" (a volunteer in another county). The third argument of ``call`` is the account that sends
+the request.
+"""
 
 from typing import Any
 

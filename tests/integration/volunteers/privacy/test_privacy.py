@@ -1,4 +1,12 @@
-"""Data downloads, account deletion and deaths. tests/releases/erasure.py covers all services."""
+"""Data downloads, account deletion and deaths. tests/releases/erasure.py covers all services.
+
+A download or an erasure is a request that every service answers with an event; ``reply`` supplies
+those answers. ``person`` is a volunteer registered with ``NAME``, ``PHONE`` and ``EMAIL``.
+
+``service`` is the volunteers service (see conftest.py). Its accounts include "root" (administrator
+of the whole city 试点市) and "coordinator" (of the county 东区). The third argument of ``call`` is
+the account that sends the request.
+"""
 
 from datetime import UTC, datetime
 
@@ -45,11 +53,13 @@ def form_with(page, field):
 
 
 def delete(service, person, as_="coordinator", **changes):
+    """Delete the person's account at her request, as the account ``as_``."""
     body = {"number": person["number"], "received": "in_person", **changes}
     return service.call("POST", f"/volunteers/{person['_id']}/erasure", as_, json=body)
 
 
 def publish(service):
+    """Move the outboxes' events to the event history, as the relay does."""
     database = service.store.database
     for name in OUTBOXES:
         if records := outbox.pending(database, name, 1000):
@@ -58,12 +68,20 @@ def publish(service):
 
 
 def reply(service, person, kind="erasure", **data):
+    """Deliver every service's reply to the person's request.
+
+    ``retained`` is the number of records, such as hours served, that a service must keep.
+    """
     data["request_id"] = service.store.data_requests.find(person["_id"], kind)["_id"]
     events = [{"type": contract.type, "data": data} for contract in REPLIES.values()]
     collect_replies(events, context=service.context, amqp_uri="")
 
 
 def leftovers(service):
+    """Return the person's details that are still in any record or event.
+
+    A phone is also stored reversed, for searching by its last digits.
+    """
     database = service.store.database
     events = list(outbox.history(database, list(CONTRACTS)))
     assert not any(CONTRACTS[event["type"]].fault(event["data"]) for event in events)
@@ -90,7 +108,9 @@ def test_undoing_a_merge_discards_the_download_that_holds_both_people(service, p
     visitor.get("/me/data?format=json", status=404)
 
 
-def test_download_and_delete_on_the_pages(service, person, registration):
+def test_volunteer_downloads_her_data_and_deletes_her_account_in_the_browser(
+    service, person, registration
+):
     headers = service.sign_in(PHONE)
     visitor = browser(service, headers)
     forms = visitor.get("/me/data").forms.values()
@@ -120,7 +140,9 @@ def test_download_and_delete_on_the_pages(service, person, registration):
     assert service.call("POST", "/volunteers", json=registration).status_code == 201
 
 
-def test_a_service_record_keeps_its_owner_encrypted(service, person, registration):
+def test_deleted_volunteer_with_retained_records_can_be_identified_only_by_the_office(
+    service, person, registration
+):
     office, url = (
         browser(service, service.signed_in("coordinator")),
         f"/office/people/{person['_id']}",

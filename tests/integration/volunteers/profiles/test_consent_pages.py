@@ -1,4 +1,12 @@
-"""After the privacy statement changes, each volunteer is asked once to agree, or may leave."""
+"""After the privacy statement changes, each volunteer is asked once to agree, or may leave.
+
+An access token lasts 15 minutes, so the session is renewed after 16. A provisional account has no
+roles and cannot edit until a second staff member vouches for (confirms) its owner.
+
+``service`` is the volunteers service (see conftest.py). One of its accounts is "volunteer" (in the
+town 东一镇, phone 13900000004). The third argument of ``call`` is the account that sends the
+request.
+"""
 
 from dataclasses import replace
 from typing import Any

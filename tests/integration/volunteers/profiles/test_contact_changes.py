@@ -1,4 +1,9 @@
-"""Changing a phone or email could take over an account, so it needs the password and notifies."""
+"""Changing a phone or email could take over an account, so it needs the password and notifies.
+
+``service`` is the volunteers service (see conftest.py). Its accounts include "coordinator" (of the
+county 东区) and "volunteer" (in the town 东一镇, phone 13900000004). The third argument of ``call``
+is the account that sends the request.
+"""
 
 from typing import Any
 
@@ -11,12 +16,14 @@ from tests.unit.volunteers.samples import PASSWORD
 def change(
     service: VolunteersService, headers: dict[str, str], **fields: Any
 ) -> tuple[int, str | None]:
+    """Edit one's own profile, and return (HTTP status, first invalid field or None)."""
     response = service.client.patch("/api/v1/volunteers/me", json=fields, headers=headers)
     errors = (response.get_json() or {}).get("errors") or [{}]
     return response.status_code, errors[0].get("field")
 
 
 def sign_in_changes(service: VolunteersService) -> list[Any]:
+    """Return the security notifications as (what changed, email address before the change)."""
     events = (event for event in service.events() if event["type"] == "volunteers.sign_in_changed")
     return [(event["data"]["what"], event["data"]["email_before"]) for event in events]
 

@@ -1,4 +1,13 @@
-"""Two people edit one record, and neither change is lost."""
+"""Two people edit one record, and neither change is lost.
+
+The coordinator opens the volunteer's edit form (``open_form``), and the administrator meanwhile
+changes the record through the API (``patch``). The stale form is refused with 412 and a table of
+conflicts, whose rows are (field, latest value, value in the form).
+
+``service`` is the volunteers service (see conftest.py). Its accounts include "administrator" (of
+the county 东区), "coordinator" (of the county 东区) and "volunteer" (王小芳, in the town 东一镇).
+The third argument of ``call`` is the account that sends the request.
+"""
 
 from concurrent.futures import ThreadPoolExecutor
 

@@ -1,4 +1,10 @@
-"""The office pages for finding volunteers and editing their profiles."""
+"""The office pages for finding volunteers and editing their profiles.
+
+``service`` and ``shared_service`` run the volunteers service (see conftest.py). Its accounts
+include "administrator" (of the county 东区), "coordinator" (of the county 东区), "organiser" (张敏,
+of the town 东一镇), "volunteer" (王小芳, in the town 东一镇, phone 13900000004) and "stranger"
+(赵倩, a volunteer in another county).
+"""
 
 import pytest
 

@@ -1,4 +1,13 @@
-"""The pages on which volunteers view and edit their own profile."""
+"""The pages on which volunteers view and edit their own profile.
+
+``submit_sign_in`` returns (browser, response). A sign-in code (登录码) is a single-use code from a
+coordinator with which a volunteer sets a password.
+
+``service`` and ``shared_service`` run the volunteers service (see conftest.py). Its accounts
+include "root" (administrator of the whole city 试点市), "coordinator" (陈秀英, of the county 东区)
+and "volunteer" (王小芳, in the town 东一镇, phone 13900000004). The third argument of ``call`` is
+the account that sends the request.
+"""
 
 from shared.contracts.volunteers import SignInCodeIssued
 from tests.integration.volunteers.accounts.test_sign_in_pages import submit_sign_in

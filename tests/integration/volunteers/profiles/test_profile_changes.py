@@ -1,4 +1,15 @@
-"""Editing a profile: who may change which field, and the events that are published."""
+"""Editing a profile: who may change which field, and the events that are published.
+
+``change_me`` is the volunteer editing her own profile. In ``change(service, account, by)``, ``by``
+edits the account's profile; it defaults to the coordinator. A document is an identity document, and
+``card()`` makes a valid identity number.
+
+``service`` is the volunteers service (see conftest.py). Its accounts include "root" (administrator
+of the whole city 试点市), "administrator" (of the county 东区), "coordinator" (of the county 东区),
+"organiser" (of the town 东一镇), "volunteer" (in the town 东一镇, phone 13900000004) and "stranger"
+(a volunteer in another county). The third argument of ``call`` is the account that sends the
+request.
+"""
 
 from concurrent.futures import ThreadPoolExecutor
 from typing import Any

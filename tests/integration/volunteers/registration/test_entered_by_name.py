@@ -1,4 +1,12 @@
-"""A person entered by name gets a record, and the office adds the identity document later."""
+"""A person entered by name gets a record, and the office adds the identity document later.
+
+An organiser can record somebody on site by name alone. The activities service then publishes
+``person_entered``, and the person stays unverified until she has an identity document.
+
+``service`` is the volunteers service (see conftest.py). Its accounts include "coordinator" (of the
+county 东区) and "organiser" (of the town 东一镇). The third argument of ``call`` is the account
+that sends the request.
+"""
 
 from typing import Any
 

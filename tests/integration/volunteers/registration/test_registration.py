@@ -1,4 +1,13 @@
-"""Real-name registration through the API: validation, the stored record and its event."""
+"""Real-name registration through the API: validation, the stored record and its event.
+
+``register(**overrides)`` sends a valid registration without signing in. A document is an identity
+document: ``card()`` makes a valid identity number, which the override ``number`` takes.
+``_problem(response)`` is (problem type, first invalid field).
+
+``service`` and ``shared_service`` run the volunteers service (see conftest.py). Its accounts
+include "root" (administrator of the whole city 试点市) and "coordinator" (of the county 东区). The
+third argument of ``call`` is the account that sends the request.
+"""
 
 from concurrent.futures import ThreadPoolExecutor
 from typing import Any

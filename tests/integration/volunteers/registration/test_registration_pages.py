@@ -184,7 +184,7 @@ def test_a_large_tree_is_searched_instead_of_listed(
     assert field_errors(results) == {}
 
 
-def test_enter_in_a_field_of_a_large_tree_does_not_search_again(
+def test_enter_key_submits_the_form_unless_the_organisation_search_text_changed(
     service: VolunteersService, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     """Enter presses a form's first button, and searches only if the search text changed."""

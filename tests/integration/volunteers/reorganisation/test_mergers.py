@@ -1,4 +1,11 @@
-"""A merger hands members, teams and sub-organisations to the successor, and can be undone."""
+"""Merging an organisation hands its members, teams and children to a successor, reversibly.
+
+``service`` is the volunteers service (see conftest.py). Its accounts include "root" (administrator
+of the whole city 试点市), "organiser" (of the town 东一镇) and "volunteer" (in the town 东一镇).
+The third argument of ``call`` is the account that sends the request. The city 试点市 has the
+counties 东区 and 西区. 东区 contains the town 东一镇 with its village 东一村; 西区 contains the
+town 西一镇.
+"""
 
 from itertools import permutations
 
@@ -9,6 +16,11 @@ from shared.messaging.outcomes import Done, Poison
 
 
 def merge(service, name, successor, revision=1):
+    """Merge the organisation ``name`` into ``successor``, or undo its merger if that is None.
+
+    A higher ``revision`` is a later decision. Returns the event handler's outcome: ``Done``, or
+    ``Poison`` for an event that cannot be applied.
+    """
     data = {
         "organisation_id": service.org(name),
         "successor_id": successor and service.org(successor),
@@ -32,7 +44,7 @@ def snapshot(service):
     return [list(service.store.database[name].find({}, fields)) for name in collections]
 
 
-def test_everything_is_handed_over_and_back(service):
+def test_merger_moves_members_teams_and_villages_and_its_undo_restores_them(service):
     east, west = service.org("东一镇"), service.org("西一镇")
     namesake = {"name": "东一村", "level": "village", "parent_id": west}
     service.call("POST", "/organisations", "root", json=namesake)
@@ -85,7 +97,9 @@ def test_a_successor_that_was_closed_meanwhile_gets_nothing(service):
 
 
 @pytest.mark.parametrize("all_years", [False, True])
-def test_a_move_leaves_earlier_years_unless_it_corrects_a_mistake(service, all_years):
+def test_moved_village_keeps_its_former_parent_for_past_years_unless_all_years_is_set(
+    service, all_years
+):
     key, move = service.org("东一村"), {"parent_id": service.org("西一镇"), "all_years": all_years}
     assert service.call("PATCH", f"/organisations/{key}", "root", json=move).status_code == 200
     history = service.events("organisations", _id=key)[-1]["data"]["former_parents"]

@@ -1,4 +1,15 @@
-"""Granting and revoking roles within a subtree, and the effect on tokens."""
+"""Granting and revoking roles within a subtree, and the effect on tokens.
+
+``grant_role_as`` and ``revoke_role_as`` take (service, acting account, target account, role,
+organisation). The first returns the response, the second its status.
+
+``service`` and ``shared_service`` run the volunteers service (see conftest.py). Its accounts
+include "root" (administrator of the whole city 试点市), "administrator" (周兰, of the county 东区),
+"coordinator" (陈秀英, of the county 东区), "organiser" (张敏, of the town 东一镇), "volunteer"
+(王小芳, in the town 东一镇) and "stranger" (a volunteer in another county). The third argument of
+``call`` is the account that sends the request. The city 试点市 has the counties 东区 and 西区. 东区
+contains the town 东一镇 with its village 东一村; 西区 contains the town 西一镇.
+"""
 
 from concurrent.futures import ThreadPoolExecutor
 from typing import Any
@@ -154,7 +165,7 @@ def test_suspended_people_get_no_role(service: VolunteersService) -> None:
     assert grant_role_as(service, "root", "volunteer", "organiser", "东一镇").status_code == 409
 
 
-def test_the_list_stays_within_the_scope(service: VolunteersService) -> None:
+def test_list_of_role_holders_stays_within_the_callers_scope(service: VolunteersService) -> None:
     holders = service.call("GET", "/grants", "coordinator").get_json()["items"]
     assert {item["name"] for item in holders} == {"周兰", "陈秀英", "张敏"}
     town = service.call("GET", f"/grants?organisation_id={service.org('东一镇')}", "coordinator")

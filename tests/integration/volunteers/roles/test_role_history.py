@@ -1,4 +1,13 @@
-"""The role history is append-only, and superiors can audit how a role was used."""
+"""The role history is append-only, and superiors can audit how a role was used.
+
+``grant_role_as`` and ``revoke_role_as`` take (service, acting account, target account, role,
+organisation).
+
+``service`` is the volunteers service (see conftest.py). Its accounts include "root" (administrator
+of the whole city 试点市), "administrator" (of the county 东区), "coordinator" (of the county 东区),
+"organiser" (of the town 东一镇) and "volunteer" (王小芳, in the town 东一镇). The third argument of
+``call`` is the account that sends the request.
+"""
 
 from typing import Any
 
@@ -7,11 +16,13 @@ from tests.integration.volunteers.roles.test_grants import grant_role_as, revoke
 
 
 def history(service: VolunteersService, of: str) -> list[tuple[str, str, str | None]]:
+    """Return the account's role history as ("given" or "taken", role, id of who did it)."""
     profile = service.call("GET", f"/volunteers/{service.person(of)['_id']}", "root").get_json()
     return [(entry["step"], entry["role"], entry["by"]) for entry in profile["role_history"]]
 
 
 def uses(service: VolunteersService, of: str, by: str) -> Any:
+    """Request, as the account ``by``, the log of whose data the account ``of`` has accessed."""
     return service.call("GET", f"/grants/{service.person(of)['_id']}/uses", by)
 
 

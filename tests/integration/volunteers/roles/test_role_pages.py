@@ -1,4 +1,10 @@
-"""The pages that grant, revoke and audit roles."""
+"""The pages that grant, revoke and audit roles.
+
+``service`` and ``shared_service`` run the volunteers service (see conftest.py). Its accounts
+include "administrator" (of the county 东区), "coordinator" (of the county 东区), "organiser" (of
+the town 东一镇) and "volunteer" (王小芳, in the town 东一镇). The third argument of ``call`` is the
+account that sends the request.
+"""
 
 import pytest
 

@@ -1,4 +1,8 @@
-"""Bootstrapping creates the first organisations and accounts."""
+"""Bootstrapping creates the first organisations and accounts.
+
+``service`` is already bootstrapped with ``TREE`` (six organisations) and six accounts. 13900000000
+is the phone of "root", the top administrator.
+"""
 
 from typing import Any
 

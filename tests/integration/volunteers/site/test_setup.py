@@ -1,4 +1,11 @@
-"""Set-up of an empty installation: in the browser, and with FIRST_OFFICE."""
+"""Set-up of an empty installation: in the browser, and with FIRST_OFFICE.
+
+A set-up link opens the form that creates the federation (the top organisation) and its first
+administrator. ``first_people.create_initial_accounts`` does this without a browser, from the
+settings FIRST_PASSWORDS and FIRST_OFFICE; without the latter it creates trial accounts.
+
+``counts(service)`` is the number of [organisations, people, site settings records].
+"""
 
 import json
 from concurrent.futures import ThreadPoolExecutor

@@ -1,4 +1,14 @@
-"""Teams with leaders and members."""
+"""Teams with leaders and members.
+
+``change_membership(service, method, team, member, caller)`` lets the caller add (PUT) or remove
+(DELETE) the member, and returns the HTTP status. ``create_team`` acts as the coordinator by
+default.
+
+``service`` is the volunteers service (see conftest.py). Its accounts include "root" (administrator
+of the whole city 试点市), "coordinator" (of the county 东区), "organiser" (张敏, of the town
+东一镇), "volunteer" (王小芳, in the town 东一镇) and "stranger" (赵倩, a volunteer in another
+county). The third argument of ``call`` is the account that sends the request.
+"""
 
 from typing import Any
 

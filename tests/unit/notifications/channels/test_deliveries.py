@@ -1,4 +1,9 @@
-"""Rules for recipients, retries and the text of an email."""
+"""Rules for recipients, retries and the text of an email.
+
+``Person`` is (language, email, wants_email, status) as given at registration, and ``Preferences``
+holds what the volunteer chose later. A delivery is one queued email. ``Backoff`` pauses a whole
+channel while its server is down. ``AT`` is a fixed instant.
+"""
 
 from datetime import timedelta
 

@@ -1,4 +1,10 @@
-"""The wording of notifications, in Chinese and English."""
+"""The wording of notifications, in Chinese and English.
+
+``render(contract, language, **data)`` returns the title and body for an example event, with
+``data`` overriding its fields. The example is the activity 重阳敬老 on 21 November 2026,
+08:30–11:30 in Shanghai, with the role 陪护; the event itself is from the day before. ``KINDS``
+lists the events that notify a volunteer, and ``KINDS_WITH_WORDS`` those that have a template.
+"""
 
 from datetime import UTC, datetime
 from typing import Any

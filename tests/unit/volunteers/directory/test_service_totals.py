@@ -1,4 +1,9 @@
-"""Totals over a date range, with service dated by day, month or year."""
+"""Totals over a date range, with service dated by day, month or year.
+
+``SPANS`` gives each such date its first and last day. Each date gets a different power of two as
+its minutes, so a total shows exactly which dates were counted. ``encode_days`` packs (date,
+minutes) pairs into the stored text, and ``range_total`` returns a function that sums such a text.
+"""
 
 from datetime import date
 from itertools import combinations_with_replacement

@@ -1,4 +1,8 @@
-"""An indented outline is parsed into an organisation tree."""
+"""An indented outline is parsed into an organisation tree.
+
+An administrator pastes the outline, one organisation per line. ``Line`` is (depth, name, area code,
+whether it is marked as a workplace (单位), line number).
+"""
 
 import pytest
 from hypothesis import given, seed, settings
@@ -56,7 +60,7 @@ def test_tables_and_numbered_lists_are_parsed(text):
 @pytest.mark.parametrize(
     "text", ["，单位", "东村\t王芳", "东村\t3.3E+11", "东村,330603,330604", "村" * 101, "3."]
 )
-def test_an_unclear_line_is_named(text):
+def test_ambiguous_line_is_refused_with_its_line_number(text):
     with pytest.raises(LineRefused, match="Line 3"):
         parse_outline(f"白鹭镇\n\n{text}")
 

@@ -1,4 +1,9 @@
-"""Rules for levels, moves and area codes in the organisation tree."""
+"""Rules for levels, moves and area codes in the organisation tree.
+
+A path such as "/a/b/" lists the ids from the top of the tree down to an organisation. A grid is an
+area within a village, and a unit is a workplace. ``check_move`` takes (organisation, new parent,
+number of levels below the organisation). The ``check_`` functions raise if a rule is broken.
+"""
 
 from typing import Any
 

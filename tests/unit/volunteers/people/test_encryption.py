@@ -1,4 +1,9 @@
-"""Encryption of identity numbers, and rotation of its keys."""
+"""Encryption of identity numbers, and rotation of its keys.
+
+``Vault(encryption keys, index keys)`` takes keys by version. ``seal(document, owner's id)``
+encrypts an identity document's number, and ``indexes`` returns the keyed hashes by which duplicates
+are found. ``card()`` makes a valid identity number.
+"""
 
 import base64
 

@@ -1,4 +1,9 @@
-"""Identity documents: formats, check characters, and the details that a number encodes."""
+"""Identity documents: formats, check characters, and the details that a number encodes.
+
+``card(birth, place=area code)`` makes a valid 18-character number. ``DocumentMisspelt`` means a
+wrong format, and ``DocumentMistyped`` a wrong check character or an impossible birth date.
+Documents with the same ``key()`` count as the same document.
+"""
 
 from datetime import date
 

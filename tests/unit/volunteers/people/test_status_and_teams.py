@@ -1,4 +1,9 @@
-"""Rules for a volunteer's status and team membership."""
+"""Rules for a volunteer's status and team membership.
+
+``status_changes(person, step, ...)`` returns the fields to update. ``standings`` is the history of
+a person's status, and ``StandingUnfit`` refuses a step that the current status does not allow.
+``join`` returns the person's new team ids.
+"""
 
 from datetime import UTC, datetime
 from typing import Any
