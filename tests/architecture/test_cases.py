@@ -1,4 +1,8 @@
-"""The product uses only the current, authorising interface of shared/cases."""
+"""The product uses only the current, authorising interface of shared/cases.
+
+EARLIER_NAMES and ``Rows`` are the interface of earlier releases, kept for outside code. BANNED maps
+a module to the names that the product must not import from it.
+"""
 
 import ast
 

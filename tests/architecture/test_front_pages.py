@@ -1,4 +1,9 @@
-"""The manual names what is there: pages and headings, commands, settings, words on buttons."""
+"""The links, commands, settings, button labels and pictures in the documentation exist.
+
+PAGES is every Markdown file. SAID finds the (Chinese, English) interface texts in the source.
+PRESSED finds the labels that a guide quotes: *emphasised* in English, “quoted” in Chinese. ROW
+finds the (number, status) of each row in the table of features.
+"""
 
 import re
 from functools import cache
@@ -27,20 +32,20 @@ PAGES = sorted(
 
 
 def anchors(page: Path) -> set[str]:
-    """What GitHub makes of the headings."""
+    """Return the anchors that GitHub generates for the page's headings."""
     headings = HEADING.findall(page.read_text(encoding="utf-8"))
     return {re.sub(r"[^\w\- ]", "", heading.lower()).replace(" ", "-") for heading in headings}
 
 
 @cache
 def known() -> str:
-    """Where a setting or a table in capitals may stand."""
+    """Return the text of all files that may define a setting or a constant."""
     places = [ROOT / ".env.example", *files("deploy", "services", "shared")]
     return "\n".join(path.read_text(encoding="utf-8") for path in places)
 
 
 @pytest.mark.parametrize("page", PAGES, ids=lambda page: str(page.relative_to(ROOT)))
-def test_every_link_leads_somewhere(page: Path) -> None:
+def test_every_relative_link_has_an_existing_target(page: Path) -> None:
     found = [one or other for one, other in LINK.findall(page.read_text(encoding="utf-8"))]
     for link in found:
         if "://" in link:
@@ -51,7 +56,7 @@ def test_every_link_leads_somewhere(page: Path) -> None:
 
 
 @pytest.mark.parametrize("page", PAGES, ids=lambda page: str(page.relative_to(ROOT)))
-def test_every_command_and_setting_is_there(page: Path) -> None:
+def test_every_documented_command_and_setting_exists(page: Path) -> None:
     text = page.read_text(encoding="utf-8")
     for name, below in COMMAND.findall(text):
         command = main.get_command(click.Context(main), name)
@@ -63,7 +68,7 @@ def test_every_command_and_setting_is_there(page: Path) -> None:
 
 @pytest.mark.parametrize("language", PRESSED)
 @pytest.mark.parametrize("whom", ["volunteers", "organisers", "coordinators"])
-def test_what_people_are_told_to_press_is_on_the_pages(whom: str, language: str) -> None:
+def test_every_label_that_a_guide_quotes_is_in_the_interface(whom: str, language: str) -> None:
     sources = [*files("services", "shared"), *(ROOT / "services").rglob("*.html")]
     sources += (ROOT / "shared").rglob("*.html")
     said = {
@@ -75,7 +80,7 @@ def test_what_people_are_told_to_press_is_on_the_pages(whom: str, language: str)
     assert set(PRESSED[language].findall(told)) - said == set()
 
 
-def test_both_languages_say_the_same_of_every_system() -> None:
+def test_both_languages_give_each_feature_the_same_status() -> None:
     english, chinese = (
         ROW.findall((ROOT / name).read_text(encoding="utf-8"))
         for name in ("docs/guide/features.md", "docs/guide/features.zh.md")
@@ -89,6 +94,6 @@ def test_the_drawings_are_up_to_date() -> None:
         assert path.read_text(encoding="utf-8") == text, "run: python -m deploy.pictures"
 
 
-def test_every_picture_is_shown() -> None:
+def test_every_picture_is_used_by_a_page() -> None:
     told = "".join(page.read_text(encoding="utf-8") for page in PAGES)
     assert [path.name for path in PICTURES.rglob("*.*") if path.name not in told] == []

@@ -1,4 +1,9 @@
-"""Import rules that .importlinter cannot express."""
+"""Import rules that .importlinter cannot express.
+
+A service's modules are ``services.<service>.<feature>.<layer>``, or ``services.<service>.<layer>``
+for what its features share. MOVED holds the import paths of earlier releases. BUS names the
+messaging libraries.
+"""
 
 import subprocess
 import sys

@@ -1,4 +1,9 @@
-"""The check-out in docs/develop/architecture.md leads through code that is there."""
+"""The walk-through in docs/develop/architecture.md names files and definitions that exist.
+
+That page follows one volunteer's check-out through the code, in numbered headings ("stops") of the
+form "### 1. [file](link) · name, name". STOPS holds each heading's (file, names). ROAD lists the
+paths that the stops must include, in order.
+"""
 
 import ast
 import re
@@ -26,7 +31,7 @@ ROAD = (
 
 
 def part_of(file: str, name: str) -> ast.stmt:
-    """A function, class, method (``Class.method``) or table of a file. Raises LookupError."""
+    """Return a file's function, class, ``Class.method`` or variable, or raise LookupError."""
     body = tree_of(ROOT / file).body
     found: ast.stmt | None = None
     for word in name.split("."):
@@ -46,19 +51,19 @@ def names_of(node: ast.stmt) -> list[str]:
 
 
 @pytest.mark.parametrize(("file", "names"), STOPS, ids=[file for file, _ in STOPS])
-def test_each_stop_exists(file: str, names: list[str]) -> None:
+def test_each_stop_names_definitions_that_exist(file: str, names: list[str]) -> None:
     for name in names:
         assert name.split(".")[-1] in names_of(part_of(file, name))
 
 
-def test_the_links_lead_where_they_say() -> None:
+def test_stops_are_numbered_in_order_and_link_to_the_file_they_name() -> None:
     assert all(shown == target for _, shown, target, _ in STOP.findall(JOURNEY))
     numbers = [int(number) for number, *_ in STOP.findall(JOURNEY)]
     assert numbers == list(range(1, len(numbers) + 1))
     assert len(numbers) == JOURNEY.count("\n### ")
 
 
-def test_the_road_passes_where_it_should_in_that_order() -> None:
+def test_the_stops_include_the_required_files_in_order() -> None:
     files = iter(file for file, _ in STOPS)
     for wanted in ROAD:
         assert any(file.startswith(wanted) for file in files), f"{wanted} is missing or misplaced"

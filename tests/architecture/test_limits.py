@@ -1,4 +1,8 @@
-"""docs/guide/limits.md names each limit as the code has it."""
+"""docs/guide/limits.md names each limit as the code has it.
+
+ROWS maps the name of each table row to the text of its limit. LIMITS gives the constants and
+default settings whose values must appear in that text.
+"""
 
 import re
 from collections import Counter

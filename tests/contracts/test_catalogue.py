@@ -1,4 +1,9 @@
-"""The event catalogue lists every contract once, with consistently formed names."""
+"""The event catalogue lists every contract once, with consistently formed names.
+
+A contract is the class that defines an event type. CONTRACTS maps each type to its contract,
+SUBSCRIPTIONS maps each handler to those it consumes, and UNSUBSCRIBED lists those that no handler
+consumes. FILES are the modules that define contracts.
+"""
 
 import re
 from types import ModuleType

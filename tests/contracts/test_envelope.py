@@ -1,4 +1,9 @@
-"""Validation of event envelopes and their payloads."""
+"""Validation of event envelopes and their payloads.
+
+A contract is the schema of an event type's payload, and EXAMPLES has a valid payload for each.
+``new_event(contract, subject, payload, ...)`` validates it and wraps it in an envelope.
+``contract.fault`` returns what is wrong with a payload, or None.
+"""
 
 from datetime import datetime, timedelta, timezone
 from typing import Any

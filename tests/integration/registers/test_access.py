@@ -1,4 +1,8 @@
-"""The access matrix: every API route of the service against every role."""
+"""The access matrix: the service's general API routes against every role.
+
+ROUTES maps each route to a URL that reaches it. Routes that other files test are left out. A role
+counts as admitted if the response is anything but 403.
+"""
 
 from collections.abc import Callable
 
@@ -89,5 +93,6 @@ def test_route_admits_only_its_roles(
 def test_no_route_admits_a_caller_whose_role_is_missing_or_revoked(
     client: FlaskClient, token_keys: tuple[str, str], clock: SettableClock
 ) -> None:
+    """``wrongly_admitted`` lists the offending routes, then a last line "<count> routes"."""
     [summary] = wrongly_admitted(client.application, token_keys[0], clock)
     assert int(summary.split()[0]) > 2

@@ -1,4 +1,9 @@
-"""The rate limiters go on from counters in the form that released versions stored."""
+"""The rate limiters go on from counters in the form that released versions stored.
+
+Each test inserts such a counter by hand. ``Throttles`` delays sign-ins, and doubles the delay with
+each attempt: ``count`` records one, ``check`` only asks. ``hit`` returns (attempts, start of the
+window), and ``hit_aligned`` returns (total weight, seconds left in the window).
+"""
 
 import hashlib
 from datetime import UTC, datetime, timedelta

@@ -12,6 +12,8 @@ _THREADS = 4
 
 
 def test_concurrent_threads_of_forked_processes_create_no_duplicate_id(monkeypatch):
+    """Characters 8 to 17 of an id are random per process: its threads must agree on them."""
+
     def slow() -> bytes:
         time.sleep(0.05)  # long enough for the other threads to ask meanwhile
         return os.urandom(5)

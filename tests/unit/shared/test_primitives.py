@@ -1,4 +1,9 @@
-"""Shared primitives: ids, scopes, cursors, contracts and messages."""
+"""Shared primitives: ids, scopes, cursors, contracts and messages.
+
+A ``Grant`` is a role over an organisation path and all below it. A contract is the schema of an
+event type. ``find_event_error(handler, event)`` returns why the handler cannot accept the event, or
+None. ``_fast_check`` is a shortcut that spares valid data the full validation.
+"""
 
 from datetime import UTC, datetime
 

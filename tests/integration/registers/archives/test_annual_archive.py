@@ -1,4 +1,10 @@
-"""The office package. The activities service's tests cover the shared writer."""
+"""The annual archive: a ZIP of an office's plans, reports, registers, projects and awards.
+
+``office`` is the API client of awards/test_awards.py, and calls as a county coordinator. ``desk``
+is that of rights_desk/office.py, whose ``head`` handles the county's confidential help requests.
+``build`` runs the job that writes requested archives. A fonds is the number under which an
+organisation's records are archived. The activities service's tests cover the shared ZIP writer.
+"""
 
 from base64 import b64encode
 from datetime import timedelta

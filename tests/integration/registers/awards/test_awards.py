@@ -1,4 +1,13 @@
-"""Award rounds through the API and pages. merging/test_award_honours.py adds the hours service."""
+"""Award rounds through the API and pages. merging/test_award_honours.py adds the hours service.
+
+A round awards a title to a limited number of nominees ("places"). A nomination is reviewed, vetted,
+published with the nominee's consent for a notice period in which anyone may object, and then
+awarded. ``office.nominate``, ``vetted``, ``published`` and ``winner`` take a new nomination that
+far, and return its API path.
+
+The caller is a key of GRANTS: by default "chair", a county coordinator, and "organiser" for
+nominating. The clock starts on 29 September 2026. MARKER stands for confidential text.
+"""
 
 import io
 import re
@@ -75,6 +84,7 @@ class Office:
         return response.json
 
     def problem(self, path, body=None, by="chair", method="POST"):
+        """Send a command, and return its problem type, or "" if it succeeds."""
         response = self.send(method, path, body or {}, by)
         return response.json.get("type", "").rpartition("/")[2].rpartition(":")[2]
 
@@ -108,6 +118,7 @@ class Office:
         return path
 
     def last_days(self):
+        """Return the last day of each notice that the public can see."""
         return [notice["last_day"] for notice in self.get("awards/notices", None)["items"]]
 
 
@@ -134,7 +145,7 @@ def office(shared_app, store, clock, bearer, answers_as_documented):
     return Office(shared_app.on(Store(store.database, {1: b"1" * 32}), clock), bearer, clock)
 
 
-def test_no_award_through_12_october_or_while_an_objection_is_open(office, clock):
+def test_no_award_during_the_notice_period_or_while_an_objection_is_open(office, clock):
     office.open_round()
     path = office.published()
     clock.now = datetime(2026, 10, 12, 15, 59, 59, tzinfo=UTC)

@@ -1,4 +1,14 @@
-"""The guarantees of shared/cases, on the confidential type in consultations.py."""
+"""The guarantees of shared/cases, on the confidential type in consultations.py.
+
+MEMBER and COLLEAGUE are the town's team, which handles the case. SUPERVISOR is on the county's team
+above it, and sees only metadata (number and progress) until she gives a reason. NEIGHBOUR is on
+another town's team, ADMINISTRATOR is on none, and LAWYER has no role. SYSTEM is a background job.
+MARKER is confidential text that must never be stored or logged in clear.
+
+``cases`` is the repository of consultations, and ``case_id`` a case that MEMBER created.
+``site.api`` (as MEMBER by default) and ``site.browser`` reach it over HTTP. ERRANDS is a type that
+is not confidential, and LEGACY one declared with an earlier release's interface.
+"""
 
 import base64
 import textwrap
@@ -164,6 +174,7 @@ def site(context, settings, shared_app, bearer, visitor, answers_as_documented):
 
 @contextmanager
 def command(key):
+    """Run the block as a request with this idempotency key."""
     token = command_key.set(id_from(key))
     try:
         yield
@@ -172,6 +183,7 @@ def command(key):
 
 
 def dump(context):
+    """Return every stored document as bytes."""
     database = context.store.database
     names = sorted(database.list_collection_names())
     return b"".join(bson.encode(row) for name in names for row in database[name].find())
@@ -182,6 +194,7 @@ def leave_team(context, user):
 
 
 def assert_hidden(cases, case_id, by):
+    """Assert that no list shows ``by`` a case, and that every method calls this one missing."""
     assert cases.page(by=by)["items"] == cases.own_page(by=by)["items"] == []
     assert cases.count(by=by) == 0
     assert list(cases.export({}, "audit", by=by)) == []

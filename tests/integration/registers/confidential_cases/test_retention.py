@@ -1,4 +1,15 @@
-"""Retention periods, legal holds and destruction by two people."""
+"""Retention periods, legal holds and destruction by two people.
+
+A closed case is kept for ten years. One team member then proposes its destruction and another
+approves, which locks it; ``enforce_retention`` destroys it 35 days later, and returns how many
+cases it changed. Advice given on the spot expires by itself after three years. A hold forbids
+destruction.
+
+MEMBER and COLLEAGUE are the town's team, which handles the case. SUPERVISOR is on the county's team
+above it, and sees only metadata (number and progress) until she gives a reason. LAWYER and
+ADMINISTRATOR are on no team, and SYSTEM is the background job. The fixtures come from
+test_repository.py.
+"""
 
 from concurrent.futures import ThreadPoolExecutor
 from datetime import timedelta
@@ -31,6 +42,7 @@ __all__ = ["cases", "context", "site"]
 
 
 def close(cases, *, on_the_spot=False, **values):
+    """Create and answer a case as MEMBER, and return its id."""
     case_id = cases.create(VALUES | values, by=MEMBER)["_id"]
     if not on_the_spot:
         cases.apply(case_id, "accept", by=MEMBER)
@@ -49,11 +61,13 @@ def advance(clock, years=0, days=0):
 
 
 def listed(cases, stage, by=MEMBER):
+    """Return the ids of the cases in this stage of retention."""
     return [item["case_id"] for item in cases.retention_page(stage, by=by)["items"]]
 
 
 @pytest.fixture
 def approved(cases, clock):
+    """Return the id of a case that has just been locked for destruction."""
     case_id = close(cases)
     advance(clock, years=10, days=1)
     decide(cases, case_id, "propose")

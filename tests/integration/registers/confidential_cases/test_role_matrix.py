@@ -1,6 +1,10 @@
 """Every route and page of every confidential type, for everyone who may not read a case.
 
 Each request is sent before and after the case exists, and must get the same response.
+
+A desk is an organisation's team for confidential cases. "member" is on the desk that holds the
+case. Its supervisor (the desk above, or else the administrator) is the exception: she may see
+progress, but no text or phone number. A sender returns (status, redirect location, body).
 """
 
 import re
@@ -30,6 +34,7 @@ _VARYING = re.compile(r'name="command" value="[^"]*"')
 
 
 def outsiders(database, case_type):
+    """Return, by description, the people who may not read the content of the town's case."""
     people = {
         "signed out": None,
         "volunteer": desks.add_person(database, "volunteer", TOWN),
@@ -112,6 +117,7 @@ def cache_directory(store):
 
 
 def sender(app, token):
+    """Return ``send(method, url, body)`` for the holder of the token, for the API and pages."""
     client = app.test_client(use_cookies=False)
     cookie = f"{cookies.CSRF}={CSRF}" + (f"; {cookies.SESSION}={token}" if token else "")
 

@@ -1,4 +1,11 @@
-"""Duplicate checks respond alike whether or not a record exists that the caller cannot read."""
+"""Duplicate checks respond alike whether or not a record exists that the caller cannot read.
+
+``village`` (village.py) calls the API and opens pages as ``director``, the village's coordinator,
+unless another caller is given: ``county`` is on the county's desk for confidential cases, and
+``neighbour`` coordinates another town. Only the director reads the village's families. LISTED is
+the identity number of a woman already registered there, UNLISTED of one who is not. GRANT is a
+payment that a person may receive only once; the "first giver" is the office that recorded it first.
+"""
 
 import io
 
@@ -17,10 +24,12 @@ OWN_VALUES = ("id", "family_id", "gift_id", "number", "recipient")
 
 
 def comparable(response):
+    """Return the response without the values that differ for every record."""
     return {name: value for name, value in response.items() if name not in OWN_VALUES}
 
 
 def messages(village, collection):
+    """Return the collection's events as (type, id of the person notified)."""
     return [
         (event["type"].removeprefix("registers."), event["data"]["volunteer_id"])
         for event in published(village.database, collection)
@@ -28,6 +37,7 @@ def messages(village, collection):
 
 
 def import_rows(village, by, *rows, **options):
+    """Import rows of "name,identity number" for the village as ``by``, and return the job."""
     lines = "".join(f"{row},低收入,本人同意\n" for row in rows)
     file = io.BytesIO(f"姓名,身份证号,困难类型,建档依据\n{lines}".encode()), "a.csv"
     form = {"organisation_id": VILLAGE, "file": file, **options}

@@ -1,4 +1,15 @@
-"""Families, pairings, visits and gifts."""
+"""Families, pairings, visits and gifts.
+
+A pairing assigns a volunteer or team to visit a family or a village. A screening is a background
+check (``checked_on``), which visitors of children need and which lasts a year. A pause bars a
+volunteer from visiting. MOTHER and CHILD are identity card numbers, and the clock starts on 28
+September 2026.
+
+``village`` (village.py) calls the API and opens pages as ``director``, the village's coordinator,
+unless another caller is given: ``county`` is on the county's desk for confidential cases, and
+``neighbour`` coordinates another town. ``refusal`` returns the problem type of a refused POST.
+``add_family`` registers 李秀兰 unless given another name.
+"""
 
 from concurrent.futures import ThreadPoolExecutor
 from datetime import timedelta
@@ -18,6 +29,7 @@ SON = {"name": "李小军", "identity_number": CHILD}
 
 
 def due_names(village):
+    """Return the families' names in the order in which their visits are due."""
     first = village.get("families/due?limit=2")
     rest = village.get(f"families/due?cursor={first['next_cursor']}")
     return [family["name"] for family in first["items"] + rest["items"]]

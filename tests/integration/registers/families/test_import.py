@@ -1,4 +1,11 @@
-"""Import families from an office's spreadsheet."""
+"""Import families from an office's spreadsheet.
+
+``village`` (village.py) calls the API and opens pages as ``director``, the village's coordinator,
+unless another caller is given: ``county`` is on the county's desk for confidential cases, and
+``neighbour`` coordinates another town. A job counts people as ``accepted``, ``repeated`` (imported
+before) or ``refused``. Rows with the same household number (户号) form one family. MOTHER and CHILD
+are identity card numbers.
+"""
 
 import io
 
@@ -22,11 +29,13 @@ TABLE = (
 
 
 def upload(village, table, **options):
+    """Upload the CSV text as the director, and return the import job's id."""
     form = {"organisation_id": VILLAGE, "file": (io.BytesIO(table.encode()), "a.csv"), **options}
     return village.call("POST", "imports/families", data=form).json["id"]
 
 
 def finish(village, job_id):
+    """Run the pending imports, and return the job."""
     run_imports(context=village.context)
     return village.get(f"imports/families/{job_id}")
 

@@ -1,4 +1,13 @@
-"""A pause follows the person, and is hidden from those whom the allegation's case excludes."""
+"""A pause of visits follows a person across accounts, and is hidden from excluded members.
+
+A pause bars an accused volunteer from visiting families. Desk members who are excluded from the
+case with the allegation, such as his ``sister``, must not see the pause either.
+
+``federation`` (federation.py) changes people and organisations in the volunteers service;
+``deliver(order)`` passes the events on to the registers service. ``head`` leads the county's desk,
+its team for confidential cases. ``reads(person, case)`` says whether the person can open the case,
+and ``card()`` makes an identity card number.
+"""
 
 from dataclasses import replace
 
@@ -19,12 +28,14 @@ NAME, PHONE = "郑大勇", "13900001234"
 
 
 def pause(federation, person_id, by=None, desk_id=None, **values):
+    """Pause the person's visits, by default as the head, and return the pause's API path."""
     values |= {"volunteer_id": person_id, "organisation_id": desk_id or federation.county}
     response = federation.post(by or federation.head, "visit-pauses", **values, **REASON)
     return f"visit-pauses/{response['pause_id']}"
 
 
 def report(federation, what, by=None, **values):
+    """Report an incident with the text ``what``, by default as the head, and return its id."""
     return federation.post(by or federation.head, "incidents", what=what, **values)["incident_id"]
 
 
@@ -34,6 +45,7 @@ def can_visit(federation, person_id):
 
 
 def returns(federation, person_id=None):
+    """Count the notices to a member (by default the head) that a paused person is back."""
     return len(federation.messages(person_id or federation.head, "paused_volunteer_returned"))
 
 

@@ -1,4 +1,10 @@
-"""The retention and destruction of family records and gifts."""
+"""The retention and destruction of family records and gifts.
+
+``village`` (village.py) calls the API as the village's coordinator, ``director``. SYSTEM is the
+background job, which locks a record before destroying it. A once-only grant stores a hash of the
+recipient's identity number (``_grant``) to detect a second one. ``decide(..., "propose", by)``
+proposes a record's destruction.
+"""
 
 import pytest
 

@@ -1,4 +1,13 @@
-"""A person whose age is unknown counts as a child until someone says otherwise."""
+"""A person whose age is unknown counts as a child until someone says otherwise.
+
+Only a volunteer with a background check may be paired with, or read, a family with a child;
+``add_volunteer`` adds one without. ``add_family`` registers 李秀兰, whose own age is implied by who
+consented ("self", "guardian", or "duty" for a legal duty) unless it is given.
+
+``village`` (village.py) calls the API and opens pages as ``director``, the village's coordinator,
+unless another caller is given: ``county`` is on the county's desk for confidential cases, and
+``neighbour`` coordinates another town.
+"""
 
 import pytest
 
@@ -11,6 +20,7 @@ DAUGHTER = {"name": "李小雨", "relation": "女儿"}
 
 
 def pairing_status(village, family_id):
+    """Try to pair an unchecked volunteer with the family, and return the HTTP status."""
     unchecked = village.add_volunteer(family_id).volunteer_id
     body = {"family_id": family_id, "volunteer_id": unchecked, "guardian_consent": True}
     return village.call("POST", "pairings", json=body).status_code

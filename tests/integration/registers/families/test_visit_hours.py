@@ -1,4 +1,15 @@
-"""Timed visits, from the registers API through the hours service's handlers and back."""
+"""Timed visits, from the registers API through the hours service's handlers and back.
+
+``village`` (village.py) calls the API and opens pages as ``director``, the village's coordinator,
+unless another caller is given: ``county`` is on the county's desk for confidential cases, and
+``neighbour`` coordinates another town. ``refusal`` returns the problem type of a refused POST.
+
+A pairing assigns a volunteer to a family. Her visits earn hours once a coordinator confirms them.
+``pairing.visit()`` makes a visit of 50 minutes, ``confirm()`` confirms all pending ones as the
+director, and ``minutes()`` returns her balance in the hours service. ``findings()`` runs the
+consistency checks: "I1" is service without its credit, "I3" a credit without valid evidence. The
+clock starts on 28 September 2026 at 10:00.
+"""
 
 from concurrent.futures import ThreadPoolExecutor
 from dataclasses import replace
@@ -58,6 +69,7 @@ class Pairing:
         return path
 
     def reviewed(self, by=None):
+        """Return the visits awaiting confirmation, in the form that confirming takes."""
         rows = self.village.get("visits/pending?month=2026-09", by)["items"]
         return [{key: row[key] for key in ("visit_id", "started_at", "ended_at")} for row in rows]
 
@@ -101,6 +113,7 @@ def published(database, collection):
 
 
 def correction(start, end, day="2026-09-28"):
+    """Return the body that corrects a visit to these local times."""
     times = {"started_at": f"{day}T{start}:00+08:00", "ended_at": f"{day}T{end}:00+08:00"}
     return {**times, "outcome": "seen", "reason": "在李家忘了点"}
 
@@ -269,7 +282,7 @@ def test_time_shared_with_a_shift_counts_once(pairing, clock):
     assert sum(entry["minutes"] for entry in pairing.statement()) == 150
 
 
-def test_visits_follow_a_merge_and_stay_the_survivors_own(pairing, village):
+def test_merged_visits_move_to_the_survivor_who_cannot_confirm_them(pairing, village):
     path, survivor = pairing.visit(), village.director
     pairing.confirm()
     assert pairing.minutes() == 50

@@ -1,4 +1,12 @@
-"""Statistics of help requests: live for their desk, frozen by county for everyone else."""
+"""Statistics of help requests: live for their desk, frozen by county for everyone else.
+
+A desk is an organisation's team for confidential cases. In ``office``, ``town`` and
+``county`` are desk members, and ``outsider`` is the city's administrator.
+``receive(member, count, category)`` records telephone requests, by default answered at
+once. ``sentence(user)`` returns the work report's sentence about them: "来电4人次，处理率75%" is
+"4 calls, 75% handled". The clock starts in May 2026, and JULY is the first moment of the
+second half-year.
+"""
 
 import io
 from datetime import UTC, datetime

@@ -1,4 +1,14 @@
-"""Events produce the same fact rows in any order and however often they are delivered."""
+"""Events produce the same fact rows in any order and however often they are delivered.
+
+A fact row records one countable thing, named by ``what``: a session, a course, a volunteer's
+"presence", a learner and so on. All figures are computed from these rows and from their rollups by
+month and half-year. ``activity(name, *shift_starts)``, ``attendance(activity, start, volunteer)``
+and ``credit(activity, start, volunteer, minutes)`` build events, which ``deliver`` passes to the
+service's consumers.
+
+The sample season (figures/season.py) has a talk in July with 120 guests, 500 yuan given and two
+credited volunteers (90 and 60 minutes), a course with one learner, and one valid honour.
+"""
 
 from datetime import timedelta
 from typing import Any

@@ -1,4 +1,14 @@
-"""/api/v1/figures: each figure equals its list of rows, within the caller's access."""
+"""/api/v1/figures: each figure equals its list of rows, within the caller's access.
+
+In a query, ``what`` selects the kind of row ("presence" is a volunteer's attendance, "reported" a
+manual figure), and ``take`` the aggregate: "rows" counts, "sum:x" adds up, "different:who" counts
+distinct people. Minutes are returned as hours and fen as yuan. ``when=standing`` counts what exists
+at the end of the period, and ``share`` makes the figure a percentage. Rows of "calls" (requests for
+help) are confidential.
+
+The sample season (figures/season.py) has a talk in July with 120 guests, 500 yuan given and two
+credited volunteers (90 and 60 minutes), a course with one learner, and one valid honour.
+"""
 
 from collections.abc import Callable
 from typing import Any

@@ -1,4 +1,10 @@
-"""Manually entered figures: who may read how many people asked a village for help."""
+"""Manually entered figures: who may read how many people asked a village for help.
+
+A manual figure ("reported" in the API) is a number copied from paper. The facts "visits" and
+"legal_aid" count people who sought help and are confidential; "consoled" counts recipients of gifts
+and is not. USER_ID enters the figure as the village's coordinator, and OTHER_USER_ID reads it as
+the town's.
+"""
 
 from typing import Any
 

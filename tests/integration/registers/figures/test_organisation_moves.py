@@ -1,4 +1,12 @@
-"""An organisation that moves keeps its records, which then count for its new parent."""
+"""An organisation that moves keeps its records, which then count for its new parent.
+
+``follow_moves`` is the job that rewrites stored organisation paths; it returns 0 when nothing is
+left to do. ``api(method, path, body, grants)`` calls as USER_ID, by default an organiser of the
+village (see office_records.py).
+
+The sample season (figures/season.py) has a talk in July with 120 guests, 500 yuan given and two
+credited volunteers (90 and 60 minutes), a course with one learner, and one valid honour.
+"""
 
 from typing import Any
 
@@ -49,6 +57,7 @@ def moved(api: Api, deliver: Deliver, store: Store) -> Store:
 
 
 def report_sentences(api: Api, organisation_id: str) -> Any:
+    """Return the sentences of the organisation's 2026 report, read by a coordinator."""
     report = api("GET", f"reports/2026?organisation_id={organisation_id}", None, BOTH_TOWNS).json
     return [sentence["text"] for sentence in report["sentences"]]
 

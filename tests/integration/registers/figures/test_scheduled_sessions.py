@@ -1,4 +1,10 @@
-"""A session scheduled for the first day of a period counts only once that day has come."""
+"""A session scheduled for the first day of a period counts only once that day has come.
+
+In a plan target, ``reached`` counts the sessions held and ``arranged`` includes the scheduled ones.
+``api(method, path, body, grants)`` calls as USER_ID, by default an organiser of the village (see
+office_records.py). Grants are (role, organisation path) pairs: [] is a plain volunteer, None is
+signed out. ``visitor`` opens a browser with such grants.
+"""
 
 from datetime import UTC, datetime
 from typing import Any

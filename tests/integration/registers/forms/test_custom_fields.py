@@ -1,4 +1,12 @@
-"""Custom fields that an office adds to its forms for venues, projects and other records."""
+"""Custom fields that an office adds to its forms for venues, projects and other records.
+
+The API calls custom fields ``own``, venues "places" and plan items "tasks". /desk/<type>/asked is
+the form settings page (表单设置). FIELDS maps a field's name to its (kind, choices). A venue's
+``standard``, such as "2/8", is how many of its yes/no criteria it meets.
+
+``api(method, path, body, grants)`` calls as USER_ID, by default an organiser of the village (see
+office_records.py).
+"""
 
 from typing import Any
 

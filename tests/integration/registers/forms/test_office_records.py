@@ -1,4 +1,13 @@
-"""Plan items, projects and venues: creation, edits, completion, access and published events."""
+"""Plan items, projects and venues: creation, edits, completion, access and published events.
+
+Plan items are "tasks" in the API, and venues "places". SAMPLES gives each a valid body and the step
+that completes it. CALLERS gives each caller's grants and expected status. The collection "lines"
+holds the rows that statistics count.
+
+``api(method, path, body, grants)`` calls as USER_ID, by default an organiser of the village (see
+office_records.py). Grants are (role, organisation path) pairs: [] is a plain volunteer, None is
+signed out. ``visitor`` opens a browser with such grants.
+"""
 
 from typing import Any
 

@@ -1,4 +1,9 @@
-"""Fields that name a person accept only people within the caller's scope."""
+"""Fields that name a person accept only people within the caller's scope.
+
+Each test runs for a venue's keeper and for a plan item's owner. STRANGER (赵敏, number V14) belongs
+to an organisation outside the caller's. ``api(method, path, body, grants)`` calls as USER_ID, by
+default an organiser of the village (see office_records.py).
+"""
 
 import pytest
 

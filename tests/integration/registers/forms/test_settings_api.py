@@ -1,4 +1,12 @@
-"""Register layouts and form fields can be set through the API, as on the pages."""
+"""Register layouts and form fields can be set through the API, as on the pages.
+
+A layout is a saved choice of a register's columns. In a form's settings, ``own`` lists the custom
+fields and ``without`` the disabled standard ones. A village inherits both layouts and fields from
+its town. ``two_tries`` sends a command, drops its stored response and sends it again.
+
+``api(method, path, body, grants)`` calls as USER_ID, by default an organiser of the village (see
+office_records.py). IN_TOWN and IN_VILLAGE are coordinators' grants.
+"""
 
 import pytest
 
@@ -14,7 +22,9 @@ AREA = {"name": "建筑面积", "kind": "measure", "choices": []}
 COLUMNS = [{"name": "number"}, {"name": "sessions", "title": "场数"}, {"title": "备注"}]
 
 
-def test_a_layout_is_saved_used_below_and_deleted(api, deliver, app, visitor):
+def test_a_towns_layout_is_used_by_its_village_and_deleted_only_by_the_town(
+    api, deliver, app, visitor
+):
     deliver([activity("talk", AT)])
     layout = api("POST", LAYOUTS, {"name": "县表", "columns": COLUMNS}, IN_TOWN).json
     assert api("GET", LAYOUTS).json["items"] == [layout]

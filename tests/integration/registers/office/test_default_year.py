@@ -1,4 +1,8 @@
-"""Early in a year, the pages that report on a year open on the one just ended."""
+"""Early in a year, the pages that report on a year open on the one just ended.
+
+``moment`` is the local date and time, ``year`` the year that the pages should open on, and ``half``
+whether the work report opens on its first half. Registers always open on the current year.
+"""
 
 from datetime import datetime
 from zoneinfo import ZoneInfo

@@ -1,4 +1,12 @@
-"""Owners get one reminder of an approaching deadline or an unused venue."""
+"""Owners get one reminder of an approaching deadline or an unused venue.
+
+``remind()`` runs the reminder job and returns how many reminders it sent, so ``(remind(), remind())
+== (1, 0)`` means one reminder and no repeat. Plan items are "tasks" in the API, and venues
+"places". A call invites applications for projects.
+
+``api(method, path, body, grants)`` calls as USER_ID, by default an organiser of the village (see
+office_records.py).
+"""
 
 from datetime import UTC, datetime
 from typing import Any

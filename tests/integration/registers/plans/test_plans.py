@@ -1,4 +1,12 @@
-"""The annual plan: progress, copying last year's items, assignment and exports."""
+"""The annual plan: progress, copying last year's items, assignment and exports.
+
+A plan item ("task" in the API) sets a year's targets, and activities that belong to it count as
+progress. The town assigns an item to its village with "hand-down". ``send(path, body, grants)``
+posts below /api/v1/tasks, by default as the town's coordinator. Deleting the "idempotency"
+collection makes a retry run again instead of getting the stored response.
+
+``visitor(app, user_id, grants)`` opens a signed-in browser; grants are (role, organisation path).
+"""
 
 import io
 from collections.abc import Callable
@@ -49,6 +57,7 @@ def item(send: Send) -> str:
 
 
 def talk(name: str, start: datetime, *belongs_to: str, guests: int = 0) -> Any:
+    """Build the event of a one-session activity that belongs to the given plan items."""
     results = {"guests": guests, "goods": {}, "fen": 0}
     return sample_events.activity(name, start, belongs_to=[*belongs_to], results=results)
 

@@ -1,4 +1,13 @@
-"""Calls for projects: applying, judging, and signing, which creates the project."""
+"""Calls for projects: applying, judging, and signing, which creates the project.
+
+In a call, the town offers a budget for which its village applies. The verdict "judged" approves an
+application, and ``share`` is the percentage of own funds that earns priority. A record's ``by`` is
+the person who entered it.
+
+``api(method, path, body, grants)`` calls as USER_ID, by default an organiser of the village (see
+office_records.py). Grants are (role, organisation path) pairs: [] is a plain volunteer, None is
+signed out. ``visitor`` opens a browser with such grants.
+"""
 
 from concurrent.futures import ThreadPoolExecutor
 from datetime import UTC, datetime

@@ -1,4 +1,10 @@
-"""Projects: budgets, expenses and the closing report."""
+"""Projects: budgets, expenses and the closing report.
+
+``api(method, path, body, grants)`` calls as USER_ID, by default an organiser of the village (see
+office_records.py). Grants are (role, organisation path) pairs: [] is a plain volunteer, None is
+signed out. ``visitor`` opens a browser with such grants. 100 fen are one yuan, and the clock shows
+21 November 2026.
+"""
 
 import io
 from typing import Any

@@ -1,4 +1,11 @@
-"""The work report's API: sentences, the rows behind each figure, exports and retries."""
+"""The work report's API: sentences, the rows behind each figure, exports and retries.
+
+The caller is the town's coordinator unless stated. A figure's ``lines`` is the URL of the rows
+behind it. ``two_tries`` sends a command, drops its stored response and sends it again.
+
+The sample season (figures/season.py) has a talk in July with 120 guests, 500 yuan given and two
+credited volunteers (90 and 60 minutes), a course with one learner, and one valid honour.
+"""
 
 import io
 from collections.abc import Callable

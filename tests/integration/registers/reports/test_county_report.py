@@ -2,6 +2,11 @@
 
 The data arrives as events from other services and through the API. Some tests then deliver a
 correction, with the earlier events duplicated and shuffled.
+
+The sample organisation TOWN plays the county here. ``activity(name, *shift_starts)``,
+``attendance(activity, start, volunteer)`` and ``credit(activity, start, volunteer, minutes)`` build
+events, which ``deliver`` passes to the service's consumers. In a rewritten sentence, {~name}
+inserts a rounded figure.
 """
 
 import io
@@ -30,10 +35,12 @@ LAST_YEAR = NEW_YEAR - timedelta(days=200)
 
 
 def split(total: int, parts: int) -> list[int]:
+    """Divide ``total`` into ``parts`` nearly equal whole numbers."""
     return [total // parts + (n < total % parts) for n in range(parts)]
 
 
 def days(count: int) -> Iterator[datetime]:
+    """Return ``count`` start times spread over 2026."""
     return (NEW_YEAR + timedelta(days=10 * n % 310) for n in range(count))
 
 

@@ -1,4 +1,11 @@
-"""The work report as a document: its draft, edited text, sections, annexes and layout."""
+"""The work report as a document: its draft, edited text, sections, annexes and layout.
+
+``call(path, body)`` calls the API of the 2026 report as the village's coordinator
+(``at=TOWN_PATH``: the town's) on 5 January 2027. ``item`` is a plan item with a target of 3
+sessions, of which 2 were held, for 300 and 84 guests. In a request, ``left`` leaves a section out,
+and /send submits the report to the town. The paragraphs "behind" and "missed" name the unmet
+targets of running and of ended items. A figure's ``lines`` is the URL of the rows behind it.
+"""
 
 import io
 from datetime import UTC, datetime
@@ -18,6 +25,7 @@ pytestmark = pytest.mark.usefixtures("item", "answers_as_documented")
 
 
 def talk(name, guests, start=MARCH, **data):
+    """Build the event of a one-session activity with this title and number of guests."""
     results = {"guests": guests, "goods": {}, "fen": 0}
     return sample_events.activity(name, start, title=name, address="礼堂", results=results, **data)
 
@@ -67,6 +75,7 @@ def item(call, deliver):
 
 
 def paragraphs(report):
+    """Return the report's paragraphs by name. A plan item's paragraph is named by its id."""
     return {row["name"]: row for section in report["sections"] for row in section["paragraphs"]}
 
 

@@ -1,4 +1,9 @@
-"""The start page links to the report from two weeks before it is due."""
+"""The start page links to the report from two weeks before it is due.
+
+USUAL holds the due dates (month-day) of the half-year and the annual report. ``DueReport`` is
+(year, half, due date), where half is None for the annual report. PART is this service's section of
+the start page.
+"""
 
 from datetime import UTC, date, datetime
 from typing import Any

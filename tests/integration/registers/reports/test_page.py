@@ -1,4 +1,13 @@
-"""The report page, where a coordinator reads, edits and submits the work report."""
+"""The report page, where a coordinator reads, edits and submits the work report.
+
+``browser`` is the town's coordinator. HELD is the report's first sentence as the API lists it, and
+OPENING its wording on the page. {{…}} in an edited sentence inserts a live figure. ``credit("talk",
+JULY, "qian", 0)`` adds a third volunteer with no minutes. A manual figure ("reported") is a number
+copied from a source document ("paper").
+
+The sample season (figures/season.py) has a talk in July with 120 guests, 500 yuan given and two
+credited volunteers (90 and 60 minutes), a course with one learner, and one valid honour.
+"""
 
 from collections.abc import Callable
 from typing import Any

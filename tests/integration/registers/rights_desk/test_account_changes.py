@@ -1,4 +1,10 @@
-"""Access to help requests when people are merged, appointed later, or ask for their data."""
+"""Access to help requests when people are merged, appointed later, or ask for their data.
+
+A desk is an organisation's team for confidential cases. ``desk`` is a town's, led by ``head``:
+``receive()`` records a request, ``invite`` opens it to an adviser, and ``merge(duplicate,
+survivor)`` delivers the events of an account merge. ``add_member`` adds a person to the desk,
+``add_person`` does not. ``cases.count(by=person)`` is how many requests the person can see.
+"""
 
 from types import SimpleNamespace
 

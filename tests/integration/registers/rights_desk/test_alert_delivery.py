@@ -1,4 +1,11 @@
-"""Danger alerts from the case to the phone and back: both services, and an SMS mock with limits."""
+"""Danger alerts from the case to the phone and back: both services, and an SMS mock with limits.
+
+A desk is an organisation's team for confidential cases. In ``city`` (city.py), ``town``,
+``county``, ``colleague`` (also of the county) and ``city`` are desk members, and ``director`` is a
+village organiser on no desk. ``site`` extends it with the notifications service. ``vendor`` is the
+SMS mock, and ``vendor.answers["1"]`` the error that it returns for the SMS template. The clock
+starts at 02:00 local time. MARKER stands for confidential text.
+"""
 
 import random
 from datetime import UTC, datetime, timedelta
@@ -48,6 +55,7 @@ class Site(City):
             self.register(name, PHONES[name])
 
     def restart(self, *, has_sms=True):
+        """Rebuild the services' handlers and senders, with the mock's current daily limit."""
         address, limit = self.vendor.address, self.vendor.daily_limit
         sms = Sms("our-id", "our-secret", "1400006666", "爱心计时", "1", address, daily_limit=limit)
         mail = Mail("127.0.0.1", self.mailbox.port, "hours@example.org", "", "", "none", 5.0)
@@ -74,14 +82,17 @@ class Site(City):
                 return
 
     def run(self, minutes, step=30):
+        """Let ``minutes`` pass, escalating and sending every ``step`` minutes."""
         for _ in range(minutes // step):
             self.wait(step)
             self.process_pending()
 
     def texts(self, name):
+        """Return the local times at which this person was sent an SMS."""
         return [f"{at:%H:%M}" for at, phone in self.vendor.sent if phone == PHONES[name]]
 
     def mailed(self):
+        """Return the names of those who were sent an e-mail."""
         return {letter["To"].split("@")[0] for letter in self.mailbox.received}
 
     def _relay(self):
@@ -129,6 +140,7 @@ def get(client, bearer):
 
 
 def refer(site):
+    """Send an urgent help request as the director, deliver its alerts and return its id."""
     key = site.requests.create(DANGER, by=site.director)["_id"]
     site.process_pending()
     return key

@@ -1,4 +1,11 @@
-"""Work is announced to a desk by whatever route it arrives, once, and never to the excluded."""
+"""Desk members are notified once of each case that reaches them, unless it excludes them.
+
+A desk is an organisation's team for confidential cases. In ``city`` (city.py), ``town``,
+``county``, ``colleague`` (also of the county) and ``city`` are desk members, and ``director`` is a
+village organiser on no desk. ``city.notified()`` names those sent a danger alert (or the given
+event) since the last call, and ``city.wait(minutes)`` advances the clock and runs the deadline job.
+To be excluded is to be barred from a case, for example by being named in its ``keep_from``.
+"""
 
 import pytest
 
@@ -24,16 +31,19 @@ def city(store, clock):
 
 
 def announced(city, kind="work_arrived"):
+    """Run the desks' job twice, and name those newly sent an event of this kind."""
     for _ in range(2):
         maintain_desks(context=city.context)
     return city.notified(kind)
 
 
 def refer(city, **values):
+    """Send a help request as the village's director, and return its id."""
     return city.requests.create(REQUEST | values, by=city.director)["_id"]
 
 
 def end_seats(city, organisation_id):
+    """Remove all members from the organisation's desk."""
     seats = {"organisation_id": organisation_id}
     city.database.desk_members.update_many(seats, {"$set": {"status": "ended"}})
 

@@ -1,4 +1,13 @@
-"""The example warns people who ask it for help, and its removal spares what they wrote."""
+"""The example site warns people who ask it for help, and their cases are told from its own.
+
+The example is an installation filled with fictional data. Before it is removed,
+``count_user_cases`` counts the cases that a real person may have written; ``count_real()`` calls
+it.
+
+A desk is an organisation's team for confidential cases. In ``city`` (city.py), ``town``,
+``county``, ``colleague`` (also of the county) and ``city`` are desk members, and ``director`` is a
+village organiser on no desk.
+"""
 
 from dataclasses import replace
 from datetime import timedelta

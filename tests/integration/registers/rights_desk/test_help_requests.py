@@ -1,4 +1,15 @@
-"""Desks and help requests, through the API and the pages."""
+"""Desks and help requests, through the API and the pages.
+
+A desk is an organisation's team for confidential cases. In ``office`` (office.py), ``head`` (Zhao)
+and ``deputy`` (Qian Li) form the county's desk and ``town`` (Sun) the town's. ``lawyer`` (Wu) has
+no role, and ``administrator`` is the city's. The clock starts on 28 September 2026 at 10:00.
+
+The first argument of each call is the caller. ``record`` creates a request and returns its API
+path, and ``accepted`` also accepts it. ``ok`` returns the body of a successful call, ``refusal``
+the problem type of a failed one. ``access`` returns "content", "metadata" (number and progress
+only) or None. ``messages`` lists the notifications for a person. A request excludes people by id,
+by organisation or by name in ``keep_from``.
+"""
 
 import io
 from concurrent.futures import ThreadPoolExecutor
@@ -384,7 +395,7 @@ def test_a_reply_closes_only_the_referral_to_its_agency(office):
     assert office.ok(head, f"{case}/answer", ANSWER)["status"] == "answered"
 
 
-def test_petition_deadlines_and_their_extension(office):
+def test_a_petition_has_deadlines_that_only_the_head_extends_by_up_to_30_days(office):
     head, petition = office.head, {"petition": True, "received_on": "2026-09-18"}
     assert due_days(office.ok(head, office.record(head, **petition))) == {"target": "2026-11-17"}
     case = office.accepted(head, **petition, **CONTACT)

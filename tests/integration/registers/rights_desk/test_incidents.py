@@ -1,4 +1,14 @@
-"""Incidents, their alerts and the deadline job."""
+"""Incidents, their alerts and the deadline job.
+
+An incident is a report of harm to a woman or child. With a danger ticked it alerts the desks, and
+escalates every 30 minutes until it is acknowledged. ``keep_from`` names people who must not see it.
+MARKER stands for confidential text.
+
+A desk is an organisation's team for confidential cases. In ``city`` (city.py), ``town``,
+``county``, ``colleague`` (also of the county) and ``city`` are desk members, and ``director`` is a
+village organiser on no desk. ``city.notified()`` names those sent a danger alert (or the given
+event) since the last call, and ``city.wait(minutes)`` advances the clock and runs the deadline job.
+"""
 
 import io
 from concurrent.futures import ThreadPoolExecutor
@@ -42,6 +52,7 @@ def api(client, bearer):
 
 
 def report(city, **values):
+    """Report a danger to a child as the village's director, and return the incident's id."""
     return city.incidents.create(DANGER | values, by=city.director)["_id"]
 
 

@@ -1,4 +1,12 @@
-"""Access that was denied stays denied when people and organisations change."""
+"""Access that was denied stays denied when people and organisations change.
+
+``federation`` (federation.py) changes people and organisations in the volunteers service;
+``deliver(order)`` passes the events on to the registers service. ``head`` leads the county's desk,
+its team for confidential cases. A seat is a person's membership of a desk. ``add_member(home,
+desk)`` appoints a person, ``request()`` records a help request as the head, and ``reads(person,
+case)`` says whether the person can open it. A request can exclude people, or everyone who lives or
+has a role in an organisation. ``card()`` makes an identity card number.
+"""
 
 from datetime import timedelta
 
@@ -121,7 +129,7 @@ def test_an_excluded_person_who_is_appointed_later_reads_nothing(federation, by,
 
 @pytest.mark.parametrize("order", quick_first(1, [list, newest_only, reversed_twice]))
 @pytest.mark.parametrize("loss", ["revocation", "suspension"])
-def test_a_seat_does_not_return_with_the_role(federation, loss, order):
+def test_regaining_a_lost_role_does_not_restore_the_desk_seat(federation, loss, order):
     member, case = federation.add_member(), federation.request()
     if loss == "revocation":
         federation.revoke(member, federation.county)

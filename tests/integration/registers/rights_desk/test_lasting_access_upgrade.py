@@ -1,4 +1,14 @@
-"""Records stored by release 0.3 gain lasting exclusions, seats and pauses."""
+"""After migration, the access restrictions in release 0.3's records survive account changes.
+
+An exclusion bars a person from a confidential case, a seat is membership of a desk, and a pause
+bars a volunteer from visiting families. Each test removes the fields that release 0.3 did not
+store, shows that someone wrongly has access, and migrates.
+
+``federation`` (federation.py) changes people and organisations in the volunteers service;
+``deliver(order)`` passes the events on to the registers service. ``head`` leads the county's desk,
+its team for confidential cases. ``reads(person, case)`` says whether the person can open the case,
+and ``card()`` makes an identity card number.
+"""
 
 import pytest
 

@@ -1,4 +1,15 @@
-"""The public page /help, in a browser without JavaScript."""
+"""The public page /help, in a browser without JavaScript.
+
+Anyone may send a help request there without signing in. She gets a receipt number, with which she
+looks up its progress and sends additions. ``browser`` is that anonymous person. ``keep_from`` names
+people who must not see the request, and ``command`` is a form's idempotency key. MARKER stands for
+confidential text.
+
+A desk is an organisation's team for confidential cases. In ``city`` (city.py), ``town``,
+``county``, ``colleague`` (also of the county) and ``city`` are desk members, and ``director`` is a
+village organiser on no desk. ``city.notified()`` names those sent a danger alert (or the given
+event) since the last call, and ``city.wait(minutes)`` advances the clock and runs the deadline job.
+"""
 
 from datetime import timedelta
 
@@ -32,6 +43,7 @@ def browser(app, city):
 
 
 def send(browser, status=200, **values):
+    """Post a request, or another form of /help, and expect ``status``."""
     return browser.post("/help", {"story": MARKER, **values}, status=status)
 
 
@@ -44,6 +56,7 @@ def look_up(browser, receipt, status=200):
 
 
 def newest(city):
+    """Return the latest request as the county's desk member reads it."""
     return city.requests.get(city.requests.find_one({}, by=city.county)["_id"], by=city.county)
 
 
@@ -183,6 +196,7 @@ def test_resending_a_form_whose_result_was_displayed_gives_an_empty_form(browser
 
 
 def test_the_style_sheet_stores_nothing_for_an_invented_url(browser, city):
+    """A result page links to this style sheet, whose loading records that it was displayed."""
     for query in ("", "?shown=", "?shown=a.b", "?shown=%E5%AF%86.x"):
         assert "Set-Cookie" in browser.get(f"/help/empty.css{query}").headers
     assert city.database.throttles.count_documents({}) == 0

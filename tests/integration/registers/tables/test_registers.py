@@ -1,4 +1,13 @@
-"""Registers are generated from the records, and exported with an office's own columns."""
+"""Registers are generated from the records, and exported with an office's own columns.
+
+A register is a year's table of activities, courses, teams, venues ("places"), projects or honours.
+A layout is an office's saved choice of its columns. "Released" headings and cells are the wording
+of earlier releases, which exports keep although the pages have changed.
+
+``api(method, path, body, grants)`` calls as USER_ID, by default an organiser of the village (see
+office_records.py). Grants are (role, organisation path) pairs: [] is a plain volunteer, None is
+signed out. ``visitor`` opens a browser with such grants.
+"""
 
 import io
 from datetime import UTC, datetime
@@ -139,7 +148,7 @@ def test_exports_keep_their_released_headings(app, visitor, api, name):
     assert [*sheet.lines[0].cells] == ["No.", *headings]
 
 
-def test_only_exports_use_the_released_cells(app, visitor, api):
+def test_exports_and_api_keep_the_released_wording_while_pages_use_the_new(app, visitor, api):
     api("POST", "places", {**PLACE, "title": "County", "level": "county"})
     register = api("GET", "registers/places").json
     assert register["title"] == "Places"

@@ -1,4 +1,9 @@
-"""Venue pages: current activities, past sessions, coordinates and the QR code for the door."""
+"""Venue pages: current activities, past sessions, coordinates and the QR code for the door.
+
+Venues are "places" in URLs. ``api(method, path, body, grants)`` calls as USER_ID, by default an
+organiser of the village (see office_records.py). ``visitor(app, user_id, grants)`` opens a
+signed-in browser; grants are (role, organisation path). ``visitor(app)`` is signed out.
+"""
 
 from datetime import timedelta
 from typing import Any

@@ -1,4 +1,9 @@
-"""Jobs, expiry, leases and rate limits when the clock jumps and returns."""
+"""Jobs, expiry, leases and rate limits when the clock jumps and returns.
+
+After an implausible jump, the clock guard holds (suspends) jobs until the clock returns or an
+administrator confirms the new time. A "fast" clock is one that was far ahead. "The example" is the
+fictional data, which is generated on a simulated clock.
+"""
 
 import json
 from datetime import timedelta
@@ -45,9 +50,11 @@ class Worker:
         self._guard.check()
 
     def set_clock(self, days, **marks):
+        """Set the clock this many days away from the real time."""
         self._path.write_text(json.dumps({"offset_seconds": days * 86400, **marks}))
 
     def finishes_job(self, before_reading=lambda: None, **options):
+        """Run a job that reads the clock, and return whether it got to its end."""
         times = []
 
         def work():
@@ -58,6 +65,7 @@ class Worker:
         return bool(times)
 
     def confirm(self, key):
+        """Confirm the current time as an administrator would; ``key`` identifies the request."""
         confirmation = {"confirmation_id": key, "time": self.clock().isoformat()}
         save_confirmations(self.database, [confirmation])
 

@@ -11,7 +11,7 @@ from shared.time.clock import system_clock
 
 
 def beat(database: Db, owner: str, *, came: float, beat: float = 0) -> None:
-    """Store a heartbeat of ``owner``, with the given seconds since its start and its last beat."""
+    """Store the heartbeat of a worker that started ``came`` and last beat ``beat`` seconds ago."""
     kernel.record_heartbeat(database, owner, {})
     now = system_clock()
     times = {"since": now - timedelta(seconds=came), "at": now - timedelta(seconds=beat)}
@@ -44,7 +44,9 @@ def test_a_restarted_worker_goes_to_the_back_of_the_line(make_database) -> None:
     assert leaders(database) == ["b"]
 
 
-def test_a_worker_of_an_earlier_release_has_no_start_time(make_database) -> None:
+def test_there_is_one_leader_when_an_earlier_releases_worker_has_no_start_time(
+    make_database,
+) -> None:
     database = make_database("hours")
     beat(database, "a", came=60)
     database[kernel.HEARTBEATS].update_one({"_id": "a"}, {"$unset": {"since": 1}})

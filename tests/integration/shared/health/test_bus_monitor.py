@@ -1,4 +1,10 @@
-"""A worker's monitor records the state of the queues, and retries or sets aside dead letters."""
+"""A worker's monitor records the state of the queues, and retries or sets aside dead letters.
+
+A dead letter is an event that its handler could not process. An administrator's request, "again"
+(retry) or "aside" (move from the broker to the database), is stored and carried out by the
+monitor's next run. Without a key it covers all letters. ``star_event`` is just a valid sample
+event.
+"""
 
 import json
 import re
@@ -61,6 +67,7 @@ def star_event(name: str = "李春梅") -> Event:
 
 
 def publish_dead(broker: str, *letters: tuple[Event | str, str]) -> None:
+    """Put each (event or raw body, reason) in the handler's dead letter queue."""
     dead = [
         (letter if isinstance(letter, str) else json.dumps(letter, ensure_ascii=False), reason)
         for letter, reason in letters
@@ -69,6 +76,7 @@ def publish_dead(broker: str, *letters: tuple[Event | str, str]) -> None:
 
 
 def waiting(broker: str) -> int:
+    """Return the number of messages in the handler's ordinary queue."""
     with Connection(broker) as connection, connection.channel() as channel:
         return int(channel.queue_declare(HANDLER, passive=True).message_count)
 

@@ -1,4 +1,10 @@
-"""A service's section of /office/health, tested on the notifications service."""
+"""A service's section of /office/health, tested on the notifications service.
+
+The section shows the worker's last heartbeat and snapshot of its queues, which ``save_snapshot``
+stores by hand. A dead letter (LETTER) is an event that its handler could not process. An
+administrator's ``wish`` is "again" (retry it) or "aside" (set it aside). ``coordinator`` and
+``administrator`` are signed-in browsers; the latter's number is Vdddddd.
+"""
 
 from collections.abc import Callable, Iterator
 from datetime import UTC, datetime, timedelta
@@ -179,7 +185,9 @@ def test_other_users_cannot_act_on_dead_letters(
     assert visitor(app).get(SECTION_URL).body == b""
 
 
-def test_letters_set_aside_are_listed_with_who_did_it(administrator: Any, database: Db) -> None:
+def test_a_letter_set_aside_is_listed_and_its_retry_is_shown(
+    administrator: Any, database: Db
+) -> None:
     save_snapshot(database)
     bus_store.set_aside(database, LETTER | {"handler": HANDLER, "body": "{}"}, system_clock())
     page = administrator.get(f"{SECTION_URL}?lang=en")

@@ -1,4 +1,14 @@
-"""The bus on a real broker: relay, consumer, dead letters, restarts."""
+"""The bus on a real broker: relay, consumer, dead letters, restarts.
+
+The relay publishes the events that are stored with records (their outbox), and archives them in the
+event history. A dead letter is an event that its handler cannot process. To hold a batch is to
+retry it later, and a refill publishes the history to a queue again.
+
+``worker()`` starts recording_worker.py, which notes each event in the collection "taken". Documents
+steer it: one in "trouble" makes it hold every batch (noted in "held"), and one in "hang" blocks its
+handler or job. It fails on the volunteer "poison" until "mercy" has that id. ``star_event(n)`` is
+just a valid sample event.
+"""
 
 import json
 import os
@@ -190,7 +200,9 @@ def test_overly_nested_json_becomes_a_readable_dead_letter(
 
 
 @pytest.mark.system
-def test_a_mongodb_outage_holds_the_batch(worker: Any, database: Db, broker: str) -> None:
+def test_a_temporary_failure_holds_the_batch_without_dead_letters(
+    worker: Any, database: Db, broker: str
+) -> None:
     database["trouble"].insert_one({"_id": "now"})
     write_events(database, [star_event(number) for number in range(20)])
     worker()
@@ -238,7 +250,7 @@ def requeued_batch(broker: str) -> Iterator[tuple[BatchConsumer, list[Any]]]:
         thread.join(30)
 
 
-def test_an_outage_costs_a_batch_one_delivery(broker: str) -> None:
+def test_a_batch_is_redelivered_only_once_however_long_the_outage(broker: str) -> None:
     with requeued_batch(broker) as (consumer, batches), Connection(broker) as connection:
         for _ in range(3):
             assert consumer.hold(OSError("no database"), is_outage=lambda: True) == batches[0]
@@ -250,7 +262,7 @@ def test_an_outage_costs_a_batch_one_delivery(broker: str) -> None:
         consumer.acknowledge([Done()])
 
 
-def test_a_batch_that_fails_by_itself_goes_on_using_its_deliveries(broker: str) -> None:
+def test_a_requeued_batch_is_delivered_again_when_the_failure_is_no_outage(broker: str) -> None:
     with requeued_batch(broker) as (consumer, batches):
         assert consumer.hold(ValueError("a bug"), is_outage=lambda: False) == []
         until(lambda: len(batches) == 2)

@@ -1,4 +1,9 @@
-"""The watchdog ends a stuck process, and spares a long job and one that waits for the database."""
+"""The watchdog ends a stuck process, and spares a long job and one that waits for the database.
+
+``run_job(mongo_uri, code)`` runs the code as a watched task in a new process, where 1.5 seconds
+without progress count as stuck. In that code, ``query(n)`` pings MongoDB n times, and
+``other_work()`` keeps doing so in another thread.
+"""
 
 import signal
 import subprocess

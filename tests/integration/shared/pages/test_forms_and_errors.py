@@ -1,4 +1,8 @@
-"""Behaviour common to all pages: forms, CSRF, preferences, sign-in redirects and error pages."""
+"""Behaviour common to all pages: forms, CSRF, preferences, sign-in redirects and error pages.
+
+``visitor(app)`` is a signed-out browser, and ``visitor(app, volunteer_id)`` a volunteer's.
+``saved`` collects what the sample form at /thing has accepted.
+"""
 
 from collections.abc import Callable
 from pathlib import Path
@@ -49,6 +53,7 @@ class Thing(Input):
 
 
 def room(saved: list[Any]) -> Pages:
+    """Build the sample pages: a form, a plain page, an organisers' page, a fragment and a 404."""
     pages = Pages("things", __name__)
 
     @pages.route("/thing", methods=["GET", "POST"])

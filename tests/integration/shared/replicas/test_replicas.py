@@ -1,4 +1,9 @@
-"""A service subscribes to replicas of volunteers, organisations and teams."""
+"""A service subscribes to replicas of volunteers, organisations and teams.
+
+A replica is a service's local copy of another service's records, kept current by events. The test
+sets up an imaginary "loans" service as a maintainer would, delivers each example event twice, and
+reads the copies back.
+"""
 
 from collections.abc import Callable
 

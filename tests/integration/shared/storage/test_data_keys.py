@@ -1,4 +1,9 @@
-"""Data keys survive a rotation of their ring, and are gone once destroyed."""
+"""Data keys survive a rotation of their ring, and are gone once destroyed.
+
+A data key encrypts one record, and is stored encrypted under a version of the key ring, the setting
+CASE_KEYS. ``renew()`` encrypts the data keys under the newest version, and returns how many it
+changed.
+"""
 
 from concurrent.futures import ThreadPoolExecutor
 
@@ -15,6 +20,7 @@ def database(make_database):
 
 
 def keys_under(database, *versions):
+    """Return the data keys as a service sees them whose ring has these versions."""
     return DataKeys(database, KeyRing("CASE_KEYS", {n: bytes([n]) * 32 for n in versions}))
 
 

@@ -1,4 +1,9 @@
-"""Nothing is published or shown until a majority has it, on a real replica set of three."""
+"""Nothing is published or shown until a majority has it, on a real replica set of three.
+
+``members.cut_off()`` pauses replication and yields a client of the primary alone, so a failover
+would undo what it writes. ``database`` is connected as a service is. ``relay.pump()`` publishes
+stored events and ``refill`` republishes archived ones; both return a count.
+"""
 
 from collections.abc import Callable, Iterator
 from datetime import timedelta

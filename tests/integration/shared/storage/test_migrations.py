@@ -1,4 +1,10 @@
-"""Migrations bring data to the current format, and resume after an interruption."""
+"""Migrations bring data to the current format, and resume after an interruption.
+
+A format is a version of a service's stored data, with the steps that lead to it: FIRST, SECOND and
+THIRD stand for three releases. ``find_incompatibility`` returns why a release cannot start on the
+database, or None. ``plan`` lists the pending steps. ``carried`` (tests/migrations.py) is the check
+that tests run on a step: it interrupts and repeats it, and returns the migrated documents.
+"""
 
 import threading
 import time
@@ -156,6 +162,6 @@ def test_the_migration_check_detects_a_step_that_is_not_repeatable(database: Db)
         carried(database, Migration(2, "", add), {"people": [{"_id": 1}]})
 
 
-def test_the_migration_check_detects_a_step_that_leaves_the_old_form(database: Db) -> None:
+def test_rewrite_refuses_an_update_that_leaves_the_document_matching(database: Db) -> None:
     with pytest.raises(ValueError, match="still matches"):
         rewrite(database["people"], {}, lambda _: {"$set": {"a": 1}}, lambda *_: None)

@@ -1,4 +1,8 @@
-"""The shared web layer over HTTP: problem details, access, idempotency and health."""
+"""The shared web layer over HTTP: problem details, access, idempotency and health.
+
+The tests use a small API of "things". Creating one needs an organiser, whose headers ``organiser``
+holds. The title "full" raises a domain error, and "fault" crashes the route.
+"""
 
 import io
 import json

@@ -1,4 +1,8 @@
-"""A stored request fingerprint does not let a reader of the database guess the body."""
+"""A stored request fingerprint does not let a reader of the database guess the body.
+
+A fingerprint is the hash by which a retry with the same Idempotency-Key is compared with the first
+request. It is keyed with the database credentials. Earlier releases stored PLAIN_HASH.
+"""
 
 from dataclasses import replace
 from hashlib import sha256

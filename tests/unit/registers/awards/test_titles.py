@@ -1,4 +1,9 @@
-"""A title is recognised with or without its place or level."""
+"""A title is recognised with or without its place or level.
+
+``held`` is an honour that a nominee already has from a county, and ``title`` that of a
+county's award round. The prefixes 县, 市 and 省 mean county, city and province. 标兵 marks a
+different, higher title.
+"""
 
 import pytest
 

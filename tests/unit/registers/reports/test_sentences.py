@@ -1,4 +1,4 @@
-"""Sentences of the work report: which clauses appear, and how large numbers are rounded."""
+"""Sentences of the work report: an impossible rate is omitted, and large numbers are rounded."""
 
 import pytest
 

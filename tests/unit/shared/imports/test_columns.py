@@ -1,4 +1,9 @@
-"""Parse cells and mapping files, and explain whatever cannot be read."""
+"""Parse cells and mapping files, and explain whatever cannot be read.
+
+A ``Column`` is a field that an import expects; ``column.value(text, date_formats)`` parses one
+cell. A mapping file (TOML or JSON) says how to fill the fields from another system's table, where
+{NAME} stands for the cell under that heading.
+"""
 
 import json
 from typing import Any
@@ -31,6 +36,7 @@ from shared.imports.mapping import (
 
 
 def column(name: str, **more: Any) -> Column:
+    """Return a column whose headings are "<name>中" in Chinese and "<name> en" in English."""
     return Column(name, f"{name}中", f"{name} en", "", "", **more)
 
 
@@ -134,6 +140,7 @@ HEADER = ("FIRST", "LAST", "PLACE", "TOWN", "G")
 
 
 def mapped(data: bytes, header: tuple[str, ...] = HEADER) -> FieldMap:
+    """Read a mapping file, and check it against the table's header."""
     mapping = read_mapping(data, COLUMNS)
     check_header(mapping, header)
     return mapping
@@ -151,6 +158,7 @@ def mapped(data: bytes, header: tuple[str, ...] = HEADER) -> FieldMap:
 def test_a_mapping_combines_falls_back_cuts_and_translates(
     cells: tuple[str, ...], texts: tuple[str, ...]
 ) -> None:
+    """``cells`` follow HEADER, and ``texts`` are the resulting name, address and sex."""
     mapping = mapped(MAPPING.encode())
     row = dict(zip(HEADER, cells, strict=True))
     assert tuple(mapping.text(n, row) for n in ("name", "address", "sex")) == texts

@@ -1,4 +1,9 @@
-"""Extract the list from an untidy sheet, and report everything that is left out."""
+"""Extract the list from an untidy sheet, and report everything that is left out.
+
+HEAD is a header row (name, phone, e-mail, remark, guardian), and ANN (周兰) and BEA (李梅) are data
+rows. A table's ``left_out`` describes the skipped rows and sheets, and ``ignored`` names the unused
+columns.
+"""
 
 import io
 import re
@@ -27,11 +32,13 @@ Lines = list[list[str]]
 
 
 def read(*lines: list[str], mapping: str | None = None) -> ExtractedTable:
+    """Extract the table from a CSV file with these rows."""
     data = write_csv(lines[0], lines[1:])
     return extract_table(COLUMNS, mapping.encode() if mapping else None, ("x.csv", data))
 
 
 def book(**sheets: Lines) -> bytes:
+    """Return an Excel file. The sheet 旧 and rows with a cell "hidden" are hidden."""
     out = io.BytesIO()
     with Workbook(out) as workbook:
         for name, lines in sheets.items():

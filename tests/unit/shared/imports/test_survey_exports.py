@@ -1,4 +1,8 @@
-"""Lists as survey tools and other systems export them."""
+"""Lists as survey tools and other systems export them.
+
+WENJUANXING and TENCENT are one volunteer's row, as {heading: cell}, from two Chinese survey tools.
+VOLUNTEERS and ACTIVITIES are the columns of the two imports.
+"""
 
 from datetime import UTC, datetime
 
@@ -39,6 +43,7 @@ TENCENT = {
 
 
 def read(columns, cells, mapping=None):
+    """Import a one-row CSV file, and return its parsed values by field."""
     [row] = extract_table(columns, mapping, ("a.csv", write_csv(cells, [cells.values()]))).rows
     return {
         column.name: column.value(row.field_map.text(column.name, row.cells), row.field_map.dates)
@@ -47,6 +52,7 @@ def read(columns, cells, mapping=None):
 
 
 def activity(cells, mapping=None):
+    """Import one activity: ``cells`` added to a title, kind, number of places and date."""
     usual = {"名称": "义诊", "类别": "健康", "人数": "十二人", "日期": "2031-03-05"}
     values = read(ACTIVITIES, usual | cells, mapping)
     return activity_from_rows([values], UTC, datetime(2026, 1, 1, tzinfo=UTC))
@@ -77,7 +83,7 @@ def test_unclear_survey_answers_are_refused(cells, reason):
         read(VOLUNTEERS, WENJUANXING | cells)
 
 
-def test_no_risks_is_an_answer():
+def test_the_word_none_is_kept_as_an_activitys_risks():
     assert activity({"时间": "9:00-11:00", "风险": "无"})["risks"] == "无"
 
 

@@ -1,4 +1,8 @@
-"""Events are packed into outbox entries and message batches, and unpacked again."""
+"""Events are packed into outbox entries and message batches, and unpacked again.
+
+An outbox entry holds events inside the record that caused them until they are published. A "data
+fault" is a ValueError, which blames the message and not the infrastructure.
+"""
 
 import json
 import zlib

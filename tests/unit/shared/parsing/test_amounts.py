@@ -1,4 +1,8 @@
-"""Amounts with units: no digit or unit is dropped."""
+"""Amounts with units: no digit or unit is dropped.
+
+``number_in(text, unit)`` returns the amount in that unit, or None if the text is unclear. One yuan
+(元) is 10 jiao (角) or 100 fen (分), and 万 is 10,000.
+"""
 
 from decimal import Decimal
 

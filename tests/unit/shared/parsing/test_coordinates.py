@@ -13,7 +13,7 @@ from shared.parsing.coordinates import to_wgs84
         ("wgs84", (39.915, 116.404)),
     ],
 )
-def test_one_spot_in_beijing_from_each_map(system, point):
+def test_each_maps_coordinates_of_one_spot_convert_to_the_same_point(system, point):
     assert to_wgs84(*point, system) == pytest.approx((39.915, 116.404), abs=1e-5)
 
 

@@ -1,4 +1,4 @@
-"""Numbers as people type them."""
+"""Counts as people type them. None means that the text is not one clear count and is refused."""
 
 from decimal import Decimal
 

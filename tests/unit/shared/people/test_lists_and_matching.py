@@ -1,4 +1,9 @@
-"""Parsing lines and pasted lists of people, and the matching rule."""
+"""Parsing lines and pasted lists of people, and the matching rule.
+
+``details(*words, ...)`` is the expected result for a line: the name and any other words, then the
+recognised fields. CARD is the identity card number of a woman born on 1 January 1967. A record
+matches only if it agrees with everything in the line; otherwise it is just a candidate.
+"""
 
 import random
 from datetime import date
@@ -60,7 +65,7 @@ def details(*words: str, **given: object) -> PersonDetails:
         ("杨梅 330603670101118", details("杨梅", sex="female", born="1967-01-01")),
     ],
 )
-def test_parse_line(line: str, expected: PersonDetails) -> None:
+def test_a_line_is_parsed_into_a_persons_details(line: str, expected: PersonDetails) -> None:
     assert parse_person(line, TODAY) == expected
 
 
@@ -102,12 +107,14 @@ def test_numbering_order_and_separators_change_nothing() -> None:
         ("序号\t姓 名\t性别\t时长\n1\t王芳\t女\t8", ["王芳\t女"], ["序号", "时长"]),
     ],
 )
-def test_split_pasted_list(text: str, lines: list[str], ignored: list[str]) -> None:
+def test_a_pasted_list_is_split_into_people_and_ignored_text(
+    text: str, lines: list[str], ignored: list[str]
+) -> None:
     pasted = split_people(text, limit=3, field_name="people")
     assert (pasted.lines, pasted.ignored) == (lines, ignored)
 
 
-def test_list_limit() -> None:
+def test_a_list_over_the_limit_is_refused() -> None:
     with pytest.raises(TooManyPeople):
         split_people("王芳\n" * 4, limit=3, field_name="people")
 
@@ -123,7 +130,7 @@ def test_list_limit() -> None:
         ("小雨 13800138000", False),
     ],
 )
-def test_everything_given_must_agree(line: str, is_match: bool) -> None:
+def test_a_record_matches_only_if_every_given_detail_agrees(line: str, is_match: bool) -> None:
     record = {"name": "王芳", "number": "100000000001", "phone": PHONE}
     record |= {"sex": "female", "birth_date": "1980-05-04"}
     match = match_person(parse_person(line, TODAY), [record], TODAY)

@@ -1,4 +1,8 @@
-"""Photos are accepted as phones save them, in bounded memory."""
+"""Photos are accepted as phones save them, in bounded memory.
+
+``resize_photo(data, longest_side)`` returns (JPEG bytes, (width, height)), and decodes in a
+separate, confined process. EXIF tag 274 is the orientation, and 271 the camera's maker.
+"""
 
 import io
 import random
@@ -51,7 +55,7 @@ def test_a_photo_comes_out_upright_and_without_metadata(kind, options):
     assert b"PhoneMaker" not in data
 
 
-def test_fifty_megapixels_with_a_motion_photos_video_appended():
+def test_a_50_megapixel_photo_with_an_appended_video_is_accepted():
     data = encoded(Image.new("L", (8192, 6144), 120), "JPEG") + bytes(25_000_000)
     assert pictures.resize_photo(data, 2000)[1] == (2000, 1500)
 

@@ -1,4 +1,7 @@
-"""Erasure finds contact details as people type them, and changes nothing else."""
+"""Erasure finds contact details as people type them, and changes nothing else.
+
+REDACTOR erases the volunteer "v1", who has the given phone number and e-mail address.
+"""
 
 import pytest
 
@@ -36,7 +39,7 @@ def test_similar_values_stay(text):
     assert REDACTOR.redact(text) == text
 
 
-def test_only_the_owner_of_a_walk_in_event_is_erased():
+def test_a_walk_in_event_is_redacted_only_if_it_is_about_the_erased_volunteer():
     def entered(volunteer_id):
         data = {"volunteer_id": volunteer_id, "name": "王兰", "phone": "+8613755501234"}
         return {"type": "activities.person_entered", "data": data}

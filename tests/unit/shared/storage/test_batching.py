@@ -1,4 +1,9 @@
-"""Concurrent callers share a batch, and each gets its own outcome."""
+"""Concurrent callers share a batch, and each gets its own outcome.
+
+``batcher.submit(key, item, process)`` queues an item, and returns its outcome once ``process`` has
+handled a batch of calls with that key. ``in_one_batch(batcher, key, *requests)`` keeps the key busy
+until all requests wait, and returns their futures.
+"""
 
 from concurrent.futures import ThreadPoolExecutor
 from functools import partial

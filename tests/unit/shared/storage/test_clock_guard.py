@@ -1,4 +1,9 @@
-"""Which clock readings are trusted."""
+"""The clock guard trusts plausible clock readings, and detects jumps.
+
+The guard compares the time that the clock shows with the machine's uptime. When the time is
+implausible, its state has a ``hold``, which suspends jobs until the clock returns or a person
+confirms the time (the third argument of ``assess``). All times here are offsets from START.
+"""
 
 from datetime import UTC, datetime, timedelta
 
@@ -13,15 +18,17 @@ YEAR_1970 = datetime(1970, 1, 1, tzinfo=UTC) - START
 
 
 def reading(shown, elapsed=timedelta()):
-    """Return a reading of a machine that has been up for a day at ``START``."""
+    """Return a reading of START + ``shown``, taken when ``elapsed`` has really passed."""
     return {"time": START + shown, "boot": "first", "uptime": (DAY + elapsed).total_seconds()}
 
 
 def rebooted(shown, uptime=MINUTE, boot="second"):
+    """Return a reading of START + ``shown``, taken ``uptime`` after a reboot."""
     return {"time": START + shown, "boot": boot, "uptime": uptime.total_seconds()}
 
 
 def after(*readings):
+    """Return the guard's state after a trusted reading at START and then these readings."""
     state = assess(None, reading(timedelta()))
     for now in readings:
         state = assess(state, now)

@@ -1,4 +1,8 @@
-"""Errors caused by an event's data make it a dead letter; all others are retried."""
+"""Errors caused by an event's data make it a dead letter; all others are retried.
+
+A dead letter (the outcome ``Poison``) is set apart for an administrator. ``Hold`` retries the whole
+batch later. The numbers are MongoDB's error codes, and ``star_event`` is just a valid sample event.
+"""
 
 from typing import Any
 
@@ -24,6 +28,7 @@ HANDLER = "notifications.tell_volunteer"
 
 
 def bulk(codes: list[int], concerns: list[Any] | None = None) -> BulkWriteError:
+    """Return a bulk write error with these write error codes and write concern errors."""
     faults = [{"index": place, "code": code} for place, code in enumerate(codes)]
     return BulkWriteError({"writeErrors": faults, "writeConcernErrors": concerns or []})
 

@@ -15,6 +15,7 @@ from tests.tables import read_table
 
 
 def book(*lines: list[object]) -> bytes:
+    """Return an Excel file with these rows."""
     out = io.BytesIO()
     with Workbook(out, {"default_date_format": "yyyy-mm-dd"}) as workbook:
         sheet = workbook.add_worksheet()
@@ -32,6 +33,7 @@ def archive(*names: str) -> bytes:
 
 
 def cells(data: bytes, name: str = "list.csv") -> list[dict[str, str]]:
+    """Read the file, and return each row as {heading: text}."""
     return [row.cells for row in read_table(name, data).rows]
 
 
@@ -125,6 +127,7 @@ def test_a_cell_in_the_farthest_corner_does_not_kill_the_process() -> None:
 
 @pytest.mark.parametrize("lie", [False, True])
 def test_a_zip_bomb_is_not_unpacked(lie: bool) -> None:
+    """With ``lie``, the archive declares a small size for its 200 MB."""
     out = io.BytesIO()
     with zipfile.ZipFile(out, "w", zipfile.ZIP_DEFLATED) as packed:
         packed.writestr("xl/worksheets/sheet1.xml", b" " * 200_000_000)

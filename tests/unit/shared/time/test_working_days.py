@@ -1,4 +1,9 @@
-"""Chinese working days, as order 67 counts them (articles 10 and 11)."""
+"""Chinese working days, as order 67 counts them (articles 10 and 11).
+
+Order 67 is the Ministry of Civil Affairs' rule on volunteer service records, which allows ten
+working days to record a service. ``after(day, n)`` is the nth working day after it, and ``between``
+counts working days.
+"""
 
 from datetime import date
 
