@@ -1,4 +1,9 @@
-"""Roster, account, statement, certificate, annual totals and export agree on weeks of service."""
+"""Roster, account, statement, certificate, annual totals and export agree on weeks of service.
+
+``county`` runs the activities and hours services together; ``scenario`` is an activity with DAYS
+shifts and PEOPLE volunteers. Each ``*_totals`` helper reads (credited minutes, attendances) from
+one view. GRACE is the time before a shift that still counts.
+"""
 
 import io
 import re

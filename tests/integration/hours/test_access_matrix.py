@@ -1,4 +1,10 @@
-"""Every API route returns the expected status to every role, and to anonymous callers."""
+"""Every API route returns the expected status to every role, and to anonymous callers.
+
+A Route is (method, path, expected statuses, body). The statuses follow the order of CALLERS:
+anonymous, owner of the record, another volunteer, organiser of the town, organiser elsewhere,
+coordinator of the county, coordinator elsewhere, administrator, owner as coordinator. Each
+module in FEATURES adds its ROUTES, and a ``prepare`` function that creates their records.
+"""
 
 from collections.abc import Callable
 from types import ModuleType

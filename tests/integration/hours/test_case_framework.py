@@ -1,4 +1,10 @@
-"""The case framework (shared/cases), tested with a small sample kind: equipment loans."""
+"""The case framework (shared/cases), tested with a small sample kind: equipment loans.
+
+A case is a record that one person files and others move through steps. From the definition LOAN,
+the framework generates the API routes and office pages. ``call_api(path, body)`` sends a POST,
+or a GET without a body, by default as the user VOLUNTEER in the role of organiser. OTHER decides
+as a coordinator, and THIRD (number V8) is the equipment's keeper.
+"""
 
 from collections.abc import Callable, Iterator
 from typing import Any

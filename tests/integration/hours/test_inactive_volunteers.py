@@ -1,4 +1,9 @@
-"""A suspended or departed volunteer's hours cannot be spent, moved or certified."""
+"""A suspended or departed volunteer's hours cannot be spent, moved or certified.
+
+GIVING and OFFICE name routes of the access matrix (ROUTES); each feature's ``prepare`` creates
+the records for a valid request. The request is refused while VOLUNTEER is inactive, and succeeds
+once VOLUNTEER is active again. OTHER is an administrator.
+"""
 
 from collections.abc import Callable
 

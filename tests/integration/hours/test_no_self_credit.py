@@ -2,6 +2,11 @@
 
 Each command is sent by the volunteer it concerns, who holds every role. It must be listed as either
 refused or harmless.
+
+The caller is VOLUNTEER, as administrator (``own_headers``). The route names are those of the
+access matrix (ROUTES), whose ``prepare`` functions create the records for a valid request.
+``balances`` returns (credited minutes, time credits in the wallet). A back-entry records hours
+afterwards for a volunteer who did not check in. FILER files it and APPROVER approves it.
 """
 
 from collections.abc import Callable
@@ -194,7 +199,7 @@ def test_administrator_cannot_apply_rules_that_increase_own_hours(
 def test_filer_and_approver_cannot_decide_an_objection_to_their_back_entry(
     town: HoursService, office_api: OfficeApi
 ) -> None:
-    """Two persons stand behind a back-entry; a third one judges it."""
+    """Only a third person may decide the objection."""
     town.clock.now = at("18:00")
     entry = office_api.file_with_proof()
     assert office_api.approve(entry).status_code == 200

@@ -1,4 +1,9 @@
-"""Every office page opens in both languages, and only for its role."""
+"""Every office page opens in both languages, and only for its role.
+
+``office_site.open(who, grants, language)`` returns a signed-in browser: APPROVER acts as a
+coordinator and FILER as an organiser. ``office_site.visitor`` returns a browser of VOLUNTEER,
+who has no role, or an anonymous one.
+"""
 
 import pytest
 

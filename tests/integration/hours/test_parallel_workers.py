@@ -1,4 +1,9 @@
-"""Parallel workers (`--scale hours-worker=2`) each write to their own partition."""
+"""Parallel workers (`--scale hours-worker=2`) each write to their own partition.
+
+A partition is a worker's own hash chain in the ledger. The worker holds it by a lease
+("shelf:<partition>") that it must keep renewing; ``lease`` edits that record. The test runs real
+worker processes and publishes MESSAGES messages of EACH attendances at a time.
+"""
 
 import base64
 import os
@@ -114,7 +119,7 @@ def test_each_worker_writes_its_own_partition_and_a_dead_workers_is_reused(
     third = start()
     until(lambda: partitions(service)[freed] == third.pid)
 
-    # Stopped for longer than its lease, it finds its partition taken: then it writes no more.
+    # A worker that was paused and finds its lease taken by another exits with an error.
     third.send_signal(signal.SIGSTOP)
     lease(service, freed, owner="another:1", until=datetime.now(UTC) + timedelta(hours=1))
     third.send_signal(signal.SIGCONT)

@@ -1,4 +1,11 @@
-"""Queries read only the documents they return, according to MongoDB's profiler."""
+"""Queries read only the documents they return, according to MongoDB's profiler.
+
+``command("profile", 2)`` starts the profiler, and ``profiled`` stops it and returns the
+operations on one collection. A journal is a ledger entry.
+``attendance(check_in, check_out, shift)`` builds an attendance event, by default of 148
+creditable minutes on 3 May 2026; ``name`` determines its id. Two tests also cover ``Month``, the
+period type of the monthly chart.
+"""
 
 from collections.abc import Callable
 from datetime import UTC, datetime
@@ -67,7 +74,7 @@ def test_crediting_reads_only_nearby_journals(large_ledger: HoursService) -> Non
     new = build_claim(attendance("13:00", "14:00", ("13:00", "14:00"), day=100), Rules(), ZONE)
     with large_ledger.database.client.start_session() as session:
         seen = large_ledger.store.journals.nearby_summaries([new], session)
-    assert len(seen) == 3  # its own attendance is known; those of the day and the day after
+    assert len(seen) == 3  # of 600 journals, only those around that day
     [read] = profiled(large_ledger, "journals")
     assert read["docsExamined"] <= 4
 

@@ -1,4 +1,10 @@
-"""The routes that file and decide cases respond as the first release did."""
+"""The routes that file and decide cases respond as the first release did.
+
+A case is a record that staff decide, such as a correction request. DECISIONS holds that
+release's data and its recorded requests by subject; ``ReleaseReplay`` sends them to today's
+code. A row of ``asked`` is [caller, method, path, body, status, response, events]. Sentences
+that were deliberately reworded are replaced in the last two before comparing.
+"""
 
 from typing import Any
 

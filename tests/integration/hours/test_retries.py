@@ -1,4 +1,12 @@
-"""Every command retried after a crash returns its first response."""
+"""Every command retried after a crash returns its first response.
+
+``two_tries`` sends a command, discards its stored response as a crash would, and sends it again
+with the same idempotency key. It returns each attempt's response and database contents.
+
+COMMANDS maps a route to (how it is idempotent, functions that prepare a call). "mark" means that
+the record stores the command's id, and "itself" that repeating it is harmless. A Call is (path,
+body, the caller's scope, the caller's role).
+"""
 
 from collections.abc import Callable
 from types import ModuleType

@@ -1,4 +1,9 @@
-"""Every route refuses callers without a role, after dismissal or with a provisional sign-in."""
+"""Every route refuses callers without a role, after dismissal or with a provisional sign-in.
+
+A provisional sign-in is one by an unconfirmed code; ``open_commands`` returns the commands that
+accept it. ``wrongly_admitted`` returns a line for each route that fails to refuse, then a last
+line such as "120 routes" with the number tried. A single line therefore means that all refused.
+"""
 
 from flask import Flask
 

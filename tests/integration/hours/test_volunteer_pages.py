@@ -1,4 +1,12 @@
-"""Pages for stars, honours, record transfers, a volunteer's account and public totals."""
+"""Pages for stars, honours, record transfers, a volunteer's account and public totals.
+
+``site.open(who, grants)`` returns a signed-in browser, by default of VOLUNTEER without roles.
+OTHER is another user, and ``None`` an anonymous visitor. ``site.serve()`` credits VOLUNTEER with
+148 minutes on 3 May 2026 and returns the ledger entry's id. The pages show that as 2小时28分.
+``honoured`` is the same site after VOLUNTEER received an honour. A star is a rating that a
+volunteer reaches by hours served. A record transfer changes which organisation certifies the
+volunteer's hours.
+"""
 
 from datetime import timedelta
 from typing import Any
@@ -119,6 +127,7 @@ def test_public_page_shows_totals_without_personal_data(honoured: VolunteerSite)
             assert secret not in text
     page = honoured.open(None).get("/public")
     figures = [element.text for element in page.html.select(".figures dd")]
+    # Hours and attendances this month, then volunteers, teams and organisations.
     assert figures == ["2小时28分", "1", "3", "1", "2"]
     team = honoured.service.database["teams"].find_one() or {}
     [listed] = page.html.select("details li")

@@ -1,4 +1,10 @@
-"""WeChat hands a download's URL to a browser that has none of its cookies."""
+"""WeChat hands a download's URL to a browser that has none of its cookies.
+
+The service therefore redirects WeChat to a short-lived link that works without signing in.
+``office_site.open()`` returns a browser signed in as the coordinator APPROVER;
+``office_site.api`` has no cookies and stands for the external browser. ``path`` is the URL of an
+uploaded PDF (PROOF).
+"""
 
 import io
 import zipfile
@@ -11,7 +17,7 @@ from shared.web import revocation_cache
 from tests.integration.hours.office_api import APPROVER, PDF
 
 WECHAT = {"User-Agent": "Mozilla/5.0 (Linux; Android 14) Mobile MicroMessenger/8.0.50"}
-PROOF = PDF + bytes(range(251)) * 9_000  # three parts
+PROOF = PDF + bytes(range(251)) * 9_000  # large enough to be stored in three chunks
 
 
 @pytest.fixture
@@ -21,7 +27,7 @@ def path(office_site):
     return f"/office/back-entries/{key}/proof"
 
 
-def test_the_link_gives_the_file_and_nothing_else(office_site, path):
+def test_link_downloads_the_file_without_cookies_and_grants_no_other_access(office_site, path):
     wechat = office_site.open()
     link = wechat.get(path, headers=WECHAT, status=303).location
     button = wechat.get(link, headers=WECHAT).html.select_one("main a.btn")["href"]
@@ -36,7 +42,7 @@ def test_the_link_gives_the_file_and_nothing_else(office_site, path):
     assert link.rpartition("=")[2] not in stored
 
 
-def test_an_export_requested_by_a_form(office_site):
+def test_export_requested_by_a_form_gets_a_download_link(office_site):
     form = office_site.open().get("/office/reports/export").forms["export-form"]
     link = form.submit(headers=WECHAT, status=303).location
     assert (
@@ -57,7 +63,7 @@ def test_links_expire_and_only_the_latest_are_kept(office_site, path, monkeypatc
     assert "下载链接已失效" in office_site.api.get(links[1]).text
 
 
-def test_a_link_ends_with_its_owners_access(office_site, path, monkeypatch):
+def test_link_stops_working_when_its_owners_sessions_are_revoked(office_site, path, monkeypatch):
     monkeypatch.setattr(revocation_cache, "RELOAD_SECONDS", 0)
     link = office_site.open(APPROVER).get(path, headers=WECHAT).location
     soon = (office_site.service.clock() + timedelta(seconds=1)).isoformat()

@@ -45,7 +45,7 @@ class VolunteerSite:
         return str(chain[-1]["_id"])
 
     def serve_days(self, days: int) -> None:
-        """Credit one attendance a day, ending yesterday."""
+        """Credit one attendance a day, ending on 3 May 2026."""
         place: Any = {"organisation_id": TOWN, "organisation_path": PATH}
         history = (
             attendance(name=str(day), day=-day, volunteer_id=VOLUNTEER, **place)

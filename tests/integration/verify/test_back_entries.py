@@ -1,4 +1,11 @@
-"""Invariants I1 and I3 for back-entries: a valid one passes, each kind of damage is reported."""
+"""Invariants I1 and I3 for back-entries: a valid one passes, each kind of damage is reported.
+
+A back-entry records hours afterwards for a volunteer who did not check in. I1 requires an
+approved one to have a journal (ledger entry); I3 requires each credit to match its back-entry.
+``dataset`` holds the services' databases, with four volunteers (PEOPLE) who each attended a
+two-hour shift. PEOPLE[0] gets the hours, FILER files them and APPROVER approves. ``findings``
+returns the faults that the checks of ``kindhours verify`` report.
+"""
 
 import hashlib
 from collections.abc import Callable

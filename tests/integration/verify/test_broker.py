@@ -1,4 +1,9 @@
-"""Queues and dead letters, on a real broker."""
+"""Queues and dead letters, on a real broker.
+
+These checks of ``kindhours verify`` return a list of findings (faults). A poison message can
+never be processed and ends in its handler's dead-letter queue. ``check_dead_letters`` takes the
+expected ones by handler, each named by its event id or, if it is not JSON, by its body.
+"""
 
 import json
 

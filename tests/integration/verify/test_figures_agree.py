@@ -1,4 +1,14 @@
-"""The ledger, annual statistics, public page, report, plan and registers give the same figures."""
+"""The ledger, annual statistics, public page, report, plan and registers give the same figures.
+
+``office`` drives both services. The towns EAST and WEST are under COUNTY; the villages HILL and
+LAKE start under EAST and WEST, and move between them. A session is a two-hour activity that
+belongs to the annual plan's item ITEM. NEW_YEAR is the start of 2027 in Shanghai.
+
+``office.figures`` returns [minutes, attendances, sessions, registered volunteers, new
+volunteers]. ``office.findings`` returns the faults that ``kindhours verify`` finds in the
+registers. The registers store a fact row ("lines") of kind "presence" for attendance, and sums
+of those rows in "months" and "halves".
+"""
 
 import random
 from datetime import UTC, datetime, timedelta
@@ -251,7 +261,7 @@ def test_all_views_agree_after_changes_in_random_order(office, seed):
     assert [office.figures(key, 2026) for key in (EAST, WEST, HILL)] == last_year
 
 
-def test_a_shift_over_new_year_counts_each_day_in_its_year_and_tree(office):
+def test_shift_over_new_year_counts_each_day_for_that_years_parent_organisation(office):
     office.clock.now = NEW_YEAR + 48 * HOUR
     start = NEW_YEAR - 15 * HOUR
     office.sessions["watch"] = start, HILL
@@ -308,6 +318,7 @@ def test_verify_finds_a_wrong_figure(office, collection, change, message):
 
 
 def test_imported_hours_count_in_the_periods_that_contain_their_whole_date(office):
+    """``amounts`` are minutes by date; ``expected`` is [hours, volunteers, attendances]."""
     amounts = {"2019": 60, "2019-03": 120, "2019-03-05": 240, None: 480}
     entries = [
         {"journal_id": f"{new_id()}-000", "date": date, "title": None, "minutes": minutes}

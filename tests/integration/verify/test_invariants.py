@@ -1,4 +1,11 @@
-"""Each invariant holds for a consistent dataset, and its check reports deliberate damage."""
+"""Each invariant holds for a consistent dataset, and its check reports deliberate damage.
+
+CHECKS gives short names to the checks of ``kindhours verify``; each returns its findings
+(faults), labelled with an invariant from I1 to I8 (docs/operate/daily.md). ``dataset`` holds the
+services' databases, with four volunteers (PEOPLE) who each attended a two-hour shift;
+``dataset.attended`` lists those attendances' ids. A journal is a ledger entry, with the id
+"<attendance id>-<sequence number>".
+"""
 
 import json
 from collections.abc import Callable

@@ -1,4 +1,11 @@
-"""``kindhours ledger`` reports each fault and rebuilds balances without changing the journals."""
+"""``kindhours ledger`` reports each fault and rebuilds balances without changing the journals.
+
+``sealed_dataset`` holds the hours ledger and the time-credit ledger, with signed checkpoints
+(seals). Journals are their entries; "accounts" and "purses" (wallets) store their balances and
+the heads of their hash chains. LI is a volunteer's wallet with 15 minutes, WANG another
+volunteer's account, and ISSUED the organisation's. ``change(collection, id, **fields)`` and
+``remove(collection, *ids)`` return a function that damages the dataset.
+"""
 
 from collections.abc import Callable
 from typing import Any

@@ -1,4 +1,11 @@
-"""Verification reports direct changes to journals, blocks, checkpoints and balances."""
+"""Verification reports direct changes to journals, blocks, checkpoints and balances.
+
+``sealed_dataset`` holds the hours ledger ("record") and the time-credit ledger ("currency").
+Their journals (entries) are hash-chained in blocks (ids "page:..."), with signed daily
+checkpoints ("seals"). LI is a volunteer's wallet in "purses", which earned 120 minutes and
+donated 105. ``change``, ``insert`` and ``remove`` take a collection and return a function that
+tampers with it.
+"""
 
 from collections.abc import Callable
 from datetime import timedelta

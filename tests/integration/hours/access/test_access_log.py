@@ -1,4 +1,9 @@
-"""Staff reads of a person's hours are published for that person's access log."""
+"""Staff reads of a person's hours are published for that person's access log.
+
+``site.open(who, grants)`` returns a signed-in browser, by default of VOLUNTEER without roles.
+``site.serve()`` credits VOLUNTEER with 148 minutes on 3 May 2026 and returns the ledger entry's
+id. OTHER is the staff member who reads. ``logged`` returns the data of the access events.
+"""
 
 from shared.storage.outbox import unpack_events
 from tests.integration.hours.access_matrix.callers import ELSEWHERE, OTHER, VOLUNTEER

@@ -1,4 +1,11 @@
-"""Anomaly detection from device and location traces, which are stored outside the ledger."""
+"""Anomaly detection from device and location traces, which are stored outside the ledger.
+
+A trace is the device id and the distance from the venue that came with a check-in. HERE and
+THERE are venues about 90 km apart; radius and distance are in metres.
+``attendance(check_in, check_out, shift)`` builds an attendance event, by default of 148
+creditable minutes on 3 May 2026; ``name`` determines its id. ``detected_kinds`` runs the scan,
+with the given thresholds.
+"""
 
 from datetime import timedelta
 from typing import Any

@@ -1,4 +1,12 @@
-"""Detecting findings, dismissing them and freezing wallets because of them."""
+"""Detecting findings, dismissing them and freezing wallets because of them.
+
+A finding is a suspicious pattern of credited hours that a scan reports for staff to review. Its
+``size`` measures its evidence. ``scan`` runs the daily scan with lowered thresholds (LOW) and
+returns the number of new findings. ``inspector`` holds the headers of a county coordinator.
+
+A back-entry records hours afterwards for a volunteer who did not check in. FILER (李主任) files
+them and APPROVER (陈书记) approves them. A frozen wallet cannot spend its time credits.
+"""
 
 from typing import Any
 
@@ -172,7 +180,7 @@ def test_wallets_are_frozen_for_a_finding_all_or_none(
     assert reasons == dict.fromkeys(PEOPLE[:3], "正在核实") | {PEOPLE[1]: "此前已冻结"}
     frozen = service.database["purses"].find({"frozen": {"$ne": None}})
     assert {row["_id"] for row in frozen} == {f"volunteer:{who}" for who in PEOPLE[:3]}
-    service.recount()  # the record of service is as it was
+    service.recount()  # the hours ledger is still consistent
 
 
 def test_coordinator_cannot_freeze_a_volunteer_outside_own_scope(office_api: OfficeApi) -> None:

@@ -1,4 +1,10 @@
-"""Office pages for reviewing findings and freezing wallets."""
+"""Office pages for reviewing findings and freezing wallets.
+
+A finding is a suspicious pattern of credited hours that a scan reports for staff to review. A
+frozen wallet cannot spend its time credits. ``office_site.open(who, grants)`` returns a
+signed-in browser, by default of a county coordinator. FILER recorded the suspicious hours;
+SECOND is another staff member. "Vaaa" is VOLUNTEER's volunteer number.
+"""
 
 from typing import Any
 

@@ -1,4 +1,10 @@
-"""Each chain of blocks is sealed once a day and the seal is signed."""
+"""Each chain of blocks is sealed once a day and the seal is signed.
+
+The ledger stores its journals (entries) in hash-chained blocks; "record:0" names a chain. A seal
+is a daily checkpoint: the number of the last block (``page``), the count of journals and the
+digest of the previous seal. Days change at 16:00 UTC, midnight in Shanghai. ``seal`` runs the
+job and returns the new seals.
+"""
 
 from datetime import UTC, datetime
 
@@ -27,7 +33,7 @@ def seal(service: HoursService) -> list[Seal]:
     return seal_books(context=service.context)
 
 
-def test_a_grown_chain_is_sealed_once_a_day_and_signed(
+def test_chain_with_new_blocks_gets_one_signed_seal_a_day(
     sealing: HoursService, clock: SettableClock
 ) -> None:
     clock.now = datetime(2026, 5, 3, 15, 59, tzinfo=UTC)

@@ -1,4 +1,13 @@
-"""Issuing certificates: the legally required contents, the issuer, and refusals."""
+"""Issuing certificates: the legally required contents, the issuer, and refusals.
+
+Order 67 is the Ministry of Civil Affairs' regulation on volunteer service records and
+certificates. Notice 149 is 民发〔2015〕149号, on issuing such certificates.
+
+``client.serve()`` credits VOLUNTEER with 148 minutes in TOWN, and ``client.issue()`` requests
+that volunteer's certificate for May 2026. ``client.verify`` returns the result of the public
+check. TOWN and OTHER are organisations under COUNTY. Signatories are the responsible person, the
+handler and the contact printed on a certificate. Today is 21 November 2026.
+"""
 
 from concurrent.futures import ThreadPoolExecutor
 from datetime import date
@@ -49,7 +58,7 @@ def test_order_67_article_14_only_the_owner_gets_a_certificate(client: Certifica
 
 
 def test_order_67_article_5_the_person(client: CertificateClient) -> None:
-    """Name, sex and number; this service never holds an identity number."""
+    """The certificate states the name, sex and volunteer number, but no identity number."""
     client.serve()
     facts = client.verify(client.issue())["certificate"]
     assert facts["person"] == {"name": "王秀英", "sex": "female", "number": "V000123"}
@@ -57,7 +66,7 @@ def test_order_67_article_5_the_person(client: CertificateClient) -> None:
 
 
 def test_order_67_articles_7_and_15_the_services(client: CertificateClient) -> None:
-    """Activity, date, place, content, time, unit and person in charge of each."""
+    """Each service lists its activity, date, place, role, time, unit and person in charge."""
     client.serve()
     [line] = client.verify(client.issue())["certificate"]["services"]
     assert line == {
@@ -138,7 +147,7 @@ def test_certified_hours_match_the_account(client: CertificateClient) -> None:
     assert (account["minutes"], account["attendances"]) == (certificate["minutes"], len(lines))
 
 
-def test_a_certificate_needs_a_minute_that_counts(client: CertificateClient) -> None:
+def test_certificate_is_refused_if_no_minute_was_credited(client: CertificateClient) -> None:
     client.serve(check_in="05:00", check_out="06:00")
     assert client.request_issue().status_code == 409
 
@@ -245,7 +254,7 @@ def test_invalid_request_is_refused_and_issues_nothing(
     assert client.service.database["certificates"].count_documents({}) == 0
 
 
-def test_ten_years_are_not_too_long(client: CertificateClient) -> None:
+def test_period_of_ten_years_is_accepted(client: CertificateClient) -> None:
     client.serve()
     assert client.issue(**{"from": "2016-11-22", "to": "2026-11-21"})["minutes"] == 148
 

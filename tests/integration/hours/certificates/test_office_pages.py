@@ -1,4 +1,10 @@
-"""Office pages for setting signatories and revoking certificates."""
+"""Office pages for setting signatories and revoking certificates.
+
+Signatories are the responsible person, the handler and the contact printed on an organisation's
+certificates. ``office_site.open(who, grants)`` returns a signed-in browser, by default of a
+county coordinator. TOWN belongs to that COUNTY (县) and ELSEWHERE does not. SECOND is another
+staff member.
+"""
 
 from tests.integration.hours.access_matrix.callers import COUNTY, ELSEWHERE, TOWN
 from tests.integration.hours.office_site import (

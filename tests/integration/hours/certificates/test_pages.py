@@ -1,4 +1,10 @@
-"""Pages on which a volunteer issues and downloads certificates."""
+"""Pages on which a volunteer issues and downloads certificates.
+
+``site.open(who, grants)`` returns a signed-in browser, by default of VOLUNTEER without roles.
+OTHER is another user, and ``None`` an anonymous visitor. ``signed`` is the same site, ready to
+issue certificates. MAY is the request page for 1 to 4 May; ``forms[1]`` is its form that issues
+the certificate.
+"""
 
 from io import BytesIO
 from typing import Any

@@ -1,4 +1,9 @@
-"""The certificate's PDF: its text, layout and signature."""
+"""The certificate's PDF: its text, layout and signature.
+
+``client.serve()`` credits VOLUNTEER with 148 minutes in TOWN, and ``client.issue()`` requests
+that volunteer's certificate for May 2026. The volunteer is 王秀英, number V000123. Today is 21
+November 2026.
+"""
 
 from io import BytesIO
 from pathlib import Path
@@ -20,7 +25,7 @@ def issue_pdf(client: CertificateClient, **body: object) -> bytes:
     return response.data
 
 
-def test_the_text_can_be_copied_out(client: CertificateClient) -> None:
+def test_pdf_has_extractable_text_with_the_certified_details(client: CertificateClient) -> None:
     client.serve()
     text = text_of(issue_pdf(client))
     named = ("志愿服务记录证明", "王秀英", "女", "V000123", "敬老院陪伴", "陪伴", "李桂兰")
@@ -82,7 +87,7 @@ def test_long_certificate_repeats_the_table_header_on_each_page(client: Certific
     assert "112 小时" in "".join(pages)
 
 
-def test_the_seal_is_not_alone_on_a_page(client: CertificateClient) -> None:
+def test_last_page_has_a_service_row_above_the_official_stamp(client: CertificateClient) -> None:
     for day in range(13):
         client.serve(name=f"a{day}", day=day)
     _, last = (page.extract_text() for page in PdfReader(BytesIO(issue_pdf(client))).pages)
@@ -90,7 +95,9 @@ def test_the_seal_is_not_alone_on_a_page(client: CertificateClient) -> None:
     assert last.count("敬老院陪伴") == 1
 
 
-def test_a_missing_letter_is_marked_and_emoji_are_omitted(client: CertificateClient) -> None:
+def test_character_missing_from_the_font_is_marked_and_emoji_are_omitted(
+    client: CertificateClient,
+) -> None:
     client.serve(activity_title="春游😀\U00030000活动", role="领\n队\x07")
     text = text_of(issue_pdf(client))
     assert "春游〓活动" in text

@@ -1,4 +1,12 @@
-"""Certificate commands retried after a crash return their first response."""
+"""Certificate commands retried after a crash return their first response.
+
+``two_tries`` sends a command, discards its stored response as a crash would, and sends it again
+with the same idempotency key. It returns each attempt's response and database contents.
+
+COMMANDS maps a route to (how it is idempotent, a function that prepares the call). "id" means
+that the record's id derives from the key, "mark" that the record stores the command's id. A Call
+is (path, body, headers).
+"""
 
 from collections.abc import Callable
 from typing import Any

@@ -1,4 +1,8 @@
-"""Each organisation has one signing key, stored encrypted."""
+"""Each organisation has one signing key, stored encrypted.
+
+``store.keys.signer(organisation)`` returns the organisation's key, creating it on first use. OLD
+and NEW are master keys, which encrypt the signing keys; ``Store`` takes them by version number.
+"""
 
 from concurrent.futures import ThreadPoolExecutor
 
@@ -75,7 +79,9 @@ def test_retired_key_stops_signing_but_still_verifies(service: HoursService, sto
     public.verify(before.key.sign(b"text"), b"text")
 
 
-def test_the_master_key_changes_in_two_steps(service: HoursService, store: Store) -> None:
+def test_old_master_key_is_needed_until_signing_keys_are_reencrypted(
+    service: HoursService, store: Store
+) -> None:
     organisation = new_id()
     pair = store.keys.signer(organisation)
     between = Store(service.database, {1: OLD, 2: NEW})

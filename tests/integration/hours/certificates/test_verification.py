@@ -1,4 +1,11 @@
-"""Public verification shows a certificate's status and only what it prints."""
+"""Public verification shows a certificate's status and only what it prints.
+
+``client.serve()`` credits VOLUNTEER with 148 minutes in TOWN, and ``client.issue()`` requests
+that volunteer's certificate for May 2026. ``client.verify`` checks it anonymously by its number
+and code; the state "stands" means valid. ``client.reverse(name)`` reverses the hours of the
+attendance with that name, which supersedes certificates that list them. Order 67 is the Ministry
+of Civil Affairs' regulation on volunteer service records and certificates.
+"""
 
 import re
 

@@ -1,4 +1,11 @@
-"""Back-entries are filed with a proof, approved by a second person and reported separately."""
+"""Back-entries are filed with a proof, approved by a second person and reported separately.
+
+A back-entry records hours afterwards for a volunteer who did not check in. ``office_api.file()``
+files 09:30 to 11:00 of a 09:00 to 12:00 shift for VOLUNTEER, as FILER, a town organiser.
+``office_api.approve`` acts as APPROVER, a county coordinator; ``office_api.checker`` is another
+organiser. ``problem`` returns a response's (status, problem type). ``recount()`` asserts that
+every account equals the sum of its journals (ledger entries).
+"""
 
 from concurrent.futures import ThreadPoolExecutor
 from typing import Any
@@ -209,7 +216,7 @@ def test_course_attendance_cannot_be_back_entered(office_api: OfficeApi) -> None
 
 
 @pytest.mark.parametrize(("gives", "status"), [(["service", "training"], 201), (["training"], 409)])
-def test_course_helper_can_be_back_entered(
+def test_course_shift_can_be_back_entered_only_if_it_also_counts_as_service(
     office_api: OfficeApi, gives: list[str], status: int
 ) -> None:
     lesson = {

@@ -1,4 +1,10 @@
-"""Office pages for filing and approving back-entries."""
+"""Office pages for filing and approving back-entries.
+
+A back-entry records hours afterwards for a volunteer who did not check in. FILER, an organiser,
+files it for VOLUNTEER (number Vaaa), and ``prove`` uploads its proof.
+``office_site.open(who, grants)`` returns a signed-in browser, by default of a county
+coordinator. That coordinator is APPROVER. ``#e-<field>`` selects a field's error message.
+"""
 
 from typing import Any
 
@@ -56,7 +62,7 @@ def test_organiser_files_a_back_entry_and_a_coordinator_approves_it(
     assert office_site.service.minutes(VOLUNTEER) == 90
 
 
-def test_a_photo_is_shown(office_site: OfficeSite) -> None:
+def test_photo_proof_is_shown_on_the_page(office_site: OfficeSite) -> None:
     page = prove(file(office_site), "list.png", PNG, "image/png")
     image = page.html.select_one("main img")
     assert image["src"] == f"{page.request.path}/proof"

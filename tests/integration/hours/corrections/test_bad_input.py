@@ -1,4 +1,10 @@
-"""Invalid back-entries and correction requests are refused and write nothing."""
+"""Invalid back-entries and correction requests are refused and write nothing.
+
+A back-entry records hours afterwards for a volunteer who did not check in. ``office_api.file``
+files one as an organiser. ``request_correction`` asks as the volunteer to have hours corrected,
+and ``check`` records an organiser's finding on that request. ``more`` overrides fields of a
+valid body. The shift lasts from 09:00 to 12:00, and the time is 18:00 on that day.
+"""
 
 from typing import Any
 

@@ -1,4 +1,10 @@
-"""The office page of a ledger entry, with its correction and reversal forms."""
+"""The office page of a ledger entry, with its correction and reversal forms.
+
+``office_site.open(who, grants)`` returns a signed-in browser, by default of a county
+coordinator. SECOND is another staff member. ``office_site.serve(check_in, check_out)`` credits
+VOLUNTEER with an attendance, by default of 148 minutes on 3 May 2026. A back-entry records hours
+afterwards for a volunteer who did not check in.
+"""
 
 from tests.integration.hours.access_matrix.callers import VOLUNTEER
 from tests.integration.hours.office_site import SECOND, OfficeSite, find_form, flash_message, submit
@@ -7,7 +13,7 @@ from tests.integration.hours.office_site import SECOND, OfficeSite, find_form, f
 def test_entry_page_explains_the_credit_and_offers_a_correction_form(
     office_site: OfficeSite,
 ) -> None:
-    """Activities handles it (tests/integration/activities/attendance/test_correction_page.py)."""
+    """The form posts to the activities service, whose own tests cover the correction."""
     key = office_site.serve()
     page = office_site.open().get(f"/office/hours/lines/{key}")
     assert "148 minutes credited" in page.text

@@ -1,4 +1,10 @@
-"""Office pages for checking and deciding correction requests."""
+"""Office pages for checking and deciding correction requests.
+
+VOLUNTEER asks to have hours corrected, CHECKER checks the facts, and a different person decides.
+``office_site.open(who, grants)`` returns a signed-in browser, by default of a county
+coordinator. ``credit_attendance`` credits 10:00 to 11:00. SCRIPT is HTML that must be escaped.
+``#e-<field>`` selects a field's error message.
+"""
 
 from typing import Any
 

@@ -1,4 +1,10 @@
-"""Proof uploads: type and size checks, access, encryption and clean-up."""
+"""Proof uploads: type and size checks, access, encryption and clean-up.
+
+A proof is the evidence for a back-entry, which records hours for a volunteer who did not check
+in. ``key`` is the id of a back-entry without a proof yet. ``office_api.filer`` is the organiser
+who filed it and uploads by default, ``checker`` another organiser and ``approver`` a
+coordinator. ``stored_counts`` returns (files, GridFS chunks, files not linked to a record).
+"""
 
 import hashlib
 from collections.abc import Iterator

@@ -2,6 +2,12 @@
 
 Order 67 of 2021: volunteers may request a correction (article 12), which the recording organisation
 checks and makes (article 13).
+
+By default VOLUNTEER requests 09:00 to 12:00 (``request_correction``), the organiser CHECKER
+checks the facts (``check``) and the coordinator APPROVER accepts (``decide``); ``accepted`` does
+all three. FILER is in charge of the activity. ``credit_attendance`` credits 10:00 to 11:00. A
+back-entry records hours afterwards for a volunteer who did not check in. ``problem`` returns a
+response's (status, problem type).
 """
 
 from concurrent.futures import ThreadPoolExecutor

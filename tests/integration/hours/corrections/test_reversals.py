@@ -1,4 +1,12 @@
-"""A wrong credit is reversed with a reason, never edited."""
+"""A wrong credit is reversed with a reason, never edited.
+
+``attendance(check_in, check_out, shift)`` builds an attendance event, by default of 148
+creditable minutes on 3 May 2026; ``name`` determines its id. ``service.credit`` delivers
+attendances to the hours service. ``credit_of(service, name, entry)`` is the id of that
+attendance's journal (ledger entry) number ``entry``: 0 is the first credit, 1 its reversal, 2
+the next credit. ``recount()`` asserts that every account equals the sum of its journals (ledger
+entries).
+"""
 
 from collections.abc import Callable
 from concurrent.futures import ThreadPoolExecutor
@@ -136,7 +144,9 @@ def test_concurrent_reversals_write_once(service: HoursService, reverse: Reverse
 
 
 @pytest.mark.parametrize("reason", [None, "", " ", "x", 5, {"$ne": None}, ["a"], "长" * 501])
-def test_a_reason_is_needed(service: HoursService, reverse: Reverse, reason: Any) -> None:
+def test_reversal_without_a_valid_reason_is_refused(
+    service: HoursService, reverse: Reverse, reason: Any
+) -> None:
     service.credit(attendance())
     response = reverse(credit_of(service), reason)
     assert response.status_code == 422

@@ -1,4 +1,11 @@
-"""Back-entries and evaluations follow their activity when it is voided and restored."""
+"""Back-entries and evaluations follow their activity when it is voided and restored.
+
+Voiding declares that an activity did not take place. A back-entry records hours afterwards for a
+volunteer who did not check in. ``office_api.file_with_proof()`` files one of 90 minutes for
+VOLUNTEER as an organiser, and ``office_api.approve`` approves it as a coordinator. VOIDED and
+RESTORED are (event contract, data) of revisions 2 and 3 of the activity; ``deliver`` hands them
+to the hours service in the given order.
+"""
 
 from shared.contracts.activities import ActivityCancelled, ActivityChanged
 from shared.contracts.envelope import new_event
@@ -37,7 +44,7 @@ def test_back_entries_and_evaluations_are_reversed_and_reinstated_once(office_ap
     assert len(office_api.service.journals()) == 3
 
 
-def test_a_pending_back_entry_cannot_be_approved(office_api):
+def test_pending_back_entry_cannot_be_approved_while_its_activity_is_voided(office_api):
     key = office_api.file_with_proof()
     deliver(office_api, VOIDED)
     assert office_api.approve(key).json["type"].endswith("not-taken-place")

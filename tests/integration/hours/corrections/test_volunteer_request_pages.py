@@ -1,4 +1,10 @@
-"""Pages on which a volunteer files and withdraws correction requests."""
+"""Pages on which a volunteer files and withdraws correction requests.
+
+``site.open(who, grants)`` returns a signed-in browser, by default of VOLUNTEER without roles.
+OTHER is another volunteer. ``site.serve(check_in, check_out)`` credits VOLUNTEER with an
+attendance on 3 May 2026 and returns the ledger entry's id. ``#e-<field>`` selects a field's
+error message.
+"""
 
 from typing import Any
 

@@ -1,4 +1,15 @@
-"""Attendance events are credited exactly once, however often they are delivered."""
+"""Attendance events are credited exactly once, however often they are delivered.
+
+``attendance(check_in, check_out, shift)`` builds an attendance event, by default of 148
+creditable minutes on 3 May 2026; ``name`` determines its id. A higher ``revision`` with the same
+name corrects it. ``service.credit`` delivers attendances to the hours service.
+``service.deliver`` does so and returns each event's outcome: Done, or Poison if it can never be
+processed.
+
+A journal is a ledger entry; journals written together share a block (stored with kind "page").
+``recount()`` asserts that every account equals the sum of its journals (ledger entries). A star
+is a rating that a volunteer reaches by hours served. The first two need 100 and 300 hours.
+"""
 
 from shared.contracts.envelope import format_instant
 from shared.messaging.outcomes import Done, Poison
@@ -180,7 +191,7 @@ def test_events_of_a_batch_are_stored_on_its_block(service: HoursService) -> Non
     assert (page["kind"], page["count"], len(service.events())) == ("page", 120, 120)
 
 
-def test_the_new_year_begins_by_the_local_clock(service: HoursService) -> None:
+def test_attendance_just_after_local_new_year_is_booked_in_january(service: HoursService) -> None:
     days = (at("00:00") - at("00:00").replace(month=1, day=1)).days
     service.credit(attendance("00:10", "02:10", ("00:10", "02:10"), day=-days))
     [issued] = service.database["accounts"].find({"month": {"$exists": True}})

@@ -1,4 +1,9 @@
-"""Hours of a volunteer known only by name are held until the volunteer is identified."""
+"""Hours of a volunteer known only by name are held until the volunteer is identified.
+
+Held hours are stored outside the ledger and do not count yet. ``set_identified`` delivers a
+revision of the volunteer's profile. ``attendance(check_in, check_out)`` builds an attendance
+event, ``service.credit`` delivers it, and ``service.minutes`` reads the credited total.
+"""
 
 import pytest
 
@@ -25,13 +30,13 @@ def test_hours_are_held_until_the_volunteer_is_identified(service: HoursService)
     set_identified(service, 2, identified=True)
     assert service.minutes(VOLUNTEER) == 240
     assert service.store.unidentified.minutes(VOLUNTEER) == 0
-    service.credit(first)  # an event from before comes again
+    service.credit(first)  # an earlier event is redelivered
     assert service.minutes(VOLUNTEER) == 240
     service.recount()
 
 
 @pytest.mark.parametrize("known_first", [True, False])
-def test_the_latest_revision_counts_in_whatever_order(
+def test_only_the_latest_revision_of_a_held_attendance_counts(
     service: HoursService, known_first: bool
 ) -> None:
     if known_first:
@@ -43,7 +48,7 @@ def test_the_latest_revision_counts_in_whatever_order(
     assert service.minutes(VOLUNTEER) == 60
 
 
-def test_others_of_the_same_batch_are_credited_at_once(service: HoursService) -> None:
+def test_held_attendance_does_not_delay_others_in_its_batch(service: HoursService) -> None:
     other = "0e" * 12
     held = recorded(attendance("09:00", "10:00", identified=False))
     credited = recorded(attendance("09:00", "10:00", name="2", volunteer_id=other))

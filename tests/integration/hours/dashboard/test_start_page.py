@@ -1,4 +1,12 @@
-"""The office's start page: pending tasks, deadlines and the year's charts."""
+"""The office's start page: pending tasks, deadlines and the year's charts.
+
+``office_site.open(who, grants)`` returns a signed-in browser, by default of a county
+coordinator. ``office_site.serve(check_in, check_out)`` credits VOLUNTEER with an attendance, by
+default of 148 minutes on 3 May 2026. ``office_site.file_with_proof()`` files a back-entry (hours
+recorded afterwards) that awaits approval. FILER and CHECKER are staff of the town.
+``at(time, days)`` counts days from 3 May 2026. The other services' parts of the page are
+server-side includes.
+"""
 
 from datetime import datetime
 from zoneinfo import ZoneInfo
@@ -81,6 +89,7 @@ def test_charts_add_up_to_the_totals(office_site: OfficeSite) -> None:
     office_site.serve("09:00", "10:00", name="3", day=31)
     page = office_site.open().get("/office", {"year": "2026"})
     figures = [element.text for element in page.html.select(".figures dd")]
+    # Hours in all, hours from back-entries, attendances.
     assert figures == ["4 h 28 min", "0 min", "3"]
     pictures = {
         table.caption.text: [row.text for row in table.select(".figure")]

@@ -1,4 +1,11 @@
-"""Statutory deadlines and their reminders (order 67, articles 11 to 13)."""
+"""Statutory deadlines and their reminders (order 67, articles 11 to 13).
+
+Order 67 is the Ministry of Civil Affairs' regulation on volunteer service records and
+certificates. It requires hours to be recorded within ten working days of an activity's end.
+``town`` is the hours service with a county, a town and VOLUNTEER (王秀英). ``due()`` returns the
+deadline list as a county coordinator sees it; an item's ``turn`` is the role that must act.
+``remind`` runs the reminder job and returns all reminders so far.
+"""
 
 from datetime import datetime
 from typing import Any

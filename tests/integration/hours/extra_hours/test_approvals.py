@@ -1,4 +1,14 @@
-"""Hours over the daily limit need approval by one or two higher organisations."""
+"""Hours over the daily limit need approval by one or two higher organisations.
+
+The limit is 480 minutes a day; minutes above it are "held" (not counted) until approved. The
+parent organisation approves up to 720 minutes (stage 1), and the level above it the rest (stage
+2).
+
+``approvals.serve(start, end)`` credits VOLUNTEER, by default in TOWN. ``decide(who, at)`` and
+``waiting(who, at)`` act as a coordinator of organisation ``at``. ``who`` is one character of a
+user id: "a" is the volunteer, and the others are different staff members. Times past 24:00 fall
+on the next day.
+"""
 
 from collections.abc import Callable
 from concurrent.futures import ThreadPoolExecutor
@@ -57,7 +67,7 @@ def approvals(service: HoursService, api: FlaskClient, bearer: Bearer) -> Approv
     return ApprovalClient(service, api, bearer)
 
 
-def test_eight_hours_count_at_once(approvals: ApprovalClient) -> None:
+def test_eight_hours_count_without_approval(approvals: ApprovalClient) -> None:
     approvals.serve("09:00", "17:00")
     assert approvals.minutes() == 480
     assert approvals.waiting("b", COUNTY) == []
@@ -99,7 +109,7 @@ def test_over_twelve_hours_need_the_level_above_too(approvals: ApprovalClient) -
     assert approvals.minutes() == 840
 
 
-def test_two_approvals_by_one_person_under_two_roles_are_refused(approvals: ApprovalClient) -> None:
+def test_one_person_cannot_approve_both_stages(approvals: ApprovalClient) -> None:
     approvals.serve("06:00", "20:00")
     assert approvals.decide("b", CITY).status_code == 200, "a higher level may act for the parent"
     again = approvals.decide("b", CITY)
@@ -184,7 +194,9 @@ def test_concurrent_approvals_apply_once(approvals: ApprovalClient) -> None:
 
 
 @pytest.mark.parametrize("day", ["2026-05-04", "2026-13-01", "yesterday", "2026-05-03T00:00"])
-def test_a_day_that_is_not_long_is_not_found(approvals: ApprovalClient, day: str) -> None:
+def test_invalid_date_or_day_without_extra_hours_returns_404(
+    approvals: ApprovalClient, day: str
+) -> None:
     approvals.serve("08:00", "18:00")
     assert approvals.decide("b", COUNTY, day=day).status_code == 404
 

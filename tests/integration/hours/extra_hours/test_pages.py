@@ -1,4 +1,11 @@
-"""Office pages for approving hours over the daily limit."""
+"""Office pages for approving hours over the daily limit.
+
+Minutes above 480 a day are "held" (not counted) until a higher organisation approves them.
+``office_site.open(who, grants)`` returns a signed-in browser, by default of a county
+coordinator. ``office_site.serve`` credits VOLUNTEER in the town (PATH), and DAY is the approval
+page for that day. FILER is a staff member who records the attendance. SCRIPT is HTML that must
+be escaped.
+"""
 
 from typing import Any
 

@@ -1,4 +1,9 @@
-"""An administrator confirms the server's time through the API or the status page."""
+"""An administrator confirms the server's time through the API or the status page.
+
+After the clock jumps, workers pause their periodic jobs (a "hold") until the time is confirmed.
+``check_clock`` runs a worker's check and returns whether the jobs may run. OTHER is the
+administrator's user id.
+"""
 
 from datetime import timedelta
 from functools import partial
@@ -20,7 +25,7 @@ def check_clock(service):
     ).check()
 
 
-def test_confirmation_is_logged_and_ends_the_hold(service, api, bearer):
+def test_confirmation_is_logged_and_resumes_the_periodic_jobs(service, api, bearer):
     check_clock(service)
     service.clock.advance(days=400)
     assert not check_clock(service)
@@ -42,7 +47,7 @@ def test_confirmation_is_logged_and_ends_the_hold(service, api, bearer):
     assert not api.get("/api/v1/clock", headers=headers).json["held"]
 
 
-def test_form_from_before_another_jump_is_refused(service, api, visitor):
+def test_form_opened_before_a_clock_jump_is_refused(service, api, visitor):
     browser = visitor(api.application, OTHER, ADMINISTRATOR)
     browser.get("/office/health")
     form = browser.get("/hours/parts/clock").forms[0]

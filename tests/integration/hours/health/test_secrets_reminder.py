@@ -1,4 +1,10 @@
-"""The administrator is reminded to store the secrets until confirming, and after a rotation."""
+"""The administrator is reminded to store the secrets until confirming, and after a rotation.
+
+The secrets are the installation's keys, of which the office must keep a separate copy.
+``run_watch`` runs the monitoring step that checks this and returns its result. PART is the page
+fragment with the reminder. ``site.open(grants=...)`` returns a browser signed in as the user
+VOLUNTEER with those roles; "/a/" is the top organisation and "/a/b/" a branch.
+"""
 
 from typing import Any
 

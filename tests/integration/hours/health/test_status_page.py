@@ -1,4 +1,10 @@
-"""The system status page, its banner and its API."""
+"""The system status page, its banner and its API.
+
+"watch" is the monitoring process that runs the health checks; ``record_round`` stores the
+results of one of its rounds, valid for five minutes. ``site.open(who, grants)`` returns a
+signed-in browser, by default of VOLUNTEER without roles. ``None`` is an anonymous visitor.
+``open_status`` returns the status page as a coordinator sees it.
+"""
 
 from datetime import timedelta
 from typing import Any

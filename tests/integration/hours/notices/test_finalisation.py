@@ -1,4 +1,16 @@
-"""Credits earn time credits exactly once when their public notice ends."""
+"""Credits earn time credits exactly once when their public notice ends.
+
+A credit is a ledger entry of hours served. New hours are on public notice for some working days,
+during which members of the organisation may object. It then becomes final and earns time
+credits, which are spendable minutes in a wallet.
+
+``attendance(check_in, check_out, shift)`` builds an attendance event, by default of 148
+creditable minutes on 3 May 2026; ``name`` determines its id. ``jobs.open_notices()`` and
+``jobs.finalise()`` run the two periodic jobs. ``jobs.batches()`` returns the open notices, and
+``jobs.wallet()`` the volunteer's balance. A "minted" wallet is the source of earnings, and the
+pool receives donations. The clock starts on Friday 8 May 2026; Saturday the 9th is a working
+day.
+"""
 
 from datetime import date, datetime
 from typing import Any

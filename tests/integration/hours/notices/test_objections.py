@@ -1,4 +1,12 @@
-"""Public notice over HTTP: members object, and the credit is held until a decision."""
+"""Public notice over HTTP: members object, and the credit is held until a decision.
+
+New hours are on public notice for some working days, during which members of the organisation
+may object. A held credit cannot become final and earn time credits. The hours are VOLUNTEER's;
+MEMBER belongs to the same organisation and STRANGER to another.
+
+``notice(method, path, who, *grants)`` calls the API. ``jobs.finalise()`` ends the notices that
+are due (this one on 13 May 2026), and ``jobs.wallet()`` returns VOLUNTEER's time credits.
+"""
 
 from concurrent.futures import ThreadPoolExecutor
 from typing import Any

@@ -1,4 +1,10 @@
-"""Office pages for deciding objections."""
+"""Office pages for deciding objections.
+
+New hours are on public notice for some working days, during which members of the organisation
+may object. The hours are VOLUNTEER's, FILER recorded them, and CHECKER (赵干事) objects.
+``office_site.open(who, grants)`` returns a signed-in browser, by default of a county
+coordinator. ``#e-<field>`` selects a field's error message.
+"""
 
 import pytest
 

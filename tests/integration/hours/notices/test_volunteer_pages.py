@@ -1,4 +1,11 @@
-"""Pages on which members read the public notice and object."""
+"""Pages on which members read the public notice and object.
+
+New hours are on public notice for some working days, during which members of the organisation
+may object. An objection holds the credit: it cannot become final until staff decide.
+``site.open(who, grants)`` returns a signed-in browser, by default of VOLUNTEER without roles.
+VOLUNTEER is 王秀英, and OTHER a fellow member. ``site.serve()`` credits VOLUNTEER with 148 minutes
+on 3 May 2026 and returns the ledger entry's id.
+"""
 
 from tests.integration.hours.access_matrix.callers import OTHER, TOWN, VOLUNTEER
 from tests.integration.hours.volunteer_site import VolunteerSite

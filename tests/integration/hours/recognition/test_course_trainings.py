@@ -1,4 +1,11 @@
-"""A passed course automatically becomes a training record (order 67, article 8)."""
+"""A passed course automatically becomes a training record (order 67, article 8).
+
+The activities service reports each pass in revisions; ``void`` means that the learner no longer
+has enough lessons. ``report`` delivers a revision and returns the record's status ("stands"
+means valid). ``decide`` revokes or reinstates the record as a coordinator. ``shop`` serves only
+as an API client, signed in as the learner, VOLUNTEER. Order 67 is the Ministry of Civil Affairs'
+regulation on volunteer service records and certificates.
+"""
 
 from itertools import permutations
 from typing import Any
@@ -51,7 +58,7 @@ def decide(shop, step):
     )
 
 
-def test_only_a_person_undoes_a_revocation(shop):
+def test_coordinators_revocation_survives_new_revisions_until_reinstated(shop):
     report(shop)
     decide(shop, "revoke")
     assert [report(shop, revision=2, void=True), report(shop, revision=3)] == ["revoked"] * 2

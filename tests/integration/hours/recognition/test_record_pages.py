@@ -1,4 +1,10 @@
-"""Office pages for recording and revoking honours, trainings and evaluations."""
+"""Office pages for recording and revoking honours, trainings and evaluations.
+
+``office_site.open(who, grants)`` returns a signed-in browser, by default of a county
+coordinator. FILER is an organiser. "Vaaa" (VOLUNTEER) and "V333" are volunteer numbers; "V000"
+and "V999" are unknown. ``honour`` submits the form for a new honour. SCRIPT is HTML that must be
+escaped. ``#e-<field>`` selects a field's error message.
+"""
 
 from typing import Any
 

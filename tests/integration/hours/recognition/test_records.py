@@ -1,4 +1,12 @@
-"""Honours, trainings and evaluations (order 67, articles 8 to 11)."""
+"""Honours, trainings and evaluations (order 67, articles 8 to 11).
+
+Order 67 is the Ministry of Civil Affairs' regulation on volunteer service records and
+certificates. The ``shop`` fixture serves only as an API client here: ``shop.request`` calls the
+hours API as VOLUNTEER, or with the headers in ``by``: ``shop.officer`` is a county
+coordinator's, ``shop.organiser`` a town organiser's. Both belong to the user OFFICER. OTHER and
+THIRD are volunteers. PRAISE is an organiser's evaluation; the kind "served" is a beneficiary's.
+Today is 21 November 2026.
+"""
 
 from datetime import UTC, datetime
 

@@ -1,4 +1,11 @@
-"""The office page for deciding star applications."""
+"""The office page for deciding star applications.
+
+A star is a rating that a volunteer reaches by hours served. The rule here sets the first star at
+60 minutes and requires an application. ``office_site.serve(check_in, check_out)`` credits
+VOLUNTEER with an attendance, by default of 148 minutes on 3 May 2026.
+``office_site.open(who, grants)`` returns a signed-in browser, by default of a county
+coordinator.
+"""
 
 from tests.integration.hours.access_matrix.callers import COUNTY, VOLUNTEER
 from tests.integration.hours.office_site import OfficeSite, find_form, flash_message, submit

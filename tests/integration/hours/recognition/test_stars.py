@@ -1,4 +1,11 @@
-"""Stars follow each organisation's thresholds, automatically or on application."""
+"""Stars follow each organisation's thresholds, automatically or on application.
+
+A star is a rating that a volunteer reaches by hours served. The ``stars`` rule lists the
+thresholds in minutes, and ``attend`` builds an attendance of 148 minutes. ``star`` returns
+VOLUNTEER's (current star, star that can be applied for). The ``shop`` fixture serves only as an
+API client here: ``shop.request`` calls the hours API as VOLUNTEER, or with the headers in
+``by``: ``shop.officer`` is a county coordinator's, ``shop.organiser`` a town organiser's.
+"""
 
 from tests.integration.hours.access_matrix.callers import TOWN, VOLUNTEER
 from tests.integration.hours.rewards.shop import Shop, attend, set_rules

@@ -1,4 +1,8 @@
-"""Replicas of other services' records keep the highest revision, in any event order."""
+"""Replicas of other services' records keep the highest revision, in any event order.
+
+A replica is the hours service's local copy of a record, updated from events. _KINDS maps an
+event type to (handler, collection). ``order`` lists the revisions as they are delivered.
+"""
 
 from typing import Any
 

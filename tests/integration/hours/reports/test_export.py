@@ -1,4 +1,12 @@
-"""The export of records and the annual statistics (order 67, articles 4 and 18)."""
+"""The export of records and the annual statistics (order 67, articles 4 and 18).
+
+Order 67 is the Ministry of Civil Affairs' regulation on volunteer service records and
+certificates. ``town`` is an API client with the sample records; ``town.officer`` and
+``town.organiser`` are a coordinator's and an organiser's headers. VOLUNTEER, OTHER and THIRD are
+volunteers. A back-entry records hours afterwards for a volunteer who did not check in. Its
+minutes are reported as ``back_minutes``. SHEETS are the export's tables: volunteers, services,
+trainings, honours and evaluations.
+"""
 
 import io
 import zipfile

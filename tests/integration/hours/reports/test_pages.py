@@ -1,4 +1,11 @@
-"""Office pages for the annual report and the export."""
+"""Office pages for the annual report and the export.
+
+``office_site.open(who, grants)`` returns a signed-in browser, by default of a county
+coordinator. That coordinator is 陈书记. FILER is an organiser of TOWN (镇), and ELSEWHERE another
+county. ``office_site.serve(check_in, check_out)`` credits VOLUNTEER with an attendance, by
+default of 148 minutes on 3 May 2026. The progress route returns the ``rows`` written so far, and
+``made`` when no export is running.
+"""
 
 from datetime import datetime
 from io import BytesIO

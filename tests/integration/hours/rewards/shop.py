@@ -84,7 +84,7 @@ def open_office(service: HoursService, minutes: int = 300) -> None:
 
 
 class Shop:
-    """Calls the API as the filer, checker, approver or volunteer."""
+    """Calls the API as a volunteer, an organiser or a coordinator (``officer``)."""
 
     def __init__(
         self, service: HoursService, api: FlaskClient, bearer: Callable[..., dict[str, str]]

@@ -1,4 +1,10 @@
-"""Office pages for handing over rewards, managing offers and refunding."""
+"""Office pages for handing over rewards, managing offers and refunding.
+
+Volunteers reserve rewards with time credits and collect them with a code.
+``counter.open(who, grants)`` returns a staff browser, by default of a town organiser.
+``counter.code()`` reserves laundry detergent (洗衣液) for 60 minutes as VOLUNTEER (V000001), and
+``counter.wallet()`` is that volunteer's balance. ``#e-<field>`` selects a field's error message.
+"""
 
 from collections.abc import Callable
 from typing import Any

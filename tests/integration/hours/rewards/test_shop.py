@@ -1,4 +1,12 @@
-"""Rewards are reserved and paid for, then collected by code or refunded."""
+"""Rewards are reserved and paid for, then collected by code or refunded.
+
+The volunteers VOLUNTEER, OTHER and THIRD each start with 300 minutes of time credits in their
+wallets. ``shop.offer()`` creates a reward with a price of 60 minutes and a stock of 3.
+``shop.request`` calls the hours API as VOLUNTEER, or with the headers in ``by``:
+``shop.officer`` is a county coordinator's, ``shop.organiser`` a town organiser's.
+``shop.reserve`` and ``shop.wallet`` also default to VOLUNTEER. The clock starts at 09:00 on 21
+November 2026 in Shanghai.
+"""
 
 from concurrent.futures import ThreadPoolExecutor
 
@@ -81,7 +89,7 @@ def test_uncollected_reservation_expires_and_is_refunded(shop: Shop) -> None:
     assert (own["status"], own["back"]["by"]) == ("given_back", None)
 
 
-def test_the_last_piece_goes_to_one_person(shop: Shop) -> None:
+def test_only_one_concurrent_reservation_gets_the_last_item(shop: Shop) -> None:
     offer = shop.offer(stock=1)
 
     def reserve(who: str) -> bool:

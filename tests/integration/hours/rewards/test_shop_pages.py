@@ -1,4 +1,9 @@
-"""Pages on which a volunteer reserves rewards and cancels reservations."""
+"""Pages on which a volunteer reserves rewards and cancels reservations.
+
+``site.open(who, grants)`` returns a signed-in browser, by default of VOLUNTEER without roles.
+OTHER is another user. ``offer()`` creates a reward with a price of 60 minutes of time credits
+(时间币) and a stock of 1. ``wallets`` returns the balances by wallet name.
+"""
 
 from collections.abc import Callable
 from typing import Any

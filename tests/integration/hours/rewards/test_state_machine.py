@@ -1,4 +1,9 @@
-"""A Hypothesis state machine that compares stock, wallets and reservations with a model."""
+"""A Hypothesis state machine that compares stock, wallets and reservations with a model.
+
+Three volunteers start with BALANCE minutes of time credits and reserve one reward, which costs
+PRICE and has STOCK pieces. Each rule acts on the real service and on the model (``pieces`` and
+``reservations``). WHICH picks one of the reservations so far.
+"""
 
 from collections.abc import Callable
 from typing import Any

@@ -1,4 +1,11 @@
-"""Rule changes start on a future date, are inherited by descendants and have a history."""
+"""Rule changes start on a future date, are inherited by descendants and have a history.
+
+Rules are an organisation's settings for counting hours, such as ``step`` (the rounding unit) and
+``grace_after`` (minutes that count after a shift).
+``client.set(organisation, start date, values)`` proposes a change as coordinator "b" * 24 and
+confirms it as coordinator "a" * 24. ``client.read(organisation, date)`` returns the rules in
+force. TOWN is under COUNTY, and today is 3 May 2026.
+"""
 
 from collections.abc import Callable
 from datetime import UTC, date, datetime

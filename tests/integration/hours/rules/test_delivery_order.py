@@ -1,4 +1,10 @@
-"""Under any rules and approvals, credits do not depend on the order of delivery."""
+"""Under any rules and approvals, credits do not depend on the order of delivery.
+
+Attendances delivered piecemeal must give the same minutes as counting them all at once. A rule
+book holds the organisations' counting rules. ``approved`` maps a day to its approved limit in
+minutes; minutes over the limit are "held" (not counted).
+``attendance(check_in, check_out, shift)`` builds an event; times past 24:00 fall on later days.
+"""
 
 from collections import Counter
 from datetime import date

@@ -1,4 +1,11 @@
-"""Office pages for reading, changing and confirming rules."""
+"""Office pages for reading, changing and confirming rules.
+
+Rules are an organisation's settings for counting hours, and its descendants inherit them.
+``office_site.open(who, grants)`` returns a signed-in browser, by default of a county
+coordinator. SECOND is another coordinator and FILER an organiser. TOWN is under COUNTY (县), and
+today is 3 May 2026. The form takes ``stars`` and ``cap_minutes`` in hours, and stores minutes.
+``#trouble`` is the error summary.
+"""
 
 from typing import Any
 

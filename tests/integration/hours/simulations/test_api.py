@@ -1,4 +1,14 @@
-"""A rule change is simulated on a past period, then applied by a second person."""
+"""A rule change is simulated on a past period, then applied by a second person.
+
+The API calls a simulation a "trial". Coordinator FIRST starts it for TOWN and May 2026, and
+coordinator SECOND applies it. ``client.lines`` returns each volunteer's change in minutes;
+``client.finish`` applies the simulation and runs the worker.
+
+``serve(service, volunteer, check_in, check_out)`` credits an attendance, by default at a 09:00
+to 11:30 shift; volunteers are named for their behaviour. ``grace_before`` (default 15) and
+``grace_after`` (default 0) are the minutes that count around a shift; ``minimum_share`` is the
+percentage of it that must be attended.
+"""
 
 from collections.abc import Callable
 from datetime import UTC, datetime, timedelta
@@ -120,7 +130,7 @@ def test_simulation_reports_gains_and_losses_without_changing_the_ledger(
         "early": -15,
         "late": 20,
         "short": -40,
-        "both": 10,  # twenty minutes more here, ten of which the county has no more
+        "both": 10,  # gains 20 in the town, and loses 10 overlapping ones in the county
         "often": 50,
     }
     assert (trial["people"], trial["gained"], trial["lost"]) == (5, 80, 55)

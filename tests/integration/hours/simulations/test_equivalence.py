@@ -1,4 +1,10 @@
-"""Applying or undoing a simulation equals counting under those rules, despite crashes."""
+"""Applying or undoing a simulation equals counting under those rules, despite crashes.
+
+A simulation ("trial") recounts a past period under other rule values, drawn from TRIED; applying
+the same keys with None undoes it. Coordinator ONE simulates and coordinator OTHER applies.
+``history`` is a list of attendance events, and ``approved`` maps a day to its approved limit in
+minutes. ``stored_counts`` reads the ledger; ``expected_counts`` counts the history from scratch.
+"""
 
 from collections.abc import Callable, Iterator
 from concurrent.futures import ThreadPoolExecutor

@@ -1,4 +1,11 @@
-"""Office pages for simulating rules and applying the result."""
+"""Office pages for simulating rules and applying the result.
+
+A simulation ("trial" in URLs) shows how other rules would change past hours.
+``office_site.open(who, grants)`` returns a signed-in browser, by default of a county
+coordinator. SECOND is another coordinator. ``office_site.serve(check_in, check_out)`` credits
+VOLUNTEER (王秀英) at a 09:00 to 11:30 shift. ``grace_before`` and ``grace_after`` are the minutes
+that count around a shift. ``#e-<field>`` selects a field's error message.
+"""
 
 from typing import Any
 

@@ -1,4 +1,12 @@
-"""Balance, statement and totals over HTTP."""
+"""Balance, statement and totals over HTTP.
+
+``attendance(check_in, check_out, shift)`` builds an attendance event, by default of 148
+creditable minutes on 3 May 2026; ``name`` determines its id. ``service.credit`` delivers
+attendances to the hours service. ``bearer(user, grants)`` returns signed-in headers.
+``back_minutes`` are minutes entered afterwards, without a check-in. A star is a rating that a
+volunteer reaches by hours served. ``_line(id, name, minutes, attendances)`` builds an expected
+row of the totals.
+"""
 
 from collections.abc import Callable
 
@@ -65,7 +73,7 @@ def test_the_balance_shows_minutes_attendances_and_star(
     assert result["next_star"] == {"star": 2, "minutes": 10_800}
 
 
-def test_the_statement_explains_itself_in_the_readers_language(
+def test_statement_explains_each_entry_in_the_readers_language(
     service: HoursService, api: FlaskClient, bearer: Headers
 ) -> None:
     service.credit(attendance())
@@ -90,7 +98,7 @@ def test_the_statement_explains_itself_in_the_readers_language(
     assert "outbox" not in chinese.get_data(as_text=True)
 
 
-def test_the_statement_comes_in_pages_without_gap_or_repeat(
+def test_statement_is_paginated_without_gaps_or_duplicates(
     service: HoursService, api: FlaskClient, bearer: Headers
 ) -> None:
     history = [attendance(name=f"{n}", day=n // 3, shift_id=f"{n // 3}") for n in range(25)]
@@ -120,7 +128,7 @@ def totals(api: FlaskClient, headers: dict[str, str], query: str) -> dict[str, o
 
 
 @pytest.mark.usefixtures("county")
-def test_totals_by_month_take_the_whole_subtree(api: FlaskClient, bearer: Headers) -> None:
+def test_totals_by_month_include_the_whole_subtree(api: FlaskClient, bearer: Headers) -> None:
     coordinator = bearer("b" * 24, [("coordinator", PATHS[COUNTY])])
     assert totals(api, coordinator, f"organisation_id={EAST}") == {
         "items": [

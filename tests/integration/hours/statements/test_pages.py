@@ -1,4 +1,10 @@
-"""Pages that show a volunteer's balance, statement and entries."""
+"""Pages that show a volunteer's balance, statement and entries.
+
+``site.open(who, grants)`` returns a signed-in browser, by default of VOLUNTEER without roles.
+OTHER is another user, and ``None`` an anonymous visitor. ``site.serve()`` credits VOLUNTEER with
+148 minutes on 3 May 2026 and returns the ledger entry's id. The pages show that as 2小时28分. Today
+is 4 May 2026. A back-entry records hours afterwards for a volunteer who did not check in.
+"""
 
 from typing import Any
 

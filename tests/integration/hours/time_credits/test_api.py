@@ -1,4 +1,10 @@
-"""The time-credit API: wallets, statements, donations and transfers."""
+"""The time-credit API: wallets, statements, donations and transfers.
+
+Time credits are spendable minutes, kept in wallets. VOLUNTEER (V000001, wallet LI) starts with
+100 and leads TEAM. THIRD is a member of the team, and OTHER (V000002, wallet WANG) is not. POOL
+is the town's donation pool. ``send(method, path, who, **body)`` calls the API, ``fill`` funds a
+wallet, and ``wallets`` returns the balances by name.
+"""
 
 from collections.abc import Callable
 from typing import Any

@@ -1,4 +1,11 @@
-"""Unused time credits expire, oldest first, if the rules set an expiry."""
+"""Unused time credits expire, oldest first, if the rules set an expiry.
+
+``move(service, id, kind, time, **minutes)`` posts a journal that changes these wallets: ``own``
+(VOLUNTEER's), ``others`` (another volunteer's), ``minted`` (the source of earnings), and the
+town's ``pool`` and ``shop``. OLD is the last minute of October 2025 in Shanghai, and NEW the
+first of November. ``expire`` runs the job and returns the number of wallets in which minutes
+expired.
+"""
 
 from datetime import UTC, date, datetime
 

@@ -1,4 +1,9 @@
-"""A frozen wallet can be unfrozen only by a second person."""
+"""A frozen wallet can be unfrozen only by a second person.
+
+A frozen wallet cannot spend its time credits. The wallet is VOLUNTEER's; FIRST and SECOND are
+staff. ``post_step(step, who, role, scope)`` acts by default as a town coordinator, and returns
+(status, problem type).
+"""
 
 from collections.abc import Callable
 

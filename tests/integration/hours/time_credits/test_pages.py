@@ -1,4 +1,10 @@
-"""Pages for the wallet, donations and transfers."""
+"""Pages for the wallet, donations and transfers.
+
+Time credits are spendable minutes, kept in wallets. ``site.open(who, grants)`` returns a
+signed-in browser, by default of VOLUNTEER without roles. VOLUNTEER leads TEAM (湖滨队), THIRD is a
+member, and OTHER (V000002) is not. ``fill`` funds a wallet, and ``wallets`` returns the balances
+by name. ``submit_gift`` returns the confirmation page, whose form completes the gift.
+"""
 
 from typing import Any
 

@@ -1,4 +1,10 @@
-"""Posting time-credit journals is atomic, idempotent and safe under concurrency."""
+"""Posting time-credit journals is atomic, idempotent and safe under concurrency.
+
+A journal moves minutes between wallets: ``earn(id, minutes)`` from MINTED to a volunteer, and
+``donate(id, minutes)`` from a volunteer to POOL. LI (the default) and WANG are volunteers'
+wallets. ``post`` writes journals in one transaction, with one block of the ledger's hash chain,
+and returns the ids that were new.
+"""
 
 import contextlib
 from concurrent.futures import ThreadPoolExecutor

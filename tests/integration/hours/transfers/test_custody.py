@@ -1,4 +1,12 @@
-"""Transfers and successions change which organisation certifies recorded hours."""
+"""Transfers and successions change which organisation certifies recorded hours.
+
+A transfer moves one volunteer's record to another organisation. A succession names the
+organisation that takes over all records of a merged one, as notice 民发〔2015〕149号 requires.
+
+EAST, WEST and NEW are organisations under ROOT. ``post(path, who, role, **body)`` calls the API;
+OTHER usually acts as staff. ``issuer(service, recorder)`` returns the organisation that
+certifies VOLUNTEER's hours recorded by ``recorder``, by default EAST.
+"""
 
 from typing import Any
 
@@ -106,7 +114,13 @@ def test_invalid_destinations_and_deciding_own_transfer_are_refused(
         ([(WEST, EAST), (EAST, WEST)], (WEST, WEST)),
     ],
 )
-def test_a_transferred_record_returns_or_moves_on(post, service, moves, keepers) -> None:
+def test_transferred_record_can_be_transferred_back_or_onward(
+    post, service, moves, keepers
+) -> None:
+    """``moves`` are the (from, to) transfers after a first one from EAST to WEST.
+
+    ``keepers`` are the final issuers for the hours recorded by (EAST, WEST).
+    """
     for start, end in [(EAST, WEST), *moves]:
         service.clock.advance(days=1)
         key = post("/transfers", VOLUNTEER, **between(start, end)).json["transfer_id"]
@@ -122,7 +136,7 @@ def test_a_wrong_successor_is_revoked_and_replaced(post: Any, service: HoursServ
     assert issuer(service) == NEW
 
 
-def test_only_mergers_that_ask_to_hand_over_are_published_in_order(post, service):
+def test_only_successions_with_a_handover_publish_numbered_events(post, service):
     def merge(old, new, **extra):
         body = {**between(old, new), "reason": "合并", **extra}
         return post("/successions", OTHER, "administrator", **body).json

@@ -1,4 +1,11 @@
-"""Pages for record transfers and successions."""
+"""Pages for record transfers and successions.
+
+A transfer changes which organisation certifies one volunteer's hours. A succession ("merger" on
+the page) does so for all records of an organisation. ``office_site.open(who, grants)`` returns a
+signed-in browser, by default of a county coordinator. SECOND is another staff member. TOWN (镇)
+is under COUNTY, and ELSEWHERE (外县) is another county. ``#e-<field>`` selects a field's error
+message.
+"""
 
 from services.hours.transfers.cases import TRANSFERS
 from shared.cases import file

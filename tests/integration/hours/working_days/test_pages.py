@@ -1,4 +1,9 @@
-"""The office page of the working-day calendar."""
+"""The office page of the working-day calendar.
+
+An override makes one date a working day or a day off, against the official schedule.
+``office_site.open(who, grants)`` returns a signed-in browser, by default of a county
+coordinator. FILER is an organiser, and SECOND the administrator of all organisations.
+"""
 
 from tests.integration.hours.office_api import FILER
 from tests.integration.hours.office_site import (
@@ -12,7 +17,9 @@ from tests.integration.hours.office_site import (
 )
 
 
-def test_only_the_top_administrator_adds_and_removes_an_exception(office_site: OfficeSite) -> None:
+def test_only_the_top_administrator_adds_and_removes_a_calendar_override(
+    office_site: OfficeSite,
+) -> None:
     path = "/office/hours/calendar"
     assert "Thu 1 Oct" in office_site.open(FILER, ORGANISERS).get(path).text
     assert not office_site.open().get(path).html.select("main input[name=working]")

@@ -1,4 +1,11 @@
-"""The detectors find each kind of fraud in an otherwise honest month, and nothing else."""
+"""The detectors find each kind of fraud in an otherwise honest month, and nothing else.
+
+``honest_month(seed)`` generates a month of ordinary credits.
+``credit_row(name, check_in, check_out)`` builds one credit, and ``at(time, day)`` a local time.
+FRAUDS maps each kind of anomaly to a function that builds the credits to trigger it. A
+back-entry records hours afterwards for a volunteer who did not check in. BY holds the fields
+that mark a credit as one.
+"""
 
 from collections.abc import Callable
 from datetime import timedelta
@@ -79,7 +86,7 @@ def by_night() -> list[CreditRow]:
 
 
 def favoured_friends() -> list[CreditRow]:
-    """Three friends have 27 hours each of one organiser, by roll call; seven others have two."""
+    """One organiser's roll calls give three friends 27 hours each, and seven others two."""
     called = {
         "checked_in_by": "roll_call",
         "checked_out_by": "roll_call",
@@ -108,7 +115,7 @@ FRAUDS: dict[str, Callable[[], list[CreditRow]]] = {
 
 
 @pytest.mark.parametrize("seed", range(20))
-def test_an_honest_month_raises_nothing(seed: int) -> None:
+def test_honest_month_has_no_anomalies(seed: int) -> None:
     assert detect_in(honest_month(seed)) == []
 
 
@@ -169,7 +176,7 @@ def test_early_morning_minutes_count_as_night() -> None:
     assert (anomaly.kind, anomaly.facts["minutes"]) == ("at_night", 90)
 
 
-def test_a_finding_belongs_to_the_smallest_organisation_that_has_all_of_it() -> None:
+def test_common_path_is_the_lowest_organisation_that_contains_all_credits() -> None:
     paths = ("/a/b/c/", "/a/b/d/")
     rows = [
         credit_row(f"{n}", at("9:00"), at("11:00"), organisation_path=path)

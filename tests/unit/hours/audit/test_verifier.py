@@ -1,4 +1,11 @@
-"""The ledger verifier detects and names each kind of tampering."""
+"""The ledger verifier detects and names each kind of tampering.
+
+Journals (ledger entries) are grouped in hash-chained blocks. A block stores its journals' ids
+(``names``), fingerprints (``marks``) and the previous block's digest. ``three_blocks()`` is the
+list a, b, block 1, c, block 2, d, e, f, block 3; BLOCK[n] is block n's id. A seal is a
+checkpoint: (label, chain, block number, block digest). ``faults`` returns the verifier's
+messages.
+"""
 
 from collections.abc import Callable, Iterable
 from datetime import UTC, datetime, timedelta

@@ -1,4 +1,9 @@
-"""Which journals a certificate lists, and how."""
+"""Which journals a certificate lists, and how.
+
+A journal is a ledger entry: a credit of minutes, or its reversal. ``credit(name, minutes)``
+builds one with the id "<name>-000", and ``lines`` turns credits into the rows of a certificate.
+A back-entry records hours afterwards for a volunteer who did not check in.
+"""
 
 from datetime import UTC, date, datetime, timedelta
 from typing import Any

@@ -28,7 +28,7 @@ def test_signed_text_is_human_readable() -> None:
 
 
 def test_signed_text_fits_in_a_qr_code() -> None:
-    """Version 20 holds 858 bytes at the lowest correction."""
+    """A version 20 QR code holds 858 bytes at the lowest level of error correction."""
     longest = signed(KEY, person={"name": "王" * 50, "number": "V000123"})
     assert len(longest.encode()) < 858
 

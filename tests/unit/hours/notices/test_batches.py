@@ -1,4 +1,9 @@
-"""Grouping a block's credits into public notices."""
+"""Grouping a block's credits into public notices.
+
+A block is a group of ledger entries (journals) written together. A batch is the stored notice
+that lists one organisation's new credits, so that members can object. Batches with the same id
+would overwrite each other.
+"""
 
 from datetime import UTC, datetime
 

@@ -1,4 +1,10 @@
-"""Resolving the rules that apply to an organisation on a date."""
+"""Resolving the rules that apply to an organisation on a date.
+
+A row is one rule change: ``row(organisation, start date, **values)``, where ``at`` orders the
+rows by when they were written and ``last`` is an end date. ``book`` combines rows with defaults
+in which ``step`` (the rounding unit) is 5. PATH is the town's path: province, county, town.
+``origin`` returns (value, the row that set it).
+"""
 
 from datetime import UTC, date, datetime, timedelta
 from typing import Any
@@ -76,7 +82,8 @@ def test_row_for_a_past_period_overrides_open_ended_rows() -> None:
     assert [undone.value("step", PATH, day) for day in days] == [5, 5, 10, 10]
 
 
-def test_may_pass_uses_the_strictest_limit_of_any_organisation() -> None:
+def test_daily_limit_precheck_uses_the_strictest_rules_of_any_organisation() -> None:
+    """``may_pass(minutes, attendances)`` is true if the day could exceed a daily limit."""
     assert [book().may_pass(minutes, 1) for minutes in (475, 476)] == [False, True]
     rules = book(row(TOWN, day_limit=300), row(COUNTY, day_limit=None, travel_minutes=20))
     assert [rules.may_pass(minutes, 2) for minutes in (250, 251)] == [False, True]

@@ -1,4 +1,7 @@
-"""Stars at 100, 300, 600, 1,000 and 1,500 hours (practice of 2012)."""
+"""By default, volunteers earn one to five stars at 100, 300, 600, 1,000 and 1,500 hours.
+
+``new_stars(minutes, highest star so far, thresholds)`` returns the stars that are newly reached.
+"""
 
 from services.hours.rules.domain.stars import new_stars, star_for_minutes
 from services.hours.settings import HoursSettings
@@ -6,7 +9,7 @@ from services.hours.settings import HoursSettings
 STARS = HoursSettings().stars
 
 
-def test_a_star_is_reached_to_the_minute() -> None:
+def test_star_is_reached_exactly_at_its_threshold() -> None:
     assert [star_for_minutes(minutes, STARS) for minutes in (0, 5_999, 6_000, 18_000)] == [
         0,
         0,

@@ -1,4 +1,10 @@
-"""Time-credit journals and their effect on wallets, without a database."""
+"""Time-credit journals and their effect on wallets, without a database.
+
+A journal moves minutes between wallets. "li" and "wang" are volunteers; "minted" is the source
+of earnings, "pool" receives donations and "shop" payments.
+``validated_deltas(journals, wallets)`` returns each wallet's change or raises a refusal. A
+WalletDelta starts with (minutes, number of journals).
+"""
 
 from collections import defaultdict
 from collections.abc import Iterable
@@ -59,7 +65,7 @@ def journal(kind: str, **lines: int) -> dict[str, Any]:
         {"a": True, "b": -1},
     ],
 )
-def test_a_journal_moves_whole_minutes_and_sums_to_zero(lines: dict[str, Any]) -> None:
+def test_empty_unbalanced_or_non_integer_journal_is_refused(lines: dict[str, Any]) -> None:
     with pytest.raises(Unbalanced):
         build_time_credit_journal("donate:1", "donate", lines, at=AT)
 
@@ -115,7 +121,7 @@ def test_frozen_wallet_cannot_spend_but_can_receive_and_expire(kind: str) -> Non
 @pytest.mark.parametrize(
     ("kind", "allowed"), [("donate", True), ("transfer", False), ("redeem", False)]
 )
-def test_a_team_only_donates(kind: str, allowed: bool) -> None:
+def test_team_wallet_can_donate_but_not_transfer_or_redeem(kind: str, allowed: bool) -> None:
     drawn = [journal(kind, team__a=-5, pool__a=5)]
     if allowed:
         validated_deltas(drawn, {"team:a": {"minutes": 5}})
