@@ -1,4 +1,11 @@
-"""The benchmark's workload: its events, its verifier, the peers' writes and round trips."""
+"""The benchmark's workload: its events, its verifier, the peers' writes and round trips.
+
+The workload credits attendance events to a ledger of journals (entries) and accounts (balances).
+``Bank`` does it with Kindhours' own handler. The peers, consumers built on other libraries for
+comparison, use ``credit_one`` or ``credit_many``, with ``books`` to build documents of the same
+shape. ``faults_in(database, count)`` lists what is wrong with a ledger that should hold ``count``
+credits. ``BREAK`` has ways to corrupt one.
+"""
 
 from collections.abc import Callable
 from typing import Any
@@ -100,12 +107,12 @@ def _keys(database: Db, name: str) -> list[Any]:
 
 
 def test_round_trips_per_credit_stay_within_the_goal(mongo_uri: str) -> None:
-    """Goal P8, counted and not timed."""
+    """Crediting 1,000 events takes at most 30 database commands, and credits them all."""
     trips, exact = round_trips(mongo_uri, 1_000)
     assert exact
     assert trips <= 0.03
 
 
-def test_percentiles() -> None:
+def test_percentile_returns_the_nearest_rank() -> None:
     values: list[Any] = list(range(1, 101))
     assert (percentile(values, 0.5), percentile(values, 0.99), percentile([7], 0.99)) == (50, 99, 7)

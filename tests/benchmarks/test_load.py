@@ -1,4 +1,9 @@
-"""The load generator reads every kind of response, and counts refusals and retries."""
+"""The load generator reads every kind of response, and counts refusals and retries.
+
+``open_loop`` sends at a fixed rate without retries; ``closed_loop`` waits for each response. In the
+outcome, ``statuses`` counts responses by status (``BROKEN`` for a dropped connection), ``answered``
+is keyed by the positions of the requests that got 2xx, and ``good`` is their number.
+"""
 
 import threading
 from collections.abc import Iterator

@@ -1,4 +1,14 @@
-"""Small real benchmark laps: correct ones count, wrong ones fail, missing peers are reported."""
+"""The throughput benchmark counts correct runs, fails on wrong ones and reports missing peers.
+
+The race compares message consumers that credit the same attendance events to a ledger: "ours" is
+Kindhours, and the peers use other libraries. A lap is one timed run of one consumer with one
+``choice`` of settings. It is exact if the verifier finds no ``faults``. A ``Field`` holds all
+consumers' laps, ``parts`` the servers, and ``plan`` asks for one round of 500 events.
+
+Three peers are broken on purpose: ``absent`` cannot be imported, ``fainting`` exits at once, and
+``forgetful`` credits duplicates twice. ``rivals`` maps a result's name to (goal for our rate
+divided by the best peer's, peers).
+"""
 
 from pathlib import Path
 
@@ -27,7 +37,7 @@ def plan(parts: Parts) -> Plan:
     return Plan(parts, 500, 1, Screen(), frozenset())
 
 
-def test_a_lap_is_timed_weighed_and_verified(parts: Parts) -> None:
+def test_a_lap_measures_time_cpu_and_memory_and_verifies_the_ledger(parts: Parts) -> None:
     lap = run_lap(parts, "kombu_batches", {"batch": 100, "prefetch": 300}, 500)
     assert lap.faults == []
     assert lap.credits == 500
@@ -54,6 +64,7 @@ def test_a_missing_peer_is_reported_and_skipped(
 def test_the_ledger_row_reports_missing_npm(
     plan: Plan, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
+    """The ledger benchmark's peer is medici, an npm package."""
     monkeypatch.setattr(ledger, "MODULES", tmp_path / "nothing was installed")
     (result,) = ledger.measure(plan)
     assert result.value is None
@@ -77,6 +88,7 @@ def test_a_wrong_ledger_fails_loudly(plan: Plan) -> None:
 def test_a_full_lap_decides_between_close_settings(
     parts: Parts, monkeypatch: pytest.MonkeyPatch
 ) -> None:
+    """Both settings get a short lap of 500 events and, counting as close, a full one of 900."""
     settings = [{"messages": 2, "packed": True}, {"messages": 4, "packed": True}]
     monkeypatch.setattr(bare_limit, "CHOICES", settings)
     monkeypatch.setattr(race, "_CLOSE", 0)

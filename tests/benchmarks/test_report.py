@@ -1,4 +1,11 @@
-"""The benchmark page publishes slow results with their causes, and two runs can be compared."""
+"""The benchmark page publishes slow results with their causes, and two runs can be compared.
+
+Results are saved under ids. P3 compares Kindhours' crediting rate with the fastest batching
+consumer, P4 with a minimal consumer, and P6 compares check-ins with a bare WSGI app; other ids here
+are arbitrary. ``Result`` takes (id, goal, unit, value), and ``exact`` says that the ledger was
+verified. A result that misses its goal is listed under "Limits", with its cause from
+obstacles.toml. The goal itself is never printed.
+"""
 
 import json
 from pathlib import Path
@@ -17,11 +24,13 @@ MACHINE |= {"MongoDB": "8", "RabbitMQ": "4", "nginx": "1"}
 
 
 def row(value: float, *, events: int = 50_000, run: str = "now", **more: Any) -> dict[str, Any]:
+    """Return a saved result: ``value`` times the peer's rate, where the goal is 10 times."""
     result = Result("P1", "≥ 10 ×", "times", value, ours=value, other=1.0, exact=True, **more)
     return {**result.row(), "asked": {"events": events, "rounds": 3}, "run": run}
 
 
 def page(**results: Any) -> str:
+    """Render the benchmark page from these results, given by id."""
     return report.text({"machine": MACHINE, **results})
 
 
@@ -77,6 +86,7 @@ def test_lower_is_better_for_goals_with_an_upper_limit() -> None:
 
 
 def test_two_runs_are_compared_side_by_side(tmp_path: Path) -> None:
+    """P3 differs in its number of events and P4 is from the same run, so both are left out."""
     rounds = [{"ours": 8.0, "other": 1.0}, {"ours": {"rate": 26.0}, "other": {"rate": 2.0}}]
     rows = compare(
         {

@@ -1,4 +1,13 @@
-"""A benchmark run saves its results, resumes after interruption and cleans up."""
+"""A benchmark run saves its results, resumes after interruption and cleans up.
+
+A measure is one benchmark, given here as (names of its results, function). Names such as P1 and P10
+are the ids under which results are saved and selected with ``--only``. ``Result`` takes (id, goal,
+unit, value); ``exact`` says that the ledger was verified. The ``Notebook`` is bench.json and
+``kept`` its content. ``run.trouble`` lists the run's errors.
+
+``good``, ``other``, ``broken`` and ``stopped`` are fake measures. Passing ``broken`` for a measure
+that has already finished shows whether it is run again.
+"""
 
 import json
 import signal
@@ -58,6 +67,7 @@ GOOD, OTHER = (("P1",), good), (("P10", "P10-x"), other)
 
 
 def make(path: Path, measures: dict[str, tuple], *, code: str = "a", again: bool = False) -> Run:
+    """Run these measures. ``code`` stands for the source's hash; ``again`` forces a fresh start."""
     notes = Notebook(path / "bench.json")
     notes.begin(ASKED, code, again=again)
     notes.keep("machine", {})
@@ -90,7 +100,7 @@ def test_an_interrupted_run_resumes_where_it_stopped(tmp_path: Path) -> None:
 
 
 @pytest.mark.parametrize("change", [{"code": "b"}, {"again": True}])
-def test_changed_code_or_a_request_restarts_the_run(
+def test_changed_code_or_the_again_option_restarts_the_run(
     tmp_path: Path, change: dict[str, str | bool]
 ) -> None:
     with pytest.raises(KeyboardInterrupt):
@@ -138,6 +148,7 @@ def test_released_names_still_select_a_measure(name: str) -> None:
 
 
 def test_the_default_run_measures_everything_on_the_page() -> None:
+    """``TITLES`` has the results that the manual's benchmark page shows."""
     selected = [wanted(DEFAULT, name, measure.results) for name, measure in MEASURES.items()]
     assert set(TITLES) <= set().union(*selected)
 
@@ -152,7 +163,7 @@ def test_a_wrong_ledger_is_an_error_and_is_measured_again(tmp_path: Path) -> Non
     assert not run.notes.done("P1")
 
 
-def test_the_only_option_selects_measures() -> None:
+def test_only_selects_results_by_measure_name_result_id_or_id_prefix() -> None:
     goals = ("P1", "P10", "P10-roster")
     assert wanted("", "web", goals) == list(goals)
     assert wanted("web", "web", goals) == list(goals)

@@ -1,4 +1,13 @@
-"""A woman asks for help online, and a village director reports an incident."""
+"""A woman asks for help online, and a village director reports an incident.
+
+She needs no account: a receipt number lets her read the reply. The quick-exit button leaves for a
+harmless site, faked here as a weather page. The organiser account plays the director, and the
+coordinator staffs the rights desk, which receives both kinds of report.
+
+``office`` is the running sample installation, reached through its API. ``browsers.by(profile,
+user)`` opens a page signed in as that user, with the profile's screen width, language and
+JavaScript setting. ``profile.say(zh, en)`` picks the text in that language.
+"""
 
 from playwright.sync_api import expect
 
@@ -90,6 +99,7 @@ def test_resending_does_not_show_the_receipt_again_without_javascript(browsers, 
 
 
 def test_director_reports_in_four_taps_and_sees_the_acknowledgement(browsers, profile):
+    """``effort.sum`` is (clicks, fields filled in); each counts as one tap."""
     with browsers.by(profile, "organiser") as page, browsers.by(profile, "coordinator") as desk:
         page.goto("/")
         effort = Effort(page)

@@ -1,4 +1,14 @@
-"""An award round in the browser, from its rules to the winner's certificate."""
+"""An award round in the browser, from its rules to the winner's certificate.
+
+The coordinator (``office_page``) opens the round, a volunteer (``own``) nominates herself, and a
+visitor (``public``) objects during the public notice. The award is refused until the objection is
+dismissed.
+
+``office`` is the running sample installation, reached through its API; ``office.newcomer()``
+registers a volunteer. ``browsers.by(profile, user)`` opens a page signed in as that user (a visitor
+if none is given), with the profile's screen width, language and JavaScript setting.
+``profile.say(zh, en)`` picks the text in that language.
+"""
 
 from playwright.sync_api import expect
 
@@ -9,10 +19,12 @@ from tests.browser.sample_awards import end_notice
 
 
 def follow(page, ending):
+    """Click the first link whose URL ends with ``ending``."""
     page.locator(f"main a[href$='{ending}']").first.click()
 
 
 def submit(page, **values):
+    """Fill in and submit the form: True ticks a box, a list selects, and a string is typed."""
     for name, value in values.items():
         control = page.locator(f"#f-{name}")
         if value is True:
@@ -25,6 +37,7 @@ def submit(page, **values):
 
 
 def take(page, step, **values):
+    """Open the form of a workflow step and submit it with these values."""
     follow(page, f"/{step}")
     submit(page, **values)
 

@@ -1,4 +1,14 @@
-"""QR codes read by a camera: the organiser's screen, and a volunteer's own code offline."""
+"""QR codes read by a camera: the organiser's screen, and a volunteer's own code offline.
+
+``photograph_element`` simulates a photo of part of a page, and ``read`` decodes it with the
+product's QR reader. ``/kept`` is the offline roll call page. ``here`` is an explicit browser
+profile.
+
+``office`` is the running sample installation, reached through its API; ``office.newcomer()``
+registers a volunteer. ``browsers.by(profile, user)`` opens a page signed in as that user, with the
+profile's screen width, language and JavaScript setting. ``profile.say(zh, en)`` picks the text in
+that language.
+"""
 
 from collections.abc import Iterator
 from datetime import timedelta

@@ -1,4 +1,14 @@
-"""A marker typed into every confidential field is found nowhere in the running system."""
+"""A marker typed into every confidential field is found nowhere in the running system.
+
+A case is a confidential record, such as a help request or a family's file. ``REGISTERED`` lists
+every case type with its API path and page URL. The coordinator (``Typist``) fills one case of each
+type with ``MARKERS``. The test then searches the databases, files, logs, events, dead letters and
+response headers for them in readable form. Its last two assertions show that the search does find
+text that is not secret.
+
+``office`` is the running sample installation, reached through its API; ``office.newcomer()``
+registers a volunteer. ``office.known`` has the ids of its sample records.
+"""
 
 import base64
 import json
@@ -76,6 +86,7 @@ class Typist:
 
 
 def create_case(typist, entry):
+    """Create a case of this type by the API, submit its page form too, and return the input."""
     case_type, known = entry.case_type, typist.office.known
     values = {
         "help_request": {"category": "divorce", "dangers": ["violence"], "petition": True},
@@ -137,6 +148,7 @@ def work_case(typist, entry, body):
 
 
 def open_desk_cases(typist):
+    """Return the API paths of the help requests and incidents on the desk's to-do lists."""
     return {
         f"{REGISTERED[name].api}/{case[f'{name}_id']}"
         for name in ("help_request", "incident")

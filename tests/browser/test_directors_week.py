@@ -1,4 +1,12 @@
-"""A director's week: import families, visit, pass on a concern, give a gift, print the sheet."""
+"""A director's week: import families, visit, pass on a concern, give a gift, print the sheet.
+
+The director heads a village's women's federation; the coordinator account plays her. ``first`` and
+``second`` are two families in need, both overdue for a visit. A concern noted on a visit becomes a
+help request. The gift distribution sheet shows names only once a reason is given.
+
+``browsers.by(profile, user)`` opens a page signed in as that user, with the profile's screen width,
+language and JavaScript setting. ``profile.say(zh, en)`` picks the text in that language.
+"""
 
 import re
 

@@ -1,4 +1,11 @@
-"""From a directory search to an invitation accepted in one tap, across three services."""
+"""From a directory search to an invitation accepted in one tap, across three services.
+
+On the Chinese pages, a coordinator finds a volunteer, sends her a message and invites her to an
+activity. She accepts from her inbox and has a place.
+
+``office`` is the running sample installation, reached through its API; ``office.newcomer()``
+registers a volunteer. ``browsers.opened(user)`` opens a page signed in as that user.
+"""
 
 from datetime import timedelta
 

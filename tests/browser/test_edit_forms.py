@@ -1,4 +1,12 @@
-"""Find every edit form and API edit of the running system, and check that it detects conflicts."""
+"""Find every edit form and API edit of the running system, and check that it detects conflicts.
+
+An edit form carries a hidden ``revision`` that covers the values it showed; the API uses ETag and
+If-Match. Saving with a stale one must give 412. ``pages_of`` lists a service's pages, each with its
+route (``rule``), a real ``path`` and the user who may open it (``who``).
+
+``office`` is the running sample installation, reached through its API. ``office.known`` has the ids
+of its sample records.
+"""
 
 import re
 from urllib.parse import unquote, urlencode
@@ -23,6 +31,7 @@ UNCONDITIONAL = re.compile(r"password$|/second-factor$|/members/|/calendar/days$
 
 
 def prefilled(form):
+    """Return the names of the controls that show a value, with list indexes replaced by *."""
     controls = form.select(
         "input[value]:not([value=''], [type=hidden], [type=checkbox], [type=radio]),"
         "input[checked], select:has(option[selected]), textarea:not(:empty)"
@@ -31,6 +40,7 @@ def prefilled(form):
 
 
 def problems_of(form, address, client):
+    """Yield what is wrong with a form's conflict detection, submitting it with a stale revision."""
     revision = form.select_one("[name=revision]")
     if revision is None:
         if prefilled(form) and not CREATING.search(address.rule):

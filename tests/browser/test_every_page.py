@@ -1,4 +1,14 @@
-"""Check every page of every service on phone and desktop, in both languages and text sizes."""
+"""Check every page of every service on phone and desktop, in both languages and text sizes.
+
+``pages_of`` lists a service's pages, each with its route (``rule``), a real ``path`` and the user
+who may open it (``who``). Each of ``page_checks`` returns a list of problems: ``layout`` for
+overflow and small touch targets, ``frame`` for the language, title and main heading, ``headers``
+for security headers, ``chinese`` for untranslated text, and ``axe`` for accessibility. In messages,
+"desk" means the desktop width.
+
+``office`` is the running sample installation, reached through its API. ``browsers.opened(user)``
+opens a page signed in as that user.
+"""
 
 from collections.abc import Iterable
 from typing import Any

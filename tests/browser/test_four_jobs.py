@@ -1,6 +1,13 @@
-"""Four users' tasks from start to finish, with a limit on the clicks and typed fields of each.
+"""Common tasks of four roles, each with its exact number of clicks and filled-in fields.
 
 A change that makes a task longer fails here.
+
+``user`` is an ``Effort``, which acts on the page and counts. ``user.sum`` is (clicks, fields filled
+in), so (13, 9) means 13 clicks and 9 fields. The pages are in Chinese.
+
+``office`` is the running sample installation, reached through its API; ``office.newcomer()``
+registers a volunteer. ``office.call`` checks sign-ups in or out by the organiser's roll call.
+``browsers.opened(user)`` opens a page signed in as that user.
 """
 
 import os
@@ -70,6 +77,7 @@ def _register(user: Effort, office: SampleOffice) -> None:
 
 
 def test_an_organiser_plans_eight_weeks_with_two_roles(browsers: Browsers) -> None:
+    """Publishing creates the first week, and one confirmation adds the other seven."""
     with browsers.opened("organiser") as page:
         user = Effort(page)
         page.goto("/office")
@@ -162,6 +170,7 @@ def setup_link(tmp_path: Path) -> Iterator[str]:
 
 
 def _set_up(page: Page, link: str) -> None:
+    """Create the federation and its first administrator on the set-up page."""
     page.goto(link)
     values = {"federation": "海宁市妇联", "code": "330481", "name": "王丽", "phone": "13857300001"}
     values |= {"birth_date": "1979-03-08", "password": PASSWORD, "password_again": PASSWORD}
@@ -178,7 +187,11 @@ def _set_up(page: Page, link: str) -> None:
 def test_an_administrator_sets_up_a_new_installation(
     setup_link: str, chromium: Browser, tmp_path: Path
 ) -> None:
-    """From an empty installation to the first activity, then an import and an export."""
+    """From an empty installation to the first activity, by the set-up checklist.
+
+    Then ``move_in`` imports an office's existing workbooks and ``move_out`` exports the data again.
+    Neither they nor the first set-up form count towards ``user.sum``.
+    """
     url = setup_link.partition("/setup")[0]
     context = chromium.new_context(base_url=url, viewport={"width": DESKTOP, "height": 900})
     context.add_cookies([{"name": "language", "value": "zh", "url": url}])

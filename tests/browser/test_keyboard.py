@@ -1,4 +1,14 @@
-"""The main scenarios with Tab, Enter, Space and Escape only, and the focus always visible."""
+"""The main scenarios work with the keyboard only, and the focus is always visible.
+
+``tab_to`` presses Tab until an element has the focus; ``enter`` then presses Enter, and ``write``
+types. ``skip_navigation`` uses the skip link.
+
+``office`` is the running sample installation, reached through its API; ``office.newcomer()``
+registers a volunteer. ``office.call`` checks sign-ups in or out by the organiser's roll call.
+``browsers.by(profile, user)`` opens a page signed in as that user (a visitor if none is given),
+with the profile's screen width, language and JavaScript setting. ``profile.say(zh, en)`` picks the
+text in that language.
+"""
 
 from datetime import date, timedelta
 from random import Random
@@ -17,7 +27,7 @@ from tests.browser.sample_office import PASSWORD, Plain, SampleOffice
 def publish_starting_soon(
     office: SampleOffice, title: str, people: int = 1
 ) -> tuple[Plain, list[Any], list[Plain]]:
-    """Publish an activity that starts in ten minutes, and sign up new volunteers."""
+    """Publish an activity that starts in ten minutes. Return (it, new volunteers, sign-ups)."""
     activity = office.publish(title, begins=timedelta(minutes=10), lasts=timedelta(hours=2))
     volunteers = [office.newcomer() for _ in range(people)]
     return activity, volunteers, office.sign_up(activity, *volunteers)
@@ -109,7 +119,7 @@ def _without_network(page: Page, shift_id: str, sign_up_id: str) -> None:
         if waiting:
             page.keyboard.press("Shift+Tab")  # to the undo button
     tab_to(page, "[data-do=send]", back=True)
-    page.context.set_offline(False)  # is sent at once: the button has gone, its neighbour is near
+    page.context.set_offline(False)  # the tap syncs, and the focus moves to the next button
     expect(page.locator("[data-do=send]")).to_be_hidden()
     expect(page.locator("[data-do=prepare]")).to_be_focused()
     tab_to(page, ".ask-once > summary")
@@ -123,6 +133,7 @@ def _without_network(page: Page, shift_id: str, sign_up_id: str) -> None:
 
 
 def _screen(page: Page, shift_id: str) -> None:
+    """Enter and leave full screen on the check-in screen, then go back."""
     page.goto(f"/onsite/{shift_id}/screen")
     tab_to(page, "[data-full]")
     for full in (1, 0):
@@ -157,6 +168,7 @@ def test_the_visitor_registers(
 
 
 def _pictures() -> list[Any]:
+    """Return two files that claim to be PNG images but are not."""
     names = ("a.png", "b.png")
     return [{"name": name, "mimeType": "image/png", "buffer": b"%PDF"} for name in names]
 
@@ -170,12 +182,12 @@ def test_an_organiser_closes_a_shift_and_sees_refused_photos(
     office.advance_clock(hours=2, minutes=20)
     dialogs: list[FileChooser] = []
     with browsers.opened("organiser", width=DESKTOP) as page:
-        page.on("filechooser", lambda one: dialogs.append(one))  # in time: chromium drops others
+        page.on("filechooser", lambda one: dialogs.append(one))  # must listen before it opens
         page.goto(f"/organise/{activity['activity_id']}/close")
         skip_navigation(page)
         tab_to(page, "#still-in [name=people]")
         page.keyboard.press("Space")
-        page.keyboard.press("Space")  # ticked before: the shift is over
+        page.keyboard.press("Space")  # it starts ticked, so this ticks it again
         expect(page.locator("#still-in [name=people]")).to_be_checked()
         enter_and_navigate(page, "#still-in button")
         expect(page.locator("#still-in [name=people]")).to_have_count(0)

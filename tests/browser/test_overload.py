@@ -1,4 +1,8 @@
-"""Forms that a saturated service refuses are sent again, unchanged."""
+"""Forms that a saturated service refuses are sent again, unchanged.
+
+``office`` is the running sample installation, reached through its API; ``office.newcomer()``
+registers a volunteer. ``browsers.opened(user)`` opens a page signed in as that user.
+"""
 
 import os
 import signal
@@ -15,7 +19,7 @@ from tests.browser.organiser_steps import assert_layout, publish_starting_soon
 
 @contextmanager
 def overloaded(office):
-    """Pause the activities service and fill its allowance at nginx."""
+    """Pause the activities service and exceed the 400 requests that nginx lets wait for it."""
     stack = office.live_system.stack
     group = stack.process("activities.web").pid
     os.killpg(group, signal.SIGSTOP)
@@ -30,6 +34,7 @@ def overloaded(office):
 
 
 def submit_during_overload(page, office, message):
+    """Submit the form; expect a 503 with Retry-After of 2 seconds, and ``message`` on the page."""
     with overloaded(office):
         with page.expect_response(lambda response: response.request.method == "POST") as refused:
             page.locator("main form button").first.click()

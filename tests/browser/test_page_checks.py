@@ -1,4 +1,9 @@
-"""The generic page checks detect the faults of a deliberately broken page."""
+"""The generic page checks detect the faults of a deliberately broken page.
+
+Each check returns a list of problem descriptions. ``page_checks.chinese`` reports untranslated
+text, except the user content passed to it. ``_FAULTS`` maps the start of an expected keyboard
+problem to HTML that causes it, and ``_GOOD`` is a page without any.
+"""
 
 from collections.abc import Iterator
 

@@ -1,4 +1,9 @@
-"""The product's QR reader decodes codes from an independent library, flat and photographed."""
+"""The product's QR reader decodes codes from an independent library, flat and photographed.
+
+``_PERSONAL`` is the text of a volunteer's own code and ``_SCREEN`` that of the organiser's check-in
+screen. A ``View`` describes a simulated photograph. ``read`` runs the JavaScript reader on it and
+returns the text, or None.
+"""
 
 import io
 from collections.abc import Iterator
@@ -46,7 +51,7 @@ def test_a_photographed_code_is_decoded(page: Page, text: str, view: View) -> No
 
 
 def test_every_version_level_and_text_mode_is_decoded(page: Page) -> None:
-    """Versions 1 to 10, with up to four wrong modules."""
+    """QR versions 1 to 10 at each error correction level, with up to four squares flipped."""
     grids = []
     for version in range(1, 11):
         for level in "LMQH":

@@ -1,4 +1,12 @@
-"""A desk member's day, and the safeguards that need all the services."""
+"""A rights desk member handles requests, and other staff cannot get at a case.
+
+The rights desk handles women's confidential help requests. The coordinator is its member.
+
+``office`` is the running sample installation, reached through its API; ``office.newcomer()``
+registers a volunteer. ``browsers.by(profile, user)`` opens a page signed in as that user, with the
+profile's screen width, language and JavaScript setting. ``profile.say(zh, en)`` picks the text in
+that language.
+"""
 
 from base64 import b32decode
 
@@ -67,6 +75,12 @@ def turn_on_second_factor(office, person):
 
 
 def test_a_reset_opens_nothing_and_an_exclusion_leaves_no_trace(office):
+    """An administrator cannot read a case by resetting an invited lawyer's sign-in.
+
+    The desk member is notified when the lawyer's second factor is removed and when her password is
+    reset, and the new session gets 404. A colleague who is excluded from the case finds no sign of
+    it in the log of who accessed her record.
+    """
     member, administrator, accused = (
         office.coordinator,
         office.people["administrator"],

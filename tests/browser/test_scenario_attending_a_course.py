@@ -1,4 +1,10 @@
-"""A learner signs up once for a whole course, and the organiser gets the attendance sheet."""
+"""A learner signs up once for a whole course, and the organiser gets the attendance sheet.
+
+``office`` is the running sample installation, reached through its API; ``office.newcomer()``
+registers a volunteer. ``office.call`` checks sign-ups in or out by the organiser's roll call.
+``browsers.by(profile, user)`` opens a page signed in as that user, with the profile's screen width,
+language and JavaScript setting. ``profile.say(zh, en)`` picks the text in that language.
+"""
 
 from datetime import timedelta
 from typing import Any
@@ -32,7 +38,7 @@ def publish_course(office: SampleOffice, title: str) -> Plain:
 
 
 def attend_lesson(office: SampleOffice, course: Plain, learner: Person) -> None:
-    """Record the learner as present for the whole lesson."""
+    """Record the learner as present for the whole of every lesson, moving the clock on."""
     for shift in course["shifts"]:
         row = [{"sign_up_id": id_from(shift["shift_id"], learner.volunteer_id)}]
         single_shift = {**course, "shifts": [shift]}

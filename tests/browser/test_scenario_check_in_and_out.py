@@ -1,4 +1,9 @@
-"""A volunteer signs up, checks in and out, and sees the hours."""
+"""A volunteer signs up, checks in and out, and sees the hours.
+
+``office`` is the running sample installation, reached through its API; ``office.newcomer()``
+registers a volunteer. ``browsers.by(profile, user)`` opens a page signed in as that user, with the
+profile's screen width, language and JavaScript setting.
+"""
 
 import re
 from datetime import timedelta
@@ -47,7 +52,7 @@ def publish_open_activity(office: SampleOffice, number: int) -> Plain:
 def test_the_volunteer_signs_up_checks_in_and_out_and_sees_hours(
     browsers: Browsers, office: SampleOffice, profile: BrowserProfile
 ) -> None:
-    """Three taps get a place. Check-in is by QR code and check-out by digits."""
+    """She checks in by QR code, and out 50 minutes later by typing the screen's six digits."""
     words, person = WORDS[profile.language], office.newcomer()
     activity = publish_open_activity(office, ALL_PROFILES.index(profile))
     shift_id = activity["shifts"][0]["shift_id"]
@@ -71,7 +76,7 @@ def test_the_volunteer_signs_up_checks_in_and_out_and_sees_hours(
 
 
 def sign_up(page: Page, title: str, words: dict[str, str]) -> None:
-    """Tap the activity and the button: two of the three promised taps."""
+    """Open the activity and press its sign-up button."""
     page.get_by_role("link", name=title).click()
     expect(page.locator("main dl.facts").first).to_contain_text("湖边路滑，请穿防滑鞋。")
     assert page_checks.layout(page) == []

@@ -1,4 +1,10 @@
-"""An organiser closes a shift: missing check-outs, absences, photos and the summary."""
+"""An organiser closes a shift: missing check-outs, absences, photos and the summary.
+
+``office`` is the running sample installation, reached through its API. ``office.call`` checks
+sign-ups in or out by the organiser's roll call. ``browsers.by(profile, user)`` opens a page signed
+in as that user, with the profile's screen width, language and JavaScript setting. ``profile.say(zh,
+en)`` picks the text in that language.
+"""
 
 from io import BytesIO
 from typing import Any

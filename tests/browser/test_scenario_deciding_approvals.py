@@ -1,4 +1,16 @@
-"""A coordinator finds pending approvals on the office's start page and decides them."""
+"""A coordinator finds pending approvals on the office's start page and decides them.
+
+A back-entry is attendance entered after the event. A long day (``LONG``, its URL segment) exceeds
+the daily limit of eight hours; the excess counts only once approved. An objection disputes hours on
+public notice. A finding is a suspicious record flagged by the automatic detectors. ``journal_id``
+identifies a ledger entry.
+
+``office`` is the running sample installation, reached through its API; ``office.newcomer()``
+registers a volunteer. ``office.call`` checks sign-ups in or out by the organiser's roll call.
+``office.known`` has the ids of its sample records. ``browsers.by(profile, user)`` opens a page
+signed in as that user, with the profile's screen width, language and JavaScript setting.
+``profile.say(zh, en)`` picks the text in that language.
+"""
 
 from dataclasses import dataclass
 from datetime import timedelta

@@ -1,4 +1,10 @@
-"""A volunteer finds activities by front page shortcuts, search, filters and the month view."""
+"""A volunteer finds activities by front page shortcuts, search, filters and the month view.
+
+``office`` is the running sample installation, reached through its API; ``office.newcomer()``
+registers a volunteer. ``browsers.by(profile, user)`` opens a page signed in as that user, with the
+profile's screen width, language and JavaScript setting. ``profile.say(zh, en)`` picks the text in
+that language.
+"""
 
 from dataclasses import dataclass
 from datetime import datetime, timedelta
@@ -98,7 +104,7 @@ def same_week(moment: datetime, other: datetime) -> bool:
 
 
 def search_within_filter(page: Page, programme: Programme) -> set[str]:
-    """Search while keeping the filter that selects only the four activities."""
+    """Search for the four titles' common prefix under the current filter; return those listed."""
     search(page, "桂花巷")
     return listed_titles(page, programme)
 

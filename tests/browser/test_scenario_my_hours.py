@@ -1,4 +1,12 @@
-"""A volunteer views their hours, monthly chart and stars, and creates a certificate."""
+"""A volunteer views their hours, monthly chart and stars, and creates a certificate.
+
+Stars are the five ratings that volunteers earn by their total hours.
+
+``office`` is the running sample installation, reached through its API. ``office.known`` has the ids
+of its sample records. ``browsers.by(profile, user)`` opens a page signed in as that user (a visitor
+if none is given), with the profile's screen width, language and JavaScript setting.
+``profile.say(zh, en)`` picks the text in that language.
+"""
 
 import re
 from io import BytesIO

@@ -1,4 +1,9 @@
-"""A coordinator uploads a list, reads the preview and confirms the import."""
+"""A coordinator uploads a list, reads the preview and confirms the import.
+
+``office`` is the running sample installation, reached through its API. ``browsers.by(profile,
+user)`` opens a page signed in as that user, with the profile's screen width, language and
+JavaScript setting. ``profile.say(zh, en)`` picks the text in that language.
+"""
 
 import csv
 import io
@@ -81,7 +86,8 @@ def import_rows(
 ) -> None:
     """Fill in the template and import it.
 
-    ``rows`` has both languages' columns; the second is invalid.
+    Each row maps (Chinese heading, English heading) to a value. The second row is invalid: its date
+    is 某天 ("some day").
     """
     upload(page, table(template(page, path), rows, profile))
     wait_for_preview(page)

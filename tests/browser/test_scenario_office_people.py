@@ -1,4 +1,11 @@
-"""A coordinator finds volunteers, opens their records, and manages teams and organisations."""
+"""A coordinator finds volunteers, opens their records, and manages teams and organisations.
+
+``helper`` and ``late`` are sample volunteers; ``helper`` (李秀兰) has hours and an honour.
+
+``office`` is the running sample installation, reached through its API. ``browsers.by(profile,
+user)`` opens a page signed in as that user, with the profile's screen width, language and
+JavaScript setting.
+"""
 
 from playwright.sync_api import Page, expect
 

@@ -1,4 +1,10 @@
-"""A coordinator filters sign-ups, saves the view and exports it to Excel."""
+"""A coordinator filters sign-ups, saves the view and exports it to Excel.
+
+``office`` is the running sample installation, reached through its API; ``office.newcomer()``
+registers a volunteer. ``office.call`` checks sign-ups in or out by the organiser's roll call.
+``browsers.by(profile, user)`` opens a page signed in as that user, with the profile's screen width,
+language and JavaScript setting.
+"""
 
 from datetime import timedelta
 
@@ -55,6 +61,7 @@ def test_a_coordinator_filters_saves_and_exports_a_roster(
 
 
 def check_in_one_of_two(office: SampleOffice, title: str) -> tuple[Plain, Person, Person]:
+    """Sign up two volunteers and check in one. Return (activity, present one, absent one)."""
     activity = office.publish(title, begins=timedelta(minutes=10), lasts=timedelta(hours=2))
     present, other = office.newcomer(), office.newcomer()
     office.call(activity, "in", office.sign_up(activity, present, other)[:1])

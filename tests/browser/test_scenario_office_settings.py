@@ -1,4 +1,13 @@
-"""The office sets hour rules, working days and the certificate signer, and checks health."""
+"""The office sets hour rules, working days and the certificate signer, and checks health.
+
+Hour rules turn attendance into credited minutes; ``step`` is the unit they round to. A trial
+previews a rule on past records. A dead letter is a message that its handler could not process, and
+"the watch" is the monitor that records the queues' state.
+
+``office`` is the running sample installation, reached through its API. ``browsers.by(profile,
+user)`` opens a page signed in as that user, with the profile's screen width, language and
+JavaScript setting. ``profile.say(zh, en)`` picks the text in that language.
+"""
 
 import json
 from datetime import date, timedelta
@@ -63,7 +72,7 @@ def test_rules_are_tried_proposed_confirmed_and_withdrawn(
 
 
 def run_trial(page: Page, office: SampleOffice) -> None:
-    """Try a rule that drops the half hour after a shift, on the last days' records."""
+    """Try a rounding step of 60 minutes on the records of the last three days."""
     page.locator(f"main a[href^='{RULES}/trials'].btn").click()
     page.locator(f"main a[href^='{RULES}/trials/new']").click()
     today = office.clock.now() + timedelta(hours=8)

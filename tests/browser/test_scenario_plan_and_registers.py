@@ -1,4 +1,12 @@
-"""The office prints a register in four taps and downloads the annual plan as a Word file."""
+"""The office prints a register in four taps and downloads the annual plan as a Word file.
+
+A register is a printable table of the office's records. Further tests edit the work report
+(``/desk/report``), in which each sentence has a form of its own, and the fields that a call for
+applications asks for (``/desk/calls/asked``).
+
+``browsers.by(profile, user)`` opens a page signed in as that user, with the profile's screen width,
+language and JavaScript setting. ``profile.say(zh, en)`` picks the text in that language.
+"""
 
 from io import BytesIO
 
@@ -14,7 +22,7 @@ from tests.browser.profiles import BrowserProfile
 
 @pytest.mark.needs_script
 def test_a_village_director_prints_a_register(browsers: Browsers, profile: BrowserProfile) -> None:
-    """Front page, office, registers, the register, print. Nothing is typed."""
+    """The organiser account plays the director. Four taps from the front page, and no typing."""
     with browsers.by(profile, "organiser") as page:
         page.goto("/")
         open_office(page)
@@ -33,7 +41,7 @@ def test_a_village_director_prints_a_register(browsers: Browsers, profile: Brows
 def test_a_coordinator_downloads_the_plan_as_the_word_file(
     browsers: Browsers, profile: BrowserProfile
 ) -> None:
-    """The file has the progress that the plan shows."""
+    """Signed in as the organiser. The file lists the task that the plan page shows."""
     with browsers.by(profile, "organiser") as page:
         open_office_page(page, "/desk/plan")
         item = page.locator("main li", has_text="家教巡回报告")
@@ -62,6 +70,11 @@ def test_the_single_save_keeps_the_edits_of_two_sentences(
 
 
 def test_an_unsaved_sentence_survives_a_conflict(browsers):
+    """Another tab saves the first sentence while this one edits the first and the second.
+
+    Saving shows the conflict and overwrites nothing. Confirming it saves both edits.
+    """
+
     def reword(page, number, text):
         sentence = page.locator("main ol > li").nth(number)
         sentence.locator("summary").click()

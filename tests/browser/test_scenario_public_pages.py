@@ -1,4 +1,10 @@
-"""The public pages: activities, figures, honours and certificate verification."""
+"""The public pages: activities, figures, honours and certificate verification.
+
+``office`` is the running sample installation, reached through its API. ``office.known`` has the ids
+of its sample records. ``browsers.by(profile, user)`` opens a page signed in as that user (a visitor
+if none is given), with the profile's screen width, language and JavaScript setting.
+``profile.say(zh, en)`` picks the text in that language.
+"""
 
 from datetime import timedelta
 

@@ -1,4 +1,12 @@
-"""A volunteer joins a full shift's waitlist, is promoted and cancels. The calendar follows."""
+"""A volunteer joins a full shift's waitlist, is promoted and cancels. The calendar follows.
+
+The sample volunteer ``helper`` holds the only place until she withdraws.
+
+``office`` is the running sample installation, reached through its API; ``office.newcomer()``
+registers a volunteer. ``browsers.by(profile, user)`` opens a page signed in as that user, with the
+profile's screen width, language and JavaScript setting. ``profile.say(zh, en)`` picks the text in
+that language.
+"""
 
 from datetime import datetime, timedelta
 from typing import Any

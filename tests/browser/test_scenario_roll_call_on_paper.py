@@ -1,4 +1,9 @@
-"""An organiser adds five people, prints the sign-in sheet and enters the attendance from it."""
+"""An organiser adds five people, prints the sign-in sheet and enters the attendance from it.
+
+``office`` is the running sample installation, reached through its API; ``office.newcomer()``
+registers a volunteer. ``browsers.by(profile, user)`` opens a page signed in as that user, with the
+profile's screen width, language and JavaScript setting.
+"""
 
 from datetime import timedelta
 from io import BytesIO
@@ -15,7 +20,10 @@ from tests.browser.sample_office import SampleOffice
 def test_an_organiser_records_five_people_from_a_paper_sheet(
     browsers: Browsers, office: SampleOffice, profile: BrowserProfile
 ) -> None:
-    """They are added by phone, by number, and two by name only. All five attended."""
+    """Three are registered volunteers, found by phone or number; two are entered by name.
+
+    With the one volunteer who had signed up herself, the sheet has six rows.
+    """
     title = f"纸上 {profile}"
     known = [office.newcomer() for _ in range(3)]
     start = office.clock.now() + timedelta(minutes=10)

@@ -1,4 +1,12 @@
-"""On site: the self-updating check-in screen, the roll call and walk-ins."""
+"""On site: the self-updating check-in screen, the roll call and walk-ins.
+
+A walk-in is a volunteer who arrives without having signed up.
+
+``office`` is the running sample installation, reached through its API; ``office.newcomer()``
+registers a volunteer. ``browsers.by(profile, user)`` opens a page signed in as that user, with the
+profile's screen width, language and JavaScript setting. ``profile.say(zh, en)`` picks the text in
+that language.
+"""
 
 import re
 from datetime import timedelta

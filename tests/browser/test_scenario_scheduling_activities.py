@@ -1,4 +1,10 @@
-"""An organiser plans, copies and repeats an activity, then chooses and messages applicants."""
+"""An organiser plans, copies and repeats an activity, then chooses and messages applicants.
+
+``office`` is the running sample installation, reached through its API; ``office.newcomer()``
+registers a volunteer. ``browsers.by(profile, user)`` opens a page signed in as that user, with the
+profile's screen width, language and JavaScript setting. ``profile.say(zh, en)`` picks the text in
+that language.
+"""
 
 import re
 from datetime import datetime, timedelta

@@ -1,4 +1,14 @@
-"""Offline roll call: the roster is saved in advance, and taps are queued and synced once."""
+"""Offline roll call: the roster is saved in advance, and taps are queued and synced once.
+
+``tapped`` is checked in by a tap and ``coded`` by her QR code. ``guest`` is scanned without having
+signed up. ``present`` is tapped too, but is checked in online before the sync. ``/kept`` is the
+offline page.
+
+``office`` is the running sample installation, reached through its API; ``office.newcomer()``
+registers a volunteer. ``office.call`` checks sign-ups in or out by the organiser's roll call.
+``browsers.by(profile, user)`` opens a page signed in as that user, with the profile's screen width,
+language and JavaScript setting. ``profile.say(zh, en)`` picks the text in that language.
+"""
 
 from datetime import datetime
 from zoneinfo import ZoneInfo
@@ -91,6 +101,7 @@ def _check_conflicts(page: Page, profile: BrowserProfile, present: Person) -> No
 
 
 def _each_counted_once(office: SampleOffice, shift_id: str, who: set[str]) -> None:
+    """Assert that exactly these volunteers are checked in, none with a finished attendance."""
     roster = office.get(f"rosters?shift_id={shift_id}", office.organiser)["items"]
     assert {row["volunteer_id"] for row in roster if row["present"]} == who
     sign_ups = office.live_system.county.databases.activities["sign_ups"].find(

@@ -1,4 +1,9 @@
-"""Cookie flags, forged forms and password guessing, tested through nginx."""
+"""Cookie flags, forged forms and password guessing, tested through nginx.
+
+``office`` is the running sample installation, reached through its API; ``office.newcomer()``
+registers a volunteer. ``office.known`` has the ids of its sample records. ``browsers.opened(user)``
+opens a page signed in as that user.
+"""
 
 from typing import Any
 from urllib.parse import urlsplit

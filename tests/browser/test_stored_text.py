@@ -1,4 +1,8 @@
-"""Text typed into a form is shown as text everywhere."""
+"""Text typed into a form is shown as text everywhere.
+
+``office`` is the running sample installation, reached through its API. ``browsers.opened(user)``
+opens a page signed in as that user.
+"""
 
 from datetime import timedelta
 from urllib.parse import urlencode

@@ -1,4 +1,11 @@
-"""The top bar of every page."""
+"""The top bar of every page.
+
+``_LINES`` measures it: ``apart`` is the vertical distance in pixels between the site name and the
+preference links, and ``lines`` is [rows of preference links, rows of navigation links].
+
+``browsers.by(profile, user)`` opens a page signed in as that user (a visitor if none is given),
+with the profile's screen width, language and JavaScript setting.
+"""
 
 from tests.browser.browser_sessions import Browsers
 from tests.browser.profiles import BrowserProfile

@@ -1,4 +1,14 @@
-"""A volunteer's 50-minute visit, from their phone to the certificate, through all services."""
+"""A volunteer's 50-minute visit, from their phone to the certificate, through all services.
+
+The coordinator pairs the volunteer with a family in need. The volunteer records a visit on her
+``phone``, and the coordinator confirms it. The certificate then says "Care service", without the
+family's name or the time of day.
+
+``office`` is the running sample installation, reached through its API; ``office.newcomer()``
+registers a volunteer. ``browsers.by(profile, user)`` opens a page signed in as that user (a visitor
+if none is given), with the profile's screen width, language and JavaScript setting.
+``profile.say(zh, en)`` picks the text in that language.
+"""
 
 import re
 from datetime import datetime, timedelta

@@ -1,4 +1,10 @@
-"""The bytes that a page costs a volunteer's data plan, headers included."""
+"""The bytes that a page costs a volunteer's data plan, headers included.
+
+``FIRST`` is the budget in bytes for a visit with an empty cache, and ``AGAIN`` for a repeat visit.
+
+``office`` is the running sample installation, reached through its API. ``office.known`` has the ids
+of its sample records. ``browsers.opened(user)`` opens a page signed in as that user.
+"""
 
 from typing import Any
 

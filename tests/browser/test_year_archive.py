@@ -1,4 +1,12 @@
-"""The archivist files a year with the page, without JavaScript, and with the command."""
+"""A year's records are packaged for the archives, on the page (no JavaScript) and by command.
+
+The coordinator acts as the archivist. A year yields two ZIP packages (BagIt bags), one of
+activities and one of office records, each with a catalogue and a transfer form. The fonds number is
+the organisation's code at the archives, and D10 means ten years' retention.
+
+``office`` is the running sample installation, reached through its API; ``office.newcomer()``
+registers a volunteer. ``office.call`` checks sign-ups in or out by the organiser's roll call.
+"""
 
 from datetime import datetime, timedelta
 from zoneinfo import ZoneInfo

@@ -1,4 +1,9 @@
-"""Failover on real clusters. Only ``make faults`` runs it, as it takes about five minutes."""
+"""Failover on real clusters. Only ``make faults`` runs it, as it takes about five minutes.
+
+``cluster.run`` kills, freezes and restarts RabbitMQ and MongoDB nodes while volunteers check out.
+It asserts that each acknowledged check-out is credited once, and returns one recovery record for
+each round.
+"""
 
 import os
 

@@ -1,4 +1,12 @@
-"""Processes are killed one by one during a simulated season, and the system recovers unaided."""
+"""Processes are killed one by one during a simulated season, and the system recovers unaided.
+
+A season is the demo's workload: ``VOLUNTEERS`` people register, sign up and attend activities. One
+fault is injected after each ``EVERY`` requests, in ``ROUNDS`` passes over ``FAULTS``. ``PATIENCE``
+is how many seconds to wait for recovery.
+
+Afterwards past events are delivered again, mixed with unprocessable ("poison") messages, while
+three workers are stopped. The stored data must not change.
+"""
 
 import os
 from concurrent.futures import ThreadPoolExecutor
@@ -86,6 +94,7 @@ def test_a_season_survives_every_fault_and_a_full_redelivery() -> None:
 
 
 def _findings(live_system: DemoStack, poison: dict[str, list[str]]) -> list[str]:
+    """Return the inconsistencies that the verifier finds once the queues are empty."""
     county = live_system.county
     evidence = Evidence(county.log.check_outs, frozenset(county.log.reversed_ids), poison)
     verdict, _ = verify_when_idle(

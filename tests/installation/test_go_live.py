@@ -1,4 +1,14 @@
-"""One office's life, in order: installation, first day, faults, upgrades and a new server."""
+"""One installation, tested in order: set-up, first day, faults, upgrades and a new server.
+
+``lab`` is a closed network of Linux namespaces with a test certificate authority (Pebble) and a
+shared folder, ``lab.media``. ``server`` is a host that boots systemd, ``server.sh`` runs a shell
+command on it, and ``phone`` is a visitor's host. ``state`` carries the volunteer's browser page and
+the published shifts from test to test.
+
+``TRACES`` lists whatever an installation leaves on a server. ``releases.derive`` builds a bundle
+with another version and one more migration, and returns its upgrade command. That migration pauses
+while the file ``hold`` exists in the shared folder.
+"""
 
 import os
 import re
@@ -45,6 +55,8 @@ def state():
 
 @pytest.fixture
 def report(capsys, record_property, server):
+    """Return a function that prints and records how long a step took."""
+
     def duration(name, started):
         memory = "2 GB" if server.has_memory_limit else "unlimited memory"
         text = f"{time.monotonic() - started:.0f} s ({memory}, load {os.getloadavg()[0]:.1f})"
@@ -56,6 +68,7 @@ def report(capsys, record_property, server):
 
 
 def refusal(server, command):
+    """Run a command that must fail with one line of error, and return that line."""
     result = server.sh(command, check=False)
     assert result.returncode == 1, result.stdout + result.stderr
     [line] = result.stderr.splitlines()
@@ -63,6 +76,7 @@ def refusal(server, command):
 
 
 def use_clock(server):
+    """Make the services on this server read the test's clock."""
     setting = "KINDHOURS_CLOCK_FILE=/media/clock.json"
     server.sh(f"mkdir /etc/kindhours; echo {setting} > /etc/kindhours/kindhours.env")
 
@@ -114,7 +128,7 @@ def assert_old_release_is_back(lab, server, phone, state):
     assert_whole(server, state)
 
 
-def test_a_port_in_use_is_named(server):
+def test_the_installer_names_a_port_in_use_and_installs_nothing(server):
     with subprocess.Popen([*server.enter, sys.executable, "-m", "http.server", "443"]) as other:
         try:
             wait_for(lambda: ":443" in server.sh("ss -ltn").stdout, "the other server")
@@ -125,7 +139,7 @@ def test_a_port_in_use_is_named(server):
     assert server.sh(TRACES, check=False).stdout == ""
 
 
-def test_too_little_disk_is_named(server):
+def test_the_installer_reports_too_little_disk_and_installs_nothing(server):
     server.resize_disk("500m")
     line = refusal(server, f"{INSTALL} --domain {DOMAIN} {PEBBLE}")
     server.resize_disk("8g")
@@ -236,7 +250,7 @@ def test_a_blocked_broker_is_reported_and_loses_no_event(server, clock, state):
     assert_whole(server, state)
 
 
-def test_a_missing_nightly_backup_is_written_unasked(lab, server, state):
+def test_a_missing_nightly_backup_is_written_automatically(lab, server, state):
     """The schedule follows the real clock, so the test removes the backup of this night."""
     folder = server.path(BACKUPS)
     wait_for(lambda: any(folder.glob("*.kindhours")), "the first backup", seconds=180)
@@ -345,7 +359,7 @@ def test_last_nights_backup_is_restored_on_a_new_server(lab, server, phone, stat
     state["spare"] = spare
 
 
-def test_data_that_fails_before_an_upgrade_is_reported_as_such(state):
+def test_an_upgrade_is_refused_if_the_data_already_fails_verification(state):
     spare = state["spare"]
     script = f"""
 import json, pymongo

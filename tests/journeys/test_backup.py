@@ -1,4 +1,13 @@
-"""Back up during check-outs, lose the machine, and restore exactly on another one."""
+"""Back up during check-outs, lose the machine, and restore exactly on another one.
+
+``live_system`` is the running installation. A ``Walkthrough`` makes the API calls of one new
+volunteer and the organiser; its ``volunteer`` and ``organiser`` are their access tokens, and its
+shift lasts ``MINUTES``.
+
+A rehearsal restores into a scratch folder and must send no message. ``wecom`` is a fake group chat
+server, and ``wecom.asked`` counts its requests. ``restore`` prints ✓ for each check that passes;
+here it must also find every check-out acknowledged before the backup (``answered``).
+"""
 
 import os
 import signal
@@ -91,6 +100,7 @@ def group_bot_configured(live_system: DemoStack) -> Iterator[None]:
 
 
 def back_up_as_watch_does(live_system: DemoStack, monkeypatch: pytest.MonkeyPatch) -> None:
+    """Run one nightly backup through the scheduler of `kindhours watch`, and wait for it."""
     database, schedule = live_system.county.databases.hours, Schedule()
     with monkeypatch.context() as patch:
         patch.setenv("KINDHOURS_DATA", str(live_system.stack.folder))

@@ -2,6 +2,16 @@
 
 The tests share one installation and run in order: its clock only moves forward, and the last test
 replaces it with a restored backup.
+
+A rights desk is the group of staff who may read an organisation's cases; a seat is one person's
+membership. ``desks.head`` and ``deputy`` sit on the county's desk, ``desks.city_member`` on the
+city's, ``town_member`` on the town's and ``director`` on the village's. ``desks.colleague`` is a
+coordinator on no desk.
+
+``desks.record(by)`` records a help request and returns its API path; ``accepted`` also accepts it.
+``get`` and ``post`` must succeed, while ``call`` returns any response. ``access`` is "content" for
+someone who may read the case and None if it is hidden. ``vendor.texts`` holds the SMS requests. A
+petition is a formal complaint with statutory deadlines.
 """
 
 import io
@@ -81,6 +91,7 @@ def deputy(desks):
 
 
 def post(desks, **values):
+    """Submit the public help form anonymously. Equal ``command`` values mark a repeated tap."""
     return requests.post(f"{desks.url}/help?lang=en", {"story": STORY, **values}, timeout=60)
 
 
@@ -95,6 +106,7 @@ def wait_until_idle(desks):
 
 
 def due_days(case):
+    """Return each of the case's deadlines as MM-DD."""
     return {name: state["due"][5:10] for name, state in case["deadlines"].items()}
 
 
@@ -161,7 +173,7 @@ def test_thirty_people_at_one_address_get_thirty_receipts(desks):
 
 
 def test_a_receipt_shows_no_story_name_category_or_note(desks):
-    desks.advance_clock(hours=1)  # the crowd's hour, after which requests skip triage again
+    desks.advance_clock(hours=1)  # after the previous test's burst, requests skip triage again
     receipt = receipt_in(post(desks, command="found by her husband", **CONTACT))
     newest = desks.get("help-requests", desks.head)["items"][0]
     case = f"help-requests/{newest['help_request_id']}"
@@ -192,7 +204,7 @@ def test_an_outage_shows_the_hotlines_and_claims_no_delivery(desks):
     wait_for(refused, "the error page")
 
 
-def test_a_friend_gets_no_access_until_a_member_confirms(desks):
+def test_a_proposed_member_gets_no_access_until_a_current_member_confirms(desks):
     case, friend = desks.record(desks.head), desks.make_coordinator(desks.newcomer(), "county")
     seat = desks.propose(friend, "county")
     for outsider in (desks.colleague, friend, desks.administrator):

@@ -1,4 +1,9 @@
-"""A small ``make demo`` across New Year reports exact hours and leaves nothing behind."""
+"""A small ``make demo`` across New Year reports exact hours and leaves nothing behind.
+
+The demo simulates a season of activities on a temporary installation and writes a JSON report.
+``exact`` means that the verifier found the hours ledger correct, ``findings`` lists what it found
+wrong, and a journal is one ledger entry.
+"""
 
 import json
 import os

@@ -1,4 +1,10 @@
-"""From registration to credited hours, a roster row and a message, on the whole system."""
+"""From registration to credited hours, a roster row and a message, on the whole system.
+
+``live_system`` is the running installation. A ``Walkthrough`` makes the API calls of one new
+volunteer and the organiser; its ``volunteer`` and ``organiser`` are their access tokens, and its
+shift lasts ``MINUTES``. ``verify_when_idle`` checks the ledger once the queues are empty;
+``Evidence`` names the attendances that it must contain.
+"""
 
 import time
 from collections.abc import Callable

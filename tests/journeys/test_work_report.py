@@ -1,4 +1,13 @@
-"""A volunteer's service appears in the organisation's work report, which follows later changes."""
+"""A volunteer's service appears in the organisation's work report, which follows later changes.
+
+``live_system`` is the running installation. A ``Walkthrough`` makes the API calls of one new
+volunteer and the organiser; its ``volunteer`` and ``organiser`` are their access tokens, and its
+shift lasts ``MINUTES``.
+
+A coordinator adds a task (``item``) to the annual plan, and the organiser publishes an activity
+under it. ``lines(what, take)`` queries that task's figures: "presence" is volunteers' attendance
+and "session" an activity held. Each figure in the report links to the query behind it.
+"""
 
 from datetime import timedelta
 from typing import Any

@@ -1,4 +1,11 @@
-"""Data stored by an earlier release opens completely."""
+"""Data stored by an earlier release opens completely.
+
+``old`` is the current code, started on a backup from each earlier release, which the start
+migrates. ``old.get(path, role)`` makes a request as that role's initial account; the last of
+``ROLES`` is the anonymous visitor. A journal is an hours ledger entry, and a replica is one
+service's copy of another's records. ``Crawler`` requests a service's routes and pages and reports
+the failures.
+"""
 
 from collections.abc import Iterator
 from operator import attrgetter
@@ -50,12 +57,12 @@ def test_existing_volunteers_can_be_reached_by_sms(old: Installation) -> None:
     wait_for(lambda: phones.count_documents({}) == everybody > 10, "everybody's phone")
 
 
-def test_replicas_gain_the_fields_that_matching_compares(old: Installation) -> None:
+def test_the_activities_services_copies_of_people_gain_the_sex_field(old: Installation) -> None:
     people = old.databases.activities["people"]
     wait_for(lambda: not people.find_one({"sex": {"$exists": False}}), "every volunteer's sex")
 
 
-def test_a_desk_can_be_set_up_with_the_earlier_roles_and_a_new_key(old):
+def test_existing_coordinators_can_open_the_rights_desk_set_up_without_a_key_warning(old):
     holders = old.databases.volunteers["people"].distinct("_id", {"grants.role": "coordinator"})
     replicas = old.databases.of("registers")["people"]
     assert holders

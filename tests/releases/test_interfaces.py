@@ -1,4 +1,9 @@
-"""A program written for an earlier release keeps working."""
+"""A program written for an earlier release keeps working.
+
+An interface description covers the HTTP APIs, events, commands and settings. ``now`` is the current
+code's, and ``EARLIER`` has a folder with the recorded one of each release. ``breaking_changes(old,
+new)`` returns a line for each incompatibility.
+"""
 
 from collections.abc import Callable
 from copy import deepcopy
@@ -34,7 +39,7 @@ def _event(now: Plain) -> Plain:
     return schema
 
 
-# Accidental breaking changes, and the message that reports each.
+# The expected report, and a function that makes that breaking change to a description.
 MISTAKES: dict[str, Callable[[Plain], object]] = {
     "POST /api/v1/check-ins: gone": lambda now: _activities(now)["paths"].pop("/api/v1/check-ins"),
     "['bring'] now required": lambda now: _activities(now)["components"]["schemas"]["NewActivity"][

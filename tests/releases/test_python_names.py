@@ -1,4 +1,9 @@
-"""Python names that a release offered, in an ``__all__`` or in its documentation, keep working."""
+"""Python names that a release offered, in an ``__all__`` or in its documentation, keep working.
+
+Each release's ``python_names.json`` maps "module:name" to its parameters, written as in "a b? c=":
+``?`` marks an optional parameter and ``=`` a keyword-only one. ``shared.moved.MOVED`` lists the old
+module paths that still import.
+"""
 
 import json
 import subprocess

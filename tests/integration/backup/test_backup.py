@@ -1,4 +1,10 @@
-"""A backup is a byte-exact snapshot of one moment, and restores only into empty databases."""
+"""A backup is a byte-exact snapshot of one moment, and restores only into empty databases.
+
+``client`` is a MongoDB client whose service databases are empty, and ``office`` is the same client
+with sample data. ``clear`` drops those databases. The snapshot history is the number of seconds for
+which MongoDB can still read a past moment. A ``restore`` document in the ``format`` collection
+marks an unfinished restore.
+"""
 
 import io
 import threading

@@ -1,4 +1,9 @@
-"""Copies of the nightly backup in S3-compatible storage."""
+"""Copies of the nightly backup in S3-compatible storage.
+
+``storage`` is (port, client) of a local SeaweedFS server. ``nights.run(after=...)`` lets that time
+pass on a fake clock, runs the nightly backup and returns its path. Changing ``nights.now`` directly
+imitates a wrongly set clock. ``nights.expect(status, text)`` asserts the health check's result.
+"""
 
 import socket
 from collections.abc import Iterator

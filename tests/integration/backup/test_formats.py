@@ -1,4 +1,9 @@
-"""A backup of an earlier format is restored and migrated; one from a newer release is refused."""
+"""A backup of an earlier format is restored and migrated; one from a newer release is refused.
+
+A format is a database's schema version with its migrations. ``FORMAT`` is the hours service's
+current one, and ``LATER`` imitates a future release with one more migration. ``office`` is a
+MongoDB client with sample data, and ``clear`` drops the service databases.
+"""
 
 from pathlib import Path
 from typing import Any

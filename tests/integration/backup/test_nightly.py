@@ -1,4 +1,11 @@
-"""The nightly backup: when it runs, what it keeps, and what its health check says."""
+"""The nightly backup: when it runs, what it keeps, and what its health check says.
+
+``nights`` runs real backups on a fake clock that starts at noon on 2031-03-01 in Shanghai; a backup
+is due each night at 02:00. ``nights.run(after=...)`` lets that time pass, runs the job and returns
+the backup's path. Changing ``nights.now`` directly imitates a wrongly set clock.
+``nights.expect(status, text)`` asserts the health check's result. The copy folder stands for a
+second disk.
+"""
 
 import errno
 import fcntl

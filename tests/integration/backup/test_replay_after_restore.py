@@ -1,4 +1,10 @@
-"""After a restore, past events are replayed to the handlers that were behind at backup time."""
+"""A restore finds the event handlers that were behind at backup time and need a replay.
+
+A backup holds no queues, so a restore decides from the workers' last status records. A snapshot has
+each handler's numbers of ``waiting`` and ``dead`` (unprocessable) messages, and any ``trouble``
+reaching the broker. A heartbeat lists stalled handlers as ``held``. ``AT`` is the time of the
+backup.
+"""
 
 from datetime import UTC, datetime, timedelta
 from typing import Any

@@ -1,4 +1,9 @@
-"""Each alert rule fires when it should, and uses metrics that exist."""
+"""Each alert rule fires when it should, and uses metrics that exist.
+
+These are the Prometheus rules that Kindhours ships. ``FAULTS`` maps each alert to metric series
+that should fire it, in promtool's notation with one sample a minute: "1x30" stays at 1, and
+"0+5x30" starts at 0 and rises by 5, for 30 minutes.
+"""
 
 import re
 import shutil

@@ -3,6 +3,11 @@
 Further tests check the rest of the installed package. ``sleep 60`` advances the services' clock
 instead of waiting, and starts polling for the hours, roster and message; ``sleep 1`` waits for that
 poll. ``date -u -d`` reads the same clock.
+
+``WORDS`` defines those shell replacements and ``LOOK`` is the polling script. ``BEGIN`` marks the
+manual's section with the walkthrough. It is run up to ``WALKS`` times, until a check-out's effects
+appear within a second. ``installed`` is Kindhours running from its built wheel, and
+``installed.type`` runs a `kindhours` command and returns the output.
 """
 
 import re

@@ -1,4 +1,9 @@
-"""The operators' commands on a real broker and a real MongoDB."""
+"""The operators' commands on a real broker and a real MongoDB.
+
+``HANDLER`` names an event handler and its queue. A dead letter is a message that it could not
+process. Services keep a history of the events they published (``archive_messages``), from which
+`refill` and `migrate` can fill a queue again. ``waiting`` counts a queue's messages.
+"""
 
 from collections.abc import Callable, Iterator
 from functools import partial

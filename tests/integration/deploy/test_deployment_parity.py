@@ -2,6 +2,10 @@
 
 kubectl, kubernetes-validate and systemd-analyze validate the files. No cluster or systemd runs them
 here.
+
+docker-compose.yml is the reference. `kindhours deploy` generates the files for the other two
+(``KINDS``) from the .env file ``known``. A part is a service's web or worker process. The
+``operator`` folder has the settings for administrative commands, with every secret.
 """
 
 import re

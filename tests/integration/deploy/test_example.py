@@ -1,4 +1,12 @@
-"""The example data of a first start is complete or absent, and can be removed."""
+"""The example data of a first start is complete or absent, and can be removed.
+
+The example is the fictional county that a first `kindhours run` creates, with a guided tour. Its
+manifest file records whether it was finished. ``ExampleLifecycle.prepare`` runs before a start and
+returns extra settings for the services. ``Tourist`` is an HTTP client for the pages.
+
+The tests that take ``folder`` share one installation and run in order: a killed start, a full start
+after which a user adds records and a help request, a refused removal, and a removal.
+"""
 
 import json
 import os
@@ -125,7 +133,9 @@ def test_a_killed_start_leaves_no_process_and_no_partial_example(folder: Path) -
     assert manifest_file.read(folder) == manifest_file.ExampleManifest()
 
 
-def test_the_example_is_created_once_and_exactly_although_workers_die(folder: Path) -> None:
+def test_the_example_is_complete_and_has_no_duplicates_although_workers_are_killed(
+    folder: Path,
+) -> None:
     with run_command(folder, "run", AT_START) as run, ExitStack() as cleanup:
         cleanup.callback(run.send_signal, signal.SIGINT)
         read_until(run, "creating example data")
@@ -224,6 +234,11 @@ def test_declining_the_example_after_an_interrupted_start_gives_an_empty_install
 
 
 def test_real_volunteers_are_counted_and_example_volunteers_are_not(mongo_uri: str) -> None:
+    """Count real people who have served: "left", "is here" and "imported".
+
+    Each row is (volunteer, finished attendances, open check-in). "made up" belongs to the example,
+    and "signed" has only signed up.
+    """
     names = {key: f"left_{key}" for key in SERVICES}
     databases = open_databases(mongo_uri, names)
     rows = [("made up", [1], None), ("left", [1], None), ("is here", [], {}), ("signed", [], None)]

@@ -1,4 +1,8 @@
-"""The example works and looks alive when it is first started on an awkward day."""
+"""The example data is plausible when it is created on a holiday, at New Year or on a leap day.
+
+The example is the fictional county that a first `kindhours run` creates. ``Tourist`` is an HTTP
+client that keeps the last parsed ``page``, and ``take_tour`` follows the guided tour to its end.
+"""
 
 import json
 import re
@@ -16,6 +20,7 @@ pytestmark = pytest.mark.timeout(600)
 
 
 def figures(tourist):
+    """Return the headline numbers on the current page, in order."""
     return [int(re.search(r"\d+", row.text)[0]) for row in tourist.page.select("dl.figures dd")]
 
 

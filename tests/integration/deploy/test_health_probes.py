@@ -1,4 +1,9 @@
-"""The probes of the broker, the certificate and the database, and the heartbeat."""
+"""The probes of the broker, the certificate and the database, and the heartbeat.
+
+A probe is one health check, with the status "ok", "warning", "failing" or "unknown". The heartbeat
+is a request to an outside monitor (HEARTBEAT_URL), sent after each round in which nothing is
+failing.
+"""
 
 import ssl
 from collections.abc import Iterator
@@ -57,7 +62,7 @@ def tls_expiring_in(days, folder):
 
 
 def statuses(folder, broker=None):
-    """Run the checks of an installation whose database is down."""
+    """Return {check: status} for an installation whose database is down."""
 
     def database_of(_service):
         raise ConnectionRefusedError
@@ -75,7 +80,7 @@ def test_the_served_certificate_is_judged_by_its_expiry(days, status, tmp_path, 
         assert statuses(tmp_path)["certificate"] == status
 
 
-def test_a_server_that_cannot_reach_its_public_address_is_not_at_fault(tmp_path, monkeypatch):
+def test_an_unreachable_public_url_gives_only_a_certificate_warning(tmp_path, monkeypatch):
     monkeypatch.setenv("PUBLIC_URL", f"https://127.0.0.1:{free_port()}")
     assert statuses(tmp_path)["certificate"] == "warning"
 

@@ -1,4 +1,9 @@
-"""Caddy in front of nginx: whose address the services see, and what is logged."""
+"""Caddy in front of nginx: whose address the services see, and what is logged.
+
+Requests come from the address ``VISITOR``, and the fake service ``Echo`` returns the headers it
+receives. nginx sets X-Direct-Loopback to 1 only for a browser on the server itself. Only such a
+browser is offered the example's guided tour, which signs in without a password.
+"""
 
 import socket
 from contextlib import contextmanager
@@ -30,6 +35,7 @@ def visitor_session():
 
 @contextmanager
 def caddy_before(nginx_port, folder, **settings):
+    """Start Caddy with HTTPS in front of this port. Yield (the visitor's session, its URL)."""
     authority = Authority(folder, "office")
     pair, port = str(authority.certify("localhost")), ports.free_port()
     https = Https("localhost", port, "127.0.0.1", pair, pair, **settings)
@@ -53,7 +59,7 @@ def nginx_port(tmp_path_factory):
 
 
 @pytest.mark.parametrize(("trusted", "seen"), [("", VISITOR), (f"{VISITOR}/32", "203.0.113.7")])
-def test_only_a_trusted_proxy_can_name_the_visitor(nginx_port, tmp_path, trusted, seen):
+def test_x_forwarded_for_is_believed_only_from_a_trusted_proxy(nginx_port, tmp_path, trusted, seen):
     claims = {"X-Forwarded-For": "198.51.100.1, 203.0.113.7", "X-Direct-Loopback": "1"}
     with caddy_before(nginx_port, tmp_path, trusted_proxies=trusted) as (session, url):
         received = session.get(f"{url}/help", headers=claims, timeout=20).json()

@@ -1,4 +1,8 @@
-"""MongoDB's log holds no personal data."""
+"""MongoDB's log holds no personal data.
+
+``EARLIER_LINE`` is a log line with a person's name, left from before the start. It must be cleaned
+too.
+"""
 
 import pytest
 from pymongo.errors import OperationFailure

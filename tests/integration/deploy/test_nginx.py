@@ -1,4 +1,10 @@
-"""nginx routes every path to its service, enforces limits and responds when a service is down."""
+"""nginx routes every path to its service, enforces limits and responds when a service is down.
+
+A real nginx runs with the product's configuration. Behind ``nginx_url`` only the hours service is
+up, played by ``Echo``. ``KNOCKS`` are the sign-in, registration and password requests that share
+one rate limit for each client address, and ``SLOW`` sets that limit to allow just that many. /help
+is the public form for women in danger; 110 and 12338 are the police and women's hotlines.
+"""
 
 import json
 import re
@@ -82,7 +88,7 @@ class Echo(BaseHTTPRequestHandler):
 
 @contextmanager
 def start_nginx(service: str, folder: Path, **settings: str) -> Iterator[str]:
-    """Yield the URL of an nginx in front of one running service and three stopped ones."""
+    """Yield the URL of an nginx with a fake ``service`` behind it; all the others are down."""
     webs = {service: ports.free_port() for service in SERVICES}
     port = ports.free_port()
     answering = ThreadingHTTPServer(("127.0.0.1", webs[service]), Echo)

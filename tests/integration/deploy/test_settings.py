@@ -1,4 +1,8 @@
-""".env.example lists every setting with its real default, and Compose passes each one on."""
+""".env.example lists every setting with its real default, and Compose passes each one on.
+
+"The example" is .env.example. ``READS`` matches source code that reads an environment variable, and
+``LOCAL_ONLY`` has the variables that Compose need not pass on.
+"""
 
 import re
 from importlib import import_module
@@ -29,16 +33,18 @@ LOCAL_ONLY = {
 
 
 def read_in(*files: str) -> set[str]:
+    """Return the names of the settings read by the source files that match these patterns."""
     texts = [text for name in files for file in ROOT.glob(name) for text in [file.read_text()]]
     return {match or other for text in texts for match, other in READS.findall(text)}
 
 
 def defaults() -> dict[str, str]:
+    """Return the values in .env.example, including those that are commented out."""
     pairs = re.findall(r"^#? ?([A-Z_]+)=(.+)$", ENV_EXAMPLE.read_text(), re.MULTILINE)
     return {name: value for name, value in pairs if name != "MONGO_URI"}
 
 
-def test_the_example_names_every_setting_that_is_read() -> None:
+def test_env_example_names_every_setting_that_is_read() -> None:
     named = set(re.findall(r"^#? ?([A-Z_]+)=", ENV_EXAMPLE.read_text(), re.MULTILINE))
     read = read_in("shared/**/*.py", "services/**/*.py", "deploy/gunicorn.conf.py")
     internal = {"BIND", "KINDHOURS_TOUR_FILE", "WORKER_NAME", "PROMETHEUS_MULTIPROC_DIR"}

@@ -1,4 +1,8 @@
-"""The local stack starts, restarts killed processes, keeps its data and stops cleanly."""
+"""The local stack starts, restarts killed processes, keeps its data and stops cleanly.
+
+The stack is everything that `kindhours run` starts: MongoDB, RabbitMQ, nginx, and each service's
+web and worker process. The tests share one and run in order.
+"""
 
 import json
 import os
@@ -53,6 +57,7 @@ def sign_in(stack: Stack, person: SignIn) -> None:
 
 
 def green(stack: Stack) -> bool:
+    """Return whether every service reports that it is ready."""
     return all(ready(f"{stack.url}/{service}/readyz") for service in SERVICES)
 
 

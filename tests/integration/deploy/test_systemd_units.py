@@ -1,4 +1,8 @@
-"""Start the systemd units' commands with the units' own settings."""
+"""A service starts and signs users in with only what its generated systemd units provide.
+
+`kindhours deploy systemd` generates the unit files. No systemd runs here: the test reads each
+unit's ExecStart and EnvironmentFile and starts the process itself, on temporary servers.
+"""
 
 import json
 import re
@@ -45,7 +49,7 @@ class Units:
         return words["ExecStart"].split(), settings
 
     def run(self, *words: str, **more: str) -> str:
-        """Run an operator's command, or the unit that precedes all others."""
+        """Run a `kindhours` command with the migrate unit's settings, and return its output."""
         start, settings = self.command("kindhours-migrate.service")
         ran = subprocess.run(
             [*start[:-1], *words],
@@ -86,6 +90,7 @@ def units(tmp_path: Path) -> Iterator[Units]:
 
 
 def _written(folder: Path, mongo_uri: str, bus: int) -> dict[str, str]:
+    """Generate the units for these servers in ``folder``, and return the operator's settings."""
     process = subprocess.run(
         ["sh", "deploy/docker/make_env.sh"], cwd=ROOT, capture_output=True, text=True, check=True
     ).stdout

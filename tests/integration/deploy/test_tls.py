@@ -1,4 +1,9 @@
-"""Connect to an external MongoDB and RabbitMQ over mutual TLS."""
+"""Connect to an external MongoDB and RabbitMQ over mutual TLS.
+
+``authority`` is a test certificate authority or its certificate file. ``own`` is a PEM file with a
+party's own certificate and key. `kindhours migrate` serves as a command that connects to both
+servers.
+"""
 
 import os
 import subprocess

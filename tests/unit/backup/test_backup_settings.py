@@ -1,4 +1,9 @@
-"""Bad backup settings are refused by name, and the secrets file reads back."""
+"""Bad backup settings are refused by name, and the secrets file reads back.
+
+``COS`` is a valid configuration for Tencent's S3-compatible storage. Virtual-hosted addressing puts
+the bucket's name in the host name instead of the path. The secrets file is what `kindhours secrets
+export` writes for a restore on another server.
+"""
 
 import json
 

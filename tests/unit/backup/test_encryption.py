@@ -1,4 +1,8 @@
-"""An encrypted backup file detects truncation, changes, reordering and appended data."""
+"""An encrypted backup file detects truncation, changes, reordering and appended data.
+
+``KEYS`` maps key versions to keys, and the newest encrypts. ``FILE`` is ``BLOCKS`` encrypted, and
+``BEGINNING`` is the offset after its first line, which is plain text.
+"""
 
 import io
 from collections.abc import Sequence
@@ -50,6 +54,11 @@ def test_a_changed_byte_is_detected(place: int, change: int) -> None:
 
 
 def test_reordered_blocks_are_detected() -> None:
+    """Swap two blocks, then drop one.
+
+    Blocks follow a 24-byte stream header. Each has a 4-byte length, 3 bytes of data here, and 17
+    bytes of encryption overhead.
+    """
     same = encrypt([b"one", b"two", b"end"])
     start, size = BEGINNING + 24, 4 + 3 + 17
     first, second = same[start : start + size], same[start + size : start + 2 * size]

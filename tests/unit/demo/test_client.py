@@ -1,4 +1,10 @@
-"""The client retries transient failures with the same key, and users keep their sessions."""
+"""The client retries transient failures with the same key, and users keep their sessions.
+
+This is the API client of the demo and the example data, and the key is the Idempotency-Key header.
+``serve(script)`` starts a fake server that gives these (status, body) responses in order.
+``HANG_UP`` closes the connection without one, and ``RUNNING`` says that the first attempt is still
+in progress.
+"""
 
 import json
 import threading
@@ -18,7 +24,7 @@ HANG_UP = (0, {})
 
 
 class Server:
-    """Answers a POST with the next of ``script``; keeps the keys."""
+    """Answers each POST with the next response in ``script``, and records its idempotency key."""
 
     def __init__(self, script: list[tuple[int, dict[str, object]]]) -> None:
         self.keys: list[str | None] = []

@@ -1,4 +1,10 @@
-"""The example is readable and plausible whenever and wherever it is started."""
+"""The example data is translated and plausible on whatever day it is created.
+
+The example is the fictional county that a first `kindhours run` creates, with dates relative to
+that day. ``DAYS`` covers four years of possible start days. A duty is the shift that is under way
+at the start. The plan is the office's annual work plan, whose items' weights total 100. The default
+report is the work report for the period that its page offers first.
+"""
 
 import ast
 import re
@@ -64,6 +70,7 @@ def test_a_shift_is_under_way_at_every_hour_and_none_starts_in_the_small_hours()
 
 
 def test_the_volunteer_never_has_an_evening_shift_after_a_full_saturday():
+    """Whatever the weekday, the sample volunteer's two evenings avoid the Saturday activities."""
     for today in (date(2028, 1, day) for day in range(1, 8)):
         evenings = {
             event.day

@@ -42,8 +42,8 @@ def test_children_come_with_a_guardian() -> None:
     assert all(person.profile["guardian"]["accompanies"] for person in children)
 
 
-def test_a_known_number_has_its_check_character() -> None:
-    """GB 11643's own example: 11010519491231002 has X."""
+def test_an_id_number_gets_the_standards_check_character() -> None:
+    """The example in GB 11643, the ID number standard: 11010519491231002 ends in X."""
 
     class Fixed(Random):
         def randrange(self, *_: object) -> int:

@@ -1,4 +1,9 @@
-"""The demo's programme covers its scenarios with valid activities."""
+"""The demo's programme covers its scenarios with valid activities.
+
+``PROGRAMME`` lists the activities that `kindhours demo` simulates. Each has a ``scenario``, the
+feature it exercises ("" for an ordinary activity), and its numbers of places and sign-ups scale
+with the number of volunteers.
+"""
 
 from datetime import UTC, datetime
 
@@ -44,5 +49,6 @@ def test_oversubscribed_activities_have_a_waitlist() -> None:
 
 
 def test_the_camp_is_long_enough_for_a_star() -> None:
+    """A volunteer earns the first star rating at 100 hours."""
     [camp] = [planned for planned in PROGRAMME if planned.scenario == "camp"]
     assert sum(hours for _, hours in camp.shifts) > 100

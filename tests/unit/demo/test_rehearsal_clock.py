@@ -1,4 +1,8 @@
-"""The clock that moves a season: the services read what the demo wrote, and it never goes back."""
+"""The demo's adjustable clock sets the services' time, and only moves forward.
+
+It is a file with a time offset, through which the demo and the tests skip ahead. ``service`` is a
+service's clock that reads the same file.
+"""
 
 from datetime import UTC, datetime, timedelta
 from pathlib import Path
@@ -8,7 +12,7 @@ from shared.settings import Settings
 from shared.time.clock import create_clock
 
 
-def test_the_services_read_the_moment_it_was_put_to(tmp_path: Path) -> None:
+def test_a_service_reads_the_time_that_the_clock_was_moved_to(tmp_path: Path) -> None:
     clock = RehearsalClock(tmp_path / "clock.json")
     service = create_clock(
         Settings("hours", "", "", "", "", "", clock_file=str(tmp_path / "clock.json"))
@@ -20,7 +24,7 @@ def test_the_services_read_the_moment_it_was_put_to(tmp_path: Path) -> None:
     assert service().microsecond % 1000 == 0, "what MongoDB does not keep would be in no digest"
 
 
-def test_it_never_goes_back(tmp_path: Path) -> None:
+def test_moving_the_clock_to_an_earlier_time_does_not_set_it_back(tmp_path: Path) -> None:
     clock = RehearsalClock(tmp_path / "clock.json")
     clock.move_to(datetime.now(UTC) + timedelta(days=2))
     clock.move_to(datetime.now(UTC) + timedelta(days=1))

@@ -1,4 +1,8 @@
-"""Administrators get one message per fault, a daily reminder and an all-clear, but no flood."""
+"""Administrators get one message per fault, a daily reminder and an all-clear, but no flood.
+
+A fault is announced once it has lasted 2 minutes, and the all-clear once it has been gone for 15.
+All times are in minutes.
+"""
 
 from collections.abc import Callable
 from datetime import timedelta
@@ -10,6 +14,10 @@ DAY = 24 * 60
 
 
 def messages(faults_at: Callable[[int], list[str]], minutes: int) -> list[tuple[int, str]]:
+    """Run the policy once a minute, and return (minute, kind) for each message sent.
+
+    ``faults_at(minute)`` names the health checks that fail in that minute.
+    """
     history = AlertHistory()
     rounds = (
         (n, history.advance(faults_at(n), START + timedelta(minutes=n))) for n in range(minutes)

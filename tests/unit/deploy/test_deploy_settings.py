@@ -1,4 +1,9 @@
-"""`kindhours deploy` passes on a token key rotation and nginx's listen address."""
+"""`kindhours deploy` passes on a token key rotation and nginx's listen address.
+
+``deploy(kind, changes)`` generates the systemd or Kubernetes files from a .env with these changes.
+The key that signs access tokens is rotated in steps: ``next_step`` returns the secrets to change,
+and ``NEXT`` names the setting that holds the new private key until it is used.
+"""
 
 import subprocess
 from datetime import UTC, datetime
@@ -39,6 +44,7 @@ def read_settings(folder):
 
 @pytest.mark.parametrize("kind", KINDS)
 def test_rotation_replaces_the_token_key(deploy, tmp_path, kind):
+    """After each step the last two tokens are valid; at the end the first one is not."""
     changes, tokens, now = {}, [], datetime.now(UTC)
     identity = Identity("v" * 24, "1")
     for _ in range(4):
@@ -71,7 +77,9 @@ def test_rotation_is_blocked_without_the_new_private_key():
         ("kubernetes", "127.0.0.1", "8080"),
     ],
 )
-def test_nginx_listen_address(deploy, tmp_path, kind, address, listen):
+def test_nginx_listens_on_the_configured_address_except_on_kubernetes(
+    deploy, tmp_path, kind, address, listen
+):
     deploy(kind, {"HTTP_PORT": "81"} | ({"HTTP_ADDRESS": address} if address else {}))
     assert f"listen {listen} " in (tmp_path / "nginx/kindhours.conf").read_text()
 

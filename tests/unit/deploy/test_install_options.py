@@ -16,10 +16,15 @@ NAME = "hours.example.test"
 
 @pytest.fixture
 def authority(tmp_path):
+    """A test authority. ``certify(name)`` returns one PEM file with a certificate and its key."""
     return Authority(tmp_path, "office")
 
 
 def planned(previous=None, days=0, **options):
+    """Return the installer's plan (URL, ports, settings, files) for these options.
+
+    ``previous`` has the settings of an earlier installation, and ``days`` shifts the current date.
+    """
     now = datetime.now(UTC) + timedelta(days=days)
     return plan.make(Options(**{"domain": NAME} | options), previous or {}, now)
 
@@ -41,12 +46,12 @@ def test_a_domain_is_read_as_people_type_it(typed, url):
 @pytest.mark.parametrize(
     "typed", ["", "a b.test", "a..test", "*.a.test", "a.test/hours", "a.test:0", "1.2.3", "a\nB=1"]
 )
-def test_anything_else_is_refused_as_a_domain(typed):
+def test_a_malformed_domain_is_refused(typed):
     with pytest.raises(InstallError, match="--domain must be a name"):
         planned(domain=typed)
 
 
-def test_an_ip_address_is_served_in_plain_only_on_request():
+def test_an_ip_address_is_served_over_plain_http_only_on_request():
     with pytest.raises(InstallError, match="use --certificate or --plain-http"):
         planned(domain="192.168.1.5")
     plain = planned(domain="192.168.1.5", plain_http=True)

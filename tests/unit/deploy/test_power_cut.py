@@ -1,4 +1,8 @@
-"""Files and PIDs left by a power cut neither stop a start nor harm another process."""
+"""Files and PIDs left by a power cut neither stop a start nor harm another process.
+
+The launcher is the `kindhours run` process. In its data folder, run.json records the ports and
+``lock`` its PID. ``unrelated`` is another program's process that has been given a reused PID.
+"""
 
 import fcntl
 import os
@@ -42,7 +46,7 @@ def test_a_damaged_lock_file_can_be_locked(tmp_path, content):
         assert run_file.launcher_pid(tmp_path) == os.getpid()
 
 
-def test_a_reused_pid_is_not_taken_for_the_launcher(tmp_path, unrelated):
+def test_a_reused_pid_is_not_mistaken_for_the_launcher(tmp_path, unrelated):
     (tmp_path / "lock").write_text(str(unrelated.pid))
     with (tmp_path / "lock").open() as exiting_server:
         fcntl.flock(exiting_server, fcntl.LOCK_EX)

@@ -1,4 +1,9 @@
-"""The supervisor survives its output failing and rotates logs; dead batches are readable."""
+"""The supervisor rotates logs and restarts processes, and dead letters keep their events.
+
+The supervisor restarts the processes of `kindhours run`. A ``Fork`` is a process forked from a
+preloaded ``Template``. ``wait_until(condition, process, seconds)`` fails early if that process
+exits. A dead letter is a message that could not be processed; it may hold a batch of events.
+"""
 
 import json
 import os
@@ -52,6 +57,6 @@ def test_supervisor_restarts_only_the_frozen_process(tmp_path, monkeypatch):
         supervisor.stop()
 
 
-def test_dead_batch_keeps_all_its_events():
+def test_a_dead_letter_with_a_batch_lists_all_its_events():
     events = [{"id": "a"}, {"id": "b"}]
     assert DeadLetter("handler", "", "", json.dumps(events), None).events == events

@@ -1,4 +1,9 @@
-"""``kindhours run`` follows each setting, refuses it or says that it is not used."""
+"""``kindhours run`` follows each setting, refuses it or says that it is not used.
+
+``network.read(settings, lan=...)`` chooses the URL and listen addresses; ``lan`` is the setting
+LAN=yes, which serves the office network. The machine's own address is faked as 192.168.1.5.
+``unused_settings.notices`` returns the start-up lines about settings that have no effect.
+"""
 
 import re
 
@@ -36,7 +41,7 @@ def test_run_listens_where_the_settings_say(values, lan, url, addresses):
     assert (chosen.url(8080), chosen.listen_addresses) == (url, addresses)
 
 
-def test_a_public_url_that_names_nginx_fixes_its_port():
+def test_a_public_url_with_this_machines_address_sets_the_port():
     assert network.read({"PUBLIC_URL": "http://192.168.1.5:9000"}, lan=True).port == 9000
 
 
@@ -70,7 +75,7 @@ def test_every_setting_is_read_or_reported_as_unused(tmp_path):
     assert {name for name in names - reported if f'"{name}"' not in source} == set()
 
 
-def test_a_secret_is_reported_only_if_the_services_use_another(tmp_path):
+def test_a_secret_is_reported_as_unused_only_if_it_differs_from_the_stored_one(tmp_path):
     stored = keys.load_or_generate(tmp_path)
     values = {"CASE_KEYS": stored["CASE_KEYS"], "CODE_SECRET": "mine"}
     first, *_ = unused_settings.notices(values, tmp_path, creates_example=True)
@@ -78,7 +83,7 @@ def test_a_secret_is_reported_only_if_the_services_use_another(tmp_path):
     assert "mine" not in first
 
 
-def test_the_printed_qr_code_has_the_modules_of_the_address():
+def test_the_qr_code_printed_in_the_terminal_encodes_the_url():
     url = "http://192.168.1.5:8080"
     rows = [
         tuple(int(character in dark) for character in line)

@@ -1,4 +1,9 @@
-"""The health checks warn about an embedded server that is out of support or lacks a fix."""
+"""The health checks warn about an embedded server that is out of support or lacks a fix.
+
+The embedded servers are those that Kindhours installs and runs itself. ``examine(versions, today)``
+is the check behind `kindhours doctor`; it returns None if all is well, or (status, text in both
+languages). run.json marks a folder as a local installation.
+"""
 
 from datetime import date
 

@@ -1,4 +1,9 @@
-"""Bad settings are refused in one line before any server starts."""
+"""Bad settings are refused in one line before any server starts.
+
+``find_problems`` returns one "NAME: reason" line for each bad setting. ``DEFAULTS`` are the values
+in .env.example. FIRST_OFFICE is a JSON setting that describes a new installation's federation and
+first administrator; ``OFFICE`` is a valid one.
+"""
 
 import json
 import os

@@ -1,4 +1,8 @@
-"""Operator commands report a stopped installation in one line."""
+"""Operator commands report a stopped installation in one line.
+
+A stack is the set of processes that `kindhours run` starts. Their addresses stay in the data
+folder's run file after they stop, but the folder's lock is held only while they start or run.
+"""
 
 import socket
 import subprocess
@@ -52,7 +56,7 @@ def test_a_command_says_that_nothing_is_running(folder, command):
     assert line.startswith("Error: Kindhours is not running")
 
 
-def test_env_needs_no_server(folder):
+def test_the_env_command_works_while_the_servers_are_stopped(folder):
     assert run_file.read(folder).mongo_uri in kindhours(folder, "env").stdout
 
 

@@ -1,4 +1,9 @@
-"""The copy of the data folder survives an interruption before any change to the disk."""
+"""An upgrade's copy of the data folder survives a power cut at any step.
+
+An upgrade saves a copy of the data folder (``upgrade-*``) before it migrates. It then restores the
+copy, keeping the new logs, or discards it. ``BEFORE`` has the files before the migration and
+``MIGRATED`` those it writes. The last test covers which server versions an upgrade installs.
+"""
 
 import itertools
 import os
