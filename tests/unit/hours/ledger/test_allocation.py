@@ -128,6 +128,28 @@ def test_earlier_check_in_gets_the_overlapping_minutes() -> None:
         assert ledger.minutes() == {early["attendance_id"]: 150, late["attendance_id"]: 30}
 
 
+@pytest.mark.parametrize(
+    ("shifts", "minutes"),
+    [
+        (["09:00-10:00", "10:00-11:00"], [60, 60]),
+        (["09:00-12:00", "10:00-11:00", "11:00-12:00"], [180, 0, 0]),
+        (["09:00-11:00", "10:00-12:00", "09:00-12:00"], [120, 60, 0]),
+        (["09:00-10:00", "11:00-13:00", "09:30-12:00", "09:00-13:00"], [60, 120, 60, 0]),
+    ],
+    ids=["back to back", "nested", "chained", "bridged"],
+)
+def test_volunteer_on_several_shifts_earns_each_minute_once(
+    shifts: list[str], minutes: list[int]
+) -> None:
+    """The volunteer checks in early for every shift, in the order listed."""
+    history = [
+        attendance(f"08:0{index}", end, (start, end), name=str(index))
+        for index, (start, end) in enumerate(shift.split("-") for shift in shifts)
+    ]
+    counts = counted(history, Rules(grace_before=0))
+    assert [counts[data["attendance_id"]].minutes for data in history] == minutes
+
+
 def test_duplicate_attendance_writes_nothing() -> None:
     ledger = Ledger(Rules())
     ledger.credit(attendance(), attendance())

@@ -8,6 +8,7 @@ import pytest
 from services.hours.ledger.domain.allocation import REACH, allocate, count_all
 from services.hours.ledger.domain.claims import Count, build_claim
 from services.hours.ledger.domain.daily_limits import DailyLimits, build_approval_request
+from services.hours.rules.domain.book import Row, RuleBook
 from services.hours.rules.domain.values import Rules
 from tests.unit.hours.attendances import ORGANISATION, VOLUNTEER, ZONE, at, attendance
 
@@ -66,6 +67,26 @@ def test_limit_is_used_up_in_check_in_order_and_resets_each_day():
 def test_approval_only_raises_the_limit_of_its_own_day(approved, minutes):
     [count] = counts(claim("08:00", "18:00"), limits=replace(LIMITS, approved=approved))
     assert (count.minutes, count.held) == (minutes, 600 - minutes)
+
+
+def test_volunteer_past_a_later_shifts_lower_limit_loses_no_earlier_minutes():
+    """The night shift began on 3 May, before the town lowered its limit."""
+    lowered = Row("row", "town", "2026-05-04", {"day_limit": 240}, at("00:00"))
+    limits = DailyLimits(RuleBook([lowered], Rules()), ZONE)
+    night = claim("24:00", "30:00", shift=("23:00", "30:00"), limits=limits)
+    afternoon = claim("38:00", "39:00", limits=limits)
+    assert counts(night, afternoon, limits=limits) == [Count(360), Count(0, held=60, limit=240)]
+
+
+def test_travel_time_that_takes_a_volunteer_over_the_limit_is_held():
+    limits = DailyLimits(Rules(travel_minutes=20), ZONE)
+    [posting] = allocate(by_id(claim("08:00", "15:50", limits=limits)), {}, limits).postings
+    assert posting.counted == Count(480, travel=20, held=10, limit=480)
+
+
+def test_volunteer_within_the_limit_has_no_long_day():
+    changes = by_id(claim("08:00", "12:00"), claim("13:00", "17:00"))
+    assert allocate(changes, {}, LIMITS).long_days == {}
 
 
 def test_recount_after_an_approval_releases_the_held_minutes():
