@@ -63,6 +63,7 @@ def test_young_children_are_flagged_as_accompanied() -> None:
         (activity(closes_at=at(10)), at(9.99), None),
         (activity(opens_at=at(10)), at(9.99), eligibility.WindowNotOpen),
         (activity(opens_at=at(10)), at(10), None),
+        (activity(opens_at=at(10)), at(11), None),
         (activity(status="cancelled"), NOW, eligibility.NotOpen),
         (activity(status="ended"), NOW, eligibility.NotOpen),
         (activity(shift(cancelled="雨"), shift(60, 61)), NOW, eligibility.NotOpen),
@@ -163,6 +164,12 @@ def test_age_is_checked_on_the_current_date_of_the_chosen_shift() -> None:
         limits.are_met(turns_18_on_second_day, {"shift_id": chosen["shift_id"], "start": NOW})
         for chosen in limits.activity["shifts"]
     ] == [False, True, True]
+
+
+def test_volunteer_is_too_young_for_a_shift_listed_after_a_later_one() -> None:
+    shifts = [shift(73, 75) | {"shift_id": "2"}, shift() | {"shift_id": "1"}]
+    limits = eligibility.Requirements(activity(minimum_age=18) | {"shifts": shifts}, ZONE, 6)
+    assert limits.unmet(ADULT | {"birth_date": "2008-11-24"}, SIGN_UP) == ["too_young"]
 
 
 def test_child_is_unaccompanied_from_the_threshold_birthday() -> None:
