@@ -51,6 +51,15 @@ def test_only_local_coordinators_read_a_family(village):
     assert village.get(path, village.neighbour)["name"] == "李秀兰"
 
 
+def test_only_readers_of_an_open_family_record_a_visit_to_it(village):
+    visit = {"family_id": village.add_family(), "outcome": "seen"}
+    for outsider in (village.county, village.neighbour):
+        assert village.refusal("visits", outsider, **visit) == "unknown-linked-case"
+    village.post("visits", **visit)
+    village.post(f"families/{visit['family_id']}/close", reason="已迁出")
+    assert village.refusal("visits", **visit) == "care-ended"
+
+
 def test_invalid_and_duplicate_families_are_refused(village):
     village.add_family(identity_number=MOTHER, members=[SON])
     for values, problem in (
