@@ -6,6 +6,8 @@ The stream is only a signal; workers read the actual work from the collections.
 from collections.abc import Callable, Iterator
 from contextlib import contextmanager
 
+from bson import Timestamp
+
 from shared.storage import kernel, leases, outbox
 from shared.storage.mongo import Db, Document
 
@@ -25,5 +27,19 @@ def watch_writes(database: Db) -> Iterator[Callable[[], bool]]:
     Only later writes are seen, so check for pending work once after entering. If the stream has
     closed, the function always returns True.
     """
-    with database.watch(_PIPELINE, max_await_time_ms=_WAIT_MILLISECONDS) as changes:
+    with database.watch(
+        _PIPELINE,
+        max_await_time_ms=_WAIT_MILLISECONDS,
+        start_at_operation_time=_after_committed_writes(database),
+    ) as changes:
         yield lambda: changes.try_next() is not None or not changes.alive
+
+
+def _after_committed_writes(database: Db) -> Timestamp | None:
+    """Return the first time at which a write may still be invisible to queries.
+
+    By default a stream starts after the newest write. An earlier write that commits later would
+    then be missed by both the stream and the check for pending work.
+    """
+    committed = database.command("hello").get("lastWrite", {}).get("majorityOpTime")
+    return Timestamp(committed["ts"].time, committed["ts"].inc + 1) if committed else None
