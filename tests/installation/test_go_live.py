@@ -269,7 +269,7 @@ def test_an_upgrade_is_refused_before_anything_changes(server):
     older = releases.derive(server, "older", "0.3.9")
     assert f"older than the installed {VERSION}" in refusal(server, older)
     damaged = releases.derive(server, "damaged", "98.0.0")
-    server.resize_disk("1g")
+    server.leave_free(400_000_000)
     assert "too little disk space in /var/lib" in refusal(server, damaged)
     server.resize_disk("8g")
     releases.replace(server.path("/root/damaged/LICENSE"), "")
