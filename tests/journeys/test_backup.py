@@ -25,10 +25,12 @@ from deploy.admin.own_office import is_own_office
 from deploy.backup.schedule import Schedule
 from deploy.cli import main
 from deploy.commands import restore
+from deploy.county.waiting import wait_for
 from deploy.demo.temporary_stack import DemoStack
 from deploy.keys import secret_store
 from deploy.local.keys import load_or_generate
 from deploy.local.processes import Process
+from deploy.verify.main import print_verdict
 from deploy.verify.verifier import Evidence
 from services.notifications.channels.domain.channels import GROUP
 from services.notifications.channels.store.configuration import ChangeStamp, ChannelSettings
@@ -132,6 +134,12 @@ def test_a_nightly_backup_is_rehearsed_silently_and_restored_on_a_new_machine(
         back_up_as_watch_does(live_system, monkeypatch)
     monkeypatch.setattr(restore, "Evidence", partial(Evidence, answered))
     monkeypatch.setenv("KINDHOURS_CLOCK_FILE", str(live_system.county.clock.path))
+
+    def print_verdict_once_sent(*arguments):
+        """Keep the restored services running until the group's periodic job has had its turn."""
+        wait_for(lambda: wecom.asked > 0, "the group message", seconds=120)
+        print_verdict(*arguments)
+
     with vendors() as wecom:
         monkeypatch.setenv("GROUP_ADDRESS", f"{wecom.address}/cgi-bin/webhook/send")
         output = run_command("restore", "--rehearse", GROUP_KEY=ROBOT_KEY)
@@ -141,6 +149,7 @@ def test_a_nightly_backup_is_rehearsed_silently_and_restored_on_a_new_machine(
 
         passwords = load_or_generate(new)  # as a new installation does
         use_data_folder(new, monkeypatch)
+        monkeypatch.setattr(restore, "print_verdict", print_verdict_once_sent)
         output = run_command(
             "restore", "--secrets", str(secrets), str(*backups.glob("*.kindhours"))
         )
