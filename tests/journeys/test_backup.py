@@ -112,6 +112,7 @@ def back_up_as_watch_does(live_system: DemoStack, monkeypatch: pytest.MonkeyPatc
     assert database["bus_seen"].delete_one({"_id": "nightly_backup"}).deleted_count
 
 
+@pytest.mark.timeout(900)  # starts three whole systems
 def test_a_nightly_backup_is_rehearsed_silently_and_restored_on_a_new_machine(
     live_system: DemoStack, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
