@@ -40,8 +40,10 @@ IGNORED_COLLECTIONS = {"knocks"}
 
 def caller(expected: list[int]) -> str:
     """Return the first of CALLERS who is allowed to use the route."""
-    served = (name for name, status in zip(CALLERS, expected, strict=True) if 200 <= status < 300)
-    return next(served)
+    statuses = dict(zip(CALLERS, expected, strict=True))
+    served = [name for name, status in statuses.items() if 200 <= status < 300]
+    in_conflict = [name for name, status in statuses.items() if status == 409]
+    return (served or in_conflict)[0]
 
 
 def invalid_bodies(body: Mapping[str, Any]) -> Iterator[tuple[str, Any, dict[str, Any]]]:
