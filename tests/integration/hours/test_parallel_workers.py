@@ -121,6 +121,7 @@ def test_each_worker_writes_its_own_partition_and_a_dead_workers_is_reused(
 
     # A worker that was paused and finds its lease taken by another exits with an error.
     third.send_signal(signal.SIGSTOP)
-    lease(service, freed, owner="another:1", until=datetime.now(UTC) + timedelta(hours=1))
+    # A much longer lease would count as written by a fast clock, and be taken back.
+    lease(service, freed, owner="another:1", until=datetime.now(UTC) + timedelta(minutes=1))
     third.send_signal(signal.SIGCONT)
     assert third.wait(timeout=30) == 1
