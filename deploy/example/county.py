@@ -131,4 +131,4 @@ SUGGESTIONS = {
     "organiser": "在“办公”的“正在进行”中查看签到码和到场人员。",
     "volunteer": "在首页点“开始导览”，再到“我的时长”查看时长和星级。",
 }
-"""What to try first with each initial account."""
+"""The first steps to try with each initial account."""

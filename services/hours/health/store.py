@@ -19,7 +19,7 @@ INDEXES = [outbox_index(), ExpiryIndex("at", RETENTION_SECONDS)]
 
 
 class ClockConfirmations(AuditLog):
-    """Who confirmed the clock, and when."""
+    """The author and time of a clock confirmation."""
 
     def __init__(self, database: Db) -> None:
         super().__init__(database, COLLECTION)

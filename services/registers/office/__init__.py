@@ -1,1 +1,1 @@
-"""What spans the other features: start pages, reminders, retention and the list of case types."""
+"""Work across the other features: start pages, reminders, retention and the list of case types."""

@@ -1,4 +1,4 @@
-"""Who may visit: yearly record checks, pauses and pairings. Nothing is cached between requests.
+"""Visitor rules: yearly record checks, pauses and pairings. Nothing is cached between requests.
 
 A pause is ordered by a desk: the staff who handle an organisation's confidential cases. It follows
 the person across accounts, and is hidden from everyone whom the allegation's case excludes.
