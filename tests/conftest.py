@@ -263,7 +263,7 @@ def bearer(
 
 
 @pytest.fixture
-def answers_as_documented() -> Iterator[None]:
+def check_openapi() -> Iterator[None]:
     """Check every response of every service against its OpenAPI document."""
     listener = ResponseListener()
     with request_finished.connected_to(listener):

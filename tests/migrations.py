@@ -1,4 +1,4 @@
-"""Test a migration step with ``carried``, which interrupts it between every two writes."""
+"""Test a migration step with ``check_migration``, which interrupts it between every two writes."""
 
 from collections.abc import Mapping
 from typing import Any
@@ -39,7 +39,7 @@ class Killed:
         return write
 
 
-def carried(database: Db, step: Migration, before: Data) -> dict[str, list[Document]]:
+def check_migration(database: Db, step: Migration, before: Data) -> dict[str, list[Document]]:
     """Return the documents, by collection, that ``step`` makes of ``before``.
 
     Fails if the result differs after an interruption between any two writes and a rerun, or if a

@@ -1,6 +1,6 @@
 """Check services' responses against their OpenAPI documents.
 
-The ``answers_as_documented`` fixture in tests/conftest.py applies this to a test's responses.
+The ``check_openapi`` fixture in tests/conftest.py applies this to a test's responses.
 """
 
 import json

@@ -52,6 +52,6 @@ def find_everywhere(database: Any, *stages: Plain) -> list[Plain]:
     return list(database["none"].aggregate(unions))
 
 
-def emptied(database: Any) -> None:
+def clear_database(database: Any) -> None:
     """Delete all documents but that of the format."""
     restore(database, {})

@@ -41,13 +41,13 @@ def test_new_handlers_receive_past_events(old: Installation) -> None:
     """Rosters show credits from before their service consumed credit events."""
     rows = old.databases.activities["sign_ups"]
 
-    def told() -> set[str]:
+    def credits_on_rosters() -> set[str]:
         steps = [{"$unwind": "$intervals"}, {"$match": {"intervals.credited": {"$exists": True}}}]
         return {row["intervals"]["attendance_id"] for row in rows.aggregate(steps)}
 
     on_rosters = {"kind": "credit", "checked_in_by": {"$ne": "visit"}}
     credited = {*old.databases.hours["journals"].distinct("attendance_id", on_rosters)}
-    wait_for(lambda: credited <= told(), "what was credited")
+    wait_for(lambda: credited <= credits_on_rosters(), "the credits to reach the rosters")
 
 
 def test_existing_volunteers_can_be_reached_by_sms(old: Installation) -> None:

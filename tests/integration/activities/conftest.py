@@ -15,7 +15,7 @@ from shared.storage.mongo import Document, connect
 from tests.conftest import SettableClock
 from tests.integration.activities.harness import ACTIVITY_SETTINGS, ActivitiesService
 from tests.integration.activities.samples import ids, shift_fields
-from tests.shared_apps import SharedApp, emptied
+from tests.shared_apps import SharedApp, clear_database
 
 
 @pytest.fixture(scope="session")
@@ -57,7 +57,7 @@ def service(
         settings, clock, bearer, store=store, app=shared_app.on(store, clock)
     )
     yield service
-    emptied(store.database)
+    clear_database(store.database)
 
 
 @pytest.fixture

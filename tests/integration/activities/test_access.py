@@ -250,7 +250,7 @@ BODIES: dict[str, Callable[[ActivitiesService], Any]] = {
 
 
 @pytest.mark.sampled
-@pytest.mark.usefixtures("answers_as_documented")
+@pytest.mark.usefixtures("check_openapi")
 @pytest.mark.parametrize("line", sample(list(TABLE), "routes"))
 def test_route_admits_only_the_listed_callers(service: ActivitiesService, line: str) -> None:
     scene = Scene(service)

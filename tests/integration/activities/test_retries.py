@@ -1,8 +1,8 @@
 """Every command is retried after its process crashed before responding.
 
 COMMANDS maps each route to (how it is idempotent, functions that prepare data and return a valid
-``Call``). ``two_tries`` sends a request, simulates the crash, sends it again and returns both
-results. KEY is an Idempotency-Key header, and ``state`` is a snapshot of the database.
+``Call``). ``retry_after_crash`` sends a request, simulates the crash, sends it again and returns
+both results. KEY is an Idempotency-Key header, and ``state`` is a snapshot of the database.
 """
 
 import io
@@ -78,7 +78,13 @@ from tests.integration.activities.samples import (
     PATHS,
 )
 from tests.integration.activities.scenario import ShiftScenario, in_parallel
-from tests.integration.shared.retries import KEY, commands_of, die_before_response, state, two_tries
+from tests.integration.shared.retries import (
+    KEY,
+    commands_of,
+    die_before_response,
+    retry_after_crash,
+    state,
+)
 from tests.suites import sample
 
 WALK_IN = "0e" * 12
@@ -155,7 +161,7 @@ def test_retry_gets_the_first_response(
         headers = key | (call.headers or {})
         return service.request(method, call.path, call.body, by=call.by, **headers)
 
-    first, again = two_tries(send, service.store.database, service.clock)
+    first, again = retry_after_crash(send, service.store.database, service.clock)
     assert again == first
 
 

@@ -21,7 +21,7 @@ from tests.integration.hours.rewards.shop import Shop
 from tests.integration.hours.service import SETTINGS, HoursService, web_store
 from tests.integration.hours.time_credits.wallets import open_office
 from tests.integration.hours.volunteer_site import VolunteerSite
-from tests.shared_apps import SharedApp, emptied
+from tests.shared_apps import SharedApp, clear_database
 
 
 @pytest.fixture(scope="session")
@@ -38,7 +38,7 @@ def hours_database(mongo_uri: str) -> Iterator[Db]:
 @pytest.fixture
 def service(hours_database: Db, clock: SettableClock) -> HoursService:
     """The hours service on an empty database."""
-    emptied(hours_database)
+    clear_database(hours_database)
     return HoursService(hours_database, SETTINGS, clock)
 
 

@@ -27,7 +27,7 @@ from shared.ids import id_from
 from shared.pages import cookies
 from shared.storage.mongo import Db
 from shared.storage.outbox import unpack_events
-from tests.shared_apps import emptied, find_everywhere
+from tests.shared_apps import clear_database, find_everywhere
 
 Plain = dict[str, Any]
 COUNTY, TOWN, ELSEWHERE = "c" * 24, "d" * 24, "e" * 24
@@ -64,7 +64,7 @@ class ReleaseReplay:
 
     def restore(self) -> None:
         """Load the release's records and migrate them, as an upgrade does."""
-        emptied(self._database)
+        clear_database(self._database)
         for name, rows in self._subject["data"].items():
             self._database[name].insert_many(json_util.loads(json.dumps(rows)))
         for step in STEPS:

@@ -91,7 +91,7 @@ def journal(service: HoursService) -> str:
 
 
 @pytest.mark.usefixtures("fresh_rules")
-@pytest.mark.usefixtures("answers_as_documented")
+@pytest.mark.usefixtures("check_openapi")
 @pytest.mark.sampled
 @pytest.mark.parametrize("route", sample(list(ROUTES), "access"))
 def test_route_returns_the_expected_status_to_each_caller(

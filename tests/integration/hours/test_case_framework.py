@@ -120,7 +120,7 @@ def call_api(app: Flask, api: FlaskClient, bearer: Callable[..., dict[str, str]]
     return send
 
 
-@pytest.mark.usefixtures("answers_as_documented")
+@pytest.mark.usefixtures("check_openapi")
 def test_case_is_filed_approved_by_a_second_person_and_closed(
     call_api: CallApi, service: HoursService
 ) -> None:

@@ -1,7 +1,7 @@
 """Every command retried after a crash returns its first response.
 
-``two_tries`` sends a command, discards its stored response as a crash would, and sends it again
-with the same idempotency key. It returns each attempt's response and database contents.
+``retry_after_crash`` sends a command, discards its stored response as a crash would, and sends it
+again with the same idempotency key. It returns each attempt's response and database contents.
 
 COMMANDS maps a route to (how it is idempotent, functions that prepare a call). "mark" means that
 the record stores the command's id, and "itself" that repeating it is harmless. A Call is (path,
@@ -27,7 +27,7 @@ from tests.integration.hours.retry_cases import rewards, rules
 from tests.integration.hours.retry_cases import time_credits as ledger
 from tests.integration.hours.retry_cases.calls import COORDINATOR, Call, Commands, Make
 from tests.integration.hours.service import HoursService, organisation
-from tests.integration.shared.retries import commands_of, two_tries
+from tests.integration.shared.retries import commands_of, retry_after_crash
 from tests.suites import sample
 from tests.unit.hours.attendances import ORGANISATION, attendance
 
@@ -84,7 +84,7 @@ def test_retry_returns_the_first_response(
     def send(key: dict[str, str]) -> Any:
         return api.open(url, method=line.split(" ")[0], json=call.body, headers=who | key)
 
-    first, again = two_tries(send, service.database, service.clock)
+    first, again = retry_after_crash(send, service.database, service.clock)
     assert again == first
     assert service.recount().exact
 

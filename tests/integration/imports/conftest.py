@@ -25,7 +25,7 @@ from shared.storage.mongo import Db, Document, connect
 from tests.contexts import context_of
 from tests.integration.imports.fruit import FruitImporter
 from tests.integration.imports.lists import OTHER, TOWN, VILLAGE
-from tests.shared_apps import SharedApp, emptied
+from tests.shared_apps import SharedApp, clear_database
 
 ACTIVITY_SETTINGS = ActivitySettings(code_secret="secret")
 VOLUNTEER_SETTINGS = VolunteerSettings("", {1: b"k" * 32}, {1: b"i" * 32}, password_profile="quick")
@@ -113,7 +113,7 @@ def _drop(database: Db) -> None:
 def volunteers(
     volunteers_app: SharedApp, clock: Any, bearer: Callable[..., dict[str, str]]
 ) -> ImportClient:
-    emptied(volunteers_app.store.database)
+    clear_database(volunteers_app.store.database)
     store = VolunteerStore(volunteers_app.store.database, VOLUNTEER_SETTINGS)
     town = new_node(TOWN, "幸福镇", "town", "310101001", None, clock())
     for node in (
@@ -136,7 +136,7 @@ def volunteers(
 def activities(
     activities_app: SharedApp, clock: Any, bearer: Callable[..., dict[str, str]]
 ) -> ImportClient:
-    emptied(activities_app.store.database)
+    clear_database(activities_app.store.database)
     store = ActivityStore(activities_app.store.database)
     nodes = [(TOWN, "幸福镇", f"/{TOWN}/"), (OTHER, "别的镇", f"/{OTHER}/")]
     nodes.append((VILLAGE, "和平村", f"/{TOWN}/{VILLAGE}/"))

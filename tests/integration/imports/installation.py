@@ -22,7 +22,7 @@ from tests.contexts import context_of
 from tests.integration.hours.service import SETTINGS as HOURS
 from tests.integration.imports.conftest import ACTIVITY_SETTINGS, VOLUNTEER_SETTINGS
 from tests.moving import IMPORTS
-from tests.shared_apps import emptied
+from tests.shared_apps import clear_database
 
 SETTINGS = {
     "volunteers": VOLUNTEER_SETTINGS,
@@ -67,7 +67,7 @@ class Installation:
     def reset(self, bearer):
         """Empty the databases, then create a county and its administrator."""
         for context in self.contexts.values():
-            emptied(context.store.database)
+            clear_database(context.store.database)
         context, self.root, self.user_id = self.contexts["volunteers"], new_id(), new_id()
         root = new_node(self.root, "黄浦区妇联", "county", "310101", None, self.clock())
         context.store.organisations.insert(root, self.clock())

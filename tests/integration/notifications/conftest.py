@@ -32,7 +32,7 @@ from shared.settings import Settings
 from shared.storage.mongo import connect
 from tests.conftest import SettableClock
 from tests.contexts import context_of
-from tests.shared_apps import SharedApp, emptied
+from tests.shared_apps import SharedApp, clear_database
 from tests.unit.notifications.events import event
 
 URL = "https://hours.example.org"
@@ -109,7 +109,7 @@ def shared_app(settings: Settings) -> Iterator[SharedApp]:
 @pytest.fixture
 def store(shared_app: SharedApp) -> Store:
     """An empty store."""
-    emptied(shared_app.store.database)
+    clear_database(shared_app.store.database)
     return Store(shared_app.store.database)
 
 

@@ -1,9 +1,9 @@
 """Every command is retried after its process died between the write and the response.
 
-A command is a route that changes data. ``two_tries`` sends it, discards the stored response as a
-crash would, and sends it again with the same Idempotency-Key. It returns each attempt's status,
-body and database contents, which must be equal. ``COMMANDS`` maps each route to (why a retry is
-safe, path, body).
+A command is a route that changes data. ``retry_after_crash`` sends it, discards the stored response
+as a crash would, and sends it again with the same Idempotency-Key. It returns each attempt's
+status, body and database contents, which must be equal. ``COMMANDS`` maps each route to (why a
+retry is safe, path, body).
 """
 
 from collections.abc import Callable
@@ -15,7 +15,12 @@ from flask.testing import FlaskClient
 from services.notifications.store import Store
 from shared.contracts import hours
 from tests.conftest import SettableClock
-from tests.integration.shared.retries import KEY, commands_of, die_before_response, two_tries
+from tests.integration.shared.retries import (
+    KEY,
+    commands_of,
+    die_before_response,
+    retry_after_crash,
+)
 from tests.unit.notifications.events import event
 
 Bearer = Callable[..., dict[str, str]]
@@ -59,7 +64,7 @@ def test_retry_gets_the_original_response(
     def send(key: dict[str, str]) -> Any:
         return client.open(url, method=route.split(" ")[0], json=body, headers=headers | key)
 
-    first, retried = two_tries(send, store.database, clock)
+    first, retried = retry_after_crash(send, store.database, clock)
     assert retried == first
 
 

@@ -66,7 +66,7 @@ def test_the_matrix_names_every_route(app: Flask) -> None:
     assert routes == set(ROUTES)
 
 
-@pytest.mark.usefixtures("answers_as_documented")
+@pytest.mark.usefixtures("check_openapi")
 @pytest.mark.parametrize("route", ROUTES)
 def test_route_admits_only_its_roles(
     route: str, app: Flask, bearer: Callable[..., dict[str, str]], deliver: Deliver

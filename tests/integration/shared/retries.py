@@ -24,7 +24,7 @@ class Outcome:
     state: dict[str, list[Document]]
 
 
-def two_tries(
+def retry_after_crash(
     send: Send,
     database: Db,
     clock: SettableClock,

@@ -47,7 +47,7 @@ from shared.messaging.outcomes import Done
 from shared.security.auth import Grant, Identity
 from shared.storage import outbox
 from tests.contexts import context_of
-from tests.shared_apps import emptied
+from tests.shared_apps import clear_database
 from tests.unit.registers import sample_events
 from tests.unit.registers.sample_events import HOUR, event
 
@@ -236,8 +236,8 @@ def databases(mongo_uri):
 
 @pytest.fixture
 def office(databases, clock):
-    emptied(databases.hours)
-    emptied(databases.registers)
+    clear_database(databases.hours)
+    clear_database(databases.registers)
     return Office(databases, clock)
 
 

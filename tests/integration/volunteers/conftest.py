@@ -29,7 +29,7 @@ from shared.storage.outbox import unpack_events
 from tests.conftest import SettableClock
 from tests.contexts import context_of
 from tests.databases import Snapshot, borrowed_database, restore, take_snapshot
-from tests.shared_apps import SharedApp, emptied
+from tests.shared_apps import SharedApp, clear_database
 from tests.unit.volunteers.samples import PASSWORD, card, registration_body
 
 Response = Any
@@ -233,7 +233,7 @@ def bootstrapped(
 ) -> tuple[BootstrapResult, Snapshot]:
     """The records that every test starts with."""
     app, service_settings = shared_app
-    emptied(app.store.database)
+    clear_database(app.store.database)
     store = Store(app.store.database, service_settings)
     return _bootstrap(store, service_settings), take_snapshot(store.database)
 

@@ -346,7 +346,8 @@ class RetryCase:
     """The requests that exercise one command, and ``how`` it is made idempotent.
 
     ``how`` is "id" (the record's id derives from the key), "mark" (the record stores the command
-    id) or "itself" with a reason. ``new``, ``noted`` and ``later`` are passed to ``two_tries``.
+    id) or "itself" with a reason. ``new``, ``noted`` and ``later`` are passed to
+    ``retry_after_crash``.
     """
 
     how: str

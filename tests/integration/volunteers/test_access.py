@@ -64,7 +64,7 @@ def service_with_callers(
         yield service, callers
 
 
-@pytest.mark.usefixtures("answers_as_documented")
+@pytest.mark.usefixtures("check_openapi")
 @pytest.mark.parametrize("caller", quick_first(2, CALLERS))
 @pytest.mark.parametrize("route", sorted(ROUTES))
 def test_route_admits_only_its_allowed_callers(

@@ -1,8 +1,8 @@
 """Every command is retried after its process died between the write and the response.
 
-A command is a route that changes data. ``two_tries`` sends it, discards the stored response as a
-crash would, and sends it again with the same Idempotency-Key. It returns each attempt's status,
-body and database contents, which must be equal.
+A command is a route that changes data. ``retry_after_crash`` sends it, discards the stored response
+as a crash would, and sends it again with the same Idempotency-Key. It returns each attempt's
+status, body and database contents, which must be equal.
 
 ``COMMANDS`` (retry_cases.py) gives each route a ``RetryCase``, whose ``makes`` each prepare a
 request and return a function that sends it with given headers. ``KEY`` is the Idempotency-Key
@@ -19,8 +19,8 @@ from tests.integration.shared.retries import (
     Send,
     commands_of,
     die_before_response,
+    retry_after_crash,
     state,
-    two_tries,
 )
 from tests.integration.volunteers.access_matrix import Factory
 from tests.integration.volunteers.conftest import VolunteersService
@@ -42,7 +42,7 @@ def test_retry_gets_the_original_response(
     service: VolunteersService, case: RetryCase, make: Callable[[Factory], Send]
 ) -> None:
     send, database = make(Factory(service)), service.store.database
-    first, retried = two_tries(
+    first, retried = retry_after_crash(
         send, database, service.clock, new=case.new, noted=case.noted, later=case.later
     )
     assert retried == first
@@ -65,7 +65,7 @@ def test_reused_key_with_another_password_does_not_set_it(service: VolunteersSer
 def test_refresh_can_be_retried_only_with_its_key(service: VolunteersService) -> None:
     used_token = Factory(service).tokens()
     send = prepare_request(Factory(service), "POST", "/sessions/refresh", json=used_token)
-    first, retried = two_tries(
+    first, retried = retry_after_crash(
         send, service.store.database, service.clock, new=SESSION[:2], later=20
     )
     assert retried == first

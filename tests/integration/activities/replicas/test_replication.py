@@ -2,8 +2,8 @@
 
 ``put_volunteer``, ``put_case`` and ``put_organisation`` deliver another service's event, and the
 highest ``revision`` wins. A case is a work plan item (kind "task"), a project or a place. An
-organisation's path lists the ids from the root to itself. ``carried`` runs a migration and returns
-the documents.
+organisation's path lists the ids from the root to itself. ``check_migration`` runs a migration and
+returns the documents.
 """
 
 from collections.abc import Callable
@@ -16,7 +16,7 @@ from shared.storage.mongo import Db
 from tests.contracts.examples import EXAMPLES
 from tests.integration.activities.harness import ActivitiesService
 from tests.integration.activities.samples import OTHER, PATHS, TOWN, event_names, ids
-from tests.migrations import carried
+from tests.migrations import check_migration
 
 
 class Killed(BaseException):
@@ -81,7 +81,7 @@ def test_migration_moves_the_year_out_of_plan_item_titles(
         {"_id": "d3", "kind": "task", "title": "2025 家教", "year": 2026, "revision": 1},
         {"_id": "d4", "kind": "project", "title": "2026 寸草心", "revision": 1},
     ]
-    after = carried(make_database("activities"), STEPS[0], {"cases": rows})["cases"]
+    after = check_migration(make_database("activities"), STEPS[0], {"cases": rows})["cases"]
     assert after == [
         rows[0] | {"year": 2026, "title": "家教 40场"},
         rows[1] | {"year": 2027, "title": "$家教"},

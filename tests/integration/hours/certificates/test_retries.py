@@ -1,7 +1,7 @@
 """Certificate commands retried after a crash return their first response.
 
-``two_tries`` sends a command, discards its stored response as a crash would, and sends it again
-with the same idempotency key. It returns each attempt's response and database contents.
+``retry_after_crash`` sends a command, discards its stored response as a crash would, and sends it
+again with the same idempotency key. It returns each attempt's response and database contents.
 
 COMMANDS maps a route to (how it is idempotent, a function that prepares the call). "id" means
 that the record's id derives from the key, "mark" that the record stores the command's id. A Call
@@ -14,7 +14,7 @@ from typing import Any
 import pytest
 
 from tests.integration.hours.certificates.client import MAY, SIGNATORIES, TOWN, CertificateClient
-from tests.integration.shared.retries import two_tries
+from tests.integration.shared.retries import retry_after_crash
 from tests.unit.hours.attendances import VOLUNTEER
 
 Call = tuple[str, Any, dict[str, str]]
@@ -51,5 +51,5 @@ def test_retry_returns_the_first_response(client: CertificateClient, line: str) 
         url, method = f"/api/v1{path}", line.split(" ")[0]
         return client.api.open(url, method=method, json=body, headers=who | key)
 
-    first, again = two_tries(send, client.service.database, client.service.clock)
+    first, again = retry_after_crash(send, client.service.database, client.service.clock)
     assert again == first

@@ -26,7 +26,7 @@ from shared.storage.mongo import Db, Document
 from tests.contexts import context_of
 from tests.integration.hours.service import HoursService, organisation, person
 from tests.integration.hours.time_credits.wallets import post
-from tests.shared_apps import emptied
+from tests.shared_apps import clear_database
 from tests.unit.hours.attendances import ZONE, attendance
 
 EAST, WEST = id_from("east"), id_from("west")
@@ -45,7 +45,7 @@ class Scenario:
         self.delivered: list[dict[str, Any]] = []
         self.purchases: list[tuple[str, str, int]] = []
         for database in (service.database, activities):
-            emptied(database)
+            clear_database(database)
         service.clock.now = datetime(2026, 6, 20, tzinfo=ZONE)
         service.store = Store(service.database, {1: bytes(32)}, rules=service.settings.rules)
         for key in (EAST, WEST):

@@ -34,7 +34,7 @@ from tests.integration.hours.access_matrix.callers import COUNTY, OTHER, TOWN, V
 from tests.integration.hours.rewards.shop import OFFER, OFFICER, open_office
 from tests.integration.hours.service import HoursService
 from tests.integration.hours.time_credits.wallets import NUMBERS, THIRD, wallets
-from tests.shared_apps import emptied
+from tests.shared_apps import clear_database
 
 PEOPLE = (VOLUNTEER, OTHER, THIRD)
 BALANCE, PRICE, STOCK = 200, 60, 4
@@ -168,7 +168,7 @@ class Shopping(RuleBasedStateMachine):
 @pytest.mark.system
 def test_stock_and_wallets_match_the_model_under_random_operations(service: HoursService) -> None:
     def begin(_: Shopping) -> HoursService:
-        emptied(service.database)
+        clear_database(service.database)
         return service
 
     machine = type("Machine", (Shopping,), {"begin": begin})

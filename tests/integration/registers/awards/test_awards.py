@@ -131,7 +131,7 @@ def edited_round(**changes):
 
 
 @pytest.fixture
-def office(shared_app, store, clock, bearer, answers_as_documented):
+def office(shared_app, store, clock, bearer, check_openapi):
     clock.now = datetime(2026, 9, 29, 2, tzinfo=UTC)
     store.database.organisations.insert_many(
         {"_id": key, "path": PATHS[key], "name": f"{level}妇联", "level": level, "status": "active"}

@@ -144,7 +144,7 @@ def case_id(cases):
 
 
 @pytest.fixture
-def site(context, settings, shared_app, bearer, visitor, answers_as_documented):
+def site(context, settings, shared_app, bearer, visitor, check_openapi):
     types = {"consultations": CONSULTATIONS, "errands": ERRANDS, "loans": LEGACY}
     blueprints = [routes(case_type, context, path) for path, case_type in types.items()]
     app = create_app(

@@ -12,7 +12,7 @@ from tests.integration.registers.families.village import Village
 
 
 @pytest.fixture
-def village(shared_app, store, clock, bearer, visitor, answers_as_documented):
+def village(shared_app, store, clock, bearer, visitor, check_openapi):
     clock.now = datetime(2026, 9, 28, 2, tzinfo=UTC)
     context = context_of(Store(store.database, KEYS), clock, RegistersSettings())
     return Village(shared_app.on(context.store, clock), context, bearer, visitor)

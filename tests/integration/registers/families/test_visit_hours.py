@@ -43,7 +43,7 @@ from shared.storage import outbox
 from tests.contexts import context_of
 from tests.integration.registers.desks import COUNTY, PATHS, TOWN, VILLAGE
 from tests.integration.verify.test_figures_agree import deliver
-from tests.shared_apps import emptied, find_everywhere
+from tests.shared_apps import clear_database, find_everywhere
 from tests.unit.registers import sample_events
 
 IN_COUNTY = {"organisation_id": COUNTY, "organisation_path": PATHS[COUNTY]}
@@ -128,7 +128,7 @@ def databases(mongo_uri):
 
 @pytest.fixture
 def pairing(village, databases, clock):
-    emptied(databases.hours)
+    clear_database(databases.hours)
     return Pairing(village, databases, clock)
 
 

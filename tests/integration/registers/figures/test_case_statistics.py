@@ -39,7 +39,7 @@ NEXT_YEAR = datetime(2027, 1, 2, tzinfo=UTC)
 
 
 @pytest.fixture
-def office(store, app, clock, bearer, visitor, answers_as_documented):
+def office(store, app, clock, bearer, visitor, check_openapi):
     clock.now, database = MAY, store.database
     add_organisations(database)
     context = context_of(Store(database, KEYS), clock, RegistersSettings())

@@ -30,7 +30,7 @@ from tests.integration.registers.figures.season import (
     season,
     stored_statistics,
 )
-from tests.migrations import carried
+from tests.migrations import check_migration
 from tests.suites import quick_first
 from tests.unit.registers import sample_events
 from tests.unit.registers.sample_events import activity, attendance, credit, event, shift
@@ -198,7 +198,7 @@ def test_the_upgrade_recounts_reversed_credits_and_redates_courses(season_store,
             part |= {"journal": id_from("talk", "qian") + "-001", "stands": False}
     deliver([credit("talk", JULY, "qian", 0, entry=1)])
     scratch = season_store.database.client[f"{season_store.database.name}_old"]
-    after = carried(scratch, STEPS[0], before)
+    after = check_migration(scratch, STEPS[0], before)
     scratch.client.drop_database(scratch.name)
     del after["activities"]
     assert after == stored_statistics(season_store)

@@ -81,7 +81,7 @@ def body_of(api: Api, path: str) -> dict[str, Any]:
     return BODIES[path]
 
 
-@pytest.mark.usefixtures("answers_as_documented")
+@pytest.mark.usefixtures("check_openapi")
 @pytest.mark.parametrize("path", KINDS)
 def test_every_record_type_accepts_custom_fields(
     app: Flask, visitor: Any, api: Api, town_browser: Any, path: str
@@ -157,7 +157,7 @@ def test_custom_fields_are_columns_of_the_register(api: Api, town_browser: Any) 
     assert AREA in columns.text
 
 
-@pytest.mark.usefixtures("answers_as_documented", "five_fields")
+@pytest.mark.usefixtures("check_openapi", "five_fields")
 def test_api_lists_the_custom_fields(api: Api) -> None:
     settings = api("GET", f"forms/places?organisation_id={VILLAGE}").json
     assert [field["name"] for field in settings["own"]] == [*FIELDS]

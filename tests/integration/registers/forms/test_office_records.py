@@ -40,7 +40,7 @@ CALLERS: dict[str, tuple[list[tuple[str, str]] | None, int]] = {
 }
 
 
-@pytest.mark.usefixtures("answers_as_documented")
+@pytest.mark.usefixtures("check_openapi")
 @pytest.mark.parametrize("path", SAMPLES)
 def test_organiser_creates_edits_and_completes_a_record(api: Api, store: Store, path: str) -> None:
     body, final_step = SAMPLES[path]
@@ -60,7 +60,7 @@ def test_organiser_creates_edits_and_completes_a_record(api: Api, store: Store, 
     assert {data["organisation_path"] for data in events} == {VILLAGE_PATH}
 
 
-@pytest.mark.usefixtures("answers_as_documented")
+@pytest.mark.usefixtures("check_openapi")
 @pytest.mark.parametrize("path", SAMPLES)
 def test_organiser_reopens_a_completed_record(
     app: Flask, visitor: Any, api: Api, store: Store, path: str

@@ -2,7 +2,7 @@
 
 A layout is a saved choice of a register's columns. In a form's settings, ``own`` lists the custom
 fields and ``without`` the disabled standard ones. A village inherits both layouts and fields from
-its town. ``two_tries`` sends a command, drops its stored response and sends it again.
+its town. ``retry_after_crash`` sends a command, drops its stored response and sends it again.
 
 ``api(method, path, body, grants)`` calls as USER_ID, by default an organiser of the village (see
 office_records.py). IN_TOWN and IN_VILLAGE are coordinators' grants.
@@ -11,11 +11,11 @@ office_records.py). IN_TOWN and IN_VILLAGE are coordinators' grants.
 import pytest
 
 from tests.integration.registers.office_records import USER_ID, api, organisation_tree
-from tests.integration.shared.retries import two_tries
+from tests.integration.shared.retries import retry_after_crash
 from tests.unit.registers.sample_events import AT, TOWN, TOWN_PATH, VILLAGE_PATH, activity
 
 __all__ = ["api", "organisation_tree"]
-pytestmark = pytest.mark.usefixtures("answers_as_documented")
+pytestmark = pytest.mark.usefixtures("check_openapi")
 IN_TOWN, IN_VILLAGE = [("coordinator", TOWN_PATH)], [("coordinator", VILLAGE_PATH)]
 LAYOUTS, FORM = "registers/activities/layouts", "forms/places"
 AREA = {"name": "建筑面积", "kind": "measure", "choices": []}
@@ -71,7 +71,7 @@ def test_a_refused_request_writes_nothing(api, store, method, url, body, status)
     [("POST", LAYOUTS, {"name": "县表", "columns": COLUMNS}), ("PATCH", FORM, {"own": [AREA]})],
 )
 def test_a_retry_gets_the_first_response(api, store, clock, method, url, body):
-    first, again = two_tries(
+    first, again = retry_after_crash(
         lambda key: api(method, url, body, IN_TOWN, **key), store.database, clock
     )
     assert again == first

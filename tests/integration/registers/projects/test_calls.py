@@ -60,7 +60,7 @@ def application_id(api: Api, call: str, store: Store) -> str:
     return key
 
 
-@pytest.mark.usefixtures("answers_as_documented")
+@pytest.mark.usefixtures("check_openapi")
 def test_omitted_deadlines_default_to_days_after_the_previous_one(api: Api) -> None:
     created = api("POST", "calls", CALL, COORDINATOR).json
     assert [created[f"{name}_by"] for name in ("apply", "judge", "sign")] == [

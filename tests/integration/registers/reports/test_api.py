@@ -1,7 +1,7 @@
 """The work report's API: sentences, the rows behind each figure, exports and retries.
 
 The caller is the town's coordinator unless stated. A figure's ``lines`` is the URL of the rows
-behind it. ``two_tries`` sends a command, drops its stored response and sends it again.
+behind it. ``retry_after_crash`` sends a command, drops its stored response and sends it again.
 
 The sample season (figures/season.py) has a talk in July with 120 guests, 500 yuan given and two
 credited volunteers (90 and 60 minutes), a course with one learner, and one valid honour.
@@ -21,7 +21,7 @@ from tests.conftest import SettableClock
 from tests.databases import build_once
 from tests.integration.registers.conftest import Deliver
 from tests.integration.registers.figures.season import JULY, season
-from tests.integration.shared.retries import two_tries
+from tests.integration.shared.retries import retry_after_crash
 from tests.unit.registers import sample_events
 from tests.unit.registers.sample_events import TOWN, TOWN_PATH, VILLAGE, VILLAGE_PATH, event
 
@@ -150,7 +150,7 @@ def test_a_retry_gets_the_first_response(
     bearer: Callable[..., dict[str, str]],
 ) -> None:
     headers = bearer("0" * 24, [("coordinator", TOWN_PATH)])
-    first, again = two_tries(
+    first, again = retry_after_crash(
         lambda key: client.post(f"{YEAR}/{command}", json=COMMANDS[command], headers=headers | key),
         store.database,
         clock,

@@ -21,7 +21,7 @@ from tests.unit.registers import sample_events
 from tests.unit.registers.sample_events import TOWN, TOWN_PATH, VILLAGE, VILLAGE_PATH, event
 
 URL, MARCH, TEAM = "/api/v1/reports/2026", datetime(2026, 3, 5, 1, tzinfo=UTC), id_from("team")
-pytestmark = pytest.mark.usefixtures("item", "answers_as_documented")
+pytestmark = pytest.mark.usefixtures("item", "check_openapi")
 
 
 def talk(name, guests, start=MARCH, **data):

@@ -119,7 +119,7 @@ def with_keys(settings, shared_app):
 
 
 @pytest.fixture
-def office(with_keys, store, clock, token_keys, answers_as_documented):
+def office(with_keys, store, clock, token_keys, check_openapi):
     clock.now = datetime(2026, 9, 28, 2, tzinfo=UTC)
     store = Store(store.database, KEYS)
     return Office(with_keys.on(store, clock), context_of(store, clock, SETTINGS), token_keys[0])

@@ -20,7 +20,7 @@ from tests.integration.registers.families.test_pauses import can_visit, pause, r
 from tests.integration.registers.federation import federation, volunteers_service
 from tests.integration.registers.rights_desk.office import office, with_keys
 from tests.integration.registers.rights_desk.test_lasting_access import excluding, invite
-from tests.migrations import carried
+from tests.migrations import check_migration
 from tests.unit.volunteers.samples import card
 
 __all__ = ["federation", "office", "volunteers_service", "with_keys"]
@@ -33,7 +33,7 @@ def migrate(store):
 
     def run(database, step, *names):
         before = {name: database[name].find().to_list() for name in names}
-        for name, rows in carried(scratch, step, before).items():
+        for name, rows in check_migration(scratch, step, before).items():
             database[name].delete_many({})
             database[name].insert_many(rows)
 

@@ -2,8 +2,9 @@
 
 A format is a version of a service's stored data, with the steps that lead to it: FIRST, SECOND and
 THIRD stand for three releases. ``find_incompatibility`` returns why a release cannot start on the
-database, or None. ``plan`` lists the pending steps. ``carried`` (tests/migrations.py) is the check
-that tests run on a step: it interrupts and repeats it, and returns the migrated documents.
+database, or None. ``plan`` lists the pending steps. ``check_migration`` (tests/migrations.py) is
+the check that tests run on a step: it interrupts and repeats it, and returns the migrated
+documents.
 """
 
 import threading
@@ -25,7 +26,7 @@ from shared.storage.format import (
     rewrite,
 )
 from shared.storage.mongo import Db
-from tests.migrations import carried
+from tests.migrations import check_migration
 
 FIRST = Format({})
 
@@ -150,7 +151,7 @@ def test_steps_are_numbered_without_a_gap() -> None:
 
 def test_the_migration_check_returns_the_migrated_documents(database: Db) -> None:
     before = {"people": [{"_id": n, "name": name} for n, name in enumerate("王李")]}
-    after = carried(database, SECOND.steps[0], before)
+    after = check_migration(database, SECOND.steps[0], before)
     assert after == {"people": [{"_id": 0, "family": "王"}, {"_id": 1, "family": "李"}]}
 
 
@@ -159,7 +160,7 @@ def test_the_migration_check_detects_a_step_that_is_not_repeatable(database: Db)
         found["people"].update_many({}, {"$inc": {"n": 1}})
 
     with pytest.raises(AssertionError, match="a rerun changes"):
-        carried(database, Migration(2, "", add), {"people": [{"_id": 1}]})
+        check_migration(database, Migration(2, "", add), {"people": [{"_id": 1}]})
 
 
 def test_rewrite_refuses_an_update_that_leaves_the_document_matching(database: Db) -> None:

@@ -22,7 +22,7 @@ from services.volunteers.store.format import STEPS
 from shared.security.auth import Grant, Identity
 from shared.storage.outbox import unpack_events
 from tests.integration.volunteers.conftest import VolunteersService
-from tests.migrations import carried
+from tests.migrations import check_migration
 
 
 def grant_role_as(service: VolunteersService, by: str, to: str, role: str, where: str) -> Any:
@@ -71,7 +71,7 @@ def test_roles_are_published_on_each_change_and_by_the_migration(service, make_d
     before = {"people": [people.find_one(key, {"outbox": 0})]}
     revoke_role_as(service, "root", "stranger", "coordinator", "东一镇")
     assert published_roles(people.find_one(key))[-2:] == [[role], []]
-    [migrated] = carried(make_database("volunteers"), STEPS[0], before)["people"]
+    [migrated] = check_migration(make_database("volunteers"), STEPS[0], before)["people"]
     assert published_roles(migrated) == [[role]]
 
 
