@@ -15,12 +15,11 @@ from services.notifications.channels.domain.channels import (
     GROUP_SECONDS,
     SMS,
 )
-from services.notifications.channels.operations.configure import renew_secrets
 from services.notifications.channels.operations.send import ChannelState, run_channel
 from services.notifications.channels.senders.factory import create_sender
 from services.notifications.consumers import handlers
 from services.notifications.context import Context
-from services.notifications.inbox.operations import delete_expired
+from services.notifications.jobs import jobs
 from services.notifications.store import OUTBOXES, Store
 from services.notifications.store.format import FORMAT
 from shared.background.jobs import Job
@@ -45,25 +44,22 @@ def build(general: Settings) -> WorkerConfig:
     context.store.prepare()
     if service_settings.sms:
         create_sender(service_settings.sms)  # fail at start-up if the SMS library is missing
-    jobs = [
-        Job("forget_old", 3600, lambda: delete_expired(context=context)),
-        Job("renew_secrets", 300, lambda: renew_secrets(store=context.store), on_any_clock=True),
-    ]
+    senders = []
     for channel in CHANNELS:
         name = "send_deliveries" if channel is EMAIL else f"send_deliveries_{channel.name}"
         seconds = GROUP_SECONDS if channel is GROUP else 1
         state = ChannelState(channel, context, lanes=("codes", "notices"))
-        jobs.append(Job(name, seconds, partial(run_channel, state), on_any_clock=True))
+        senders.append(Job(name, seconds, partial(run_channel, state), on_any_clock=True))
     first_alerts_at = time.monotonic() + _CATCH_UP_SECONDS
     for channel in (SMS, EMAIL):
         state = ChannelState(channel, context, lanes=("alerts",))
         work = partial(_run_not_before, first_alerts_at, state)
-        jobs.append(Job(f"send_alerts_{channel.name}", 1, work, on_any_clock=True))
+        senders.append(Job(f"send_alerts_{channel.name}", 1, work, on_any_clock=True))
     return WorkerConfig(
         database=context.store.database,
         handlers=handlers(context, by=context.store.sending.channels, amqp_uri=general.amqp_uri),
         outboxes=OUTBOXES,
-        jobs=tuple(jobs),
+        jobs=(*jobs(context), *senders),
     )
 
 

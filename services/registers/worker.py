@@ -9,18 +9,10 @@ import os
 from services.registers import settings
 from services.registers.consumers import handlers
 from services.registers.context import Context
-from services.registers.families.cases.age_review import AgeReview
-from services.registers.families.cases.confirmation import review_all_confirmations
-from services.registers.families.cases.safeguards import maintain_pauses
-from services.registers.office.cases.catalogue import TIMED_TYPES
-from services.registers.office.cases.jobs import enforce_retention, run_imports, send_reminders
-from services.registers.office.operations import count_cases, follow_moves
-from services.registers.rights_desk.cases.upkeep import maintain_desks
+from services.registers.jobs import jobs
 from services.registers.store import OUTBOXES, Store
 from services.registers.store.format import FORMAT
 from shared.archives.process import archive_job
-from shared.background.jobs import Job
-from shared.cases.deadline_job import DeadlineJob
 from shared.settings import Settings
 from shared.storage.mongo import connect
 
@@ -30,45 +22,11 @@ def build(general: Settings) -> WorkerConfig:
     own = settings.read()
     context = Context.from_settings(general, Store(connect(general), own.case_keys), own)
     context.store.prepare()
-    deadlines = DeadlineJob(TIMED_TYPES, context, context.store.calendar)
     return WorkerConfig(
         database=context.store.database,
         handlers=handlers(context, amqp_uri=general.amqp_uri),
         outboxes=OUTBOXES,
-        jobs=(
-            Job("remind_of_quiet", 600, lambda: send_reminders(context=context), rest=3600),
-            Job("process_deadlines", 5, deadlines.run, on_any_clock=True),
-            Job(
-                "maintain_desks",
-                30,
-                lambda: maintain_desks(context=context),
-                rest=300,
-                on_any_clock=True,
-            ),
-            Job(
-                "maintain_pauses",
-                30,
-                lambda: maintain_pauses(context=context),
-                rest=300,
-                on_any_clock=True,
-            ),
-            Job(
-                "follow_moves",
-                30,
-                lambda: follow_moves(context=context),
-                rest=60,
-                on_any_clock=True,
-            ),
-            Job("review_ages", 1, AgeReview(context).run, rest=5),
-            Job("review_confirmations", 60, lambda: review_all_confirmations(context), rest=3600),
-            Job(
-                "renew_case_keys", 300, context.store.data_keys.renew, rest=3600, on_any_clock=True
-            ),
-            Job("import_places", 2, lambda: run_imports(context=context), rest=60),
-            Job("enforce_retention", 60, lambda: enforce_retention(context=context), rest=600),
-            Job("count_cases", 3600, lambda: count_cases(context=context)),
-            archive_job("registers", context.store.database, context.clock),
-        ),
+        jobs=(*jobs(context), archive_job("registers", context.store.database, context.clock)),
     )
 
 

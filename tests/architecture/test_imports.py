@@ -33,7 +33,7 @@ LAYERS = (
     ("domain",),
 )
 RANKS = {layer: rank for rank, row in enumerate(LAYERS) for layer in row}
-ENTRY_POINTS = {"wsgi", "worker", "archiver", "routes"}
+ENTRY_POINTS = {"wsgi", "worker", "archiver", "routes", "jobs"}
 # Plain data, text handling and errors: the shared modules without I/O.
 PURE = {
     "shared.contracts.activity_fields",

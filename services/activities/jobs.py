@@ -1,0 +1,33 @@
+"""Scheduled jobs of the activities service."""
+
+from services.activities.attendance.operations.after_shift import (
+    close_forgotten_check_ins,
+    mark_no_shows,
+)
+from services.activities.closing.operations.closing import close_overdue_activities, end_activities
+from services.activities.context import Context
+from services.activities.courses.operations.results import remind_of_expiry
+from services.activities.import_export.operations.importer import import_activities
+from services.activities.publishing.operations.organisation_closure import follow_closures
+from services.activities.sign_ups.operations.eligibility import recheck_everyone
+from services.activities.sign_ups.operations.emergency_contacts import delete_expired_contacts
+from services.activities.sign_ups.operations.reminders import remind
+from services.activities.sign_ups.operations.waitlist import sweep_waitlists
+from shared.background.jobs import Job
+
+
+def jobs(context: Context) -> tuple[Job, ...]:
+    """Return the jobs that need only the service's database."""
+    return (
+        Job("sweep_waitlists", 3, lambda: sweep_waitlists(context=context)),
+        Job("end_activities", 15, lambda: end_activities(context=context)),
+        Job("import_activities", 1, lambda: import_activities(context=context)),
+        Job("close_forgotten", 10, lambda: close_forgotten_check_ins(context=context)),
+        Job("remind", 60, lambda: remind(context=context)),
+        Job("remind_of_end", 3600, lambda: remind_of_expiry(context=context)),
+        Job("mark_no_shows", 10, lambda: mark_no_shows(context=context)),
+        Job("follow_closures", 600, lambda: follow_closures(context=context)),
+        Job("recheck_everyone", 3600, lambda: recheck_everyone(context=context)),
+        Job("delete_expired_contacts", 3600, lambda: delete_expired_contacts(context=context)),
+        Job("close_old", 600, lambda: close_overdue_activities(context=context)),
+    )

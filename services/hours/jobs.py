@@ -1,0 +1,39 @@
+"""Scheduled jobs of the hours service."""
+
+from services.hours.anomalies.operations import detect
+from services.hours.audit.operations import seal_books
+from services.hours.certificates.operations.issuers import renew_signing_keys
+from services.hours.context import Context
+from services.hours.corrections.operations.submissions import clear_proofs, encrypt_proofs
+from services.hours.deadlines.operations import remind_of_duties
+from services.hours.merges.operations import move_leftovers
+from services.hours.moving.cases import import_records
+from services.hours.notices.operations import finalise_notices, open_new_notices
+from services.hours.rewards.operations import expire_reservations
+from services.hours.simulations.operations import recount_by_rules
+from services.hours.time_credits.operations import expire_minutes
+from shared.background.jobs import Job
+
+
+def jobs(context: Context) -> tuple[Job, ...]:
+    """Return the jobs that need only the service's database."""
+    return (
+        Job("list_credits", 5, lambda: open_new_notices(context=context), on_any_clock=True),
+        Job("settle_notices", 5, lambda: finalise_notices(context=context)),
+        Job("remind_of_duties", 600, lambda: remind_of_duties(context=context)),
+        Job("detect", 60, lambda: detect(context=context, limits=context.settings.limits)),
+        Job("clear_proofs", 600, lambda: clear_proofs(context=context)),
+        Job("seal_proofs", 60, lambda: encrypt_proofs(context=context), on_any_clock=True),
+        Job("expire_reservations", 60, lambda: expire_reservations(context=context)),
+        Job("recount_by_rules", 1, lambda: recount_by_rules(context=context)),
+        Job(
+            "renew_signing_keys",
+            300,
+            lambda: renew_signing_keys(store=context.store),
+            on_any_clock=True,
+        ),
+        Job("move_leftovers", 600, lambda: move_leftovers(context=context), on_any_clock=True),
+        Job("import_records", 2, lambda: import_records(context=context), rest=60),
+        Job("seal_books", 300, lambda: seal_books(context=context)),
+        Job("expire_minutes", 1_800, lambda: expire_minutes(context=context)),
+    )

@@ -1,0 +1,14 @@
+"""Scheduled jobs of the notifications service."""
+
+from services.notifications.channels.operations.configure import renew_secrets
+from services.notifications.context import Context
+from services.notifications.inbox.operations import delete_expired
+from shared.background.jobs import Job
+
+
+def jobs(context: Context) -> tuple[Job, ...]:
+    """Return the jobs that need only the service's database."""
+    return (
+        Job("forget_old", 3600, lambda: delete_expired(context=context)),
+        Job("renew_secrets", 300, lambda: renew_secrets(store=context.store), on_any_clock=True),
+    )

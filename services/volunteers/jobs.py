@@ -1,0 +1,31 @@
+"""Scheduled jobs of the volunteers service."""
+
+from services.volunteers.context import Context
+from services.volunteers.earlier_hours.operations.decisions import import_hours
+from services.volunteers.moving.operations.jobs import run_imports
+from services.volunteers.people.operations import forget_past_states, renew_identity_keys
+from services.volunteers.privacy.operations import hash_deleted_accounts
+from services.volunteers.reorganisation.operations import follow_moves
+from shared.background.jobs import Job
+
+
+def jobs(context: Context) -> tuple[Job, ...]:
+    """Return the jobs that need only the service's database."""
+    return (
+        Job("follow_moves", 1, lambda: follow_moves(context=context), rest=60, on_any_clock=True),
+        Job("import_volunteers", 1, lambda: run_imports(context=context)),
+        Job("import_hours", 1, lambda: import_hours(context=context)),
+        Job(
+            "renew_identity_keys",
+            300,
+            lambda: renew_identity_keys(store=context.store),
+            on_any_clock=True,
+        ),
+        Job(
+            "hash_deleted_accounts",
+            10,
+            lambda: hash_deleted_accounts(context=context),
+            rest=600,
+        ),
+        Job("forget_past_states", 600, lambda: forget_past_states(context=context)),
+    )
