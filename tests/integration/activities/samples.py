@@ -56,7 +56,7 @@ def shift_fields(
     } | overrides
 
 
-def ids(activity: Document, shift: int = 0, role: int = 0) -> tuple[str, str]:
+def shift_and_role_ids(activity: Document, shift: int = 0, role: int = 0) -> tuple[str, str]:
     """Return (shift id, role id) from an activity response."""
     first = activity["shifts"][shift]
     return first["shift_id"], first["roles"][role]["role_id"]

@@ -11,7 +11,7 @@ from shared.contracts.envelope import Event
 from shared.ids import id_from
 from shared.storage.mongo import Document
 from tests.integration.activities.harness import ActivitiesService
-from tests.integration.activities.samples import COUNTY, PATHS, ids, shift_fields
+from tests.integration.activities.samples import COUNTY, PATHS, shift_and_role_ids, shift_fields
 
 OTHER_ORGANISER = "0b" * 12
 
@@ -35,7 +35,7 @@ class ShiftScenario:
         shift_bodies = shifts or [shift_fields(service, hours, length, max(1, room))]
         self.activity = service.create_published(shifts=shift_bodies, **fields)
         self.activity_id = self.activity["activity_id"]
-        self.shift_id, self.role_id = ids(self.activity)
+        self.shift_id, self.role_id = shift_and_role_ids(self.activity)
         self.people = service.put_volunteers(people)
         for shift in self.activity["shifts"]:
             for volunteer_id in self.people:

@@ -9,7 +9,7 @@ from pymongo.errors import ServerSelectionTimeoutError
 
 from services.activities.store import Store
 from tests.integration.activities.harness import ActivitiesService
-from tests.integration.activities.samples import ids, shift_fields
+from tests.integration.activities.samples import shift_and_role_ids, shift_fields
 
 
 def cursor(values: Any) -> str:
@@ -103,7 +103,7 @@ def test_unknown_or_malformed_id_gives_404(service: ActivitiesService, bad: str)
 def test_invalid_sign_up_body_names_the_field(
     service: ActivitiesService, body: dict[str, Any], field: str
 ) -> None:
-    shift_id, _ = ids(service.create_published(shifts=[shift_fields(service)]))
+    shift_id, _ = shift_and_role_ids(service.create_published(shifts=[shift_fields(service)]))
     path = f"/shifts/{shift_id}/sign-ups"
     response = service.request("POST", path, body, by=service.put_volunteer())
     assert response.status_code == 422
@@ -126,7 +126,7 @@ def test_database_outage_gives_503(
     def unavailable(*_: Any, **__: Any) -> Any:
         raise ServerSelectionTimeoutError("no primary")
 
-    shift_id, _ = ids(service.create_published())
+    shift_id, _ = shift_and_role_ids(service.create_published())
     person = service.put_volunteer()
     monkeypatch.setattr(Store, "transaction", unavailable)
     response = service.sign_up(shift_id, person)

@@ -12,7 +12,13 @@ import pytest
 
 from tests.integration.activities.browsers import browser_for, form_to, main_text, organiser_browser
 from tests.integration.activities.harness import ActivitiesService
-from tests.integration.activities.samples import ORGANISER, OTHER, PATHS, ids, shift_fields
+from tests.integration.activities.samples import (
+    ORGANISER,
+    OTHER,
+    PATHS,
+    shift_and_role_ids,
+    shift_fields,
+)
 
 pytestmark = pytest.mark.system
 
@@ -24,7 +30,7 @@ def activity_with_applicants(
         mode="organiser_chooses", shifts=[shift_fields(service, places=places)]
     )
     for person in service.put_volunteers(people):
-        assert service.sign_up(ids(activity)[0], person).status_code == 201
+        assert service.sign_up(shift_and_role_ids(activity)[0], person).status_code == 201
     return activity
 
 
@@ -72,7 +78,7 @@ def test_decision_submitted_twice_applies_once(service: ActivitiesService) -> No
 def test_removal_keeps_the_reason_and_promotes_the_waitlist(service: ActivitiesService) -> None:
     activity = service.create_published()
     for person in service.put_volunteers(2):
-        service.sign_up(ids(activity)[0], person)
+        service.sign_up(shift_and_role_ids(activity)[0], person)
     page = organiser_browser(service).get(f"/organise/{activity['activity_id']}?status=accepted")
     form = tick(form_to(page, "/decide?status=accepted"), 0)
     form["reason"] = "需要会手语的人"
@@ -84,7 +90,7 @@ def test_removal_keeps_the_reason_and_promotes_the_waitlist(service: ActivitiesS
 
 def test_organiser_withdraws_on_behalf_of_a_volunteer(service: ActivitiesService) -> None:
     activity = service.create_published()
-    service.sign_up(ids(activity)[0], service.put_volunteer())
+    service.sign_up(shift_and_role_ids(activity)[0], service.put_volunteer())
     page = organiser_browser(service).get(f"/organise/{activity['activity_id']}?status=accepted")
     form = tick(form_to(page, "/decide?status=accepted"), 0)
     form["reason"] = "孩子病了"

@@ -7,7 +7,12 @@ import pytest
 
 from tests.integration.activities.browsers import browser_for, form_to, main_text, organiser_browser
 from tests.integration.activities.harness import ActivitiesService
-from tests.integration.activities.samples import ORGANISER, ids, problem_type, shift_fields
+from tests.integration.activities.samples import (
+    ORGANISER,
+    problem_type,
+    shift_and_role_ids,
+    shift_fields,
+)
 from tests.integration.activities.scenario import in_parallel
 
 TEXT = "请在东门集合，带好雨具。"
@@ -20,7 +25,7 @@ def activity(service: ActivitiesService) -> dict[str, Any]:
     activity = service.create_published(shifts=shifts)
     first, second = service.put_volunteers(2)
     for shift, person in ((0, first), (1, first), (0, second)):
-        assert service.sign_up(ids(activity, shift)[0], person).status_code == 201
+        assert service.sign_up(shift_and_role_ids(activity, shift)[0], person).status_code == 201
     service.publish_events()
     return activity
 
@@ -51,7 +56,7 @@ def test_page_sends_one_message_per_volunteer(
     assert sorted(payload["volunteer_id"] for payload in data) == sorted(service.put_volunteers(2))
     assert {payload["message"] for payload in data} == {TEXT}
     assert {payload["sender"] for payload in data} == {"王组织"}
-    assert {payload["shift_id"] for payload in data} == {ids(activity)[0]}, (
+    assert {payload["shift_id"] for payload in data} == {shift_and_role_ids(activity)[0]}, (
         "the volunteer's first shift"
     )
     form.submit().follow()
@@ -61,7 +66,7 @@ def test_page_sends_one_message_per_volunteer(
 def test_shift_and_status_filters_select_the_recipients(
     service: ActivitiesService, activity: dict[str, Any]
 ) -> None:
-    second = ids(activity, 1)[0]
+    second = shift_and_role_ids(activity, 1)[0]
     assert send(service, activity, shift_id=second).json["people"] == 1
     assert [payload["shift_id"] for payload in sent_messages(service)] == [second]
     waiting = send(service, activity, statuses=["waitlisted"]).json

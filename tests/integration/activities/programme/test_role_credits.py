@@ -14,8 +14,8 @@ import pytest
 from tests.integration.activities.harness import ActivitiesService
 from tests.integration.activities.samples import (
     activity_fields,
-    ids,
     problem_type,
+    shift_and_role_ids,
     shift_body,
     shift_fields,
 )
@@ -92,7 +92,7 @@ def test_checked_in_volunteer_cannot_move_to_another_credit_type(
         scenario.activity, shifts=[{**shift, "roles": [*shift["roles"], GUEST_ROLE]}]
     ).json
     service.clock.now += timedelta(hours=1)
-    _, other = ids(more, role=1)
+    _, other = shift_and_role_ids(more, role=1)
     scenario.check_in(scenario.people[0])
     path = f"/sign-ups/{scenario.sign_up_ids[0]}/move"
     refused = service.request("POST", path, {"role_id": other}, by=scenario.organiser_headers())

@@ -1,15 +1,21 @@
 """Restrictions on editing a published activity.
 
 The county's organiser (王组织) manages the activities, which by default have one shift that starts
-in 49 hours and has one place. ``ids(activity)`` is its (shift id, role id). ``shift_body`` converts
-a shift from a response for use in an edit.
+in 49 hours and has one place. ``shift_and_role_ids(activity)`` is its (shift id, role id).
+``shift_body`` converts a shift from a response for use in an edit.
 """
 
 from typing import Any
 
 from shared.ids import new_id
 from tests.integration.activities.harness import ActivitiesService
-from tests.integration.activities.samples import COUNTY, ids, problem_type, shift_body, shift_fields
+from tests.integration.activities.samples import (
+    COUNTY,
+    problem_type,
+    shift_and_role_ids,
+    shift_body,
+    shift_fields,
+)
 
 
 def test_edit_requires_the_current_revision(service: ActivitiesService) -> None:
@@ -29,7 +35,7 @@ def test_edit_requires_the_current_revision(service: ActivitiesService) -> None:
 
 def test_places_cannot_drop_below_those_taken(service: ActivitiesService) -> None:
     activity = service.create_published(shifts=[shift_fields(service, places=3)])
-    shift_id, role_id = ids(activity)
+    shift_id, role_id = shift_and_role_ids(activity)
     for person in service.put_volunteers(2):
         service.sign_up(shift_id, person)
 
@@ -49,7 +55,7 @@ def test_edit_cannot_remove_a_booked_shift_or_change_fixed_fields(
     service: ActivitiesService,
 ) -> None:
     activity = service.create_published(shifts=[shift_fields(service), shift_fields(service, 73)])
-    service.sign_up(ids(activity)[0], service.put_volunteer())
+    service.sign_up(shift_and_role_ids(activity)[0], service.put_volunteer())
     later = activity["shifts"][1]
     assert (
         problem_type(service.edit_activity(activity, shifts=[shift_body(later)])) == "shift-in-use"

@@ -1,9 +1,9 @@
 """An activity's life cycle (draft, publish, copy, end, close) and the organiser's scope.
 
 The county's organiser (王组织) manages the activities, which by default have one shift that starts
-in 49 hours and has one place. ``ids(activity)`` is its (shift id, role id). TOWN lies within
-COUNTY, and OTHER is unrelated; an organiser's scope is one organisation and those below it. Article
-17 is that of China's Regulations on Volunteer Service.
+in 49 hours and has one place. ``shift_and_role_ids(activity)`` is its (shift id, role id). TOWN
+lies within COUNTY, and OTHER is unrelated; an organiser's scope is one organisation and those below
+it. Article 17 is that of China's Regulations on Volunteer Service.
 """
 
 from services.activities.closing.operations.closing import close_overdue_activities, end_activities
@@ -17,8 +17,8 @@ from tests.integration.activities.samples import (
     PATHS,
     TOWN,
     activity_fields,
-    ids,
     problem_type,
+    shift_and_role_ids,
     shift_fields,
 )
 
@@ -85,7 +85,7 @@ def test_copy_is_a_new_draft_with_new_shift_ids(service: ActivitiesService) -> N
     assert copied.json["copied_from"] == activity["activity_id"]
     assert copied.json["qualifications"] == ["急救证"]
     assert copied.json["shifts"][0]["start"] == activity["shifts"][0]["start"]
-    assert ids(copied.json) != ids(activity)
+    assert shift_and_role_ids(copied.json) != shift_and_role_ids(activity)
 
 
 def test_activity_ends_after_its_last_shift_and_can_then_be_closed(

@@ -15,7 +15,7 @@ from shared.contracts.registers import CaseChanged
 from shared.storage.mongo import Db
 from tests.contracts.examples import EXAMPLES
 from tests.integration.activities.harness import ActivitiesService
-from tests.integration.activities.samples import OTHER, PATHS, TOWN, event_names, ids
+from tests.integration.activities.samples import OTHER, PATHS, TOWN, event_names, shift_and_role_ids
 from tests.migrations import check_migration
 
 
@@ -24,7 +24,7 @@ class Killed(BaseException):
 
 
 def test_suspension_withdraws_future_sign_ups(service: ActivitiesService) -> None:
-    shift_id, _ = ids(service.create_published())
+    shift_id, _ = shift_and_role_ids(service.create_published())
     first, two = service.put_volunteers(2)
     rows = [service.sign_up(shift_id, p).json["sign_up_id"] for p in (first, two)]
     service.publish_events()
@@ -42,7 +42,7 @@ def test_suspension_withdraws_future_sign_ups(service: ActivitiesService) -> Non
 
 
 def test_sign_ups_take_the_newest_volunteer_details(service: ActivitiesService) -> None:
-    shift_id, _ = ids(service.create_published())
+    shift_id, _ = shift_and_role_ids(service.create_published())
     person = service.put_volunteer()
     row = service.sign_up(shift_id, person).json["sign_up_id"]
     service.put_volunteer(
@@ -91,7 +91,9 @@ def test_migration_moves_the_year_out_of_plan_item_titles(
 
 def test_moving_an_organisation_moves_its_activities(service: ActivitiesService) -> None:
     activity = service.create_published()
-    row = service.sign_up(ids(activity)[0], service.put_volunteer()).json["sign_up_id"]
+    row = service.sign_up(shift_and_role_ids(activity)[0], service.put_volunteer()).json[
+        "sign_up_id"
+    ]
     service.put_organisation(TOWN, path=f"/{OTHER}/{TOWN}/", revision=2)
     assert service.get_sign_up(row)["organisation_path"] == f"/{OTHER}/{TOWN}/"
     assert service.get_sign_up(row)["organisation_ids"] == [OTHER, TOWN]
@@ -109,9 +111,9 @@ def test_moving_an_organisation_moves_its_cases(service: ActivitiesService) -> N
 def test_organisation_move_resumes_after_a_crash(
     service: ActivitiesService, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    row = service.sign_up(ids(service.create_published())[0], service.put_volunteer()).json[
-        "sign_up_id"
-    ]
+    row = service.sign_up(
+        shift_and_role_ids(service.create_published())[0], service.put_volunteer()
+    ).json["sign_up_id"]
     state = {"path": f"/{OTHER}/{TOWN}/", "revision": 2}
 
     def die(*_: object) -> None:

@@ -14,7 +14,12 @@ import pytest
 from shared.storage.mongo import Document
 from tests.integration.activities.crashes import Killed, crash_after
 from tests.integration.activities.harness import ActivitiesService
-from tests.integration.activities.samples import event_names, ids, problem_type, shift_fields
+from tests.integration.activities.samples import (
+    event_names,
+    problem_type,
+    shift_and_role_ids,
+    shift_fields,
+)
 from tests.integration.activities.scenario import ShiftScenario
 
 
@@ -99,7 +104,9 @@ def test_checked_in_volunteer_is_credited_until_the_cancellation(
     assert cancelled[present]["left_at"] == presence["check_out_at"]
     assert "left_at" not in cancelled[late]
     other = service.create_published(shifts=[shift_fields(service, 0.1, 2)])
-    assert service.sign_up(ids(other)[0], present).json["status"] == "accepted", "no clash remains"
+    assert service.sign_up(shift_and_role_ids(other)[0], present).json["status"] == "accepted", (
+        "no clash remains"
+    )
 
 
 def test_check_out_after_cancellation_returns_the_automatic_check_out(
@@ -147,18 +154,23 @@ def test_cancelling_one_shift_leaves_the_others(service: ActivitiesService) -> N
         shifts=[shift_fields(service, 49, 2), shift_fields(service, 73, 2)]
     )
     person = service.put_volunteer()
-    rows = [service.sign_up(ids(activity, n)[0], person).json["sign_up_id"] for n in (0, 1)]
+    rows = [
+        service.sign_up(shift_and_role_ids(activity, n)[0], person).json["sign_up_id"]
+        for n in (0, 1)
+    ]
     service.publish_events()
-    path = f"/shifts/{ids(activity)[0]}/cancel"
+    path = f"/shifts/{shift_and_role_ids(activity)[0]}/cancel"
     response = service.request("POST", path, {"reason": "停电"}, by=service.organiser_headers())
     assert [s["cancelled"] for s in response.json["shifts"]] == ["停电", None]
     assert response.json["starts_at"] == activity["shifts"][1]["start"]
     assert event_names(service.publish_and_consume()) == ["activity_changed", "sign_up_cancelled"]
     assert [service.get_sign_up(r)["status"] for r in rows] == ["cancelled", "accepted"]
-    assert service.sign_up(ids(activity)[0], service.put_volunteer()).status_code == 409
+    assert (
+        service.sign_up(shift_and_role_ids(activity)[0], service.put_volunteer()).status_code == 409
+    )
     last = service.request(
         "POST",
-        f"/shifts/{ids(activity, 1)[0]}/cancel",
+        f"/shifts/{shift_and_role_ids(activity, 1)[0]}/cancel",
         {"reason": "停电"},
         by=service.organiser_headers(),
     )

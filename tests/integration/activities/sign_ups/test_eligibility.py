@@ -6,7 +6,7 @@ import pytest
 
 from shared.ids import new_id
 from tests.integration.activities.harness import ActivitiesService
-from tests.integration.activities.samples import ids, problem_type
+from tests.integration.activities.samples import problem_type, shift_and_role_ids
 
 
 @pytest.mark.parametrize(
@@ -30,7 +30,7 @@ def test_sign_up_checks_age_qualification_team_and_status(
 ) -> None:
     """The shift is on 2026-11-23 in Shanghai."""
     service.put_team("7e" * 12)
-    shift_id, _ = ids(service.create_published(**limits))
+    shift_id, _ = shift_and_role_ids(service.create_published(**limits))
     response = service.sign_up(shift_id, service.put_volunteer(**person))
     if expected is None:
         assert response.status_code == 201, response.json
@@ -43,7 +43,7 @@ def test_sign_up_is_allowed_only_within_the_window(service: ActivitiesService) -
         opens_at=service.from_now(hours=1).isoformat(),
         closes_at=service.from_now(hours=2).isoformat(),
     )
-    shift_id, _ = ids(activity)
+    shift_id, _ = shift_and_role_ids(activity)
     person = service.put_volunteer()
     early = service.sign_up(shift_id, person)
     assert problem_type(early) == "window-not-open"
@@ -55,19 +55,19 @@ def test_sign_up_is_allowed_only_within_the_window(service: ActivitiesService) -
 
 
 def test_sign_up_is_refused_after_the_shift_begins(service: ActivitiesService) -> None:
-    shift_id, _ = ids(service.create_published())
+    shift_id, _ = shift_and_role_ids(service.create_published())
     service.clock.advance(hours=49)
     assert problem_type(service.sign_up(shift_id, service.put_volunteer())) == "shift-begun"
 
 
 def test_draft_or_unknown_shift_gives_404(service: ActivitiesService) -> None:
     person = service.put_volunteer()
-    for shift_id in (ids(service.create_draft())[0], new_id(), "nonsense"):
+    for shift_id in (shift_and_role_ids(service.create_draft())[0], new_id(), "nonsense"):
         response = service.sign_up(shift_id, person)
         assert (response.status_code, problem_type(response)) == (404, "no-such-shift")
 
 
 def test_volunteer_not_yet_replicated_gets_503(service: ActivitiesService) -> None:
-    shift_id, _ = ids(service.create_published())
+    shift_id, _ = shift_and_role_ids(service.create_published())
     response = service.sign_up(shift_id, new_id())
     assert (response.status_code, response.headers["Retry-After"]) == (503, "1")

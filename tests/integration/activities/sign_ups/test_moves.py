@@ -14,7 +14,7 @@ from tests.integration.activities.samples import (
     ORGANISER,
     TOWN,
     event_names,
-    ids,
+    shift_and_role_ids,
     shift_body,
     shift_fields,
     volunteer_state,
@@ -36,7 +36,9 @@ def two_parallel_shifts(service: ActivitiesService) -> tuple[ShiftScenario, list
     scenario = ShiftScenario(service, people=0, shifts=two)
     volunteer_id = service.put_volunteer()
     first, second = (shift["shift_id"] for shift in scenario.activity["shifts"])
-    row = service.sign_up(first, volunteer_id, ids(scenario.activity)[1]).json["sign_up_id"]
+    row = service.sign_up(first, volunteer_id, shift_and_role_ids(scenario.activity)[1]).json[
+        "sign_up_id"
+    ]
     service.clock.now = service.get_sign_up(row)["start"]
     scenario.check_in(volunteer_id)
     service.publish_events()
@@ -45,7 +47,7 @@ def two_parallel_shifts(service: ActivitiesService) -> tuple[ShiftScenario, list
 
 def test_checked_in_volunteer_changes_role_and_stays_checked_in(service: ActivitiesService) -> None:
     scenario, _, row = two_parallel_shifts(service)
-    other = ids(scenario.activity, role=1)[1]
+    other = shift_and_role_ids(scenario.activity, role=1)[1]
     assert move(scenario, row, role_id=other).json["role"] == "打扫"
     assert service.get_sign_up(row)["open"]
     [event] = service.publish_events()
@@ -93,7 +95,7 @@ def test_contact_of_a_departed_person_in_charge_is_hidden(service: ActivitiesSer
     )
     volunteer_id = service.put_volunteer()
     rows = [
-        service.sign_up(ids(item)[0], volunteer_id).json["sign_up_id"]
+        service.sign_up(shift_and_role_ids(item)[0], volunteer_id).json["sign_up_id"]
         for item in (without_contact, with_contact)
     ]
     gone = volunteer_state(ORGANISER, name="王组织", status="left", revision=9)
@@ -140,7 +142,7 @@ def test_sign_up_window_moves_with_a_postponed_activity(service: ActivitiesServi
     moved = service.edit_activity(old, shifts=[shift | later], closes_at=closes)
     assert moved.status_code == 200
     service.clock.advance(days=3)
-    assert service.sign_up(ids(old)[0], service.put_volunteer()).status_code == 201
+    assert service.sign_up(shift_and_role_ids(old)[0], service.put_volunteer()).status_code == 201
 
 
 def test_sign_up_window_moves_with_an_activity_brought_forward(service: ActivitiesService) -> None:
@@ -154,4 +156,4 @@ def test_sign_up_window_moves_with_an_activity_brought_forward(service: Activiti
     }
     assert service.edit_activity(old, shifts=[shift | sooner]).status_code == 200
     service.clock.advance(days=2)
-    assert service.sign_up(ids(old)[0], service.put_volunteer()).status_code == 201
+    assert service.sign_up(shift_and_role_ids(old)[0], service.put_volunteer()).status_code == 201

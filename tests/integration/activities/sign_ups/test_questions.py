@@ -10,7 +10,13 @@ import pytest
 from services.activities.sign_ups.operations.emergency_contacts import delete_expired_contacts
 from shared.ids import id_from
 from tests.integration.activities.browsers import browser_for, form_to, main_text, organiser_browser
-from tests.integration.activities.samples import COUNTY, ORGANISER, PATHS, ids, problem_type
+from tests.integration.activities.samples import (
+    COUNTY,
+    ORGANISER,
+    PATHS,
+    problem_type,
+    shift_and_role_ids,
+)
 
 SIZE, NOTE = id_from("question", "尺码"), id_from("question", "备注")
 QUESTIONS = [{"text": "尺码", "options": ["M", "L"], "required": True}, {"text": "备注"}]
@@ -29,7 +35,7 @@ def save_form(service, activity, questions):
 def join(service, activity, **changes):
     person = service.put_volunteer(team_ids=[TEAM])
     return service.request(
-        "POST", f"/shifts/{ids(activity)[0]}/sign-ups", BODY | changes, by=person
+        "POST", f"/shifts/{shift_and_role_ids(activity)[0]}/sign-ups", BODY | changes, by=person
     )
 
 

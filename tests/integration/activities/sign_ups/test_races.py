@@ -1,8 +1,8 @@
 """A sign-up notices a change that commits between its reads and its write.
 
 The county's organiser (王组织) manages the activities, which by default have one shift that starts
-in 49 hours and has one place. ``ids(activity)`` is its (shift id, role id). ``before_first_write``
-returns a list that will hold the result of the competing request.
+in 49 hours and has one place. ``shift_and_role_ids(activity)`` is its (shift id, role id).
+``before_first_write`` returns a list that will hold the result of the competing request.
 """
 
 from collections.abc import Callable
@@ -16,7 +16,12 @@ from services.activities import store as room
 from services.activities.programme.store.places import Places
 from shared.storage import mongo
 from tests.integration.activities.harness import ActivitiesService
-from tests.integration.activities.samples import ids, problem_type, shift_body, shift_fields
+from tests.integration.activities.samples import (
+    problem_type,
+    shift_and_role_ids,
+    shift_body,
+    shift_fields,
+)
 
 
 def before_first_write(monkeypatch: pytest.MonkeyPatch, meanwhile: Callable[[], Any]) -> list[Any]:
@@ -41,7 +46,7 @@ def test_concurrent_activity_cancellation_refuses_the_sign_up(
     done = before_first_write(
         monkeypatch, lambda: service.post_action(activity, "cancel", {"reason": "雨"})
     )
-    refused = service.sign_up(ids(activity)[0], service.put_volunteer())
+    refused = service.sign_up(shift_and_role_ids(activity)[0], service.put_volunteer())
     assert done[0].json["status"] == "cancelled"
     assert problem_type(refused) == "not-open"
     assert service.sign_ups() == []
@@ -51,12 +56,15 @@ def test_concurrent_shift_cancellation_refuses_the_sign_up(
     service: ActivitiesService, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     activity = service.create_published(shifts=[shift_fields(service), shift_fields(service, 73)])
-    path = f"/shifts/{ids(activity)[0]}/cancel"
+    path = f"/shifts/{shift_and_role_ids(activity)[0]}/cancel"
     before_first_write(
         monkeypatch,
         lambda: service.request("POST", path, {"reason": "雨"}, by=service.organiser_headers()),
     )
-    assert problem_type(service.sign_up(ids(activity)[0], service.put_volunteer())) == "not-open"
+    assert (
+        problem_type(service.sign_up(shift_and_role_ids(activity)[0], service.put_volunteer()))
+        == "not-open"
+    )
 
 
 def test_concurrent_reschedule_gives_the_sign_up_the_new_time(
@@ -65,7 +73,9 @@ def test_concurrent_reschedule_gives_the_sign_up_the_new_time(
     activity = service.create_published()
     moved = shift_body(activity["shifts"][0]) | {"end": service.from_now(hours=53).isoformat()}
     before_first_write(monkeypatch, lambda: service.edit_activity(activity, shifts=[moved]))
-    row = service.sign_up(ids(activity)[0], service.put_volunteer()).json["sign_up_id"]
+    row = service.sign_up(shift_and_role_ids(activity)[0], service.put_volunteer()).json[
+        "sign_up_id"
+    ]
     assert service.get_sign_up(row)["end"] == service.from_now(hours=53)
     assert service.get_sign_up(row)["activity_revision"] == 3
 
@@ -77,11 +87,11 @@ def test_concurrent_suspension_refuses_the_sign_up(
     """The volunteer would have been accepted in one case and waitlisted in the other."""
     activity, person = service.create_published(), service.put_volunteer()
     if places == 0:
-        service.sign_up(ids(activity)[0], service.put_volunteers(1)[0])
+        service.sign_up(shift_and_role_ids(activity)[0], service.put_volunteers(1)[0])
     before_first_write(
         monkeypatch, lambda: service.put_volunteer(person, status="suspended", revision=2)
     )
-    assert problem_type(service.sign_up(ids(activity)[0], person)) == "not-active"
+    assert problem_type(service.sign_up(shift_and_role_ids(activity)[0], person)) == "not-active"
 
 
 def test_concurrent_clashing_sign_up_refuses_the_later_one(
@@ -90,8 +100,10 @@ def test_concurrent_clashing_sign_up_refuses_the_later_one(
     here = service.create_published()
     elsewhere = service.create_published(title="讲座")
     person = service.put_volunteer()
-    done = before_first_write(monkeypatch, lambda: service.sign_up(ids(elsewhere)[0], person))
-    assert problem_type(service.sign_up(ids(here)[0], person)) == "times-overlap"
+    done = before_first_write(
+        monkeypatch, lambda: service.sign_up(shift_and_role_ids(elsewhere)[0], person)
+    )
+    assert problem_type(service.sign_up(shift_and_role_ids(here)[0], person)) == "times-overlap"
     assert done[0].status_code == 201
 
 
@@ -100,16 +112,16 @@ def test_concurrent_withdrawal_gives_the_place_to_the_new_sign_up(
 ) -> None:
     activity = service.create_published()
     holder, newcomer = service.put_volunteers(2)
-    row = service.sign_up(ids(activity)[0], holder).json["sign_up_id"]
+    row = service.sign_up(shift_and_role_ids(activity)[0], holder).json["sign_up_id"]
     path = f"/sign-ups/{row}/withdraw"
     before_first_write(monkeypatch, lambda: service.request("POST", path, by=holder))
-    assert service.sign_up(ids(activity)[0], newcomer).json["status"] == "accepted"
+    assert service.sign_up(shift_and_role_ids(activity)[0], newcomer).json["status"] == "accepted"
 
 
 def test_lock_timeout_gives_429_with_retry_after(
     service: ActivitiesService, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    shift_id, _ = ids(service.create_published())
+    shift_id, _ = shift_and_role_ids(service.create_published())
     person = service.put_volunteer()
     monkeypatch.setattr(room, "transaction", partial(mongo.transaction, patience=0.3))
     with service.store.database.client.start_session() as session, session.start_transaction():

@@ -6,12 +6,12 @@ volunteers service, such as a suspension. ``publish_events`` returns the events 
 """
 
 from tests.integration.activities.harness import ActivitiesService
-from tests.integration.activities.samples import event_names, ids, shift_fields
+from tests.integration.activities.samples import event_names, shift_and_role_ids, shift_fields
 from tests.integration.activities.scenario import ShiftScenario
 
 
 def test_removed_volunteer_may_sign_up_again(service: ActivitiesService) -> None:
-    shift_id, _ = ids(service.create_published())
+    shift_id, _ = shift_and_role_ids(service.create_published())
     volunteer_id = service.put_volunteer()
     row = service.sign_up(shift_id, volunteer_id).json["sign_up_id"]
     service.publish_events()
@@ -37,7 +37,7 @@ def test_removed_volunteer_may_sign_up_again(service: ActivitiesService) -> None
 def test_organiser_can_bar_a_removed_volunteer_from_signing_up_again(
     service: ActivitiesService,
 ) -> None:
-    shift_id, _ = ids(service.create_published())
+    shift_id, _ = shift_and_role_ids(service.create_published())
     volunteer_id = service.put_volunteer()
     path = f"/sign-ups/{service.sign_up(shift_id, volunteer_id).json['sign_up_id']}"
     service.request("POST", f"{path}/decline", {"again": False}, by=service.organiser_headers())
@@ -51,9 +51,9 @@ def test_organiser_can_bar_a_removed_volunteer_from_signing_up_again(
 def test_declined_applicant_can_be_accepted_later(service: ActivitiesService) -> None:
     activity = service.create_published(mode="organiser_chooses")
     volunteer_id = service.put_volunteer()
-    path = f"/sign-ups/{service.sign_up(ids(activity)[0], volunteer_id).json['sign_up_id']}"
+    path = f"/sign-ups/{service.sign_up(shift_and_role_ids(activity)[0], volunteer_id).json['sign_up_id']}"
     service.request("POST", f"{path}/decline", {}, by=service.organiser_headers())
-    assert service.sign_up(ids(activity)[0], volunteer_id).status_code == 409
+    assert service.sign_up(shift_and_role_ids(activity)[0], volunteer_id).status_code == 409
     service.publish_events()
     assert (
         service.request("POST", f"{path}/accept", by=service.organiser_headers()).json["status"]
@@ -67,7 +67,7 @@ def test_declined_applicant_can_be_accepted_later(service: ActivitiesService) ->
 
 def test_organiser_withdraws_for_a_volunteer_after_the_deadline(service: ActivitiesService) -> None:
     """A volunteer who phones the organiser is not marked as a no-show."""
-    shift_id, _ = ids(service.create_published(shifts=[shift_fields(service, 30)]))
+    shift_id, _ = shift_and_role_ids(service.create_published(shifts=[shift_fields(service, 30)]))
     volunteer_id = service.put_volunteer()
     row = service.sign_up(shift_id, volunteer_id).json["sign_up_id"]
     service.publish_events()
@@ -82,7 +82,7 @@ def test_organiser_withdraws_for_a_volunteer_after_the_deadline(service: Activit
 
 
 def test_suspension_withdraws_the_place_and_return_restores_it(service: ActivitiesService) -> None:
-    shift_id, _ = ids(service.create_published())
+    shift_id, _ = shift_and_role_ids(service.create_published())
     volunteer_id = service.put_volunteer()
     row = service.sign_up(shift_id, volunteer_id).json["sign_up_id"]
     service.publish_events()

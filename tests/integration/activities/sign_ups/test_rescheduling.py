@@ -11,7 +11,12 @@ import pytest
 from shared.storage.mongo import Document
 from tests.integration.activities.crashes import Killed, crash_after
 from tests.integration.activities.harness import ActivitiesService
-from tests.integration.activities.samples import event_names, ids, shift_body, shift_fields
+from tests.integration.activities.samples import (
+    event_names,
+    shift_and_role_ids,
+    shift_body,
+    shift_fields,
+)
 
 
 def test_new_time_updates_and_notifies_each_volunteer_once(
@@ -92,9 +97,9 @@ def test_new_time_that_clashes_keeps_both_sign_ups(service: ActivitiesService) -
     moving = service.create_published(shifts=[shift_fields(service, 49, 2)])
     fixed = service.create_published(title="讲座", shifts=[shift_fields(service, 60, 2)])
     both, waiter = service.put_volunteers(2)
-    row = service.sign_up(ids(moving)[0], both).json["sign_up_id"]
-    other = service.sign_up(ids(fixed)[0], both).json["sign_up_id"]
-    next_row = service.sign_up(ids(moving)[0], waiter).json["sign_up_id"]
+    row = service.sign_up(shift_and_role_ids(moving)[0], both).json["sign_up_id"]
+    other = service.sign_up(shift_and_role_ids(fixed)[0], both).json["sign_up_id"]
+    next_row = service.sign_up(shift_and_role_ids(moving)[0], waiter).json["sign_up_id"]
     service.publish_events()
     moved = shift_body(moving["shifts"][0]) | {
         "start": service.from_now(hours=61).isoformat(),
@@ -120,7 +125,7 @@ def test_swapping_two_shifts_keeps_both_sign_ups(service: ActivitiesService) -> 
     )
     person = service.put_volunteer()
     for n in (0, 1):
-        assert service.sign_up(ids(activity, n)[0], person).status_code == 201
+        assert service.sign_up(shift_and_role_ids(activity, n)[0], person).status_code == 201
     first, two = (shift_body(shift) for shift in activity["shifts"])
     swapped = [
         first | {k: two[k] for k in ("start", "end")},

@@ -1,19 +1,19 @@
 """Signing up: places, the waitlist and clashing shifts.
 
 The county's organiser (王组织) manages the activities, which by default have one shift that starts
-in 49 hours and has one place. ``ids(activity)`` is its (shift id, role id).
+in 49 hours and has one place. ``shift_and_role_ids(activity)`` is its (shift id, role id).
 ``shift_fields(service, 49, 2, 3)`` is a shift that starts in 49 hours, lasts 2 and has 3 places.
 """
 
 from shared.ids import new_id
 from tests.integration.activities.harness import ActivitiesService
-from tests.integration.activities.samples import ids, problem_type, shift_fields
+from tests.integration.activities.samples import problem_type, shift_and_role_ids, shift_fields
 
 
 def test_first_volunteer_gets_the_place_and_the_others_are_waitlisted(
     service: ActivitiesService,
 ) -> None:
-    shift_id, _ = ids(service.create_published())
+    shift_id, _ = shift_and_role_ids(service.create_published())
     first, second, third = service.put_volunteers(3)
     accepted = service.sign_up(shift_id, first)
     assert (accepted.status_code, accepted.json["status"], accepted.json["position"]) == (
@@ -47,12 +47,12 @@ def test_overlapping_shift_is_refused_and_adjacent_shift_is_allowed(
     after = service.create_published(title="义诊", shifts=[shift_fields(service, 52, 2)])
     before = service.create_published(title="晨练", shifts=[shift_fields(service, 49, 1)])
     person = service.put_volunteer()
-    assert service.sign_up(ids(busy)[0], person).status_code == 201
-    refused = service.sign_up(ids(overlapping)[0], person)
+    assert service.sign_up(shift_and_role_ids(busy)[0], person).status_code == 201
+    refused = service.sign_up(shift_and_role_ids(overlapping)[0], person)
     assert (refused.status_code, problem_type(refused)) == (409, "times-overlap")
     assert "重阳节敬老" in refused.json["detail"]
-    assert service.sign_up(ids(after)[0], person).status_code == 201
-    assert service.sign_up(ids(before)[0], person).status_code == 201
+    assert service.sign_up(shift_and_role_ids(after)[0], person).status_code == 201
+    assert service.sign_up(shift_and_role_ids(before)[0], person).status_code == 201
     counters = service.store.places.list_for_activities([overlapping["activity_id"]])
     assert [c["taken"] for c in counters] == [0]
 
@@ -66,17 +66,17 @@ def test_volunteer_cannot_sign_up_twice_for_a_shift(service: ActivitiesService) 
         ]
     )
     person = service.put_volunteer()
-    shift_id, role_id = ids(activity)
+    shift_id, role_id = shift_and_role_ids(activity)
     assert problem_type(service.sign_up(shift_id, person)) == "choose-role"
     assert service.sign_up(shift_id, person, role_id).status_code == 201
-    for role in (role_id, ids(activity, role=1)[1]):
+    for role in (role_id, shift_and_role_ids(activity, role=1)[1]):
         again = service.sign_up(shift_id, person, role)
         assert (again.status_code, problem_type(again)) == (409, "already-signed-up")
     assert problem_type(service.sign_up(shift_id, person, new_id())) == "unknown-role"
 
 
 def test_retry_with_the_same_key_gets_the_first_response(service: ActivitiesService) -> None:
-    shift_id, _ = ids(service.create_published())
+    shift_id, _ = shift_and_role_ids(service.create_published())
     person = service.put_volunteer()
     path, key = f"/shifts/{shift_id}/sign-ups", {"Idempotency-Key": "one"}
     responses = [service.request("POST", path, {}, by=person, **key) for _ in range(2)]

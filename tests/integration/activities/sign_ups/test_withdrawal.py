@@ -1,7 +1,7 @@
 """Withdrawal and promotion from the waitlist.
 
 The county's organiser (王组织) manages the activities, which by default have one shift that starts
-in 49 hours and has one place. ``ids(activity)`` is its (shift id, role id).
+in 49 hours and has one place. ``shift_and_role_ids(activity)`` is its (shift id, role id).
 ``shift_fields(service, 50, 2)`` starts in 50 hours and lasts 2. A volunteer's ``busy`` list holds
 the times for which she has a place. The sweep is the job that fills free places from waitlists.
 """
@@ -11,11 +11,16 @@ from services.activities.store import Store
 from tests.contexts import context_of
 from tests.database_commands import counted
 from tests.integration.activities.harness import ActivitiesService
-from tests.integration.activities.samples import ids, problem_type, shift_body, shift_fields
+from tests.integration.activities.samples import (
+    problem_type,
+    shift_and_role_ids,
+    shift_body,
+    shift_fields,
+)
 
 
 def test_withdrawal_promotes_the_first_waitlisted_volunteer(service: ActivitiesService) -> None:
-    shift_id, _ = ids(service.create_published())
+    shift_id, _ = shift_and_role_ids(service.create_published())
     people = service.put_volunteers(3)
     rows = [service.sign_up(shift_id, person).json["sign_up_id"] for person in people]
     service.publish_events()
@@ -36,7 +41,7 @@ def test_withdrawal_promotes_the_first_waitlisted_volunteer(service: ActivitiesS
 
 def test_late_withdrawal_says_whom_to_call(service: ActivitiesService) -> None:
     activity = service.create_published(withdrawal_minutes=60, contact="010-5550 1234")
-    shift_id, _ = ids(activity)
+    shift_id, _ = shift_and_role_ids(activity)
     taker, waiter = service.put_volunteers(2)
     rows = [service.sign_up(shift_id, p).json["sign_up_id"] for p in (taker, waiter)]
     service.clock.advance(hours=48, seconds=1)
@@ -55,7 +60,7 @@ def test_late_withdrawal_says_whom_to_call(service: ActivitiesService) -> None:
 def test_volunteer_can_withdraw_only_their_own_sign_up_and_only_once(
     service: ActivitiesService,
 ) -> None:
-    shift_id, _ = ids(service.create_published())
+    shift_id, _ = shift_and_role_ids(service.create_published())
     person, other = service.put_volunteers(2)
     row = service.sign_up(shift_id, person).json["sign_up_id"]
     assert service.request("POST", f"/sign-ups/{row}/withdraw", by=other).status_code == 404
@@ -65,7 +70,7 @@ def test_volunteer_can_withdraw_only_their_own_sign_up_and_only_once(
 
 
 def test_checked_in_volunteer_cannot_withdraw(service: ActivitiesService) -> None:
-    shift_id, _ = ids(service.create_published(withdrawal_minutes=0))
+    shift_id, _ = shift_and_role_ids(service.create_published(withdrawal_minutes=0))
     person = service.put_volunteer()
     row = service.sign_up(shift_id, person).json["sign_up_id"]
     service.store.sign_ups.rows.update_one(
@@ -79,8 +84,11 @@ def test_promotion_skips_a_volunteer_with_a_clashing_shift(service: ActivitiesSe
     full = service.create_published(shifts=[shift_fields(service, 50, 2)])
     elsewhere = service.create_published(title="讲座", shifts=[shift_fields(service, 51, 2)])
     first, busy, third = service.put_volunteers(3)
-    rows = [service.sign_up(ids(full)[0], p).json["sign_up_id"] for p in (first, busy, third)]
-    other = service.sign_up(ids(elsewhere)[0], busy)
+    rows = [
+        service.sign_up(shift_and_role_ids(full)[0], p).json["sign_up_id"]
+        for p in (first, busy, third)
+    ]
+    other = service.sign_up(shift_and_role_ids(elsewhere)[0], busy)
     assert other.json["status"] == "accepted"
     service.request("POST", f"/sign-ups/{rows[0]}/withdraw", by=first)
     assert [service.get_sign_up(r)["status"] for r in rows] == [
@@ -95,7 +103,10 @@ def test_long_waitlist_is_read_with_few_queries(service: ActivitiesService, mong
     """One query per volunteer would time out the transaction on a waitlist of 3,000."""
     full = service.create_published(shifts=[shift_fields(service, 50, 2)])
     first, *busy = service.put_volunteers(40)
-    rows = [service.sign_up(ids(full)[0], person).json["sign_up_id"] for person in (first, *busy)]
+    rows = [
+        service.sign_up(shift_and_role_ids(full)[0], person).json["sign_up_id"]
+        for person in (first, *busy)
+    ]
     place = service.get_sign_up(rows[0])
     taken = {"sign_up_id": "x", "start": place["start"], "end": place["end"], "title": "讲座"}
     service.store.people.rows.update_many({"_id": {"$in": busy}}, {"$set": {"busy": [taken]}})
@@ -118,8 +129,10 @@ def test_sweep_promotes_a_volunteer_whose_clash_has_gone(service: ActivitiesServ
     full = service.create_published(shifts=[shift_fields(service, 50, 2)])
     elsewhere = service.create_published(title="讲座", shifts=[shift_fields(service, 51, 2)])
     first, busy = service.put_volunteers(2)
-    rows = [service.sign_up(ids(full)[0], p).json["sign_up_id"] for p in (first, busy)]
-    other = service.sign_up(ids(elsewhere)[0], busy).json["sign_up_id"]
+    rows = [
+        service.sign_up(shift_and_role_ids(full)[0], p).json["sign_up_id"] for p in (first, busy)
+    ]
+    other = service.sign_up(shift_and_role_ids(elsewhere)[0], busy).json["sign_up_id"]
     service.request("POST", f"/sign-ups/{rows[0]}/withdraw", by=first)
     assert service.get_sign_up(rows[1])["status"] == "waitlisted"
     service.request("POST", f"/sign-ups/{other}/withdraw", by=busy)
@@ -132,11 +145,11 @@ def test_new_sign_up_does_not_jump_the_waitlist(service: ActivitiesService) -> N
     activity = service.create_published()
     first, second, newcomer = service.put_volunteers(3)
     for person in (first, second):
-        service.sign_up(ids(activity)[0], person)
+        service.sign_up(shift_and_role_ids(activity)[0], person)
     shift = shift_body(activity["shifts"][0])
     shift["roles"][0]["places"] = 2
     assert service.edit_activity(activity, shifts=[shift]).status_code == 200
-    came = service.sign_up(ids(activity)[0], newcomer)
+    came = service.sign_up(shift_and_role_ids(activity)[0], newcomer)
     assert (came.json["status"], came.json["position"]) == ("waitlisted", 1)
     accepted = [r["volunteer_id"] for r in service.sign_ups() if r["status"] == "accepted"]
     assert sorted(accepted) == sorted([first, second])
