@@ -10,7 +10,7 @@ from shared.time.clock import Clock
 NOW = datetime(2026, 11, 21, 1, 0, tzinfo=UTC)  # 09:00 in Shanghai
 
 
-def context_of(
+def make_context(
     store: Any,
     clock: Clock = lambda: NOW,
     settings: Any = None,

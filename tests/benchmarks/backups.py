@@ -31,7 +31,7 @@ from shared.time.clock import system_clock
 from tests.benchmarks.bank import Bank
 from tests.benchmarks.job import attendance, growing
 from tests.benchmarks.parts import ROOT
-from tests.contexts import context_of
+from tests.contexts import make_context
 
 _BATCH = 400
 _PHASE = re.compile(r"^(\w.+?)  ([\d.]+) s$", re.MULTILINE)
@@ -53,7 +53,7 @@ def fill(uri: str, journals: int) -> None:
         lots = outbox.build_messages(records)
         for number, lot in enumerate(lots, first):
             told = parse_body(lot["body"]) if lot["type"] in NOTIFIED_TYPES else []
-            notify_volunteers(told, context=context_of(store=messages, zone=UTC), by=())
+            notify_volunteers(told, context=make_context(store=messages, zone=UTC), by=())
             lot["_id"] = growing("0d", number)
         outbox.archive_messages(found.hours, lots)
         outbox.clear(found.hours, "journals", records)

@@ -8,7 +8,7 @@ from shared.messaging.batch import process_events
 from shared.messaging.outcomes import Done
 from shared.time.clock import system_clock
 from tests.benchmarks.job import Db
-from tests.contexts import context_of
+from tests.contexts import make_context
 
 HANDLER = "hours.credit_attendance"
 
@@ -21,7 +21,7 @@ class Bank:
         self.store = Store(database)
         self.store.prepare()
         self._handler = handlers(
-            context_of(store=self.store, clock=system_clock, settings=HoursSettings())
+            make_context(store=self.store, clock=system_clock, settings=HoursSettings())
         )[HANDLER]
 
     def credit(self, events: list[Event]) -> bool:

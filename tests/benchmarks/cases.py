@@ -29,7 +29,7 @@ from shared.settings import Settings
 from shared.storage.mongo import connect
 from tests.benchmarks.features import is_missed, row
 from tests.benchmarks.publish import check_publishable, publish_option, report_feature
-from tests.contexts import context_of
+from tests.contexts import make_context
 from tests.integration.registers import desks
 
 API, BATCH, SPAN = "/api/v1/help-requests", 5000, timedelta(days=3650)
@@ -122,7 +122,7 @@ def run(uri, count):
     private_key, public_key = token_pair()
     settings = Settings("registers", uri, "cases", "", public_key, "http://kindhours.test")
     database, own = connect(settings), RegistersSettings(case_keys=desks.KEYS)
-    context = context_of(Store(database, desks.KEYS), settings=own)
+    context = make_context(Store(database, desks.KEYS), settings=own)
     context.store.prepare()
     members, cases = add_desks(database), CaseRepository(HELP_REQUESTS, context)
     county, town, *_ = members.values()

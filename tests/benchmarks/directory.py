@@ -44,7 +44,7 @@ from shared.storage.mongo import Document, connect
 from tests.benchmarks.features import is_missed, row
 from tests.benchmarks.parts import CACHE
 from tests.benchmarks.publish import check_publishable, publish_option, report_feature
-from tests.contexts import context_of
+from tests.contexts import make_context
 from tests.unit.volunteers.samples import registration_body
 
 NOW = datetime(2026, 11, 21, 1, tzinfo=UTC)
@@ -127,7 +127,7 @@ def build_county(mongo_uri: str, size: int) -> tuple[Context, Identity, str]:
         connect(Settings("volunteers", mongo_uri, f"directory_{size}", "", "", "")), settings
     )
     store.prepare()
-    context = context_of(store, lambda: NOW, settings)
+    context = make_context(store, lambda: NOW, settings)
     children = [
         {"name": f"第{number}镇", "level": "town", "code": f"330106{number:03}"}
         for number in range(1, 13)

@@ -26,7 +26,7 @@ from shared.storage.mongo import connect
 from tests.benchmarks.cases import measure
 from tests.benchmarks.features import is_missed, row
 from tests.benchmarks.publish import check_publishable, publish_option, report_feature
-from tests.contexts import context_of
+from tests.contexts import make_context
 from tests.pages import open_browser
 
 KEYS, BATCH = {1: b"k" * 32}, 500
@@ -62,7 +62,7 @@ def run(uri, count):
     private_key, public_key = token_pair()
     settings = Settings("registers", uri, "families", "", public_key, "http://kindhours.test")
     database = connect(settings)
-    context = context_of(Store(database, KEYS))
+    context = make_context(Store(database, KEYS))
     context.store.prepare()
     database.organisations.insert_many(
         {"_id": key, "path": path, "name": key, "status": "active"} for key, path in PATHS.items()

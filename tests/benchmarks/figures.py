@@ -30,7 +30,7 @@ from shared.settings import Settings
 from shared.storage.mongo import connect
 from tests.benchmarks.features import is_missed, row
 from tests.benchmarks.publish import check_publishable, publish_option, report_feature
-from tests.contexts import context_of
+from tests.contexts import make_context
 
 COUNTY, YEAR, VOLUNTEERS, BATCH = id_from("county"), 2026, 10_000, 5_000
 VILLAGES = [(id_from("town", str(n % 12)), id_from("village", str(n))) for n in range(300)]
@@ -128,7 +128,7 @@ def main(count: int, publish: bool) -> None:
         begun = time.perf_counter()
         plant(store, count)
         click.echo(f"{count:,} lines written in {time.perf_counter() - begun:.0f} s")
-        context = context_of(store, settings=RegistersSettings())
+        context = make_context(store, settings=RegistersSettings())
         by = Identity("0" * 24, "V1", (Grant("coordinator", f"/{COUNTY}/"),))
         county = store.copies.known_organisation(COUNTY)
 

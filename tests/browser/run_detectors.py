@@ -8,13 +8,13 @@ from services.hours.store import Store
 from shared.settings import read
 from shared.storage.mongo import connect
 from shared.time.clock import create_clock
-from tests.contexts import context_of
+from tests.contexts import make_context
 
 general, own = read("hours"), own_settings.read()
 clock = create_clock(general)
 store = Store(connect(general), own.master_keys, partition="look", rules=own.rules)
-request_scan(context=context_of(store, clock))
+request_scan(context=make_context(store, clock))
 detect(
-    context=context_of(store=store, zone=ZoneInfo(general.timezone), clock=clock),
+    context=make_context(store=store, zone=ZoneInfo(general.timezone), clock=clock),
     limits=own.limits,
 )

@@ -23,7 +23,7 @@ from shared.messaging.outcomes import Done
 from shared.settings import Settings
 from shared.storage import outbox
 from shared.storage.mongo import Document, connect
-from tests.contexts import context_of
+from tests.contexts import make_context
 from tests.databases import build_once
 from tests.integration.activities.samples import (
     COUNTY,
@@ -65,7 +65,7 @@ class ActivitiesService:
     @property
     def context(self) -> Context:
         """The context for operations, with any settings that the test has changed."""
-        return context_of(self.store, self.clock, self.activity_settings)
+        return make_context(self.store, self.clock, self.activity_settings)
 
     def deliver(self, contract: type[Contract], *states: Document) -> None:
         """Consume one event of another service for each of ``states``."""

@@ -20,7 +20,7 @@ from shared.messaging.outcomes import Done, Outcome
 from shared.storage.mongo import Db
 from shared.storage.outbox import unpack_events
 from tests.conftest import SettableClock
-from tests.contexts import context_of
+from tests.contexts import make_context
 from tests.unit.hours.attendances import recorded
 
 AT = datetime(2026, 5, 1, tzinfo=UTC)
@@ -42,7 +42,7 @@ class HoursService:
     @property
     def context(self) -> Context:
         """Build the context from the current settings, which a test may have replaced."""
-        return context_of(self.store, self.clock, self.settings)
+        return make_context(self.store, self.clock, self.settings)
 
     def deliver(self, *events: Event) -> list[Outcome]:
         """Deliver one batch of attendances."""

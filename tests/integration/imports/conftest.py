@@ -22,7 +22,7 @@ from shared.imports import jobs
 from shared.settings import Settings
 from shared.storage.indexes import sync_indexes
 from shared.storage.mongo import Db, Document, connect
-from tests.contexts import context_of
+from tests.contexts import make_context
 from tests.integration.imports.fruit import FruitImporter
 from tests.integration.imports.lists import OTHER, TOWN, VILLAGE
 from tests.shared_apps import SharedApp, clear_database
@@ -125,7 +125,7 @@ def volunteers(
     headers = bearer("c" * 24, [("coordinator", f"/{TOWN}/")])
 
     def work() -> None:
-        run_imports(context=context_of(store=store, settings=VOLUNTEER_SETTINGS, clock=clock))
+        run_imports(context=make_context(store=store, settings=VOLUNTEER_SETTINGS, clock=clock))
 
     return ImportClient(
         "volunteers", volunteers_app.on(store, clock).test_client(), store, work, headers
@@ -151,7 +151,7 @@ def activities(
     headers = bearer("c" * 24, [("coordinator", f"/{TOWN}/")])
 
     def work() -> None:
-        import_activities(context=context_of(store, clock, settings=ACTIVITY_SETTINGS))
+        import_activities(context=make_context(store, clock, settings=ACTIVITY_SETTINGS))
 
     return ImportClient(
         "activities", activities_app.on(store, clock).test_client(), store, work, headers

@@ -18,7 +18,7 @@ from shared.messaging.batch import process_events
 from shared.messaging.outcomes import Done
 from shared.storage.mongo import connect
 from shared.storage.outbox import unpack_events
-from tests.contexts import context_of
+from tests.contexts import make_context
 from tests.integration.hours.service import SETTINGS as HOURS
 from tests.integration.imports.conftest import ACTIVITY_SETTINGS, VOLUNTEER_SETTINGS
 from tests.moving import IMPORTS
@@ -54,7 +54,7 @@ class Installation:
                 connect(settings), *STORE_ARGUMENTS.get(service, ())
             )
             store.prepare()
-            self.contexts[service] = context_of(store, clock, service_settings)
+            self.contexts[service] = make_context(store, clock, service_settings)
             self.apps[service] = import_module(f"services.{service}.wsgi").create(
                 settings, clock=clock, own=service_settings
             )

@@ -21,7 +21,7 @@ from deploy.commands.import_ import Client, command
 from services.volunteers.registration.operations.register import Registration, register_volunteer
 from shared.settings import Settings
 from shared.tables import write_csv
-from tests.contexts import context_of
+from tests.contexts import make_context
 from tests.integration.imports.conftest import VOLUNTEER_SETTINGS, ImportClient
 from tests.integration.imports.lists import HEADER, TOWN, card, person_row
 from tests.tables import read_table
@@ -48,7 +48,7 @@ def run(
         organisation_id=TOWN, consent_version="1", password=PASSWORD,
     )  # fmt: skip
     person = register_volunteer(
-        registration, context=context_of(store=store, settings=service_settings, clock=clock)
+        registration, context=make_context(store=store, settings=service_settings, clock=clock)
     )
     grant = {"role": "coordinator", "organisation_id": TOWN, "organisation_path": f"/{TOWN}/"}
     grant |= {"by": None, "at": clock()}

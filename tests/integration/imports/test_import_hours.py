@@ -31,7 +31,7 @@ from shared.messaging.batch import process_events
 from shared.messaging.outcomes import Done
 from shared.storage.outbox import unpack_events
 from shared.tables import write_csv, write_xlsx
-from tests.contexts import context_of
+from tests.contexts import make_context
 from tests.integration.hours import conftest as hours
 from tests.integration.hours.certificates.client import SIGNATORIES, text_of
 from tests.integration.hours.service import HoursService, organisation
@@ -120,7 +120,7 @@ def services(volunteers, service, bearer, clock):
         VolunteerRegistered, *(person_data(person["_id"], f"/{TOWN}/") for person in people)
     )
     work = partial(
-        decisions.import_hours, context=context_of(volunteers.store, clock, VOLUNTEER_SETTINGS)
+        decisions.import_hours, context=make_context(volunteers.store, clock, VOLUNTEER_SETTINGS)
     )
     return Services(replace(volunteers, name="hours", work=work), service, bearer, people)
 

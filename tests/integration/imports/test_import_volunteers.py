@@ -35,7 +35,7 @@ from shared.imports.extraction import extract_table
 from shared.security.auth import Grant, Identity
 from shared.storage.mongo import Document
 from shared.tables import NotATable, write_csv, write_xlsx
-from tests.contexts import context_of
+from tests.contexts import make_context
 from tests.integration.imports.conftest import ImportClient
 from tests.integration.imports.lists import HEADER, OTHER, TOWN, VILLAGE, card, counts, person_row
 
@@ -100,7 +100,7 @@ def test_row_matching_a_person_recorded_without_a_document_is_refused(
     entered |= {"birth_date": "1981-01-01", "organisation_id": VILLAGE, "entered_by": "c" * 24}
     register_entered(
         entered,
-        context=context_of(store=volunteers.store, settings=volunteers.settings, clock=clock),
+        context=make_context(store=volunteers.store, settings=volunteers.settings, clock=clock),
     )
     namesake = person_row(4, 证件号码=card(4, "19600201"), 出生日期="")
     [problem] = volunteers.run_import(write_csv(HEADER, [person_row(2), namesake]), dry_run="true")[
@@ -260,7 +260,7 @@ def test_registered_volunteer_counts_as_a_duplicate_not_an_error(
     )  # fmt: skip
     register_volunteer(
         registration,
-        context=context_of(store=volunteers.store, settings=volunteers.settings, clock=clock),
+        context=make_context(store=volunteers.store, settings=volunteers.settings, clock=clock),
     )
     assert counts(volunteers.run_import(write_csv(HEADER, [person_row(2), person_row(4)]))) == (
         "done",
@@ -302,7 +302,7 @@ def test_organisation_and_team_are_found_within_the_scope(
     create_team(
         NewTeam(name="巧手队", organisation_id=VILLAGE),
         actor=actor,
-        context=context_of(store=volunteers.store, clock=clock),
+        context=make_context(store=volunteers.store, clock=clock),
     )
     head = (*HEADER, "所属组织", "志愿服务队")
     rows = [(*person_row(2), "和平村", "巧手队"), (*person_row(4), "310101001", "")]

@@ -11,7 +11,7 @@ from typing import Any
 from services.volunteers.people.views import serialise_profile
 from services.volunteers.profiles.operations import change_details
 from shared.security.auth import Grant, Identity
-from tests.contexts import context_of
+from tests.contexts import make_context
 from tests.integration.imports.conftest import ImportClient
 from tests.integration.imports.lists import TOWN, card, counts
 
@@ -53,7 +53,7 @@ def test_volunteers_without_a_document_are_imported_once_as_unverified(
         person["_id"],
         document,
         actor=actor,
-        context=context_of(store=volunteers.store, settings=volunteers.settings, clock=clock),
+        context=make_context(store=volunteers.store, settings=volunteers.settings, clock=clock),
     )
     verified = volunteers.store.people.get(person["_id"])
     assert (

@@ -22,7 +22,7 @@ from shared.messaging.outcomes import Done, Hold
 from shared.settings import Settings
 from shared.storage import outbox
 from shared.storage.mongo import connect
-from tests.contexts import context_of
+from tests.contexts import make_context
 from tests.databases import borrowed_database
 from tests.integration.activities.harness import ACTIVITY_SETTINGS
 from tests.integration.activities.samples import activity_fields, shift_fields
@@ -57,7 +57,7 @@ class System:
             )
             store = make_store(connect(settings))
             store.prepare()
-            self.contexts[name] = context_of(store, self.clock, service_settings)
+            self.contexts[name] = make_context(store, self.clock, service_settings)
             if service_settings:
                 app = import_module(f"services.{name}.wsgi").create(
                     settings, clock=self.clock, own=service_settings

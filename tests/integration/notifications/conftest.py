@@ -31,7 +31,7 @@ from shared.messaging.outcomes import Outcome
 from shared.settings import Settings
 from shared.storage.mongo import connect
 from tests.conftest import SettableClock
-from tests.contexts import context_of
+from tests.contexts import make_context
 from tests.shared_apps import SharedApp, clear_database
 from tests.unit.notifications.events import event
 
@@ -130,7 +130,7 @@ def notify(store: Store) -> Callable[..., list[Outcome]]:
     def deliver(
         *events: Event, by: Collection[Channel] = (EMAIL,), name: str = NOTIFY_HANDLER
     ) -> list[Outcome]:
-        handlers_by_name = handlers(context_of(store=store, url=URL), by=lambda: by)
+        handlers_by_name = handlers(make_context(store=store, url=URL), by=lambda: by)
         return process_events(name, handlers_by_name[name], list(events))
 
     return deliver
@@ -141,7 +141,7 @@ def add_recipient(store: Store) -> Callable[..., None]:
     """Deliver a volunteer's state to notifications.keep_volunteer."""
 
     def deliver(volunteer_id: str, **data: Any) -> None:
-        handlers_by_name = handlers(context_of(store=store, url=URL), by=tuple)
+        handlers_by_name = handlers(make_context(store=store, url=URL), by=tuple)
         data = {"email": f"{volunteer_id}@example.org", "wants_email": True, **data}
         registered = event(volunteers.VolunteerRegistered, volunteer_id=volunteer_id, **data)
         for name in ("notifications.keep_volunteer", "notifications.keep_phone"):
@@ -192,5 +192,5 @@ def mail_service(
     notify: Callable[..., list[Outcome]],
 ) -> MailService:
     mail = Mail("127.0.0.1", smtp_server.port, "hours@example.org", "", "", "none", 5.0)
-    send_context = SendContext(context_of(store, clock, url=URL), SmtpSender(mail), Backoff())
+    send_context = SendContext(make_context(store, clock, url=URL), SmtpSender(mail), Backoff())
     return MailService(store, smtp_server, clock, send_context, add_recipient, notify)

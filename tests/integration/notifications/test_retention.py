@@ -14,7 +14,7 @@ from services.notifications.store import Store
 from shared.contracts import hours
 from shared.storage.writes import delete_in_batches
 from tests.conftest import SettableClock
-from tests.contexts import context_of
+from tests.contexts import make_context
 from tests.integration.notifications.conftest import SENDING_KEYS
 from tests.unit.notifications.events import AT, event
 
@@ -31,7 +31,7 @@ def test_only_old_messages_and_finished_deliveries_are_deleted(
         notify(event(hours.HoursCredited, event_id=f"{number:024x}", at=at))
     for claimed in store.deliveries.claim(clock.now, clock.now, 2):
         store.deliveries.finish(claimed, "sent", clock.now - timedelta(days=91))
-    delete_expired(context=context_of(store=store, settings=RETENTION, clock=clock))
+    delete_expired(context=make_context(store=store, settings=RETENTION, clock=clock))
     assert store.database["messages"].count_documents({}) == 1
     (delivery,) = store.database["deliveries"].find()
     assert delivery["state"] == "waiting"

@@ -18,7 +18,7 @@ from shared.messaging import topology
 from shared.messaging.publisher import Publisher, encode
 from shared.settings import Settings
 from shared.storage.mongo import connect
-from tests.contexts import context_of
+from tests.contexts import make_context
 from tests.integration.notifications.conftest import (
     SENDING_KEYS,
     SERVICE_SETTINGS,
@@ -60,7 +60,7 @@ def test_queued_email_is_sent_once_the_server_setting_is_corrected(
 
     def configure_port(port: int) -> None:
         config = {"host": "127.0.0.1", "port": port, "sender": "h@example.org", "user": ""}
-        context = context_of(store, settings=SERVICE_SETTINGS)
+        context = make_context(store, settings=SERVICE_SETTINGS)
         configure_channel(
             EMAIL, {**config, "security": "none"}, {"password": ""}, by="v2", context=context
         )

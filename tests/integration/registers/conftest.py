@@ -19,7 +19,7 @@ from shared.messaging.outcomes import Done
 from shared.settings import Settings
 from shared.storage.mongo import connect
 from tests.conftest import SettableClock
-from tests.contexts import context_of
+from tests.contexts import make_context
 from tests.shared_apps import SharedApp, clear_database
 
 
@@ -63,7 +63,7 @@ Deliver = Callable[..., None]
 @pytest.fixture
 def deliver(store: Store) -> Deliver:
     """Deliver events to every subscribed handler, and require that each accepts them."""
-    consumers = handlers(context_of(store=store, settings=RegistersSettings()))
+    consumers = handlers(make_context(store=store, settings=RegistersSettings()))
 
     def deliver_events(events: Sequence[Event], *, batch: int = 400) -> None:
         for name, handler in consumers.items():

@@ -24,7 +24,7 @@ from shared.messaging.outcomes import Done
 from shared.storage import outbox
 from shared.storage.mongo import Db
 from shared.storage.outbox import OutboxEntry
-from tests.contexts import context_of
+from tests.contexts import make_context
 
 START = datetime(2026, 11, 21, 1, 0, tzinfo=UTC)
 PEOPLE = [id_from("person", str(number)) for number in range(4)]
@@ -42,9 +42,9 @@ class Dataset:
         for service_store in (self.activities, store, messages):
             service_store.prepare()
         self._credit = hours.handlers(
-            context_of(store=store, clock=lambda: START, settings=HoursSettings())
+            make_context(store=store, clock=lambda: START, settings=HoursSettings())
         )["hours.credit_attendance"]
-        self._notify = notifications.handlers(context_of(store=messages, url=""), by=tuple)[
+        self._notify = notifications.handlers(make_context(store=messages, url=""), by=tuple)[
             "notifications.tell_volunteer"
         ]
         keys = VolunteerSettings(
@@ -53,7 +53,7 @@ class Dataset:
             blind_index_keys={1: b"b" * 32},
             password_profile="quick",
         )
-        directory = context_of(store=VolunteersStore(databases.volunteers, keys))
+        directory = make_context(store=VolunteersStore(databases.volunteers, keys))
         self._replicate = volunteers.handlers(directory)["volunteers.replicate_service"]
         self._copy_people()
         self.attended = [self.attend(person, START) for person in PEOPLE]

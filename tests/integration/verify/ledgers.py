@@ -17,7 +17,7 @@ from services.hours.time_credits.domain.journals import (
 )
 from services.hours.time_credits.operations import post_time_credits
 from shared.storage.mongo import Document
-from tests.contexts import context_of
+from tests.contexts import make_context
 from tests.integration.verify.dataset import ORGANISATION, PEOPLE, START, Dataset
 from tests.unit.hours.attendances import ZONE
 
@@ -32,10 +32,12 @@ def write_history(dataset: Dataset) -> None:
     credits_ = [store.journals.find(f"{key}-000") or {} for key in dataset.attended]
     earns = [build_earning(credit, 120, START) for credit in credits_]
     post(store, *earns)
-    seal_books(context=context_of(store=store, clock=lambda: START, zone=ZONE))
+    seal_books(context=make_context(store=store, clock=lambda: START, zone=ZONE))
     post(store, build_earning_reversal(earns[3], "没有来", START), build_donation("1", 100))
     dataset.attend(PEOPLE[1], START + timedelta(days=2))
-    seal_books(context=context_of(store=store, clock=lambda: START + timedelta(days=1), zone=ZONE))
+    seal_books(
+        context=make_context(store=store, clock=lambda: START + timedelta(days=1), zone=ZONE)
+    )
     post(store, build_donation("2", 5))
     dataset.attend(PEOPLE[2], START + timedelta(days=3))
 

@@ -21,7 +21,7 @@ from services.hours.store import Store
 from shared.ids import id_from
 from shared.security.auth import Grant, Identity
 from shared.storage.mongo import Document
-from tests.contexts import context_of
+from tests.contexts import make_context
 from tests.integration.verify.dataset import ORGANISATION, PEOPLE, START, Dataset
 
 FILER, APPROVER = PEOPLE[1], PEOPLE[2]
@@ -63,7 +63,7 @@ def entry(dataset: Dataset) -> str:
     }
     store.back_entries.add(row)
     approver = Identity(APPROVER, "V2", (Grant("coordinator", "/"),))
-    context = context_of(store, lambda: START, HoursSettings())
+    context = make_context(store, lambda: START, HoursSettings())
     approve_back_entry(row["_id"], by=approver, context=context)
     return str(row["_id"])
 

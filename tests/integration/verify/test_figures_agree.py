@@ -46,7 +46,7 @@ from shared.messaging.batch import process_events
 from shared.messaging.outcomes import Done
 from shared.security.auth import Grant, Identity
 from shared.storage import outbox
-from tests.contexts import context_of
+from tests.contexts import make_context
 from tests.shared_apps import clear_database
 from tests.unit.registers import sample_events
 from tests.unit.registers.sample_events import HOUR, event
@@ -62,8 +62,10 @@ class Office:
 
     def __init__(self, databases, clock):
         self.databases, self.clock, self.random = databases, clock, random.Random(0)
-        self.hours = context_of(HoursStore(databases.hours), clock, HoursSettings())
-        self.registers = context_of(RegistersStore(databases.registers), clock, RegistersSettings())
+        self.hours = make_context(HoursStore(databases.hours), clock, HoursSettings())
+        self.registers = make_context(
+            RegistersStore(databases.registers), clock, RegistersSettings()
+        )
         self.parents = {COUNTY: None, EAST: COUNTY, WEST: COUNTY, HILL: EAST, LAKE: WEST}
         self.history = {key: [] for key in self.parents}
         self.backlog, self.attendances, self.sessions, self.revision = [], [], {}, 0

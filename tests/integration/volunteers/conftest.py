@@ -27,7 +27,7 @@ from shared.settings import Settings
 from shared.storage.mongo import Document, connect
 from shared.storage.outbox import unpack_events
 from tests.conftest import SettableClock
-from tests.contexts import context_of
+from tests.contexts import make_context
 from tests.databases import Snapshot, borrowed_database, restore, take_snapshot
 from tests.shared_apps import SharedApp, clear_database
 from tests.unit.volunteers.samples import PASSWORD, card, registration_body
@@ -91,7 +91,7 @@ class VolunteersService:
     @property
     def context(self) -> Context:
         """Build the operations' context from the current settings."""
-        return context_of(self.store, self.clock, self.settings)
+        return make_context(self.store, self.clock, self.settings)
 
     def org(self, name: str) -> str:
         """Return the id of the organisation with this name."""
@@ -182,7 +182,7 @@ def _clock() -> SettableClock:
 
 def _bootstrap(store: Store, service_settings: VolunteerSettings) -> BootstrapResult:
     plan = BootstrapPlan(TREE, [_initial_account(role, _NUMBERS[role]) for role in ACCOUNTS])
-    return bootstrap_installation(plan, context=context_of(store, _clock(), service_settings))
+    return bootstrap_installation(plan, context=make_context(store, _clock(), service_settings))
 
 
 def _assemble(

@@ -19,7 +19,7 @@ from shared.ids import new_id
 from shared.messaging.batch import process_events
 from shared.messaging.outcomes import Done, Outcome, Poison
 from shared.storage import outbox
-from tests.contexts import context_of
+from tests.contexts import make_context
 from tests.integration.activities.harness import ActivitiesService
 from tests.integration.activities.scenario import ShiftScenario
 
@@ -124,7 +124,7 @@ def test_hours_service_credits_the_corrected_attendance(
     store.prepare()
     clock, zone = scenario.service.clock, "Asia/Shanghai"
     name = "hours.credit_attendance"
-    handler = hours_handlers(context_of(store, clock, settings=HoursSettings(), zone=zone))[name]
+    handler = hours_handlers(make_context(store, clock, settings=HoursSettings(), zone=zone))[name]
 
     def minutes() -> int:
         assert process_events(name, handler, scenario.attendance_events()) == [Done()]

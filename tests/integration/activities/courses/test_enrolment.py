@@ -13,7 +13,7 @@ import pytest
 
 from services.activities.sign_ups.operations.waitlist import sweep_waitlists
 from shared.ids import id_from
-from tests.contexts import context_of
+from tests.contexts import make_context
 from tests.integration.activities.browsers import (
     ACTIVITY_FORM,
     browser_for,
@@ -260,7 +260,7 @@ def test_added_places_send_one_message_per_promoted_learner(service: ActivitiesS
     service.publish_events()
     places = service.store.places.rows
     places.update_many({"activity_id": course["activity_id"]}, {"$set": {"places": 4}})
-    sweep_waitlists(context=context_of(service.store, service.clock, service.activity_settings))
+    sweep_waitlists(context=make_context(service.store, service.clock, service.activity_settings))
     assert lesson_notices(service.publish_events()) == [
         ("sign_up_moved_up", volunteer_id, 3) for volunteer_id in sorted(people[2:])
     ]

@@ -8,7 +8,7 @@ the times for which she has a place. The sweep is the job that fills free places
 
 from services.activities.sign_ups.operations.waitlist import promote_waitlisted, sweep_waitlists
 from services.activities.store import Store
-from tests.contexts import context_of
+from tests.contexts import make_context
 from tests.database_commands import counted
 from tests.integration.activities.harness import ActivitiesService
 from tests.integration.activities.samples import (
@@ -116,7 +116,7 @@ def test_long_waitlist_is_read_with_few_queries(service: ActivitiesService, mong
         assert (
             promote_waitlisted(
                 place_id,
-                context=context_of(
+                context=make_context(
                     store=Store(database), clock=service.clock, settings=service.activity_settings
                 ),
             )

@@ -22,7 +22,7 @@ from shared.contracts.volunteers import OrganisationChanged
 from shared.ids import id_from
 from shared.security.auth import Identity
 from shared.storage.kernel import RESPONSES
-from tests.contexts import context_of
+from tests.contexts import make_context
 from tests.integration.hours.certificates.client import (
     COUNTY,
     NAMES,
@@ -216,7 +216,7 @@ def test_concurrent_retries_issue_one_certificate(
         command_key.set("c" * 24)
         zone, clock = ZoneInfo("Asia/Shanghai"), client.service.clock
         [certificate] = issue_certificates(
-            request, by=volunteer, context=context_of(store=client.store, zone=zone, clock=clock)
+            request, by=volunteer, context=make_context(store=client.store, zone=zone, clock=clock)
         )
         return str(certificate["code"])
 

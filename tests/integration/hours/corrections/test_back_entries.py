@@ -19,7 +19,7 @@ from shared.contracts.catalogue import CONTRACTS
 from shared.contracts.envelope import format_instant
 from shared.security.auth import Grant, Identity
 from shared.storage.outbox import unpack_events
-from tests.contexts import context_of
+from tests.contexts import make_context
 from tests.integration.hours.access_matrix.callers import PATH, TOWN, VOLUNTEER
 from tests.integration.hours.office_api import (
     APPROVER,
@@ -238,7 +238,7 @@ def test_rules_can_disable_filing_and_approval(office_api: OfficeApi) -> None:
     store.rules.add({**rule_row, "values": {"back_entry_allowed": False}, "by": "x", "at": day})
     store.rules.book(fresh=True)
     first, second = (Identity(who, "V1", (Grant("coordinator", "/"),)) for who in (FILER, APPROVER))
-    options: Any = {"context": context_of(store=store, zone=ZONE, clock=office_api.service.clock)}
+    options: Any = {"context": make_context(store=store, zone=ZONE, clock=office_api.service.clock)}
     other = Presence(SHIFT, VOLUNTEER, at("09:00"), at("10:00"))
     with pytest.raises(BackEntryOff):
         file_back_entry(other, "没有签到", by=first, **options)

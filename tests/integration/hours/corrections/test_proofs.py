@@ -17,7 +17,7 @@ from gridfs import GridFSBucket
 from services.hours.corrections.domain.submissions import MAX_BYTES
 from services.hours.corrections.operations.submissions import clear_proofs, encrypt_proofs
 from services.hours.corrections.store import Proofs
-from tests.contexts import context_of
+from tests.contexts import make_context
 from tests.integration.hours.office_api import FILER, ORGANISER, PDF, PNG, OfficeApi
 from tests.integration.hours.service import SETTINGS
 from tests.unit.shared.pictures.test_photos import picture
@@ -208,9 +208,11 @@ def test_files_orphaned_by_a_crash_are_deleted(office_api: OfficeApi, key: str) 
     half = store.proofs.save(PDF.ljust(700_000), metadata, clock.now)
     office_api.service.database["proofs.files"].delete_one({"_id": half})  # crashed between chunks
     assert stored_counts(office_api) == (1, 4, 2)
-    assert clear_proofs(context=context_of(store, clock)) == 0, "recent uploads may still be linked"
+    assert clear_proofs(context=make_context(store, clock)) == 0, (
+        "recent uploads may still be linked"
+    )
     clock.now += timedelta(hours=2)
-    clear_proofs(context=context_of(store, clock))
+    clear_proofs(context=make_context(store, clock))
     assert stored_counts(office_api) == (0, 0, 0)
 
 
@@ -267,9 +269,9 @@ def test_unencrypted_proof_of_the_first_release_is_encrypted_later(
     assert (
         office_api.request("GET", f"back-entries/{key}/proof", by=office_api.approver).data == PDF
     )
-    assert [encrypt_proofs(context=context_of(store, clock)) for _ in range(2)] == [1, 0]
+    assert [encrypt_proofs(context=make_context(store, clock)) for _ in range(2)] == [1, 0]
     clock.now += timedelta(hours=2)
-    clear_proofs(context=context_of(store, clock))
+    clear_proofs(context=make_context(store, clock))
     assert stored_counts(office_api) == (1, 1, 0)
     assert PDF not in b"".join(chunk["data"] for chunk in database["proofs.chunks"].find())
     assert (

@@ -13,7 +13,7 @@ from services.hours.health.operations import report_hold
 from shared.messaging.batch import process_events
 from shared.storage.clock_guard import ClockGuard
 from shared.storage.outbox import unpack_events
-from tests.contexts import context_of
+from tests.contexts import make_context
 from tests.integration.hours.access_matrix.callers import OTHER
 
 ADMINISTRATOR = [("administrator", "/")]
@@ -42,7 +42,9 @@ def test_confirmation_is_logged_and_resumes_the_periodic_jobs(service, api, bear
     [entry] = service.database.clock_confirmations.find()
     assert (entry["by"], entry["at"]) == (OTHER, service.clock.now)
     name = "hours.confirm_clock"
-    process_events(name, handlers(context_of(service.store))[name], unpack_events(entry["outbox"]))
+    process_events(
+        name, handlers(make_context(service.store))[name], unpack_events(entry["outbox"])
+    )
     assert check_clock(service)
     assert not api.get("/api/v1/clock", headers=headers).json["held"]
 

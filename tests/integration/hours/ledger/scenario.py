@@ -23,7 +23,7 @@ from shared.ids import id_from, new_id
 from shared.refusal import Conflict
 from shared.security.auth import Grant, Identity
 from shared.storage.mongo import Db, Document
-from tests.contexts import context_of
+from tests.contexts import make_context
 from tests.integration.hours.service import HoursService, organisation, person
 from tests.integration.hours.time_credits.wallets import post
 from tests.shared_apps import clear_database
@@ -97,13 +97,13 @@ class Scenario:
     def advance_days(self, days: int) -> None:
         """Advance the clock and run the notice, seal and expiry jobs."""
         store, clock = self.service.store, self.service.clock
-        while open_new_notices(context=context_of(store, clock, zone=ZONE)):
+        while open_new_notices(context=make_context(store, clock, zone=ZONE)):
             pass
         clock.advance(days=days)
-        while finalise_notices(context=context_of(store, clock, zone=ZONE)):
+        while finalise_notices(context=make_context(store, clock, zone=ZONE)):
             pass
-        seal_books(context=context_of(store, clock, zone=ZONE))
-        expire_minutes(context=context_of(store, clock, zone=ZONE))
+        seal_books(context=make_context(store, clock, zone=ZONE))
+        expire_minutes(context=make_context(store, clock, zone=ZONE))
 
     def spend(self, how: str, who: int, minutes: int) -> bool:
         """Spend time credits; return False if that is refused."""
@@ -115,13 +115,13 @@ class Scenario:
         by, store, clock = Identity(who, PEOPLE[who][0]), self.service.store, self.service.clock
         if how in ("donate", "to team"):
             team_id = TEAM if how == "to team" else None
-            donate_minutes(minutes, team_id, by=by, context=context_of(store, clock))
+            donate_minutes(minutes, team_id, by=by, context=make_context(store, clock))
         elif how == "team":
             leader = Identity(next(iter(PEOPLE)), "V0")
-            donate_for_team(TEAM, minutes, by=leader, context=context_of(store, clock))
+            donate_for_team(TEAM, minutes, by=leader, context=make_context(store, clock))
         elif how == "transfer":
             other = [number for key, (number, _) in PEOPLE.items() if key != who][minutes % 2]
-            transfer_minutes(other, minutes, by=by, context=context_of(store, clock, zone=ZONE))
+            transfer_minutes(other, minutes, by=by, context=make_context(store, clock, zone=ZONE))
         else:
             lines = {f"volunteer:{who}": -minutes, f"shop:{EAST}": minutes}
             key = new_id()

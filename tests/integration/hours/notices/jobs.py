@@ -7,7 +7,7 @@ from typing import Any
 from services.hours.notices.operations import finalise_notices, open_new_notices
 from services.hours.store import Store
 from services.hours.time_credits.domain.journals import volunteer_wallet
-from tests.contexts import context_of
+from tests.contexts import make_context
 from tests.integration.hours.service import HoursService
 from tests.unit.hours.attendances import VOLUNTEER, ZONE
 
@@ -23,13 +23,13 @@ class NoticeJobs:
 
     def open_notices(self) -> None:
         while open_new_notices(
-            context=context_of(store=self.store, clock=self.service.clock, zone=ZONE)
+            context=make_context(store=self.store, clock=self.service.clock, zone=ZONE)
         ):
             pass
 
     def finalise(self) -> None:
         while finalise_notices(
-            context=context_of(store=self.store, clock=self.service.clock, zone=ZONE)
+            context=make_context(store=self.store, clock=self.service.clock, zone=ZONE)
         ):
             pass
 

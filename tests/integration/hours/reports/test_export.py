@@ -18,7 +18,7 @@ import pytest
 from services.hours.corrections.operations.back_entries import credit_back_entry
 from services.hours.ledger.operations.reversal import reverse_journal
 from shared.security.auth import Grant, Identity
-from tests.contexts import context_of
+from tests.contexts import make_context
 from tests.integration.hours.access_matrix.callers import (
     COUNTY,
     ELSEWHERE,
@@ -98,7 +98,7 @@ def enter_afterwards(shop: Shop, who: str) -> None:
     service.store.transaction(
         lambda session: credit_back_entry(
             entry,
-            context=context_of(store=service.store, settings=settings, zone=ZONE),
+            context=make_context(store=service.store, settings=settings, zone=ZONE),
             session=session,
             at=at,
         )

@@ -15,7 +15,7 @@ import pytest
 from services.hours.rewards.operations import expire_reservations, reserve_offer
 from shared.refusal import Refusal
 from shared.security.auth import Identity
-from tests.contexts import context_of
+from tests.contexts import make_context
 from tests.integration.hours.access_matrix.callers import ELSEWHERE, OTHER, TOWN, VOLUNTEER
 from tests.integration.hours.rewards.shop import OFFER, Shop, set_rules, set_served_minutes
 from tests.integration.hours.time_credits.wallets import NUMBERS, THIRD
@@ -80,10 +80,10 @@ def test_uncollected_reservation_expires_and_is_refunded(shop: Shop) -> None:
     shop.reserve(offer)
     store, clock = shop.service.store, shop.service.clock
     clock.advance(hours=38)  # 23:00 of the last day
-    assert expire_reservations(context=context_of(store, clock)) == 0
+    assert expire_reservations(context=make_context(store, clock)) == 0
     clock.advance(hours=1)
-    assert expire_reservations(context=context_of(store, clock)) == 1
-    assert expire_reservations(context=context_of(store, clock)) == 0
+    assert expire_reservations(context=make_context(store, clock)) == 1
+    assert expire_reservations(context=make_context(store, clock)) == 0
     assert (shop.stock(offer), shop.wallet()) == (3, 300)
     [own] = shop.request("GET", "reservations/mine").json["items"]
     assert (own["status"], own["back"]["by"]) == ("given_back", None)

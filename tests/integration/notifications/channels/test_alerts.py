@@ -37,7 +37,7 @@ from shared.contracts.registers import AlertEnded, DangerReported, DeskChanged
 from shared.contracts.volunteers import PasswordCodeRequested
 from shared.ids import new_id
 from shared.security.keyring import KeyMissing
-from tests.contexts import context_of
+from tests.contexts import make_context
 from tests.integration.notifications.conftest import SERVICE_SETTINGS
 from tests.integration.notifications.vendors import vendors
 from tests.unit.notifications.events import event
@@ -60,7 +60,7 @@ def sms_context(store, clock, vendor, add_recipient):
     for volunteer_id, phone in PHONES.items():
         add_recipient(volunteer_id, phone=phone)
     sms = Sms("our-id", "our-secret", "1400006666", "爱心", NOTICE, vendor.address, 30, CODE, ALERT)
-    return SendContext(context_of(store, clock), SmsSender(sms), Backoff(), SMS)
+    return SendContext(make_context(store, clock), SmsSender(sms), Backoff(), SMS)
 
 
 @pytest.fixture
@@ -193,5 +193,5 @@ def test_unreadable_credentials_count_as_a_failed_alert(
     notify(make_event(DangerReported), by=[SMS])
     without_key = Store(store.database, NotificationSettings())
     with pytest.raises(KeyMissing):
-        run_channel(ChannelState(SMS, context_of(without_key, clock)))
+        run_channel(ChannelState(SMS, make_context(without_key, clock)))
     assert [row["outcomes"]["sms"] for row in store.alerts.get("v1").values()] == ["failed"]

@@ -28,7 +28,7 @@ from services.notifications.settings import Group, Sms
 from services.notifications.store import Store
 from shared.contracts import activities_sign_ups, hours, registers, volunteers
 from tests.conftest import SettableClock
-from tests.contexts import context_of
+from tests.contexts import make_context
 from tests.integration.notifications.conftest import URL, free_port
 from tests.integration.notifications.vendors import ROBOT_KEY, Vendors, vendors
 from tests.unit.notifications.events import event
@@ -49,7 +49,7 @@ def vendor() -> Iterator[Vendors]:
 @pytest.fixture
 def sms_context(store: Store, clock: SettableClock, vendor: Vendors) -> SendContext:
     return SendContext(
-        context_of(store, clock, url=URL), SmsSender(account(vendor.address)), Backoff(), SMS
+        make_context(store, clock, url=URL), SmsSender(account(vendor.address)), Backoff(), SMS
     )
 
 
@@ -239,7 +239,7 @@ def test_sms_expires_after_the_provider_is_down_for_a_day(
     store: Store, clock: SettableClock, add_recipient: Any, cancel: Any
 ) -> None:
     unreachable = SmsSender(account(f"http://127.0.0.1:{free_port()}"))
-    sms_context = SendContext(context_of(store, clock, url=URL), unreachable, Backoff(), SMS)
+    sms_context = SendContext(make_context(store, clock, url=URL), unreachable, Backoff(), SMS)
     add_recipient("v1", phone=PHONE)
     cancel("v1")
     send_deliveries(sms_context)

@@ -21,7 +21,7 @@ from services.notifications.store import Store
 from shared.contracts import activities
 from shared.contracts.envelope import Event
 from tests.conftest import SettableClock
-from tests.contexts import context_of
+from tests.contexts import make_context
 from tests.integration.notifications.conftest import URL
 from tests.integration.notifications.vendors import ROBOT_KEY, Vendors, vendors
 from tests.unit.notifications.events import event
@@ -39,7 +39,7 @@ def group_context(
     store: Store, clock: SettableClock, vendor: Vendors, key: str = ROBOT_KEY
 ) -> SendContext:
     robot = WeComSender(Group(key, f"{vendor.address}/cgi-bin/webhook/send", "zh", 2.0))
-    return SendContext(context_of(store, clock, url=URL), robot, Backoff(), GROUP, "zh")
+    return SendContext(make_context(store, clock, url=URL), robot, Backoff(), GROUP, "zh")
 
 
 @pytest.fixture

@@ -24,7 +24,7 @@ from shared.contracts.envelope import Event
 from shared.ids import id_from
 from shared.messaging.batch import process_events
 from shared.messaging.outcomes import Done, Outcome, Poison
-from tests.contexts import context_of
+from tests.contexts import make_context
 from tests.integration.notifications.conftest import URL
 from tests.unit.notifications.events import AT, KINDS, event
 
@@ -76,7 +76,7 @@ def test_duplicate_shuffled_and_invalid_events_give_the_same_state(
     twice = [*events, *events, *poison]
     random.Random(4).shuffle(twice)
     name = "notifications.tell_volunteer"
-    handler = handlers(context_of(store=other, url=URL), by=lambda: (EMAIL,))[name]
+    handler = handlers(make_context(store=other, url=URL), by=lambda: (EMAIL,))[name]
     outcomes = process_events(name, handler, twice[:70])
     outcomes += process_events(name, handler, twice[70:])
     assert sum(isinstance(outcome, Poison) for outcome in outcomes) == 2
@@ -126,7 +126,7 @@ def test_newest_revision_of_a_recipient_wins(store: Store, add_recipient: AddRec
 
 def test_newest_revision_wins_within_one_batch(store: Store) -> None:
     name = "notifications.keep_volunteer"
-    handler = handlers(context_of(store=store, url=URL), by=lambda: (EMAIL,))[name]
+    handler = handlers(make_context(store=store, url=URL), by=lambda: (EMAIL,))[name]
     events = [
         event(volunteers.VolunteerRegistered, event_id=f"{n:024x}", revision=n, email=f"{n}@x.org")
         for n in (2, 5, 1, 4, 3)
@@ -159,7 +159,7 @@ def test_a_batch_of_notices_costs_four_round_trips_however_large(
     ) as watched:
         watched_store = Store(watched[store.database.name])
         name = "notifications.tell_volunteer"
-        handler = handlers(context_of(store=watched_store, url=URL), by=lambda: (EMAIL,))[name]
+        handler = handlers(make_context(store=watched_store, url=URL), by=lambda: (EMAIL,))[name]
         notices = [item for item in make_events(2 * count) if not is_alert(item)][:count]
         assert process_events(name, handler, notices) == [Done()] * count
         assert counter.seen == ["find", "find", "insert", "insert"]

@@ -19,7 +19,7 @@ from shared.cases import SYSTEM, CaseRepository
 from shared.cases.retention import LOCK_PERIOD
 from shared.ids import id_from
 from tests.archives import catalogue, check_access_and_retries, item_text, pdf_text, unpack
-from tests.contexts import context_of
+from tests.contexts import make_context
 from tests.integration.registers.awards import test_awards
 from tests.integration.registers.desks import COUNTY, KEYS, TOWN, add_person
 from tests.integration.registers.rights_desk import office as desk_office
@@ -33,7 +33,7 @@ REQUEST = {"organisation_id": COUNTY, "year": 2026, "fonds": "J001"}
 @pytest.fixture
 def context(store, clock):
     settings = RegistersSettings(case_keys=KEYS)
-    return context_of(store=Store(store.database, KEYS), clock=clock, settings=settings)
+    return make_context(store=Store(store.database, KEYS), clock=clock, settings=settings)
 
 
 @pytest.mark.system

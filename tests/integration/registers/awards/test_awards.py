@@ -26,7 +26,7 @@ from services.registers.office.operations import count_cases
 from services.registers.store import Store
 from shared.contracts.hours_rewards import HonourAwarded
 from shared.ids import id_from
-from tests.contexts import context_of
+from tests.contexts import make_context
 from tests.shared_apps import find_everywhere
 from tests.unit.registers.sample_events import event
 
@@ -353,7 +353,7 @@ def test_the_work_report_counts_model_workplaces_by_level(office, store):
     office.post("reported", reported | {"organisation_id": COUNTY})
     store.database.lines.delete_many({})
     store.database.months.delete_many({})
-    count_cases(context=context_of(store))
+    count_cases(context=make_context(store))
 
     def sentence():
         [posts] = [

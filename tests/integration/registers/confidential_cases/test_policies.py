@@ -22,7 +22,7 @@ from shared.cases.policy import Access, Caller, OrganisationFields, id_filters
 from shared.cases.refusals import ActionNotAllowed
 from shared.ids import id_from
 from shared.security.auth import Grant, Identity, OutOfScope
-from tests.contexts import context_of
+from tests.contexts import make_context
 from tests.integration.registers import desks
 from tests.integration.registers.desks import CITY, COUNTY, OTHER_TOWN, PATHS, TOWN, VILLAGE
 
@@ -34,7 +34,7 @@ MOMENT, SECOND = datetime(2026, 1, 1, tzinfo=UTC), timedelta(seconds=1)
 @pytest.fixture
 def context(store, clock):
     desks.add_organisations(store.database)
-    return context_of(store, clock, RegistersSettings())
+    return make_context(store, clock, RegistersSettings())
 
 
 @pytest.fixture

@@ -61,7 +61,7 @@ from shared.observability import logs
 from shared.pages import register_pages
 from shared.security.auth import Grant, Identity, OutOfScope
 from shared.web import create_app
-from tests.contexts import context_of
+from tests.contexts import make_context
 from tests.integration.registers.confidential_cases.consultations import (
     CONSULTATIONS,
     ERRANDS,
@@ -128,7 +128,7 @@ def context(store, clock):
     database[TEAMS].insert_many(
         {"_id": key, "members": [user.volunteer_id for user in team]} for key, team in teams.items()
     )
-    yield context_of(Store(database, KEYS), clock)
+    yield make_context(Store(database, KEYS), clock)
     for name in (TEAMS, "consultations", "errands", "legacy_loans", "loans"):
         database[name].delete_many({})
 

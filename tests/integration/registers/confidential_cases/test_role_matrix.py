@@ -24,7 +24,7 @@ from shared.pages import cookies
 from shared.security.tokens import sign
 from shared.web import revocation_cache
 from tests.case_inputs import PHONE, TEXT, api_body, form_values
-from tests.contexts import context_of
+from tests.contexts import make_context
 from tests.integration.registers import desks
 from tests.integration.registers.desks import CITY, COUNTY, OTHER_TOWN, TOWN, VILLAGE
 from tests.suites import quick_first
@@ -141,7 +141,7 @@ def sender(app, token):
 @pytest.mark.parametrize("name", quick_first(2, REGISTERED))
 def test_an_unreadable_case_looks_missing(name, store, shared_app, clock, token_keys, monkeypatch):
     entry, database = REGISTERED[name], store.database
-    context = context_of(Store(database, desks.KEYS), clock, RegistersSettings())
+    context = make_context(Store(database, desks.KEYS), clock, RegistersSettings())
     app, case_type = shared_app.on(context.store, clock), entry.case_type
     desks.add_organisations(database)
     people = {"member": desks.add_member(database, "member", TOWN)} | outsiders(database, case_type)

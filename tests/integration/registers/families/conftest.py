@@ -6,7 +6,7 @@ import pytest
 
 from services.registers.settings import RegistersSettings
 from services.registers.store import Store
-from tests.contexts import context_of
+from tests.contexts import make_context
 from tests.integration.registers.desks import KEYS
 from tests.integration.registers.families.village import Village
 
@@ -14,5 +14,5 @@ from tests.integration.registers.families.village import Village
 @pytest.fixture
 def village(shared_app, store, clock, bearer, visitor, check_openapi):
     clock.now = datetime(2026, 9, 28, 2, tzinfo=UTC)
-    context = context_of(Store(store.database, KEYS), clock, RegistersSettings())
+    context = make_context(Store(store.database, KEYS), clock, RegistersSettings())
     return Village(shared_app.on(context.store, clock), context, bearer, visitor)

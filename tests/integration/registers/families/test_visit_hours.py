@@ -40,7 +40,7 @@ from shared.exports.exporter import ExportScope
 from shared.ids import new_id
 from shared.privacy import download
 from shared.storage import outbox
-from tests.contexts import context_of
+from tests.contexts import make_context
 from tests.integration.registers.desks import COUNTY, PATHS, TOWN, VILLAGE
 from tests.integration.verify.test_figures_agree import deliver
 from tests.shared_apps import clear_database, find_everywhere
@@ -53,7 +53,7 @@ class Pairing:
     def __init__(self, village, databases, clock):
         self.village, self.clock = village, clock
         self.databases = replace(databases, registers=village.database)
-        self.hours = context_of(HoursStore(databases.hours), clock, HoursSettings())
+        self.hours = make_context(HoursStore(databases.hours), clock, HoursSettings())
         databases.hours.organisations.insert_many(village.database.organisations.find())
         self.volunteer, self.family_id = village.add_volunteer("甲"), village.add_family()
         self.id = village.pair(self.family_id, self.volunteer)

@@ -20,7 +20,7 @@ from services.registers.rights_desk.cases.help_requests.requests import HELP_REQ
 from services.registers.settings import RegistersSettings
 from services.registers.store import Store
 from shared.cases import CaseRepository
-from tests.contexts import context_of
+from tests.contexts import make_context
 from tests.integration.registers.desks import (
     CITY,
     COUNTY,
@@ -42,7 +42,7 @@ NEXT_YEAR = datetime(2027, 1, 2, tzinfo=UTC)
 def office(store, app, clock, bearer, visitor, check_openapi):
     clock.now, database = MAY, store.database
     add_organisations(database)
-    context = context_of(Store(database, KEYS), clock, RegistersSettings())
+    context = make_context(Store(database, KEYS), clock, RegistersSettings())
     cases = CaseRepository(HELP_REQUESTS, context)
 
     def credentials(user):

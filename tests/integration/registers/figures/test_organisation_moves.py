@@ -14,7 +14,7 @@ import pytest
 
 from services.registers.office.operations import follow_moves
 from services.registers.store import Store
-from tests.contexts import context_of
+from tests.contexts import make_context
 from tests.integration.registers.conftest import Deliver
 from tests.integration.registers.figures.season import JULY, season, stored_statistics
 from tests.integration.registers.office_records import (
@@ -52,7 +52,7 @@ def moved(api: Api, deliver: Deliver, store: Store) -> Store:
         api("POST", "reports/2026/send", None, [("coordinator", VILLAGE_PATH)]).status_code == 200
     )
     deliver([event(sample_events.volunteers.OrganisationChanged, **MOVED_VILLAGE, revision=9)])
-    assert follow_moves(context=context_of(store=store)) > 0
+    assert follow_moves(context=make_context(store=store)) > 0
     return store
 
 
@@ -68,7 +68,7 @@ def test_a_moved_villages_figures_and_records_count_for_its_new_town(
     [held, *_] = report_sentences(api, NEW_TOWN)
     assert held.startswith("1 session held, 120 people reached")
     assert report_sentences(api, TOWN) == []
-    assert follow_moves(context=context_of(store=moved)) == 0
+    assert follow_moves(context=make_context(store=moved)) == 0
     for name in ("tasks", "projects", "places", "reports"):
         assert moved.database[name].distinct("organisation_path") == [NEW_PATH], name
 
@@ -92,6 +92,6 @@ def test_replay_gives_the_same_figures_when_organisations_arrive_last(
     town = {**MOVED_VILLAGE, "organisation_id": NEW_TOWN, "path": f"/{NEW_TOWN}/"}
     for data in (town, MOVED_VILLAGE):
         deliver([event(sample_events.volunteers.OrganisationChanged, **data, revision=9)])
-    follow_moves(context=context_of(store=moved))
+    follow_moves(context=make_context(store=moved))
     assert report_sentences(api, NEW_TOWN)[:4] == before
     assert VILLAGE_PATH not in moved.database["months"].distinct("path")

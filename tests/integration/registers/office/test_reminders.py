@@ -18,7 +18,7 @@ from services.registers.settings import RegistersSettings
 from services.registers.store import Store
 from shared.storage.outbox import unpack_events
 from tests.conftest import SettableClock
-from tests.contexts import context_of
+from tests.contexts import make_context
 from tests.integration.registers.conftest import Deliver
 from tests.integration.registers.office_records import (
     PLACE,
@@ -39,7 +39,7 @@ SOON = datetime(2026, 5, 12, 4, tzinfo=UTC)
 
 @pytest.fixture
 def remind(store: Store, clock: SettableClock) -> Any:
-    context = context_of(store, clock, RegistersSettings())
+    context = make_context(store, clock, RegistersSettings())
     return lambda: send_reminders(context=context)
 
 

@@ -27,7 +27,7 @@ from shared.security.auth import Grant, Identity
 from shared.settings import Settings
 from shared.tables import read_sheets
 from tests.conftest import SettableClock
-from tests.contexts import context_of
+from tests.contexts import make_context
 from tests.database_commands import counted
 from tests.integration.registers.conftest import Deliver
 from tests.integration.registers.office_records import TASK, USER_ID, organisation_tree
@@ -225,7 +225,7 @@ def test_query_count_does_not_grow_with_the_number_of_items(
     by = Identity(USER_ID, "V1", (Grant("coordinator", TOWN_PATH),))
     home = store.copies.known_organisation(TOWN)
     with counted(settings.mongo_uri, settings.mongo_database) as (database, commands):
-        context = context_of(Store(database), settings=RegistersSettings())
+        context = make_context(Store(database), settings=RegistersSettings())
         plan = plan_of(home, 2026, by=by, context=context)
         assert len(commands.names) <= 8, commands.names
     people = {row["_id"]: progress[1].reached for row, progress in plan}

@@ -20,7 +20,7 @@ from services.registers.figures.store.rollups import MONTHS
 from services.registers.figures.store.rows import COLLECTION
 from services.registers.office.operations import count_cases
 from services.registers.store import Store
-from tests.contexts import context_of
+from tests.contexts import make_context
 from tests.integration.registers.conftest import Deliver
 from tests.integration.registers.figures.season import JULY
 from tests.integration.registers.reports.test_api import YEAR, organisation_tree
@@ -207,7 +207,7 @@ def test_recount_restores_the_lost_row_of_a_manual_figure(
         store.database[name].delete_many({"what": "reported"})
     assert "两癌普查12257人次。" not in texts()
     for _ in range(2):
-        count_cases(context=context_of(store))
+        count_cases(context=make_context(store))
         assert "两癌普查12257人次。" in texts()
 
 

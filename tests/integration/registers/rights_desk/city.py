@@ -11,7 +11,7 @@ from services.registers.settings import RegistersSettings
 from shared.cases import CaseRepository
 from shared.cases.deadline_job import DeadlineJob
 from shared.storage.outbox import unpack_events
-from tests.contexts import context_of
+from tests.contexts import make_context
 from tests.integration.registers import desks
 
 MARKER = "机密标记"
@@ -21,7 +21,7 @@ class City:
     def __init__(self, store, clock):
         clock.now = datetime(2026, 9, 30, 18, tzinfo=UTC)  # 02:00 on National Day
         self.database, self.clock = store.database, clock
-        self.context = context_of(store, clock, settings=RegistersSettings())
+        self.context = make_context(store, clock, settings=RegistersSettings())
         desks.add_organisations(self.database)
         seats = {
             "town": desks.TOWN,

@@ -10,7 +10,7 @@ from services.registers.settings import RegistersSettings
 from services.registers.store import Store
 from shared.security.tokens import sign
 from shared.storage.outbox import unpack_events
-from tests.contexts import context_of
+from tests.contexts import make_context
 from tests.integration.registers.desks import (
     CITY,
     COUNTY,
@@ -122,4 +122,4 @@ def with_keys(settings, shared_app):
 def office(with_keys, store, clock, token_keys, check_openapi):
     clock.now = datetime(2026, 9, 28, 2, tzinfo=UTC)
     store = Store(store.database, KEYS)
-    return Office(with_keys.on(store, clock), context_of(store, clock, SETTINGS), token_keys[0])
+    return Office(with_keys.on(store, clock), make_context(store, clock, SETTINGS), token_keys[0])

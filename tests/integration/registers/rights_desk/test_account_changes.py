@@ -23,7 +23,7 @@ from shared.messaging.batch import process_events
 from shared.privacy.download import collect
 from shared.privacy.erasure import ServiceData, erase
 from shared.privacy.redaction import Redactor
-from tests.contexts import context_of
+from tests.contexts import make_context
 from tests.integration.registers.desks import KEYS, TOWN, add_member, add_organisations, add_person
 from tests.unit.registers.sample_events import event
 
@@ -32,7 +32,7 @@ from tests.unit.registers.sample_events import event
 def desk(store, clock):
     database = store.database
     add_organisations(database)
-    context = context_of(Store(database, KEYS), clock, RegistersSettings())
+    context = make_context(Store(database, KEYS), clock, RegistersSettings())
     cases, head = CaseRepository(HELP_REQUESTS, context), add_member(database, "head", TOWN)
 
     def receive(**values):

@@ -27,7 +27,7 @@ from shared.messaging.batch import process_events
 from shared.messaging.outcomes import Done
 from shared.storage import outbox
 from tests.clock_holds import jump
-from tests.contexts import context_of
+from tests.contexts import make_context
 from tests.integration.notifications.conftest import SmtpServer, free_port
 from tests.integration.notifications.vendors import vendors
 from tests.integration.registers.desks import KEYS
@@ -61,7 +61,7 @@ class Site(City):
         mail = Mail("127.0.0.1", self.mailbox.port, "hours@example.org", "", "", "none", 5.0)
         settings = NotificationSettings(mail=mail, sms=sms if has_sms else None)
         store = notifications_store.Store(self.messaging, settings)
-        context = context_of(store, self.clock, settings)
+        context = make_context(store, self.clock, settings)
         self._handlers = notifications.handlers(context, by=store.sending.channels)
         self._handlers |= registers.handlers(self.context)
         self._channels = [ChannelState(channel, context) for channel in (SMS, EMAIL)]

@@ -22,7 +22,7 @@ from services.volunteers.accounts.operations.recovery import (
 from services.volunteers.consumers import handlers
 from shared.contracts.notifications import SendingChanged
 from shared.messaging.batch import process_events
-from tests.contexts import context_of
+from tests.contexts import make_context
 from tests.integration.volunteers.accounts.test_second_factor import enable_second_factor
 from tests.integration.volunteers.conftest import VolunteersService
 from tests.pages import open_browser
@@ -126,7 +126,7 @@ def test_code_requests_are_limited_across_ip_addresses(service: VolunteersServic
         request_reset_code(
             PHONE,
             address=f"10.0.0.{number}",
-            context=context_of(store=store, settings=service_settings, clock=clock),
+            context=make_context(store=store, settings=service_settings, clock=clock),
         )
     assert request_code(service).status_code == 429
     assert len(sent_codes(service)) == 3
@@ -154,7 +154,7 @@ def test_each_account_on_a_shared_phone_gets_its_own_emailed_code(
     request_reset_code(
         PHONE,
         address="10.0.0.1",
-        context=context_of(store=service.store, settings=service_settings, clock=service.clock),
+        context=make_context(store=service.store, settings=service_settings, clock=service.clock),
     )
     messages = {message["volunteer_id"]: message for message in sent_codes(service)}
     assert {message["by"] for message in messages.values()} == {"email"}
@@ -222,7 +222,9 @@ def test_code_request_fails_when_no_channel_is_configured(service: VolunteersSer
         request_reset_code(
             PHONE,
             address="10.0.0.1",
-            context=context_of(store=service.store, settings=service_settings, clock=service.clock),
+            context=make_context(
+                store=service.store, settings=service_settings, clock=service.clock
+            ),
         )
     assert sent_codes(service) == []
 
@@ -249,13 +251,13 @@ def test_password_is_reset_in_the_browser(service: VolunteersService) -> None:
 def test_channel_configured_on_the_settings_page_sends_codes(service: VolunteersService) -> None:
     def context(**channels: bool) -> Any:
         service_settings = replace(service.settings, code_channels=channels)
-        return context_of(store=service.store, settings=service_settings, clock=service.clock)
+        return make_context(store=service.store, settings=service_settings, clock=service.clock)
 
     enabled = event(SendingChanged, channel="sms", codes=True, by="v2", revision=2)
     outdated = event(SendingChanged, event_id="1" * 24, channel="sms", codes=False, revision=1)
     name = "volunteers.keep_sending"
     process_events(
-        name, handlers(context_of(store=service.store))[name], [enabled, enabled, outdated]
+        name, handlers(make_context(store=service.store))[name], [enabled, enabled, outdated]
     )
     with pytest.raises(NoCodesHere):
         request_reset_code(PHONE, address="10.0.0.1", context=context(sms=False))

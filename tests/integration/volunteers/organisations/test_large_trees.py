@@ -18,7 +18,7 @@ from services.volunteers.store import Store
 from shared.ids import new_id
 from shared.security.auth import Grant, Identity
 from shared.storage.mongo import Document
-from tests.contexts import context_of
+from tests.contexts import make_context
 from tests.database_commands import counted
 from tests.integration.volunteers.conftest import VolunteersService
 
@@ -50,7 +50,7 @@ def test_subtree_changes_at_once_and_events_follow_in_batches(
             service.org("东一镇"),
             changes,
             actor=ADMINISTRATOR,
-            context=context_of(store=store, clock=service.clock),
+            context=make_context(store=store, clock=service.clock),
         )
     assert len(commands.names) < 20, "the command count must not grow with the tree"
     town = service.store.organisations.get(service.org("东一镇"))
