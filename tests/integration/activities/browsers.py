@@ -36,7 +36,7 @@ def main_text(page: Any) -> str:
     return " ".join(page.html.find("main").get_text(" ").split())
 
 
-def form_to(page: Any, end: str) -> Any:
+def form_posting_to(page: Any, end: str) -> Any:
     """Return the only form whose action ends with ``end``, with or without its query."""
     forms = [form for index, form in page.forms.items() if isinstance(index, int)]
     [match] = [

@@ -20,7 +20,7 @@ def form_with(page: Any, field: str) -> Any:
     return next(form for form in page.forms.values() if field in form.fields)
 
 
-def form_to(page: Any, url: str) -> Any:
+def form_posting_to(page: Any, url: str) -> Any:
     """Return the form that posts to this URL."""
     return next(form for form in page.forms.values() if form.action == url)
 

@@ -10,7 +10,12 @@ from typing import Any
 
 import pytest
 
-from tests.integration.activities.browsers import browser_for, form_to, main_text, organiser_browser
+from tests.integration.activities.browsers import (
+    browser_for,
+    form_posting_to,
+    main_text,
+    organiser_browser,
+)
 from tests.integration.activities.harness import ActivitiesService
 from tests.integration.activities.samples import (
     ORGANISER,
@@ -54,7 +59,7 @@ def test_pending_applications_are_linked_and_listed(service: ActivitiesService) 
 def test_bulk_accept_names_the_applicant_who_gets_no_place(service: ActivitiesService) -> None:
     activity = activity_with_applicants(service, 3, places=2)
     page = organiser_browser(service).get(f"/organise/{activity['activity_id']}")
-    form = tick(form_to(page, "/decide"), 0, 1, 2)
+    form = tick(form_posting_to(page, "/decide"), 0, 1, 2)
     text = main_text(form.submit("verdict", value="accept").follow())
     assert "已录取2人" in text
     assert "李002" in text
@@ -69,7 +74,7 @@ def test_bulk_accept_names_the_applicant_who_gets_no_place(service: ActivitiesSe
 def test_decision_submitted_twice_applies_once(service: ActivitiesService) -> None:
     activity = activity_with_applicants(service, 2, places=2)
     page = organiser_browser(service).get(f"/organise/{activity['activity_id']}")
-    form = tick(form_to(page, "/decide"), 0)
+    form = tick(form_posting_to(page, "/decide"), 0)
     for _ in range(2):
         assert "已录取1人" in main_text(form.submit("verdict", value="accept").follow())
     assert sorted(row["status"] for row in service.sign_ups()) == ["accepted", "applied"]
@@ -80,7 +85,7 @@ def test_removal_keeps_the_reason_and_promotes_the_waitlist(service: ActivitiesS
     for person in service.put_volunteers(2):
         service.sign_up(shift_and_role_ids(activity)[0], person)
     page = organiser_browser(service).get(f"/organise/{activity['activity_id']}?status=accepted")
-    form = tick(form_to(page, "/decide?status=accepted"), 0)
+    form = tick(form_posting_to(page, "/decide?status=accepted"), 0)
     form["reason"] = "需要会手语的人"
     form.submit("verdict", value="decline").follow()
     rows = {row["name"]: row for row in service.sign_ups()}
@@ -92,7 +97,7 @@ def test_organiser_withdraws_on_behalf_of_a_volunteer(service: ActivitiesService
     activity = service.create_published()
     service.sign_up(shift_and_role_ids(activity)[0], service.put_volunteer())
     page = organiser_browser(service).get(f"/organise/{activity['activity_id']}?status=accepted")
-    form = tick(form_to(page, "/decide?status=accepted"), 0)
+    form = tick(form_posting_to(page, "/decide?status=accepted"), 0)
     form["reason"] = "孩子病了"
     assert "已代为取消报名1人" in main_text(form.submit("verdict", value="withdraw").follow())
     assert service.sign_ups()[0]["status"] == "withdrawn"
@@ -101,7 +106,7 @@ def test_organiser_withdraws_on_behalf_of_a_volunteer(service: ActivitiesService
 def test_empty_selection_shows_an_error(service: ActivitiesService) -> None:
     activity = activity_with_applicants(service, 1)
     page = organiser_browser(service).get(f"/organise/{activity['activity_id']}")
-    refused = form_to(page, "/decide").submit("verdict", value="accept", status=422)
+    refused = form_posting_to(page, "/decide").submit("verdict", value="accept", status=422)
     assert "请先勾选人员" in main_text(refused)
 
 
@@ -112,7 +117,7 @@ def test_person_in_charge_can_decide_and_outsiders_cannot(service: ActivitiesSer
     assert "重阳节敬老" in in_charge.get("/organise")
     page = in_charge.get(path)
     assert page.html.find("a", string="修改") is None
-    tick(form_to(page, "/decide"), 0).submit("verdict", value="accept").follow()
+    tick(form_posting_to(page, "/decide"), 0).submit("verdict", value="accept").follow()
     assert service.sign_ups()[0]["status"] == "accepted"
     browser_for(service, service.put_volunteer()).get(path, status=403)
     browser_for(service, service.put_volunteer(), [("administrator", PATHS[OTHER])]).get(
@@ -124,7 +129,7 @@ def test_sign_up_of_another_activity_cannot_be_decided(service: ActivitiesServic
     activity, other = activity_with_applicants(service, 1), service.create_draft(title="讲座")
     row = service.sign_ups()[0]["_id"]
     page = organiser_browser(service).get(f"/organise/{activity['activity_id']}")
-    form = tick(form_to(page, "/decide"), 0)
+    form = tick(form_posting_to(page, "/decide"), 0)
     form.action = f"/organise/{other['activity_id']}/decide"
     form.submit("verdict", value="accept", status=404)
     assert service.get_sign_up(row)["status"] == "applied"

@@ -9,7 +9,7 @@ and six digits. Volunteers type the digits at /c. A sign-up's ``open`` is its cu
 from datetime import timedelta
 from typing import Any
 
-from tests.integration.activities.browsers import browser_for, form_to, main_text
+from tests.integration.activities.browsers import browser_for, form_posting_to, main_text
 from tests.integration.activities.harness import ActivitiesService
 from tests.integration.activities.samples import shift_fields
 from tests.integration.activities.scenario import ShiftScenario
@@ -25,14 +25,14 @@ def test_volunteer_scans_in_and_out_and_sees_the_minutes(service: ActivitiesServ
     browser = browser_for(service, scenario.people[0])
     page = scan(scenario, browser)
     assert scenario.row()["open"] is None  # opening the page does not check in
-    inside = form_to(page, "/in").submit().follow()
+    inside = form_posting_to(page, "/in").submit().follow()
     assert scenario.row()["open"]["by"] == "qr"
     assert "签到成功" in main_text(inside)
     scenario.advance(minutes=95)
     again = scan(scenario, browser)
     assert "已签到" in main_text(again)
     assert again.html.find(class_="big").get_text() == "10:00"
-    out = form_to(again, "/out").submit().follow()
+    out = form_posting_to(again, "/out").submit().follow()
     assert scenario.row()["open"] is None
     assert "1小时35分" in main_text(out)
     assert out.html.find("main").find("a", href="/hours")
@@ -44,10 +44,10 @@ def test_volunteer_scans_in_and_out_and_sees_the_minutes(service: ActivitiesServ
 def test_form_sends_the_device_id_when_there_is_one(service: ActivitiesService) -> None:
     scenario = ShiftScenario(service)
     marked, plain = (browser_for(service, person_id) for person_id in scenario.people[:2])
-    form = form_to(scan(scenario, marked), "/in")
+    form = form_posting_to(scan(scenario, marked), "/in")
     form["device"] = "0123456789abcdef"
     form.submit().follow()
-    form_to(scan(scenario, plain), "/in").submit().follow()
+    form_posting_to(scan(scenario, plain), "/in").submit().follow()
     assert scenario.row(0)["open"]["device"]
     assert "device" not in scenario.row(1)["open"]
     assert "device.js" in scan(scenario, plain).text
@@ -65,7 +65,7 @@ def test_expired_code_asks_for_a_new_scan(service: ActivitiesService) -> None:
     path = scenario.code()["url"].removeprefix("http://kindhours.test")
     page = browser.get(path)
     scenario.advance(seconds=61)
-    late = form_to(page, "/in").submit(status=409)
+    late = form_posting_to(page, "/in").submit(status=409)
     assert "请重新扫描屏幕上的二维码" in main_text(late)
     assert scenario.row()["open"] is None
     looked = browser.get(path, status=409)
@@ -79,14 +79,14 @@ def test_digits_check_in_without_choosing_a_shift(service: ActivitiesService) ->
     browser = browser_for(service, scenario.people[0])
     page = browser.get("/c")
     assert scenario.activity["title"] in main_text(page)
-    form = form_to(page, "/c/in")
+    form = form_posting_to(page, "/c/in")
     assert form["digits"].attrs["inputmode"] == "numeric"
     digits = scenario.code()["digits"]
     form["digits"] = f"{digits[:3]} {digits[3:]}"
     assert "您已签到" in main_text(form.submit().follow())
     assert scenario.row()["open"]["by"] == "code"
     scenario.advance(minutes=60)
-    out = form_to(browser.get("/c"), "/c/out")
+    out = form_posting_to(browser.get("/c"), "/c/out")
     out["digits"] = scenario.code()["digits"]
     assert "1小时" in main_text(out.submit().follow())
 
@@ -97,13 +97,13 @@ def test_wrong_digits_show_an_error_and_lead_to_a_lockout(service: ActivitiesSer
     wrong = f"{(int(scenario.code()['digits']) + 1) % 10**6:06}"
     statuses = []
     for _ in range(6):
-        form = form_to(browser.get("/c"), "/c/in")
+        form = form_posting_to(browser.get("/c"), "/c/in")
         form["digits"] = wrong
         page = form.submit(expect_errors=True)
         statuses.append(page.status_int)
     assert statuses == [409, 409, 409, 409, 429, 429]
     assert "请在" in main_text(page)
-    form = form_to(browser.get("/c"), "/c/in")
+    form = form_posting_to(browser.get("/c"), "/c/in")
     form["digits"] = "12"
     short = form.submit(status=422)
     assert short.html.find(id="e-digits").get_text() == "请输入6位数字。"
@@ -129,7 +129,7 @@ def test_digits_select_between_two_shifts_and_the_lockout_covers_both(
     later = scenario.activity["shifts"][1]["shift_id"]
     scenario.advance(minutes=90)
     browser = browser_for(service, scenario.people[0])
-    form = form_to(browser.get("/c"), "/c/in")
+    form = form_posting_to(browser.get("/c"), "/c/in")
     form["digits"] = scenario.code(later)["digits"]
     form.submit().follow()
     assert [row["shift_id"] for row in service.sign_ups() if row["open"]] == [later]
@@ -138,10 +138,10 @@ def test_digits_select_between_two_shifts_and_the_lockout_covers_both(
     taken = {good, scenario.code()["digits"]}
     wrong = next(digits for digits in map("{:06}".format, range(9)) if digits not in taken)
     for _ in range(5):
-        form = form_to(guesser.get("/c"), "/c/in")
+        form = form_posting_to(guesser.get("/c"), "/c/in")
         form["digits"] = wrong
         form.submit(expect_errors=True)
-    form = form_to(guesser.get("/c"), "/c/in")
+    form = form_posting_to(guesser.get("/c"), "/c/in")
     form["digits"] = good
     assert form.submit(expect_errors=True).status_int == 429
 
@@ -182,7 +182,7 @@ def test_finished_shift_is_replaced_by_the_next(service: ActivitiesService) -> N
     scenario.advance(hours=2, minutes=5)
     page = browser_for(service, scenario.people[0]).get("/c")
     assert "11月23日 周一 12:00" in main_text(page)
-    assert form_to(page, "/c/in")
+    assert form_posting_to(page, "/c/in")
 
 
 def test_cross_site_form_cannot_check_in(service: ActivitiesService) -> None:
@@ -190,7 +190,7 @@ def test_cross_site_form_cannot_check_in(service: ActivitiesService) -> None:
     browser = browser_for(service, scenario.people[0])
     path = scenario.code()["url"].removeprefix("http://kindhours.test")
     browser.post(f"{path}/in", {"token": path[3:], "csrf": "forged"}, status=403)
-    form = form_to(scan(scenario, browser), "/in")
+    form = form_posting_to(scan(scenario, browser), "/in")
     form.submit(headers={"Origin": "http://elsewhere.test"}, status=403)
     assert scenario.row()["open"] is None
 

@@ -7,7 +7,7 @@ from zoneinfo import ZoneInfo
 from icalendar import Calendar
 
 from services.activities.calendar_feed.domain import NoSuchCalendar
-from tests.integration.activities.browsers import browser_for, form_to
+from tests.integration.activities.browsers import browser_for, form_posting_to
 from tests.integration.activities.harness import ActivitiesService
 from tests.integration.activities.samples import shift_and_role_ids, shift_body, shift_fields
 
@@ -83,7 +83,7 @@ def test_cancelled_or_withdrawn_shift_is_marked_cancelled(service: ActivitiesSer
     service.publish_and_consume()
     sign_ups = [row for row in service.sign_ups() if row["activity_id"] == kinds[1]["activity_id"]]
     page = browser_for(service, volunteer_id).get(f"/my/shifts/{sign_ups[0]['_id']}")
-    form_to(page, "/withdraw").submit()
+    form_posting_to(page, "/withdraw").submit()
     entries = events(service, path)
     assert [(entry["STATUS"], int(entry["SEQUENCE"])) for entry in entries] == [
         ("CANCELLED", 2)
@@ -114,7 +114,9 @@ def test_unchanged_feed_gives_304(service: ActivitiesService) -> None:
 def test_renewing_the_url_disables_the_old_one(service: ActivitiesService) -> None:
     volunteer_id = service.put_volunteer()
     old = feed_path(service, volunteer_id)
-    form_to(browser_for(service, volunteer_id).get("/my/shifts/calendar"), "/renew").submit()
+    form_posting_to(
+        browser_for(service, volunteer_id).get("/my/shifts/calendar"), "/renew"
+    ).submit()
     new = feed_path(service, volunteer_id)
     assert new != old
     browser_for(service).get(old, status=404)

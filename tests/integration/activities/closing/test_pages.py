@@ -14,7 +14,7 @@ from PIL import Image
 from services.activities.attendance.operations.after_shift import close_forgotten_check_ins
 from services.activities.closing import domain as closing_domain
 from shared import pictures
-from tests.integration.activities.browsers import browser_for, form_to, main_text
+from tests.integration.activities.browsers import browser_for, form_posting_to, main_text
 from tests.integration.activities.harness import ActivitiesService
 from tests.integration.activities.samples import COUNTY, OTHER, PATHS
 from tests.integration.activities.scenario import OTHER_ORGANISER, ShiftScenario
@@ -52,7 +52,7 @@ class ClosingScenario:
         return self.browser.get(f"{self.base}/close")
 
     def upload(self, data: bytes, name: str = "a.jpg", **overrides: Any) -> Any:
-        form = form_to(self.page(), "/photos")
+        form = form_posting_to(self.page(), "/photos")
         form["photo"] = [(name, data)]
         form["about"] = overrides.pop("about", "")
         return form.submit(**overrides)
@@ -74,7 +74,7 @@ def test_page_counts_open_check_ins_and_no_shows(closing: ClosingScenario) -> No
 
 
 def test_organiser_checks_out_the_remaining_volunteers(closing: ClosingScenario) -> None:
-    result_page = form_to(closing.page(), "/check-out").submit().follow()
+    result_page = form_posting_to(closing.page(), "/check-out").submit().follow()
     assert "已签退1人" in main_text(result_page)
     row = closing.scenario.row(0)
     assert row["open"] is None
@@ -87,7 +87,7 @@ def test_organiser_cannot_check_themselves_out(closing: ClosingScenario) -> None
     )
     page = browser.get(f"{closing.base}/close")
     assert "不能为本人签退" in main_text(page)
-    form = form_to(page, "/check-out")
+    form = form_posting_to(page, "/check-out")
     fields = [("csrf", form["csrf"].value), ("people", closing.scenario.sign_up_ids[0])]
     result_page = browser.post(f"{closing.base}/check-out", fields).follow()
     assert "不能为自己登记" in main_text(result_page)
@@ -97,7 +97,7 @@ def test_organiser_cannot_check_themselves_out(closing: ClosingScenario) -> None
 def test_a_forgotten_check_out_is_corrected_with_a_reason(closing: ClosingScenario) -> None:
     closing.scenario.advance(hours=2)
     close_forgotten_check_ins(context=closing.service.context)
-    form = form_to(closing.page(), closing.scenario.row(0)["intervals"][0]["attendance_id"])
+    form = form_posting_to(closing.page(), closing.scenario.row(0)["intervals"][0]["attendance_id"])
     form["check_out_at"], form["reason"] = "2026-11-23T23:59", "同组的人看到她先走了"
     refused = form.submit(status=409)
     assert "2026-11-23T23:59" in refused.text, "the form keeps the input"
@@ -111,7 +111,7 @@ def test_a_forgotten_check_out_is_corrected_with_a_reason(closing: ClosingScenar
 def test_organiser_voids_a_wrong_interval(closing: ClosingScenario) -> None:
     closing.scenario.advance(hours=2)
     close_forgotten_check_ins(context=closing.service.context)
-    form = form_to(closing.page(), closing.scenario.row(0)["intervals"][0]["attendance_id"])
+    form = form_posting_to(closing.page(), closing.scenario.row(0)["intervals"][0]["attendance_id"])
     form["reason"] = "登记错误，人没有来"
     form.submit("void", value="on").follow()
     assert closing.scenario.row(0)["intervals"][0]["void"] is True
@@ -144,26 +144,26 @@ def test_duplicate_photo_is_stored_once_and_can_be_removed(closing: ClosingScena
     for _ in range(2):
         closing.upload(data, "a.png").follow()
     assert len(closing.page().html.find("ul", class_="photos").find_all("img")) == 1
-    removing = form_to(closing.page(), "/remove")
+    removing = form_posting_to(closing.page(), "/remove")
     assert "照片已删除" in main_text(removing.submit().follow())
     assert closing.service.store.database["photos"].count_documents({}) == 0
     assert closing.service.store.database["photo_files.chunks"].count_documents({}) == 0
 
 
 def test_multiple_upload_names_the_rejected_file(closing: ClosingScenario) -> None:
-    form = form_to(closing.page(), "/photos")
+    form = form_posting_to(closing.page(), "/photos")
     form["photo"] = [(name, picture("PNG", size)) for name, size in _TWO_PHOTOS]
     result_page = form.submit().follow()
     assert "2张照片已添加" in main_text(result_page)
     assert len(result_page.html.find("ul", class_="photos").find_all("img")) == 2
-    form = form_to(result_page, "/photos")
+    form = form_posting_to(result_page, "/photos")
     form["photo"] = [("c.png", picture("PNG", (30, 30))), ("bad.png", b"%PDF-1.7")]
     form["about"] = "收摊"
     refused = form.submit(status=422)
     beside = refused.html.find(id="e-photo").text
     assert "bad.png" in beside
     assert "其余1张已添加" in beside
-    assert form_to(refused, "/photos")["about"].value == "收摊", "the form keeps the input"
+    assert form_posting_to(refused, "/photos")["about"].value == "收摊", "the form keeps the input"
     assert closing.service.store.database["photos"].count_documents({}) == 3
 
 
@@ -204,10 +204,10 @@ def test_closed_activity_shows_summary_and_photos_in_its_archive(
     closing: ClosingScenario,
 ) -> None:
     closing.upload(picture(), about="大家在包饺子").follow()
-    form = form_to(closing.page(), "/summary")
+    form = form_posting_to(closing.page(), "/summary")
     form["summary"] = "包了三百个饺子。\n老人都很高兴。"
     assert "总结已保存" in main_text(form.submit().follow())
-    archive = form_to(closing.page(), f"{closing.base}/close").submit().follow()
+    archive = form_posting_to(closing.page(), f"{closing.base}/close").submit().follow()
     assert archive.request.path.endswith("/archive")
     text = main_text(archive)
     assert "包了三百个饺子。" in text
@@ -227,14 +227,14 @@ def test_closed_activity_shows_summary_and_photos_in_its_archive(
 
 def test_closing_form_also_saves_the_summary(closing: ClosingScenario) -> None:
     """The page's script adds an unsaved summary, which is read-only after closing."""
-    form = form_to(closing.page(), f"{closing.base}/close")
+    form = form_posting_to(closing.page(), f"{closing.base}/close")
     load_activity = closing.service.store.activities.require
     for extra, text in (([("do", "count")], "来了很多人"), ([], "来了很多人，都很高兴。")):
         closing.browser.post(
             f"{closing.base}/close", [*form.submit_fields(), *extra, ("summary", text)], status=303
         )
         assert load_activity(closing.scenario.activity_id)["summary"] == text
-        form = form_to(closing.page(), f"{closing.base}/close")
+        form = form_posting_to(closing.page(), f"{closing.base}/close")
     assert load_activity(closing.scenario.activity_id)["status"] == "closed"
 
 
@@ -243,6 +243,6 @@ def test_activity_cannot_be_closed_before_it_ends(service: ActivitiesService) ->
     browser = browser_for(service, OTHER_ORGANISER, [("organiser", PATHS[COUNTY])])
     page = browser.get(f"/organise/{scenario.activity_id}/close")
     assert page.html.find("button", string="结项") is None
-    csrf = form_to(page, "/summary")["csrf"].value
+    csrf = form_posting_to(page, "/summary")["csrf"].value
     wrong = browser.post(f"/organise/{scenario.activity_id}/close", {"csrf": csrf}, status=409)
     assert "尚未结束" in main_text(wrong)

@@ -9,7 +9,7 @@ from typing import Any
 
 import pytest
 
-from tests.integration.activities.browsers import browser_for, form_to, main_text
+from tests.integration.activities.browsers import browser_for, form_posting_to, main_text
 from tests.integration.activities.harness import ActivitiesService
 from tests.integration.activities.samples import COUNTY, PATHS, event_names
 from tests.integration.activities.scenario import OTHER_ORGANISER, ShiftScenario
@@ -61,7 +61,7 @@ def test_closing_form_saves_results_and_is_empty_for_the_next_activity(
 ) -> None:
     browser = browser_for(finished.service, OTHER_ORGANISER, [("organiser", PATHS[COUNTY])])
     path = f"/organise/{finished.activity_id}/close"
-    form = form_to(browser.get(path), "/close")
+    form = form_posting_to(browser.get(path), "/close")
     form["guests"], form["fen"] = "120人", "0.05万"
     form["goods.0.name"], form["goods.0.number"] = "宣传册", "1,000份"
     archive = form.submit().follow()
@@ -70,7 +70,7 @@ def test_closing_form_saves_results_and_is_empty_for_the_next_activity(
     assert stored["results"] == {"guests": 120, "goods": {"宣传册": 1000}, "fen": 50000}
     following = ShiftScenario(finished.service, people=1)
     page = browser.get(f"/organise/{following.activity_id}/close")
-    first = form_to(page, "/close")
+    first = form_posting_to(page, "/close")
     values = [first[name].value for name in ("guests", "fen", "goods.0.name")]
     assert values == ["", "", ""]
 
@@ -87,11 +87,11 @@ def test_invalid_number_shows_a_field_error(
     finished: ShiftScenario, field: str, text: str, expected: str
 ) -> None:
     browser = browser_for(finished.service, OTHER_ORGANISER, [("organiser", PATHS[COUNTY])])
-    form = form_to(browser.get(f"/organise/{finished.activity_id}/close"), "/close")
+    form = form_posting_to(browser.get(f"/organise/{finished.activity_id}/close"), "/close")
     form["goods.0.name"], form[field] = "雨伞", text
     refused = form.submit(status=422)
     assert expected in main_text(refused)
-    assert form_to(refused, "/close")[field].value == text
+    assert form_posting_to(refused, "/close")[field].value == text
     assert finished.service.store.activities.require(finished.activity_id)["status"] != "closed"
 
 
@@ -128,7 +128,10 @@ def test_second_editor_sees_the_conflicting_values(finished: ShiftScenario) -> N
         finished.service.store.activities.require,
     )
     forms = {
-        editor: (form_to(editor.get(url), "/close"), form_to(editor.get(url), "/summary"))
+        editor: (
+            form_posting_to(editor.get(url), "/close"),
+            form_posting_to(editor.get(url), "/summary"),
+        )
         for editor in (first, other)
     }
     for editor, guests in ((first, "120"), (other, "90")):
@@ -139,7 +142,7 @@ def test_second_editor_sees_the_conflicting_values(finished: ShiftScenario) -> N
         assert refused.status_code == text.submit(expect_errors=True).status_code == status
     assert load_activity(finished.activity_id)["results"]["guests"] == 120
     assert [cell.text for cell in refused.html.select(".conflict td")][:2] == ["120", "90"]
-    again = form_to(refused, "/close")
+    again = form_posting_to(refused, "/close")
     assert again["guests"].value == "90"
     again.submit("do", value="count").follow()
     assert load_activity(finished.activity_id)["results"]["guests"] == 90

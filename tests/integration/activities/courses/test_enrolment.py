@@ -18,7 +18,7 @@ from tests.integration.activities.browsers import (
     ACTIVITY_FORM,
     browser_for,
     fill_activity_form,
-    form_to,
+    form_posting_to,
     main_text,
     organiser_browser,
 )
@@ -103,7 +103,7 @@ def test_page_has_one_button_for_all_lessons(service: ActivitiesService) -> None
     assert "到课满60%即通过" in main_text(page)
     buttons = page.html.find_all("button", string="报名全部 3 节课")
     assert len(buttons) == 1
-    assert "已录取" in main_text(form_to(page, "/sign-up").submit().follow())
+    assert "已录取" in main_text(form_posting_to(page, "/sign-up").submit().follow())
     assert len(service.sign_ups()) == 3
 
 
@@ -118,7 +118,7 @@ def test_returning_learner_signs_up_for_the_remaining_lessons(service: Activitie
     assert [button.get_text(strip=True) for button in page.html.select("main form button")] == [
         "报名全部 2 节课"
     ]
-    form_to(page, "/sign-up").submit().follow()
+    form_posting_to(page, "/sign-up").submit().follow()
     assert [row["status"] for row in service.sign_ups()] == ["accepted"] * 3
 
 
@@ -273,7 +273,7 @@ def test_learner_leaves_the_course_on_the_page(service: ActivitiesService) -> No
         f"/my/shifts/{id_from(shift_and_role_ids(course)[0], volunteer_id)}"
     )
     assert "3 节课中的一节" in main_text(lesson)
-    page = form_to(lesson.click("退出课程"), "/leave").submit().follow()
+    page = form_posting_to(lesson.click("退出课程"), "/leave").submit().follow()
     assert "已取消3个课次的报名" in main_text(page)
     assert [row["status"] for row in service.sign_ups()] == ["withdrawn"] * 3
 

@@ -5,7 +5,7 @@ import pytest
 from tests.integration.activities.browsers import (
     ACTIVITY_FORM,
     fill_activity_form,
-    form_to,
+    form_posting_to,
     main_text,
     organiser_browser,
 )
@@ -24,7 +24,7 @@ def test_form_offers_weekly_lessons_or_separate_courses(
     )
     sheet["shifts.0.roles.0.gives"] = "training"
     sheet["weeks"] = "3"
-    form = form_to(sheet.submit("do", value="publish").follow(), "/repeat")
+    form = form_posting_to(sheet.submit("do", value="publish").follow(), "/repeat")
     assert form["as"].value == "lessons"
     form["as"] = kind
     response = form.submit()
@@ -45,7 +45,7 @@ def test_existing_lesson_is_not_added_twice(service: ActivitiesService) -> None:
     page = sheet.submit("do", value="publish").follow()
     path = f"{page.request.path}/repeat"
     for times, lessons in ((2, 3), (1, 3), (3, 4)):
-        form = form_to(organiser_browser(service).get(f"{path}?times={times}"), "/repeat")
+        form = form_posting_to(organiser_browser(service).get(f"{path}?times={times}"), "/repeat")
         refused = form.submit(status=409 if times == 1 else 303)
         assert ("请增加周数" in refused.text) == (times == 1)
         [course] = service.store.activities.rows.find()

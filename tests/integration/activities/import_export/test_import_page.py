@@ -10,7 +10,7 @@ import pytest
 from webtest import Upload
 
 from services.activities.import_export.operations.importer import import_activities
-from tests.integration.activities.browsers import browser_for, form_to, main_text
+from tests.integration.activities.browsers import browser_for, form_posting_to, main_text
 from tests.integration.activities.harness import ActivitiesService
 from tests.integration.activities.samples import COUNTY, ORGANISER, OTHER, PATHS, TOWN, shift_fields
 from tests.tables import read_table
@@ -49,7 +49,7 @@ def test_file_is_previewed_and_then_imported(service: ActivitiesService, browser
     assert not page.html.find("meta", {"http-equiv": "refresh"})
     assert "尚未导入任何内容" in main_text(page)
     assert service.store.activities.rows.count_documents({}) == 0
-    form_to(page, "/decide").submit()
+    form_posting_to(page, "/decide").submit()
     assert "正在检查" in main_text(browser.get(page.request.path))
     run_import_job(service)
     assert "导入完成。" in main_text(browser.get(page.request.path))
@@ -72,7 +72,7 @@ def test_invalid_rows_are_listed_and_valid_rows_can_be_imported(
     sheet = page.click("下载错误表（CSV）")
     assert read_table("problems.csv", sheet.body).rows[0].cells["行 Row"] == "4"
     assert page.click("下载错误表（Excel）").body.startswith(b"PK")
-    form_to(page, "/decide").submit()
+    form_posting_to(page, "/decide").submit()
     run_import_job(service)
     assert service.store.activities.rows.count_documents({}) == 2
 
@@ -113,7 +113,7 @@ def test_unknown_headings_are_matched_on_the_page(service: ActivitiesService, br
     form.submit()
     browser.post(f"{path}/decide", csrf, status=409)
     run_import_job(service)
-    form_to(browser.get(path).follow(), "/decide").submit()
+    form_posting_to(browser.get(path).follow(), "/decide").submit()
     run_import_job(service)
     [activity] = service.store.activities.rows.find()
     assert (activity["title"], activity["kind"], activity["address"]) == ("敬老", "{助老}", "")
@@ -164,7 +164,7 @@ def test_office_to_do_list_shows_pending_work(service: ActivitiesService, browse
     result_page = browser.get(part)
     assert "份报名待审核" in result_page.text
     assert result_page.click(href="status=applied").html.select("tbody strong")
-    form_to(browser.get(page.request.path), "/decide").submit()
+    form_posting_to(browser.get(page.request.path), "/decide").submit()
     service.clock.advance(hours=100)
     service.store.activities.rows.update_one(
         {"_id": activity["activity_id"]}, {"$set": {"status": "ended"}}

@@ -5,7 +5,12 @@ from typing import Any
 
 import pytest
 
-from tests.integration.activities.browsers import browser_for, form_to, main_text, organiser_browser
+from tests.integration.activities.browsers import (
+    browser_for,
+    form_posting_to,
+    main_text,
+    organiser_browser,
+)
 from tests.integration.activities.harness import ActivitiesService
 from tests.integration.activities.samples import (
     ORGANISER,
@@ -45,7 +50,7 @@ def test_page_sends_one_message_per_volunteer(
 ) -> None:
     browser = organiser_browser(service)
     page = browser.get(f"/organise/{activity['activity_id']}").click("发消息")
-    form = form_to(page, "/message")
+    form = form_posting_to(page, "/message")
     form["text"] = TEXT
     for box in form.fields["statuses"]:
         box.checked = True
@@ -89,11 +94,11 @@ def test_daily_limit_resets_the_next_day(
     refused = send(service, activity)
     assert (refused.status_code, problem_type(refused)) == (429, "too-many-messages")
     page = organiser_browser(service).get(f"/organise/{activity['activity_id']}/message")
-    form = form_to(page, "/message")
+    form = form_posting_to(page, "/message")
     form["text"] = TEXT
     error_page = form.submit(status=429)
     assert "今天已发完" in main_text(error_page)
-    assert form_to(error_page, "/message")["text"].value == TEXT
+    assert form_posting_to(error_page, "/message")["text"].value == TEXT
     service.clock.now += timedelta(days=1)
     assert send(service, activity).status_code == 201
 
@@ -103,7 +108,7 @@ def test_empty_or_too_long_text_is_refused(
     service: ActivitiesService, activity: dict[str, Any], text: str
 ) -> None:
     page = organiser_browser(service).get(f"/organise/{activity['activity_id']}/message")
-    form = form_to(page, "/message")
+    form = form_posting_to(page, "/message")
     form["text"] = text
     assert form.submit(status=422).html.find(id="e-text")
     assert sent_messages(service) == []
@@ -116,6 +121,6 @@ def test_drafts_and_outsiders_cannot_send_messages(
     assert (draft.status_code, problem_type(draft)) == (409, "wrong-status")
     path = f"/organise/{activity['activity_id']}/message"
     browser_for(service, service.put_volunteer()).get(path, status=403)
-    form = form_to(browser_for(service, ORGANISER).get(path), "/message")
+    form = form_posting_to(browser_for(service, ORGANISER).get(path), "/message")
     form["text"] = TEXT
     assert "消息已发给" in main_text(form.submit().follow()), "the person in charge needs no role"

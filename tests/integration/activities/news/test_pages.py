@@ -18,7 +18,7 @@ from services.activities.news.domain import (
     choose_illustration,
 )
 from shared.pages.assets import asset
-from tests.integration.activities.browsers import browser_for, form_to, main_text
+from tests.integration.activities.browsers import browser_for, form_posting_to, main_text
 from tests.integration.activities.harness import ActivitiesService
 from tests.integration.activities.samples import COUNTY, OTHER, PATHS
 
@@ -56,10 +56,10 @@ def test_news_item_is_published_withdrawn_and_republished(service: ActivitiesSer
     sent = browser_for(service).get(thumbnail["src"])
     assert Image.open(io.BytesIO(sent.body)).size == (960, 480)
     listed = coordinator_browser(service).get("/office/front")
-    assert "已撤回" in main_text(form_to(listed, "/back").submit().follow())
+    assert "已撤回" in main_text(form_posting_to(listed, "/back").submit().follow())
     assert "溪边干净了" not in main_text(browser_for(service).get("/"))
     browser_for(service).get(page.request.path, status=404)
-    form_to(coordinator_browser(service).get("/office/front"), "/again").submit()
+    form_posting_to(coordinator_browser(service).get("/office/front"), "/again").submit()
     assert "溪边干净了" in main_text(browser_for(service).get("/"))
 
 
@@ -108,13 +108,13 @@ def test_uploaded_picture_replaces_the_illustration_until_reset(service: Activit
     with service.client.application.test_request_context():
         drawn = asset("kind-elderly.svg")
     assert drawn in browser_for(service).get("/").text
-    form = form_to(coordinator_browser(service).get("/office/front"), "/pictures")
+    form = form_posting_to(coordinator_browser(service).get("/office/front"), "/pictures")
     form["place"], form["picture"] = "kind/敬老", Upload("a.jpg", photo())
     form.submit().follow()
     page = browser_for(service).get("/")
     assert drawn not in page.text
     browser_for(service).get(page.html.find("img", class_="card-picture")["src"])
-    form = form_to(coordinator_browser(service).get("/office/front"), "/pictures")
+    form = form_posting_to(coordinator_browser(service).get("/office/front"), "/pictures")
     form["place"] = "kind/敬老"
     form.submit("ours", value="1").follow()
     assert drawn in browser_for(service).get("/").text

@@ -6,7 +6,7 @@ an item of the annual work plan, one of the "cases" to which an activity can be 
 """
 
 from services.activities.closing.operations.closing import close_overdue_activities
-from tests.integration.activities.browsers import form_to, organiser_browser
+from tests.integration.activities.browsers import form_posting_to, organiser_browser
 from tests.integration.activities.harness import ActivitiesService
 from tests.integration.activities.samples import COUNTY, OTHER, past_activity_fields, problem_type
 
@@ -78,12 +78,12 @@ def test_reopened_activity_is_closed_again_by_the_job(service: ActivitiesService
     ).json["activity_id"]
     service.clock.now = service.from_now(days=200)
     page = (
-        form_to(organiser_browser(service).get(f"/organise/{key}/archive"), "/reopen")
+        form_posting_to(organiser_browser(service).get(f"/organise/{key}/archive"), "/reopen")
         .submit()
         .follow()
     )
     close_overdue_activities(context=service.context)
-    form = form_to(page, "/summary")
+    form = form_posting_to(page, "/summary")
     form["summary"] = "补写的总结"
     form.submit(status=303)
     service.clock.now = service.from_now(days=200)

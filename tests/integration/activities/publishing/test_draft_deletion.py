@@ -2,7 +2,12 @@
 
 import pytest
 
-from tests.integration.activities.browsers import browser_for, form_to, main_text, organiser_browser
+from tests.integration.activities.browsers import (
+    browser_for,
+    form_posting_to,
+    main_text,
+    organiser_browser,
+)
 from tests.integration.activities.harness import ActivitiesService
 from tests.integration.activities.samples import ORGANISER, OTHER, PATHS
 
@@ -12,7 +17,7 @@ def test_draft_is_deleted_after_confirmation(service: ActivitiesService, languag
     draft = service.create_draft(title="不办了")
     browser = organiser_browser(service, language)
     page = browser.get(f"/organise/{draft['activity_id']}")
-    form = form_to(page, "/discard")
+    form = form_posting_to(page, "/discard")
     assert page.html.find("form", action=form.action).find_parent("details", class_="ask-once")
     result_page = form.submit().follow()
     assert "不办了" in main_text(result_page), "the message names the draft"
@@ -25,7 +30,9 @@ def test_draft_is_deleted_after_confirmation(service: ActivitiesService, languag
 
 def test_published_activity_cannot_be_deleted(service: ActivitiesService) -> None:
     draft = service.create_draft()
-    form = form_to(organiser_browser(service).get(f"/organise/{draft['activity_id']}"), "/discard")
+    form = form_posting_to(
+        organiser_browser(service).get(f"/organise/{draft['activity_id']}"), "/discard"
+    )
     assert service.post_action(draft, "publish").status_code == 200
     refused = form.submit(status=409)
     assert "已发布" in refused.html.find(id="trouble").text

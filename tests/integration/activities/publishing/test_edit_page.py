@@ -11,7 +11,7 @@ import pytest
 from tests.integration.activities.browsers import (
     browser_for,
     fill_activity_form,
-    form_to,
+    form_posting_to,
     main_text,
     organiser_browser,
 )
@@ -112,7 +112,7 @@ def test_cancellation_takes_a_reason_and_can_be_undone(
         "activity": f"{old['activity_id']}/cancel",
         "shift": f"{shift_and_role_ids(old)[0]}/cancel",
     }[what]
-    form = form_to(page, end)
+    form = form_posting_to(page, end)
     form["reason"] = "台风"
     assert "已取消" in main_text(form.submit().follow())
     now = service.store.activities.require(old["activity_id"])
@@ -120,7 +120,9 @@ def test_cancellation_takes_a_reason_and_can_be_undone(
         assert (now["status"], now["reason"]) == ("cancelled", "台风")
     else:
         assert (now["status"], now["shifts"][0]["cancelled"]) == ("published", "台风")
-    back = form_to(organiser_browser(service).get(f"/organise/{old['activity_id']}"), "/take-back")
+    back = form_posting_to(
+        organiser_browser(service).get(f"/organise/{old['activity_id']}"), "/take-back"
+    )
     assert "已撤销，报名已恢复" in main_text(back.submit().follow())
     now = service.store.activities.require(old["activity_id"])
     assert (now["status"], now["shifts"][0]["cancelled"]) == ("published", None)
@@ -146,7 +148,7 @@ def test_preview_names_volunteers_who_would_have_a_clash(service: ActivitiesServ
         browser_for(service, volunteer_id).get("/my/shifts").click("时间冲突，请选择一个", index=0)
     )
     assert "已取消报名。谢谢" in main_text(
-        form_to(listing, f"{listing.request.path[11:]}/withdraw").submit().follow()
+        form_posting_to(listing, f"{listing.request.path[11:]}/withdraw").submit().follow()
     )
     assert sorted(row["status"] for row in service.sign_ups()) == ["accepted", "withdrawn"]
 

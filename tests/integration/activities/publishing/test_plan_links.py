@@ -14,7 +14,7 @@ from tests.integration.activities.browsers import (
     ACTIVITY_FORM,
     browser_for,
     fill_activity_form,
-    form_to,
+    form_posting_to,
     organiser_browser,
 )
 from tests.integration.activities.harness import ActivitiesService
@@ -133,7 +133,7 @@ def test_organiser_assigns_an_unlinked_activity_to_a_plan_item(seeded: Activitie
     browser = organiser_browser(seeded)
     assert "1 个活动还没有归入工作计划" in browser.get("/activities/parts/unassigned").text
     page = browser.get("/organise/unassigned")
-    form = form_to(page, activity["activity_id"])
+    form = form_posting_to(page, activity["activity_id"])
     assert (form["belongs_to"].value, form["belongs_to"].options[1][0]) == ("", TASK)
     form["belongs_to"] = TASK
     assert "已归入计划" in form.submit().follow().text
@@ -157,7 +157,7 @@ def test_plan_items_of_the_activitys_year_are_offered(seeded: ActivitiesService)
     assert latest["_id"] == following
     late = seeded.create_published(belongs_to=[TASK], title="去年的工作")
     seeded.clock.now = seeded.from_now(days=4)
-    form = form_to(browser.get("/organise/unassigned"), late["activity_id"])
+    form = form_posting_to(browser.get("/organise/unassigned"), late["activity_id"])
     assert [key for key, _, _ in form["belongs_to"].options] == ["", following]
 
 
@@ -168,7 +168,7 @@ def test_last_years_activities_can_be_assigned_in_january(seeded: ActivitiesServ
     browser = organiser_browser(seeded)
     assert browser.get("/activities/parts/unassigned").text.strip() == ""
     assert "2026年有 1 个活动" in browser.get("/activities/parts/unassigned?year=2026").text
-    form = form_to(browser.get("/organise/unassigned?year=2026"), activity["activity_id"])
+    form = form_posting_to(browser.get("/organise/unassigned?year=2026"), activity["activity_id"])
     form["belongs_to"] = TASK
     assert "2026年已开始的活动都已归入工作计划" in form.submit().follow().text
 

@@ -3,7 +3,7 @@
 from tests.integration.activities.browsers import (
     ACTIVITY_FORM,
     fill_activity_form,
-    form_to,
+    form_posting_to,
     main_text,
     organiser_browser,
 )
@@ -24,8 +24,8 @@ def test_form_publishes_each_week(service: ActivitiesService) -> None:
     )
     page = form.submit("do", value="publish").follow()
     assert all(text in main_text(page) for text in ("12月5日", "12月12日", "12月19日"))
-    assert form_to(page, "/repeat")["publish"].checked
-    result_page = form_to(page, "/repeat").submit()
+    assert form_posting_to(page, "/repeat")["publish"].checked
+    result_page = form_posting_to(page, "/repeat").submit()
     assert main_text(result_page).count("已发布") == 3
     assert starts(service) == ["11-28 09:00", "12-05 09:00", "12-12 09:00", "12-19 09:00"]
     statuses = {row["status"] for row in service.store.activities.rows.find()}
@@ -38,7 +38,7 @@ def test_second_request_creates_only_the_missing_weeks(service: ActivitiesServic
         page = organiser_browser(service).get(
             f"/organise/{old['activity_id']}/repeat?times={times}"
         )
-        result_page = form_to(page, "/repeat").submit()
+        result_page = form_posting_to(page, "/repeat").submit()
         assert main_text(result_page).count("未重复创建") == existing
     assert service.store.activities.rows.count_documents({}) == 4
     assert service.store.activities.rows.count_documents({"status": "draft"}) == 3
@@ -51,7 +51,7 @@ def test_a_week_that_cannot_be_published_says_why_and_stays_a_draft(
     page = organiser_browser(service).get(
         f"/organise/{draft['activity_id']}/repeat?times=2&publish=1"
     )
-    result_page = form_to(page, "/repeat").submit()
+    result_page = form_posting_to(page, "/repeat").submit()
     assert main_text(result_page).count("风险提示") == 2
     assert main_text(result_page).count("已存为草稿") == 2
     assert service.store.activities.rows.count_documents({"status": "draft"}) == 3
@@ -60,7 +60,7 @@ def test_a_week_that_cannot_be_published_says_why_and_stays_a_draft(
 def test_invalid_week_count_or_missing_shifts_are_refused(service: ActivitiesService) -> None:
     old = service.create_published()
     page = organiser_browser(service).get(f"/organise/{old['activity_id']}/repeat")
-    form = form_to(page, "/repeat")
+    form = form_posting_to(page, "/repeat")
     form["times"] = "27"
     assert "26" in form.submit(status=422)
     for box in form.fields["weeks"]:

@@ -12,7 +12,7 @@ import pytest
 
 from services.activities.rosters import views as rosters_views
 from shared.storage.mongo import Document
-from tests.integration.activities.browsers import browser_for, form_to, main_text
+from tests.integration.activities.browsers import browser_for, form_posting_to, main_text
 from tests.integration.activities.harness import ActivitiesService
 from tests.integration.activities.samples import (
     COUNTY,
@@ -148,7 +148,7 @@ def test_coordinator_saves_opens_and_deletes_a_private_view(
     service: ActivitiesService, browser: Any
 ) -> None:
     page = browser.get("/office/rosters?status=accepted&status=waitlisted&sort=-start")
-    save = form_to(page, "/office/rosters/views")
+    save = form_posting_to(page, "/office/rosters/views")
     save["name"] = "<b>本周</b>"
     page = save.submit().follow()
     assert "查询已保存。" in page.text
@@ -158,17 +158,17 @@ def test_coordinator_saves_opens_and_deletes_a_private_view(
     assert opened.forms[1]["sort"].value == "-start"
     other = browser_for(service, "0b" * 12, COORDINATOR).get("/office/rosters")
     assert "本周" not in other.text
-    page = form_to(opened, "/delete").submit().follow()
+    page = form_posting_to(opened, "/delete").submit().follow()
     assert "我保存的查询" not in page.text
 
 
 def test_saved_views_need_a_name_and_are_limited_in_number(
     service: ActivitiesService, browser: Any
 ) -> None:
-    save = form_to(browser.get("/office/rosters?status=accepted"), "/office/rosters/views")
+    save = form_posting_to(browser.get("/office/rosters?status=accepted"), "/office/rosters/views")
     page = save.submit(status=422)
     assert page.html.find(id="e-name")
-    form = form_to(page, "/office/rosters/views")
+    form = form_posting_to(page, "/office/rosters/views")
     assert form["status"].value == "accepted"
     for number in range(30):
         service.store.roster_views.save(ORGANISER, f"v{number}", {})

@@ -8,7 +8,12 @@ activity's person in charge, who needs no role to manage it.
 
 import pytest
 
-from tests.integration.activities.browsers import browser_for, form_to, main_text, organiser_browser
+from tests.integration.activities.browsers import (
+    browser_for,
+    form_posting_to,
+    main_text,
+    organiser_browser,
+)
 from tests.integration.activities.samples import (
     ORGANISER,
     make_family,
@@ -100,5 +105,5 @@ def test_volunteer_chooses_dates_and_leaves_the_series_on_the_pages(service, ser
         == 3
     )
     first = min(service.sign_ups(), key=lambda row: row["start"])
-    form_to(browser.get(f"/my/shifts/{first['_id']}"), "/leave-series").submit()
+    form_posting_to(browser.get(f"/my/shifts/{first['_id']}"), "/leave-series").submit()
     assert [row["status"] for row in service.sign_ups()] == ["withdrawn"] * 3

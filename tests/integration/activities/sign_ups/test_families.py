@@ -9,7 +9,7 @@ from waitlists. In a merge, a duplicate volunteer record is replaced by the ``su
 import pytest
 
 from services.activities.sign_ups.operations.waitlist import sweep_waitlists
-from tests.integration.activities.browsers import form_to, main_text, organiser_browser
+from tests.integration.activities.browsers import form_posting_to, main_text, organiser_browser
 from tests.integration.activities.samples import (
     make_family,
     problem_type,
@@ -157,7 +157,7 @@ def test_guardian_signs_up_and_withdraws_the_family_on_the_pages(service):
     assert "二宝" in main_text(page)
     roster = organiser_browser(service).get(f"/organise/{activity['activity_id']}")
     assert main_text(roster).count("监护人：周秀兰") == 3
-    form_to(page, "/withdraw").submit()
+    form_posting_to(page, "/withdraw").submit()
     assert status(service, activity, family) == "withdrawn"
     for person in family[:2]:  # signing up alone ends the link
         service.sign_up(shift_and_role_ids(activity)[0], person)

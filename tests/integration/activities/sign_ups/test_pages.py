@@ -11,7 +11,7 @@ from datetime import timedelta
 import pytest
 
 from shared.contracts.activities import ActivityChanged
-from tests.integration.activities.browsers import browser_for, form_to, main_text
+from tests.integration.activities.browsers import browser_for, form_posting_to, main_text
 from tests.integration.activities.harness import ActivitiesService
 from tests.integration.activities.samples import shift_and_role_ids, shift_fields
 
@@ -28,7 +28,7 @@ def test_volunteer_signs_up_in_three_taps_from_the_home_page(
     assert activity["title"] in main_text(front)
     page = front.click(activity["title"])
     assert {"无特殊风险。", "水杯和帽子"} <= set(main_text(page).split())
-    received = form_to(page, "/sign-up").submit()
+    received = form_posting_to(page, "/sign-up").submit()
     assert received.status_code == 303
     sign_up_page = received.follow()
     assert {"zh": "报名成功", "en": "your place is confirmed"}[language] in main_text(sign_up_page)
@@ -42,7 +42,7 @@ def test_form_submitted_twice_creates_one_sign_up(service: ActivitiesService) ->
     activity = service.create_published()
     volunteer_id = service.put_volunteer()
     page = browser_for(service, volunteer_id).get(f"/activities/{activity['activity_id']}")
-    form = form_to(page, "/sign-up")
+    form = form_posting_to(page, "/sign-up")
     assert form.submit().status_code == 303
     assert form.submit().status_code == 303
     assert [row["volunteer_id"] for row in service.sign_ups()] == [volunteer_id]
@@ -68,7 +68,7 @@ def test_full_shift_offers_the_waitlist_and_shows_the_position(service: Activiti
     page = browser.get(f"/activities/{activity['activity_id']}")
     assert "候补 1 人" in main_text(page)
     assert "还有" not in main_text(page)
-    sign_up_page = form_to(page, "/sign-up").submit().follow()
+    sign_up_page = form_posting_to(page, "/sign-up").submit().follow()
     assert "您排在第 2 位" in main_text(sign_up_page)
     assert "第 2 位" in main_text(browser.get("/my/shifts"))
 
@@ -79,7 +79,7 @@ def test_sign_up_is_pending_when_the_organiser_chooses(service: ActivitiesServic
         f"/activities/{activity['activity_id']}"
     )
     assert "由负责人确认人选" in main_text(page)
-    sign_up_page = form_to(page, "/sign-up").submit().follow()
+    sign_up_page = form_posting_to(page, "/sign-up").submit().follow()
     assert "待审核" in main_text(sign_up_page)
 
 
@@ -87,9 +87,9 @@ def test_refusal_appears_on_the_activity_page(service: ActivitiesService) -> Non
     activity = service.create_published(qualifications=["急救证"])
     browser = browser_for(service, service.put_volunteer())
     page = browser.get(f"/activities/{activity['activity_id']}")
-    refused = form_to(page, "/sign-up").submit(status=409)
+    refused = form_posting_to(page, "/sign-up").submit(status=409)
     assert "此活动需要资格：急救证" in refused.html.find(id="trouble").get_text()
-    assert form_to(refused, "/sign-up").action
+    assert form_posting_to(refused, "/sign-up").action
     assert service.sign_ups() == []
 
 
@@ -101,7 +101,7 @@ def test_clash_refusal_names_the_other_activity(service: ActivitiesService) -> N
     browser = browser_for(service, service.put_volunteer())
     for activity, status in ((first, 303), (second, 409)):
         page = browser.get(f"/activities/{activity['activity_id']}")
-        response = form_to(page, "/sign-up").submit(status=status)
+        response = form_posting_to(page, "/sign-up").submit(status=status)
     assert "上午场" in response.html.find(id="trouble").get_text()
 
 
@@ -109,10 +109,10 @@ def test_volunteer_withdraws_after_confirming(service: ActivitiesService) -> Non
     activity = service.create_published()
     browser = browser_for(service, service.put_volunteer())
     page = browser.get(f"/activities/{activity['activity_id']}")
-    sign_up_page = form_to(page, "/sign-up").submit().follow()
+    sign_up_page = form_posting_to(page, "/sign-up").submit().follow()
     assert "11月22日 周日 10:00" in main_text(sign_up_page)
     assert sign_up_page.html.find("details").find("form")["action"].endswith("/withdraw")
-    gone = form_to(sign_up_page, "/withdraw").submit().follow()
+    gone = form_posting_to(sign_up_page, "/withdraw").submit().follow()
     assert "已取消报名" in main_text(gone)
     assert service.sign_ups()[0]["status"] == "withdrawn"
     assert gone.html.find("details") is None
@@ -122,9 +122,9 @@ def test_after_the_deadline_the_page_says_whom_to_call(service: ActivitiesServic
     activity = service.create_published(contact="0571-8888")
     browser = browser_for(service, service.put_volunteer())
     page = browser.get(f"/activities/{activity['activity_id']}")
-    sign_up_page = form_to(page, "/sign-up").submit().follow()
+    sign_up_page = form_posting_to(page, "/sign-up").submit().follow()
     service.clock.now += timedelta(hours=30)
-    late = form_to(sign_up_page, "/withdraw").submit(status=409)
+    late = form_posting_to(sign_up_page, "/withdraw").submit(status=409)
     assert "截止时间" in late.html.find(id="trouble").get_text()
     assert late.html.find("a", href="tel:05718888")
     assert late.html.find("details") is None
@@ -136,7 +136,7 @@ def test_past_shift_without_a_check_in_links_to_a_correction_request(
     activity = service.create_published()
     browser = browser_for(service, service.put_volunteer())
     page = browser.get(f"/activities/{activity['activity_id']}")
-    sign_up_page = form_to(page, "/sign-up").submit().follow()
+    sign_up_page = form_posting_to(page, "/sign-up").submit().follow()
     path = f"/my/corrections/new?shift_id={shift_and_role_ids(activity)[0]}"
     assert sign_up_page.html.find("a", href=path) is None
     service.clock.now += timedelta(days=3)
@@ -153,7 +153,7 @@ def test_sign_up_page_is_visible_only_to_its_owner(service: ActivitiesService) -
     page = browser_for(service, service.put_volunteer()).get(
         f"/activities/{activity['activity_id']}"
     )
-    sign_up_page = form_to(page, "/sign-up").submit().follow()
+    sign_up_page = form_posting_to(page, "/sign-up").submit().follow()
     other = browser_for(service, service.put_volunteer())
     other.get(sign_up_page.request.path, status=404)
     nobody = browser_for(service).get("/my/shifts")

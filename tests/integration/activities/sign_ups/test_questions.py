@@ -9,7 +9,12 @@ import pytest
 
 from services.activities.sign_ups.operations.emergency_contacts import delete_expired_contacts
 from shared.ids import id_from
-from tests.integration.activities.browsers import browser_for, form_to, main_text, organiser_browser
+from tests.integration.activities.browsers import (
+    browser_for,
+    form_posting_to,
+    main_text,
+    organiser_browser,
+)
 from tests.integration.activities.samples import (
     COUNTY,
     ORGANISER,
@@ -115,7 +120,7 @@ def test_later_weeks_follow_the_form_unless_they_have_their_own(service, activit
 
 def test_questions_are_set_answered_and_corrected_on_the_pages(service):
     key = service.create_published()["activity_id"]
-    one_tap = form_to(
+    one_tap = form_posting_to(
         browser_for(service, service.put_volunteer()).get(f"/activities/{key}"), "/sign-up"
     )
     editor = organiser_browser(service).get(f"/organise/{key}/questions").forms["questions"]

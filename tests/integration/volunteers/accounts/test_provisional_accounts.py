@@ -17,7 +17,7 @@ from typing import Any
 import pytest
 
 from shared.security.tokens import verify
-from tests.integration.volunteers.browsing import browser_as, form_to
+from tests.integration.volunteers.browsing import browser_as, form_posting_to
 from tests.integration.volunteers.conftest import VolunteersService
 from tests.pages import open_browser
 from tests.unit.volunteers.samples import registration_body
@@ -171,11 +171,11 @@ def test_pages_explain_the_provisional_state_and_let_staff_vouch(
     assert "请另一位管理员当面确认是您本人" in form.submit(expect_errors=True).text
     url = f"/office/people/{service.person('volunteer')['_id']}"
     issuer, second = browser_as(service, "coordinator"), browser_as(service, "administrator")
-    refused = form_to(issuer.get(url), f"{url}/vouch").submit(expect_errors=True)
+    refused = form_posting_to(issuer.get(url), f"{url}/vouch").submit(expect_errors=True)
     assert "须由另一位管理员当面确认" in refused.text
     assert ">1</strong><span>人用登录码设置了密码" in second.get("/volunteers/parts/office").text
     assert "王小芳" in second.get("/office/people?provisional=true").text
-    done = form_to(second.get(url), f"{url}/vouch").submit().follow()
+    done = form_posting_to(second.get(url), f"{url}/vouch").submit().follow()
     assert "已确认" in done.text
     assert f"{url}/vouch" not in done.text
     assert "当面确认了密码是您本人的" in browser.get("/me").text

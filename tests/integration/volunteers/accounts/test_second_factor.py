@@ -18,7 +18,7 @@ from services.volunteers.people.domain.roles import is_second_factor_overdue
 from services.volunteers.people.operations import renew_identity_keys
 from services.volunteers.store import Store
 from tests.integration.volunteers.accounts.test_sign_in_pages import phone_of, submit_sign_in
-from tests.integration.volunteers.browsing import browser_as, form_to
+from tests.integration.volunteers.browsing import browser_as, form_posting_to
 from tests.integration.volunteers.conftest import VolunteersService
 from tests.unit.volunteers.samples import PASSWORD
 
@@ -98,9 +98,9 @@ def test_secret_is_encrypted_and_follows_key_rotation(service: VolunteersService
 
 def test_second_factor_is_enabled_and_used_in_the_browser(service: VolunteersService) -> None:
     browser = browser_as(service, "coordinator")
-    page = form_to(browser.get("/me/second-factor"), "/me/second-factor").submit()
+    page = form_posting_to(browser.get("/me/second-factor"), "/me/second-factor").submit()
     secret = page.html.find("code").text
-    form = form_to(page, "/me/second-factor/confirm")
+    form = form_posting_to(page, "/me/second-factor/confirm")
     form["one_time_code"] = current_code(service, secret)
     assert "两步验证已开启" in form.submit().follow().text
     service.clock.advance(seconds=30)

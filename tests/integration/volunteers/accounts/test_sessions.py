@@ -3,7 +3,7 @@
 from typing import Any
 
 from tests.integration.volunteers.accounts.test_sign_in_pages import phone_of, submit_sign_in
-from tests.integration.volunteers.browsing import form_to
+from tests.integration.volunteers.browsing import form_posting_to
 from tests.integration.volunteers.conftest import VolunteersService
 from tests.unit.volunteers.samples import PASSWORD
 
@@ -58,7 +58,7 @@ def test_sessions_page_shows_failed_attempts_and_ends_a_session(service: Volunte
     page = browser.get("/me/sessions")
     assert "当前设备" in page.text
     assert "失败" in page.text
-    out = form_to(page, "/me/sessions/end").submit()
+    out = form_posting_to(page, "/me/sessions/end").submit()
     assert out.headers["Location"] == "/sign-in"
     assert browser.get("/me").status_int == 303
 

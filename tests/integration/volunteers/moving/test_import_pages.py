@@ -16,7 +16,7 @@ from typing import Any
 from webtest import Upload
 
 from services.volunteers.moving.operations.jobs import run_imports
-from tests.integration.volunteers.browsing import browser_as, form_to, form_with
+from tests.integration.volunteers.browsing import browser_as, form_posting_to, form_with
 from tests.integration.volunteers.conftest import VolunteersService
 from tests.unit.volunteers.samples import card
 
@@ -73,7 +73,7 @@ def test_list_is_previewed_confirmed_and_imported(service: VolunteersService) ->
     sheet = browser.get(f"{url}/problems.csv")
     assert "电话号码不正确" in sheet.text
     assert service.store.people.collection.count_documents({"name": "李春花"}) == 0
-    form_to(page, f"{url}/decide").submit()
+    form_posting_to(page, f"{url}/decide").submit()
     run_worker(service)
     assert "导入完成" in browser.get(url).text
     assert service.store.people.collection.count_documents({"name": "李春花"}) == 1

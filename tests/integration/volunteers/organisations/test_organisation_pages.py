@@ -11,7 +11,12 @@ town 西一镇.
 """
 
 from services.volunteers.reorganisation.operations import follow_moves
-from tests.integration.volunteers.browsing import browser_as, field_errors, form_to, form_with
+from tests.integration.volunteers.browsing import (
+    browser_as,
+    field_errors,
+    form_posting_to,
+    form_with,
+)
 from tests.integration.volunteers.conftest import VolunteersService
 
 
@@ -47,9 +52,9 @@ def test_an_organisation_is_renamed_moved_closed_and_opened(service: VolunteersS
     assert "西区" in page.text
     follow_moves(context=service.context)
     assert service.org("西区") in service.person("volunteer")["organisation_path"]
-    page = form_to(page, f"{url}/close").submit().follow()
+    page = form_posting_to(page, f"{url}/close").submit().follow()
     assert "已停用" in page.text
-    form_to(page, f"{url}/open").submit()
+    form_posting_to(page, f"{url}/open").submit()
     assert service.store.organisations.get(service.org("东一镇"))["status"] == "active"
 
 

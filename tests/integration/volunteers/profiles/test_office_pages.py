@@ -9,7 +9,12 @@ of the town 东一镇), "volunteer" (王小芳, in the town 东一镇, phone 139
 import pytest
 
 from tests.integration.volunteers.accounts.test_sign_in_pages import submit_sign_in
-from tests.integration.volunteers.browsing import browser_as, field_errors, form_to, form_with
+from tests.integration.volunteers.browsing import (
+    browser_as,
+    field_errors,
+    form_posting_to,
+    form_with,
+)
 from tests.integration.volunteers.conftest import VolunteersService
 from tests.unit.volunteers.samples import card
 
@@ -140,20 +145,20 @@ def test_coordinator_suspends_reinstates_and_removes_a_volunteer(
     person = service.person("volunteer")["_id"]
     browser = browser_as(service, "coordinator")
     url = f"/office/people/{person}"
-    form = form_to(browser.get(url), f"{url}/suspend")
+    form = form_posting_to(browser.get(url), f"{url}/suspend")
     form["reason"] = ""
     invalid = form.submit(expect_errors=True)
     assert invalid.status_int == 422
-    form = form_to(invalid, f"{url}/suspend")
+    form = form_posting_to(invalid, f"{url}/suspend")
     form["reason"] = "长" * 501
-    form = form_to(form.submit(status=422), f"{url}/suspend")
+    form = form_posting_to(form.submit(status=422), f"{url}/suspend")
     assert form["reason"].value == "长" * 501
     form["reason"] = "查实代打卡"
     page = form.submit().follow()
     assert "已停用" in page.text
     assert "查实代打卡" in page.text
-    page = form_to(page, f"{url}/return").submit().follow()
-    form = form_to(page, f"{url}/leave")
+    page = form_posting_to(page, f"{url}/return").submit().follow()
+    form = form_posting_to(page, f"{url}/leave")
     form["reason"] = "迁居外地"
     page = form.submit().follow()
     assert service.store.people.get(person)["status"] == "left"
@@ -164,7 +169,7 @@ def test_sign_in_code_is_shown_once_and_works(service: VolunteersService) -> Non
     person = service.person("volunteer")
     url = f"/office/people/{person['_id']}"
     browser = browser_as(service, "coordinator")
-    page = form_to(browser.get(url), f"{url}/sign-in-code").submit()
+    page = form_posting_to(browser.get(url), f"{url}/sign-in-code").submit()
     code = page.text.split("<code>")[1][:10]
     assert page.headers["Cache-Control"] == "no-store"
     assert code not in browser.get(url).text
@@ -180,7 +185,7 @@ def test_issuing_a_code_for_a_higher_rank_is_refused_with_the_reason(
     person = service.person("administrator")["_id"]
     browser = browser_as(service, "coordinator")
     url = f"/office/people/{person}"
-    refused = form_to(browser.get(url), f"{url}/sign-in-code").submit(expect_errors=True)
+    refused = form_posting_to(browser.get(url), f"{url}/sign-in-code").submit(expect_errors=True)
     assert refused.status_int == 403
     assert "对方的权限不低于您" in refused.text
     assert "<code>" not in refused.text

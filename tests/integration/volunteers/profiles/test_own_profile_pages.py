@@ -11,7 +11,12 @@ the account that sends the request.
 
 from shared.contracts.volunteers import SignInCodeIssued
 from tests.integration.volunteers.accounts.test_sign_in_pages import submit_sign_in
-from tests.integration.volunteers.browsing import browser_as, field_errors, form_to, form_with
+from tests.integration.volunteers.browsing import (
+    browser_as,
+    field_errors,
+    form_posting_to,
+    form_with,
+)
 from tests.integration.volunteers.conftest import VolunteersService
 from tests.unit.volunteers.samples import PASSWORD
 
@@ -109,7 +114,7 @@ def test_signing_out_everywhere_ends_every_session(service: VolunteersService) -
     phone = service.person("volunteer")["phone"]
     browser, _ = submit_sign_in(service, phone)
     other, _ = submit_sign_in(service, phone)
-    response = form_to(browser.get("/me"), "/me/sign-out").submit()
+    response = form_posting_to(browser.get("/me"), "/me/sign-out").submit()
     assert response.headers["Location"] == "/sign-in"
     service.clock.advance(minutes=16)
     assert other.get("/me").follow().headers["Location"] == "/sign-in?next=/me"

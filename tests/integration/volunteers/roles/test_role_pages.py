@@ -8,7 +8,7 @@ account that sends the request.
 
 import pytest
 
-from tests.integration.volunteers.browsing import browser_as, form_to, form_with
+from tests.integration.volunteers.browsing import browser_as, form_posting_to, form_with
 from tests.integration.volunteers.conftest import VolunteersService
 
 
@@ -55,7 +55,7 @@ def test_refused_grant_shows_the_reason(
 
 def test_organiser_resigns_her_own_role(service: VolunteersService) -> None:
     browser = browser_as(service, "organiser")
-    form = form_to(browser.get("/me"), "/office/grants/withdraw")
+    form = form_posting_to(browser.get("/me"), "/office/grants/withdraw")
     response = form.submit()
     assert response.headers["Location"] == "/me"
     assert service.person("organiser")["grants"] == []

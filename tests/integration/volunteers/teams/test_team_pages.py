@@ -2,7 +2,12 @@
 
 from typing import Any
 
-from tests.integration.volunteers.browsing import browser_as, field_errors, form_to, form_with
+from tests.integration.volunteers.browsing import (
+    browser_as,
+    field_errors,
+    form_posting_to,
+    form_with,
+)
 from tests.integration.volunteers.conftest import VolunteersService
 
 
@@ -23,12 +28,12 @@ def test_coordinator_creates_a_team_and_manages_its_members(service: VolunteersS
     page = form.submit(status=422)  # a partial match needs confirming
     page = form_with(page, "volunteer_id").submit().follow()
     assert "王小芳" in page.text
-    page = form_to(page, f"{url}/leaders").submit().follow()
+    page = form_posting_to(page, f"{url}/leaders").submit().follow()
     assert "取消队长" in page.text
     team = service.store.teams.get(url.rsplit("/", 1)[1])
     assert team["leader_ids"] == [service.person("volunteer")["_id"]]
-    page = form_to(page, f"{url}/leaders").submit().follow()
-    page = form_to(page, f"{url}/remove").submit().follow()
+    page = form_posting_to(page, f"{url}/leaders").submit().follow()
+    page = form_posting_to(page, f"{url}/remove").submit().follow()
     assert "还没有成员" in page.text
     assert "法律援助队" in browser.get("/office/teams").text
 
@@ -72,11 +77,11 @@ def test_a_team_is_renamed_and_dissolved(service: VolunteersService) -> None:
     page = form.submit().follow()
     assert "&lt;b&gt;法律&lt;/b&gt;队" in page.text
     assert "<b>法律" not in page.text
-    page = form_to(page, f"{url}/dissolve").submit().follow()
+    page = form_posting_to(page, f"{url}/dissolve").submit().follow()
     assert "服务队已解散" in page.text
     page = browser.get("/office/teams?status=dissolved").click(href=url)
     assert "已解散" in page.text
-    form_to(page, f"{url}/restore").submit().follow()
+    form_posting_to(page, f"{url}/restore").submit().follow()
     assert url in browser.get("/office/teams").text
 
 
