@@ -44,7 +44,7 @@ def copy(service: ActivitiesService) -> Call:
 
 
 def change(service: ActivitiesService) -> Call:
-    activity = service.create_published(shifts=[shift_fields(service, places=2)])
+    activity = service.publish_activity(shifts=[shift_fields(service, places=2)])
     if_match = {"If-Match": f'"{activity["revision"]}"'}
     path = f"/activities/{activity['activity_id']}"
     return Call(path, {"title": "敬老服务"}, service.organiser_headers(), if_match)
@@ -70,7 +70,7 @@ def publish(service: ActivitiesService) -> Call:
 
 
 def cancel(service: ActivitiesService) -> Call:
-    path = f"/activities/{service.create_published()['activity_id']}/cancel"
+    path = f"/activities/{service.publish_activity()['activity_id']}/cancel"
     return Call(path, {"reason": "台风"}, service.organiser_headers())
 
 
@@ -98,7 +98,7 @@ def restore(service: ActivitiesService) -> Call:
 
 
 def cancel_one_shift(service: ActivitiesService) -> Call:
-    activity = service.create_published(
+    activity = service.publish_activity(
         shifts=[shift_fields(service), shift_fields(service, hours=73)]
     )
     return Call(
@@ -109,12 +109,12 @@ def cancel_one_shift(service: ActivitiesService) -> Call:
 
 
 def cancel_last_shift(service: ActivitiesService) -> Call:
-    path = f"/shifts/{shift_and_role_ids(service.create_published())[0]}/cancel"
+    path = f"/shifts/{shift_and_role_ids(service.publish_activity())[0]}/cancel"
     return Call(path, {"reason": "台风"}, service.organiser_headers())
 
 
 def repeat_weekly(service: ActivitiesService) -> Call:
-    path = f"/activities/{service.create_published()['activity_id']}/repeat"
+    path = f"/activities/{service.publish_activity()['activity_id']}/repeat"
     return Call(path, {"times": 2, "publish": True}, service.organiser_headers())
 
 
@@ -148,7 +148,7 @@ def send_message(service: ActivitiesService) -> Call:
 
 
 def invite(service: ActivitiesService) -> Call:
-    path = f"/shifts/{shift_and_role_ids(service.create_published())[0]}/invitations"
+    path = f"/shifts/{shift_and_role_ids(service.publish_activity())[0]}/invitations"
     people = [service.put_volunteer(), service.put_volunteer(accepts_invitations=False)]
     return Call(path, {"volunteer_ids": people}, service.organiser_headers())
 
@@ -187,7 +187,7 @@ def remove_photo(service: ActivitiesService) -> Call:
 
 def sign_up(service: ActivitiesService) -> Call:
     return Call(
-        f"/shifts/{shift_and_role_ids(service.create_published())[0]}/sign-ups",
+        f"/shifts/{shift_and_role_ids(service.publish_activity())[0]}/sign-ups",
         {},
         service.put_volunteer(),
     )
@@ -208,7 +208,7 @@ def leave_series(service: ActivitiesService) -> Call:
 
 
 def save_form(service: ActivitiesService) -> Call:
-    path = f"/activities/{service.create_published()['activity_id']}/sign-up-form"
+    path = f"/activities/{service.publish_activity()['activity_id']}/sign-up-form"
     return Call(
         path, {"questions": [], "emergency_contact": "required"}, service.organiser_headers()
     )
@@ -235,7 +235,7 @@ def create_sign_up(service: ActivitiesService, **fields: Any) -> tuple[str, str]
     """Sign up a new volunteer, and return the ids of the sign-up and the volunteer."""
     volunteer_id = service.put_volunteer()
     response = service.sign_up(
-        shift_and_role_ids(service.create_published(**fields))[0], volunteer_id
+        shift_and_role_ids(service.publish_activity(**fields))[0], volunteer_id
     )
     return response.json["sign_up_id"], volunteer_id
 
@@ -264,7 +264,7 @@ def decline(service: ActivitiesService) -> Call:
 
 def move_role(service: ActivitiesService) -> Call:
     roles = [{"name": name, "places": 1} for name in ("引导", "打扫")]
-    activity = service.create_published(shifts=[shift_fields(service) | {"roles": roles}])
+    activity = service.publish_activity(shifts=[shift_fields(service) | {"roles": roles}])
     shift_id, role_id = shift_and_role_ids(activity)
     row = service.sign_up(shift_id, service.put_volunteer(), role_id).json["sign_up_id"]
     return Call(
@@ -414,7 +414,7 @@ def mark_present(service: ActivitiesService) -> Call:
 
 def assign(service: ActivitiesService) -> Call:
     item = service.put_case("d1" * 12, "task")
-    path = f"/activities/{service.create_published()['activity_id']}/belongs-to"
+    path = f"/activities/{service.publish_activity()['activity_id']}/belongs-to"
     return Call(path, {"belongs_to": [item]}, service.organiser_headers())
 
 

@@ -64,7 +64,7 @@ def service(
 def full_activity(service: ActivitiesService, monkeypatch: pytest.MonkeyPatch) -> Document:
     """An activity with 8 accepted and 2 waitlisted volunteers, updated in batches of 3."""
     monkeypatch.setattr(rescheduling, "BATCH_SIZE", 3)
-    activity = service.create_published(shifts=[shift_fields(service, places=8)])
+    activity = service.publish_activity(shifts=[shift_fields(service, places=8)])
     for person in service.put_volunteers(10):
         assert service.sign_up(shift_and_role_ids(activity)[0], person).status_code == 201
     service.publish_events()

@@ -175,7 +175,7 @@ class ActivitiesService:
         assert response.status_code == 201, response.json
         return dict(response.json or {})
 
-    def create_published(self, **fields: Any) -> Document:
+    def publish_activity(self, **fields: Any) -> Document:
         drafted = self.create_draft(**fields)
         path = f"/activities/{drafted['activity_id']}/publish"
         response = self.request("POST", path, by=self.organiser_headers())

@@ -33,7 +33,7 @@ class ShiftScenario:
         self.service = service
         room = people if places is None else places
         shift_bodies = shifts or [shift_fields(service, hours, length, max(1, room))]
-        self.activity = service.create_published(shifts=shift_bodies, **fields)
+        self.activity = service.publish_activity(shifts=shift_bodies, **fields)
         self.activity_id = self.activity["activity_id"]
         self.shift_id, self.role_id = shift_and_role_ids(self.activity)
         self.people = service.put_volunteers(people)

@@ -121,7 +121,7 @@ class Scene:
     def __init__(self, service: ActivitiesService) -> None:
         self.service = service
         self.person = service.put_volunteer()
-        published = service.create_published()
+        published = service.publish_activity()
         shift_id, _ = shift_and_role_ids(published)
         self.values = {
             "published": published["activity_id"],
@@ -165,7 +165,7 @@ class Scene:
             "revision": 1,
             "void": False,
         }
-        shift_id, _ = shift_and_role_ids(service.create_published(title="去过的活动"))
+        shift_id, _ = shift_and_role_ids(service.publish_activity(title="去过的活动"))
         row = service.sign_up(shift_id, service.put_volunteer()).json["sign_up_id"]
         service.store.sign_ups.rows.update_one({"_id": row}, {"$set": {"intervals": [interval]}})
         return interval["attendance_id"]
@@ -276,6 +276,6 @@ def test_access_table_lists_every_route(service: ActivitiesService) -> None:
 
 
 def test_person_in_charge_can_accept_applicants_without_a_role(service: ActivitiesService) -> None:
-    shift_id, _ = shift_and_role_ids(service.create_published(mode="organiser_chooses"))
+    shift_id, _ = shift_and_role_ids(service.publish_activity(mode="organiser_chooses"))
     row = service.sign_up(shift_id, service.put_volunteer()).json["sign_up_id"]
     assert service.request("POST", f"/sign-ups/{row}/accept", by=ORGANISER).status_code == 200

@@ -35,10 +35,10 @@ def sign_up_together(service, shift_id, people):
 
 def test_one_transaction_fills_the_places_then_the_waitlist(service, monkeypatch):
     shift_id, _ = shift_and_role_ids(
-        service.create_published(shifts=[shift_fields(service, 49, 2, 2)])
+        service.publish_activity(shifts=[shift_fields(service, 49, 2, 2)])
     )
     first, clashing, second, third, fourth = service.put_volunteers(5)
-    service.sign_up(shift_and_role_ids(service.create_published(title="讲座"))[0], clashing)
+    service.sign_up(shift_and_role_ids(service.publish_activity(title="讲座"))[0], clashing)
     flushes, flush = [], Bookings.flush
     monkeypatch.setattr(Bookings, "flush", lambda self: flushes.append(flush(self)))
 
@@ -62,7 +62,7 @@ def test_one_transaction_fills_the_places_then_the_waitlist(service, monkeypatch
 
 
 def test_a_retry_after_a_crash_finds_its_own_sign_up(service):
-    shift_id, _ = shift_and_role_ids(service.create_published())
+    shift_id, _ = shift_and_role_ids(service.publish_activity())
     people = service.put_volunteers(3)
     first = sign_up_together(service, shift_id, people)
     service.store.database[RESPONSES].delete_many({})
@@ -72,9 +72,9 @@ def test_a_retry_after_a_crash_finds_its_own_sign_up(service):
 
 
 def test_a_batch_of_refusals_writes_nothing(service):
-    shift_id, _ = shift_and_role_ids(service.create_published())
+    shift_id, _ = shift_and_role_ids(service.publish_activity())
     [person] = service.put_volunteers(1)
-    service.sign_up(shift_and_role_ids(service.create_published(title="讲座"))[0], person)
+    service.sign_up(shift_and_role_ids(service.publish_activity(title="讲座"))[0], person)
     before = list(service.store.places.rows.find())
     responses = sign_up_together(service, shift_id, [person, person])
     assert [problem_type(response) for response in responses] == ["times-overlap"] * 2
@@ -82,7 +82,7 @@ def test_a_batch_of_refusals_writes_nothing(service):
 
 
 def test_a_sign_up_that_cannot_be_stored_does_not_fail_the_others(service, monkeypatch):
-    shift_id, _ = shift_and_role_ids(service.create_published())
+    shift_id, _ = shift_and_role_ids(service.publish_activity())
     first, broken, last = service.put_volunteers(3)
     build = placement.build_sign_up
 

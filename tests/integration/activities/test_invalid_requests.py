@@ -66,7 +66,7 @@ def test_invalid_filters_are_refused(service: ActivitiesService, query: str) -> 
 
 @pytest.mark.parametrize("q", ["%5B", "(((", "\\", "$ne", ".*.*.*", "%00"])
 def test_search_text_is_not_treated_as_a_regex(service: ActivitiesService, q: str) -> None:
-    service.create_published()
+    service.publish_activity()
     response = service.request("GET", f"/activities?q={q}")
     assert response.status_code in (200, 422)
     assert (response.json or {}).get("items", []) == []
@@ -103,7 +103,7 @@ def test_unknown_or_malformed_id_gives_404(service: ActivitiesService, bad: str)
 def test_invalid_sign_up_body_names_the_field(
     service: ActivitiesService, body: dict[str, Any], field: str
 ) -> None:
-    shift_id, _ = shift_and_role_ids(service.create_published(shifts=[shift_fields(service)]))
+    shift_id, _ = shift_and_role_ids(service.publish_activity(shifts=[shift_fields(service)]))
     path = f"/shifts/{shift_id}/sign-ups"
     response = service.request("POST", path, body, by=service.put_volunteer())
     assert response.status_code == 422
@@ -126,7 +126,7 @@ def test_database_outage_gives_503(
     def unavailable(*_: Any, **__: Any) -> Any:
         raise ServerSelectionTimeoutError("no primary")
 
-    shift_id, _ = shift_and_role_ids(service.create_published())
+    shift_id, _ = shift_and_role_ids(service.publish_activity())
     person = service.put_volunteer()
     monkeypatch.setattr(Store, "transaction", unavailable)
     response = service.sign_up(shift_id, person)

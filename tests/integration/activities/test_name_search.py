@@ -57,7 +57,7 @@ def test_volunteers_are_found_on_rosters_and_in_walk_in_search(scenario: ShiftSc
 )
 def test_activities_are_found_by_title_and_address(service: ActivitiesService, text: str) -> None:
     fields = {"title": "“世界读书日”·朗读（Café）", "address": "新昌路 8 号"}
-    activity = service.create_published(**fields, shifts=[shift_fields(service)])
-    service.create_published(title="义诊")
+    activity = service.publish_activity(**fields, shifts=[shift_fields(service)])
+    service.publish_activity(title="义诊")
     items = service.request("GET", f"/activities?q={quote(text)}").json["items"]
     assert [item["activity_id"] for item in items] == [activity["activity_id"]]

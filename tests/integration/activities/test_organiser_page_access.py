@@ -50,7 +50,7 @@ PAGES = {
 @pytest.mark.sampled
 @pytest.mark.parametrize("page", sample(list(PAGES), "pages"))
 def test_page_admits_only_the_listed_users(service: ActivitiesService, page: str) -> None:
-    path = page.format(id=service.create_published()["activity_id"])
+    path = page.format(id=service.publish_activity()["activity_id"])
     actual = ""
     for make in USERS.values():
         status = make(service).get(path, expect_errors=True).status_code
@@ -60,7 +60,7 @@ def test_page_admits_only_the_listed_users(service: ActivitiesService, page: str
 
 @pytest.mark.parametrize("step", ["publish", "cancel", "decide", "close", "summary", "check-out"])
 def test_action_by_another_organisation_is_refused(service: ActivitiesService, step: str) -> None:
-    key = service.create_published()["activity_id"]
+    key = service.publish_activity()["activity_id"]
     other = browser_for(service, "0f" * 12, [("administrator", PATHS[OTHER])])
     csrf = other.get("/organise/new").forms["sheet"]["csrf"].value
     sent = {"csrf": csrf, "reason": "台风", "people": "0" * 24, "verdict": "accept"}
@@ -73,7 +73,7 @@ def test_running_shifts_fragment_lists_only_shifts_within_the_users_scope(
     service: ActivitiesService,
 ) -> None:
     path = "/activities/parts/on-now"
-    [shift] = service.store.activities.require(service.create_published()["activity_id"])["shifts"]
+    [shift] = service.store.activities.require(service.publish_activity()["activity_id"])["shifts"]
     assert not organiser_browser(service).get(path).text.strip()
     service.clock.now = shift["start"]
     for role, links in (("organiser", 1), ("coordinator", 1), ("elsewhere", 0)):
@@ -83,7 +83,7 @@ def test_running_shifts_fragment_lists_only_shifts_within_the_users_scope(
 
 
 def test_form_without_a_csrf_token_is_refused(service: ActivitiesService) -> None:
-    key = service.create_published()["activity_id"]
+    key = service.publish_activity()["activity_id"]
     browser = organiser_browser(service)
     browser.get(f"/organise/{key}")
     browser.post(f"/organise/{key}/cancel", {"reason": "台风"}, status=403)
@@ -95,7 +95,7 @@ def test_form_without_a_csrf_token_is_refused(service: ActivitiesService) -> Non
     [("status=nonsense", 422), ("shift_id=abc", 422), ("cursor=zzz", 422), ("q=" + "x" * 41, 422)],
 )
 def test_invalid_filter_shows_an_error(service: ActivitiesService, query: str, status: int) -> None:
-    key = service.create_published()["activity_id"]
+    key = service.publish_activity()["activity_id"]
     page = organiser_browser(service).get(f"/organise/{key}?{query}", status=status)
     assert "重阳节敬老" in main_text(page)
     assert page.html.find(id="trouble")
@@ -109,7 +109,7 @@ def test_an_unknown_activity_is_not_found(service: ActivitiesService) -> None:
 
 
 def test_cancellation_without_a_reason_is_refused(service: ActivitiesService) -> None:
-    key = service.create_published()["activity_id"]
+    key = service.publish_activity()["activity_id"]
     browser = organiser_browser(service)
     page = browser.get(f"/organise/{key}")
     csrf = page.html.find("input", attrs={"name": "csrf"})["value"]
@@ -132,7 +132,7 @@ def test_non_ascii_digits_cause_no_server_error(
     page = browser.post("/organise/new", [*form, row], status=422)
     assert page.html.find(id="trouble")
     assert row[1] not in page.text, "the unknown field is ignored"
-    service.post_action(service.create_published(), "cancel", {"reason": "台风"})
+    service.post_action(service.publish_activity(), "cancel", {"reason": "台风"})
     done = browser.get(f"/organise/done?page={quote(digit)}", status=200)
     assert listed in main_text(done)
 

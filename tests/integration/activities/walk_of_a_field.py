@@ -29,7 +29,7 @@ def test_publish_form_saves_the_field(service: ActivitiesService) -> None:
 
 
 def test_change_message_names_the_field(service: ActivitiesService) -> None:
-    activity = service.create_published(meeting_point="东门花坛")
+    activity = service.publish_activity(meeting_point="东门花坛")
     service.sign_up(shift_and_role_ids(activity)[0], service.put_volunteer())
     service.publish_events()
     assert (

@@ -31,7 +31,7 @@ pytestmark = pytest.mark.system
 def activity_with_applicants(
     service: ActivitiesService, people: int, places: int = 1
 ) -> dict[str, Any]:
-    activity = service.create_published(
+    activity = service.publish_activity(
         mode="organiser_chooses", shifts=[shift_fields(service, places=places)]
     )
     for person in service.put_volunteers(people):
@@ -81,7 +81,7 @@ def test_decision_submitted_twice_applies_once(service: ActivitiesService) -> No
 
 
 def test_removal_keeps_the_reason_and_promotes_the_waitlist(service: ActivitiesService) -> None:
-    activity = service.create_published()
+    activity = service.publish_activity()
     for person in service.put_volunteers(2):
         service.sign_up(shift_and_role_ids(activity)[0], person)
     page = organiser_browser(service).get(f"/organise/{activity['activity_id']}?status=accepted")
@@ -94,7 +94,7 @@ def test_removal_keeps_the_reason_and_promotes_the_waitlist(service: ActivitiesS
 
 
 def test_organiser_withdraws_on_behalf_of_a_volunteer(service: ActivitiesService) -> None:
-    activity = service.create_published()
+    activity = service.publish_activity()
     service.sign_up(shift_and_role_ids(activity)[0], service.put_volunteer())
     page = organiser_browser(service).get(f"/organise/{activity['activity_id']}?status=accepted")
     form = tick(form_posting_to(page, "/decide?status=accepted"), 0)

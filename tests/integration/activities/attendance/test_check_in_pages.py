@@ -113,7 +113,7 @@ def test_the_page_names_the_next_shift_rather_than_the_one_already_left(
     service: ActivitiesService,
 ) -> None:
     scenario = ShiftScenario(service, people=1)
-    following = service.create_published(title="下一场", shifts=[shift_fields(service, 2, 2)])
+    following = service.publish_activity(title="下一场", shifts=[shift_fields(service, 2, 2)])
     service.sign_up(following["shifts"][0]["shift_id"], scenario.people[0])
     scenario.check_in(scenario.people[0])
     scenario.advance(minutes=100)

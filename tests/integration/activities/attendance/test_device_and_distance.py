@@ -76,8 +76,8 @@ def test_location_check_in_publishes_the_distance(service: ActivitiesService) ->
 
 def test_activity_event_has_its_location(service: ActivitiesService) -> None:
     service.publish_events()
-    service.create_published(point=VENUE, check_in={"location": False, "radius": 200})
-    service.create_published()
+    service.publish_activity(point=VENUE, check_in={"location": False, "radius": 200})
+    service.publish_activity()
     kind = "activities.activity_published"
     places = [event["data"]["place"] for event in service.publish_events() if event["type"] == kind]
     assert places == [{**VENUE, "radius": 200}, None]

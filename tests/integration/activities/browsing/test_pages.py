@@ -34,13 +34,13 @@ def titles(page: object) -> list[str]:
 @pytest.fixture
 def seeded(service: ActivitiesService) -> ActivitiesService:
     """Three activities. A: today, full. B: tomorrow, another kind and address. C: two shifts."""
-    a = service.create_published(title="重阳节敬老 A", shifts=[shift_fields(service, 4)])
+    a = service.publish_activity(title="重阳节敬老 A", shifts=[shift_fields(service, 4)])
     service.sign_up(shift_and_role_ids(a)[0], service.put_volunteer())
-    service.create_published(
+    service.publish_activity(
         title="义诊 B", kind="健康", address="西溪湿地", shifts=[shift_fields(service, 25)]
     )
     shifts = [shift_fields(service, 6 * 24), shift_fields(service, 9 * 24)]
-    service.create_published(title="讲座 C", shifts=shifts)
+    service.publish_activity(title="讲座 C", shifts=shifts)
     return service
 
 
@@ -104,7 +104,7 @@ def test_filters_stay_in_the_form_and_can_be_cleared(seeded: ActivitiesService) 
 def test_list_pages_keep_the_filters(service: ActivitiesService) -> None:
     for number in range(23):
         shift = shift_fields(service, 30 + number)
-        service.create_published(title=f"活动{chr(97 + number)}", shifts=[shift])
+        service.publish_activity(title=f"活动{chr(97 + number)}", shifts=[shift])
     browser = browser_for(service)
     page = browser.get(f"/activities?kind={quote('敬老')}")
     following = page.click("下一页")
@@ -140,7 +140,7 @@ def test_empty_home_page_suggests_a_next_step(service: ActivitiesService) -> Non
 
 
 def test_home_page_explains_why_no_place_is_free(service: ActivitiesService) -> None:
-    activity = service.create_published()
+    activity = service.publish_activity()
     for _ in range(activity["shifts"][0]["roles"][0]["places"]):
         service.sign_up(shift_and_role_ids(activity)[0], service.put_volunteer())
     assert "名额都满了" in main_text(browser_for(service).get("/"))
@@ -151,7 +151,7 @@ def test_home_page_explains_why_no_place_is_free(service: ActivitiesService) -> 
 def test_home_page_shows_my_next_shift_and_a_timely_check_in_link(
     service: ActivitiesService,
 ) -> None:
-    activity = service.create_published()
+    activity = service.publish_activity()
     volunteer_id = service.put_volunteer()
     service.sign_up(shift_and_role_ids(activity)[0], volunteer_id)
     assert "我的下一个场次" in main_text(browser_for(service, volunteer_id).get("/"))
@@ -193,14 +193,14 @@ def test_list_and_calendar_link_to_each_other(seeded: ActivitiesService) -> None
 
 
 def test_overnight_card_shows_both_dates(service: ActivitiesService) -> None:
-    service.create_published(shifts=[shift_fields(service, 60, 14)])
+    service.publish_activity(shifts=[shift_fields(service, 60, 14)])
     page = browser_for(service).get("/activities")
     assert "11月23日 周一 21:00 –11月24日 周二 11:00" in main_text(page)
 
 
 def test_crowded_calendar_day_links_to_its_list(service: ActivitiesService) -> None:
     for number in range(6):
-        service.create_published(
+        service.publish_activity(
             title=f"活动{number}", shifts=[shift_fields(service, 49 + number / 4)]
         )
     page = browser_for(service, language="en").get("/calendar")
@@ -215,7 +215,7 @@ def test_invalid_month_shows_the_current_month(service: ActivitiesService, month
 
 
 def test_details_page_shows_risks_requirements_and_location(service: ActivitiesService) -> None:
-    activity = service.create_published(
+    activity = service.publish_activity(
         bodily_risk=True,
         insurance="人保财险，保单 PICC-2026-081",
         bring="手套",
@@ -241,7 +241,7 @@ def test_draft_is_visible_only_to_its_organisers(service: ActivitiesService) -> 
 def test_cancelled_activity_shows_the_reason_and_no_sign_up_form(
     service: ActivitiesService,
 ) -> None:
-    activity = service.create_published()
+    activity = service.publish_activity()
     service.post_action(activity, "cancel", {"reason": "台风预警"})
     page = browser_for(service, service.put_volunteer()).get(
         f"/activities/{activity['activity_id']}"

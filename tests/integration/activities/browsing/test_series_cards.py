@@ -6,7 +6,7 @@ from tests.integration.activities.samples import shift_and_role_ids
 
 
 def series(service: ActivitiesService, times: int) -> list[str]:
-    first = service.create_published(title="周六读书会")
+    first = service.publish_activity(title="周六读书会")
     path = f"/activities/{first['activity_id']}/repeat"
     response = service.request(
         "POST", path, {"times": times, "publish": True}, by=service.organiser_headers()
@@ -16,7 +16,7 @@ def series(service: ActivitiesService, times: int) -> list[str]:
 
 def test_series_of_eight_weeks_has_one_card(service: ActivitiesService) -> None:
     weeks = series(service, 7)
-    service.create_published(title="义诊")
+    service.publish_activity(title="义诊")
     for path in ("/activities", "/"):
         page = browser_for(service).get(path)
         assert main_text(page).count("周六读书会") == 1, path

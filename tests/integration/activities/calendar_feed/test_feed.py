@@ -36,7 +36,7 @@ def events(service: ActivitiesService, path: str) -> list[Any]:
 
 def test_feed_needs_no_sign_in_and_uses_the_local_time_zone(service: ActivitiesService) -> None:
     volunteer_id, other = service.put_volunteer(), service.put_volunteer()
-    activity = service.create_published(shifts=[shift_fields(service, places=2)])
+    activity = service.publish_activity(shifts=[shift_fields(service, places=2)])
     for person_id in (volunteer_id, other):
         service.sign_up(shift_and_role_ids(activity)[0], person_id)
     response = feed(service, feed_path(service, volunteer_id))
@@ -57,7 +57,7 @@ def test_a_change_arrives_under_the_same_uid_with_a_higher_sequence(
     service: ActivitiesService,
 ) -> None:
     volunteer_id = service.put_volunteer()
-    activity = service.create_published()
+    activity = service.publish_activity()
     service.sign_up(shift_and_role_ids(activity)[0], volunteer_id)
     path = feed_path(service, volunteer_id)
     [before] = events(service, path)
@@ -75,7 +75,7 @@ def test_a_change_arrives_under_the_same_uid_with_a_higher_sequence(
 def test_cancelled_or_withdrawn_shift_is_marked_cancelled(service: ActivitiesService) -> None:
     volunteer_id = service.put_volunteer()
     shifts = [shift_fields(service, hours) for hours in (49, 52)]
-    kinds = [service.create_published(shifts=[shift]) for shift in shifts]
+    kinds = [service.publish_activity(shifts=[shift]) for shift in shifts]
     for activity in kinds:
         service.sign_up(shift_and_role_ids(activity)[0], volunteer_id)
     path = feed_path(service, volunteer_id)
@@ -92,7 +92,7 @@ def test_cancelled_or_withdrawn_shift_is_marked_cancelled(service: ActivitiesSer
 
 
 def test_waitlisted_shift_is_tentative(service: ActivitiesService) -> None:
-    activity = service.create_published()
+    activity = service.publish_activity()
     service.sign_up(shift_and_role_ids(activity)[0], service.put_volunteer())
     volunteer_id = service.put_volunteer()
     service.sign_up(shift_and_role_ids(activity)[0], volunteer_id)
@@ -125,7 +125,7 @@ def test_renewing_the_url_disables_the_old_one(service: ActivitiesService) -> No
 
 def test_wrong_key_or_departed_volunteer_gives_404(service: ActivitiesService) -> None:
     volunteer_id = service.put_volunteer()
-    activity = service.create_published()
+    activity = service.publish_activity()
     service.sign_up(shift_and_role_ids(activity)[0], volunteer_id)
     path = feed_path(service, volunteer_id)
     key = path.partition("key=")[2]

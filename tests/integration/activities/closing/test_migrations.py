@@ -41,7 +41,7 @@ def test_the_upgrade_publishes_the_summaries_of_closed_activities(service):
     service.request(
         "POST", f"/activities/{scenario.activity_id}/close", by=service.organiser_headers()
     )
-    service.create_published()
+    service.publish_activity()
     service.publish_events()
     database.activities.update_many({}, {"$set": {"summary": "清理了溪岸。"}})
     database.format.replace_one({"_id": "data"}, {"version": 3, "towards": 3}, upsert=True)

@@ -49,7 +49,7 @@ def test_invalid_or_early_results_are_refused(service: ActivitiesService) -> Non
     scenario = ShiftScenario(service)
     for wrong in ({"guests": "120"}, {"guests": -1}, {"fen": 0.5}, {"goods": {"": 3}}, {"x": 1}):
         assert put_results(scenario, wrong).status_code == 422, wrong
-    ahead = service.create_published()["activity_id"]
+    ahead = service.publish_activity()["activity_id"]
     early = service.request(
         "PUT", f"/activities/{ahead}/results", {}, by=scenario.organiser_headers()
     )

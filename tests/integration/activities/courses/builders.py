@@ -18,7 +18,7 @@ def publish_course(
 ) -> dict[str, Any]:
     """Publish a course with one lesson a day, starting in two days."""
     days = [shift_fields(service, 49 + 24 * day, roles=[LEARNER_ROLE]) for day in range(lessons)]
-    return service.create_published(
+    return service.publish_activity(
         title="急救培训", shifts=days, course=FIRST_AID_TERMS, **overrides
     )
 

@@ -129,7 +129,7 @@ def test_clashing_added_lesson_keeps_both_sign_ups(service: ActivitiesService) -
     """The learner chooses between the two, as after a rescheduling."""
     course, volunteer_id = publish_course(service), service.put_volunteer()
     service.sign_up(shift_and_role_ids(course)[0], volunteer_id)
-    clash = service.create_published(title="重阳节敬老", shifts=[shift_fields(service, 200)])
+    clash = service.publish_activity(title="重阳节敬老", shifts=[shift_fields(service, 200)])
     assert service.sign_up(shift_and_role_ids(clash)[0], volunteer_id).status_code == 201
     service.publish_events()
     course = add_lessons(service, course, 200)

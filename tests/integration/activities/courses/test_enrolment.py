@@ -51,7 +51,7 @@ def test_one_sign_up_enrols_in_every_lesson(service: ActivitiesService) -> None:
 
 def test_clash_with_one_lesson_refuses_the_whole_course(service: ActivitiesService) -> None:
     course, volunteer_id = publish_course(service), service.put_volunteer()
-    clash = service.create_published(shifts=[shift_fields(service, 49 + 24)])
+    clash = service.publish_activity(shifts=[shift_fields(service, 49 + 24)])
     assert service.sign_up(shift_and_role_ids(clash)[0], volunteer_id).status_code == 201
     refused = service.sign_up(shift_and_role_ids(course)[0], volunteer_id)
     assert (refused.status_code, problem_type(refused)) == (409, "times-overlap")
@@ -131,7 +131,7 @@ def test_each_learner_role_has_its_own_button(service: ActivitiesService) -> Non
         )
         for day, names in enumerate(groups)
     ]
-    course = service.create_published(shifts=days, course=FIRST_AID_TERMS)
+    course = service.publish_activity(shifts=days, course=FIRST_AID_TERMS)
     page = browser_for(service, service.put_volunteer()).get(f"/activities/{course['activity_id']}")
     buttons = [button.get_text(" ", strip=True) for button in page.html.select("main form button")]
     assert [label.split(":")[0].strip() for label in buttons] == [

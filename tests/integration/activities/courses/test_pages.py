@@ -39,7 +39,7 @@ def test_learner_sees_progress_qualification_and_matching_activities(course_run:
     browser = browser_for(service, course_run.volunteer_id)
     page = main_text(browser.get("/my/courses"))
     assert "已到 0 节，共 3 节；到满 2 节即通过。" in page
-    needs = service.create_published(qualifications=["急救证"], shifts=[shift_fields(service, 600)])
+    needs = service.publish_activity(qualifications=["急救证"], shifts=[shift_fields(service, 600)])
     course_run.attend(0)
     course_run.attend(1)
     service.clock.now = service.from_now(hours=30)

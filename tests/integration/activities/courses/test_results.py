@@ -31,7 +31,7 @@ def course_run(service: ActivitiesService) -> CourseRun:
 
 def test_two_of_three_lessons_earn_the_qualification(course_run: CourseRun) -> None:
     service = course_run.service
-    needs = service.create_published(qualifications=["急救证"], shifts=[shift_fields(service, 400)])
+    needs = service.publish_activity(qualifications=["急救证"], shifts=[shift_fields(service, 400)])
     assert (
         problem_type(service.sign_up(shift_and_role_ids(needs)[0], course_run.volunteer_id))
         == "qualification-missing"

@@ -156,7 +156,7 @@ def test_office_to_do_list_shows_pending_work(service: ActivitiesService, browse
     page = upload(browser, GOOD)
     run_import_job(service)
     assert "份活动名单待确认导入" in browser.get(part).text
-    activity = service.create_published(
+    activity = service.publish_activity(
         mode="organiser_chooses", shifts=[shift_fields(service, places=3)]
     )
     for person in service.put_volunteers(2):

@@ -33,7 +33,7 @@ def browser(service, headers):
 
 
 def test_only_eligible_and_free_people_are_suggested_or_invited(service):
-    activity = service.create_published(
+    activity = service.publish_activity(
         qualifications=["急救"],
         minimum_age=18,
         maximum_age=60,
@@ -58,7 +58,7 @@ def test_only_eligible_and_free_people_are_suggested_or_invited(service):
         "busy": person(),
         "signed_up": person(),
     }
-    service.sign_up(shift_and_role_ids(service.create_published())[0], unsuitable["busy"])
+    service.sign_up(shift_and_role_ids(service.publish_activity())[0], unsuitable["busy"])
     service.sign_up(shift["shift_id"], unsuitable["signed_up"])
     plain, available = person(), person(availability=slots)
 
@@ -74,7 +74,7 @@ def test_only_eligible_and_free_people_are_suggested_or_invited(service):
 
 
 def test_concurrent_invitations_respect_the_limits(service):
-    person, activities = service.put_volunteer(), [service.create_published() for _ in range(6)]
+    person, activities = service.put_volunteer(), [service.publish_activity() for _ in range(6)]
     twice_each = [activity for activity in activities for _ in range(2)]
     with ThreadPoolExecutor(4) as pool:
         results = list(
@@ -84,11 +84,11 @@ def test_concurrent_invitations_respect_the_limits(service):
     assert reasons == ["already_invited"] * 5 + ["limit_reached"] * 2
     assert notified(service) == [person] * 5
     service.clock.now = service.from_now(days=7)
-    assert invite(service, service.create_published(), person).json["invited"] == [person]
+    assert invite(service, service.publish_activity(), person).json["invited"] == [person]
 
 
 def test_invitations_are_sent_and_answered_on_pages(service):
-    activity = service.create_published(shifts=[shift_fields(service, places=1)])
+    activity = service.publish_activity(shifts=[shift_fields(service, places=1)])
     people = first, second, third = service.put_volunteers(3)
     page = browser(service, service.organiser_headers()).get(f"/organise/{activity['activity_id']}")
     page = page.click("Invite volunteers")
@@ -119,7 +119,7 @@ def test_invitations_are_sent_and_answered_on_pages(service):
 
 
 def test_cancelling_an_activity_ends_its_invitations(service):
-    activity, person = service.create_published(), service.put_volunteer()
+    activity, person = service.publish_activity(), service.put_volunteer()
     invite(service, activity, person)
     assert len(service.request("GET", "/sign-ups/invitations", by=person).json["items"]) == 1
     service.post_action(activity, "cancel", {"reason": "台风"})

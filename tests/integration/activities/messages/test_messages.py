@@ -27,7 +27,7 @@ TEXT = "请在东门集合，带好雨具。"
 def activity(service: ActivitiesService) -> dict[str, Any]:
     """Two shifts; the first person is in both, the second waits for the first shift."""
     shifts = [shift_fields(service), shift_fields(service, hours=73, places=2)]
-    activity = service.create_published(shifts=shifts)
+    activity = service.publish_activity(shifts=shifts)
     first, second = service.put_volunteers(2)
     for shift, person in ((0, first), (1, first), (0, second)):
         assert service.sign_up(shift_and_role_ids(activity, shift)[0], person).status_code == 201

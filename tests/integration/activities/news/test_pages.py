@@ -104,7 +104,7 @@ def test_another_organisation_cannot_edit_or_withdraw_news(service: ActivitiesSe
 
 
 def test_uploaded_picture_replaces_the_illustration_until_reset(service: ActivitiesService) -> None:
-    service.create_published(title="重阳陪伴", kind="敬老")
+    service.publish_activity(title="重阳陪伴", kind="敬老")
     with service.client.application.test_request_context():
         drawn = asset("kind-elderly.svg")
     assert drawn in browser_for(service).get("/").text
@@ -121,7 +121,7 @@ def test_uploaded_picture_replaces_the_illustration_until_reset(service: Activit
 
 
 def test_home_page_lists_an_activity_once(service: ActivitiesService) -> None:
-    first = service.create_published(title="周六义诊")
+    first = service.publish_activity(title="周六义诊")
     page = main_text(browser_for(service).get("/"))
     assert page.count("周六义诊") == 1
     assert first

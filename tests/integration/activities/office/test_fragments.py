@@ -43,9 +43,9 @@ def test_team_fragment_shows_activities_and_missing_qualifications(
     service.put_team(TEAM)
     service.put_volunteer(team_ids=[TEAM], qualifications=["急救证"])
     service.put_volunteer(team_ids=[TEAM])
-    service.create_published(title="急救点值守", team_ids=[TEAM], qualifications=["急救证"])
+    service.publish_activity(title="急救点值守", team_ids=[TEAM], qualifications=["急救证"])
     terms = {"qualification": "急救证", "share": 80, "months": None}
-    service.create_published(
+    service.publish_activity(
         title="急救班", course=terms, shifts=[shift_fields(service, 90, roles=[LEARNER_ROLE])]
     )
     piece = f"/activities/parts/teams/{TEAM}"

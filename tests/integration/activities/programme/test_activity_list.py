@@ -42,8 +42,8 @@ from tests.suites import sample
 def test_filters_select_the_matching_activities(
     service: ActivitiesService, query: str, expected: list[str]
 ) -> None:
-    a = service.create_published(title="重阳节敬老 A")
-    service.create_published(
+    a = service.publish_activity(title="重阳节敬老 A")
+    service.publish_activity(
         title="义诊 B",
         kind="健康",
         point={"latitude": 30.2501, "longitude": 120.1602},
@@ -61,7 +61,7 @@ def test_filters_select_the_matching_activities(
 
 
 def test_cursor_pages_through_all_activities(service: ActivitiesService) -> None:
-    activity_ids = [service.create_published(title=f"活动{n}")["activity_id"] for n in range(5)]
+    activity_ids = [service.publish_activity(title=f"活动{n}")["activity_id"] for n in range(5)]
     seen, cursor = [], ""
     while True:
         page = service.request("GET", f"/activities?limit=2{cursor}").json
@@ -75,7 +75,7 @@ def test_cursor_pages_through_all_activities(service: ActivitiesService) -> None
 
 def test_title_with_punctuation_is_found_by_search(service: ActivitiesService) -> None:
     title = "春风行动（第①期）"
-    service.create_published(title=title)
+    service.publish_activity(title=title)
     for text in (title, "春风行动(第1期)", "春风行动"):
         items = service.request("GET", f"/activities?q={text}").json["items"]
         assert [item["title"] for item in items] == [title], text

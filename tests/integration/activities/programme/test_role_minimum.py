@@ -14,7 +14,7 @@ def role(**overrides: Any) -> list[dict[str, Any]]:
 def test_organiser_sees_the_shortfall_until_the_minimum_is_reached(
     service: ActivitiesService,
 ) -> None:
-    activity = service.create_published(shifts=[shift_fields(service) | {"roles": role(minimum=1)}])
+    activity = service.publish_activity(shifts=[shift_fields(service) | {"roles": role(minimum=1)}])
     assert activity["shifts"][0]["roles"][0]["minimum"] == 1
     browser = organiser_browser(service)
     for path in ("/organise", f"/organise/{activity['activity_id']}"):

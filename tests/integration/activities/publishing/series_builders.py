@@ -26,7 +26,7 @@ class SeriesEditor:
     def __init__(self, service, **fields):
         self.service = service
         shifts = [shift_fields(service, 49), shift_fields(service, 54)]
-        first = service.create_published(shifts=shifts, **fields)["activity_id"]
+        first = service.publish_activity(shifts=shifts, **fields)["activity_id"]
         self.ids = [first, *(week["activity_id"] for week in repeat(service, first, 2))]
 
     def week(self, number):

@@ -22,7 +22,7 @@ pytestmark = pytest.mark.system
 
 
 def test_edit_is_previewed_and_keeps_the_shift_ids(service: ActivitiesService) -> None:
-    old = service.create_published(shifts=[shift_fields(service, places=3)])
+    old = service.publish_activity(shifts=[shift_fields(service, places=3)])
     assert service.sign_up(shift_and_role_ids(old)[0], service.put_volunteer()).status_code == 201
     page = organiser_browser(service).get(f"/organise/{old['activity_id']}").click("^修改$")
     form = fill_activity_form(page, address="文化广场2号", shifts__0__roles__0__places="4")
@@ -39,7 +39,7 @@ def test_edit_is_previewed_and_keeps_the_shift_ids(service: ActivitiesService) -
 
 
 def test_conflict_shows_both_values_and_can_be_overridden(service: ActivitiesService) -> None:
-    old = service.create_published()
+    old = service.publish_activity()
     page = organiser_browser(service).get(f"/organise/{old['activity_id']}/edit")
     assert service.edit_activity(old, address="体育馆").status_code == 200
     both = fill_activity_form(page, address="文化广场2号").submit("do", value="save", status=412)
@@ -53,7 +53,7 @@ def test_conflict_shows_both_values_and_can_be_overridden(service: ActivitiesSer
 
 
 def test_a_shift_that_someone_else_added_survives_saving_again(service):
-    old = service.create_published()
+    old = service.publish_activity()
     path = f"/organise/{old['activity_id']}/edit"
     stale, other = organiser_browser(service).get(path), organiser_browser(service).get(path)
     longer = other.forms["sheet"].submit("do", value="add_shift")
@@ -68,7 +68,7 @@ def test_a_shift_that_someone_else_added_survives_saving_again(service):
 
 
 def test_places_below_those_taken_are_refused_beside_the_field(service: ActivitiesService) -> None:
-    old = service.create_published(shifts=[shift_fields(service, places=3)])
+    old = service.publish_activity(shifts=[shift_fields(service, places=3)])
     for person in service.put_volunteers(2):
         service.sign_up(shift_and_role_ids(old)[0], person)
     page = organiser_browser(service).get(f"/organise/{old['activity_id']}/edit")
@@ -106,7 +106,7 @@ def test_cancellation_takes_a_reason_and_can_be_undone(
     service: ActivitiesService, what: str
 ) -> None:
     shifts = [shift_fields(service), shift_fields(service, hours=73)]
-    old = service.create_published(shifts=shifts)
+    old = service.publish_activity(shifts=shifts)
     page = organiser_browser(service).get(f"/organise/{old['activity_id']}")
     end = {
         "activity": f"{old['activity_id']}/cancel",
@@ -129,8 +129,8 @@ def test_cancellation_takes_a_reason_and_can_be_undone(
 
 
 def test_preview_names_volunteers_who_would_have_a_clash(service: ActivitiesService) -> None:
-    old = service.create_published(shifts=[shift_fields(service, 49)])
-    other = service.create_published(title="讲座", shifts=[shift_fields(service, 73)])
+    old = service.publish_activity(shifts=[shift_fields(service, 49)])
+    other = service.publish_activity(title="讲座", shifts=[shift_fields(service, 73)])
     volunteer_id = service.put_volunteer(name="赵两处")
     for activity in (old, other):
         service.sign_up(shift_and_role_ids(activity)[0], volunteer_id)
@@ -154,7 +154,7 @@ def test_preview_names_volunteers_who_would_have_a_clash(service: ActivitiesServ
 
 
 def test_editing_other_shifts_keeps_a_cancelled_shift(service: ActivitiesService) -> None:
-    old = service.create_published(shifts=[shift_fields(service), shift_fields(service, hours=73)])
+    old = service.publish_activity(shifts=[shift_fields(service), shift_fields(service, hours=73)])
     body = {"reason": "台风"}
     service.request(
         "POST", f"/shifts/{shift_and_role_ids(old)[0]}/cancel", body, by=service.organiser_headers()
@@ -169,7 +169,7 @@ def test_editing_other_shifts_keeps_a_cancelled_shift(service: ActivitiesService
 
 def test_user_text_is_escaped(service: ActivitiesService) -> None:
     script = "<script>alert(1)</script>"
-    old = service.create_published(title=f"敬老{script}", address=script, description=script)
+    old = service.publish_activity(title=f"敬老{script}", address=script, description=script)
     browser = organiser_browser(service)
     for path in ("", "/edit", "/close", "/archive", "/repeat", "/message"):
         page = browser.get(f"/organise/{old['activity_id']}{path}")
@@ -186,7 +186,7 @@ def test_error_appears_on_the_right_row_after_a_shift_was_cancelled(
         shift_fields(service, hours=73),
         shift_fields(service, hours=97),
     ]
-    old = service.create_published(shifts=shifts)
+    old = service.publish_activity(shifts=shifts)
     service.request(
         "POST",
         f"/shifts/{shift_and_role_ids(old)[0]}/cancel",

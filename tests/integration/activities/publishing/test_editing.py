@@ -19,7 +19,7 @@ from tests.integration.activities.samples import (
 
 
 def test_edit_requires_the_current_revision(service: ActivitiesService) -> None:
-    activity = service.create_published()
+    activity = service.publish_activity()
     path = f"/activities/{activity['activity_id']}"
     missing = service.request("PATCH", path, {"title": "新名称"}, by=service.organiser_headers())
     assert (missing.status_code, problem_type(missing)) == (422, "if-match-missing")
@@ -34,7 +34,7 @@ def test_edit_requires_the_current_revision(service: ActivitiesService) -> None:
 
 
 def test_places_cannot_drop_below_those_taken(service: ActivitiesService) -> None:
-    activity = service.create_published(shifts=[shift_fields(service, places=3)])
+    activity = service.publish_activity(shifts=[shift_fields(service, places=3)])
     shift_id, role_id = shift_and_role_ids(activity)
     for person in service.put_volunteers(2):
         service.sign_up(shift_id, person)
@@ -54,7 +54,7 @@ def test_places_cannot_drop_below_those_taken(service: ActivitiesService) -> Non
 def test_edit_cannot_remove_a_booked_shift_or_change_fixed_fields(
     service: ActivitiesService,
 ) -> None:
-    activity = service.create_published(shifts=[shift_fields(service), shift_fields(service, 73)])
+    activity = service.publish_activity(shifts=[shift_fields(service), shift_fields(service, 73)])
     service.sign_up(shift_and_role_ids(activity)[0], service.put_volunteer())
     later = activity["shifts"][1]
     assert (
@@ -70,7 +70,7 @@ def test_edit_cannot_remove_a_booked_shift_or_change_fixed_fields(
 
 
 def test_start_cannot_move_after_the_shift_begins(service: ActivitiesService) -> None:
-    activity = service.create_published(shifts=[shift_fields(service), shift_fields(service, 73)])
+    activity = service.publish_activity(shifts=[shift_fields(service), shift_fields(service, 73)])
     service.clock.advance(hours=50)
     first, second = (shift_body(shift) for shift in activity["shifts"])
     begun = first | {"start": service.from_now(minutes=30).isoformat()}

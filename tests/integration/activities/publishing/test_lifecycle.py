@@ -61,7 +61,7 @@ def test_publishing_requires_risks_description_address_and_shifts(
         response = service.post_action(service.create_draft(**{field: value}), "publish")
         assert problem_type(response) == expected
         assert response.json["errors"][0]["field"].startswith(field)
-    good = service.create_published()
+    good = service.publish_activity()
     assert problem_type(service.post_action(good, "publish")) == "wrong-status"
 
 
@@ -79,7 +79,7 @@ def test_regulations_article_17_work_with_bodily_risk_is_insured(
 
 
 def test_copy_is_a_new_draft_with_new_shift_ids(service: ActivitiesService) -> None:
-    activity = service.create_published(team_ids=[], qualifications=["急救证"])
+    activity = service.publish_activity(team_ids=[], qualifications=["急救证"])
     copied = service.post_action(activity, "copy")
     assert (copied.status_code, copied.json["status"]) == (201, "draft")
     assert copied.json["copied_from"] == activity["activity_id"]
@@ -91,7 +91,7 @@ def test_copy_is_a_new_draft_with_new_shift_ids(service: ActivitiesService) -> N
 def test_activity_ends_after_its_last_shift_and_can_then_be_closed(
     service: ActivitiesService,
 ) -> None:
-    activity, path = service.create_published(), "/activities/"
+    activity, path = service.publish_activity(), "/activities/"
     assert problem_type(service.post_action(activity, "close")) == "not-over"
     service.clock.advance(hours=51)
     end_activities(context=service.context)
@@ -105,7 +105,7 @@ def test_activity_ends_after_its_last_shift_and_can_then_be_closed(
 
 
 def test_job_closes_an_ended_activity_after_some_days(service: ActivitiesService) -> None:
-    activity = service.create_published()
+    activity = service.publish_activity()
     for days, status in ((9, "ended"), (4, "closed")):
         service.clock.advance(days=days)
         end_activities(context=service.context)

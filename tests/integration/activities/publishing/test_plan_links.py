@@ -48,11 +48,11 @@ def post_draft(service: ActivitiesService, **fields: Any) -> Any:
 
 
 def test_links_appear_in_the_response_and_the_event(seeded: ActivitiesService) -> None:
-    activity = seeded.create_published(belongs_to=[TASK, PROJECT], place_id=PLACE)
+    activity = seeded.publish_activity(belongs_to=[TASK, PROJECT], place_id=PLACE)
     data = seeded.publish_events()[-1]["data"]
     for record in (activity, data):
         assert (record["belongs_to"], record["place_id"]) == ([TASK, PROJECT], PLACE)
-    assert seeded.create_published()["belongs_to"] == []
+    assert seeded.publish_activity()["belongs_to"] == []
 
 
 def test_place_supplies_a_missing_address_and_location(seeded: ActivitiesService) -> None:
@@ -102,8 +102,8 @@ def test_form_lists_the_last_used_plan_item_first_and_preselects_none(
 
 def test_activity_list_filters_by_place(seeded: ActivitiesService) -> None:
     here, elsewhere = (
-        seeded.create_published(place_id=PLACE),
-        seeded.create_published(title="别处的活动"),
+        seeded.publish_activity(place_id=PLACE),
+        seeded.publish_activity(title="别处的活动"),
     )
     listed = seeded.request("GET", f"/activities?place_id={PLACE}").json["items"]
     assert [item["activity_id"] for item in listed] == [here["activity_id"]]
@@ -120,14 +120,14 @@ def test_form_hides_the_link_fields_when_there_are_no_cases(service: ActivitiesS
 
 def finished_activity(service: ActivitiesService, **fields: Any) -> dict[str, Any]:
     """Publish an activity and move the clock past its end."""
-    activity = service.create_published(**fields)
+    activity = service.publish_activity(**fields)
     service.clock.now = service.from_now(days=4)
     return activity
 
 
 def test_organiser_assigns_an_unlinked_activity_to_a_plan_item(seeded: ActivitiesService) -> None:
     """The item last used for this kind of activity is offered first."""
-    seeded.create_published(belongs_to=[TASK])
+    seeded.publish_activity(belongs_to=[TASK])
     activity = finished_activity(seeded, belongs_to=[PROJECT], title="村口义剪")
     seeded.publish_events()
     browser = organiser_browser(seeded)
@@ -145,7 +145,7 @@ def test_organiser_assigns_an_unlinked_activity_to_a_plan_item(seeded: Activitie
 
 def test_plan_items_of_the_activitys_year_are_offered(seeded: ActivitiesService) -> None:
     """An activity linked to last year's item would be counted in no report."""
-    activity = seeded.create_published(belongs_to=[TASK, PROJECT])
+    activity = seeded.publish_activity(belongs_to=[TASK, PROJECT])
     copied, browser = f"/organise/new?from={activity['activity_id']}", organiser_browser(seeded)
     seeded.clock.now = seeded.from_now(days=60)
     for page in ("/organise/new", copied):
@@ -155,7 +155,7 @@ def test_plan_items_of_the_activitys_year_are_offered(seeded: ActivitiesService)
     assert browser.get(copied).forms["sheet"].get("belongs_to", 0).value == following
     [latest] = seeded.store.copies.open_cases("task", [PATHS[COUNTY]], 1)
     assert latest["_id"] == following
-    late = seeded.create_published(belongs_to=[TASK], title="去年的工作")
+    late = seeded.publish_activity(belongs_to=[TASK], title="去年的工作")
     seeded.clock.now = seeded.from_now(days=4)
     form = form_posting_to(browser.get("/organise/unassigned"), late["activity_id"])
     assert [key for key, _, _ in form["belongs_to"].options] == ["", following]
@@ -215,7 +215,7 @@ def test_plan_items_with_the_same_title_are_distinguished(seeded: ActivitiesServ
 def test_each_week_of_a_series_is_linked_to_the_plan_item_of_its_year(seeded, has_next_plan):
     county = {"organisation_id": COUNTY, "organisation_path": PATHS[COUNTY]}
     following = [seeded.put_case("d8" * 12, "task", year=2027, **county)] if has_next_plan else []
-    first = seeded.create_published(belongs_to=[TASK, PROJECT])
+    first = seeded.publish_activity(belongs_to=[TASK, PROJECT])
     seeded.request(
         "POST",
         f"/activities/{first['activity_id']}/repeat",

@@ -35,8 +35,8 @@ def moved_shift(
 
 
 def test_preview_counts_affected_volunteers_and_writes_nothing(service: ActivitiesService) -> None:
-    moving = service.create_published(shifts=[shift_fields(service, 49, 2, 2)])
-    reading = service.create_published(title="讲座", shifts=[shift_fields(service, 60, 2)])
+    moving = service.publish_activity(shifts=[shift_fields(service, 49, 2, 2)])
+    reading = service.publish_activity(title="讲座", shifts=[shift_fields(service, 60, 2)])
     both, free = service.put_volunteer(name="赵两处"), service.put_volunteer()
     for volunteer_id, activity in ((both, moving), (free, moving), (both, reading)):
         service.sign_up(shift_and_role_ids(activity)[0], volunteer_id)
@@ -64,8 +64,8 @@ def test_preview_counts_affected_volunteers_and_writes_nothing(service: Activiti
 def test_correcting_a_wrong_date_keeps_places_and_waitlist_order(
     service: ActivitiesService,
 ) -> None:
-    river = service.create_published(shifts=[shift_fields(service, 49, 2)])
-    reading = service.create_published(title="讲座", shifts=[shift_fields(service, 60, 2)])
+    river = service.publish_activity(shifts=[shift_fields(service, 49, 2)])
+    reading = service.publish_activity(title="讲座", shifts=[shift_fields(service, 60, 2)])
     both, waits = service.put_volunteers(2)
     rows = [
         service.sign_up(shift_and_role_ids(river)[0], volunteer_id).json["sign_up_id"]
@@ -103,7 +103,7 @@ def test_undoing_a_cancellation_restores_all_sign_ups(
     service: ActivitiesService, full_activity: Document, what: str, late: bool
 ) -> None:
     """The undo works whether or not the cancellation has reached the sign-ups."""
-    activity = service.create_published(
+    activity = service.publish_activity(
         shifts=[shift_fields(service, 60), shift_fields(service, 70)]
     )
     where = full_activity if what == "activity" else activity
@@ -147,7 +147,7 @@ def test_undoing_a_cancellation_restores_all_sign_ups(
 
 
 def test_undo_reverts_the_last_edit_once(service: ActivitiesService) -> None:
-    activity = service.create_published(shifts=[shift_fields(service, 49)])
+    activity = service.publish_activity(shifts=[shift_fields(service, 49)])
     row = service.sign_up(shift_and_role_ids(activity)[0], service.put_volunteer()).json
     service.edit_activity(activity, shifts=[moved_shift(service, activity, 70)], address="别处")
     service.publish_and_consume()
@@ -159,8 +159,8 @@ def test_undo_reverts_the_last_edit_once(service: ActivitiesService) -> None:
 
 def test_undo_is_refused_after_an_hour_or_after_the_shift(service: ActivitiesService) -> None:
     old, soon = (
-        service.create_published(),
-        service.create_published(shifts=[shift_fields(service, 0.2, 0.5)]),
+        service.publish_activity(),
+        service.publish_activity(shifts=[shift_fields(service, 0.2, 0.5)]),
     )
     for activity in (old, soon):
         service.post_action(activity, "cancel", {"reason": "台风"})
@@ -171,8 +171,8 @@ def test_undo_is_refused_after_an_hour_or_after_the_shift(service: ActivitiesSer
 
 
 def test_undo_keeps_a_clashing_sign_up_made_in_between(service: ActivitiesService) -> None:
-    activity = service.create_published(shifts=[shift_fields(service, 49)])
-    other = service.create_published(title="讲座", shifts=[shift_fields(service, 49)])
+    activity = service.publish_activity(shifts=[shift_fields(service, 49)])
+    other = service.publish_activity(title="讲座", shifts=[shift_fields(service, 49)])
     volunteer_id = service.put_volunteer()
     row = service.sign_up(shift_and_role_ids(activity)[0], volunteer_id).json["sign_up_id"]
     service.post_action(activity, "cancel", {"reason": "台风"})

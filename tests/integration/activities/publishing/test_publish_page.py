@@ -121,7 +121,7 @@ def test_bodily_risk_requires_insurance(service: ActivitiesService) -> None:
 
 def test_past_activity_is_copied_to_the_next_same_weekday(service: ActivitiesService) -> None:
     shift = shift_fields(service, places=7)  # Monday 23 November, 10:00
-    old = service.create_published(shifts=[shift], bring="手套", qualifications=["急救"])
+    old = service.publish_activity(shifts=[shift], bring="手套", qualifications=["急救"])
     service.clock.advance(days=9)  # Monday 30 November, 09:00
     page = organiser_browser(service).get("/organise/new").click("重阳节敬老")
     form = page.forms["sheet"]
@@ -136,7 +136,7 @@ def test_past_activity_is_copied_to_the_next_same_weekday(service: ActivitiesSer
 
 
 def test_future_activity_is_copied_a_week_later(service: ActivitiesService) -> None:
-    service.create_published(shifts=[shift_fields(service)])  # Monday 23 November, 10:00
+    service.publish_activity(shifts=[shift_fields(service)])  # Monday 23 November, 10:00
     page = organiser_browser(service).get("/organise/new").click("重阳节敬老")
     assert page.forms["sheet"]["shifts.0.start"].value == "2026-11-30T10:00"
 

@@ -33,7 +33,7 @@ def test_form_publishes_each_week(service: ActivitiesService) -> None:
 
 
 def test_second_request_creates_only_the_missing_weeks(service: ActivitiesService) -> None:
-    old = service.create_published()
+    old = service.publish_activity()
     for times, existing in (("2", 0), ("3", 2)):
         page = organiser_browser(service).get(
             f"/organise/{old['activity_id']}/repeat?times={times}"
@@ -58,7 +58,7 @@ def test_a_week_that_cannot_be_published_says_why_and_stays_a_draft(
 
 
 def test_invalid_week_count_or_missing_shifts_are_refused(service: ActivitiesService) -> None:
-    old = service.create_published()
+    old = service.publish_activity()
     page = organiser_browser(service).get(f"/organise/{old['activity_id']}/repeat")
     form = form_posting_to(page, "/repeat")
     form["times"] = "27"
@@ -73,7 +73,7 @@ def test_invalid_week_count_or_missing_shifts_are_refused(service: ActivitiesSer
 
 
 def test_api_returns_an_outcome_for_each_week(service: ActivitiesService) -> None:
-    old = service.create_published(shifts=[shift_fields(service, places=2)])
+    old = service.publish_activity(shifts=[shift_fields(service, places=2)])
     path, body = f"/activities/{old['activity_id']}/repeat", {"times": 2, "publish": True}
     first, again = (
         dict(service.request("POST", path, body, by=service.organiser_headers()).json or {})[

@@ -20,7 +20,7 @@ def starts(service: ActivitiesService, *statuses: str) -> list[str]:
 
 
 def test_repeating_from_any_week_keeps_one_activity_per_week(service: ActivitiesService) -> None:
-    first = service.create_published()
+    first = service.publish_activity()
     second, third = repeat(service, first["activity_id"], 2)
     again = repeat(service, second["activity_id"], 2)
     assert [week["status"] for week in again] == ["repeated", "done"]
@@ -29,7 +29,7 @@ def test_repeating_from_any_week_keeps_one_activity_per_week(service: Activities
 
 
 def test_moved_week_is_not_created_again(service: ActivitiesService) -> None:
-    first = service.create_published()
+    first = service.publish_activity()
     second, _ = repeat(service, first["activity_id"], 2)
     moved = get_activity(service, second["activity_id"])
     shift = shift_body(moved["shifts"][0])
@@ -43,7 +43,7 @@ def test_moved_week_is_not_created_again(service: ActivitiesService) -> None:
 
 
 def test_weeks_of_an_earlier_release_belong_to_their_series(service: ActivitiesService) -> None:
-    first = service.create_published()
+    first = service.publish_activity()
     second, _ = repeat(service, first["activity_id"], 2)
     service.store.activities.rows.update_many({}, {"$unset": {"series": ""}})
     assert [week["status"] for week in repeat(service, second["activity_id"], 2)] == [
@@ -53,7 +53,7 @@ def test_weeks_of_an_earlier_release_belong_to_their_series(service: ActivitiesS
 
 
 def test_cancelled_week_is_recreated_on_request(service: ActivitiesService) -> None:
-    first = service.create_published()
+    first = service.publish_activity()
     second, _ = repeat(service, first["activity_id"], 2)
     service.post_action(get_activity(service, second["activity_id"]), "cancel", {"reason": "台风"})
     for status in ("done", "repeated"):
@@ -64,14 +64,14 @@ def test_cancelled_week_is_recreated_on_request(service: ActivitiesService) -> N
 
 
 def test_only_the_selected_weeks_are_created(service: ActivitiesService) -> None:
-    first = service.create_published()
+    first = service.publish_activity()
     weeks = repeat(service, first["activity_id"], 4, weeks=[2, 4])
     assert [week["starts_at"][5:10] for week in weeks] == ["12-07", "12-21"]
 
 
 def test_series_edit_changes_all_following_weeks(service: ActivitiesService) -> None:
     roles = [{"name": "引导", "places": 2}, {"name": "打扫", "places": 3}]
-    first = service.create_published(shifts=[shift_fields(service) | {"roles": roles}])
+    first = service.publish_activity(shifts=[shift_fields(service) | {"roles": roles}])
     second, third = repeat(service, first["activity_id"], 2)
     old = get_activity(service, second["activity_id"])
     shift = shift_body(old["shifts"][0])
@@ -100,7 +100,7 @@ def test_series_edit_changes_all_following_weeks(service: ActivitiesService) -> 
 
 
 def test_series_cancellation_cancels_all_following_weeks(service: ActivitiesService) -> None:
-    first = service.create_published()
+    first = service.publish_activity()
     second, _, _ = repeat(service, first["activity_id"], 3)
     path = f"/activities/{second['activity_id']}/series/cancel"
     response = service.request("POST", path, {"reason": "暑假"}, by=service.organiser_headers())

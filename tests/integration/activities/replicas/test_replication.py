@@ -24,7 +24,7 @@ class Killed(BaseException):
 
 
 def test_suspension_withdraws_future_sign_ups(service: ActivitiesService) -> None:
-    shift_id, _ = shift_and_role_ids(service.create_published())
+    shift_id, _ = shift_and_role_ids(service.publish_activity())
     first, two = service.put_volunteers(2)
     rows = [service.sign_up(shift_id, p).json["sign_up_id"] for p in (first, two)]
     service.publish_events()
@@ -42,7 +42,7 @@ def test_suspension_withdraws_future_sign_ups(service: ActivitiesService) -> Non
 
 
 def test_sign_ups_take_the_newest_volunteer_details(service: ActivitiesService) -> None:
-    shift_id, _ = shift_and_role_ids(service.create_published())
+    shift_id, _ = shift_and_role_ids(service.publish_activity())
     person = service.put_volunteer()
     row = service.sign_up(shift_id, person).json["sign_up_id"]
     service.put_volunteer(
@@ -90,7 +90,7 @@ def test_migration_moves_the_year_out_of_plan_item_titles(
 
 
 def test_moving_an_organisation_moves_its_activities(service: ActivitiesService) -> None:
-    activity = service.create_published()
+    activity = service.publish_activity()
     row = service.sign_up(shift_and_role_ids(activity)[0], service.put_volunteer()).json[
         "sign_up_id"
     ]
@@ -112,7 +112,7 @@ def test_organisation_move_resumes_after_a_crash(
     service: ActivitiesService, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     row = service.sign_up(
-        shift_and_role_ids(service.create_published())[0], service.put_volunteer()
+        shift_and_role_ids(service.publish_activity())[0], service.put_volunteer()
     ).json["sign_up_id"]
     state = {"path": f"/{OTHER}/{TOWN}/", "revision": 2}
 

@@ -79,8 +79,8 @@ def test_activity_choices_are_those_nearest_to_now(
     """Distant activities do not displace near ones; an organisation filter narrows the choices."""
     for hours in (500, 400, 50, 300):
         fields = [shift_fields(service, hours=hours)]
-        service.create_published(title=f"{hours} 小时后", organisation_id=COUNTY, shifts=fields)
-    service.create_published(
+        service.publish_activity(title=f"{hours} 小时后", organisation_id=COUNTY, shifts=fields)
+    service.publish_activity(
         title="镇里的", organisation_id=TOWN, shifts=[shift_fields(service, hours=600)]
     )
     monkeypatch.setattr(rosters_views, "MAX_CHOICES", 4)
@@ -114,7 +114,7 @@ def test_invalid_filter_shows_a_field_error(service: ActivitiesService, browser:
 
 def test_roster_is_paged(service: ActivitiesService, browser: Any) -> None:
     people = service.put_volunteers(60)
-    activity = service.create_published(shifts=[shift_fields(service, places=60, hours=200)])
+    activity = service.publish_activity(shifts=[shift_fields(service, places=60, hours=200)])
     for person in people:
         assert service.sign_up(shift_and_role_ids(activity)[0], person).status_code == 201
     page = browser.get(f"/office/rosters?activity_id={activity['activity_id']}")

@@ -103,7 +103,7 @@ def test_checked_in_volunteer_is_credited_until_the_cancellation(
     assert (presence["checked_out_by"], presence["reason"]) == ("system", "停电")
     assert cancelled[present]["left_at"] == presence["check_out_at"]
     assert "left_at" not in cancelled[late]
-    other = service.create_published(shifts=[shift_fields(service, 0.1, 2)])
+    other = service.publish_activity(shifts=[shift_fields(service, 0.1, 2)])
     assert service.sign_up(shift_and_role_ids(other)[0], present).json["status"] == "accepted", (
         "no clash remains"
     )
@@ -150,7 +150,7 @@ def test_cancellation_spares_a_finished_shift(service: ActivitiesService) -> Non
 
 
 def test_cancelling_one_shift_leaves_the_others(service: ActivitiesService) -> None:
-    activity = service.create_published(
+    activity = service.publish_activity(
         shifts=[shift_fields(service, 49, 2), shift_fields(service, 73, 2)]
     )
     person = service.put_volunteer()

@@ -22,7 +22,7 @@ from tests.integration.activities.samples import (
 
 @pytest.fixture
 def activity(service: ActivitiesService) -> dict[str, Any]:
-    return service.create_published(mode="organiser_chooses")
+    return service.publish_activity(mode="organiser_chooses")
 
 
 def decide(service: ActivitiesService, row: str, step: str, **body: Any) -> Any:
@@ -59,14 +59,14 @@ def test_clash_is_checked_on_acceptance_and_not_on_application(
 ) -> None:
     person = service.put_volunteer()
     row = service.sign_up(shift_and_role_ids(activity)[0], person).json["sign_up_id"]
-    other = service.create_published(title="讲座", shifts=[shift_fields(service, 50)])
+    other = service.publish_activity(title="讲座", shifts=[shift_fields(service, 50)])
     assert service.sign_up(shift_and_role_ids(other)[0], person).status_code == 201
     refused = decide(service, row, "accept")
     assert (refused.status_code, problem_type(refused)) == (409, "times-overlap")
 
 
 def test_declining_an_accepted_volunteer_promotes_the_waitlist(service: ActivitiesService) -> None:
-    shift_id, _ = shift_and_role_ids(service.create_published())
+    shift_id, _ = shift_and_role_ids(service.publish_activity())
     rows = [service.sign_up(shift_id, p).json["sign_up_id"] for p in service.put_volunteers(2)]
     assert decide(service, rows[0], "decline").json["status"] == "declined"
     assert service.get_sign_up(rows[1])["status"] == "accepted"
@@ -106,7 +106,7 @@ def test_walk_in_needs_a_free_place_or_the_organisers_override(
 def test_walk_in_with_a_clashing_shift_is_refused(
     service: ActivitiesService, activity: dict[str, Any]
 ) -> None:
-    other = service.create_published(title="讲座", shifts=[shift_fields(service, 50)])
+    other = service.publish_activity(title="讲座", shifts=[shift_fields(service, 50)])
     person = service.put_volunteer()
     service.sign_up(shift_and_role_ids(other)[0], person)
     service.clock.advance(hours=49)

@@ -30,7 +30,7 @@ def test_sign_up_checks_age_qualification_team_and_status(
 ) -> None:
     """The shift is on 2026-11-23 in Shanghai."""
     service.put_team("7e" * 12)
-    shift_id, _ = shift_and_role_ids(service.create_published(**limits))
+    shift_id, _ = shift_and_role_ids(service.publish_activity(**limits))
     response = service.sign_up(shift_id, service.put_volunteer(**person))
     if expected is None:
         assert response.status_code == 201, response.json
@@ -39,7 +39,7 @@ def test_sign_up_checks_age_qualification_team_and_status(
 
 
 def test_sign_up_is_allowed_only_within_the_window(service: ActivitiesService) -> None:
-    activity = service.create_published(
+    activity = service.publish_activity(
         opens_at=service.from_now(hours=1).isoformat(),
         closes_at=service.from_now(hours=2).isoformat(),
     )
@@ -55,7 +55,7 @@ def test_sign_up_is_allowed_only_within_the_window(service: ActivitiesService) -
 
 
 def test_sign_up_is_refused_after_the_shift_begins(service: ActivitiesService) -> None:
-    shift_id, _ = shift_and_role_ids(service.create_published())
+    shift_id, _ = shift_and_role_ids(service.publish_activity())
     service.clock.advance(hours=49)
     assert problem_type(service.sign_up(shift_id, service.put_volunteer())) == "shift-begun"
 
@@ -68,6 +68,6 @@ def test_draft_or_unknown_shift_gives_404(service: ActivitiesService) -> None:
 
 
 def test_volunteer_not_yet_replicated_gets_503(service: ActivitiesService) -> None:
-    shift_id, _ = shift_and_role_ids(service.create_published())
+    shift_id, _ = shift_and_role_ids(service.publish_activity())
     response = service.sign_up(shift_id, new_id())
     assert (response.status_code, response.headers["Retry-After"]) == (503, "1")

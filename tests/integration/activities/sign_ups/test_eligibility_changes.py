@@ -80,7 +80,7 @@ def full_course(service):
 )
 def test_the_waitlist_passes_over_a_volunteer_until_eligible_again(service, change, mark):
     service.put_team(TEAM)
-    activity = service.create_published(shifts=[shift_fields(service, places=1)], **REQUIRED)
+    activity = service.publish_activity(shifts=[shift_fields(service, places=1)], **REQUIRED)
     first, second, third = people = [service.put_volunteer(**ELIGIBLE) for _ in range(3)]
     for volunteer_id in people:
         service.sign_up(shift_and_role_ids(activity)[0], volunteer_id)
@@ -100,7 +100,7 @@ def test_the_waitlist_passes_over_a_volunteer_until_eligible_again(service, chan
 
 
 def test_a_new_requirement_flags_and_notifies_but_drops_nobody(service):
-    activity, volunteer_id = service.create_published(), service.put_volunteer()
+    activity, volunteer_id = service.publish_activity(), service.put_volunteer()
     row = service.sign_up(shift_and_role_ids(activity)[0], volunteer_id).json
     service.edit_activity(activity, qualifications=["急救证"])
     [message] = messages(service)
@@ -121,7 +121,7 @@ def test_a_new_requirement_flags_and_notifies_but_drops_nobody(service):
 
 
 def test_a_shift_postponed_past_a_birthday_is_rechecked(service):
-    activity = service.create_published(maximum_age=59)
+    activity = service.publish_activity(maximum_age=59)
     volunteer_id = service.put_volunteer(birth_date=f"{service.from_now(days=5):1966-%m-%d}")
     service.sign_up(shift_and_role_ids(activity)[0], volunteer_id)
     times = {
@@ -151,7 +151,7 @@ def test_series_edit_preview_names_ineligible_volunteers_of_later_weeks(service)
 
 def test_accepting_moving_and_restoring_run_the_same_check(service):
     shifts = [shift_fields(service, places=3), shift_fields(service, 73)]
-    activity = service.create_published(
+    activity = service.publish_activity(
         qualifications=["驾驶证"], mode="organiser_chooses", shifts=shifts
     )
     applicant, accepted = service.put_volunteer(**ELIGIBLE), service.put_volunteer(**ELIGIBLE)
@@ -174,7 +174,7 @@ def test_revoked_training_survives_corrections_and_the_latest_decision_wins(serv
     course_run = CourseRun(service)
     attendance, *_ = [course_run.attend(lesson) for lesson in range(3)]
     [passed] = course_run.passes()
-    duty = service.create_published(qualifications=["急救证"])
+    duty = service.publish_activity(qualifications=["急救证"])
     service.sign_up(shift_and_role_ids(duty)[0], course_run.volunteer_id)
     training = {"training_id": passed["data"]["pass_id"], "volunteer_id": course_run.volunteer_id}
     training |= {"title": "急救培训", "reason": "核实"}
@@ -228,7 +228,7 @@ def test_a_course_application_is_not_accepted_for_too_few_lessons_to_pass(servic
         service.put_volunteer(),
     )
     service.sign_up(shift_and_role_ids(activity)[0], applicant)
-    clash = service.create_published(shifts=[shift_fields(service, 73)])
+    clash = service.publish_activity(shifts=[shift_fields(service, 73)])
     service.sign_up(shift_and_role_ids(clash)[0], applicant)
     assert problem_type(decide(service, activity, applicant, "accept")) == "times-overlap"
     withdraw_from_shift(service, clash, 0, applicant)
@@ -239,10 +239,10 @@ def test_a_course_application_is_not_accepted_for_too_few_lessons_to_pass(servic
 
 def test_closing_an_organisation_cancels_and_reopening_restores(service):
     shifts = [shift_fields(service), shift_fields(service, 200)]
-    activity = service.create_published(organisation_id=TOWN, shifts=shifts)
+    activity = service.publish_activity(organisation_id=TOWN, shifts=shifts)
     draft, called_off = (
         service.create_draft(organisation_id=TOWN),
-        service.create_published(organisation_id=TOWN),
+        service.publish_activity(organisation_id=TOWN),
     )
     service.post_action(called_off, "cancel", {"reason": "台风"})
     volunteer_id = service.put_volunteer()
@@ -271,8 +271,8 @@ def test_closing_an_organisation_cancels_and_reopening_restores(service):
 
 def test_a_merger_hands_over_upcoming_activities_and_lets_running_ones_finish(service):
     shifts = [shift_fields(service), shift_fields(service, 200)]
-    running = service.create_published(organisation_id=TOWN, shifts=shifts)
-    upcoming = service.create_published(organisation_id=TOWN, shifts=[shift_fields(service, 300)])
+    running = service.publish_activity(organisation_id=TOWN, shifts=shifts)
+    upcoming = service.publish_activity(organisation_id=TOWN, shifts=[shift_fields(service, 300)])
     activities, volunteer_id = (
         [running, upcoming, service.create_draft(organisation_id=TOWN)],
         service.put_volunteer(),

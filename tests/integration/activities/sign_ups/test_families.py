@@ -21,7 +21,7 @@ from tests.pages import open_browser
 
 
 def publish(service, places=3, **fields):
-    return service.create_published(shifts=[shift_fields(service, places=places)], **fields)
+    return service.publish_activity(shifts=[shift_fields(service, places=places)], **fields)
 
 
 def as_guardian(service, family):
@@ -115,7 +115,7 @@ def test_the_organiser_decides_on_the_whole_family(service):
 
 def test_a_family_is_moved_together(service):
     shifts = [shift_fields(service, hours, places=n) for hours, n in ((49, 3), (60, 2), (70, 3))]
-    activity, family = service.create_published(shifts=shifts), make_family(service)
+    activity, family = service.publish_activity(shifts=shifts), make_family(service)
     join(service, activity, family)
     for shift, expected in ((1, None), (2, "accepted")):
         body = {"shift_id": shift_and_role_ids(activity, shift)[0]}

@@ -109,7 +109,7 @@ def check_counters(service: ActivitiesService) -> None:
 def test_one_of_200_concurrent_sign_ups_gets_the_last_place(
     service: ActivitiesService, base_url: str
 ) -> None:
-    shift_id, _ = shift_and_role_ids(service.create_published())
+    shift_id, _ = shift_and_role_ids(service.publish_activity())
     people = service.put_volunteers(CLAIMS)
     path = f"/shifts/{shift_id}/sign-ups"
     responses = send_concurrently(service, base_url, [(person, "POST", path) for person in people])
@@ -124,7 +124,7 @@ def test_concurrent_sign_ups_of_one_volunteer_never_overlap(
     service: ActivitiesService, base_url: str
 ) -> None:
     shifts = [shift_fields(service, 49 + n / 2, 1, places=5) for n in range(40)]
-    activity = service.create_published(shifts=shifts)
+    activity = service.publish_activity(shifts=shifts)
     person = service.put_volunteer()
     paths = [f"/shifts/{shift_and_role_ids(activity, n)[0]}/sign-ups" for n in range(40)]
     responses = send_concurrently(service, base_url, [(person, "POST", path) for path in paths * 3])
@@ -143,7 +143,7 @@ def test_concurrent_sign_ups_and_withdrawals_leave_no_place_unused(
     service: ActivitiesService, base_url: str
 ) -> None:
     shift_id, _ = shift_and_role_ids(
-        service.create_published(shifts=[shift_fields(service, places=10)])
+        service.publish_activity(shifts=[shift_fields(service, places=10)])
     )
     path = f"/shifts/{shift_id}/sign-ups"
     early, late = service.put_volunteers(60)[:30], service.put_volunteers(60)[30:]

@@ -89,8 +89,8 @@ def get_activity(service: ActivitiesService, scenario: ShiftScenario) -> Any:
 
 
 def test_contact_of_a_departed_person_in_charge_is_hidden(service: ActivitiesService) -> None:
-    without_contact = service.create_published()
-    with_contact = service.create_published(
+    without_contact = service.publish_activity()
+    with_contact = service.publish_activity(
         contact="138 0013 8000", shifts=[shift_fields(service, hours=73)]
     )
     volunteer_id = service.put_volunteer()
@@ -133,7 +133,7 @@ def test_roster_date_filter_includes_an_overnight_shift_on_both_days(
 
 def test_sign_up_window_moves_with_a_postponed_activity(service: ActivitiesService) -> None:
     closes = service.from_now(hours=30).isoformat()
-    old = service.create_published(closes_at=closes)
+    old = service.publish_activity(closes_at=closes)
     shift = shift_body(old["shifts"][0])
     later = {
         "start": service.from_now(days=9).isoformat(),
@@ -146,7 +146,7 @@ def test_sign_up_window_moves_with_a_postponed_activity(service: ActivitiesServi
 
 
 def test_sign_up_window_moves_with_an_activity_brought_forward(service: ActivitiesService) -> None:
-    old = service.create_published(
+    old = service.publish_activity(
         shifts=[shift_fields(service, hours=200)], opens_at=service.from_now(days=5).isoformat()
     )
     shift = shift_body(old["shifts"][0])

@@ -20,7 +20,7 @@ from tests.integration.activities.samples import shift_and_role_ids, shift_field
 def test_volunteer_signs_up_in_three_taps_from_the_home_page(
     service: ActivitiesService, language: str
 ) -> None:
-    activity = service.create_published(
+    activity = service.publish_activity(
         bring="水杯和帽子", shifts=[shift_fields(service, places=3)]
     )
     browser = browser_for(service, service.put_volunteer(), language=language)
@@ -39,7 +39,7 @@ def test_volunteer_signs_up_in_three_taps_from_the_home_page(
 
 
 def test_form_submitted_twice_creates_one_sign_up(service: ActivitiesService) -> None:
-    activity = service.create_published()
+    activity = service.publish_activity()
     volunteer_id = service.put_volunteer()
     page = browser_for(service, volunteer_id).get(f"/activities/{activity['activity_id']}")
     form = form_posting_to(page, "/sign-up")
@@ -49,7 +49,7 @@ def test_form_submitted_twice_creates_one_sign_up(service: ActivitiesService) ->
 
 
 def test_anonymous_visitor_signs_in_and_returns_to_the_activity(service: ActivitiesService) -> None:
-    activity = service.create_published()
+    activity = service.publish_activity()
     page = browser_for(service).get(f"/activities/{activity['activity_id']}")
     path = f"/activities/{activity['activity_id']}"
     assert page.html.find("a", string="登录后报名")["href"] == f"/sign-in?next={path}"
@@ -61,7 +61,7 @@ def test_anonymous_visitor_signs_in_and_returns_to_the_activity(service: Activit
 
 
 def test_full_shift_offers_the_waitlist_and_shows_the_position(service: ActivitiesService) -> None:
-    activity = service.create_published()
+    activity = service.publish_activity()
     for _ in range(2):
         service.sign_up(shift_and_role_ids(activity)[0], service.put_volunteer())
     browser = browser_for(service, service.put_volunteer())
@@ -74,7 +74,7 @@ def test_full_shift_offers_the_waitlist_and_shows_the_position(service: Activiti
 
 
 def test_sign_up_is_pending_when_the_organiser_chooses(service: ActivitiesService) -> None:
-    activity = service.create_published(mode="organiser_chooses")
+    activity = service.publish_activity(mode="organiser_chooses")
     page = browser_for(service, service.put_volunteer()).get(
         f"/activities/{activity['activity_id']}"
     )
@@ -84,7 +84,7 @@ def test_sign_up_is_pending_when_the_organiser_chooses(service: ActivitiesServic
 
 
 def test_refusal_appears_on_the_activity_page(service: ActivitiesService) -> None:
-    activity = service.create_published(qualifications=["急救证"])
+    activity = service.publish_activity(qualifications=["急救证"])
     browser = browser_for(service, service.put_volunteer())
     page = browser.get(f"/activities/{activity['activity_id']}")
     refused = form_posting_to(page, "/sign-up").submit(status=409)
@@ -95,8 +95,8 @@ def test_refusal_appears_on_the_activity_page(service: ActivitiesService) -> Non
 
 def test_clash_refusal_names_the_other_activity(service: ActivitiesService) -> None:
     first, second = (
-        service.create_published(title="上午场"),
-        service.create_published(title="同时段"),
+        service.publish_activity(title="上午场"),
+        service.publish_activity(title="同时段"),
     )
     browser = browser_for(service, service.put_volunteer())
     for activity, status in ((first, 303), (second, 409)):
@@ -106,7 +106,7 @@ def test_clash_refusal_names_the_other_activity(service: ActivitiesService) -> N
 
 
 def test_volunteer_withdraws_after_confirming(service: ActivitiesService) -> None:
-    activity = service.create_published()
+    activity = service.publish_activity()
     browser = browser_for(service, service.put_volunteer())
     page = browser.get(f"/activities/{activity['activity_id']}")
     sign_up_page = form_posting_to(page, "/sign-up").submit().follow()
@@ -119,7 +119,7 @@ def test_volunteer_withdraws_after_confirming(service: ActivitiesService) -> Non
 
 
 def test_after_the_deadline_the_page_says_whom_to_call(service: ActivitiesService) -> None:
-    activity = service.create_published(contact="0571-8888")
+    activity = service.publish_activity(contact="0571-8888")
     browser = browser_for(service, service.put_volunteer())
     page = browser.get(f"/activities/{activity['activity_id']}")
     sign_up_page = form_posting_to(page, "/sign-up").submit().follow()
@@ -133,7 +133,7 @@ def test_after_the_deadline_the_page_says_whom_to_call(service: ActivitiesServic
 def test_past_shift_without_a_check_in_links_to_a_correction_request(
     service: ActivitiesService,
 ) -> None:
-    activity = service.create_published()
+    activity = service.publish_activity()
     browser = browser_for(service, service.put_volunteer())
     page = browser.get(f"/activities/{activity['activity_id']}")
     sign_up_page = form_posting_to(page, "/sign-up").submit().follow()
@@ -149,7 +149,7 @@ def test_past_shift_without_a_check_in_links_to_a_correction_request(
 
 
 def test_sign_up_page_is_visible_only_to_its_owner(service: ActivitiesService) -> None:
-    activity = service.create_published()
+    activity = service.publish_activity()
     page = browser_for(service, service.put_volunteer()).get(
         f"/activities/{activity['activity_id']}"
     )
@@ -163,7 +163,7 @@ def test_sign_up_page_is_visible_only_to_its_owner(service: ActivitiesService) -
 def test_stored_text_is_escaped(service: ActivitiesService) -> None:
     nasty = '<script>alert("x")</script>'
     fields = dict.fromkeys(("title", "description", "risks", "address", "bring"), nasty)
-    activity = service.create_published(**fields, kind="<b>敬老</b>", contact="<i>1</i>")
+    activity = service.publish_activity(**fields, kind="<b>敬老</b>", contact="<i>1</i>")
     browser = browser_for(service, service.put_volunteer())
     for path in ("/", "/activities", f"/activities/{activity['activity_id']}", "/calendar"):
         page = browser.get(path)
@@ -173,7 +173,7 @@ def test_stored_text_is_escaped(service: ActivitiesService) -> None:
 
 
 def test_edited_items_to_bring_appear_on_the_sign_up_page(service: ActivitiesService) -> None:
-    activity = service.create_published(bring="水杯", shifts=[shift_fields(service, places=3)])
+    activity = service.publish_activity(bring="水杯", shifts=[shift_fields(service, places=3)])
     volunteer_id = service.put_volunteer()
     assert service.sign_up(shift_and_role_ids(activity)[0], volunteer_id).status_code == 201
     service.publish_events()
@@ -187,7 +187,7 @@ def test_edited_items_to_bring_appear_on_the_sign_up_page(service: ActivitiesSer
 
 
 def test_link_preview_has_the_title_time_and_address(service: ActivitiesService) -> None:
-    activity = service.create_published(title='"义诊" <进村>')
+    activity = service.publish_activity(title='"义诊" <进村>')
     page = browser_for(service).get(f"/activities/{activity['activity_id']}").html
     assert page.find("meta", property="og:title")["content"] == '"义诊" <进村>'
     description = page.find("meta", {"name": "description"})["content"]

@@ -46,7 +46,7 @@ def join(service, activity, **changes):
 
 @pytest.fixture
 def activity(service):
-    activity = service.create_published()
+    activity = service.publish_activity()
     assert save_form(service, activity, QUESTIONS).status_code == 200
     return activity
 
@@ -119,7 +119,7 @@ def test_later_weeks_follow_the_form_unless_they_have_their_own(service, activit
 
 
 def test_questions_are_set_answered_and_corrected_on_the_pages(service):
-    key = service.create_published()["activity_id"]
+    key = service.publish_activity()["activity_id"]
     one_tap = form_posting_to(
         browser_for(service, service.put_volunteer()).get(f"/activities/{key}"), "/sign-up"
     )

@@ -42,7 +42,7 @@ def before_first_write(monkeypatch: pytest.MonkeyPatch, meanwhile: Callable[[], 
 def test_concurrent_activity_cancellation_refuses_the_sign_up(
     service: ActivitiesService, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    activity = service.create_published()
+    activity = service.publish_activity()
     done = before_first_write(
         monkeypatch, lambda: service.post_action(activity, "cancel", {"reason": "雨"})
     )
@@ -55,7 +55,7 @@ def test_concurrent_activity_cancellation_refuses_the_sign_up(
 def test_concurrent_shift_cancellation_refuses_the_sign_up(
     service: ActivitiesService, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    activity = service.create_published(shifts=[shift_fields(service), shift_fields(service, 73)])
+    activity = service.publish_activity(shifts=[shift_fields(service), shift_fields(service, 73)])
     path = f"/shifts/{shift_and_role_ids(activity)[0]}/cancel"
     before_first_write(
         monkeypatch,
@@ -70,7 +70,7 @@ def test_concurrent_shift_cancellation_refuses_the_sign_up(
 def test_concurrent_reschedule_gives_the_sign_up_the_new_time(
     service: ActivitiesService, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    activity = service.create_published()
+    activity = service.publish_activity()
     moved = shift_body(activity["shifts"][0]) | {"end": service.from_now(hours=53).isoformat()}
     before_first_write(monkeypatch, lambda: service.edit_activity(activity, shifts=[moved]))
     row = service.sign_up(shift_and_role_ids(activity)[0], service.put_volunteer()).json[
@@ -85,7 +85,7 @@ def test_concurrent_suspension_refuses_the_sign_up(
     service: ActivitiesService, monkeypatch: pytest.MonkeyPatch, places: int
 ) -> None:
     """The volunteer would have been accepted in one case and waitlisted in the other."""
-    activity, person = service.create_published(), service.put_volunteer()
+    activity, person = service.publish_activity(), service.put_volunteer()
     if places == 0:
         service.sign_up(shift_and_role_ids(activity)[0], service.put_volunteers(1)[0])
     before_first_write(
@@ -97,8 +97,8 @@ def test_concurrent_suspension_refuses_the_sign_up(
 def test_concurrent_clashing_sign_up_refuses_the_later_one(
     service: ActivitiesService, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    here = service.create_published()
-    elsewhere = service.create_published(title="讲座")
+    here = service.publish_activity()
+    elsewhere = service.publish_activity(title="讲座")
     person = service.put_volunteer()
     done = before_first_write(
         monkeypatch, lambda: service.sign_up(shift_and_role_ids(elsewhere)[0], person)
@@ -110,7 +110,7 @@ def test_concurrent_clashing_sign_up_refuses_the_later_one(
 def test_concurrent_withdrawal_gives_the_place_to_the_new_sign_up(
     service: ActivitiesService, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    activity = service.create_published()
+    activity = service.publish_activity()
     holder, newcomer = service.put_volunteers(2)
     row = service.sign_up(shift_and_role_ids(activity)[0], holder).json["sign_up_id"]
     path = f"/sign-ups/{row}/withdraw"
@@ -121,7 +121,7 @@ def test_concurrent_withdrawal_gives_the_place_to_the_new_sign_up(
 def test_lock_timeout_gives_429_with_retry_after(
     service: ActivitiesService, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    shift_id, _ = shift_and_role_ids(service.create_published())
+    shift_id, _ = shift_and_role_ids(service.publish_activity())
     person = service.put_volunteer()
     monkeypatch.setattr(room, "transaction", partial(mongo.transaction, patience=0.3))
     with service.store.database.client.start_session() as session, session.start_transaction():

@@ -11,7 +11,7 @@ from tests.integration.activities.scenario import ShiftScenario
 
 
 def test_removed_volunteer_may_sign_up_again(service: ActivitiesService) -> None:
-    shift_id, _ = shift_and_role_ids(service.create_published())
+    shift_id, _ = shift_and_role_ids(service.publish_activity())
     volunteer_id = service.put_volunteer()
     row = service.sign_up(shift_id, volunteer_id).json["sign_up_id"]
     service.publish_events()
@@ -37,7 +37,7 @@ def test_removed_volunteer_may_sign_up_again(service: ActivitiesService) -> None
 def test_organiser_can_bar_a_removed_volunteer_from_signing_up_again(
     service: ActivitiesService,
 ) -> None:
-    shift_id, _ = shift_and_role_ids(service.create_published())
+    shift_id, _ = shift_and_role_ids(service.publish_activity())
     volunteer_id = service.put_volunteer()
     path = f"/sign-ups/{service.sign_up(shift_id, volunteer_id).json['sign_up_id']}"
     service.request("POST", f"{path}/decline", {"again": False}, by=service.organiser_headers())
@@ -49,7 +49,7 @@ def test_organiser_can_bar_a_removed_volunteer_from_signing_up_again(
 
 
 def test_declined_applicant_can_be_accepted_later(service: ActivitiesService) -> None:
-    activity = service.create_published(mode="organiser_chooses")
+    activity = service.publish_activity(mode="organiser_chooses")
     volunteer_id = service.put_volunteer()
     path = f"/sign-ups/{service.sign_up(shift_and_role_ids(activity)[0], volunteer_id).json['sign_up_id']}"
     service.request("POST", f"{path}/decline", {}, by=service.organiser_headers())
@@ -67,7 +67,7 @@ def test_declined_applicant_can_be_accepted_later(service: ActivitiesService) ->
 
 def test_organiser_withdraws_for_a_volunteer_after_the_deadline(service: ActivitiesService) -> None:
     """A volunteer who phones the organiser is not marked as a no-show."""
-    shift_id, _ = shift_and_role_ids(service.create_published(shifts=[shift_fields(service, 30)]))
+    shift_id, _ = shift_and_role_ids(service.publish_activity(shifts=[shift_fields(service, 30)]))
     volunteer_id = service.put_volunteer()
     row = service.sign_up(shift_id, volunteer_id).json["sign_up_id"]
     service.publish_events()
@@ -82,7 +82,7 @@ def test_organiser_withdraws_for_a_volunteer_after_the_deadline(service: Activit
 
 
 def test_suspension_withdraws_the_place_and_return_restores_it(service: ActivitiesService) -> None:
-    shift_id, _ = shift_and_role_ids(service.create_published())
+    shift_id, _ = shift_and_role_ids(service.publish_activity())
     volunteer_id = service.put_volunteer()
     row = service.sign_up(shift_id, volunteer_id).json["sign_up_id"]
     service.publish_events()

@@ -94,8 +94,8 @@ def test_added_places_promote_the_waitlist(
 
 
 def test_new_time_that_clashes_keeps_both_sign_ups(service: ActivitiesService) -> None:
-    moving = service.create_published(shifts=[shift_fields(service, 49, 2)])
-    fixed = service.create_published(title="讲座", shifts=[shift_fields(service, 60, 2)])
+    moving = service.publish_activity(shifts=[shift_fields(service, 49, 2)])
+    fixed = service.publish_activity(title="讲座", shifts=[shift_fields(service, 60, 2)])
     both, waiter = service.put_volunteers(2)
     row = service.sign_up(shift_and_role_ids(moving)[0], both).json["sign_up_id"]
     other = service.sign_up(shift_and_role_ids(fixed)[0], both).json["sign_up_id"]
@@ -120,7 +120,7 @@ def test_new_time_that_clashes_keeps_both_sign_ups(service: ActivitiesService) -
 
 
 def test_swapping_two_shifts_keeps_both_sign_ups(service: ActivitiesService) -> None:
-    activity = service.create_published(
+    activity = service.publish_activity(
         shifts=[shift_fields(service, 49, 2), shift_fields(service, 51, 2)]
     )
     person = service.put_volunteer()

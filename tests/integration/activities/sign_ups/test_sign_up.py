@@ -13,7 +13,7 @@ from tests.integration.activities.samples import problem_type, shift_and_role_id
 def test_first_volunteer_gets_the_place_and_the_others_are_waitlisted(
     service: ActivitiesService,
 ) -> None:
-    shift_id, _ = shift_and_role_ids(service.create_published())
+    shift_id, _ = shift_and_role_ids(service.publish_activity())
     first, second, third = service.put_volunteers(3)
     accepted = service.sign_up(shift_id, first)
     assert (accepted.status_code, accepted.json["status"], accepted.json["position"]) == (
@@ -42,10 +42,10 @@ def test_first_volunteer_gets_the_place_and_the_others_are_waitlisted(
 def test_overlapping_shift_is_refused_and_adjacent_shift_is_allowed(
     service: ActivitiesService,
 ) -> None:
-    busy = service.create_published(shifts=[shift_fields(service, 50, 2)])
-    overlapping = service.create_published(title="讲座", shifts=[shift_fields(service, 51.5, 2)])
-    after = service.create_published(title="义诊", shifts=[shift_fields(service, 52, 2)])
-    before = service.create_published(title="晨练", shifts=[shift_fields(service, 49, 1)])
+    busy = service.publish_activity(shifts=[shift_fields(service, 50, 2)])
+    overlapping = service.publish_activity(title="讲座", shifts=[shift_fields(service, 51.5, 2)])
+    after = service.publish_activity(title="义诊", shifts=[shift_fields(service, 52, 2)])
+    before = service.publish_activity(title="晨练", shifts=[shift_fields(service, 49, 1)])
     person = service.put_volunteer()
     assert service.sign_up(shift_and_role_ids(busy)[0], person).status_code == 201
     refused = service.sign_up(shift_and_role_ids(overlapping)[0], person)
@@ -58,7 +58,7 @@ def test_overlapping_shift_is_refused_and_adjacent_shift_is_allowed(
 
 
 def test_volunteer_cannot_sign_up_twice_for_a_shift(service: ActivitiesService) -> None:
-    activity = service.create_published(
+    activity = service.publish_activity(
         shifts=[
             shift_fields(
                 service, roles=[{"name": "引导", "places": 5}, {"name": "摄影", "places": 5}]
@@ -76,7 +76,7 @@ def test_volunteer_cannot_sign_up_twice_for_a_shift(service: ActivitiesService) 
 
 
 def test_retry_with_the_same_key_gets_the_first_response(service: ActivitiesService) -> None:
-    shift_id, _ = shift_and_role_ids(service.create_published())
+    shift_id, _ = shift_and_role_ids(service.publish_activity())
     person = service.put_volunteer()
     path, key = f"/shifts/{shift_id}/sign-ups", {"Idempotency-Key": "one"}
     responses = [service.request("POST", path, {}, by=person, **key) for _ in range(2)]

@@ -20,7 +20,7 @@ from tests.integration.activities.samples import (
 
 
 def test_withdrawal_promotes_the_first_waitlisted_volunteer(service: ActivitiesService) -> None:
-    shift_id, _ = shift_and_role_ids(service.create_published())
+    shift_id, _ = shift_and_role_ids(service.publish_activity())
     people = service.put_volunteers(3)
     rows = [service.sign_up(shift_id, person).json["sign_up_id"] for person in people]
     service.publish_events()
@@ -40,7 +40,7 @@ def test_withdrawal_promotes_the_first_waitlisted_volunteer(service: ActivitiesS
 
 
 def test_late_withdrawal_says_whom_to_call(service: ActivitiesService) -> None:
-    activity = service.create_published(withdrawal_minutes=60, contact="010-5550 1234")
+    activity = service.publish_activity(withdrawal_minutes=60, contact="010-5550 1234")
     shift_id, _ = shift_and_role_ids(activity)
     taker, waiter = service.put_volunteers(2)
     rows = [service.sign_up(shift_id, p).json["sign_up_id"] for p in (taker, waiter)]
@@ -60,7 +60,7 @@ def test_late_withdrawal_says_whom_to_call(service: ActivitiesService) -> None:
 def test_volunteer_can_withdraw_only_their_own_sign_up_and_only_once(
     service: ActivitiesService,
 ) -> None:
-    shift_id, _ = shift_and_role_ids(service.create_published())
+    shift_id, _ = shift_and_role_ids(service.publish_activity())
     person, other = service.put_volunteers(2)
     row = service.sign_up(shift_id, person).json["sign_up_id"]
     assert service.request("POST", f"/sign-ups/{row}/withdraw", by=other).status_code == 404
@@ -70,7 +70,7 @@ def test_volunteer_can_withdraw_only_their_own_sign_up_and_only_once(
 
 
 def test_checked_in_volunteer_cannot_withdraw(service: ActivitiesService) -> None:
-    shift_id, _ = shift_and_role_ids(service.create_published(withdrawal_minutes=0))
+    shift_id, _ = shift_and_role_ids(service.publish_activity(withdrawal_minutes=0))
     person = service.put_volunteer()
     row = service.sign_up(shift_id, person).json["sign_up_id"]
     service.store.sign_ups.rows.update_one(
@@ -81,8 +81,8 @@ def test_checked_in_volunteer_cannot_withdraw(service: ActivitiesService) -> Non
 
 
 def test_promotion_skips_a_volunteer_with_a_clashing_shift(service: ActivitiesService) -> None:
-    full = service.create_published(shifts=[shift_fields(service, 50, 2)])
-    elsewhere = service.create_published(title="讲座", shifts=[shift_fields(service, 51, 2)])
+    full = service.publish_activity(shifts=[shift_fields(service, 50, 2)])
+    elsewhere = service.publish_activity(title="讲座", shifts=[shift_fields(service, 51, 2)])
     first, busy, third = service.put_volunteers(3)
     rows = [
         service.sign_up(shift_and_role_ids(full)[0], p).json["sign_up_id"]
@@ -101,7 +101,7 @@ def test_promotion_skips_a_volunteer_with_a_clashing_shift(service: ActivitiesSe
 
 def test_long_waitlist_is_read_with_few_queries(service: ActivitiesService, mongo_uri: str) -> None:
     """One query per volunteer would time out the transaction on a waitlist of 3,000."""
-    full = service.create_published(shifts=[shift_fields(service, 50, 2)])
+    full = service.publish_activity(shifts=[shift_fields(service, 50, 2)])
     first, *busy = service.put_volunteers(40)
     rows = [
         service.sign_up(shift_and_role_ids(full)[0], person).json["sign_up_id"]
@@ -126,8 +126,8 @@ def test_long_waitlist_is_read_with_few_queries(service: ActivitiesService, mong
 
 
 def test_sweep_promotes_a_volunteer_whose_clash_has_gone(service: ActivitiesService) -> None:
-    full = service.create_published(shifts=[shift_fields(service, 50, 2)])
-    elsewhere = service.create_published(title="讲座", shifts=[shift_fields(service, 51, 2)])
+    full = service.publish_activity(shifts=[shift_fields(service, 50, 2)])
+    elsewhere = service.publish_activity(title="讲座", shifts=[shift_fields(service, 51, 2)])
     first, busy = service.put_volunteers(2)
     rows = [
         service.sign_up(shift_and_role_ids(full)[0], p).json["sign_up_id"] for p in (first, busy)
@@ -142,7 +142,7 @@ def test_sweep_promotes_a_volunteer_whose_clash_has_gone(service: ActivitiesServ
 
 def test_new_sign_up_does_not_jump_the_waitlist(service: ActivitiesService) -> None:
     """A place was added, and the edit has not yet promoted the first waitlisted volunteer."""
-    activity = service.create_published()
+    activity = service.publish_activity()
     first, second, newcomer = service.put_volunteers(3)
     for person in (first, second):
         service.sign_up(shift_and_role_ids(activity)[0], person)

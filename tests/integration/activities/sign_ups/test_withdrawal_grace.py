@@ -18,12 +18,12 @@ LatePlacement = Callable[[ActivitiesService, str], tuple[str, list[Any]]]
 
 
 def signed_up(service: ActivitiesService, volunteer_id: str) -> tuple[str, list[Any]]:
-    shift_id, _ = shift_and_role_ids(service.create_published(shifts=[shift_fields(service, 3)]))
+    shift_id, _ = shift_and_role_ids(service.publish_activity(shifts=[shift_fields(service, 3)]))
     return service.sign_up(shift_id, volunteer_id).json["sign_up_id"], service.publish_events()
 
 
 def moved_up(service: ActivitiesService, volunteer_id: str) -> tuple[str, list[Any]]:
-    shift_id, _ = shift_and_role_ids(service.create_published(shifts=[shift_fields(service, 30)]))
+    shift_id, _ = shift_and_role_ids(service.publish_activity(shifts=[shift_fields(service, 30)]))
     first = service.sign_up(shift_id, service.put_volunteer()).json["sign_up_id"]
     row = service.sign_up(shift_id, volunteer_id).json["sign_up_id"]
     service.clock.advance(hours=27)
@@ -32,7 +32,7 @@ def moved_up(service: ActivitiesService, volunteer_id: str) -> tuple[str, list[A
 
 
 def chosen(service: ActivitiesService, volunteer_id: str) -> tuple[str, list[Any]]:
-    activity = service.create_published(
+    activity = service.publish_activity(
         shifts=[shift_fields(service, 30)], mode="organiser_chooses"
     )
     row = service.sign_up(shift_and_role_ids(activity)[0], volunteer_id).json["sign_up_id"]
@@ -42,7 +42,7 @@ def chosen(service: ActivitiesService, volunteer_id: str) -> tuple[str, list[Any
 
 
 def moved_to_today(service: ActivitiesService, volunteer_id: str) -> tuple[str, list[Any]]:
-    activity = service.create_published(shifts=[shift_fields(service, 72)])
+    activity = service.publish_activity(shifts=[shift_fields(service, 72)])
     row = service.sign_up(shift_and_role_ids(activity)[0], volunteer_id).json["sign_up_id"]
     times = {
         "start": service.from_now(hours=3).isoformat(),
@@ -54,7 +54,7 @@ def moved_to_today(service: ActivitiesService, volunteer_id: str) -> tuple[str, 
 
 def deadline_advanced(service: ActivitiesService, volunteer_id: str) -> tuple[str, list[Any]]:
     """The organiser moves the deadline into the past."""
-    activity = service.create_published(shifts=[shift_fields(service, 3)], withdrawal_minutes=0)
+    activity = service.publish_activity(shifts=[shift_fields(service, 3)], withdrawal_minutes=0)
     row = service.sign_up(shift_and_role_ids(activity)[0], volunteer_id).json["sign_up_id"]
     service.clock.advance(minutes=-5)
     service.edit_activity(activity, withdrawal_minutes=1440)
@@ -92,14 +92,14 @@ def test_volunteer_has_30_minutes_to_withdraw_and_is_notified_of_it(
 
 def test_grace_period_ends_when_the_shift_begins(service: ActivitiesService) -> None:
     volunteer_id = service.put_volunteer()
-    activity = service.create_published(shifts=[shift_fields(service, 0.25)])
+    activity = service.publish_activity(shifts=[shift_fields(service, 0.25)])
     row = service.sign_up(shift_and_role_ids(activity)[0], volunteer_id).json
     assert row["withdraw_until"] == activity["shifts"][0]["start"]
 
 
 def test_unrelated_edit_does_not_extend_the_deadline(service: ActivitiesService) -> None:
     volunteer_id = service.put_volunteer()
-    activity = service.create_published(shifts=[shift_fields(service, 3)])
+    activity = service.publish_activity(shifts=[shift_fields(service, 3)])
     row = service.sign_up(shift_and_role_ids(activity)[0], volunteer_id).json["sign_up_id"]
     service.clock.advance(hours=1)
     service.edit_activity(activity, description="另有午餐。", withdrawal_minutes=60)
