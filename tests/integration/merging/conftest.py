@@ -45,7 +45,7 @@ class System:
         self.volunteers, self.clock, self.town = (
             volunteers,
             volunteers.clock,
-            volunteers.org("东一镇"),
+            volunteers.organisation_id("东一镇"),
         )
         self.contexts, self.clients = (
             {"volunteers": volunteers.context},

@@ -30,7 +30,7 @@ class Federation:
         self._handlers, self._delivered = handlers(office.context), set()
         self._root = volunteers_app.signed_in("root")
         self.tick()
-        self.county = self.add_organisation("county", volunteers_app.org("试点市"))
+        self.county = self.add_organisation("county", volunteers_app.organisation_id("试点市"))
         self.town, self.other_town = (self.add_organisation("town", self.county) for _ in range(2))
         self.village, self.other_village = (
             self.add_organisation("village", self.town) for _ in range(2)

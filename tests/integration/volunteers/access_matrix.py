@@ -81,7 +81,7 @@ class Factory:
 
     @property
     def town(self) -> str:
-        return self.service.org("东一镇")
+        return self.service.organisation_id("东一镇")
 
     def import_(self) -> dict[str, Any]:
         """Build an upload with one invalid row, which is enough to start a job."""

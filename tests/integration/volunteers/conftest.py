@@ -93,7 +93,7 @@ class VolunteersService:
         """Build the operations' context from the current settings."""
         return make_context(self.store, self.clock, self.settings)
 
-    def org(self, name: str) -> str:
+    def organisation_id(self, name: str) -> str:
         """Return the id of the organisation with this name."""
         organisation_id: str = self.bootstrap.organisations[name]["_id"]
         return organisation_id
@@ -133,7 +133,9 @@ class VolunteersService:
     def register(self, organisation: str = "东一镇", **overrides: Any) -> Response:
         """Register a volunteer through the public API."""
         return self.call(
-            "POST", "/volunteers", json=registration_body(self.org(organisation), **overrides)
+            "POST",
+            "/volunteers",
+            json=registration_body(self.organisation_id(organisation), **overrides),
         )
 
     def events(self, collection: str = "people", **where: Any) -> list[Event]:

@@ -216,7 +216,7 @@ def add_organisation(factory: Factory) -> Send:
 
 
 def move_organisation(factory: Factory) -> Send:
-    body = {"name": "新名", "parent_id": factory.service.org("东区")}
+    body = {"name": "新名", "parent_id": factory.service.organisation_id("东区")}
     return prepare_request(
         factory, "PATCH", f"/organisations/{factory.unit()}", "administrator", json=body
     )

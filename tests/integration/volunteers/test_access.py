@@ -57,7 +57,7 @@ def service_with_callers(
                 body = {
                     "volunteer_id": account["volunteer_id"],
                     "role": role,
-                    "organisation_id": service.org(("西" if outside else "东") + place),
+                    "organisation_id": service.organisation_id(("西" if outside else "东") + place),
                 }
                 assert service.call("POST", "/grants", "root", json=body).status_code == 201
             callers[caller] = account["number"]
@@ -83,7 +83,7 @@ def test_route_admits_only_its_allowed_callers(
     expected = 422 if route in REFUSED else 200
     assert expected <= response.status_code < expected + 100, response.get_data(as_text=True)
     if entry.hides and caller.endswith("_out"):
-        assert service.org("东一镇") not in response.get_data(as_text=True)
+        assert service.organisation_id("东一镇") not in response.get_data(as_text=True)
 
 
 def test_matrix_lists_every_route(service_with_callers: ServiceWithCallers) -> None:

@@ -96,7 +96,7 @@ def test_bad_value_in_a_nested_field_is_handled(
     for field in inner:
         for value in BAD_VALUES:
             body = {
-                **registration_body(shared_service.org("东一镇")),
+                **registration_body(shared_service.organisation_id("东一镇")),
                 name: {**inner, field: value},
             }
             response = shared_service.call("POST", "/volunteers", **as_json(body))
@@ -142,7 +142,7 @@ def test_bad_id_in_a_path_is_handled(shared_service: VolunteersService) -> None:
 def test_validation_messages_are_translated(
     shared_service: VolunteersService, language: str, field: str, value: Any, zh: str, en: str
 ) -> None:
-    body = registration_body(shared_service.org("东一镇"))
+    body = registration_body(shared_service.organisation_id("东一镇"))
     if "." in field:
         outer, inner = field.split(".")
         body[outer] = {**body[outer], inner: value}

@@ -87,9 +87,9 @@ def test_worker_publishes_events_follows_a_move_and_stops_on_sigterm(
     service.register(name="钱多多")
     until(lambda: any(event["data"].get("name") == "钱多多" for event in published_events(service)))
 
-    path = f"/organisations/{service.org('东一镇')}"
-    service.call("PATCH", path, "root", json={"parent_id": service.org("西区")})
-    new_path = service.store.organisations.get(service.org("东一镇"))["path"]
+    path = f"/organisations/{service.organisation_id('东一镇')}"
+    service.call("PATCH", path, "root", json={"parent_id": service.organisation_id("西区")})
+    new_path = service.store.organisations.get(service.organisation_id("东一镇"))["path"]
     until(lambda: service.person("volunteer")["organisation_path"] == new_path)
     until(lambda: service.person("organiser")["grants"][0]["organisation_path"] == new_path)
 

@@ -63,7 +63,7 @@ def test_a_weak_new_password_is_refused(service: VolunteersService) -> None:
 def test_volunteer_entered_by_a_coordinator_sets_a_password_with_a_code(
     service: VolunteersService,
 ) -> None:
-    body = registration_body(service.org("东一村"), password=None, phone="13855556666")
+    body = registration_body(service.organisation_id("东一村"), password=None, phone="13855556666")
     entered = service.call("POST", "/volunteers/enter", "coordinator", json=body).get_json()
     path = f"/volunteers/{entered['volunteer_id']}/sign-in-code"
     code = service.call("POST", path, "coordinator").get_json()["code"]

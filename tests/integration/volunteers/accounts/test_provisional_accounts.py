@@ -108,7 +108,7 @@ def test_code_issuer_cannot_vouch_under_another_role(service: VolunteersService)
     grant = {
         "volunteer_id": service.person("coordinator")["_id"],
         "role": "administrator",
-        "organisation_id": service.org("东区"),
+        "organisation_id": service.organisation_id("东区"),
     }
     assert service.call("POST", "/grants", "root", json=grant).status_code == 201
     again = service.sign_in(service.person("coordinator")["phone"])
@@ -151,7 +151,7 @@ def test_self_chosen_password_cannot_be_vouched_for(service: VolunteersService, 
 
 
 def test_volunteer_entered_by_a_coordinator_also_needs_vouching(service: VolunteersService) -> None:
-    body = registration_body(service.org("东一村"), password=None, phone="13855556666")
+    body = registration_body(service.organisation_id("东一村"), password=None, phone="13855556666")
     entered = service.call("POST", "/volunteers/enter", "coordinator", json=body).get_json()
     path = f"/volunteers/{entered['volunteer_id']}"
     code = service.call("POST", f"{path}/sign-in-code", "coordinator").get_json()["code"]

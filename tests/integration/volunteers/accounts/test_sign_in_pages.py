@@ -108,7 +108,7 @@ def test_accounts_sharing_a_phone_and_password_must_use_the_number(
 ) -> None:
     numbers = []
     for _ in range(2):
-        body = registration_body(service.org("东一镇"), phone="13812340001")
+        body = registration_body(service.organisation_id("东一镇"), phone="13812340001")
         numbers.append(service.call("POST", "/volunteers", json=body).get_json()["number"])
     _, response = submit_sign_in(service, "13812340001")
     assert response.status_int == 409

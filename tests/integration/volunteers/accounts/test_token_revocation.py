@@ -46,7 +46,7 @@ def end_access(
     if cause == "everywhere":
         return service.client.delete("/api/v1/sessions", headers=headers)
     if cause == "dismissed":
-        path = f"/grants/{person_id}/organiser/{service.org('东一镇')}"
+        path = f"/grants/{person_id}/organiser/{service.organisation_id('东一镇')}"
         return service.call("DELETE", path, "coordinator")
     return service.call(
         "POST", f"/volunteers/{person_id}/{cause}", "coordinator", json={"reason": "查"}

@@ -255,12 +255,16 @@ def test_a_search_is_saved_and_exported(county):
 
 
 def test_coordinator_finds_nobody_in_another_county(county):
-    assert search(county, f"organisation_id={county.org('西区')}") == {}
+    assert search(county, f"organisation_id={county.organisation_id('西区')}") == {}
     assert search(county, f"volunteer_ids={county.person('stranger')['_id']}") == {}
     assert (
-        search(county, f"organisation_id={county.org('西区')}&period=last_month&served=true") == {}
+        search(
+            county,
+            f"organisation_id={county.organisation_id('西区')}&period=last_month&served=true",
+        )
+        == {}
     )
-    assert len(search(county, f"organisation_id={county.org('试点市')}")) == 4
+    assert len(search(county, f"organisation_id={county.organisation_id('试点市')}")) == 4
 
 
 def test_messages_respect_preferences_and_the_daily_limit(service, monkeypatch):

@@ -86,9 +86,12 @@ def test_search_by_phone_tail_number_and_status(town: VolunteersService) -> None
 def test_results_stay_within_the_callers_scope(town: VolunteersService) -> None:
     assert search_names(town, "phone_tail=0006") == []
     assert search_names(town, "phone_tail=0006", by="root") == ["单小梅"]
-    assert search_names(town, f"organisation_id={town.org('东一村')}") == ["欧阳娜娜", "王小芳"]
-    assert search_names(town, f"organisation_id={town.org('西区')}") == []
-    above = search_names(town, f"organisation_id={town.org('试点市')}")
+    assert search_names(town, f"organisation_id={town.organisation_id('东一村')}") == [
+        "欧阳娜娜",
+        "王小芳",
+    ]
+    assert search_names(town, f"organisation_id={town.organisation_id('西区')}") == []
+    above = search_names(town, f"organisation_id={town.organisation_id('试点市')}")
     assert above == search_names(town, ""), "a wider organisation does not widen the scope"
 
 
@@ -164,7 +167,7 @@ def test_access_log_is_kept_for_three_years(service: VolunteersService) -> None:
 def test_every_condition_of_a_search_has_an_index(town: VolunteersService) -> None:
     """No query plan scans the whole collection."""
     people = town.store.people.collection
-    scope = {"ancestors": {"$in": [town.org("东区")]}}
+    scope = {"ancestors": {"$in": [town.organisation_id("东区")]}}
     for condition in (
         {},
         {"name_pieces": {"$regex": "^小芳"}},

@@ -36,7 +36,11 @@ def problem(response):
 def walk_in(service, name, **overrides):
     """Record a person who was entered by name, without an identity document; return the id."""
     data = {"volunteer_id": new_id(), "name": name, "sex": "female", "birth_date": "1978-07-01"}
-    data |= {"phone": None, "organisation_id": service.org("东一镇"), "entered_by": new_id()}
+    data |= {
+        "phone": None,
+        "organisation_id": service.organisation_id("东一镇"),
+        "entered_by": new_id(),
+    }
     register_entered(data | overrides, context=service.context)
     return data["volunteer_id"]
 
@@ -58,7 +62,7 @@ def test_suggestions_need_more_than_a_name_or_a_phone(service):
     misspelt = walk_in(service, "王晓芳", phone=person["phone"], birth_date="2001-07-01")
     walk_in(service, "王小芳", birth_date="1940-07-01")
     walk_in(service, "李大山", phone=person["phone"])
-    walk_in(service, "赵倩", organisation_id=service.org("西一镇"))
+    walk_in(service, "赵倩", organisation_id=service.organisation_id("西一镇"))
     service.register(name="张敏", birth_date="1981-03-04")
     assert suggested(service) == [
         (misspelt, ["pinyin", "phone", "no_document"]),

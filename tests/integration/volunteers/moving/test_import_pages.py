@@ -48,7 +48,7 @@ def row(name: str, phone: str, **overrides: str) -> dict[str, str]:
 def upload(service: VolunteersService, browser: Any, *rows: dict[str, str]) -> Any:
     """Upload the rows for the county and return the response."""
     form = form_with(browser.get(IMPORT_PAGE), "file")
-    form["organisation_id"] = service.org("东区")
+    form["organisation_id"] = service.organisation_id("东区")
     form["file"] = Upload("名单.csv", table(*rows))
     return form.submit(expect_errors=True)
 
@@ -90,7 +90,7 @@ def test_missing_file_shows_a_field_error(shared_service: VolunteersService) -> 
 def test_import_of_another_county_is_forbidden(service: VolunteersService) -> None:
     browser = browser_as(service, "root")
     form = form_with(browser.get(IMPORT_PAGE), "file")
-    form["organisation_id"] = service.org("西区")
+    form["organisation_id"] = service.organisation_id("西区")
     form["file"] = Upload("名单.csv", table(row("李春花", "13812340011")))
     url = form.submit().headers["Location"]
     other = browser_as(service, "coordinator")

@@ -28,7 +28,7 @@ GRIDS = BATCH_SIZE + 200
 
 def add_grids(service: VolunteersService, count: int) -> None:
     """Add ``count`` grids under the village."""
-    village = service.store.organisations.get(service.org("东一村"))
+    village = service.store.organisations.get(service.organisation_id("东一村"))
     common = {"parent_id": village["_id"], "level": "grid", "code": None, "status": "active"}
     rows: list[Document] = []
     for number in range(count):
@@ -43,17 +43,21 @@ def test_subtree_changes_at_once_and_events_follow_in_batches(
     service: VolunteersService, mongo_uri: str, change: str
 ) -> None:
     add_grids(service, GRIDS)
-    changes = {"status": "closed"} if change == "close" else {"parent_id": service.org("西区")}
+    changes = (
+        {"status": "closed"}
+        if change == "close"
+        else {"parent_id": service.organisation_id("西区")}
+    )
     with counted(mongo_uri, service.store.database.name) as (database, commands):
         store = Store(database, service.settings)
         change_organisation(
-            service.org("东一镇"),
+            service.organisation_id("东一镇"),
             changes,
             actor=ADMINISTRATOR,
             context=make_context(store=store, clock=service.clock),
         )
     assert len(commands.names) < 20, "the command count must not grow with the tree"
-    town = service.store.organisations.get(service.org("东一镇"))
+    town = service.store.organisations.get(service.organisation_id("东一镇"))
     rows = service.store.database["organisations"]
     updated = {"path": {"$regex": f"^{town['path']}"}, "status": town["status"]}
     assert rows.count_documents(updated) == GRIDS + 2
@@ -73,11 +77,17 @@ def test_oversized_subtree_change_is_refused(
     monkeypatch.setattr(organisations_operations, "MAX_DESCENDANTS", 10)
     add_grids(service, 10)
     response = service.call(
-        "PATCH", f"/organisations/{service.org('东区')}", "root", json={"status": "closed"}
+        "PATCH",
+        f"/organisations/{service.organisation_id('东区')}",
+        "root",
+        json={"status": "closed"},
     )
     assert (response.status_code, response.get_json()["type"]) == (409, "/problems/too-many-below")
     assert service.store.database["organisations"].count_documents({"status": "closed"}) == 0
     village = service.call(
-        "PATCH", f"/organisations/{service.org('东一村')}", "root", json={"status": "closed"}
+        "PATCH",
+        f"/organisations/{service.organisation_id('东一村')}",
+        "root",
+        json={"status": "closed"},
     )
     assert village.status_code == 200

@@ -37,30 +37,30 @@ def test_administrator_browses_the_tree_and_adds_a_village(service: VolunteersSe
 
 def test_an_organisation_is_renamed_moved_closed_and_opened(service: VolunteersService) -> None:
     browser = browser_as(service, "root")
-    url = f"/office/organisations/{service.org('东一镇')}"
+    url = f"/office/organisations/{service.organisation_id('东一镇')}"
     form = form_with(browser.get(f"{url}/rename"), "name")
     assert form["code"].value == "330106001"
     form["name"] = "东一街道"
     assert "东一街道" in form.submit().follow().text
     form = form_with(browser.get(f"{url}/move"), "organisation_id")
-    form["organisation_id"] = service.org("东一村")
+    form["organisation_id"] = service.organisation_id("东一村")
     invalid = form.submit(expect_errors=True)
     assert "下级之下" in field_errors(invalid)["organisation_id"]
     form = form_with(invalid, "organisation_id")
-    form["organisation_id"] = service.org("西区")
+    form["organisation_id"] = service.organisation_id("西区")
     page = form.submit().follow()
     assert "西区" in page.text
     follow_moves(context=service.context)
-    assert service.org("西区") in service.person("volunteer")["organisation_path"]
+    assert service.organisation_id("西区") in service.person("volunteer")["organisation_path"]
     page = form_posting_to(page, f"{url}/close").submit().follow()
     assert "已停用" in page.text
     form_posting_to(page, f"{url}/open").submit()
-    assert service.store.organisations.get(service.org("东一镇"))["status"] == "active"
+    assert service.store.organisations.get(service.organisation_id("东一镇"))["status"] == "active"
 
 
 def test_a_coordinator_sees_the_tree_and_changes_nothing(shared_service: VolunteersService) -> None:
     browser = browser_as(shared_service, "coordinator")
-    url = f"/office/organisations/{shared_service.org('东一镇')}"
+    url = f"/office/organisations/{shared_service.organisation_id('东一镇')}"
     assert "添加下级组织" not in browser.get(url).text
     for step in ("add", "rename", "move"):
         assert browser.get(f"{url}/{step}", expect_errors=True).status_int == 403
@@ -75,7 +75,9 @@ def test_an_organisation_is_found_by_its_name(shared_service: VolunteersService)
 
 def test_pasted_outline_is_added_whole_or_not_at_all(service: VolunteersService) -> None:
     browser = browser_as(service, "administrator")
-    form = form_with(browser.get(f"/office/organisations/{service.org('东区')}/list"), "rows")
+    form = form_with(
+        browser.get(f"/office/organisations/{service.organisation_id('东区')}/list"), "rows"
+    )
     form["rows"] = "东一镇\n  东二村\n东三镇\n  东三村，330106003200\n  东三小学，单位"
     assert "已添加 4 个" in form.submit().follow().text, "东一镇 is there already"
     page = browser.get("/office/organisations")
@@ -95,7 +97,7 @@ def test_search_fragment_finds_volunteers_and_organisations(service: VolunteersS
 
 def test_lost_indents_and_conflicting_codes_are_refused(service: VolunteersService):
     page = browser_as(service, "administrator").get(
-        f"/office/organisations/{service.org('东区')}/list"
+        f"/office/organisations/{service.organisation_id('东区')}/list"
     )
     form = form_with(page, "rows")
     for text in ("东四镇\n东四村", "东四镇，330106004\n东四镇，330106005"):

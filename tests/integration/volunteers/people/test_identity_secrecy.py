@@ -95,7 +95,7 @@ def exercise_routes(service: VolunteersService) -> list[str]:
     """Send identity numbers through every route that takes them; return the numbers."""
     numbers = [card(sequence=place) for place in range(300, 306)]
     key = {"Idempotency-Key": "one-key-for-all"}
-    town = service.org("东一镇")
+    town = service.organisation_id("东一镇")
     body = registration_body(town, number=numbers[0])
     first = service.call("POST", "/volunteers", json=body, headers=key).get_json()["volunteer_id"]
     service.call("POST", "/volunteers", json=body, headers=key)
@@ -133,7 +133,7 @@ def send_in_wrong_fields(service: VolunteersService, number: str) -> None:
         *({name: number} for name in ("name", "phone", "residence_code", "guardian", "identity")),
         *({name: number} for name in ("language", "organisation_id", "consent_version", "email")),
     ):
-        body = {**registration_body(service.org("东一镇")), **overrides}
+        body = {**registration_body(service.organisation_id("东一镇")), **overrides}
         service.call("POST", "/volunteers", json=body, headers=key)
     for kind in ("text/json", "application/json"):
         service.call("POST", "/volunteers", data=f'{{"number": {number}', content_type=kind)

@@ -59,7 +59,7 @@ def test_leaving_ends_sessions_roles_and_teams_but_keeps_the_record(
         "coordinator",
         json={
             "name": "巾帼队",
-            "organisation_id": service.org("东一镇"),
+            "organisation_id": service.organisation_id("东一镇"),
             "leader_ids": [service.person("volunteer")["_id"]],
         },
     ).get_json()
@@ -111,7 +111,7 @@ def test_last_administrator_cannot_leave_or_be_suspended(service: VolunteersServ
     body = {
         "volunteer_id": service.person("administrator")["_id"],
         "role": "administrator",
-        "organisation_id": service.org("试点市"),
+        "organisation_id": service.organisation_id("试点市"),
     }
     assert service.call("POST", "/grants", "root", json=body).status_code == 201
     assert change_status(service, "leave", "root", "root").status_code == 200

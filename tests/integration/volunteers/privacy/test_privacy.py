@@ -33,7 +33,7 @@ PHONE, EMAIL, NAME = "13755501234", "lanxin@example.org", "欧阳兰心"
 @pytest.fixture
 def registration(service):
     return registration_body(
-        service.org("东一镇"), name=NAME, phone=PHONE, email=EMAIL, skills=["古琴"]
+        service.organisation_id("东一镇"), name=NAME, phone=PHONE, email=EMAIL, skills=["古琴"]
     )
 
 
@@ -92,7 +92,9 @@ def leftovers(service):
 
 
 def test_undoing_a_merge_discards_the_download_that_holds_both_people(service, person):
-    other = registration_body(service.org("东一镇"), name="欧阳兰欣", phone="13755504321")
+    other = registration_body(
+        service.organisation_id("东一镇"), name="欧阳兰欣", phone="13755504321"
+    )
     url = "/volunteers/" + service.call("POST", "/volunteers", json=other).json["volunteer_id"]
     merge = {"into": person["_id"], "reason": "重复", "documents_checked": True}
     assert service.call("POST", f"{url}/merge", "coordinator", json=merge).status_code == 200

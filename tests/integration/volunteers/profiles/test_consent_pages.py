@@ -144,7 +144,9 @@ def test_form_submission_is_not_interrupted_by_the_consent_page(
 
 
 def test_guardian_consents_for_a_child(service: VolunteersService, updated_app: Flask) -> None:
-    child = registration_body(service.org("东一镇"), birth_date="2017-05-01", guardian=GUARDIAN)
+    child = registration_body(
+        service.organisation_id("东一镇"), birth_date="2017-05-01", guardian=GUARDIAN
+    )
     response = service.call("POST", "/volunteers", json=child)
     assert response.status_code == 201, response.get_json()
     number = response.get_json()["number"]

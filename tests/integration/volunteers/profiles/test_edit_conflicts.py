@@ -48,7 +48,7 @@ def test_a_stale_form_keeps_both_the_new_phone_and_what_was_typed(service):
 
 def test_both_values_are_shown_when_both_edited_a_field(service):
     form = open_form(service)
-    patch(service, name="王小方", organisation_id=service.org("东一村"))
+    patch(service, name="王小方", organisation_id=service.organisation_id("东一村"))
     form["name"] = "<b>王晓芳"
     refused = form.submit(status=412)
     name, organisation = conflict_rows(refused)

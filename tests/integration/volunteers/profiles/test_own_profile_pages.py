@@ -83,10 +83,10 @@ def test_markup_in_input_is_escaped(service: VolunteersService) -> None:
 def test_volunteer_changes_organisation(service: VolunteersService) -> None:
     browser = browser_as(service, "volunteer")
     form = form_with(browser.get("/me/organisation"), "organisation_id")
-    assert form["organisation_id"].value == service.org("东一镇")
-    form["organisation_id"] = service.org("西一镇")
+    assert form["organisation_id"].value == service.organisation_id("东一镇")
+    form["organisation_id"] = service.organisation_id("西一镇")
     assert "西一镇" in form.submit().follow().text
-    assert service.person("volunteer")["organisation_id"] == service.org("西一镇")
+    assert service.person("volunteer")["organisation_id"] == service.organisation_id("西一镇")
 
 
 def test_password_change_keeps_only_the_current_session(service: VolunteersService) -> None:

@@ -111,10 +111,12 @@ def test_qualification_change_is_published_with_its_own_type(service: Volunteers
 
 
 def test_moved_volunteer_leaves_the_coordinators_scope(service: VolunteersService) -> None:
-    assert change_me(service, organisation_id=service.org("西一镇")).status_code == 200
-    assert last_event(service, "volunteer")["data"]["organisation_id"] == service.org("西一镇")
+    assert change_me(service, organisation_id=service.organisation_id("西一镇")).status_code == 200
+    assert last_event(service, "volunteer")["data"]["organisation_id"] == service.organisation_id(
+        "西一镇"
+    )
     assert change(service, "volunteer", name="王芳").status_code == 403
-    outside = change(service, "organiser", organisation_id=service.org("西一镇"))
+    outside = change(service, "organiser", organisation_id=service.organisation_id("西一镇"))
     assert outside.status_code == 403
 
 

@@ -33,7 +33,7 @@ PERSON_ID = "0e" * 12
 def entered(service: VolunteersService) -> dict[str, Any]:
     """Deliver the person_entered event twice and return its data."""
     unit = {
-        "organisation_id": service.org("东一镇"),
+        "organisation_id": service.organisation_id("东一镇"),
         "entered_by": service.person("organiser")["_id"],
     }
     data = EXAMPLES[KIND] | {"volunteer_id": PERSON_ID} | unit

@@ -74,7 +74,10 @@ def test_one_of_many_parallel_registrations_of_a_document_wins(
     shared_service: VolunteersService,
 ) -> None:
     number = card(sequence=391)
-    bodies = [registration_body(shared_service.org("东一镇"), number=number) for _ in range(12)]
+    bodies = [
+        registration_body(shared_service.organisation_id("东一镇"), number=number)
+        for _ in range(12)
+    ]
 
     def register(body: dict[str, Any]) -> int:
         return shared_service.app.test_client().post("/api/v1/volunteers", json=body).status_code
@@ -86,7 +89,7 @@ def test_one_of_many_parallel_registrations_of_a_document_wins(
 
 def test_retried_registration_returns_the_same_record(shared_service: VolunteersService) -> None:
     body, key = (
-        registration_body(shared_service.org("东一镇")),
+        registration_body(shared_service.organisation_id("东一镇")),
         {"Idempotency-Key": "registration-1"},
     )
     first = shared_service.call("POST", "/volunteers", json=body, headers=key)
@@ -94,7 +97,10 @@ def test_retried_registration_returns_the_same_record(shared_service: Volunteers
     assert (first.status_code, repeated.status_code) == (201, 201)
     assert first.get_json() == repeated.get_json()
     other = shared_service.call(
-        "POST", "/volunteers", json=registration_body(shared_service.org("东一镇")), headers=key
+        "POST",
+        "/volunteers",
+        json=registration_body(shared_service.organisation_id("东一镇")),
+        headers=key,
     )
     assert other.status_code == 409
     assert shared_service.store.database["idempotency"].count_documents({}) == 0
@@ -148,7 +154,9 @@ def test_invalid_field_is_named_in_both_languages(
 ) -> None:
     messages = set()
     for language in ("zh", "en"):
-        body = registration_body(**{"organisation_id": shared_service.org("东一镇"), **overrides})
+        body = registration_body(
+            **{"organisation_id": shared_service.organisation_id("东一镇"), **overrides}
+        )
         headers = {"Accept-Language": language}
         response = shared_service.call("POST", "/volunteers", json=body, headers=headers)
         assert response.status_code == 422
@@ -172,7 +180,7 @@ def test_phone_is_shared_by_at_most_five_accounts(shared_service: VolunteersServ
 
 
 def test_nobody_registers_in_a_closed_organisation(service: VolunteersService) -> None:
-    path = f"/organisations/{service.org('西一镇')}"
+    path = f"/organisations/{service.organisation_id('西一镇')}"
     assert service.call("PATCH", path, "root", json={"status": "closed"}).status_code == 200
     assert _problem(service.register("西一镇")) == ("organisation-closed", "organisation_id")
 
@@ -180,13 +188,13 @@ def test_nobody_registers_in_a_closed_organisation(service: VolunteersService) -
 def test_coordinator_enters_a_volunteer_and_records_consent(
     shared_service: VolunteersService,
 ) -> None:
-    body = registration_body(shared_service.org("东一村"), password=None, name="孙阿姨")
+    body = registration_body(shared_service.organisation_id("东一村"), password=None, name="孙阿姨")
     response = shared_service.call("POST", "/volunteers/enter", "coordinator", json=body)
     assert response.status_code == 201
     stored = shared_service.store.people.get(response.get_json()["volunteer_id"])
     assert stored["consents"][0]["entered_by"] == shared_service.person("coordinator")["_id"]
     assert stored["password_hash"] is None
-    outside = registration_body(shared_service.org("西一镇"), password=None)
+    outside = registration_body(shared_service.organisation_id("西一镇"), password=None)
     assert (
         shared_service.call("POST", "/volunteers/enter", "coordinator", json=outside).status_code
         == 403

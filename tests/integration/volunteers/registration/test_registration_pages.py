@@ -17,7 +17,7 @@ def filled_form(service: VolunteersService, browser: Any, **overrides: str) -> A
         "name": "王 小芳",
         "identity.number": card(birth="19650308"),
         "phone": "13712345678",
-        "organisation_id": service.org("东一村"),
+        "organisation_id": service.organisation_id("东一村"),
         "password": PASSWORD,
         "password_again": PASSWORD,
         "consent_version": "1",
@@ -158,9 +158,9 @@ def test_coordinator_enters_a_volunteer(service: VolunteersService) -> None:
     browser = browser_as(service, "coordinator")
     form = form_with(browser.get("/office/people/enter"), "identity.number")
     offered = {value for value, *_ in form["organisation_id"].options}
-    assert service.org("西一镇") not in offered
+    assert service.organisation_id("西一镇") not in offered
     form["name"], form["identity.number"] = "李大妈", card(birth="19500101")
-    form["phone"], form["organisation_id"] = "13712345680", service.org("东一镇")
+    form["phone"], form["organisation_id"] = "13712345680", service.organisation_id("东一镇")
     form["consent_version"] = "1"
     page = form.submit().follow()
     assert "已登记 李大妈" in page.text

@@ -22,8 +22,8 @@ def merge(service, name, successor, revision=1):
     ``Poison`` for an event that cannot be applied.
     """
     data = {
-        "organisation_id": service.org(name),
-        "successor_id": successor and service.org(successor),
+        "organisation_id": service.organisation_id(name),
+        "successor_id": successor and service.organisation_id(successor),
     }
     outcome = merge_organisation({**data, "revision": revision}, context=service.context)
     follow_moves(context=service.context)
@@ -45,7 +45,7 @@ def snapshot(service):
 
 
 def test_merger_moves_members_teams_and_villages_and_its_undo_restores_them(service):
-    east, west = service.org("东一镇"), service.org("西一镇")
+    east, west = service.organisation_id("东一镇"), service.organisation_id("西一镇")
     namesake = {"name": "东一村", "level": "village", "parent_id": west}
     service.call("POST", "/organisations", "root", json=namesake)
     for key in (east, west):
@@ -56,11 +56,13 @@ def test_merger_moves_members_teams_and_villages_and_its_undo_restores_them(serv
     assert [grant["organisation_id"] for grant in service.person("organiser")["grants"]] == [east]
     teams = service.store.database["teams"].distinct("name", {"organisation_id": west})
     assert teams == ["巾帼队", "巾帼队（东一镇）"]
-    village = service.store.organisations.get(service.org("东一村"))
+    village = service.store.organisations.get(service.organisation_id("东一村"))
     assert (village["parent_id"], village["name"]) == (west, "东一村（东一镇）")
     published = service.events("organisations", _id=east)[-1]["data"]
     assert (published["status"], published["successor_id"]) == ("closed", west)
-    assert published["former_parents"] == [{"last_year": 2025, "parent_id": service.org("东区")}]
+    assert published["former_parents"] == [
+        {"last_year": 2025, "parent_id": service.organisation_id("东区")}
+    ]
     reopened = service.call("PATCH", f"/organisations/{east}", "root", json={"status": "active"})
     assert reopened.json["type"].endswith("organisation-merged")
     merge(service, "东一镇", None, 2)
@@ -73,7 +75,7 @@ def test_a_chain_of_mergers_is_revoked_in_any_order(service, order):
     before = snapshot(service)
     for name, successor in (("东一镇", "西一镇"), ("西一镇", "西区"), ("东区", "西区")):
         merge(service, name, successor)
-    assert service.person("volunteer")["organisation_id"] == service.org("西区")
+    assert service.person("volunteer")["organisation_id"] == service.organisation_id("西区")
     for name in order:
         merge(service, name, None, 2)
     assert snapshot(service) == before
@@ -81,15 +83,18 @@ def test_a_chain_of_mergers_is_revoked_in_any_order(service, order):
 
 def test_someone_who_moved_on_is_not_handed_back(service):
     merge(service, "东一镇", "西一镇")
-    move = {"organisation_id": service.org("西区")}
+    move = {"organisation_id": service.organisation_id("西区")}
     service.call("PATCH", f"/volunteers/{service.person('volunteer')['_id']}", "root", json=move)
     merge(service, "东一镇", None, 2)
-    assert service.person("volunteer")["organisation_id"] == service.org("西区")
+    assert service.person("volunteer")["organisation_id"] == service.organisation_id("西区")
 
 
 def test_a_successor_that_was_closed_meanwhile_gets_nothing(service):
     service.call(
-        "PATCH", f"/organisations/{service.org('西一镇')}", "root", json={"status": "closed"}
+        "PATCH",
+        f"/organisations/{service.organisation_id('西一镇')}",
+        "root",
+        json={"status": "closed"},
     )
     before = snapshot(service)
     assert isinstance(merge(service, "东一镇", "西一镇"), Poison)
@@ -100,9 +105,12 @@ def test_a_successor_that_was_closed_meanwhile_gets_nothing(service):
 def test_moved_village_keeps_its_former_parent_for_past_years_unless_all_years_is_set(
     service, all_years
 ):
-    key, move = service.org("东一村"), {"parent_id": service.org("西一镇"), "all_years": all_years}
+    key, move = (
+        service.organisation_id("东一村"),
+        {"parent_id": service.organisation_id("西一镇"), "all_years": all_years},
+    )
     assert service.call("PATCH", f"/organisations/{key}", "root", json=move).status_code == 200
     history = service.events("organisations", _id=key)[-1]["data"]["former_parents"]
     assert history == (
-        [] if all_years else [{"last_year": 2025, "parent_id": service.org("东一镇")}]
+        [] if all_years else [{"last_year": 2025, "parent_id": service.organisation_id("东一镇")}]
     )

@@ -29,13 +29,13 @@ def grant_role_as(service: VolunteersService, by: str, to: str, role: str, where
     body = {
         "volunteer_id": service.person(to)["_id"],
         "role": role,
-        "organisation_id": service.org(where),
+        "organisation_id": service.organisation_id(where),
     }
     return service.call("POST", "/grants", by, json=body)
 
 
 def revoke_role_as(service: VolunteersService, by: str, from_: str, role: str, where: str) -> int:
-    path = f"/grants/{service.person(from_)['_id']}/{role}/{service.org(where)}"
+    path = f"/grants/{service.person(from_)['_id']}/{role}/{service.organisation_id(where)}"
     status: int = service.call("DELETE", path, by).status_code
     return status
 
@@ -66,7 +66,7 @@ def test_roles_are_published_on_each_change_and_by_the_migration(service, make_d
         return [event["data"]["roles"] for event in events if "roles" in event["data"]]
 
     people, key = service.store.people.collection, service.person("stranger")["_id"]
-    role = {"role": "coordinator", "organisation_id": service.org("东一镇")}
+    role = {"role": "coordinator", "organisation_id": service.organisation_id("东一镇")}
     grant_role_as(service, "root", "stranger", "coordinator", "东一镇")
     before = {"people": [people.find_one(key, {"outbox": 0})]}
     revoke_role_as(service, "root", "stranger", "coordinator", "东一镇")
@@ -103,7 +103,7 @@ def test_revoked_coordinator_cannot_grant_roles(service: VolunteersService) -> N
     body = {
         "volunteer_id": service.person("volunteer")["_id"],
         "role": "organiser",
-        "organisation_id": service.org("东一镇"),
+        "organisation_id": service.organisation_id("东一镇"),
     }
     assert service.call("POST", "/grants", headers=headers, json=body).status_code == 401
     assert service.call("POST", "/grants", "coordinator", json=body).status_code == 403
@@ -134,7 +134,7 @@ def test_two_last_administrators_cannot_remove_each_other(service: VolunteersSer
         assignment = RoleAssignment(
             volunteer_id=pair[1]["_id"],
             role="administrator",
-            organisation_id=service.org("试点市"),
+            organisation_id=service.organisation_id("试点市"),
         )
         try:
             revoke_role(assignment, actor=actor, context=service.context)
@@ -168,9 +168,13 @@ def test_suspended_people_get_no_role(service: VolunteersService) -> None:
 def test_list_of_role_holders_stays_within_the_callers_scope(service: VolunteersService) -> None:
     holders = service.call("GET", "/grants", "coordinator").get_json()["items"]
     assert {item["name"] for item in holders} == {"周兰", "陈秀英", "张敏"}
-    town = service.call("GET", f"/grants?organisation_id={service.org('东一镇')}", "coordinator")
+    town = service.call(
+        "GET", f"/grants?organisation_id={service.organisation_id('东一镇')}", "coordinator"
+    )
     assert [item["name"] for item in town.get_json()["items"]] == ["张敏"]
-    west = service.call("GET", f"/grants?organisation_id={service.org('西区')}", "coordinator")
+    west = service.call(
+        "GET", f"/grants?organisation_id={service.organisation_id('西区')}", "coordinator"
+    )
     assert west.status_code == 403
     pages, cursor = [], ""
     while cursor is not None:
@@ -186,7 +190,7 @@ def test_granting_a_role_does_not_reveal_an_outsiders_name(service):
     body = {
         "volunteer_id": outsider["volunteer_id"],
         "role": "organiser",
-        "organisation_id": service.org("东一镇"),
+        "organisation_id": service.organisation_id("东一镇"),
     }
     assert (
         service.call("POST", "/grants", "coordinator", json=body).json["name"] == outsider["number"]

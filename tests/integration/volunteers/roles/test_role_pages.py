@@ -18,11 +18,14 @@ def test_coordinator_grants_and_revokes_a_role(service: VolunteersService) -> No
     form = form_with(browser.get(f"/office/grants/new?number={number}"), "number")
     assert form["number"].value == number
     assert [value for value, *_ in form["role"].options] == ["organiser"]
-    form["organisation_id"] = service.org("东一镇")
+    form["organisation_id"] = service.organisation_id("东一镇")
     page = form.submit().follow()
     assert "已授予 王小芳" in page.text
     [grant] = service.person("volunteer")["grants"]
-    assert (grant["role"], grant["organisation_id"]) == ("organiser", service.org("东一镇"))
+    assert (grant["role"], grant["organisation_id"]) == (
+        "organiser",
+        service.organisation_id("东一镇"),
+    )
     revoke_form = next(
         form
         for form in page.forms.values()
@@ -47,7 +50,7 @@ def test_refused_grant_shows_the_reason(
     number = "100000000000" if target == "nobody" else shared_service.person(target)["number"]
     form = form_with(browser.get("/office/grants/new"), "number")
     form["number"], form["role"] = number, role
-    form["organisation_id"] = shared_service.org("东一镇")
+    form["organisation_id"] = shared_service.organisation_id("东一镇")
     refused = form.submit(expect_errors=True)
     assert refused.status_int in (403, 422)
     assert message in refused.text
@@ -65,13 +68,13 @@ def test_role_is_granted_by_choosing_among_namesakes(service: VolunteersService)
     service.register("东一镇", name="王小芳", phone="13812345555")
     browser = browser_as(service, "coordinator")
     form = form_with(browser.get("/office/grants/new"), "number")
-    form["number"], form["organisation_id"] = "王小芳", service.org("东一镇")
+    form["number"], form["organisation_id"] = "王小芳", service.organisation_id("东一镇")
     several = form.submit(expect_errors=True)
     assert "有多位志愿者符合" in several.text
     number = service.person("volunteer")["number"]
     page = browser.get(several.html.find("a", href=lambda to: to and to.endswith(number))["href"])
     form = form_with(page, "number")
-    form["organisation_id"] = service.org("东一镇")
+    form["organisation_id"] = service.organisation_id("东一镇")
     assert "已授予 王小芳" in form.submit().follow().text
 
 

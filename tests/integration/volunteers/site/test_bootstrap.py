@@ -35,7 +35,12 @@ def test_bootstrap_creates_accounts_and_publishes_events(service: VolunteersServ
 
 
 def test_second_bootstrap_changes_nothing(service: VolunteersService) -> None:
-    service.call("PATCH", f"/organisations/{service.org('东区')}", "root", json={"name": "新东区"})
+    service.call(
+        "PATCH",
+        f"/organisations/{service.organisation_id('东区')}",
+        "root",
+        json={"name": "新东区"},
+    )
     before = list(service.store.people.collection.find())
     result = bootstrap_again(service)
     assert list(service.store.people.collection.find()) == before

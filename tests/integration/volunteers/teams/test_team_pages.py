@@ -14,7 +14,7 @@ from tests.integration.volunteers.conftest import VolunteersService
 def create_team(service: VolunteersService, browser: Any) -> str:
     """Create a team in the town and return its URL."""
     form = form_with(browser.get("/office/teams/new"), "name")
-    form["name"], form["organisation_id"] = "法律援助队", service.org("东一镇")
+    form["name"], form["organisation_id"] = "法律援助队", service.organisation_id("东一镇")
     response = form.submit()
     return str(response.headers["Location"])
 
@@ -89,7 +89,7 @@ def test_duplicate_team_name_shows_a_field_error(service: VolunteersService) -> 
     browser = browser_as(service, "coordinator")
     create_team(service, browser)
     form = form_with(browser.get("/office/teams/new"), "name")
-    form["name"], form["organisation_id"] = "法律援助队", service.org("东一镇")
+    form["name"], form["organisation_id"] = "法律援助队", service.organisation_id("东一镇")
     invalid = form.submit(expect_errors=True)
     assert invalid.status_int == 409
     assert field_errors(invalid) == {"name": "该组织已有同名服务队。"}

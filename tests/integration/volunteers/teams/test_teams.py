@@ -16,7 +16,7 @@ from tests.integration.volunteers.conftest import VolunteersService
 
 
 def create_team(service: VolunteersService, by: str = "coordinator", **overrides: Any) -> Any:
-    body = {"name": "巾帼队", "organisation_id": service.org("东一镇"), **overrides}
+    body = {"name": "巾帼队", "organisation_id": service.organisation_id("东一镇"), **overrides}
     return service.call("POST", "/teams", by, json=body)
 
 
@@ -42,7 +42,9 @@ def test_new_team_has_its_leader_as_a_member(service: VolunteersService) -> None
 
 
 def test_invalid_duplicate_or_unauthorised_team_is_refused(service: VolunteersService) -> None:
-    assert create_team(service, organisation_id=service.org("西一镇")).status_code == 403
+    assert (
+        create_team(service, organisation_id=service.organisation_id("西一镇")).status_code == 403
+    )
     assert create_team(service, by="organiser").status_code == 403
     nobody = create_team(service, leader_ids=["0" * 24])
     assert nobody.get_json()["type"] == "/problems/no-such-leader"
@@ -104,7 +106,9 @@ def test_team_list_is_paginated(service: VolunteersService) -> None:
     rest = service.call("GET", f"/teams?limit=3&cursor={cursor}", "volunteer").get_json()
     names = [item["name"] for item in first["items"] + rest["items"]]
     assert names == [f"第{number}队" for number in range(5)]
-    below = service.call("GET", f"/teams?organisation_id={service.org('西区')}", "volunteer")
+    below = service.call(
+        "GET", f"/teams?organisation_id={service.organisation_id('西区')}", "volunteer"
+    )
     assert below.get_json()["items"] == []
     detail = service.call("GET", f"/teams/{first['items'][0]['team_id']}", "volunteer")
     assert detail.get_json()["name"] == "第0队"
