@@ -37,7 +37,7 @@ class Browsers:
         self._signed: dict[str, StorageState] = {}
 
     @contextmanager
-    def opened(
+    def open_as(
         self,
         who: Person | str = "",
         *,
@@ -60,12 +60,12 @@ class Browsers:
             context.close()
         assert errors.take() == []
 
-    def by(
+    def open_in_profile(
         self, profile: BrowserProfile, who: Person | str = "", **more: Any
     ) -> AbstractContextManager[Page]:
         """Open a page for ``who`` with the given browser profile."""
         width, language, script = profile
-        return self.opened(who, width=width, language=language, script=script, **more)
+        return self.open_as(who, width=width, language=language, script=script, **more)
 
     def signed_in_context(
         self, who: Person | str, *profile_options: Any, **more: Any

@@ -18,7 +18,7 @@ def publish_starting_soon(
     Return it, its people (by default two new volunteers) and their sign-ups.
     """
     activity = office.publish(title, begins=timedelta(minutes=10), lasts=timedelta(hours=2), **more)
-    who = list(people) or [office.newcomer(), office.newcomer()]
+    who = list(people) or [office.register_volunteer(), office.register_volunteer()]
     return activity, office.sign_up(activity, *who), who
 
 

@@ -19,7 +19,7 @@ class BrowserProfile(NamedTuple):
     def __str__(self) -> str:
         return f"{self.width}-{self.language}-{'script' if self.script else 'plain'}"
 
-    def say(self, zh: str, en: str) -> str:
+    def translate(self, zh: str, en: str) -> str:
         """Return the text in this profile's language."""
         return {"zh": zh, "en": en}[self.language]
 
@@ -41,7 +41,10 @@ def select_profiles(test_name: str, *, every: bool, needs_script: bool) -> list[
         return [profile for profile in ALL_PROFILES if profile.script or not needs_script]
     checksum = crc32(test_name.encode())
     first = BrowserProfile(PHONE, ("zh", "en")[checksum & 1], needs_script or bool(checksum & 2))
-    return [first, BrowserProfile(DESKTOP, first.say("en", "zh"), needs_script or not first.script)]
+    return [
+        first,
+        BrowserProfile(DESKTOP, first.translate("en", "zh"), needs_script or not first.script),
+    ]
 
 
 def profiles_using(fixture: str, request: pytest.FixtureRequest) -> list[BrowserProfile]:

@@ -26,7 +26,7 @@ def add_history(office: SampleOffice) -> None:
     """Create all the records. Takes about ten seconds."""
     office.begin_at(_DAWN)
     office.settle()
-    helper, late = office.newcomer(), office.newcomer()
+    helper, late = office.register_volunteer(), office.register_volunteer()
     office.people |= {"helper": helper, "late": late}
     _team(office)
     over = _finished_shift(office)

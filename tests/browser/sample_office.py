@@ -62,7 +62,7 @@ class SampleOffice:
     def get(self, path: str, by: Person) -> Plain:
         return self.client.get(f"/api/v1/{path}", by.token)
 
-    def newcomer(self) -> Person:
+    def register_volunteer(self) -> Person:
         """Register a volunteer in the organiser's unit, and wait for the replicas."""
         self._registered += 1
         birth_date = date(1961, 3, 8) + timedelta(days=self._registered)

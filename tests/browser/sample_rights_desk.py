@@ -3,7 +3,7 @@
 
 def set_up_desk(office):
     coordinator, administrator = office.coordinator, office.people["administrator"]
-    colleague, scope = office.newcomer(), {"organisation_id": coordinator.organisation_id}
+    colleague, scope = office.register_volunteer(), {"organisation_id": coordinator.organisation_id}
     office.post(
         "grants",
         {**scope, "volunteer_id": colleague.volunteer_id, "role": "coordinator"},

@@ -4,9 +4,10 @@ She needs no account: a receipt number lets her read the reply. The quick-exit b
 harmless site, faked here as a weather page. The organiser account plays the director, and the
 coordinator staffs the rights desk, which receives both kinds of report.
 
-``office`` is the running sample installation, reached through its API. ``browsers.by(profile,
-user)`` opens a page signed in as that user, with the profile's screen width, language and
-JavaScript setting. ``profile.say(zh, en)`` picks the text in that language.
+``office`` is the running sample installation, reached through its API.
+``browsers.open_in_profile(profile, user)`` opens a page signed in as that user, with the profile's
+screen width, language and JavaScript setting. ``profile.translate(zh, en)`` picks the text in that
+language.
 """
 
 from playwright.sync_api import expect
@@ -100,20 +101,25 @@ def test_resending_does_not_show_the_receipt_again_without_javascript(browsers, 
 
 def test_director_reports_in_four_taps_and_sees_the_acknowledgement(browsers, profile):
     """``effort.sum`` is (clicks, fields filled in); each counts as one tap."""
-    with browsers.by(profile, "organiser") as page, browsers.by(profile, "coordinator") as desk:
+    with (
+        browsers.open_in_profile(profile, "organiser") as page,
+        browsers.open_in_profile(profile, "coordinator") as desk,
+    ):
         page.goto("/")
         effort = Effort(page)
         effort.press("main a[href='/desk/incidents/new']")
         effort.press("[name=dangers][value=minor]")
         effort.type("[name=what]", "A child was beaten")
         effort.press(
-            page.get_by_role("button", name=profile.say("报告", "Send report"), exact=True)
+            page.get_by_role("button", name=profile.translate("报告", "Send report"), exact=True)
         )
         expect(page.locator("main")).to_contain_text(
-            profile.say("尚未开通短信", "SMS is not set up")
+            profile.translate("尚未开通短信", "SMS is not set up")
         )
-        expect(page.locator("main")).not_to_contain_text(profile.say("企业微信", "WeCom"))
-        expect(page.locator("main dd").first).to_contain_text(profile.say("尚未确认", "Not yet"))
+        expect(page.locator("main")).not_to_contain_text(profile.translate("企业微信", "WeCom"))
+        expect(page.locator("main dd").first).to_contain_text(
+            profile.translate("尚未确认", "Not yet")
+        )
         assert "beaten" not in page.content()
         assert sum(effort.sum) == 4
         assert page_checks.layout(page) == []
@@ -123,7 +129,9 @@ def test_director_reports_in_four_taps_and_sees_the_acknowledgement(browsers, pr
         desk.locator(".alert-danger a").first.click()
         expect(desk.locator("main")).to_contain_text("A child was beaten")
         assert page_checks.layout(desk) == []
-        desk.get_by_role("button", name=profile.say("已知悉", "Acknowledge"), exact=True).click()
+        desk.get_by_role(
+            "button", name=profile.translate("已知悉", "Acknowledge"), exact=True
+        ).click()
         desk.locator("main a[href$='/report']").click()
         desk.locator("[name=reason]").fill("For the city")
         with desk.expect_download() as download:
@@ -131,4 +139,6 @@ def test_director_reports_in_four_taps_and_sees_the_acknowledgement(browsers, pr
         assert download.value.suggested_filename == "report.docx"
 
         page.reload()
-        expect(page.locator("main dd").first).to_contain_text(profile.say("已知悉", "Acknowledged"))
+        expect(page.locator("main dd").first).to_contain_text(
+            profile.translate("已知悉", "Acknowledged")
+        )

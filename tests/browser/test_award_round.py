@@ -4,10 +4,10 @@ The coordinator (``office_page``) opens the round, a volunteer (``own``) nominat
 visitor (``public``) objects during the public notice. The award is refused until the objection is
 dismissed.
 
-``office`` is the running sample installation, reached through its API; ``office.newcomer()``
-registers a volunteer. ``browsers.by(profile, user)`` opens a page signed in as that user (a visitor
-if none is given), with the profile's screen width, language and JavaScript setting.
-``profile.say(zh, en)`` picks the text in that language.
+``office`` is the running sample installation, reached through its API;
+``office.register_volunteer()`` registers a volunteer. ``browsers.open_in_profile(profile, user)``
+opens a page signed in as that user (a visitor if none is given), with the profile's screen width,
+language and JavaScript setting. ``profile.translate(zh, en)`` picks the text in that language.
 """
 
 from playwright.sync_api import expect
@@ -43,11 +43,11 @@ def take(page, step, **values):
 
 
 def test_an_award_round(browsers, office, profile):
-    title, nominee = f"巾帼标兵{ALL_PROFILES.index(profile)}", office.newcomer()
+    title, nominee = f"巾帼标兵{ALL_PROFILES.index(profile)}", office.register_volunteer()
     with (
-        browsers.by(profile, "coordinator") as office_page,
-        browsers.by(profile, nominee) as own,
-        browsers.by(profile) as public,
+        browsers.open_in_profile(profile, "coordinator") as office_page,
+        browsers.open_in_profile(profile, nominee) as own,
+        browsers.open_in_profile(profile) as public,
     ):
         open_office_page(office_page, "/desk/awards")
         take(
@@ -76,21 +76,25 @@ def test_an_award_round(browsers, office, profile):
         office_page.reload()
         follow(office_page, key)
         expect(office_page.locator("main")).to_contain_text(
-            profile.say("培训时长", "Training hours")
+            profile.translate("培训时长", "Training hours")
         )
         take(office_page, "review", opinion="同意推荐")
         take(office_page, "vet", confirmed=True, evidence="征求意见表")
-        office_page.get_by_role("button", name=profile.say("发布公示", "Publish notice")).click()
+        office_page.get_by_role(
+            "button", name=profile.translate("发布公示", "Publish notice")
+        ).click()
 
         public.goto("/awards")
         follow(public, key)
         submit(public, text="年限有误", phone="138 0000 0421")
-        expect(public.get_by_role("status")).to_contain_text(profile.say("异议已提交", "received"))
+        expect(public.get_by_role("status")).to_contain_text(
+            profile.translate("异议已提交", "received")
+        )
 
         end_notice(office, key)
         take(office_page, "award")
         expect(office_page.locator("#trouble")).to_contain_text(
-            profile.say("尚有异议", "still open")
+            profile.translate("尚有异议", "still open")
         )
         follow(office_page, key)
         follow(office_page, "objections?state=open")
@@ -109,5 +113,5 @@ def test_an_award_round(browsers, office, profile):
         expect(own.locator(".award-certificate")).to_contain_text(nominee.name)
         own.locator(".award-certificate a").click()
         expect(own.locator("main")).to_contain_text(
-            profile.say("该荣誉属实", "This award is genuine")
+            profile.translate("该荣誉属实", "This award is genuine")
         )

@@ -4,10 +4,10 @@
 product's QR reader. ``/kept`` is the offline roll call page. ``here`` is an explicit browser
 profile.
 
-``office`` is the running sample installation, reached through its API; ``office.newcomer()``
-registers a volunteer. ``browsers.by(profile, user)`` opens a page signed in as that user, with the
-profile's screen width, language and JavaScript setting. ``profile.say(zh, en)`` picks the text in
-that language.
+``office`` is the running sample installation, reached through its API;
+``office.register_volunteer()`` registers a volunteer. ``browsers.open_in_profile(profile, user)``
+opens a page signed in as that user, with the profile's screen width, language and JavaScript
+setting. ``profile.translate(zh, en)`` picks the text in that language.
 """
 
 from collections.abc import Iterator
@@ -40,7 +40,7 @@ def camera_browsers(chromium: Browser, office: SampleOffice, film: Path) -> Iter
 
 def publish_starting_soon(office: SampleOffice, title: str) -> tuple[Plain, Person]:
     """Return an activity that starts in ten minutes, and the volunteer who signed up."""
-    person = office.newcomer()
+    person = office.register_volunteer()
     activity = office.publish(title, begins=timedelta(minutes=10), lasts=timedelta(hours=1))
     office.sign_up(activity, person)
     return activity, person
@@ -54,17 +54,19 @@ def test_a_phone_scans_screen_and_the_expired_picture_is_refused(
     context = chromium.new_context()
     phone = context.new_page()
     load_reader(phone)
-    with browsers.by(profile, "organiser") as page:
+    with browsers.open_in_profile(profile, "organiser") as page:
         page.goto(f"/onsite/{activity['shifts'][0]['shift_id']}/screen")
         address = read(phone, photograph_element(page.locator("[data-picture]")))
     context.close()
     assert address is not None
-    with browsers.by(profile, person) as page:
+    with browsers.open_in_profile(profile, person) as page:
         page.goto(address)
-        page.locator("main").get_by_role("button", name=profile.say("签到", "Check in")).click()
-        expect(page.locator("h1")).to_have_text(profile.say("您已签到", "You are checked in"))
+        page.locator("main").get_by_role(
+            "button", name=profile.translate("签到", "Check in")
+        ).click()
+        expect(page.locator("h1")).to_have_text(profile.translate("您已签到", "You are checked in"))
     office.advance_clock(seconds=61)
-    with browsers.by(profile, "helper") as page:
+    with browsers.open_in_profile(profile, "helper") as page:
         answer = page.goto(address)
         assert answer is not None
         assert answer.status == 409
@@ -76,7 +78,7 @@ def test_a_phone_scans_screen_and_the_expired_picture_is_refused(
 
 def own_code(browsers: Browsers, person: Person, profile: BrowserProfile) -> bytes:
     """Open the volunteer's personal code and return a camera picture of it."""
-    with browsers.by(profile, person) as page:
+    with browsers.open_in_profile(profile, person) as page:
         page.goto("/")
         page.get_by_role("navigation").locator("a[href='/c']").first.click()
         page.locator("main a[href='/my/code']").click()
@@ -90,7 +92,7 @@ def go_offline_with_roster(page: Page, activity: Plain, profile: BrowserProfile)
     page.goto(f"/onsite/{activity['shifts'][0]['shift_id']}")
     page.locator("main a[href$='/kept']").first.click()
     page.locator("[data-do=prepare]").click()
-    offline_notice = profile.say("本页可离线打开", "is available offline")
+    offline_notice = profile.translate("本页可离线打开", "is available offline")
     expect(page.locator("[data-page]")).to_contain_text(offline_notice)
     page.context.set_offline(True)
 
@@ -104,7 +106,7 @@ def sync_scan(
     assert page_checks.layout(page) == []
     page.context.set_offline(False)
     expect(page.locator("[data-count]")).to_have_text(
-        profile.say("全部已发送。", "All records have been sent.")
+        profile.translate("全部已发送。", "All records have been sent.")
     )
     path = f"rosters?shift_id={activity['shifts'][0]['shift_id']}"
     present = [row for row in office.get(path, office.organiser)["items"] if row["present"]]
@@ -122,7 +124,7 @@ def test_the_camera_reads_personal_codes_without_network(
     """A code held before the camera for a long time counts once."""
     activity, person = publish_starting_soon(office, f"断网扫码 {profile}")
     film.write_bytes(own_code(browsers, person, profile) * 10)
-    with camera_browsers.by(profile, "organiser") as page:
+    with camera_browsers.open_in_profile(profile, "organiser") as page:
         go_offline_with_roster(page, activity, profile)
         button = page.locator("[data-do=scan]")
         button.click()
@@ -140,15 +142,15 @@ def test_a_phone_without_camera_access_falls_back_to_a_photo(
     """The page explains the fallback, and rejects a photo that shows no code."""
     activity, person = publish_starting_soon(office, f"断网拍码 {here}")
     code = own_code(browsers, person, here)
-    with browsers.by(here, "organiser") as page:
+    with browsers.open_in_profile(here, "organiser") as page:
         go_offline_with_roster(page, activity, here)
         page.locator("[data-do=scan]").click()
-        message = here.say("相机打不开", "The camera is unavailable")
+        message = here.translate("相机打不开", "The camera is unavailable")
         expect(page.locator("[data-scanned]")).to_contain_text(message)
         field = page.locator("#kept-photo")
         nothing = photograph_element(page.locator("h1"))
         field.set_input_files({"name": "h.jpg", "mimeType": "image/jpeg", "buffer": nothing})
-        message = here.say("未识别到个人码", "No code was found")
+        message = here.translate("未识别到个人码", "No code was found")
         expect(page.locator("[data-scanned]")).to_contain_text(message)
         field.set_input_files({"name": "c.jpg", "mimeType": "image/jpeg", "buffer": code})
         sync_scan(page, office, activity, person, here)

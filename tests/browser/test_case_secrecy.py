@@ -6,8 +6,9 @@ type with ``MARKERS``. The test then searches the databases, files, logs, events
 response headers for them in readable form. Its last two assertions show that the search does find
 text that is not secret.
 
-``office`` is the running sample installation, reached through its API; ``office.newcomer()``
-registers a volunteer. ``office.known`` has the ids of its sample records.
+``office`` is the running sample installation, reached through its API;
+``office.register_volunteer()`` registers a volunteer. ``office.known`` has the ids of its sample
+records.
 """
 
 import base64
@@ -57,7 +58,7 @@ class Typist:
     def __init__(self, office):
         self.office, self.headers, self.session = office, [], requests.Session()
         self.values = {
-            "person": office.newcomer().volunteer_id,
+            "person": office.register_volunteer().volunteer_id,
             "organisation": office.coordinator.organisation_id,
             "identity_number": None,
         }

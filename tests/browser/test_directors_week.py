@@ -4,8 +4,9 @@ The director heads a village's women's federation; the coordinator account plays
 ``second`` are two families in need, both overdue for a visit. A concern noted on a visit becomes a
 help request. The gift distribution sheet shows names only once a reason is given.
 
-``browsers.by(profile, user)`` opens a page signed in as that user, with the profile's screen width,
-language and JavaScript setting. ``profile.say(zh, en)`` picks the text in that language.
+``browsers.open_in_profile(profile, user)`` opens a page signed in as that user, with the profile's
+screen width, language and JavaScript setting. ``profile.translate(zh, en)`` picks the text in that
+language.
 """
 
 import re
@@ -21,19 +22,19 @@ def test_the_directors_week(browsers, profile):
     first, second = f"Gao {profile}", f"Tang {profile}"
     rows = "".join(f"{name},单亲,本人同意,Bridge Road,2020-01-01\n" for name in (first, second))
     table = f"姓名,困难类型,建档依据,住址,最近走访\n{rows}".encode()
-    with browsers.by(profile, "coordinator") as page:
+    with browsers.open_in_profile(profile, "coordinator") as page:
         main = page.locator("main")
 
         def tap(zh, en, role="link"):
             assert page_checks.layout(page) == []
-            main.get_by_role(role, name=profile.say(zh, en), exact=True).click()
+            main.get_by_role(role, name=profile.translate(zh, en), exact=True).click()
 
         open_office_page(page, "/desk/families")
         tap("导入家庭", "Import families")
         page.set_input_files("#f-file", {"name": "a.csv", "mimeType": "text/csv", "buffer": table})
         main.locator("form [type=submit]").click()
         page.wait_for_url(re.compile("/import/"))
-        reload_until(page, page.url, profile.say("导入这 2 行", "Import 2 rows"))
+        reload_until(page, page.url, profile.translate("导入这 2 行", "Import 2 rows"))
         tap("导入这 2 行", "Import 2 rows", "button")
         reload_until(page, "/desk/visits/due", second)
 
@@ -41,7 +42,9 @@ def test_the_directors_week(browsers, profile):
         tap("走访", "Visit")
         tap(f"记走访 {first}", f"Record visit {first}")
         tap("见到了", "Seen", "button")
-        expect(page.get_by_role("status")).to_contain_text(profile.say("已记录", "Visit recorded"))
+        expect(page.get_by_role("status")).to_contain_text(
+            profile.translate("已记录", "Visit recorded")
+        )
         assert main.inner_text().index(second) < main.inner_text().index(first)
 
         tap(f"记走访 {second}", f"Record visit {second}")
@@ -49,7 +52,7 @@ def test_the_directors_week(browsers, profile):
         page.fill("#f-note", "Her wages are unpaid.")
         page.select_option("#f-concern", "help")
         tap("见到了", "Seen", "button")
-        expect(page.get_by_role("status")).to_contain_text(profile.say("权益岗", "passed on"))
+        expect(page.get_by_role("status")).to_contain_text(profile.translate("权益岗", "passed on"))
         page.goto("/desk/requests?state=all")
         main.locator(".rows a").first.click()
         expect(main).to_contain_text("Her wages are unpaid.")

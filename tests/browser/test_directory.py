@@ -3,8 +3,9 @@
 On the Chinese pages, a coordinator finds a volunteer, sends her a message and invites her to an
 activity. She accepts from her inbox and has a place.
 
-``office`` is the running sample installation, reached through its API; ``office.newcomer()``
-registers a volunteer. ``browsers.opened(user)`` opens a page signed in as that user.
+``office`` is the running sample installation, reached through its API;
+``office.register_volunteer()`` registers a volunteer. ``browsers.open_as(user)`` opens a page
+signed in as that user.
 """
 
 from datetime import timedelta
@@ -16,11 +17,11 @@ from tests.browser.browser_sessions import reload_until
 
 
 def test_a_directory_result_is_messaged_and_invited(browsers, office):
-    volunteer = office.newcomer()
+    volunteer = office.register_volunteer()
     number = office.get("volunteers/me", volunteer)["number"]
     office.publish("河道巡护", begins=timedelta(days=3), lasts=timedelta(hours=2))
     office.settle()
-    with browsers.opened("coordinator") as page:
+    with browsers.open_as("coordinator") as page:
         page.goto(f"/office/people?q={number}&period=this_year")
         assert page_checks.layout(page) == []
         page.get_by_role("button", name="发消息").click()
@@ -34,7 +35,7 @@ def test_a_directory_result_is_messaged_and_invited(browsers, office):
         assert page_checks.layout(page) == []
         page.get_by_role("button", name="发出邀请").click()
         expect(page.get_by_role("status").first).to_contain_text("已邀请1人")
-    with browsers.opened(volunteer) as page:
+    with browsers.open_as(volunteer) as page:
         reload_until(page, "/messages", "通知：Welcome")
         reload_until(page, "/messages", "活动邀请：河道巡护")
         page.get_by_role("link", name="活动邀请：河道巡护").click()

@@ -6,7 +6,7 @@ overflow and small touch targets, ``frame`` for the language, title and main hea
 for security headers, ``chinese`` for untranslated text, and ``axe`` for accessibility. In messages,
 "desk" means the desktop width.
 
-``office`` is the running sample installation, reached through its API. ``browsers.opened(user)``
+``office`` is the running sample installation, reached through its API. ``browsers.open_as(user)``
 opens a page signed in as that user.
 """
 
@@ -148,7 +148,7 @@ def _in_english(
 
 def test_language_and_text_size_persist_between_pages(browsers: Browsers) -> None:
     """Both are chosen with the links in the top bar."""
-    with browsers.opened("volunteer", language="zh") as page:
+    with browsers.open_as("volunteer", language="zh") as page:
         page.context.clear_cookies(name="language")
         page.context.clear_cookies(name="size")
         page.goto("/")
@@ -162,7 +162,7 @@ def test_language_and_text_size_persist_between_pages(browsers: Browsers) -> Non
 
 
 def test_missing_and_forbidden_pages_explain_the_error(browsers: Browsers) -> None:
-    with browsers.opened("volunteer") as page:
+    with browsers.open_as("volunteer") as page:
         for path, status in (("/activities/000000000000000000000000", 404), ("/office", 403)):
             answer = page.goto(path)
             assert answer is not None
@@ -174,7 +174,7 @@ def test_missing_and_forbidden_pages_explain_the_error(browsers: Browsers) -> No
 def test_nginx_error_pages_pass_the_same_checks(browsers: Browsers) -> None:
     """They have both languages, because nginx does not know the reader's."""
     for width in (PHONE, DESKTOP):
-        with browsers.opened(width=width) as page:
+        with browsers.open_as(width=width) as page:
             page.goto("/?size=large")
             answer = page.goto("/there/is/no/such/page")
             assert answer is not None

@@ -5,9 +5,9 @@ A change that makes a task longer fails here.
 ``user`` is an ``Effort``, which acts on the page and counts. ``user.sum`` is (clicks, fields filled
 in), so (13, 9) means 13 clicks and 9 fields. The pages are in Chinese.
 
-``office`` is the running sample installation, reached through its API; ``office.newcomer()``
-registers a volunteer. ``office.call`` checks sign-ups in or out by the organiser's roll call.
-``browsers.opened(user)`` opens a page signed in as that user.
+``office`` is the running sample installation, reached through its API;
+``office.register_volunteer()`` registers a volunteer. ``office.call`` checks sign-ups in or out by
+the organiser's roll call. ``browsers.open_as(user)`` opens a page signed in as that user.
 """
 
 import os
@@ -37,7 +37,7 @@ def test_a_volunteer_registers_serves_and_gets_a_certificate(
     browsers: Browsers, office: SampleOffice
 ) -> None:
     activity = publish_open_activity(office, 99)
-    with browsers.opened() as page:
+    with browsers.open_as() as page:
         user = Effort(page)
         page.goto("/")
         user.type("#q", activity["title"])
@@ -78,7 +78,7 @@ def _register(user: Effort, office: SampleOffice) -> None:
 
 def test_an_organiser_plans_eight_weeks_with_two_roles(browsers: Browsers) -> None:
     """Publishing creates the first week, and one confirmation adds the other seven."""
-    with browsers.opened("organiser") as page:
+    with browsers.open_as("organiser") as page:
         user = Effort(page)
         page.goto("/office")
         user.press(page.locator(".ways a.part", has_text="活动"))
@@ -104,7 +104,7 @@ def test_an_organiser_plans_eight_weeks_with_two_roles(browsers: Browsers) -> No
 
 
 def test_a_coordinator_sees_last_months_volunteers_in_two_clicks(browsers: Browsers) -> None:
-    with browsers.opened("coordinator", width=DESKTOP) as page:
+    with browsers.open_as("coordinator", width=DESKTOP) as page:
         user = Effort(page)
         page.goto("/office")
         user.press(page.locator(".ways a.part", has_text="人员"))
@@ -119,7 +119,7 @@ def test_a_coordinator_corrects_an_hour(browsers: Browsers, office: SampleOffice
     office.call(activity, "in", rows)
     office.advance_clock(hours=2)
     office.call(activity, "out", rows)
-    with browsers.opened("coordinator", width=DESKTOP) as page:
+    with browsers.open_as("coordinator", width=DESKTOP) as page:
         reload_until(page, f"/hours/people/{volunteer.volunteer_id}", activity["title"])
         user = Effort(page)
         page.goto("/office")
@@ -141,11 +141,11 @@ def test_a_coordinator_changes_the_leader_of_a_team(
     browsers: Browsers, office: SampleOffice
 ) -> None:
     body = {"name": "换队长的服务队", "organisation_id": office.organiser.organisation_id}
-    old, new = office.newcomer(), office.newcomer()
+    old, new = office.register_volunteer(), office.register_volunteer()
     team = office.post("teams", {**body, "leader_ids": [old.volunteer_id]}, office.coordinator)
     path = f"/api/v1/teams/{team['team_id']}/members/{new.volunteer_id}"
     office.client.send_ok("PUT", path, token=office.coordinator.token)
-    with browsers.opened("coordinator", width=DESKTOP) as page:
+    with browsers.open_as("coordinator", width=DESKTOP) as page:
         user = Effort(page)
         page.goto("/office")
         user.find("换队长")

@@ -3,11 +3,11 @@
 ``tab_to`` presses Tab until an element has the focus; ``enter`` then presses Enter, and ``write``
 types. ``skip_navigation`` uses the skip link.
 
-``office`` is the running sample installation, reached through its API; ``office.newcomer()``
-registers a volunteer. ``office.call`` checks sign-ups in or out by the organiser's roll call.
-``browsers.by(profile, user)`` opens a page signed in as that user (a visitor if none is given),
-with the profile's screen width, language and JavaScript setting. ``profile.say(zh, en)`` picks the
-text in that language.
+``office`` is the running sample installation, reached through its API;
+``office.register_volunteer()`` registers a volunteer. ``office.call`` checks sign-ups in or out by
+the organiser's roll call. ``browsers.open_in_profile(profile, user)`` opens a page signed in as
+that user (a visitor if none is given), with the profile's screen width, language and JavaScript
+setting. ``profile.translate(zh, en)`` picks the text in that language.
 """
 
 from datetime import date, timedelta
@@ -29,7 +29,7 @@ def publish_starting_soon(
 ) -> tuple[Plain, list[Any], list[Plain]]:
     """Publish an activity that starts in ten minutes. Return (it, new volunteers, sign-ups)."""
     activity = office.publish(title, begins=timedelta(minutes=10), lasts=timedelta(hours=2))
-    volunteers = [office.newcomer() for _ in range(people)]
+    volunteers = [office.register_volunteer() for _ in range(people)]
     return activity, volunteers, office.sign_up(activity, *volunteers)
 
 
@@ -37,11 +37,11 @@ def test_an_a_volunteer_signs_up_and_checks_in_by_digits(
     browsers: Browsers, office: SampleOffice, profile: BrowserProfile
 ) -> None:
     """Also signs in, chooses large text and cancels a sign-up."""
-    person, title = office.newcomer(), f"键盘也能报名 {profile}"
+    person, title = office.register_volunteer(), f"键盘也能报名 {profile}"
     activity = office.publish(title, begins=timedelta(minutes=10), lasts=timedelta(hours=1))
     other = office.publish(f"退出 {profile}", begins=timedelta(days=3), lasts=timedelta(hours=1))
     [row] = office.sign_up(other, person)
-    with browsers.by(profile) as page:
+    with browsers.open_in_profile(profile) as page:
         page.goto("/")
         enter_and_navigate(page, "a[href^='/sign-in']")
         write(page, "#f-phone", person.phone)
@@ -58,18 +58,20 @@ def test_an_a_volunteer_signs_up_and_checks_in_by_digits(
         enter_and_navigate(page, "main a", title)
         skip_navigation(page)
         enter_and_navigate(page, "main form button")
-        expect(page.locator("main .badge").first).to_have_text(profile.say("已录取", "Accepted"))
+        expect(page.locator("main .badge").first).to_have_text(
+            profile.translate("已录取", "Accepted")
+        )
         enter_and_navigate(page, ".top a[href='/c']")
         skip_navigation(page)
         write(page, "#f-digits", office.code(activity["shifts"][0]["shift_id"])["digits"])
         page.keyboard.press("Enter")
-        expect(page.locator("h1")).to_have_text(profile.say("您已签到", "You are checked in"))
+        expect(page.locator("h1")).to_have_text(profile.translate("您已签到", "You are checked in"))
         page.goto(f"/my/shifts/{row['sign_up_id']}")
         skip_navigation(page)
         enter(page, ".ask-once > summary")
         enter_and_navigate(page, ".ask-once button")
         expect(page.locator("main .badge").first).to_have_text(
-            profile.say("已取消报名", "Sign-up cancelled")
+            profile.translate("已取消报名", "Sign-up cancelled")
         )
 
 
@@ -79,7 +81,7 @@ def test_an_organiser_takes_roll_online_and_offline(
     """Covers undoing a tap, the offline queue and the check-in screen."""
     activity, (volunteer, _), rows = publish_starting_soon(office, f"键盘点名 {profile}", 2)
     line, shift_id = f"#p-{rows[0]['sign_up_id']}", activity["shifts"][0]["shift_id"]
-    with browsers.by(profile, "organiser") as page:
+    with browsers.open_in_profile(profile, "organiser") as page:
         page.goto(f"/onsite/{shift_id}")
         skip_navigation(page)
         enter_and_navigate(page, f"main a[href='/onsite/{shift_id}/roll']")
@@ -91,7 +93,7 @@ def test_an_organiser_takes_roll_online_and_offline(
             enter(
                 page,
                 f"{line} button",
-                {"撤销": profile.say("撤销", "Undo")}.get(label, volunteer.name),
+                {"撤销": profile.translate("撤销", "Undo")}.get(label, volunteer.name),
             )
             expect(page.locator(f"{line} .badge-success")).to_have_count(there)
             if profile.script:  # without it, the new page starts at the row
@@ -146,7 +148,7 @@ def test_the_visitor_registers(
     browsers: Browsers, office: SampleOffice, profile: BrowserProfile
 ) -> None:
     born = date(1959, 5, 4) + timedelta(days=ALL_PROFILES.index(profile))
-    with browsers.by(profile) as page:
+    with browsers.open_in_profile(profile) as page:
         page.goto("/register")
         skip_navigation(page)
         write(page, "#f-name", "钱秀英")
@@ -181,7 +183,7 @@ def test_an_organiser_closes_a_shift_and_sees_refused_photos(
     office.call(activity, "in", rows)
     office.advance_clock(hours=2, minutes=20)
     dialogs: list[FileChooser] = []
-    with browsers.opened("organiser", width=DESKTOP) as page:
+    with browsers.open_as("organiser", width=DESKTOP) as page:
         page.on("filechooser", lambda one: dialogs.append(one))  # must listen before it opens
         page.goto(f"/organise/{activity['activity_id']}/close")
         skip_navigation(page)
@@ -208,8 +210,8 @@ def test_a_coordinator_decides_a_transfer_and_exports_records(
     """Covers arrow keys in a select, date fields and a download."""
     ends = (office.organiser.organisation_id, office.coordinator.organisation_id)
     body = dict(zip(("from_organisation_id", "to_organisation_id"), ends, strict=True))
-    transfer = office.post("transfers", body, office.newcomer())
-    with browsers.opened("coordinator", width=DESKTOP, language="en") as page:
+    transfer = office.post("transfers", body, office.register_volunteer())
+    with browsers.open_as("coordinator", width=DESKTOP, language="en") as page:
         page.goto(f"/office/transfers/{transfer['transfer_id']}")
         skip_navigation(page)
         tab_to(page, "#f-verdict-1")
@@ -242,8 +244,8 @@ def test_enter_in_the_rejection_reason_accepts_nobody(
     chosen = office.publish(
         "键盘审核", begins=timedelta(days=9), lasts=timedelta(hours=1), mode="organiser_chooses"
     )
-    [row] = office.sign_up(chosen, office.newcomer())
-    with browsers.opened("organiser", width=DESKTOP) as page:
+    [row] = office.sign_up(chosen, office.register_volunteer())
+    with browsers.open_as("organiser", width=DESKTOP) as page:
         page.goto(f"/organise/{chosen['activity_id']}")
         skip_navigation(page)
         tab_to(page, "[name=people]")
@@ -262,7 +264,7 @@ def test_enter_in_the_rejection_reason_accepts_nobody(
 
 
 def test_the_error_summary_has_the_focus_and_links_to_the_field(browsers: Browsers) -> None:
-    with browsers.opened(width=PHONE) as page:
+    with browsers.open_as(width=PHONE) as page:
         page.goto("/sign-in")
         write(page, "#f-phone", "13900000009")
         write(page, "#f-password", "not right at all")
@@ -279,7 +281,7 @@ def test_the_error_summary_has_the_focus_and_links_to_the_field(browsers: Browse
 
 def test_a_held_key_submits_once(browsers: Browsers, office: SampleOffice) -> None:
     activity, _, rows = publish_starting_soon(office, "按住不放")
-    with browsers.opened("organiser", width=DESKTOP) as page:
+    with browsers.open_as("organiser", width=DESKTOP) as page:
         page.goto(f"/onsite/{activity['shifts'][0]['shift_id']}/roll")
         skip_navigation(page)
         line = f"#p-{rows[0]['sign_up_id']}"

@@ -12,7 +12,7 @@ GROUP = "/office/records"
 
 @pytest.mark.parametrize("language", ["zh", "en"])
 def test_each_page_heading_matches_its_menu_label(browsers: Browsers, language: str) -> None:
-    with browsers.opened("administrator", language=language) as page:
+    with browsers.open_as("administrator", language=language) as page:
         for link in (item for part in MENU for item in part.pages if not item.desk_only):
             page.goto(link.href)
             expect(page.locator(".ways [aria-current]")).to_have_text(getattr(link, language))

@@ -1,7 +1,8 @@
 """Forms that a saturated service refuses are sent again, unchanged.
 
-``office`` is the running sample installation, reached through its API; ``office.newcomer()``
-registers a volunteer. ``browsers.opened(user)`` opens a page signed in as that user.
+``office`` is the running sample installation, reached through its API;
+``office.register_volunteer()`` registers a volunteer. ``browsers.open_as(user)`` opens a page
+signed in as that user.
 """
 
 import os
@@ -44,11 +45,11 @@ def submit_during_overload(page, office, message):
 
 def test_a_sign_up_and_a_check_in_are_resent_automatically(browsers, office):
     activity = office.publish("高峰报名", begins=timedelta(minutes=10), lasts=timedelta(hours=2))
-    shift_id, person = activity["shifts"][0]["shift_id"], office.newcomer()
+    shift_id, person = activity["shifts"][0]["shift_id"], office.register_volunteer()
     form = {"emergency_contact": "off", "questions": [{"text": "特长", "required": True}]}
     path = f"/api/v1/activities/{activity['activity_id']}/sign-up-form"
     office.client.send_ok("PUT", path, form, token=office.organiser.token)
-    with browsers.opened(person) as page:
+    with browsers.open_as(person) as page:
         bodies = []
         page.on("request", lambda sent: sent.post_data and bodies.append(sent.post_data))
         page.goto(f"/activities/shifts/{shift_id}/form")
@@ -69,13 +70,13 @@ def test_a_sign_up_and_a_check_in_are_resent_automatically(browsers, office):
 
 
 def test_without_javascript_reloading_resends_a_check_out(browsers, office):
-    activity, _, [person] = publish_starting_soon(office, "高峰签退", office.newcomer())
+    activity, _, [person] = publish_starting_soon(office, "高峰签退", office.register_volunteer())
     shift_id = activity["shifts"][0]["shift_id"]
     office.post(
         "check-ins", {"shift_id": shift_id, "digits": office.code(shift_id)["digits"]}, person
     )
     office.advance_clock(minutes=30)
-    with browsers.opened(person, language="en", script=False) as page:
+    with browsers.open_as(person, language="en", script=False) as page:
         page.goto("/c")
         page.locator("#f-digits").fill(office.code(shift_id)["digits"])
         submit_during_overload(page, office, "Reload this page")

@@ -2,10 +2,10 @@
 
 The rights desk handles women's confidential help requests. The coordinator is its member.
 
-``office`` is the running sample installation, reached through its API; ``office.newcomer()``
-registers a volunteer. ``browsers.by(profile, user)`` opens a page signed in as that user, with the
-profile's screen width, language and JavaScript setting. ``profile.say(zh, en)`` picks the text in
-that language.
+``office`` is the running sample installation, reached through its API;
+``office.register_volunteer()`` registers a volunteer. ``browsers.open_in_profile(profile, user)``
+opens a page signed in as that user, with the profile's screen width, language and JavaScript
+setting. ``profile.translate(zh, en)`` picks the text in that language.
 """
 
 from base64 import b32decode
@@ -19,10 +19,10 @@ from tests.browser import page_checks
 
 
 def test_a_member_records_a_call_in_four_taps_and_closes_a_case(browsers, profile):
-    with browsers.by(profile, "coordinator") as page:
+    with browsers.open_in_profile(profile, "coordinator") as page:
 
         def tap(role, zh, en):
-            page.get_by_role(role, name=profile.say(zh, en), exact=True).click()
+            page.get_by_role(role, name=profile.translate(zh, en), exact=True).click()
 
         def take_step(zh, en, fill=lambda: None):
             tap("link", zh, en)
@@ -45,7 +45,7 @@ def test_a_member_records_a_call_in_four_taps_and_closes_a_case(browsers, profil
         tap("radio", "财产权益", "Property")
         tap("button", "已当场解答", "Answered on the spot")
         expect(page.locator("main")).to_contain_text(
-            profile.say("已登记并办结", "recorded and closed")
+            profile.translate("已登记并办结", "recorded and closed")
         )
 
         tap("link", "有人求助", "Record a request")
@@ -86,7 +86,7 @@ def test_a_reset_opens_nothing_and_an_exclusion_leaves_no_trace(office):
         office.people["administrator"],
         office.people["colleague"],
     )
-    lawyer, accesses = office.newcomer(), office.get("volunteers/me/accesses", accused)
+    lawyer, accesses = office.register_volunteer(), office.get("volunteers/me/accesses", accused)
     turn_on_second_factor(office, lawyer)
     values = {
         "channel": "phone",

@@ -1,9 +1,10 @@
 """A learner signs up once for a whole course, and the organiser gets the attendance sheet.
 
-``office`` is the running sample installation, reached through its API; ``office.newcomer()``
-registers a volunteer. ``office.call`` checks sign-ups in or out by the organiser's roll call.
-``browsers.by(profile, user)`` opens a page signed in as that user, with the profile's screen width,
-language and JavaScript setting. ``profile.say(zh, en)`` picks the text in that language.
+``office`` is the running sample installation, reached through its API;
+``office.register_volunteer()`` registers a volunteer. ``office.call`` checks sign-ups in or out by
+the organiser's roll call. ``browsers.open_in_profile(profile, user)`` opens a page signed in as
+that user, with the profile's screen width, language and JavaScript setting. ``profile.translate(zh,
+en)`` picks the text in that language.
 """
 
 from datetime import timedelta
@@ -52,27 +53,27 @@ def attend_lesson(office: SampleOffice, course: Plain, learner: Person) -> None:
 def test_the_learner_signs_up_once_and_earns_the_qualification(
     browsers: Browsers, office: SampleOffice, profile: BrowserProfile
 ) -> None:
-    title, learner = f"救护课 {profile}", office.newcomer()
+    title, learner = f"救护课 {profile}", office.register_volunteer()
     course = publish_course(office, title)
-    with browsers.by(profile, learner) as page:
+    with browsers.open_in_profile(profile, learner) as page:
         page.goto(f"/activities/{course['activity_id']}")
         assert_layout(page)
-        label = profile.say("报名全部 2 节课", "Sign up for all 2 lessons")
+        label = profile.translate("报名全部 2 节课", "Sign up for all 2 lessons")
         page.get_by_role("button", name=label).click()
         page.goto("/my/shifts")
-        page.get_by_role("link", name=profile.say("我的课程", "My courses")).click()
+        page.get_by_role("link", name=profile.translate("我的课程", "My courses")).click()
         lessons = page.locator("main .section li")
         expect(lessons).to_have_count(2)
         assert_layout(page)
         attend_lesson(office, course, learner)
         office.post(f"activities/{course['activity_id']}/close", None, office.organiser)
-        reload_until(page, "/my/courses", profile.say("已通过", "Passed"))
+        reload_until(page, "/my/courses", profile.translate("已通过", "Passed"))
         assert_layout(page)
-    with browsers.by(profile, "organiser") as page:
+    with browsers.open_in_profile(profile, "organiser") as page:
         open_own_activities(page)
         activity_row(page, title).get_by_role("link", name=title, exact=True).click()
-        page.get_by_role("link", name=profile.say("出勤簿", "Attendance sheet")).click()
+        page.get_by_role("link", name=profile.translate("出勤簿", "Attendance sheet")).click()
         line = page.locator("tbody tr").filter(has_text=learner.name)
         expect(line).to_contain_text("2 / 2")
-        expect(line).to_contain_text(profile.say("通过", "Passed"))
+        expect(line).to_contain_text(profile.translate("通过", "Passed"))
         assert_layout(page)

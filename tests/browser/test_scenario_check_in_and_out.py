@@ -1,8 +1,9 @@
 """A volunteer signs up, checks in and out, and sees the hours.
 
-``office`` is the running sample installation, reached through its API; ``office.newcomer()``
-registers a volunteer. ``browsers.by(profile, user)`` opens a page signed in as that user, with the
-profile's screen width, language and JavaScript setting.
+``office`` is the running sample installation, reached through its API;
+``office.register_volunteer()`` registers a volunteer. ``browsers.open_in_profile(profile, user)``
+opens a page signed in as that user, with the profile's screen width, language and JavaScript
+setting.
 """
 
 import re
@@ -53,10 +54,10 @@ def test_the_volunteer_signs_up_checks_in_and_out_and_sees_hours(
     browsers: Browsers, office: SampleOffice, profile: BrowserProfile
 ) -> None:
     """She checks in by QR code, and out 50 minutes later by typing the screen's six digits."""
-    words, person = WORDS[profile.language], office.newcomer()
+    words, person = WORDS[profile.language], office.register_volunteer()
     activity = publish_open_activity(office, ALL_PROFILES.index(profile))
     shift_id = activity["shifts"][0]["shift_id"]
-    with browsers.by(profile, person) as page:
+    with browsers.open_in_profile(profile, person) as page:
         page.goto("/")
         sign_up(page, activity["title"], words)
         expect(page.locator("main dl.facts")).to_contain_text("手套、饮用水")

@@ -1,9 +1,9 @@
 """An organiser closes a shift: missing check-outs, absences, photos and the summary.
 
 ``office`` is the running sample installation, reached through its API. ``office.call`` checks
-sign-ups in or out by the organiser's roll call. ``browsers.by(profile, user)`` opens a page signed
-in as that user, with the profile's screen width, language and JavaScript setting. ``profile.say(zh,
-en)`` picks the text in that language.
+sign-ups in or out by the organiser's roll call. ``browsers.open_in_profile(profile, user)`` opens a
+page signed in as that user, with the profile's screen width, language and JavaScript setting.
+``profile.translate(zh, en)`` picks the text in that language.
 """
 
 from io import BytesIO
@@ -31,7 +31,7 @@ def test_the_organiser_closes_activity_with_photos_and_the_summary(
     activity, rows, (_, absent) = publish_starting_soon(office, title)
     office.call(activity, "in", rows[:1])
     office.advance_clock(hours=2, minutes=20)
-    with browsers.by(profile, "organiser") as page:
+    with browsers.open_in_profile(profile, "organiser") as page:
         open_own_activities(page)
         activity_row(page, title).locator("a[href$='/close']").click()
         expect(page.locator("#absent")).to_contain_text(absent.name)
@@ -40,9 +40,11 @@ def test_the_organiser_closes_activity_with_photos_and_the_summary(
         _add_photos(page, profile)
         page.locator("#f-summary").fill("清理垃圾三十袋。")
         if not profile.script:  # with JavaScript, closing saves it
-            page.get_by_role("button", name=profile.say("保存总结", "Save summary")).click()
+            page.get_by_role("button", name=profile.translate("保存总结", "Save summary")).click()
             expect(page.get_by_role("status").first).to_be_visible()
-        page.get_by_role("button", name=profile.say("结项", "Close activity"), exact=True).click()
+        page.get_by_role(
+            "button", name=profile.translate("结项", "Close activity"), exact=True
+        ).click()
         expect(page.locator("main")).to_contain_text("清理垃圾三十袋。")
         expect(page.locator("main img")).to_have_count(3)
         assert_layout(page)
@@ -55,7 +57,9 @@ def test_the_organiser_closes_activity_with_photos_and_the_summary(
 def _check_out_remaining(page: Page, profile: BrowserProfile) -> None:
     waiting = page.locator("#still-in label.pick")
     expect(waiting).to_have_count(1)
-    page.get_by_role("button", name=profile.say("为所选人员签退", "Check out selected")).click()
+    page.get_by_role(
+        "button", name=profile.translate("为所选人员签退", "Check out selected")
+    ).click()
     expect(waiting).to_have_count(0)
 
 
@@ -72,14 +76,16 @@ def _add_photos(page: Page, profile: BrowserProfile) -> None:
     expect(message).to_contain_text("letter.png")
     assert_layout(page)
     if profile.script:
-        expect(message).to_contain_text(profile.say("其余已添加：2 张", "Other photos added: 2"))
+        expect(message).to_contain_text(
+            profile.translate("其余已添加：2 张", "Other photos added: 2")
+        )
         page.reload()
     expect(page.locator(".photos img")).to_have_count(3)
 
 
 def _upload(page: Page, profile: BrowserProfile, *photos: Any) -> None:
     page.locator("#f-photo").set_input_files(files=list(photos))
-    page.locator("#photos").get_by_role("button", name=profile.say("上传", "Upload")).click()
+    page.locator("#photos").get_by_role("button", name=profile.translate("上传", "Upload")).click()
 
 
 def _photo(colour: str) -> dict[str, Any]:

@@ -5,11 +5,12 @@ the daily limit of eight hours; the excess counts only once approved. An objecti
 public notice. A finding is a suspicious record flagged by the automatic detectors. ``journal_id``
 identifies a ledger entry.
 
-``office`` is the running sample installation, reached through its API; ``office.newcomer()``
-registers a volunteer. ``office.call`` checks sign-ups in or out by the organiser's roll call.
-``office.known`` has the ids of its sample records. ``browsers.by(profile, user)`` opens a page
-signed in as that user, with the profile's screen width, language and JavaScript setting.
-``profile.say(zh, en)`` picks the text in that language.
+``office`` is the running sample installation, reached through its API;
+``office.register_volunteer()`` registers a volunteer. ``office.call`` checks sign-ups in or out by
+the organiser's roll call. ``office.known`` has the ids of its sample records.
+``browsers.open_in_profile(profile, user)`` opens a page signed in as that user, with the profile's
+screen width, language and JavaScript setting. ``profile.translate(zh, en)`` picks the text in that
+language.
 """
 
 from dataclasses import dataclass
@@ -74,7 +75,7 @@ def pending_items(
 
 def _attended(office: SampleOffice, profile: BrowserProfile) -> tuple[Plain, list[Plain], Person]:
     """Check a volunteer in without checking them out."""
-    volunteer = office.newcomer()
+    volunteer = office.register_volunteer()
     activity = office.publish(
         f"河道巡查 {profile}", begins=timedelta(minutes=10), lasts=timedelta(hours=2)
     )
@@ -157,10 +158,10 @@ def test_a_back_entry_and_resulting_long_day_need_separate_approvers(
     The charts show the counted hours at once.
     """
     mine = pending_items[profile]
-    with browsers.by(profile, "organiser") as page:
+    with browsers.open_in_profile(profile, "organiser") as page:
         page.goto(f"/office/back-entries/{mine.back_entry_id}")
         assert page.locator("main .btn-success").count() == 0
-    with browsers.by(profile, "coordinator") as page:
+    with browsers.open_in_profile(profile, "coordinator") as page:
         page.goto("/")
         open_office(page)
         assert page_checks.layout(page) == []
@@ -177,7 +178,7 @@ def test_a_back_entry_and_resulting_long_day_need_separate_approvers(
         wait_for(lambda: minutes_of(office, mine.volunteer) == 480, "the hours of eight")
         open_office(page)
         assert (attendances(page), pending_count(page, LONG)) == (counted + 1, long)
-    with browsers.by(profile, "administrator") as page:
+    with browsers.open_in_profile(profile, "administrator") as page:
         page.goto("/")
         open_office(page)
         long = pending_count(page, LONG)
@@ -201,7 +202,7 @@ def test_a_coordinator_decides_an_objection_and_a_finding(
     profile: BrowserProfile,
 ) -> None:
     mine = pending_items[profile]
-    with browsers.by(profile, "coordinator") as page:
+    with browsers.open_in_profile(profile, "coordinator") as page:
         page.goto("/")
         open_office(page)
         objections = pending_count(page, "objections")
@@ -228,8 +229,8 @@ def test_coordinator_filters_the_annual_charts_by_organisation(
 ) -> None:
     """The charts show hours and attendances by month, kind and organisation."""
     today = office.clock.now() + timedelta(hours=8)
-    month = profile.say(f"{today.month}月", f"{today:%b}")
-    with browsers.by(profile, "coordinator") as page:
+    month = profile.translate(f"{today.month}月", f"{today:%b}")
+    with browsers.open_in_profile(profile, "coordinator") as page:
         page.goto("/")
         open_office(page)
         for about in (month, "助老", "青禾镇妇联"):

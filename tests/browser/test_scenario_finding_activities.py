@@ -1,9 +1,9 @@
 """A volunteer finds activities by front page shortcuts, search, filters and the month view.
 
-``office`` is the running sample installation, reached through its API; ``office.newcomer()``
-registers a volunteer. ``browsers.by(profile, user)`` opens a page signed in as that user, with the
-profile's screen width, language and JavaScript setting. ``profile.say(zh, en)`` picks the text in
-that language.
+``office`` is the running sample installation, reached through its API;
+``office.register_volunteer()`` registers a volunteer. ``browsers.open_in_profile(profile, user)``
+opens a page signed in as that user, with the profile's screen width, language and JavaScript
+setting. ``profile.translate(zh, en)`` picks the text in that language.
 """
 
 from dataclasses import dataclass
@@ -43,7 +43,7 @@ def programme(office: SampleOffice) -> Programme:
     item = {"start": start.isoformat(), "end": (start + hour).isoformat()}
     shifts = [item | {"roles": [{"name": "队员", "places": 1}]}]
     full = office.publish(FULL, begins=2 * hour, lasts=hour, shifts=shifts)
-    office.sign_up(full, office.newcomer())
+    office.sign_up(full, office.register_volunteer())
     body = {
         "title": FAR, "kind": "助老", "description": "县里统一组织。", "risks": "无特殊风险",
         "address": "县城广场", "organisation_id": office.coordinator.organisation_id,
@@ -79,13 +79,15 @@ def test_the_volunteer_finds_activities_from_the_front_page(
         "free=1": {NEAR, LATER, FAR},
         f"kind={quote(_KIND)}": {NEAR},
     }
-    with browsers.by(profile, "volunteer") as page:
+    with browsers.open_in_profile(profile, "volunteer") as page:
         for shortcut, expected in shortcuts.items():
             page.goto("/")
             page.locator(f"main nav a[href='/activities?{shortcut}']").click()
             assert search_within_filter(page, programme) == expected, shortcut
         assert page_checks.layout(page) == []
-        page.locator("main a[href='/activities']", has_text=profile.say("清除", "Clear")).click()
+        page.locator(
+            "main a[href='/activities']", has_text=profile.translate("清除", "Clear")
+        ).click()
         for query in ("桂花巷清扫", "guihuaxiangqingsao", "ghxqs"):
             search(page, query)
             assert listed_titles(page, programme) == {NEAR}, query

@@ -1,9 +1,9 @@
 """A volunteer registers, reviews their data, consents and access log, and leaves.
 
 ``office`` is the running sample installation, reached through its API. ``office.known`` has the ids
-of its sample records. ``browsers.by(profile, user)`` opens a page signed in as that user (a visitor
-if none is given), with the profile's screen width, language and JavaScript setting.
-``profile.say(zh, en)`` picks the text in that language.
+of its sample records. ``browsers.open_in_profile(profile, user)`` opens a page signed in as that
+user (a visitor if none is given), with the profile's screen width, language and JavaScript setting.
+``profile.translate(zh, en)`` picks the text in that language.
 """
 
 import re
@@ -32,7 +32,7 @@ def test_a_volunteer_registers_reviews_own_data_and_leaves(
         f"何{'甲乙丙丁戊己庚辛'[ALL_PROFILES.index(profile)]}梅",
         f"139157600{ALL_PROFILES.index(profile):02d}",
     )
-    with browsers.by(profile) as page:
+    with browsers.open_in_profile(profile) as page:
         page.goto("/")
         page.locator("header a[href^='/sign-in']").click()
         page.locator("main a[href='/register']").click()
@@ -76,7 +76,7 @@ def fill_secret_fields(page: Page, phone: str, again: str) -> None:
 
 def choose_large_text(page: Page, profile: BrowserProfile) -> None:
     """Choose large text in the top bar, and check that each page keeps it and fits."""
-    page.get_by_role("link", name=profile.say("长辈版", "Large text"), exact=True).click()
+    page.get_by_role("link", name=profile.translate("长辈版", "Large text"), exact=True).click()
     for path in _PAGES:
         page.goto(path)
         expect(page.locator("html")).to_have_class(re.compile(r"\blarge\b"))
@@ -89,7 +89,7 @@ def choose_large_text(page: Page, profile: BrowserProfile) -> None:
 def sign_out(page: Page, profile: BrowserProfile) -> None:
     page.locator("main a[href='/sign-out']").click()
     page.locator("main form button").click()
-    expect(page.locator("h1")).to_have_text(profile.say("登录", "Sign in"))
+    expect(page.locator("h1")).to_have_text(profile.translate("登录", "Sign in"))
     page.goto("/hours")
     expect(page.locator("#f-password")).to_be_visible()
 

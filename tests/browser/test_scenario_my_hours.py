@@ -3,9 +3,9 @@
 Stars are the five ratings that volunteers earn by their total hours.
 
 ``office`` is the running sample installation, reached through its API. ``office.known`` has the ids
-of its sample records. ``browsers.by(profile, user)`` opens a page signed in as that user (a visitor
-if none is given), with the profile's screen width, language and JavaScript setting.
-``profile.say(zh, en)`` picks the text in that language.
+of its sample records. ``browsers.open_in_profile(profile, user)`` opens a page signed in as that
+user (a visitor if none is given), with the profile's screen width, language and JavaScript setting.
+``profile.translate(zh, en)`` picks the text in that language.
 """
 
 import re
@@ -28,13 +28,13 @@ def test_a_volunteer_views_hours_and_creates_a_verifiable_certificate(
     Anybody can verify the certificate, but only with its code.
     """
     volunteer = office.people["volunteer"]
-    with browsers.by(profile, volunteer) as page:
+    with browsers.open_in_profile(profile, volunteer) as page:
         page.goto("/")
         page.get_by_role("navigation").locator("a[href='/hours']").first.click()
         check_hours_page(page, office, profile)
         check_entry_page(page, office, profile)
         check = make_certificate(page, profile)
-    with browsers.by(profile) as page:
+    with browsers.open_in_profile(profile) as page:
         page.goto(check)
         expect(page.locator("main")).to_contain_text(volunteer.name)
         expect(page.get_by_role("status")).to_be_visible()
@@ -49,7 +49,7 @@ def check_hours_page(page: Page, office: SampleOffice, profile: BrowserProfile) 
     balance = office.get("hours/me", office.people["volunteer"])
     hours, minutes = divmod(balance["minutes"], 60)
     big = page.locator("main .big").first
-    pattern = profile.say(rf"{hours}\s*小时", rf"{hours}\s*h") + rf".*{minutes or ''}"
+    pattern = profile.translate(rf"{hours}\s*小时", rf"{hours}\s*h") + rf".*{minutes or ''}"
     expect(big).to_have_text(re.compile(pattern))
     bars = page.locator("#months table.bars")
     expect(bars.locator("tr")).to_have_count(1)  # no empty months before the first
@@ -59,7 +59,9 @@ def check_hours_page(page: Page, office: SampleOffice, profile: BrowserProfile) 
     assert widest > 20
     goal = page.locator("main progress").first
     expect(goal).to_be_visible()
-    expect(page.locator("main").get_by_text(profile.say("再服务", "more for a"))).to_be_visible()
+    expect(
+        page.locator("main").get_by_text(profile.translate("再服务", "more for a"))
+    ).to_be_visible()
     assert page_checks.layout(page) == []
     page.locator("main a[href='/stars']").first.click()
     expect(page.locator("main table tbody tr")).to_have_count(5)
@@ -72,8 +74,8 @@ def check_entry_page(page: Page, office: SampleOffice, profile: BrowserProfile) 
     page.locator(f"main a[href='/hours/{office.known['journal_id']}']").click()
     expect(page.locator("h1")).to_have_text("敬老院陪伴")
     step = page.locator("main ol.stack > li").last
-    expect(step).to_contain_text(profile.say("分钟", "min"))
-    expect(page.locator("main dl.facts")).to_contain_text(profile.say("点名", "roll call"))
+    expect(step).to_contain_text(profile.translate("分钟", "min"))
+    expect(page.locator("main dl.facts")).to_contain_text(profile.translate("点名", "roll call"))
     assert page_checks.layout(page) == []
     page.locator(".way-back a").click()
 

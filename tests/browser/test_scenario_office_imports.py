@@ -1,8 +1,9 @@
 """A coordinator uploads a list, reads the preview and confirms the import.
 
-``office`` is the running sample installation, reached through its API. ``browsers.by(profile,
-user)`` opens a page signed in as that user, with the profile's screen width, language and
-JavaScript setting. ``profile.say(zh, en)`` picks the text in that language.
+``office`` is the running sample installation, reached through its API.
+``browsers.open_in_profile(profile, user)`` opens a page signed in as that user, with the profile's
+screen width, language and JavaScript setting. ``profile.translate(zh, en)`` picks the text in that
+language.
 """
 
 import csv
@@ -39,15 +40,15 @@ def test_the_coordinator_imports_a_list_of_volunteers(
     phone = f"1391577000{ALL_PROFILES.index(profile)}"
     right = {
         ("姓名", "Name"): "俞杏娟",
-        ("性别", "Sex"): profile.say("女", "Female"),
+        ("性别", "Sex"): profile.translate("女", "Female"),
         ("出生日期", "Birth date"): born.isoformat(),
         ("证件号码", "Document number"): number,
         ("居住区域代码", "Area of residence"): "330603100",
         ("手机号", "Phone"): phone,
-        ("本人同意", "Consent"): profile.say("是", "yes"),
+        ("本人同意", "Consent"): profile.translate("是", "yes"),
     }
     wrong = right | {("出生日期", "Birth date"): "某天"}
-    with browsers.by(profile, "coordinator") as page:
+    with browsers.open_in_profile(profile, "coordinator") as page:
         open_office_page(page, PEOPLE)
         import_rows(page, PEOPLE, [right, wrong], profile, office)
         open_office_page(page, "/office/people")
@@ -70,7 +71,7 @@ def test_the_coordinator_imports_activities_as_drafts(
         ("人数", "Places"): "12",
     }
     wrong = right | {("日期", "Date"): "某天"}
-    with browsers.by(profile, "coordinator") as page:
+    with browsers.open_in_profile(profile, "coordinator") as page:
         open_office_page(page, ACTIVITIES)
         import_rows(page, ACTIVITIES, [right, wrong], profile, office)
         open_office_page(page, "/organise")
@@ -100,7 +101,7 @@ def import_rows(
     expect_confirmation(page)
     wait_for_preview(page)
     expect(page.locator("main .alert-success").last).to_be_visible()
-    expect(page.locator("main dl.facts dd").first).to_have_text(profile.say("1 行", "1"))
+    expect(page.locator("main dl.facts dd").first).to_have_text(profile.translate("1 行", "1"))
     office.settle()
 
 
@@ -118,7 +119,7 @@ def table(
     writer = csv.writer(buffer)
     writer.writerow(titles)
     for row in rows:
-        known = {profile.say(*names): value for names, value in row.items()}
+        known = {profile.translate(*names): value for names, value in row.items()}
         writer.writerow([known.get(heading.rstrip("*"), "") for heading in titles])
     return buffer.getvalue().encode()
 

@@ -2,9 +2,9 @@
 
 ``helper`` and ``late`` are sample volunteers; ``helper`` (李秀兰) has hours and an honour.
 
-``office`` is the running sample installation, reached through its API. ``browsers.by(profile,
-user)`` opens a page signed in as that user, with the profile's screen width, language and
-JavaScript setting.
+``office`` is the running sample installation, reached through its API.
+``browsers.open_in_profile(profile, user)`` opens a page signed in as that user, with the profile's
+screen width, language and JavaScript setting.
 """
 
 from playwright.sync_api import Page, expect
@@ -21,7 +21,7 @@ def test_a_coordinator_finds_a_volunteer_and_opens_full_record(
 ) -> None:
     """Searches by pinyin, last phone digits and number. Nobody is listed before a search."""
     helper = office.people["helper"]
-    with browsers.by(profile, "coordinator") as page:
+    with browsers.open_in_profile(profile, "coordinator") as page:
         open_office_page(page, "/office/people")
         assert page.locator("main table a[href^='/office/people/']").count() == 0
         for query in ("lixiulan", helper.phone[-4:], helper.number):
@@ -47,7 +47,7 @@ def test_coordinator_creates_the_team_sets_its_leader_and_dissolves_it(
     browsers: Browsers, office: SampleOffice, profile: BrowserProfile
 ) -> None:
     name, late = f"平安巡逻队 {profile}", office.people["late"]
-    with browsers.by(profile, "coordinator") as page:
+    with browsers.open_in_profile(profile, "coordinator") as page:
         open_office_page(page, "/office/teams")
         page.locator("main a[href='/office/teams/new']").first.click()
         page.locator("#f-name").fill(name)
@@ -75,7 +75,7 @@ def test_an_administrator_adds_closes_and_reopens_organisation(
 ) -> None:
     """Coordinators can only browse the tree."""
     name = f"青禾镇妇联分会 {profile}"
-    with browsers.by(profile, "coordinator") as page:
+    with browsers.open_in_profile(profile, "coordinator") as page:
         open_office_page(page, "/office/organisations")
         page.get_by_role("link", name="柯桥区妇联").click()
         page.get_by_role("link", name="青禾镇妇联").click()
@@ -83,7 +83,7 @@ def test_an_administrator_adds_closes_and_reopens_organisation(
         expect(page.get_by_role("link", name="青禾村妇联")).to_be_visible()
         assert page.locator("main a[href$='/add']").count() == 0
         assert page_checks.layout(page) == []
-    with browsers.by(profile, "administrator") as page:
+    with browsers.open_in_profile(profile, "administrator") as page:
         open_office_page(page, "/office/organisations")
         search_tree(page, "青禾镇")
         page.locator(f"main a[href$='{office.organiser.organisation_id}']").click()

@@ -1,9 +1,9 @@
 """A coordinator filters sign-ups, saves the view and exports it to Excel.
 
-``office`` is the running sample installation, reached through its API; ``office.newcomer()``
-registers a volunteer. ``office.call`` checks sign-ups in or out by the organiser's roll call.
-``browsers.by(profile, user)`` opens a page signed in as that user, with the profile's screen width,
-language and JavaScript setting.
+``office`` is the running sample installation, reached through its API;
+``office.register_volunteer()`` registers a volunteer. ``office.call`` checks sign-ups in or out by
+the organiser's roll call. ``browsers.open_in_profile(profile, user)`` opens a page signed in as
+that user, with the profile's screen width, language and JavaScript setting.
 """
 
 from datetime import timedelta
@@ -33,7 +33,7 @@ def test_a_coordinator_filters_saves_and_exports_a_roster(
         f"在现场的人 {profile}",
         check_in_one_of_two(office, f"有名单 {profile}"),
     )
-    with browsers.by(profile, "coordinator") as page:
+    with browsers.open_in_profile(profile, "coordinator") as page:
         open_office_page(page, ROSTERS_URL)
         assert page.locator("main table").count() == 0
         filter_by_presence(page, office, activity, present)
@@ -63,7 +63,7 @@ def test_a_coordinator_filters_saves_and_exports_a_roster(
 def check_in_one_of_two(office: SampleOffice, title: str) -> tuple[Plain, Person, Person]:
     """Sign up two volunteers and check in one. Return (activity, present one, absent one)."""
     activity = office.publish(title, begins=timedelta(minutes=10), lasts=timedelta(hours=2))
-    present, other = office.newcomer(), office.newcomer()
+    present, other = office.register_volunteer(), office.register_volunteer()
     office.call(activity, "in", office.sign_up(activity, present, other)[:1])
     return activity, present, other
 

@@ -4,9 +4,10 @@ Hour rules turn attendance into credited minutes; ``step`` is the unit they roun
 previews a rule on past records. A dead letter is a message that its handler could not process, and
 "the watch" is the monitor that records the queues' state.
 
-``office`` is the running sample installation, reached through its API. ``browsers.by(profile,
-user)`` opens a page signed in as that user, with the profile's screen width, language and
-JavaScript setting. ``profile.say(zh, en)`` picks the text in that language.
+``office`` is the running sample installation, reached through its API.
+``browsers.open_in_profile(profile, user)`` opens a page signed in as that user, with the profile's
+screen width, language and JavaScript setting. ``profile.translate(zh, en)`` picks the text in that
+language.
 """
 
 import json
@@ -42,7 +43,7 @@ def test_rules_are_tried_proposed_confirmed_and_withdrawn(
     browsers: Browsers, office: SampleOffice, profile: BrowserProfile
 ) -> None:
     """A trial applies nothing, and the proposer cannot confirm."""
-    with browsers.by(profile, "coordinator") as page:
+    with browsers.open_in_profile(profile, "coordinator") as page:
         open_office_page(page, RULES)
         run_trial(page, office)
         expect(page.locator("main [role=note]")).to_be_visible()
@@ -56,14 +57,14 @@ def test_rules_are_tried_proposed_confirmed_and_withdrawn(
         expect_confirmation(page)
         assert page.locator("main .btn-success").count() == 0
         row = page.url.rpartition("/")[2]
-    with browsers.by(profile, "administrator") as page:
+    with browsers.open_in_profile(profile, "administrator") as page:
         page.goto("/")
         open_office(page)
         page.locator(f"main a.btn[href='{RULES}/waiting']").click()
         page.locator(f"main a[href$='{row}']").click()
         page.locator("main .btn-success").click()
         expect_confirmation(page)
-    with browsers.by(profile, "coordinator") as page:
+    with browsers.open_in_profile(profile, "coordinator") as page:
         open_office_page(page, RULES)
         page.locator(f"main a[href$='{row}']").click()
         page.locator("main details.ask-once summary").click()
@@ -95,13 +96,13 @@ def test_the_office_sets_a_working_day_and_certificate_signer(
     browsers: Browsers, office: SampleOffice, profile: BrowserProfile
 ) -> None:
     day = far_ahead(office, profile)
-    with browsers.by(profile, "administrator") as page:
+    with browsers.open_in_profile(profile, "administrator") as page:
         open_office_page(page, "/office/hours/calendar")
         page.locator("#f-day").fill(day.isoformat())
         page.locator("[name=working][value=no]").check()
         page.locator("#f-reason").fill("市政府通知")
         submit_form(page.locator("main form", has=page.locator("[name=reason]")))
-        written = profile.say(
+        written = profile.translate(
             f"{day.year}年{day.month}月{day.day}日", f"{day.day} {day:%b} {day.year}"
         )
         listed = page.locator("main li", has_text=written)
@@ -109,7 +110,7 @@ def test_the_office_sets_a_working_day_and_certificate_signer(
         assert page_checks.layout(page) == []
         submit_form(listed)
         expect(page.locator("main li", has_text="市政府通知")).to_have_count(0)
-    with browsers.by(profile, "coordinator") as page:
+    with browsers.open_in_profile(profile, "coordinator") as page:
         open_office_page(page, "/office/hours/certificates")
         page.locator("#f-organisation_id").select_option(office.people["volunteer"].organisation_id)
         submit_form(page.locator("main form[method=get]"))
@@ -144,19 +145,21 @@ def test_a_dead_letter_is_explained_and_then_set_aside(
     browsers: Browsers, dead_letters: dict[BrowserProfile, str], profile: BrowserProfile
 ) -> None:
     """A coordinator sees that a decision is needed; a top-level administrator makes it."""
-    with browsers.by(profile, "coordinator") as page:
+    with browsers.open_in_profile(profile, "coordinator") as page:
         open_office_page(page, "/office/health")
         hours = page.locator("section[aria-labelledby=hours]")
-        expect(hours).to_contain_text(profile.say("部分消息处理失败", "Some messages failed"))
+        expect(hours).to_contain_text(profile.translate("部分消息处理失败", "Some messages failed"))
         for name in ("volunteers", "activities", "notifications"):
             well = page.locator(f"section[aria-labelledby={name}]")
-            expect(well).to_contain_text(profile.say("没有等待的消息", "No messages are waiting"))
+            expect(well).to_contain_text(
+                profile.translate("没有等待的消息", "No messages are waiting")
+            )
         assert hours.locator("form").count() == 0
         assert page_checks.layout(page) == []
-    with browsers.by(profile, "administrator") as page:
+    with browsers.open_in_profile(profile, "administrator") as page:
         open_office_page(page, "/office/health")
         letter = page.locator("section[aria-labelledby=hours] li", has_text=dead_letters[profile])
-        expect(letter).to_contain_text(profile.say("消息格式不符", "invalid message format"))
+        expect(letter).to_contain_text(profile.translate("消息格式不符", "invalid message format"))
         letter.locator(".ask-once summary").click()
         submit_form(letter.locator(".ask-once form"))
         expect_confirmation(page)

@@ -4,8 +4,9 @@ A register is a printable table of the office's records. Further tests edit the 
 (``/desk/report``), in which each sentence has a form of its own, and the fields that a call for
 applications asks for (``/desk/calls/asked``).
 
-``browsers.by(profile, user)`` opens a page signed in as that user, with the profile's screen width,
-language and JavaScript setting. ``profile.say(zh, en)`` picks the text in that language.
+``browsers.open_in_profile(profile, user)`` opens a page signed in as that user, with the profile's
+screen width, language and JavaScript setting. ``profile.translate(zh, en)`` picks the text in that
+language.
 """
 
 from io import BytesIO
@@ -23,7 +24,7 @@ from tests.browser.profiles import BrowserProfile
 @pytest.mark.needs_script
 def test_a_village_director_prints_a_register(browsers: Browsers, profile: BrowserProfile) -> None:
     """The organiser account plays the director. Four taps from the front page, and no typing."""
-    with browsers.by(profile, "organiser") as page:
+    with browsers.open_in_profile(profile, "organiser") as page:
         page.goto("/")
         open_office(page)
         page.locator(".ways .part[href='/desk/registers']").click()
@@ -42,12 +43,12 @@ def test_a_coordinator_downloads_the_plan_as_the_word_file(
     browsers: Browsers, profile: BrowserProfile
 ) -> None:
     """Signed in as the organiser. The file lists the task that the plan page shows."""
-    with browsers.by(profile, "organiser") as page:
+    with browsers.open_in_profile(profile, "organiser") as page:
         open_office_page(page, "/desk/plan")
         item = page.locator("main li", has_text="家教巡回报告")
         expect(item.locator("progress").first).to_be_visible()
         assert page_checks.layout(page) == []
-        page.get_by_role("link", name=profile.say("工作计划表", "View as table")).click()
+        page.get_by_role("link", name=profile.translate("工作计划表", "View as table")).click()
         paper = Document(BytesIO(downloaded(page, page.get_by_role("link", name="Word"))))
         cells = [cell.text for cell in paper.tables[0].rows[1].cells]
         assert "家教巡回报告" in cells
@@ -57,14 +58,14 @@ def test_a_coordinator_downloads_the_plan_as_the_word_file(
 def test_the_single_save_keeps_the_edits_of_two_sentences(
     browsers: Browsers, profile: BrowserProfile
 ) -> None:
-    with browsers.by(profile, "coordinator") as page:
+    with browsers.open_in_profile(profile, "coordinator") as page:
         page.goto("/desk/report")
         sentences = page.locator("main ol > li")
         for number, text in enumerate(("今年第一句。", "今年第二句。")):
             sentences.nth(number).locator("summary").click()
             sentences.nth(number).locator("textarea").focus()
             sentences.nth(number).locator("textarea").fill(text)
-        sentences.nth(1).get_by_role("button", name=profile.say("保存", "Save")).click()
+        sentences.nth(1).get_by_role("button", name=profile.translate("保存", "Save")).click()
         expect(page.locator("main")).to_contain_text("今年第二句。")
         expect(sentences.nth(0)).to_contain_text("今年第一句。")
 
@@ -82,7 +83,7 @@ def test_an_unsaved_sentence_survives_a_conflict(browsers):
         sentence.locator("textarea").fill(text)
         return sentence.get_by_role("button", name="保存")
 
-    with browsers.opened("coordinator", language="zh") as page:
+    with browsers.open_as("coordinator", language="zh") as page:
         other = page.context.new_page()
         page.goto("/desk/report")
         other.goto("/desk/report")
@@ -106,12 +107,12 @@ def test_an_unticked_box_stays_unticked_when_a_field_is_added(
     browsers: Browsers, profile: BrowserProfile
 ) -> None:
     """The page has two separate forms."""
-    with browsers.by(profile, "coordinator") as page:
+    with browsers.open_in_profile(profile, "coordinator") as page:
         page.goto("/desk/calls/asked")
         page.locator("#fields [value=purpose]").uncheck()
         page.locator("#own [name=name]").fill("联系人")
         page.locator("#own button[type=submit]").click()
         expect(page.locator("main")).to_contain_text("联系人")
         expect(page.locator("#fields [value=purpose]")).not_to_be_checked()
-        page.get_by_role("button", name=profile.say("移除", "Remove")).click()
+        page.get_by_role("button", name=profile.translate("移除", "Remove")).click()
         expect(page.locator("main")).not_to_contain_text("联系人")

@@ -1,9 +1,9 @@
 """The public pages: activities, figures, honours and certificate verification.
 
 ``office`` is the running sample installation, reached through its API. ``office.known`` has the ids
-of its sample records. ``browsers.by(profile, user)`` opens a page signed in as that user (a visitor
-if none is given), with the profile's screen width, language and JavaScript setting.
-``profile.say(zh, en)`` picks the text in that language.
+of its sample records. ``browsers.open_in_profile(profile, user)`` opens a page signed in as that
+user (a visitor if none is given), with the profile's screen width, language and JavaScript setting.
+``profile.translate(zh, en)`` picks the text in that language.
 """
 
 from datetime import timedelta
@@ -25,7 +25,7 @@ def test_a_visitor_browses_the_public_pages(
     first = timedelta(minutes=3)  # the next of all, or the front page may be full without it
     office.publish(title, begins=first, lasts=timedelta(hours=1))
     day = f"{office.clock.now() + timedelta(hours=8) + first:%Y-%m-%d}"
-    with browsers.by(profile) as page:
+    with browsers.open_in_profile(profile) as page:
         page.goto("/")
         assert_no_personal_data(page, office)
         page.get_by_role("link", name=title).click()
@@ -46,7 +46,7 @@ def test_a_visitor_browses_the_public_pages(
         expect(served).to_have_text(
             page.locator("table.bars .figure").last.inner_text().split(" · ")[0]
         )
-        page.get_by_text(profile.say("查看服务队", "View teams")).click()
+        page.get_by_text(profile.translate("查看服务队", "View teams")).click()
         expect(page.locator("main details[open]")).to_contain_text("青禾巾帼志愿服务队")
         honour = page.locator("main tbody tr", has_text="优秀志愿者")
         expect(honour.locator(".number")).to_have_text("1")
@@ -69,17 +69,19 @@ def test_a_visitor_verifies_certificate_by_number_and_code(
     """With a wrong code, nothing of the certificate is shown."""
     number, code = office.known["certificate_number"], office.known["certificate_code"]
     holder = office.people["volunteer"]
-    with browsers.by(profile) as page:
+    with browsers.open_in_profile(profile) as page:
         page.goto("/")
         page.locator("nav a[href='/certificates/']").click()
         verify_certificate(page, number, f"{code[:-1]}{'B' if code.endswith('A') else 'A'}")
         expect(page.locator("main .alert-danger")).to_contain_text(
-            profile.say("查无此证明", "Certificate not found")
+            profile.translate("查无此证明", "Certificate not found")
         )
         assert holder.name not in page.content()
         assert page_checks.layout(page) == []
         verify_certificate(page, number.lower(), code.lower())
-        expect(page.locator("main .alert-success")).to_contain_text(profile.say("有效", "Valid"))
+        expect(page.locator("main .alert-success")).to_contain_text(
+            profile.translate("有效", "Valid")
+        )
         expect(page.locator("main dl.facts")).to_contain_text(holder.name)
         assert page_checks.layout(page) == []
 

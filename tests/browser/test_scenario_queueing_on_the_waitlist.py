@@ -2,10 +2,10 @@
 
 The sample volunteer ``helper`` holds the only place until she withdraws.
 
-``office`` is the running sample installation, reached through its API; ``office.newcomer()``
-registers a volunteer. ``browsers.by(profile, user)`` opens a page signed in as that user, with the
-profile's screen width, language and JavaScript setting. ``profile.say(zh, en)`` picks the text in
-that language.
+``office`` is the running sample installation, reached through its API;
+``office.register_volunteer()`` registers a volunteer. ``browsers.open_in_profile(profile, user)``
+opens a page signed in as that user, with the profile's screen width, language and JavaScript
+setting. ``profile.translate(zh, en)`` picks the text in that language.
 """
 
 from datetime import datetime, timedelta
@@ -41,16 +41,16 @@ def test_the_waitlisted_volunteer_is_promoted_and_can_cancel(
 
     The calendar feed shows each state, and the new time of a moved shift.
     """
-    activity, volunteer = publish_full_shift(office, profile), office.newcomer()
+    activity, volunteer = publish_full_shift(office, profile), office.register_volunteer()
     [first_sign_up] = office.sign_up(activity, office.people["helper"])
-    with browsers.by(profile, volunteer) as page:
+    with browsers.open_in_profile(profile, volunteer) as page:
         page.goto("/")
         page.locator("main a[href='/activities']").first.click()
         search_for(page, activity["title"])
-        page.get_by_role("button", name=profile.say("排队候补", "Join the waitlist")).click()
+        page.get_by_role("button", name=profile.translate("排队候补", "Join the waitlist")).click()
         badge = page.locator("main .badge").first
-        expect(badge).to_have_text(profile.say("候补中", "On the waitlist"))
-        expect(page.locator("main")).to_contain_text(profile.say("第 1 位", "number 1 on"))
+        expect(badge).to_have_text(profile.translate("候补中", "On the waitlist"))
+        expect(page.locator("main")).to_contain_text(profile.translate("第 1 位", "number 1 on"))
         assert page_checks.layout(page) == []
         shift_page = page.url
         feed = subscribe(page)
@@ -58,7 +58,7 @@ def test_the_waitlisted_volunteer_is_promoted_and_can_cancel(
         office.post(
             f"sign-ups/{first_sign_up['sign_up_id']}/withdraw", None, office.people["helper"]
         )
-        reload_until(page, shift_page, profile.say("已录取", "Accepted"))
+        reload_until(page, shift_page, profile.translate("已录取", "Accepted"))
         assert calendar_event(feed, activity)["STATUS"] == "CONFIRMED"
         read_promotion_message(page, activity, profile)
         before = calendar_event(feed, activity)
@@ -122,7 +122,7 @@ def move_shift(office: SampleOffice, activity: Plain, delta: timedelta) -> datet
 
 def read_promotion_message(page: Page, activity: Plain, profile: BrowserProfile) -> None:
     """Check that the message is counted as unread, links to the shift and is marked read."""
-    moved_up = profile.say("候补成功：", "Accepted from the waitlist: ")
+    moved_up = profile.translate("候补成功：", "Accepted from the waitlist: ")
     reload_until(page, "/messages", f"{moved_up}{activity['title']}")
     assert page_checks.layout(page) == []
     page.goto("/messages?unread=true")
@@ -139,9 +139,9 @@ def cancel_sign_up(page: Page, shift_page: str, profile: BrowserProfile) -> None
     page.goto("/")
     page.get_by_role("navigation").locator("a[href='/my/shifts']").first.click()
     page.locator(f"main h2 a[href='{urlsplit(shift_page).path}']").click()
-    page.locator("summary", has_text=profile.say("取消报名", "Cancel sign-up")).click()
-    page.get_by_role("button", name=profile.say("确认取消", "Yes, cancel sign-up")).click()
+    page.locator("summary", has_text=profile.translate("取消报名", "Cancel sign-up")).click()
+    page.get_by_role("button", name=profile.translate("确认取消", "Yes, cancel sign-up")).click()
     expect(page.get_by_role("status")).to_be_visible()
     expect(page.locator("main .badge").first).to_have_text(
-        profile.say("已取消报名", "Sign-up cancelled")
+        profile.translate("已取消报名", "Sign-up cancelled")
     )

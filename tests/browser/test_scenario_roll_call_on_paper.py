@@ -1,8 +1,9 @@
 """An organiser adds five people, prints the sign-in sheet and enters the attendance from it.
 
-``office`` is the running sample installation, reached through its API; ``office.newcomer()``
-registers a volunteer. ``browsers.by(profile, user)`` opens a page signed in as that user, with the
-profile's screen width, language and JavaScript setting.
+``office`` is the running sample installation, reached through its API;
+``office.register_volunteer()`` registers a volunteer. ``browsers.open_in_profile(profile, user)``
+opens a page signed in as that user, with the profile's screen width, language and JavaScript
+setting.
 """
 
 from datetime import timedelta
@@ -25,17 +26,17 @@ def test_an_organiser_records_five_people_from_a_paper_sheet(
     With the one volunteer who had signed up herself, the sheet has six rows.
     """
     title = f"纸上 {profile}"
-    known = [office.newcomer() for _ in range(3)]
+    known = [office.register_volunteer() for _ in range(3)]
     start = office.clock.now() + timedelta(minutes=10)
     roles = [{"name": "队员", "places": 9}]
     shift = {"start": start.isoformat(), "end": (start + timedelta(hours=2)).isoformat()}
     activity, _, _ = publish_starting_soon(
-        office, title, office.newcomer(), shifts=[shift | {"roles": roles}]
+        office, title, office.register_volunteer(), shifts=[shift | {"roles": roles}]
     )
     shift_id = activity["shifts"][0]["shift_id"]
     width, language, script = profile
     unique_name = f"王{'甲乙'[width > PHONE]}{'子丑'[language == 'en']}{'桂兰'[script]}"
-    with browsers.by(profile, "organiser") as page:
+    with browsers.open_in_profile(profile, "organiser") as page:
         go_on_site(page, title)
         page.locator(f"main a[href='/onsite/{shift_id}/enter']").click()
         assert_layout(page)

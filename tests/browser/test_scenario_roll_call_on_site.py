@@ -2,10 +2,10 @@
 
 A walk-in is a volunteer who arrives without having signed up.
 
-``office`` is the running sample installation, reached through its API; ``office.newcomer()``
-registers a volunteer. ``browsers.by(profile, user)`` opens a page signed in as that user, with the
-profile's screen width, language and JavaScript setting. ``profile.say(zh, en)`` picks the text in
-that language.
+``office`` is the running sample installation, reached through its API;
+``office.register_volunteer()`` registers a volunteer. ``browsers.open_in_profile(profile, user)``
+opens a page signed in as that user, with the profile's screen width, language and JavaScript
+setting. ``profile.translate(zh, en)`` picks the text in that language.
 """
 
 import re
@@ -29,7 +29,7 @@ def test_the_check_in_screen_updates_its_code_and_count(
     title = f"大屏 {profile}"
     activity, _, (person, _) = publish_starting_soon(office, title)
     shift_id = activity["shifts"][0]["shift_id"]
-    with browsers.by(profile, "organiser") as page:
+    with browsers.open_in_profile(profile, "organiser") as page:
         go_on_site(page, title)
         _advance_to_next_code(office)
         page.locator(f"main a[href='/onsite/{shift_id}/screen']").click()
@@ -80,30 +80,30 @@ def test_an_organiser_takes_the_roll_and_adds_walk_in(
     activity, rows, (volunteer, _) = publish_starting_soon(
         office, title, shifts=[shift | {"roles": roles}]
     )
-    shift_id, guest = activity["shifts"][0]["shift_id"], office.newcomer()
+    shift_id, guest = activity["shifts"][0]["shift_id"], office.register_volunteer()
     line = f"#p-{rows[0]['sign_up_id']}"
-    with browsers.by(profile, "organiser") as page:
+    with browsers.open_in_profile(profile, "organiser") as page:
         go_on_site(page, title)
         assert_layout(page)
         page.locator(f"main a[href='/onsite/{shift_id}/roll']").click()
         expect(page.locator(".person")).to_have_count(2)
         search_roll(page, "".join(lazy_pinyin(volunteer.name)), profile)
         expect(page.locator(".person")).to_have_count(1)
-        there = profile.say("在场", "On site")
+        there = profile.translate("在场", "On site")
         for label, badge in (("in", True), ("undo", False), ("in", True)):
             tap(page, line, label, profile)
             badges = page.locator(line).get_by_text(there, exact=True)
             expect(badges).to_have_count(int(badge))
         assert_layout(page)
         tap(page, line, "out", profile)
-        expect(page.locator(line)).to_contain_text(profile.say("已签退", "Checked out"))
+        expect(page.locator(line)).to_contain_text(profile.translate("已签退", "Checked out"))
         search_roll(page, guest.number, profile)
         page.locator("#people a[href*='/walk-in?q=']").click()
-        name = profile.say("登记并签到", "Add and check in")
+        name = profile.translate("登记并签到", "Add and check in")
         page.get_by_role("button", name=name).click()
         assert_layout(page)
         page.get_by_role(
-            "button", name=profile.say("超员登记并签到", "Check in over capacity")
+            "button", name=profile.translate("超员登记并签到", "Check in over capacity")
         ).click()
         expect(page.get_by_role("status").first).to_contain_text(guest.name)
         page.locator(".way-back a").click()
@@ -124,9 +124,9 @@ def search_roll(page: Page, text: str, profile: BrowserProfile) -> None:
 def tap(page: Page, line: str, action: str, profile: BrowserProfile) -> None:
     """Press the button in a volunteer's row, and check its size."""
     words = {
-        "in": profile.say("签到", "Check in"),
-        "out": profile.say("签退", "Check out"),
-        "undo": profile.say("撤销", "Undo"),
+        "in": profile.translate("签到", "Check in"),
+        "out": profile.translate("签退", "Check out"),
+        "undo": profile.translate("撤销", "Undo"),
     }
     button = page.locator(line).get_by_role("button", name=re.compile(f"^{words[action]}:"))
     box = button.bounding_box()

@@ -1,9 +1,9 @@
 """An organiser plans, copies and repeats an activity, then chooses and messages applicants.
 
-``office`` is the running sample installation, reached through its API; ``office.newcomer()``
-registers a volunteer. ``browsers.by(profile, user)`` opens a page signed in as that user, with the
-profile's screen width, language and JavaScript setting. ``profile.say(zh, en)`` picks the text in
-that language.
+``office`` is the running sample installation, reached through its API;
+``office.register_volunteer()`` registers a volunteer. ``browsers.open_in_profile(profile, user)``
+opens a page signed in as that user, with the profile's screen width, language and JavaScript
+setting. ``profile.translate(zh, en)`` picks the text in that language.
 """
 
 import re
@@ -28,7 +28,7 @@ def test_an_organiser_plans_the_activity_and_repeats_copy_weekly(
 ) -> None:
     """It has two shifts and two roles. Input survives an error, and the copy runs three times."""
     title, ahead = f"河道巡护 {profile}", timedelta(days=next(_DAYS_AHEAD))
-    with browsers.by(profile, "organiser") as page:
+    with browsers.open_in_profile(profile, "organiser") as page:
         open_own_activities(page)
         page.locator("main a[href='/organise/new']").first.click()
         _fill(page, profile, title)
@@ -38,7 +38,7 @@ def test_an_organiser_plans_the_activity_and_repeats_copy_weekly(
         last.fill(page.locator("[name='shifts.1.roles.0.name']").input_value())
         publish(page, profile)
         expect(page.locator("[id='e-shifts.1.roles.1.name']")).to_be_visible()
-        expect(page.get_by_label(profile.say("活动名称", "Title")).first).to_have_value(title)
+        expect(page.get_by_label(profile.translate("活动名称", "Title")).first).to_have_value(title)
         expect(page.locator("[name='shifts.1.roles.1.places']")).to_have_value("2")
         assert_layout(page)
         last.fill("物资")
@@ -47,7 +47,7 @@ def test_an_organiser_plans_the_activity_and_repeats_copy_weekly(
         expect(page.locator("ul.roles > li")).to_have_count(4)
         assert_layout(page)
         _copy_and_repeat(page, profile, title)
-        page.get_by_role("link", name=profile.say("查看公开页面", "View public page")).click()
+        page.get_by_role("link", name=profile.translate("查看公开页面", "View public page")).click()
         expect(page.locator("h1")).to_have_text(title)
         expect(page.locator("main")).to_contain_text("物资")
     mine = office.get(f"activities?q={title}&limit=50", office.people["volunteer"])["items"]
@@ -56,11 +56,11 @@ def test_an_organiser_plans_the_activity_and_repeats_copy_weekly(
 
 def _fill(page: Page, profile: BrowserProfile, title: str) -> None:
     texts = {
-        profile.say("活动名称", "Title"): title,
-        profile.say("类别", "Category"): "环境保护",
-        profile.say("活动内容", "Description"): "清理河道垃圾",
-        profile.say("地点", "Location"): "北河码头",
-        profile.say("风险提示", "Risks"): "无特殊风险",
+        profile.translate("活动名称", "Title"): title,
+        profile.translate("类别", "Category"): "环境保护",
+        profile.translate("活动内容", "Description"): "清理河道垃圾",
+        profile.translate("地点", "Location"): "北河码头",
+        profile.translate("风险提示", "Risks"): "无特殊风险",
     }
     for label, text in texts.items():
         page.locator("input, textarea").and_(page.get_by_label(label)).first.fill(text)
@@ -80,7 +80,7 @@ def _plan(page: Page, start: datetime) -> None:
 
 
 def publish(page: Page, profile: BrowserProfile) -> None:
-    page.get_by_role("button", name=profile.say("发布", "Publish"), exact=True).click()
+    page.get_by_role("button", name=profile.translate("发布", "Publish"), exact=True).click()
 
 
 def _copy_and_repeat(page: Page, profile: BrowserProfile, title: str) -> None:
@@ -88,13 +88,13 @@ def _copy_and_repeat(page: Page, profile: BrowserProfile, title: str) -> None:
     page.get_by_role("navigation").locator("a[href='/organise']").first.click()
     page.locator("main a[href='/organise/new']").first.click()
     page.get_by_role("link", name=title).click()
-    expect(page.get_by_label(profile.say("活动名称", "Title")).first).to_have_value(title)
+    expect(page.get_by_label(profile.translate("活动名称", "Title")).first).to_have_value(title)
     expect(page.locator("fieldset.shift")).to_have_count(2)
     page.locator("#f-weeks").select_option("2")
     publish(page, profile)
     expect(page.locator("#f-times")).to_have_value("2")
     expect(page.locator("#f-publish")).to_be_checked()
-    page.get_by_role("button", name=profile.say("确认创建", "Add dates")).click()
+    page.get_by_role("button", name=profile.translate("确认创建", "Add dates")).click()
     expect(page.locator("main ul.rows > li")).to_have_count(2)
     assert_layout(page)
     page.locator("main ul.rows a").last.click()
@@ -105,34 +105,42 @@ def test_the_organiser_accepts_one_applicant_and_declines_another(
     browsers: Browsers, office: SampleOffice, profile: BrowserProfile
 ) -> None:
     """The first gets the place and a message; the second gets the reason."""
-    title, chosen, other = f"心理疏导小组 {profile}", office.newcomer(), office.newcomer()
+    title, chosen, other = (
+        f"心理疏导小组 {profile}",
+        office.register_volunteer(),
+        office.register_volunteer(),
+    )
     text = f"请带好身份证 {profile}"
     activity = office.publish(
         title, begins=timedelta(hours=30), lasts=timedelta(hours=1), mode="organiser_chooses"
     )
     office.sign_up(activity, chosen, other)
-    with browsers.by(profile, "organiser") as page:
+    with browsers.open_in_profile(profile, "organiser") as page:
         open_own_activities(page)
         activity_row(page, title).locator("a[href*='status=applied']").click()
         _accept(page, profile)
         expect(page.locator("main")).to_contain_text(
-            profile.say("请先勾选人员", "Select at least one person")
+            profile.translate("请先勾选人员", "Select at least one person")
         )
         assert_layout(page)
         page.locator("label.pick", has_text=chosen.name).click()
         _accept(page, profile)
-        expect(page.get_by_role("status").first).to_contain_text(profile.say("已录取", "accepted"))
+        expect(page.get_by_role("status").first).to_contain_text(
+            profile.translate("已录取", "accepted")
+        )
         page.locator("label.pick", has_text=other.name).click()
         page.locator("summary").filter(
-            has=page.get_by_text(profile.say("不录取", "Decline"))
+            has=page.get_by_text(profile.translate("不录取", "Decline"))
         ).click()
         page.locator("#f-reason").fill("名额已满")
-        page.get_by_role("button", name=profile.say("确认不录取", "Decline selected")).click()
-        expect(page.get_by_role("status").first).to_contain_text(profile.say("未录取", "declined"))
-        page.get_by_role("link", name=profile.say("发消息", "Send message")).click()
+        page.get_by_role("button", name=profile.translate("确认不录取", "Decline selected")).click()
+        expect(page.get_by_role("status").first).to_contain_text(
+            profile.translate("未录取", "declined")
+        )
+        page.get_by_role("link", name=profile.translate("发消息", "Send message")).click()
         page.locator("#f-text").fill(text)
-        page.get_by_role("button", name=profile.say("发送", "Send")).click()
-        confirmation = profile.say("消息已发给1人", "Sent to one person")
+        page.get_by_role("button", name=profile.translate("发送", "Send")).click()
+        confirmation = profile.translate("消息已发给1人", "Sent to one person")
         expect(page.get_by_role("status").first).to_contain_text(confirmation)
         expect(page.locator("main")).to_contain_text(text)
         assert_layout(page)
@@ -143,7 +151,7 @@ def test_the_organiser_accepts_one_applicant_and_declines_another(
 
 
 def _accept(page: Page, profile: BrowserProfile) -> None:
-    name = profile.say("录取所选人员", "Accept selected")
+    name = profile.translate("录取所选人员", "Accept selected")
     page.get_by_role("button", name=name).click()
 
 
@@ -151,7 +159,7 @@ def _read_message(
     browsers: Browsers, profile: BrowserProfile, person: Person, title: str, text: str
 ) -> None:
     """Find the unread message in the inbox and open it."""
-    with browsers.by(profile, person) as page:
+    with browsers.open_in_profile(profile, person) as page:
         page.goto("/")
         page.get_by_role("navigation").locator("a[href='/messages']").first.click()
         reload_until(page, "/messages", title)

@@ -4,10 +4,11 @@
 signed up. ``present`` is tapped too, but is checked in online before the sync. ``/kept`` is the
 offline page.
 
-``office`` is the running sample installation, reached through its API; ``office.newcomer()``
-registers a volunteer. ``office.call`` checks sign-ups in or out by the organiser's roll call.
-``browsers.by(profile, user)`` opens a page signed in as that user, with the profile's screen width,
-language and JavaScript setting. ``profile.say(zh, en)`` picks the text in that language.
+``office`` is the running sample installation, reached through its API;
+``office.register_volunteer()`` registers a volunteer. ``office.call`` checks sign-ups in or out by
+the organiser's roll call. ``browsers.open_in_profile(profile, user)`` opens a page signed in as
+that user, with the profile's screen width, language and JavaScript setting. ``profile.translate(zh,
+en)`` picks the text in that language.
 """
 
 from datetime import datetime
@@ -35,11 +36,15 @@ def test_an_organiser_syncs_offline_taps_and_scans_exactly_once(
     The page is closed in between and the first response is lost. Refused entries are shown and can
     be retried.
     """
-    title, present, guest = f"离线点名 {profile}", office.newcomer(), office.newcomer()
-    tapped, coded = office.newcomer(), office.newcomer()
+    title, present, guest = (
+        f"离线点名 {profile}",
+        office.register_volunteer(),
+        office.register_volunteer(),
+    )
+    tapped, coded = office.register_volunteer(), office.register_volunteer()
     activity, rows, _ = publish_starting_soon(office, title, tapped, coded, present)
     shift_id = activity["shifts"][0]["shift_id"]
-    with browsers.by(profile, "organiser") as page:
+    with browsers.open_in_profile(profile, "organiser") as page:
         _save_for_offline(page, title, shift_id)
         page.context.set_offline(True)
         for person in (tapped, present):
@@ -57,7 +62,7 @@ def test_an_organiser_syncs_offline_taps_and_scans_exactly_once(
         page.context.set_offline(False)
         expect(page.locator("[data-trouble]")).to_be_visible()
         page.locator("[data-do=send]").click()
-        expect(count).to_contain_text(profile.say("全部已发送", "All records have been sent"))
+        expect(count).to_contain_text(profile.translate("全部已发送", "All records have been sent"))
         _check_conflicts(page, profile, present)
         assert_layout(page)
     _each_counted_once(
@@ -79,7 +84,7 @@ def _scan_codes(page: Page, profile: BrowserProfile, known: str, strange: str) -
     """Type codes as a hand scanner does. A repeated code counts once; the guest is on no roster."""
     for _ in range(2):
         _type(page, known)
-        expect(page.locator("[data-scanned]")).to_contain_text(profile.say("已扫", "Scanned"))
+        expect(page.locator("[data-scanned]")).to_contain_text(profile.translate("已扫", "Scanned"))
     _type(page, strange)
     page.locator("[data-scanned] button").click()
 
@@ -91,12 +96,12 @@ def _check_conflicts(page: Page, profile: BrowserProfile, present: Person) -> No
     expect(conflicts.filter(has_text=present.name)).to_have_count(1)
     wrong = conflicts.filter(has_text="KH00000000")
     expect(wrong.locator(".wrong")).not_to_be_empty()
-    again = profile.say("重新发送", "Send again")
+    again = profile.translate("重新发送", "Send again")
     with page.expect_response("**/sync"):
         wrong.get_by_role("button", name=again).click()
     expect(wrong.get_by_role("button", name=again)).to_be_visible()
     for left in (1, 0):
-        conflicts.first.get_by_role("button", name=profile.say("知道了", "Dismiss")).click()
+        conflicts.first.get_by_role("button", name=profile.translate("知道了", "Dismiss")).click()
         expect(conflicts).to_have_count(left)
 
 

@@ -1,8 +1,8 @@
 """Cookie flags, forged forms and password guessing, tested through nginx.
 
-``office`` is the running sample installation, reached through its API; ``office.newcomer()``
-registers a volunteer. ``office.known`` has the ids of its sample records. ``browsers.opened(user)``
-opens a page signed in as that user.
+``office`` is the running sample installation, reached through its API;
+``office.register_volunteer()`` registers a volunteer. ``office.known`` has the ids of its sample
+records. ``browsers.open_as(user)`` opens a page signed in as that user.
 """
 
 from typing import Any
@@ -39,7 +39,7 @@ def guess(session: requests.Session, url: str, person: Person, password: str) ->
 
 
 def test_cookies_are_same_site_and_http_only(browsers: Browsers) -> None:
-    with browsers.opened("volunteer") as page:
+    with browsers.open_as("volunteer") as page:
         page.goto("/?lang=zh&size=large")
         cookies = page.context.cookies()
         assert {"session", "renewal", "csrf", "language", "size"} <= {
@@ -53,9 +53,9 @@ def test_cookies_are_same_site_and_http_only(browsers: Browsers) -> None:
 
 
 def test_a_cross_site_form_changes_nothing(browsers: Browsers, office: SampleOffice) -> None:
-    person = office.newcomer()
+    person = office.register_volunteer()
     path = f"/activities/{office.known['activity_id']}/shifts/x/sign-up"
-    with browsers.opened(person) as page:
+    with browsers.open_as(person) as page:
         page.goto("/")
         ask = page.context.request
         host = urlsplit(office.url).netloc
@@ -74,13 +74,13 @@ def test_a_cross_site_form_changes_nothing(browsers: Browsers, office: SampleOff
 def test_password_guesser_is_throttled_and_the_owner_is_not(
     browsers: Browsers, office: SampleOffice
 ) -> None:
-    victim = office.newcomer()
+    victim = office.register_volunteer()
     thief = requests.Session()
     thief.mount("http://", SourceAddressAdapter("127.0.0.2"))
     statuses = [guess(thief, office.url, victim, f"guess {n}") for n in range(_GUESSES)]
     assert statuses[-1] == 429
     assert set(statuses) <= {422, 429}
     assert guess(thief, office.url, victim, victim.password) == 429
-    with browsers.opened(victim) as page:  # signs in on the page, from the owner's IP address
+    with browsers.open_as(victim) as page:  # signs in on the page, from the owner's IP address
         page.goto("/me")
         assert victim.number in page.locator("main").inner_text()

@@ -1,6 +1,6 @@
 """Text typed into a form is shown as text everywhere.
 
-``office`` is the running sample installation, reached through its API. ``browsers.opened(user)``
+``office`` is the running sample installation, reached through its API. ``browsers.open_as(user)``
 opens a page signed in as that user.
 """
 
@@ -17,7 +17,7 @@ def test_a_stored_script_is_shown_as_text(browsers: Browsers, office: SampleOffi
     start = office.clock.now() + timedelta(minutes=2)  # the first on the front page
     activity_id = office.draft(evil[:90], start, start + timedelta(hours=1), **more)
     office.post(f"activities/{activity_id}/publish", None, office.organiser)
-    with browsers.opened("organiser") as page:
+    with browsers.open_as("organiser") as page:
         search_url = f"/activities?{urlencode({'q': evil[:20]})}"
         for path in ("/", search_url, f"/activities/{activity_id}", f"/organise/{activity_id}"):
             page.goto(path)

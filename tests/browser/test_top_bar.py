@@ -3,8 +3,8 @@
 ``_LINES`` measures it: ``apart`` is the vertical distance in pixels between the site name and the
 preference links, and ``lines`` is [rows of preference links, rows of navigation links].
 
-``browsers.by(profile, user)`` opens a page signed in as that user (a visitor if none is given),
-with the profile's screen width, language and JavaScript setting.
+``browsers.open_in_profile(profile, user)`` opens a page signed in as that user (a visitor if none
+is given), with the profile's screen width, language and JavaScript setting.
 """
 
 from tests.browser.browser_sessions import Browsers
@@ -28,7 +28,7 @@ def test_the_top_bar_takes_two_lines_on_the_phone(
     browsers: Browsers, profile: BrowserProfile
 ) -> None:
     """The site name and preferences come first, then the navigation."""
-    with browsers.by(profile) as page:
+    with browsers.open_in_profile(profile) as page:
         page.goto("/calendar")
         lines = page.evaluate(_LINES)
         assert lines["apart"] < 5, "the choices stand below the name"
@@ -38,7 +38,7 @@ def test_the_top_bar_takes_two_lines_on_the_phone(
 def test_staff_see_their_name_and_the_running_activity(
     browsers: Browsers, profile: BrowserProfile
 ) -> None:
-    with browsers.by(profile, "organiser") as page:
+    with browsers.open_in_profile(profile, "organiser") as page:
         page.goto("/sign-in")
         assert page.locator("main h2").first.get_attribute("id") == "running"
         assert (

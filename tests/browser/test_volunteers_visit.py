@@ -4,10 +4,10 @@ The coordinator pairs the volunteer with a family in need. The volunteer records
 ``phone``, and the coordinator confirms it. The certificate then says "Care service", without the
 family's name or the time of day.
 
-``office`` is the running sample installation, reached through its API; ``office.newcomer()``
-registers a volunteer. ``browsers.by(profile, user)`` opens a page signed in as that user (a visitor
-if none is given), with the profile's screen width, language and JavaScript setting.
-``profile.say(zh, en)`` picks the text in that language.
+``office`` is the running sample installation, reached through its API;
+``office.register_volunteer()`` registers a volunteer. ``browsers.open_in_profile(profile, user)``
+opens a page signed in as that user (a visitor if none is given), with the profile's screen width,
+language and JavaScript setting. ``profile.translate(zh, en)`` picks the text in that language.
 """
 
 import re
@@ -22,8 +22,8 @@ from tests.browser.browser_sessions import reload_until
 
 
 def test_a_visit_earns_hours_and_reveals_no_family(browsers, office, profile):
-    volunteer, coordinator = office.newcomer(), office.coordinator
-    family, title = f"Shen {profile}", profile.say("关爱服务", "Care service")
+    volunteer, coordinator = office.register_volunteer(), office.coordinator
+    family, title = f"Shen {profile}", profile.translate("关爱服务", "Care service")
     record = {"name": family, "types": ["elderly"], "consent": "self"}
     record["organisation_id"] = coordinator.organisation_id
     link = {"family_id": office.post("families", record, coordinator)["family_id"]}
@@ -31,11 +31,11 @@ def test_a_visit_earns_hours_and_reveals_no_family(browsers, office, profile):
 
     def tap(page, zh, en, role="button"):
         assert page_checks.layout(page) == []
-        page.locator("main").get_by_role(role, name=profile.say(zh, en)).first.click()
+        page.locator("main").get_by_role(role, name=profile.translate(zh, en)).first.click()
 
     with (
-        browsers.by(profile, volunteer) as phone,
-        browsers.by(profile, "coordinator") as office_page,
+        browsers.open_in_profile(profile, volunteer) as phone,
+        browsers.open_in_profile(profile, "coordinator") as office_page,
     ):
         phone.goto("/my/shifts")
         tap(phone, "我的结对", "My pairings", "link")
@@ -52,15 +52,15 @@ def test_a_visit_earns_hours_and_reveals_no_family(browsers, office, profile):
         phone.fill("#f-reason", "No signal on arrival")
         tap(phone, "更正时间", "Correct times")
         expect(phone.locator("main")).to_contain_text(
-            profile.say("待确认", "Awaiting confirmation")
+            profile.translate("待确认", "Awaiting confirmation")
         )
 
         office_page.goto("/desk/visits/pending")
         tap(office_page, "确认所选走访", "Confirm selected visits")
         expect(office_page.get_by_role("status")).to_contain_text(
-            profile.say("已确认", "confirmed")
+            profile.translate("已确认", "confirmed")
         )
-        reload_until(phone, "/hours", profile.say("走访，计 50 分钟", "50 minutes credited"))
+        reload_until(phone, "/hours", profile.translate("走访，计 50 分钟", "50 minutes credited"))
         tap(phone, title, title, "link")
         expect(phone.locator("main a[href='/pairings']")).to_be_visible()
         reload_until(phone, "/messages", title)
@@ -74,13 +74,13 @@ def test_a_visit_earns_hours_and_reveals_no_family(browsers, office, profile):
     period = {"from": str(start.date()), "to": str(start.date()), "language": profile.language}
     [certificate] = office.post("certificates", period, volunteer)["items"]
     assert certificate["minutes"] == 50
-    with browsers.by(profile) as page:
+    with browsers.open_in_profile(profile) as page:
         page.goto(f"/certificates/{certificate['number']}?c={certificate['code']}")
         line = page.locator("main ol.stack li")
         expect(line).to_contain_text(title)
         assert not re.search(r"\d:\d\d", line.inner_text())
         assert family not in page.content()
-    with browsers.by(profile, volunteer) as page:
+    with browsers.open_in_profile(profile, volunteer) as page:
         pdf = page.request.get(f"/my/certificates/{certificate['number']}.pdf")
         text = "".join(sheet.extract_text() for sheet in PdfReader(BytesIO(pdf.body())).pages)
         assert title in text

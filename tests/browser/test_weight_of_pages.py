@@ -3,7 +3,7 @@
 ``FIRST`` is the budget in bytes for a visit with an empty cache, and ``AGAIN`` for a repeat visit.
 
 ``office`` is the running sample installation, reached through its API. ``office.known`` has the ids
-of its sample records. ``browsers.opened(user)`` opens a page signed in as that user.
+of its sample records. ``browsers.open_as(user)`` opens a page signed in as that user.
 """
 
 from typing import Any
@@ -42,7 +42,7 @@ def test_first_and_repeat_visits_stay_within_their_byte_budgets(
     browsers: Browsers, office: SampleOffice, path: str
 ) -> None:
     address = path.format(activity=f"/activities/{office.known['activity_id']}")
-    with browsers.opened("volunteer") as page:
+    with browsers.open_as("volunteer") as page:
         scales = ByteCounter(page)
         first = scales.weigh(page, address)
         again = scales.weigh(page, address)

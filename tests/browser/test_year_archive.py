@@ -4,8 +4,9 @@ The coordinator acts as the archivist. A year yields two ZIP packages (BagIt bag
 activities and one of office records, each with a catalogue and a transfer form. The fonds number is
 the organisation's code at the archives, and D10 means ten years' retention.
 
-``office`` is the running sample installation, reached through its API; ``office.newcomer()``
-registers a volunteer. ``office.call`` checks sign-ups in or out by the organiser's roll call.
+``office`` is the running sample installation, reached through its API;
+``office.register_volunteer()`` registers a volunteer. ``office.call`` checks sign-ups in or out by
+the organiser's roll call.
 """
 
 from datetime import datetime, timedelta
@@ -21,7 +22,7 @@ from tests.browser.profiles import DESKTOP, BrowserProfile
 
 
 def test_filing_a_year(browsers, office, tmp_path):
-    volunteer, user = office.newcomer(), office.coordinator
+    volunteer, user = office.register_volunteer(), office.coordinator
     activity = office.publish("整理村史", begins=timedelta(minutes=5), lasts=timedelta(minutes=15))
     sign_ups = office.sign_up(activity, volunteer)
     for action, minutes in (("in", 5), ("out", 16)):
@@ -32,7 +33,7 @@ def test_filing_a_year(browsers, office, tmp_path):
         datetime.fromisoformat(activity["ends_at"]).astimezone(ZoneInfo("Asia/Shanghai")).year
     )
 
-    with browsers.by(BrowserProfile(DESKTOP, script=False), "coordinator") as page:
+    with browsers.open_in_profile(BrowserProfile(DESKTOP, script=False), "coordinator") as page:
         open_office_page(page, "/desk/archives")
         page.fill("#f-year", year)
         page.fill("#f-fonds", "妇联")

@@ -1,7 +1,7 @@
 """Opening, closing and correcting an interval: never negative, overlapping or self-recorded.
 
 An interval is the time from a check-in to its check-out. ``row()`` is VOLUNTEER's accepted sign-up
-for a four-hour shift from START to END. ``opened(30)`` is a check-in and ``interval(0, 60)`` a
+for a four-hour shift from START to END. ``open_as(30)`` is a check-in and ``interval(0, 60)`` a
 finished interval, in minutes after START. ``Correction`` takes the reason, then the new check-in
 and check-out; ``correct`` applies it as ORGANISER and returns None if nothing changes.
 """
