@@ -36,7 +36,7 @@ class OfficeSite(OfficeApi):
         roles = list(grants or COORDINATORS)
         return self.visitor(self.api.application, who, roles, language=language)
 
-    def serve(self, start: str = "09:02", end: str = "11:47", **more: Any) -> str:
+    def credit_attendance(self, start: str = "09:02", end: str = "11:47", **more: Any) -> str:
         """Credit an attendance, put it on notice and return the journal id."""
         where = {"organisation_id": TOWN, "organisation_path": PATH, "volunteer_id": VOLUNTEER}
         flash_message = attendance(start, end, **{**where, **more})

@@ -21,7 +21,7 @@ from shared.storage.mongo import Db
 from shared.storage.outbox import unpack_events
 from tests.conftest import SettableClock
 from tests.contexts import make_context
-from tests.unit.hours.attendances import recorded
+from tests.unit.hours.attendances import attendance_event
 
 AT = datetime(2026, 5, 1, tzinfo=UTC)
 SETTINGS = HoursSettings(master_keys={1: b"m" * 32})
@@ -51,7 +51,7 @@ class HoursService:
 
     def credit(self, *payloads: dict[str, Any]) -> None:
         """Deliver these attendances as one batch, and assert that all are accepted."""
-        outcomes = self.deliver(*(recorded(payload) for payload in payloads))
+        outcomes = self.deliver(*(attendance_event(payload) for payload in payloads))
         assert outcomes == [Done()] * len(payloads)
 
     def replicate(self, contract: type[Contract], *payloads: dict[str, Any]) -> None:

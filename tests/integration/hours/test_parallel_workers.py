@@ -26,7 +26,7 @@ from shared.messaging import topology
 from shared.messaging.publisher import Publisher, encode
 from tests.integration.hours.service import HoursService
 from tests.integration.volunteers.test_worker import until
-from tests.unit.hours.attendances import attendance, recorded
+from tests.unit.hours.attendances import attendance, attendance_event
 
 pytestmark = pytest.mark.system
 
@@ -84,7 +84,7 @@ def lease(service: HoursService, partition: str, **change: Any) -> None:
 def publish_attendances(bus: Connection, first: int) -> None:
     """Publish messages of new attendances."""
     bodies = [
-        encode([recorded(data) for data in _attendances(number)])
+        encode([attendance_event(data) for data in _attendances(number)])
         for number in range(first, first + MESSAGES)
     ]
     kind = AttendanceRecorded.type

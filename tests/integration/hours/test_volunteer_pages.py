@@ -1,10 +1,10 @@
 """Pages for stars, honours, record transfers, a volunteer's account and public totals.
 
 ``site.open(who, grants)`` returns a signed-in browser, by default of VOLUNTEER without roles.
-OTHER is another user, and ``None`` an anonymous visitor. ``site.serve()`` credits VOLUNTEER with
-148 minutes on 3 May 2026 and returns the ledger entry's id. The pages show that as 2小时28分.
-``honoured`` is the same site after VOLUNTEER received an honour. A star is a rating that a
-volunteer reaches by hours served. A record transfer changes which organisation certifies the
+OTHER is another user, and ``None`` an anonymous visitor. ``site.credit_attendance()`` credits
+VOLUNTEER with 148 minutes on 3 May 2026 and returns the ledger entry's id. The pages show that as
+2小时28分. ``honoured`` is the same site after VOLUNTEER received an honour. A star is a rating that
+a volunteer reaches by hours served. A record transfer changes which organisation certifies the
 volunteer's hours.
 """
 
@@ -41,7 +41,7 @@ def honoured(site: VolunteerSite, api: Any, bearer: Any) -> VolunteerSite:
 
 
 def test_stars_page_shows_the_hours_each_star_needs(site: VolunteerSite) -> None:
-    site.serve()
+    site.credit_attendance()
     page = site.open().get("/stars")
     assert len(page.html.select("tbody tr")) == 5
     assert "97小时32分" in page.text
@@ -52,7 +52,7 @@ def test_volunteer_applies_for_a_star_when_the_rules_require_it(
     site: VolunteerSite, fresh_rules: None
 ) -> None:
     set_rules(site.service, stars=[60, 600], stars_on_application=True)
-    site.serve()
+    site.credit_attendance()
     assert "申请 1 星级" in site.open().get("/hours").text
     page = site.open().get("/stars")
     form = next(form for form in page.forms.values() if form.action == "/stars/apply")
@@ -81,7 +81,7 @@ def test_honours_page_lists_honours_trainings_and_evaluations(honoured: Voluntee
 def test_volunteer_requests_and_withdraws_a_record_transfer(site: VolunteerSite) -> None:
     empty = site.open().get("/hours/transfer")
     assert "暂无可转移的" in empty.text
-    site.serve()
+    site.credit_attendance()
     find = site.open().get("/hours/transfer").forms[0]
     find["q"] = "没有"
     assert "没有名称以“没有”开头的组织" in find.submit().text
@@ -101,7 +101,7 @@ def test_volunteer_requests_and_withdraws_a_record_transfer(site: VolunteerSite)
 def test_only_a_coordinator_in_scope_reads_a_volunteers_account(
     honoured: VolunteerSite,
 ) -> None:
-    honoured.serve()
+    honoured.credit_attendance()
     part, book = f"/hours/parts/people/{VOLUNTEER}", f"/hours/people/{VOLUNTEER}"
     browser = honoured.open(OTHER, COORDINATOR)
     piece = browser.get(part).text
@@ -118,7 +118,7 @@ def test_only_a_coordinator_in_scope_reads_a_volunteers_account(
 
 
 def test_public_page_shows_totals_without_personal_data(honoured: VolunteerSite) -> None:
-    honoured.serve()
+    honoured.credit_attendance()
     for path in ("/public", "/hours/parts/public"):
         text = honoured.open(None).get(path).text
         assert "2小时28分" in text
@@ -143,7 +143,7 @@ def test_public_page_says_when_there_are_no_teams(site: VolunteerSite) -> None:
 def test_public_figures_are_cached_for_a_minute(site: VolunteerSite) -> None:
     browser = site.open(None)
     assert "0分钟" in browser.get("/hours/parts/public").text
-    site.serve()
+    site.credit_attendance()
     assert "2小时28分" not in browser.get("/hours/parts/public").text
     site.service.clock.advance(minutes=1)
     assert "2小时28分" in browser.get("/hours/parts/public").text
@@ -154,7 +154,7 @@ def test_public_figures_are_cached_for_a_minute(site: VolunteerSite) -> None:
     ["/stars", "/honours", "/hours/transfer", "/public", "/shop", "/notice", "/my/certificates"],
 )
 def test_page_has_an_english_heading(honoured: VolunteerSite, path: str) -> None:
-    honoured.serve()
+    honoured.credit_attendance()
     page = honoured.open(language="en").get(f"{path}?lang=en")
     assert page.html.html["lang"] == "en"
     written = "".join(char for char in page.html.select_one("h1").text if char > "\u4e00")
@@ -162,7 +162,7 @@ def test_page_has_an_english_heading(honoured: VolunteerSite, path: str) -> None
 
 
 def test_the_home_page_shows_last_month_until_this_one_has_hours(site):
-    site.serve()
+    site.credit_attendance()
     site.service.clock.now = (site.service.clock.now.replace(day=28) + timedelta(days=4)).replace(
         day=1
     )

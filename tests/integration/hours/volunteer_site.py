@@ -30,7 +30,9 @@ class VolunteerSite:
     ) -> Any:
         return self.visitor(self.app, who, list(grants), language)
 
-    def serve(self, check_in: str = "09:02", check_out: str = "11:47", **more: Any) -> str:
+    def credit_attendance(
+        self, check_in: str = "09:02", check_out: str = "11:47", **more: Any
+    ) -> str:
         """Credit an attendance at the 09:00 to 11:30 shift and return the journal id."""
         data: Any = {
             "volunteer_id": VOLUNTEER,
@@ -44,7 +46,7 @@ class VolunteerSite:
         chain = self.service.journals(attendance_id=attendance_data["attendance_id"])
         return str(chain[-1]["_id"])
 
-    def serve_days(self, days: int) -> None:
+    def credit_days(self, days: int) -> None:
         """Credit one attendance a day, ending on 3 May 2026."""
         place: Any = {"organisation_id": TOWN, "organisation_path": PATH}
         history = (

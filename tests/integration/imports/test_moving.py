@@ -30,7 +30,7 @@ from tests.integration.imports.lists import card, counts
 from tests.integration.shared.retries import die_before_response
 from tests.moments import START
 from tests.moving import IMPORTS, MOVING_ROUTES
-from tests.unit.hours.attendances import attendance, recorded
+from tests.unit.hours.attendances import attendance, attendance_event
 
 TABLES = {
     "organisations": "名称,层级,上级\n"
@@ -154,7 +154,7 @@ def test_an_export_gives_an_empty_installation_the_same_balances(seeded, bearer,
         attendance("09:00", "10:00", revision=2, reason="提前离开", **service),
         attendance("14:00", "15:00", ("14:00", "15:00"), name="2", **service),
     ):
-        seeded.deliver([recorded(data)])
+        seeded.deliver([attendance_event(data)])
     seeded.call("volunteers", "POST", f"volunteers/{elder['_id']}/suspend", json={"reason": "休养"})
     seeded.database("volunteers")["people"].update_one(
         {"_id": member["_id"]},

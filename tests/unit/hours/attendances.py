@@ -57,7 +57,7 @@ def attendance(
     }
 
 
-def recorded(data: dict[str, Any], request_id: str = "request-1") -> Event:
+def attendance_event(data: dict[str, Any], request_id: str = "request-1") -> Event:
     """The event of that attendance; a new one each time, as after a second publication."""
     contract = CONTRACTS[AttendanceRecorded.type]
     return new_event(

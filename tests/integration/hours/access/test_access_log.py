@@ -1,8 +1,8 @@
 """Staff reads of a person's hours are published for that person's access log.
 
 ``site.open(who, grants)`` returns a signed-in browser, by default of VOLUNTEER without roles.
-``site.serve()`` credits VOLUNTEER with 148 minutes on 3 May 2026 and returns the ledger entry's
-id. OTHER is the staff member who reads. ``logged`` returns the data of the access events.
+``site.credit_attendance()`` credits VOLUNTEER with 148 minutes on 3 May 2026 and returns the ledger
+entry's id. OTHER is the staff member who reads. ``logged`` returns the data of the access events.
 """
 
 from shared.storage.outbox import unpack_events
@@ -16,7 +16,7 @@ def logged(site):
 
 
 def test_each_way_to_a_persons_hours_is_logged_once_a_minute(site, api, bearer):
-    journal_id = site.serve()
+    journal_id = site.credit_attendance()
     paths = [
         rule.rule.replace("<string:volunteer_id>", VOLUNTEER)
         for rule in site.app.url_map.iter_rules()
@@ -33,7 +33,7 @@ def test_each_way_to_a_persons_hours_is_logged_once_a_minute(site, api, bearer):
 
 
 def test_own_and_refused_reads_are_not_logged(site):
-    site.open().get(f"/hours/{site.serve()}", status=200)
+    site.open().get(f"/hours/{site.credit_attendance()}", status=200)
     site.open(OTHER, [("coordinator", f"/{ELSEWHERE}/")]).get(
         f"/hours/people/{VOLUNTEER}", status=403
     )

@@ -28,7 +28,9 @@ from tests.unit.hours.attendances import at
 @pytest.fixture
 def finding(office_site: OfficeSite) -> str:
     """Return the URL of a finding about night hours that FILER recorded for VOLUNTEER."""
-    office_site.serve("21:00", "25:00", shift=("21:00", "25:00"), recorded_by=FILER, name="night")
+    office_site.credit_attendance(
+        "21:00", "25:00", shift=("21:00", "25:00"), recorded_by=FILER, name="night"
+    )
     office_site.service.clock.now = at("26:00")
     assert detect(context=office_site.service.context, limits=Thresholds())
     [row] = office_site.service.database["findings"].find({"kind": "at_night"})

@@ -34,7 +34,9 @@ class CertificateClient:
     api: FlaskClient
     bearer: Callable[..., dict[str, str]]
 
-    def serve(self, *, name: str = "1", day: int = 0, unit: str = TOWN, **more: Any) -> None:
+    def credit_attendance(
+        self, *, name: str = "1", day: int = 0, unit: str = TOWN, **more: Any
+    ) -> None:
         """Credit the volunteer with 148 minutes (09:02 to 11:30)."""
         place = {"organisation_id": unit, "organisation_path": PATHS[unit]}
         self.service.credit(attendance(name=name, day=day, **{**place, **more}))

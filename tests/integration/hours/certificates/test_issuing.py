@@ -3,10 +3,10 @@
 Order 67 is the Ministry of Civil Affairs' regulation on volunteer service records and
 certificates. Notice 149 is 民发〔2015〕149号, on issuing such certificates.
 
-``client.serve()`` credits VOLUNTEER with 148 minutes in TOWN, and ``client.issue()`` requests
-that volunteer's certificate for May 2026. ``client.verify`` returns the result of the public
-check. TOWN and OTHER are organisations under COUNTY. Signatories are the responsible person, the
-handler and the contact printed on a certificate. Today is 21 November 2026.
+``client.credit_attendance()`` credits VOLUNTEER with 148 minutes in TOWN, and ``client.issue()``
+requests that volunteer's certificate for May 2026. ``client.verify`` returns the result of the
+public check. TOWN and OTHER are organisations under COUNTY. Signatories are the responsible person,
+the handler and the contact printed on a certificate. Today is 21 November 2026.
 """
 
 from concurrent.futures import ThreadPoolExecutor
@@ -40,7 +40,7 @@ from tests.unit.hours.attendances import VOLUNTEER
 def test_order_67_article_14_volunteer_gets_a_certificate_free_of_charge(
     client: CertificateClient,
 ) -> None:
-    client.serve()
+    client.credit_attendance()
     certificate = client.issue()
     assert certificate["minutes"] == 148
     assert not {"price", "fee"} & certificate.keys()
@@ -49,7 +49,7 @@ def test_order_67_article_14_volunteer_gets_a_certificate_free_of_charge(
 
 def test_order_67_article_14_only_the_owner_gets_a_certificate(client: CertificateClient) -> None:
     """Callers can neither issue nor download another volunteer's certificate."""
-    client.serve()
+    client.credit_attendance()
     certificate = client.issue()
     other = id_from("somebody else")
     assert client.request_issue(by=other).status_code == 503, "this volunteer is not replicated yet"
@@ -59,7 +59,7 @@ def test_order_67_article_14_only_the_owner_gets_a_certificate(client: Certifica
 
 def test_order_67_article_5_the_person(client: CertificateClient) -> None:
     """The certificate states the name, sex and volunteer number, but no identity number."""
-    client.serve()
+    client.credit_attendance()
     facts = client.verify(client.issue())["certificate"]
     assert facts["person"] == {"name": "王秀英", "sex": "female", "number": "V000123"}
     assert client.verify(client.issue(show_sex=False))["certificate"]["person"]["sex"] is None
@@ -67,7 +67,7 @@ def test_order_67_article_5_the_person(client: CertificateClient) -> None:
 
 def test_order_67_articles_7_and_15_the_services(client: CertificateClient) -> None:
     """Each service lists its activity, date, place, role, time, unit and person in charge."""
-    client.serve()
+    client.credit_attendance()
     [line] = client.verify(client.issue())["certificate"]["services"]
     assert line == {
         "date": "2026-05-03",
@@ -85,7 +85,7 @@ def test_order_67_articles_7_and_15_the_services(client: CertificateClient) -> N
 
 def test_notice_149_number_issuer_persons_contact_and_date(client: CertificateClient) -> None:
     """民发〔2015〕149号. Signatories are the organisation's own, or inherited from its parent."""
-    client.serve()
+    client.credit_attendance()
     certificate = client.issue()
     assert certificate["issuer"] == {"name": NAMES[TOWN], **SIGNATORIES}
     assert certificate["issued_on"] == "2026-11-21"
@@ -99,8 +99,8 @@ def test_notice_149_number_issuer_persons_contact_and_date(client: CertificateCl
 
 
 def test_notice_149_the_recording_organisation_certifies(client: CertificateClient) -> None:
-    client.serve(name="1", unit=TOWN)
-    client.serve(name="2", day=1, unit=OTHER)
+    client.credit_attendance(name="1", unit=TOWN)
+    client.credit_attendance(name="2", day=1, unit=OTHER)
     certificate = client.request_issue().get_json()["items"]
     assert {(item["issuer_id"], item["minutes"]) for item in certificate} == {
         (TOWN, 148),
@@ -113,7 +113,7 @@ def test_notice_149_the_recording_organisation_certifies(client: CertificateClie
 def test_notice_149_a_superior_unit_certifies_for_one_that_was_closed(
     client: CertificateClient,
 ) -> None:
-    client.serve()
+    client.credit_attendance()
     closed = organisation(NAMES[TOWN], PATHS[TOWN], revision=2, status="closed")
     client.service.replicate(OrganisationChanged, closed)
     certificate = client.issue()
@@ -124,16 +124,16 @@ def test_notice_149_a_superior_unit_certifies_for_one_that_was_closed(
 
 def test_notice_149_issuing_requires_signatories(client: CertificateClient) -> None:
     client.service.database["issuers"].delete_many({})
-    client.serve()
+    client.credit_attendance()
     response = client.request_issue()
     assert response.status_code == 409
     assert NAMES[TOWN] in response.get_json()["detail"]
 
 
 def test_certified_hours_match_the_account(client: CertificateClient) -> None:
-    client.serve(name="1")
-    client.serve(name="2", day=1)
-    client.serve(
+    client.credit_attendance(name="1")
+    client.credit_attendance(name="2", day=1)
+    client.credit_attendance(
         name="3", day=2, check_in="13:00", check_out="14:00"
     )  # outside its shift: 0 minutes
     client.reverse("1")
@@ -148,7 +148,7 @@ def test_certified_hours_match_the_account(client: CertificateClient) -> None:
 
 
 def test_certificate_is_refused_if_no_minute_was_credited(client: CertificateClient) -> None:
-    client.serve(check_in="05:00", check_out="06:00")
+    client.credit_attendance(check_in="05:00", check_out="06:00")
     assert client.request_issue().status_code == 409
 
 
@@ -156,7 +156,7 @@ def test_hours_in_notice_are_marked_and_disputed_hours_are_omitted(
     client: CertificateClient,
 ) -> None:
     for day, name in enumerate("123"):
-        client.serve(name=name, day=day)
+        client.credit_attendance(name=name, day=day)
     keys = [f"{id_from('attendance', name)}-000" for name in "12"]
     held = [{"journal_id": key, "volunteer_id": VOLUNTEER, "held": n} for n, key in enumerate(keys)]
     client.service.database["notices"].insert_one({"_id": "page:unit", "lines": held})
@@ -175,28 +175,30 @@ def test_hours_in_notice_are_marked_and_disputed_hours_are_omitted(
 def test_several_in_and_out_pairs_of_a_shift_are_one_service(client: CertificateClient) -> None:
     pairs = (("a", "09:00", "10:00"), ("b", "10:30", "11:30"))
     for name, came, left in pairs:
-        client.serve(name=name, check_in=came, check_out=left, shift_id="s" * 24)
+        client.credit_attendance(name=name, check_in=came, check_out=left, shift_id="s" * 24)
     [line] = client.verify(client.issue())["certificate"]["services"]
     assert (line["minutes"], len(line["spans"])) == (120, 2)
 
 
 def test_period_is_inclusive_and_in_local_time(client: CertificateClient) -> None:
     night = ("00:10", "01:10")
-    client.serve(name="1", check_in="00:10", check_out="01:10", shift=night)  # 2 May, 16:10 in UTC
+    client.credit_attendance(
+        name="1", check_in="00:10", check_out="01:10", shift=night
+    )  # 2 May, 16:10 in UTC
     assert client.issue(**{"from": "2026-05-03", "to": "2026-05-03"})["minutes"] == 60
     for first, last in (("2026-05-01", "2026-05-02"), ("2026-05-04", "2026-05-31")):
         assert client.request_issue(**{"from": first, "to": last}).status_code == 409
 
 
 def test_volunteer_can_select_activities(client: CertificateClient) -> None:
-    client.serve(name="1")
-    client.serve(name="2", day=1, activity_id=id_from("activity", "b"))
+    client.credit_attendance(name="1")
+    client.credit_attendance(name="2", day=1, activity_id=id_from("activity", "b"))
     assert client.issue(activity_ids=[id_from("activity", "b")])["minutes"] == 148
     assert client.request_issue(activity_ids=["0" * 24]).status_code == 409
 
 
 def test_retry_returns_the_same_certificate(client: CertificateClient) -> None:
-    client.serve()
+    client.credit_attendance()
     first = client.issue(key="mine-1")
     assert client.issue(key="mine-1") == first
     client.service.database[RESPONSES].delete_many({})  # as after a crash before responding
@@ -208,7 +210,7 @@ def test_retry_returns_the_same_certificate(client: CertificateClient) -> None:
 def test_concurrent_retries_issue_one_certificate(
     client: CertificateClient,
 ) -> None:
-    client.serve()
+    client.credit_attendance()
     request = CertificateRequest(date(2026, 5, 1), date(2026, 5, 31), "zh")
     volunteer = Identity(VOLUNTEER, "V000123")
 
@@ -245,7 +247,7 @@ def test_concurrent_retries_issue_one_certificate(
 def test_invalid_request_is_refused_and_issues_nothing(
     client: CertificateClient, body: dict[str, object]
 ) -> None:
-    client.serve()
+    client.credit_attendance()
     base = {} if "from" in body and "to" not in body else {"from": "2026-05-01", "to": "2026-05-31"}
     response = client.api.post(
         "/api/v1/certificates", json={**base, **body}, headers=client.bearer(VOLUNTEER)
@@ -255,7 +257,7 @@ def test_invalid_request_is_refused_and_issues_nothing(
 
 
 def test_period_of_ten_years_is_accepted(client: CertificateClient) -> None:
-    client.serve()
+    client.credit_attendance()
     assert client.issue(**{"from": "2016-11-22", "to": "2026-11-21"})["minutes"] == 148
 
 
@@ -266,7 +268,7 @@ def test_period_without_hours_is_refused(client: CertificateClient) -> None:
 
 @pytest.mark.system
 def test_issuing_is_rate_limited(client: CertificateClient) -> None:
-    client.serve()
+    client.credit_attendance()
     statuses = [client.request_issue().status_code for _ in range(61)]
     assert statuses[:60] == [201] * 60
     assert statuses[60] == 429
@@ -274,7 +276,7 @@ def test_issuing_is_rate_limited(client: CertificateClient) -> None:
 
 
 def test_own_certificates_are_paginated_newest_first(client: CertificateClient) -> None:
-    client.serve()
+    client.credit_attendance()
     certificate = []
     for _ in range(3):
         certificate.append(client.issue()["number"])

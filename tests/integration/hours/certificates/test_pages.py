@@ -26,8 +26,8 @@ def signed(site: VolunteerSite, api: Any, bearer: Any) -> VolunteerSite:
     path = f"/api/v1/certificates/issuers/{TOWN}"
     county = bearer(OTHER, [("coordinator", f"/{COUNTY}/")])
     assert api.put(path, json=SIGNATORIES, headers=county).status_code == 200
-    site.serve()
-    site.serve(
+    site.credit_attendance()
+    site.credit_attendance(
         "13:00", "14:00", shift=("13:00", "14:00"), name="2",
         activity_id=id_from("activity", "b"), activity_title="社区清洁",
     )  # fmt: skip

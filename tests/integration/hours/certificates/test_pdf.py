@@ -1,8 +1,8 @@
 """The certificate's PDF: its text, layout and signature.
 
-``client.serve()`` credits VOLUNTEER with 148 minutes in TOWN, and ``client.issue()`` requests
-that volunteer's certificate for May 2026. The volunteer is 王秀英, number V000123. Today is 21
-November 2026.
+``client.credit_attendance()`` credits VOLUNTEER with 148 minutes in TOWN, and ``client.issue()``
+requests that volunteer's certificate for May 2026. The volunteer is 王秀英, number V000123. Today
+is 21 November 2026.
 """
 
 from io import BytesIO
@@ -26,7 +26,7 @@ def issue_pdf(client: CertificateClient, **body: object) -> bytes:
 
 
 def test_pdf_has_extractable_text_with_the_certified_details(client: CertificateClient) -> None:
-    client.serve()
+    client.credit_attendance()
     text = text_of(issue_pdf(client))
     named = ("志愿服务记录证明", "王秀英", "女", "V000123", "敬老院陪伴", "陪伴", "李桂兰")
     for expected_text in (
@@ -41,7 +41,7 @@ def test_pdf_has_extractable_text_with_the_certified_details(client: Certificate
 
 
 def test_pdf_is_available_in_english(client: CertificateClient) -> None:
-    client.serve()
+    client.credit_attendance()
     text = text_of(issue_pdf(client, language="en"))
     for expected_text in (
         "Certificate of Volunteer Service",
@@ -53,7 +53,7 @@ def test_pdf_is_available_in_english(client: CertificateClient) -> None:
 
 
 def test_font_is_embedded_as_a_subset(client: CertificateClient) -> None:
-    client.serve()
+    client.credit_attendance()
     pdf = issue_pdf(client)
     assert len(pdf) < 150_000
     [page] = PdfReader(BytesIO(pdf)).pages
@@ -70,7 +70,7 @@ def test_long_certificate_repeats_the_table_header_on_each_page(client: Certific
     for day in range(28):
         for name, clock in (("a", "09:00"), ("b", "14:00")):
             end = f"{int(clock[:2]) + 2}:00"
-            client.serve(
+            client.credit_attendance(
                 name=f"{name}{day}", day=day, check_in=clock, check_out=end, shift=(clock, end)
             )
     certificate = client.issue()
@@ -89,7 +89,7 @@ def test_long_certificate_repeats_the_table_header_on_each_page(client: Certific
 
 def test_last_page_has_a_service_row_above_the_official_stamp(client: CertificateClient) -> None:
     for day in range(13):
-        client.serve(name=f"a{day}", day=day)
+        client.credit_attendance(name=f"a{day}", day=day)
     _, last = (page.extract_text() for page in PdfReader(BytesIO(issue_pdf(client))).pages)
     assert "单位盖章" in last
     assert last.count("敬老院陪伴") == 1
@@ -98,14 +98,14 @@ def test_last_page_has_a_service_row_above_the_official_stamp(client: Certificat
 def test_character_missing_from_the_font_is_marked_and_emoji_are_omitted(
     client: CertificateClient,
 ) -> None:
-    client.serve(activity_title="春游😀\U00030000活动", role="领\n队\x07")
+    client.credit_attendance(activity_title="春游😀\U00030000活动", role="领\n队\x07")
     text = text_of(issue_pdf(client))
     assert "春游〓活动" in text
     assert "领 队" in text
 
 
 def test_the_qr_code_leads_to_the_check_page(client: CertificateClient) -> None:
-    client.serve()
+    client.credit_attendance()
     certificate = client.issue()
     code = certificate["code"].replace(" ", "")
     assert certificate["check_url"] == f"{URL}/certificates/{certificate['number']}?c={code}"
@@ -115,7 +115,7 @@ def test_the_qr_code_leads_to_the_check_page(client: CertificateClient) -> None:
 @pytest.mark.system
 def test_changed_pdf_fails_verification(client: CertificateClient, tmp_path: Path) -> None:
     """Change every byte near both ends, and a sample of those between."""
-    client.serve()
+    client.credit_attendance()
     certificate = client.issue()
     pdf = client.download(certificate["number"]).data
     pem = client.api.get(f"/api/v1/certificates/keys/{certificate['key_id']}.pem").data
@@ -134,7 +134,7 @@ def test_changed_pdf_fails_verification(client: CertificateClient, tmp_path: Pat
 def test_pdf_is_verified_offline_with_the_public_key(
     client: CertificateClient, tmp_path: Path
 ) -> None:
-    client.serve()
+    client.credit_attendance()
     certificate = client.issue()
     files = {
         "paper.pdf": client.download(certificate["number"]).data,
@@ -157,7 +157,7 @@ def test_pdf_is_verified_offline_with_the_public_key(
 
 
 def test_public_key_is_public_and_an_unknown_one_returns_404(client: CertificateClient) -> None:
-    client.serve()
+    client.credit_attendance()
     certificate = client.issue()
     result = client.api.get(f"/api/v1/certificates/keys/{certificate['key_id']}").get_json()
     assert (result["organisation_id"], result["name"]) == (TOWN, NAMES[TOWN])
@@ -166,7 +166,7 @@ def test_public_key_is_public_and_an_unknown_one_returns_404(client: Certificate
 
 
 def test_only_the_holder_downloads_the_pdf(client: CertificateClient) -> None:
-    client.serve()
+    client.credit_attendance()
     number = client.issue()["number"]
     assert client.download(number, by=id_from("x")).status_code == 404
     assert client.api.get(f"/api/v1/certificates/{number}.pdf").status_code == 401

@@ -21,12 +21,12 @@ Call = tuple[str, Any, dict[str, str]]
 
 
 def make(client: CertificateClient) -> Call:
-    client.serve()
+    client.credit_attendance()
     return "/certificates", MAY, client.bearer(VOLUNTEER)
 
 
 def revoke(client: CertificateClient) -> Call:
-    client.serve()
+    client.credit_attendance()
     path = f"/certificates/{client.issue()['number']}/revoke"
     return path, {"reason": "为他人开具"}, client.coordinator()
 

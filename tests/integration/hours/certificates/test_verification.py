@@ -1,10 +1,10 @@
 """Public verification shows a certificate's status and only what it prints.
 
-``client.serve()`` credits VOLUNTEER with 148 minutes in TOWN, and ``client.issue()`` requests
-that volunteer's certificate for May 2026. ``client.verify`` checks it anonymously by its number
-and code; the state "stands" means valid. ``client.reverse(name)`` reverses the hours of the
-attendance with that name, which supersedes certificates that list them. Order 67 is the Ministry
-of Civil Affairs' regulation on volunteer service records and certificates.
+``client.credit_attendance()`` credits VOLUNTEER with 148 minutes in TOWN, and ``client.issue()``
+requests that volunteer's certificate for May 2026. ``client.verify`` checks it anonymously by its
+number and code; the state "stands" means valid. ``client.reverse(name)`` reverses the hours of the
+attendance with that name, which supersedes certificates that list them. Order 67 is the Ministry of
+Civil Affairs' regulation on volunteer service records and certificates.
 """
 
 import re
@@ -34,14 +34,14 @@ def page(
 
 
 def test_order_67_article_16_anybody_can_check_one(client: CertificateClient) -> None:
-    client.serve()
+    client.credit_attendance()
     result = client.verify(client.issue())
     assert (result["state"], result["since"]) == ("stands", None)
     assert result["certificate"]["minutes"] == 148
 
 
 def test_order_67_article_17_only_what_was_printed_is_shown(client: CertificateClient) -> None:
-    client.serve()
+    client.credit_attendance()
     certificate = client.issue(show_sex=False)
     result = (
         str(client.verify(certificate))
@@ -55,7 +55,7 @@ def test_order_67_article_17_only_what_was_printed_is_shown(client: CertificateC
 def test_wrong_code_gets_the_same_response_as_an_unknown_number(
     client: CertificateClient,
 ) -> None:
-    client.serve()
+    client.credit_attendance()
     certificate = client.issue()
     unknown = {"state": "unknown", "since": None, "certificate": None}
     assert client.verify(certificate, "0000000000000000") == unknown
@@ -67,7 +67,7 @@ def test_wrong_code_gets_the_same_response_as_an_unknown_number(
 
 
 def test_verification_tolerates_typing_variations(client: CertificateClient) -> None:
-    client.serve()
+    client.credit_attendance()
     certificate = client.issue()
     entered = certificate["code"].lower().replace(" ", "-").replace("0", "o").replace("1", "l")
     assert (
@@ -78,8 +78,8 @@ def test_verification_tolerates_typing_variations(client: CertificateClient) -> 
 
 def test_reversal_supersedes_the_certificate_immediately(client: CertificateClient) -> None:
     """Reversing one of two credits is enough; ``since`` is the time of the reversal."""
-    client.serve(name="1")
-    client.serve(name="2", day=1)
+    client.credit_attendance(name="1")
+    client.credit_attendance(name="2", day=1)
     certificate = client.issue()
     client.service.clock.advance(hours=1)
     client.reverse("2")
@@ -92,8 +92,8 @@ def test_reversal_supersedes_the_certificate_immediately(client: CertificateClie
 
 
 def test_holder_is_notified_once_of_supersession(client: CertificateClient) -> None:
-    client.serve(name="1")
-    client.serve(name="2", day=1)
+    client.credit_attendance(name="1")
+    client.credit_attendance(name="2", day=1)
     certificate = client.issue()
     client.service.clock.advance(hours=1)
     client.reverse("1")
@@ -118,8 +118,8 @@ def test_holder_is_notified_once_of_supersession(client: CertificateClient) -> N
 def test_late_correction_event_does_not_supersede_a_newer_certificate(
     client: CertificateClient,
 ) -> None:
-    client.serve()
-    client.serve(check_out="11:00", revision=2, reason="更正")
+    client.credit_attendance()
+    client.credit_attendance(check_out="11:00", revision=2, reason="更正")
     certificate = client.issue()
     client.deliver_corrections()
     assert client.verify(certificate)["state"] == "stands"
@@ -127,7 +127,7 @@ def test_late_correction_event_does_not_supersede_a_newer_certificate(
 
 
 def test_issuers_coordinator_revokes_a_certificate_with_a_reason(client: CertificateClient) -> None:
-    client.serve()
+    client.credit_attendance()
     certificate = client.issue()
     path = f"/api/v1/certificates/{certificate['number']}/revoke"
     why = {"reason": "姓名有误"}
@@ -146,7 +146,7 @@ def test_issuers_coordinator_revokes_a_certificate_with_a_reason(client: Certifi
 
 
 def test_only_failed_verifications_are_rate_limited(client: CertificateClient) -> None:
-    client.serve()
+    client.credit_attendance()
     certificate = client.issue()
     path = f"/api/v1/certificates/{certificate['number']}/check"
     office_address, guesser = ({"REMOTE_ADDR": f"10.0.0.{n}"} for n in (1, 2))
@@ -174,7 +174,7 @@ def test_only_failed_verifications_are_rate_limited(client: CertificateClient) -
 def test_page_shows_the_status_in_the_readers_language(
     client: CertificateClient, language: str, says: str
 ) -> None:
-    client.serve()
+    client.credit_attendance()
     certificate = client.issue()
     result = page(client, certificate["number"], language, c=certificate["code"])
     assert result.status_code == 200
@@ -196,7 +196,7 @@ def test_page_shows_the_status_in_the_readers_language(
 
 
 def test_page_has_no_scripts_or_external_resources(client: CertificateClient) -> None:
-    client.serve()
+    client.credit_attendance()
     certificate = client.issue()
     result = page(client, certificate["number"], c=certificate["code"])
     policy = result.headers["Content-Security-Policy"]
@@ -220,14 +220,14 @@ def test_page_reports_an_unknown_certificate_and_offers_the_form(client: Certifi
     form = page(client, "")
     assert form.status_code == 200
     assert "<form" in form.text
-    client.serve()
+    client.credit_attendance()
     certificate = client.issue()
     result_page = page(client, "", number=certificate["number"], c=certificate["code"])
     assert "王秀英" in result_page.text
 
 
 def test_user_text_is_escaped(client: CertificateClient) -> None:
-    client.serve(activity_title="<script>alert(1)</script>&{{ 7*7 }}", role="<b>x</b>")
+    client.credit_attendance(activity_title="<script>alert(1)</script>&{{ 7*7 }}", role="<b>x</b>")
     certificate = client.issue()
     result = page(client, certificate["number"], c=certificate["code"]).text
     assert "<script>" not in result

@@ -1,9 +1,9 @@
 """The office page of a ledger entry, with its correction and reversal forms.
 
 ``office_site.open(who, grants)`` returns a signed-in browser, by default of a county
-coordinator. SECOND is another staff member. ``office_site.serve(check_in, check_out)`` credits
-VOLUNTEER with an attendance, by default of 148 minutes on 3 May 2026. A back-entry records hours
-afterwards for a volunteer who did not check in.
+coordinator. SECOND is another staff member. ``office_site.credit_attendance(check_in, check_out)``
+credits VOLUNTEER with an attendance, by default of 148 minutes on 3 May 2026. A back-entry records
+hours afterwards for a volunteer who did not check in.
 """
 
 from tests.integration.hours.access_matrix.callers import VOLUNTEER
@@ -14,7 +14,7 @@ def test_entry_page_explains_the_credit_and_offers_a_correction_form(
     office_site: OfficeSite,
 ) -> None:
     """The form posts to the activities service, whose own tests cover the correction."""
-    key = office_site.serve()
+    key = office_site.credit_attendance()
     page = office_site.open().get(f"/office/hours/lines/{key}")
     assert "148 minutes credited" in page.text
     form = find_form(page, "check_in_at", "check_out_at", "reason", "void")
@@ -36,7 +36,7 @@ def test_coordinator_reverses_a_back_entry(office_site: OfficeSite) -> None:
 
 
 def test_coordinator_cannot_reverse_own_entry(office_site: OfficeSite) -> None:
-    path = f"/office/hours/lines/{office_site.serve()}"
+    path = f"/office/hours/lines/{office_site.credit_attendance()}"
     page = office_site.open(VOLUNTEER).get(path)
     assert "cannot manage your own hours" in page.text
     assert not page.html.select("textarea")

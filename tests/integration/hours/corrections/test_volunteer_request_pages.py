@@ -1,8 +1,8 @@
 """Pages on which a volunteer files and withdraws correction requests.
 
 ``site.open(who, grants)`` returns a signed-in browser, by default of VOLUNTEER without roles.
-OTHER is another volunteer. ``site.serve(check_in, check_out)`` credits VOLUNTEER with an
-attendance on 3 May 2026 and returns the ledger entry's id. ``#e-<field>`` selects a field's
+OTHER is another volunteer. ``site.credit_attendance(check_in, check_out)`` credits VOLUNTEER with
+an attendance on 3 May 2026 and returns the ledger entry's id. ``#e-<field>`` selects a field's
 error message.
 """
 
@@ -16,7 +16,7 @@ from tests.unit.hours.attendances import at
 
 def filled_form(site: VolunteerSite, **more: str) -> Any:
     """Return the filled-in request form for one of the volunteer's entries."""
-    line = site.serve("10:00", "11:00")
+    line = site.credit_attendance("10:00", "11:00")
     form = site.open().get(f"/my/corrections/new?journal_id={line}").forms[0]
     form["check_in_at"] = "2026-05-03T09:00"
     form["text"] = "九点就到了，排队到十点"
@@ -32,7 +32,7 @@ def test_empty_list_links_to_the_statement(site: VolunteerSite) -> None:
 
 
 def test_form_is_prefilled_with_the_recorded_times(site: VolunteerSite) -> None:
-    line = site.serve("10:00", "11:00")
+    line = site.credit_attendance("10:00", "11:00")
     form = site.open().get(f"/my/corrections/new?journal_id={line}").forms[0]
     assert form["check_in_at"].value == "2026-05-03T10:00"
     assert form["check_out_at"].value == "2026-05-03T11:00"
@@ -125,7 +125,7 @@ def test_volunteer_without_an_entry_requests_hours_for_a_shift(site: VolunteerSi
 
 def test_long_days_page_shows_hours_awaiting_approval(site: VolunteerSite) -> None:
     assert "暂无超限时长" in site.open().get("/hours/long-days").text
-    site.serve("08:00", "18:00", shift=("08:00", "18:00"))
+    site.credit_attendance("08:00", "18:00", shift=("08:00", "18:00"))
     page = site.open().get("/hours").click("超限时长")
     assert "计入 8小时 · 未计入 2小时" in " ".join(page.html.select_one("ul.stack").text.split())
     assert "待审核" in page.text

@@ -14,7 +14,7 @@ is a rating that a volunteer reaches by hours served. The first two need 100 and
 from shared.contracts.envelope import format_instant
 from shared.messaging.outcomes import Done, Poison
 from tests.integration.hours.service import HoursService
-from tests.unit.hours.attendances import ORGANISATION, VOLUNTEER, at, attendance, recorded
+from tests.unit.hours.attendances import ORGANISATION, VOLUNTEER, at, attendance, attendance_event
 
 
 def test_an_attendance_is_credited_by_double_entry(service: HoursService) -> None:
@@ -43,7 +43,7 @@ def test_an_attendance_is_credited_by_double_entry(service: HoursService) -> Non
 
 def test_credit_event_carries_the_original_request_id(service: HoursService) -> None:
     data = attendance("09:02", "11:47", ("09:00", "11:30"))
-    service.deliver(recorded(data, "request-77"))
+    service.deliver(attendance_event(data, "request-77"))
     [event] = service.events()
     assert (event["type"], event["requestid"]) == ("hours.hours_credited", "request-77")
     assert event["subject"] == event["data"]["journal_id"] == f"{data['attendance_id']}-000"
@@ -139,7 +139,9 @@ def test_invalid_events_do_not_block_the_rest_of_the_batch(service: HoursService
     wrong = attendance("11:00", "09:00", name="wrong")
     long = attendance("09:00", "09:01", name="long", check_out_at=format_instant(at("33:01")))
     good = [attendance(name=f"good {n}", volunteer_id=f"v{n}") for n in range(5)]
-    outcomes = service.deliver(*map(recorded, [*good[:2], wrong, *good[2:4], long, good[4]]))
+    outcomes = service.deliver(
+        *map(attendance_event, [*good[:2], wrong, *good[2:4], long, good[4]])
+    )
     assert [type(outcome) for outcome in outcomes] == [Done, Done, Poison, Done, Done, Poison, Done]
     assert isinstance(outcomes[2], Poison)
     assert "before the check-in" in outcomes[2].reason
@@ -150,7 +152,9 @@ def test_revision_with_another_volunteer_is_rejected_alone(service: HoursService
     service.credit(attendance(name="mine"))
     stolen = attendance(name="mine", volunteer_id="thief", revision=2)
     outcomes = service.deliver(
-        *map(recorded, [attendance(name="a", volunteer_id="x"), stolen, attendance(name="b")])
+        *map(
+            attendance_event, [attendance(name="a", volunteer_id="x"), stolen, attendance(name="b")]
+        )
     )
     assert [type(outcome) for outcome in outcomes] == [Done, Poison, Done]
     assert service.minutes("thief") == 0

@@ -11,7 +11,7 @@ from shared.contracts.volunteers import VolunteerRegistered
 from shared.messaging.outcomes import Done
 from tests.contracts.examples import EXAMPLES
 from tests.integration.hours.service import HoursService
-from tests.unit.hours.attendances import VOLUNTEER, attendance, recorded
+from tests.unit.hours.attendances import VOLUNTEER, attendance, attendance_event
 
 
 def set_identified(service: HoursService, revision: int, identified: bool) -> None:
@@ -50,7 +50,7 @@ def test_only_the_latest_revision_of_a_held_attendance_counts(
 
 def test_held_attendance_does_not_delay_others_in_its_batch(service: HoursService) -> None:
     other = "0e" * 12
-    held = recorded(attendance("09:00", "10:00", identified=False))
-    credited = recorded(attendance("09:00", "10:00", name="2", volunteer_id=other))
+    held = attendance_event(attendance("09:00", "10:00", identified=False))
+    credited = attendance_event(attendance("09:00", "10:00", name="2", volunteer_id=other))
     assert service.deliver(held, credited) == [Done(), Done()]
     assert (service.minutes(VOLUNTEER), service.minutes(other)) == (0, 60)

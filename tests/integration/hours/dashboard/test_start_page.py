@@ -1,10 +1,10 @@
 """The office's start page: pending tasks, deadlines and the year's charts.
 
 ``office_site.open(who, grants)`` returns a signed-in browser, by default of a county
-coordinator. ``office_site.serve(check_in, check_out)`` credits VOLUNTEER with an attendance, by
-default of 148 minutes on 3 May 2026. ``office_site.file_with_proof()`` files a back-entry (hours
-recorded afterwards) that awaits approval. FILER and CHECKER are staff of the town.
-``at(time, days)`` counts days from 3 May 2026. The other services' parts of the page are
+coordinator. ``office_site.credit_attendance(check_in, check_out)`` credits VOLUNTEER with an
+attendance, by default of 148 minutes on 3 May 2026. ``office_site.file_with_proof()`` files a
+back-entry (hours recorded afterwards) that awaits approval. FILER and CHECKER are staff of the
+town. ``at(time, days)`` counts days from 3 May 2026. The other services' parts of the page are
 server-side includes.
 """
 
@@ -36,9 +36,9 @@ def test_start_page_says_when_there_are_no_tasks(office_site: OfficeSite) -> Non
 
 def test_each_task_count_links_to_its_list(office_site: OfficeSite) -> None:
     office_site.file_with_proof()
-    office_site.serve("06:00", "20:00", shift=("06:00", "20:00"), name="long")
+    office_site.credit_attendance("06:00", "20:00", shift=("06:00", "20:00"), name="long")
     request_correction(office_site, shift_id=SHIFT)
-    line = office_site.serve(name="other", day=-1)
+    line = office_site.credit_attendance(name="other", day=-1)
     body = {"journal_id": line, "reason": "当天没有看到她"}
     assert (
         office_site.request(
@@ -84,9 +84,11 @@ def test_overdue_task_comes_first_with_its_deadline(office_site: OfficeSite) -> 
 
 
 def test_charts_add_up_to_the_totals(office_site: OfficeSite) -> None:
-    office_site.serve()
-    office_site.serve("13:00", "14:00", shift=("13:00", "14:00"), name="2", kind="teaching")
-    office_site.serve("09:00", "10:00", name="3", day=31)
+    office_site.credit_attendance()
+    office_site.credit_attendance(
+        "13:00", "14:00", shift=("13:00", "14:00"), name="2", kind="teaching"
+    )
+    office_site.credit_attendance("09:00", "10:00", name="3", day=31)
     page = office_site.open().get("/office", {"year": "2026"})
     figures = [element.text for element in page.html.select(".figures dd")]
     # Hours in all, hours from back-entries, attendances.
@@ -109,12 +111,14 @@ def test_charts_add_up_to_the_totals(office_site: OfficeSite) -> None:
 
 def test_attendances_by_kind_match_the_accounts(office_site: OfficeSite) -> None:
     """Two check-ins to one shift count once; voided and reversed credits do not count."""
-    office_site.serve("09:00", "10:00", name="a", shift_id="5" * 24)
-    office_site.serve("10:10", "11:00", name="b", shift_id="5" * 24)
-    office_site.serve("09:00", "10:00", name="c", day=1)
-    office_site.serve("09:00", "10:00", name="c", day=1, revision=2, void=True, reason="误登")
-    office_site.serve("09:00", "10:00", name="d", day=2, revision=1)
-    office_site.serve("09:00", "10:30", name="d", day=2, revision=2)
+    office_site.credit_attendance("09:00", "10:00", name="a", shift_id="5" * 24)
+    office_site.credit_attendance("10:10", "11:00", name="b", shift_id="5" * 24)
+    office_site.credit_attendance("09:00", "10:00", name="c", day=1)
+    office_site.credit_attendance(
+        "09:00", "10:00", name="c", day=1, revision=2, void=True, reason="误登"
+    )
+    office_site.credit_attendance("09:00", "10:00", name="d", day=2, revision=1)
+    office_site.credit_attendance("09:00", "10:30", name="d", day=2, revision=2)
     [report] = office_site.service.store.services.totals_by_kind(2026, [TOWN])
     [month] = office_site.service.store.accounts.issued_totals(
         [TOWN], "2026-01", "2026-12", "month"
@@ -125,7 +129,9 @@ def test_attendances_by_kind_match_the_accounts(office_site: OfficeSite) -> None
 
 def test_open_findings_are_listed_as_tasks(office_site: OfficeSite) -> None:
     for day in range(2):
-        office_site.serve("21:00", "25:00", shift=("21:00", "25:00"), day=day, name=f"n{day}")
+        office_site.credit_attendance(
+            "21:00", "25:00", shift=("21:00", "25:00"), day=day, name=f"n{day}"
+        )
     office_site.service.clock.now = at("26:00", 1)
     limits = Thresholds(back_entries=3, unattended_people=3)
     detect(context=office_site.service.context, limits=limits)
@@ -144,9 +150,9 @@ def test_charts_are_cached_for_five_minutes(office_site: OfficeSite) -> None:
             element.text for element in pictures["Attendances by activity type"].select(".figure")
         ]
 
-    office_site.serve()
+    office_site.credit_attendance()
     assert kinds() == ["1"]
-    office_site.serve(day=1, name="2")
+    office_site.credit_attendance(day=1, name="2")
     assert kinds() == ["1"]
     office_site.service.clock.advance(minutes=5)
     assert kinds() == ["2"]
@@ -157,7 +163,7 @@ def test_in_january_the_charts_show_the_year_just_ended_if_it_has_hours(office_s
         clock.now = datetime(*day, tzinfo=ZoneInfo("Asia/Shanghai"))
         return office_site.open().get("/office").html.select_one("[name=year] [selected]")["value"]
 
-    office_site.serve()
+    office_site.credit_attendance()
     assert opening_year(2026, 12, 31, 23, 59) == "2026"
     assert opening_year(2027, 1, 1) == opening_year(2027, 1, 31) == "2026"
     assert opening_year(2027, 2, 1) == "2027"

@@ -4,10 +4,10 @@ The limit is 480 minutes a day; minutes above it are "held" (not counted) until 
 parent organisation approves up to 720 minutes (stage 1), and the level above it the rest (stage
 2).
 
-``approvals.serve(start, end)`` credits VOLUNTEER, by default in TOWN. ``decide(who, at)`` and
-``waiting(who, at)`` act as a coordinator of organisation ``at``. ``who`` is one character of a
-user id: "a" is the volunteer, and the others are different staff members. Times past 24:00 fall
-on the next day.
+``approvals.credit_attendance(start, end)`` credits VOLUNTEER, by default in TOWN. ``decide(who,
+at)`` and ``waiting(who, at)`` act as a coordinator of organisation ``at``. ``who`` is one character
+of a user id: "a" is the volunteer, and the others are different staff members. Times past 24:00
+fall on the next day.
 """
 
 from collections.abc import Callable
@@ -34,7 +34,7 @@ class ApprovalClient:
     def __init__(self, service: HoursService, api: FlaskClient, bearer: Bearer) -> None:
         self.service, self.api, self.bearer = service, api, bearer
 
-    def serve(self, start: str, end: str, *, at: str = TOWN, **more: Any) -> None:
+    def credit_attendance(self, start: str, end: str, *, at: str = TOWN, **more: Any) -> None:
         where = {"organisation_id": at, "organisation_path": PATHS[at]}
         self.service.credit(
             attendance(start, end, (start, end), volunteer_id=VOLUNTEER, **{**where, **more})
@@ -68,13 +68,13 @@ def approvals(service: HoursService, api: FlaskClient, bearer: Bearer) -> Approv
 
 
 def test_eight_hours_count_without_approval(approvals: ApprovalClient) -> None:
-    approvals.serve("09:00", "17:00")
+    approvals.credit_attendance("09:00", "17:00")
     assert approvals.minutes() == 480
     assert approvals.waiting("b", COUNTY) == []
 
 
 def test_hours_over_eight_need_the_parent_organisations_approval(approvals: ApprovalClient) -> None:
-    approvals.serve("08:00", "18:00")
+    approvals.credit_attendance("08:00", "18:00")
     assert approvals.minutes() == 480
     [day] = approvals.waiting("b", COUNTY)
     assert (day["date"], day["minutes"], day["held"], day["stage"]) == ("2026-05-03", 480, 120, 1)
@@ -97,7 +97,7 @@ def test_hours_over_eight_need_the_parent_organisations_approval(approvals: Appr
 
 
 def test_over_twelve_hours_need_the_level_above_too(approvals: ApprovalClient) -> None:
-    approvals.serve("06:00", "20:00")
+    approvals.credit_attendance("06:00", "20:00")
     assert approvals.decide("b", COUNTY, minutes_up_to=721).get_json()["errors"][0]["message"] == (
         "Enter a daily total between 481 and 720 minutes. More needs higher-level approval."
     )
@@ -110,7 +110,7 @@ def test_over_twelve_hours_need_the_level_above_too(approvals: ApprovalClient) -
 
 
 def test_one_person_cannot_approve_both_stages(approvals: ApprovalClient) -> None:
-    approvals.serve("06:00", "20:00")
+    approvals.credit_attendance("06:00", "20:00")
     assert approvals.decide("b", CITY).status_code == 200, "a higher level may act for the parent"
     again = approvals.decide("b", CITY)
     assert (again.status_code, again.get_json()["type"]) == (403, "/problems/same-person-twice")
@@ -120,7 +120,7 @@ def test_one_person_cannot_approve_both_stages(approvals: ApprovalClient) -> Non
 
 
 def test_root_organisation_needs_two_different_approvers(approvals: ApprovalClient) -> None:
-    approvals.serve("06:00", "20:00", at=CITY)
+    approvals.credit_attendance("06:00", "20:00", at=CITY)
     assert approvals.decide("b", CITY).status_code == 200
     assert approvals.decide("b", CITY).get_json()["type"] == "/problems/same-person-twice"
     assert approvals.decide("c", CITY).status_code == 200
@@ -128,7 +128,7 @@ def test_root_organisation_needs_two_different_approvers(approvals: ApprovalClie
 
 
 def test_owner_and_recorder_cannot_decide(approvals: ApprovalClient) -> None:
-    approvals.serve("08:00", "18:00", recorded_by="d" * 24)
+    approvals.credit_attendance("08:00", "18:00", recorded_by="d" * 24)
     assert approvals.decide("a", COUNTY).get_json()["type"] == "/problems/own-hours"
     assert approvals.decide("d", COUNTY).get_json()["type"] == "/problems/own-record"
     assert approvals.waiting("a", COUNTY) == approvals.waiting("d", COUNTY) == []
@@ -136,7 +136,7 @@ def test_owner_and_recorder_cannot_decide(approvals: ApprovalClient) -> None:
 
 
 def test_part_of_a_day_may_be_approved_and_more_of_it_later(approvals: ApprovalClient) -> None:
-    approvals.serve("08:00", "19:00")
+    approvals.credit_attendance("08:00", "19:00")
     assert approvals.decide("b", COUNTY, minutes_up_to=540).status_code == 200
     assert (approvals.minutes(), approvals.waiting("b", COUNTY)) == (540, [])
     for wrong in (540, 661, 0):
@@ -149,20 +149,20 @@ def test_part_of_a_day_may_be_approved_and_more_of_it_later(approvals: ApprovalC
 def test_declined_hours_stay_uncounted_until_the_day_changes(
     approvals: ApprovalClient, bearer: Bearer
 ) -> None:
-    approvals.serve("08:00", "18:00")
+    approvals.credit_attendance("08:00", "18:00")
     assert approvals.decide("b", COUNTY, "decline").get_json()["waiting"] is False
     assert (approvals.minutes(), approvals.waiting("c", COUNTY)) == (480, [])
     own = approvals.api.get("/api/v1/approvals/me", headers=bearer(VOLUNTEER)).get_json()["items"]
     assert [item["decision"] for item in own[0]["decisions"]] == ["declined"]
     assert own[0]["decisions"][0]["reason"] == "防汛值守"
-    approvals.serve("19:00", "20:00", name="2")
+    approvals.credit_attendance("19:00", "20:00", name="2")
     assert [day["held"] for day in approvals.waiting("c", COUNTY)] == [180]
 
 
 def test_daily_limit_applies_across_organisations(approvals: ApprovalClient) -> None:
     """The later attendance is held, and its organisation's parents decide."""
-    approvals.serve("08:00", "14:00", name="1")
-    approvals.serve("15:00", "20:00", at=COUNTY, name="2")
+    approvals.credit_attendance("08:00", "14:00", name="1")
+    approvals.credit_attendance("15:00", "20:00", at=COUNTY, name="2")
     assert approvals.minutes() == 480
     [day] = approvals.waiting("b", CITY)
     assert [(item["minutes"], item["held"]) for item in day["claims"]] == [(360, 0), (120, 180)]
@@ -172,19 +172,19 @@ def test_daily_limit_applies_across_organisations(approvals: ApprovalClient) -> 
 
 
 def test_correction_keeps_the_approved_limit(approvals: ApprovalClient) -> None:
-    approvals.serve("08:00", "18:00")
+    approvals.credit_attendance("08:00", "18:00")
     approvals.decide("b", COUNTY)
-    approvals.serve("08:00", "19:00", revision=2, reason="更正")
+    approvals.credit_attendance("08:00", "19:00", revision=2, reason="更正")
     assert approvals.minutes() == 600
     assert [day["held"] for day in approvals.waiting("b", COUNTY)] == [60]
-    approvals.serve("08:00", "12:00", revision=3, reason="更正")
+    approvals.credit_attendance("08:00", "12:00", revision=3, reason="更正")
     assert (approvals.minutes(), approvals.waiting("b", COUNTY)) == (240, [])
     again = approvals.decide("b", COUNTY)
     assert (again.status_code, again.get_json()["type"]) == (409, "/problems/nothing-waits")
 
 
 def test_concurrent_approvals_apply_once(approvals: ApprovalClient) -> None:
-    approvals.serve("08:00", "18:00")
+    approvals.credit_attendance("08:00", "18:00")
     with ThreadPoolExecutor(6) as threads:
         responses = list(
             threads.map(lambda who: approvals.decide(who, COUNTY).status_code, "bcdef0")
@@ -197,7 +197,7 @@ def test_concurrent_approvals_apply_once(approvals: ApprovalClient) -> None:
 def test_invalid_date_or_day_without_extra_hours_returns_404(
     approvals: ApprovalClient, day: str
 ) -> None:
-    approvals.serve("08:00", "18:00")
+    approvals.credit_attendance("08:00", "18:00")
     assert approvals.decide("b", COUNTY, day=day).status_code == 404
 
 
@@ -214,7 +214,7 @@ def test_invalid_date_or_day_without_extra_hours_returns_404(
 def test_invalid_decision_is_refused_with_the_field(
     approvals: ApprovalClient, wrong: dict[str, Any]
 ) -> None:
-    approvals.serve("08:00", "18:00")
+    approvals.credit_attendance("08:00", "18:00")
     response = approvals.decide("b", COUNTY, **wrong)
     assert response.status_code == 422
     assert response.get_json()["errors"][0]["field"] == next(iter(wrong))
@@ -222,7 +222,7 @@ def test_invalid_decision_is_refused_with_the_field(
 
 
 def test_night_shift_belongs_to_its_check_in_day(approvals: ApprovalClient) -> None:
-    approvals.serve("20:00", "30:00", name="night")
-    approvals.serve("33:00", "40:00", name="day")
+    approvals.credit_attendance("20:00", "30:00", name="night")
+    approvals.credit_attendance("33:00", "40:00", name="day")
     assert approvals.minutes() == 480 + 420
     assert [day["date"] for day in approvals.waiting("b", COUNTY)] == ["2026-05-03"]

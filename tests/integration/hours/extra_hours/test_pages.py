@@ -2,9 +2,9 @@
 
 Minutes above 480 a day are "held" (not counted) until a higher organisation approves them.
 ``office_site.open(who, grants)`` returns a signed-in browser, by default of a county
-coordinator. ``office_site.serve`` credits VOLUNTEER in the town (PATH), and DAY is the approval
-page for that day. FILER is a staff member who records the attendance. SCRIPT is HTML that must
-be escaped.
+coordinator. ``office_site.credit_attendance`` credits VOLUNTEER in the town (PATH), and DAY is the
+approval page for that day. FILER is a staff member who records the attendance. SCRIPT is HTML that
+must be escaped.
 """
 
 from typing import Any
@@ -21,7 +21,7 @@ DAY = f"/office/approvals/{VOLUNTEER}/2026-05-03"
 @pytest.fixture
 def long_day(office_site: OfficeSite) -> Any:
     """Credit ten hours, two of them held, and open the approval page."""
-    office_site.serve("08:00", "18:00", shift=("08:00", "18:00"), activity_title=SCRIPT)
+    office_site.credit_attendance("08:00", "18:00", shift=("08:00", "18:00"), activity_title=SCRIPT)
     return office_site.open().get("/office/approvals").click(href=DAY)
 
 
@@ -29,7 +29,7 @@ def test_decision_is_applied_and_the_next_day_is_shown(
     office_site: OfficeSite, long_day: Any
 ) -> None:
     more = {"day": 1, "name": "next"}
-    office_site.serve("08:00", "18:00", shift=("08:00", "18:00"), **more)
+    office_site.credit_attendance("08:00", "18:00", shift=("08:00", "18:00"), **more)
     assert "8 h" in long_day.text
     assert "2 h" in long_day.text
     page = submit(find_form(long_day, "decision"), minutes_up_to="540", reason="防汛值守")
@@ -61,7 +61,7 @@ def test_activity_title_is_escaped(long_day: Any) -> None:
 def test_owner_and_recorder_see_why_they_cannot_decide(
     office_site: OfficeSite,
 ) -> None:
-    office_site.serve("08:00", "18:00", shift=("08:00", "18:00"), recorded_by=FILER)
+    office_site.credit_attendance("08:00", "18:00", shift=("08:00", "18:00"), recorded_by=FILER)
     for who, why in ((VOLUNTEER, "your own"), (FILER, "You recorded this attendance.")):
         page = office_site.open(who).get(DAY)
         assert not page.html.select("textarea")

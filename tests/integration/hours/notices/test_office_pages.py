@@ -16,7 +16,10 @@ from tests.integration.hours.office_site import OfficeSite, find_form, flash_mes
 @pytest.fixture
 def objection(office_site: OfficeSite) -> str:
     """Return the URL of CHECKER's objection to a credit of 148 minutes."""
-    body = {"journal_id": office_site.serve(recorded_by=FILER), "reason": "当天没有看到她"}
+    body = {
+        "journal_id": office_site.credit_attendance(recorded_by=FILER),
+        "reason": "当天没有看到她",
+    }
     response = office_site.request("POST", "objections", body, by=office_site.headers_for(CHECKER))
     return f"/office/objections/{response.json['objection_id']}"
 

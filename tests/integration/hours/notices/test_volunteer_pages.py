@@ -3,8 +3,8 @@
 New hours are on public notice for some working days, during which members of the organisation
 may object. An objection holds the credit: it cannot become final until staff decide.
 ``site.open(who, grants)`` returns a signed-in browser, by default of VOLUNTEER without roles.
-VOLUNTEER is 王秀英, and OTHER a fellow member. ``site.serve()`` credits VOLUNTEER with 148 minutes
-on 3 May 2026 and returns the ledger entry's id.
+VOLUNTEER is 王秀英, and OTHER a fellow member. ``site.credit_attendance()`` credits VOLUNTEER with
+148 minutes on 3 May 2026 and returns the ledger entry's id.
 """
 
 from tests.integration.hours.access_matrix.callers import OTHER, TOWN, VOLUNTEER
@@ -18,7 +18,7 @@ def test_pages_say_when_there_are_no_notices_or_objections(site: VolunteerSite) 
 
 
 def test_members_objection_holds_the_credit(site: VolunteerSite) -> None:
-    line = site.serve()
+    line = site.credit_attendance()
     page = site.open(OTHER).get("/notice")
     assert "王秀英" in page.text
     form = page.click(href=f"/notice/{line}").forms[0]
@@ -31,7 +31,7 @@ def test_members_objection_holds_the_credit(site: VolunteerSite) -> None:
 
 
 def test_own_entry_links_to_the_statement_and_cannot_be_objected_to(site: VolunteerSite) -> None:
-    line = site.serve()
+    line = site.credit_attendance()
     browser = site.open()
     assert browser.get("/notice").html.select_one(f"a[href='/hours/{line}']")
     form = browser.get(f"/notice/{line}").forms[0]
@@ -40,7 +40,7 @@ def test_own_entry_links_to_the_statement_and_cannot_be_objected_to(site: Volunt
 
 
 def test_too_short_reason_is_refused_and_stays_in_the_form(site: VolunteerSite) -> None:
-    line = site.serve()
+    line = site.credit_attendance()
     form = site.open(OTHER).get(f"/notice/{line}").forms[0]
     form["reason"] = "啊"
     page = form.submit(status=422)
@@ -49,7 +49,7 @@ def test_too_short_reason_is_refused_and_stays_in_the_form(site: VolunteerSite) 
 
 
 def test_entry_outside_public_notice_cannot_be_objected_to(site: VolunteerSite) -> None:
-    line = site.serve()
+    line = site.credit_attendance()
     unknown = site.open(OTHER).get("/notice/nothing-000", status=409)
     assert "不在公示期内" in unknown.html.select_one("main").text
     form = site.open(OTHER).get(f"/notice/{line}").forms[0]
@@ -60,7 +60,7 @@ def test_entry_outside_public_notice_cannot_be_objected_to(site: VolunteerSite) 
 
 
 def test_member_of_another_organisation_cannot_see_the_notice(site: VolunteerSite) -> None:
-    line = site.serve()
+    line = site.credit_attendance()
     elsewhere = {"$set": {"organisation_path": f"/{'9' * 24}/", "organisation_id": "9" * 24}}
     site.service.database["people"].update_one({"_id": OTHER}, elsewhere)
     site.open(OTHER).get(f"/notice?organisation_id={TOWN}", status=403)
@@ -69,7 +69,7 @@ def test_member_of_another_organisation_cannot_see_the_notice(site: VolunteerSit
 
 
 def test_notice_is_paginated(site: VolunteerSite) -> None:
-    site.serve_days(22)
+    site.credit_days(22)
     page = site.open(VOLUNTEER).get("/notice")
     assert len(page.html.select("tbody tr")) == 20
     assert len(page.click("下一页").html.select("tbody tr")) == 2

@@ -91,7 +91,7 @@ def test_participants_pasted_by_name_are_previewed(office_site: OfficeSite) -> N
 
 
 def test_beneficiarys_evaluation_requires_the_beneficiarys_name(office_site: OfficeSite) -> None:
-    office_site.serve(activity_id=ACTIVITY)
+    office_site.credit_attendance(activity_id=ACTIVITY)
     browser = office_site.open(FILER, ORGANISERS)
     page = browser.get(f"{RECORDS}/new/evaluations?activity_id={ACTIVITY}").follow()
     form = find_form(page, "score")

@@ -1,10 +1,9 @@
 """The office page for deciding star applications.
 
 A star is a rating that a volunteer reaches by hours served. The rule here sets the first star at
-60 minutes and requires an application. ``office_site.serve(check_in, check_out)`` credits
-VOLUNTEER with an attendance, by default of 148 minutes on 3 May 2026.
-``office_site.open(who, grants)`` returns a signed-in browser, by default of a county
-coordinator.
+60 minutes and requires an application. ``office_site.credit_attendance(check_in, check_out)``
+credits VOLUNTEER with an attendance, by default of 148 minutes on 3 May 2026.
+``office_site.open(who, grants)`` returns a signed-in browser, by default of a county coordinator.
 """
 
 from tests.integration.hours.access_matrix.callers import COUNTY, VOLUNTEER
@@ -17,7 +16,7 @@ def test_a_star_is_granted_on_application(office_site: OfficeSite, fresh_rules: 
     office_site.service.database["rules"].insert_one(
         {"_id": "r", **row, "at": office_site.service.clock(), "values": values, "taken_back": None}
     )
-    office_site.serve()
+    office_site.credit_attendance()
     assert (
         office_site.request("POST", "stars/applications", by=office_site.volunteer).status_code
         == 201

@@ -2,8 +2,8 @@
 
 ``office_site.open(who, grants)`` returns a signed-in browser, by default of a county
 coordinator. That coordinator is 陈书记. FILER is an organiser of TOWN (镇), and ELSEWHERE another
-county. ``office_site.serve(check_in, check_out)`` credits VOLUNTEER with an attendance, by
-default of 148 minutes on 3 May 2026. The progress route returns the ``rows`` written so far, and
+county. ``office_site.credit_attendance(check_in, check_out)`` credits VOLUNTEER with an attendance,
+by default of 148 minutes on 3 May 2026. The progress route returns the ``rows`` written so far, and
 ``made`` when no export is running.
 """
 
@@ -24,8 +24,8 @@ EXPORT = "/office/reports/export"
 
 
 def test_annual_report_shows_totals_and_tables(office_site: OfficeSite) -> None:
-    office_site.serve()
-    office_site.serve(day=31, name="june")
+    office_site.credit_attendance()
+    office_site.credit_attendance(day=31, name="june")
     page = office_site.open().get("/office/reports", {"organisation_id": COUNTY, "year": "2026"})
     figures = {element.dt.text: element.dd.text for element in page.html.select(".figures > div")}
     assert (figures["Hours volunteered"], figures["Attendances"]) == ("4 h 56 min", "2")
@@ -47,7 +47,7 @@ def test_organiser_reads_only_own_organisations_report(office_site: OfficeSite) 
 
 
 def test_export_has_five_record_types_and_is_logged(office_site: OfficeSite) -> None:
-    office_site.serve()
+    office_site.credit_attendance()
     browser = office_site.open()
     form = find_form(browser.get(EXPORT), "format")
     form["from"], form["to"], form["format"] = "2026-05-01", "2026-05-31", "csv"
@@ -67,7 +67,7 @@ def test_export_reports_its_progress_to_the_requester_only(
     office_site: OfficeSite, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     """A second browser polls while the rows are written."""
-    office_site.serve()
+    office_site.credit_attendance()
     monkeypatch.setattr(reports_operations, "PROGRESS_INTERVAL", 1)
     browser, other, seen = office_site.open(), office_site.open(), []
     written = People.set_export_progress

@@ -21,7 +21,7 @@ Offer = Callable[..., str]
 @pytest.fixture
 def offer(site: VolunteerSite, api: Any, bearer: Callable[..., dict[str, str]]) -> Offer:
     """Fund the volunteer with 200 minutes; return a function that creates an offer."""
-    site.serve()
+    site.credit_attendance()
     served = {"$set": {"minutes": 7_000}}
     site.service.database["accounts"].update_one({"_id": WALLET}, served)
     fill(site.service, **{f"volunteer__{VOLUNTEER}": 200})

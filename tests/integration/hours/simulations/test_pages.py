@@ -2,9 +2,9 @@
 
 A simulation ("trial" in URLs) shows how other rules would change past hours.
 ``office_site.open(who, grants)`` returns a signed-in browser, by default of a county
-coordinator. SECOND is another coordinator. ``office_site.serve(check_in, check_out)`` credits
-VOLUNTEER (王秀英) at a 09:00 to 11:30 shift. ``grace_before`` and ``grace_after`` are the minutes
-that count around a shift. ``#e-<field>`` selects a field's error message.
+coordinator. SECOND is another coordinator. ``office_site.credit_attendance(check_in, check_out)``
+credits VOLUNTEER (王秀英) at a 09:00 to 11:30 shift. ``grace_before`` and ``grace_after`` are the
+minutes that count around a shift. ``#e-<field>`` selects a field's error message.
 """
 
 from typing import Any
@@ -32,7 +32,7 @@ def begin(office_site: OfficeSite, **values: str) -> Any:
 
 
 def test_simulation_shows_progress_and_then_each_volunteers_change(office_site: OfficeSite) -> None:
-    office_site.serve("08:50", "11:30")
+    office_site.credit_attendance("08:50", "11:30")
     page = begin(office_site, **{"values.grace_before": "0"})
     assert page.headers["Refresh"] == "3"
     assert page.html.select_one("progress")
@@ -56,7 +56,7 @@ def test_simulation_shows_progress_and_then_each_volunteers_change(office_site: 
 
 
 def test_second_coordinator_applies_the_simulation(office_site: OfficeSite) -> None:
-    office_site.serve("08:50", "11:30")
+    office_site.credit_attendance("08:50", "11:30")
     path = begin(office_site, **{"values.grace_before": "0"}).request.path
     work(office_site)
     own_page = office_site.open().get(path)
@@ -77,7 +77,7 @@ def test_second_coordinator_applies_the_simulation(office_site: OfficeSite) -> N
 
 
 def test_coordinator_who_would_gain_cannot_apply(office_site: OfficeSite) -> None:
-    office_site.serve("09:00", "11:50", volunteer_id=SECOND, name="hers")
+    office_site.credit_attendance("09:00", "11:50", volunteer_id=SECOND, name="hers")
     path = begin(office_site, **{"values.grace_after": "20"}).request.path
     work(office_site)
     page = office_site.open(SECOND).get(path)

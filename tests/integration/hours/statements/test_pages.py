@@ -1,9 +1,10 @@
 """Pages that show a volunteer's balance, statement and entries.
 
 ``site.open(who, grants)`` returns a signed-in browser, by default of VOLUNTEER without roles.
-OTHER is another user, and ``None`` an anonymous visitor. ``site.serve()`` credits VOLUNTEER with
-148 minutes on 3 May 2026 and returns the ledger entry's id. The pages show that as 2小时28分. Today
-is 4 May 2026. A back-entry records hours afterwards for a volunteer who did not check in.
+OTHER is another user, and ``None`` an anonymous visitor. ``site.credit_attendance()`` credits
+VOLUNTEER with 148 minutes on 3 May 2026 and returns the ledger entry's id. The pages show that as
+2小时28分. Today is 4 May 2026. A back-entry records hours afterwards for a volunteer who did not
+check in.
 """
 
 from typing import Any
@@ -19,7 +20,7 @@ def test_empty_statement_explains_how_to_earn_hours(site: VolunteerSite) -> None
 
 
 def test_statement_shows_balance_months_star_and_entries(site: VolunteerSite) -> None:
-    line = site.serve()
+    line = site.credit_attendance()
     page = site.open().get("/hours")
     assert page.html.select_one(".big").text == "2小时28分"
     assert "再服务 97小时32分 即可达到 1 星级" in page.text
@@ -32,7 +33,7 @@ def test_statement_shows_balance_months_star_and_entries(site: VolunteerSite) ->
 
 
 def test_monthly_chart_pages_back_by_year_and_ignores_invalid_months(site: VolunteerSite) -> None:
-    site.serve()
+    site.credit_attendance()
     browser = site.open()
     page = browser.get("/hours").click(href=r"until=")
     assert "2024年6月 至 2025年5月" in page.text
@@ -41,7 +42,7 @@ def test_monthly_chart_pages_back_by_year_and_ignores_invalid_months(site: Volun
 
 
 def test_back_entries_are_labelled(site: VolunteerSite) -> None:
-    line = site.serve()
+    line = site.credit_attendance()
     by = {"checked_in_by": "back_entry"}
     site.service.database["journals"].update_one({"_id": line}, {"$set": by})
     page = site.open().get("/hours")
@@ -51,8 +52,8 @@ def test_back_entries_are_labelled(site: VolunteerSite) -> None:
 
 
 def test_entry_page_shows_its_credits_and_reversals(site: VolunteerSite) -> None:
-    site.serve()
-    site.serve("09:02", "10:00", revision=2, reason="签退时间有误")
+    site.credit_attendance()
+    site.credit_attendance("09:02", "10:00", revision=2, reason="签退时间有误")
     browser = site.open()
     page = browser.get("/hours").click(href=r"-002$")
     assert page.html.select_one(".big").text == "58分钟"
@@ -67,7 +68,7 @@ def test_entry_page_shows_its_credits_and_reversals(site: VolunteerSite) -> None
 def test_entry_page_shows_an_objection_without_the_objector(
     site: VolunteerSite, api: Any, bearer: Any
 ) -> None:
-    line = site.serve()
+    line = site.credit_attendance()
     body = {"journal_id": line, "reason": "那天没见到她"}
     assert api.post("/api/v1/objections", json=body, headers=bearer(OTHER)).status_code == 201
     page = site.open().get(f"/hours/{line}")
@@ -77,7 +78,7 @@ def test_entry_page_shows_an_objection_without_the_objector(
 
 
 def test_statement_is_paginated(site: VolunteerSite) -> None:
-    site.serve_days(25)
+    site.credit_days(25)
     page = site.open().get("/hours")
     assert len(page.html.select("ul.stack > li")) == 20
     more = page.click("下一页")
@@ -88,7 +89,7 @@ def test_statement_is_paginated(site: VolunteerSite) -> None:
 
 
 def test_only_the_owner_and_coordinators_open_an_entry(site: VolunteerSite) -> None:
-    line = site.serve()
+    line = site.credit_attendance()
     site.open(OTHER).get(f"/hours/{line}", status=403)
     assert "申请更正" not in site.open(OTHER, COORDINATOR).get(f"/hours/{line}").text
     for nothing in ("x", "x-000", line[:-3] + "999", f"{'f' * 24}-000"):
@@ -102,14 +103,16 @@ def test_anonymous_visitor_is_redirected_to_sign_in(site: VolunteerSite) -> None
 
 
 def test_balance_fragment_has_no_page_layout(site: VolunteerSite) -> None:
-    site.serve()
+    site.credit_attendance()
     piece = site.open().get("/hours/parts/me").text
     assert "2小时28分" in piece
     assert "<html" not in piece
 
 
 def test_user_text_is_escaped(site: VolunteerSite) -> None:
-    line = site.serve(activity_title="<script>alert(1)</script>", role="<b>x</b>{{ 7*7 }}")
+    line = site.credit_attendance(
+        activity_title="<script>alert(1)</script>", role="<b>x</b>{{ 7*7 }}"
+    )
     for path in ("/hours", f"/hours/{line}"):
         text = site.open().get(path).text
         assert "<script>alert" not in text
@@ -118,7 +121,7 @@ def test_user_text_is_escaped(site: VolunteerSite) -> None:
 
 
 def test_statement_is_available_in_english(site: VolunteerSite) -> None:
-    line = site.serve()
+    line = site.credit_attendance()
     page = site.open(language="en").get("/hours", headers={"Accept-Language": "en"})
     assert "97 h 32 min more for a 1-star rating" in page.text
     assert "Statement" in page.text

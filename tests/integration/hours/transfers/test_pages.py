@@ -65,7 +65,7 @@ def test_an_administrator_names_a_successor(office_site: OfficeSite) -> None:
 
 
 def test_a_volunteer_requests_the_return_of_a_record(office_site: OfficeSite) -> None:
-    office_site.serve()
+    office_site.credit_attendance()
     way = {"from_id": TOWN, "to_id": COUNTY}
     file(TRANSFERS, way, by=Identity(VOLUNTEER, "Vaaa"), context=office_site.service.context)
     office_site.service.database["custody"].update_one({}, {"$set": {"status": "accepted"}})
