@@ -190,4 +190,4 @@ def test_every_view_shows_the_same_minutes_and_attendances(
     )
     assert (file["credited"], file["came"]) == totals
     assert totals[1] > DAYS * PEOPLE // 2
-    county.ledger.recount()
+    county.ledger.verify_ledger()

@@ -84,7 +84,7 @@ class HoursService:
             assert CONTRACTS[event["type"]].validate(event["data"]) == {}
         return [event for event in events if event["type"].endswith(kind)]
 
-    def recount(self) -> Recount:
+    def verify_ledger(self) -> Recount:
         result = recount(self.database)
         assert result.exact, result
         return result

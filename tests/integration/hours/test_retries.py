@@ -86,7 +86,7 @@ def test_retry_returns_the_first_response(
 
     first, again = retry_after_crash(send, service.database, service.clock)
     assert again == first
-    assert service.recount().exact
+    assert service.verify_ledger().exact
 
 
 def test_every_command_has_a_retry_case(api: FlaskClient) -> None:

@@ -104,7 +104,7 @@ class Services:
             ledger.check_balances,
             check_hash_chains,
         )
-        self.hours.recount()
+        self.hours.verify_ledger()
         return {finding.invariant for check in checks for finding in check(databases)}
 
 

@@ -180,7 +180,7 @@ def test_wallets_are_frozen_for_a_finding_all_or_none(
     assert reasons == dict.fromkeys(PEOPLE[:3], "正在核实") | {PEOPLE[1]: "此前已冻结"}
     frozen = service.database["purses"].find({"frozen": {"$ne": None}})
     assert {row["_id"] for row in frozen} == {f"volunteer:{who}" for who in PEOPLE[:3]}
-    service.recount()  # the hours ledger is still consistent
+    service.verify_ledger()  # the hours ledger is still consistent
 
 
 def test_coordinator_cannot_freeze_a_volunteer_outside_own_scope(office_api: OfficeApi) -> None:

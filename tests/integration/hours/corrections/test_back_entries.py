@@ -3,7 +3,7 @@
 A back-entry records hours afterwards for a volunteer who did not check in. ``office_api.file()``
 files 09:30 to 11:00 of a 09:00 to 12:00 shift for VOLUNTEER, as FILER, a town organiser.
 ``office_api.approve`` acts as APPROVER, a county coordinator; ``office_api.checker`` is another
-organiser. ``problem`` returns a response's (status, problem type). ``recount()`` asserts that
+organiser. ``problem`` returns a response's (status, problem type). ``verify_ledger()`` asserts that
 every account equals the sum of its journals (ledger entries).
 """
 
@@ -65,7 +65,7 @@ def test_approved_back_entry_is_credited_with_its_filer_and_approver(office_api:
         "en": "Attended 09:30–11:00 (shift 09:00–12:00), 90 minutes credited; "
         "back-entered by V111111, approved by V222222",
     }
-    office_api.service.recount()
+    office_api.service.verify_ledger()
 
 
 def test_back_entered_minutes_are_reported_separately(office_api: OfficeApi) -> None:
@@ -93,7 +93,7 @@ def test_back_entered_minutes_are_reported_separately(office_api: OfficeApi) -> 
     )
     own = office_api.request("GET", "hours/me", by=office_api.volunteer).json
     assert (own["minutes"], own["back_minutes"]) == (60, 0)
-    office_api.service.recount()
+    office_api.service.verify_ledger()
     again = office_api.file()
     assert again.json["back_entry_id"] != key, "a reversed back-entry can be filed again"
 
@@ -106,7 +106,7 @@ def test_overlap_with_checked_in_hours_counts_once(office_api: OfficeApi) -> Non
     assert office_api.service.minutes(VOLUNTEER) == 150
     own = office_api.request("GET", "hours/me", by=office_api.volunteer).json
     assert (own["back_minutes"], own["attendances"]) == (90, 1)
-    office_api.service.recount()
+    office_api.service.verify_ledger()
 
 
 @pytest.mark.parametrize(
@@ -157,7 +157,7 @@ def test_concurrent_approvals_credit_once(office_api: OfficeApi) -> None:
         statuses = sorted(threads.map(lambda _: office_api.approve(key).status_code, range(6)))
     assert statuses == [200] + [409] * 5
     assert len(office_api.service.journals()) == 1
-    office_api.service.recount()
+    office_api.service.verify_ledger()
 
 
 def test_duplicate_filing_returns_the_existing_back_entry(office_api: OfficeApi) -> None:

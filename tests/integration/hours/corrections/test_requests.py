@@ -92,7 +92,7 @@ def test_accepted_request_without_an_attendance_becomes_a_back_entry(office_api:
     assert (proof.text, proof.mimetype) == ("名单上有她的签名", "text/plain")
     assert proof.headers["Content-Disposition"].startswith("attachment")
     assert not [kind for kind, _ in outbox_events(office_api) if kind == "correction_accepted"]
-    office_api.service.recount()
+    office_api.service.verify_ledger()
 
 
 def test_request_file_becomes_the_back_entrys_proof(office_api: OfficeApi) -> None:
@@ -119,7 +119,7 @@ def test_accepted_request_replaces_an_existing_back_entry(office_api: OfficeApi)
     assert sorted(kinds) == sorted([(key, "credit"), (key, "reversal"), (new, "credit")])
     own = office_api.request("GET", "hours/me", by=office_api.volunteer).json
     assert (own["back_minutes"], own["attendances"]) == (180, 1)
-    office_api.service.recount()
+    office_api.service.verify_ledger()
 
 
 def test_accepted_request_restores_reversed_hours(office_api: OfficeApi) -> None:
@@ -135,7 +135,7 @@ def test_accepted_request_restores_reversed_hours(office_api: OfficeApi) -> None
     request = accepted(office_api, journal_id=line, **same)
     assert request["back_entry_id"]
     assert office_api.service.minutes(VOLUNTEER) == 60
-    office_api.service.recount()
+    office_api.service.verify_ledger()
 
 
 def test_approver_can_accept_different_times(office_api: OfficeApi) -> None:
@@ -252,7 +252,7 @@ def test_concurrent_decisions_credit_once(office_api: OfficeApi) -> None:
         statuses = sorted(threads.map(lambda _: decide(office_api, key).status_code, range(6)))
     assert statuses == [200] + [409] * 5
     assert office_api.service.minutes(VOLUNTEER) == 180
-    office_api.service.recount()
+    office_api.service.verify_ledger()
 
 
 def test_owner_checker_and_approver_each_see_their_list(office_api: OfficeApi) -> None:

@@ -4,8 +4,8 @@
 creditable minutes on 3 May 2026; ``name`` determines its id. ``service.credit`` delivers
 attendances to the hours service. ``credit_of(service, name, entry)`` is the id of that
 attendance's journal (ledger entry) number ``entry``: 0 is the first credit, 1 its reversal, 2
-the next credit. ``recount()`` asserts that every account equals the sum of its journals (ledger
-entries).
+the next credit. ``verify_ledger()`` asserts that every account equals the sum of its journals
+(ledger entries).
 """
 
 from collections.abc import Callable
@@ -62,7 +62,7 @@ def test_reversal_deducts_the_minutes_and_records_the_reason(
     }
     [account] = service.database["accounts"].find({"_id": f"volunteer:{VOLUNTEER}"})
     assert account["attendances"] == 0
-    service.recount()
+    service.verify_ledger()
 
 
 def test_event_carries_the_request_id(service: HoursService, reverse: Reverse) -> None:
@@ -83,7 +83,7 @@ def test_only_a_newer_revision_restores_a_reversed_credit(
     corrected = service.events("hours_corrected")[-1]["data"]
     assert (corrected["minutes_before"], corrected["minutes"]) == (0, 60)
     assert reverse(credit_of(service, entry=2)).status_code == 201
-    service.recount()
+    service.verify_ledger()
 
 
 def test_overlapping_minutes_go_to_the_other_attendance(
@@ -96,7 +96,7 @@ def test_overlapping_minutes_go_to_the_other_attendance(
     assert service.minutes(VOLUNTEER) == 120
     published = {event["data"]["minutes"] for event in service.events("hours_corrected")}
     assert published == {0, 120}
-    service.recount()
+    service.verify_ledger()
 
 
 def test_a_second_reversal_is_refused(service: HoursService, reverse: Reverse) -> None:
@@ -113,7 +113,7 @@ def test_retry_returns_the_first_response(service: HoursService, reverse: Revers
     )
     assert (first.status_code, again.status_code) == (201, 201)
     assert first.get_json() == again.get_json()
-    assert service.recount().journals == 2
+    assert service.verify_ledger().journals == 2
 
 
 def test_reversals_and_void_credits_cannot_be_reversed(
@@ -140,7 +140,7 @@ def test_concurrent_reversals_write_once(service: HoursService, reverse: Reverse
     with ThreadPoolExecutor(8) as threads:
         responses = list(threads.map(lambda _: reverse(credit_of(service)).status_code, range(8)))
     assert sorted(responses) == [201] + [409] * 7
-    service.recount()
+    service.verify_ledger()
 
 
 @pytest.mark.parametrize("reason", [None, "", " ", "x", 5, {"$ne": None}, ["a"], "长" * 501])
@@ -160,4 +160,4 @@ def test_credit_moved_by_weeks_can_be_reversed(service: HoursService, reverse: R
     assert reverse(credit_of(service, entry=2)).status_code == 201
     assert service.minutes(VOLUNTEER) == 0
     assert [journal["kind"] for journal in service.journals()] == ["credit", "reversal"] * 2
-    service.recount()
+    service.verify_ledger()

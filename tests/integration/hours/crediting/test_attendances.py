@@ -7,8 +7,8 @@ name corrects it. ``service.credit`` delivers attendances to the hours service.
 processed.
 
 A journal is a ledger entry; journals written together share a block (stored with kind "page").
-``recount()`` asserts that every account equals the sum of its journals (ledger entries). A star
-is a rating that a volunteer reaches by hours served. The first two need 100 and 300 hours.
+``verify_ledger()`` asserts that every account equals the sum of its journals (ledger entries). A
+star is a rating that a volunteer reaches by hours served. The first two need 100 and 300 hours.
 """
 
 from shared.contracts.envelope import format_instant
@@ -38,7 +38,7 @@ def test_an_attendance_is_credited_by_double_entry(service: HoursService) -> Non
             "month": "2026-05",
         },
     }
-    service.recount()
+    service.verify_ledger()
 
 
 def test_credit_event_carries_the_original_request_id(service: HoursService) -> None:
@@ -85,7 +85,7 @@ def test_correction_reverses_the_credit_and_writes_a_new_one(service: HoursServi
     assert (data["minutes_before"], data["minutes"], data["reason"]) == (60, 120, "忘记签退")
     service.credit(first)
     assert service.minutes(VOLUNTEER) == 120, "an older revision changes nothing"
-    service.recount()
+    service.verify_ledger()
 
 
 def test_older_revision_arriving_late_is_ignored(service: HoursService) -> None:
@@ -103,7 +103,7 @@ def test_voided_attendance_counts_nothing_until_restored(service: HoursService) 
     assert service.events("hours_corrected")[0]["data"]["minutes"] == 0
     service.credit(attendance(revision=3, reason="查实在场"))
     assert service.minutes(VOLUNTEER) == 148
-    service.recount()
+    service.verify_ledger()
 
 
 def test_moving_an_attendance_frees_its_overlapping_minutes(service: HoursService) -> None:
@@ -116,7 +116,7 @@ def test_moving_an_attendance_frees_its_overlapping_minutes(service: HoursServic
     assert service.minutes(VOLUNTEER) == 150 + 120
     service.credit(long)
     assert service.minutes(VOLUNTEER) == 150 + 120
-    service.recount()
+    service.verify_ledger()
 
 
 def test_repeatedly_moved_attendance_counts_once(service: HoursService) -> None:
@@ -124,7 +124,7 @@ def test_repeatedly_moved_attendance_counts_once(service: HoursService) -> None:
         service.credit(attendance("09:00", "11:30", day=day, revision=revision))
         service.credit(attendance("09:00", "11:30", day=day, revision=revision))
         assert service.minutes(VOLUNTEER) == 150
-    assert service.recount().journals == 7
+    assert service.verify_ledger().journals == 7
 
 
 def test_attendance_outside_the_shift_gets_a_zero_minute_journal(service: HoursService) -> None:
@@ -132,7 +132,7 @@ def test_attendance_outside_the_shift_gets_a_zero_minute_journal(service: HoursS
     [journal] = service.journals()
     assert [line["minutes"] for line in journal["lines"]] == [0, 0]
     assert service.events()[0]["data"]["minutes"] == 0
-    service.recount()
+    service.verify_ledger()
 
 
 def test_invalid_events_do_not_block_the_rest_of_the_batch(service: HoursService) -> None:
@@ -145,7 +145,7 @@ def test_invalid_events_do_not_block_the_rest_of_the_batch(service: HoursService
     assert [type(outcome) for outcome in outcomes] == [Done, Done, Poison, Done, Done, Poison, Done]
     assert isinstance(outcomes[2], Poison)
     assert "before the check-in" in outcomes[2].reason
-    assert service.recount().journals == 5
+    assert service.verify_ledger().journals == 5
 
 
 def test_revision_with_another_volunteer_is_rejected_alone(service: HoursService) -> None:
@@ -158,7 +158,7 @@ def test_revision_with_another_volunteer_is_rejected_alone(service: HoursService
     )
     assert [type(outcome) for outcome in outcomes] == [Done, Poison, Done]
     assert service.minutes("thief") == 0
-    service.recount()
+    service.verify_ledger()
 
 
 def test_two_check_ins_to_one_shift_count_as_one_attendance(service: HoursService) -> None:
@@ -166,7 +166,7 @@ def test_two_check_ins_to_one_shift_count_as_one_attendance(service: HoursServic
     service.credit(attendance("10:30", "11:00", name="2", shift_id="s"))
     [issued] = service.database["accounts"].find({"organisation_id": ORGANISATION})
     assert (issued["minutes"], issued["attendances"]) == (-90, 1)
-    service.recount()
+    service.verify_ledger()
 
 
 def test_star_event_is_published_once_even_after_a_reversal(service: HoursService) -> None:

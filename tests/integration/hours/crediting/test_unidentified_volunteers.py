@@ -32,7 +32,7 @@ def test_hours_are_held_until_the_volunteer_is_identified(service: HoursService)
     assert service.store.unidentified.minutes(VOLUNTEER) == 0
     service.credit(first)  # an earlier event is redelivered
     assert service.minutes(VOLUNTEER) == 240
-    service.recount()
+    service.verify_ledger()
 
 
 @pytest.mark.parametrize("known_first", [True, False])

@@ -55,7 +55,7 @@ class ApprovalClient:
         return list(response.get_json()["items"])
 
     def minutes(self) -> int:
-        self.service.recount()
+        self.service.verify_ledger()
         return self.service.minutes(VOLUNTEER)
 
 

@@ -85,7 +85,7 @@ class Totals(NamedTuple):
 def stored_totals(service: HoursService) -> Totals:
     """Read the totals, asserting that each account equals the sum of its journals."""
     rows = service.database["accounts"].find({"_id": {"$regex": "^volunteer:"}})
-    ledger = service.recount().ledger_minutes
+    ledger = service.verify_ledger().ledger_minutes
     return Totals(credited_minutes(service), sum(row["minutes"] for row in rows), ledger)
 
 

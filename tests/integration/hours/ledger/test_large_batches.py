@@ -35,7 +35,7 @@ def test_only_existing_accounts_with_equal_changes_share_an_update(service):
     assert service.database["accounts"].count_documents({"star": 1}) == 10
     assert len(service.events("star_reached")) == 10
     assert len(service.events("hours_credited")) == 210
-    service.recount()
+    service.verify_ledger()
 
 
 @pytest.mark.parametrize("step", [(Accounts, "add"), (posting, "pack_events")])
@@ -50,4 +50,4 @@ def test_a_failure_in_either_concurrent_step_writes_nothing(service, monkeypatch
     assert (service.journals(), service.minutes("v0")) == ([], 0)
     service.credit(*shift(0, range(100)))
     assert service.minutes("v0") == 60
-    service.recount()
+    service.verify_ledger()

@@ -73,7 +73,7 @@ def test_batch_of_corrections_takes_eight_round_trips(
     commands.names.clear()
     counted_service.credit(*({**data, "revision": 2} for data in history))
     assert len(commands.names) == 8
-    counted_service.recount()
+    counted_service.verify_ledger()
 
 
 def test_small_blocks_share_the_round_trips_of_opening_notices(counted_service, commands):

@@ -33,10 +33,10 @@ class NoticeJobs:
         ):
             pass
 
-    def wallet(self, name: str = WALLET) -> int:
+    def balance(self, name: str = WALLET) -> int:
         return int(self.store.wallets.find(name)["minutes"])
 
-    def batches(self) -> list[dict[str, Any]]:
+    def pending_notices(self) -> list[dict[str, Any]]:
         return list(self.service.database["notices"].find())
 
     def set_time(self, year: int, month: int, day: int, hour: int = 0) -> None:

@@ -6,10 +6,9 @@ credits, which are spendable minutes in a wallet.
 
 ``attendance(check_in, check_out, shift)`` builds an attendance event, by default of 148
 creditable minutes on 3 May 2026; ``name`` determines its id. ``jobs.open_notices()`` and
-``jobs.finalise()`` run the two periodic jobs. ``jobs.batches()`` returns the open notices, and
-``jobs.wallet()`` the volunteer's balance. A "minted" wallet is the source of earnings, and the
-pool receives donations. The clock starts on Friday 8 May 2026; Saturday the 9th is a working
-day.
+``jobs.finalise()`` run the two periodic jobs. ``jobs.pending_notices()`` returns the open notices,
+and ``jobs.balance()`` the volunteer's balance. A "minted" wallet is the source of earnings, and the
+pool receives donations. The clock starts on Friday 8 May 2026; Saturday the 9th is a working day.
 """
 
 from datetime import date, datetime
@@ -35,16 +34,16 @@ def set_rules(jobs: NoticeJobs, **rules: Any) -> None:
 def test_a_credit_becomes_final_after_three_working_days(jobs: NoticeJobs) -> None:
     jobs.service.credit(attendance())
     jobs.open_notices()
-    [batch] = jobs.batches()
+    [batch] = jobs.pending_notices()
     assert batch["due"] == datetime(2026, 5, 13, tzinfo=ZONE), "Saturday, Monday and Tuesday"
     jobs.set_time(2026, 5, 12, 23)
     jobs.finalise()
-    assert jobs.wallet() == 0
+    assert jobs.balance() == 0
     jobs.set_time(2026, 5, 13)
     jobs.finalise()
-    assert jobs.wallet() == 148
-    assert jobs.batches() == []
-    assert jobs.wallet(f"minted:{ORGANISATION}:2026-05") == -148
+    assert jobs.balance() == 148
+    assert jobs.pending_notices() == []
+    assert jobs.balance(f"minted:{ORGANISATION}:2026-05") == -148
 
 
 def test_an_open_notice_follows_calendar_changes_but_not_rule_changes(jobs: NoticeJobs) -> None:
@@ -57,11 +56,11 @@ def test_an_open_notice_follows_calendar_changes_but_not_rule_changes(jobs: Noti
     )
     jobs.set_time(2026, 5, 13)
     jobs.finalise()
-    assert jobs.wallet() == 0
-    assert jobs.batches()[0]["due"] == datetime(2026, 5, 14, tzinfo=ZONE)
+    assert jobs.balance() == 0
+    assert jobs.pending_notices()[0]["due"] == datetime(2026, 5, 14, tzinfo=ZONE)
     jobs.store.calendar.delete_override(monday)
     jobs.finalise()
-    assert jobs.wallet() == 148
+    assert jobs.balance() == 148
 
 
 def test_calendar_changes_reach_other_services_in_any_order(
@@ -93,8 +92,8 @@ def test_a_notice_opened_without_the_2027_schedule_is_extended(jobs: NoticeJobs)
     jobs.service.database["notices"].update_many({}, as_released)
     jobs.set_time(2027, 2, 10)
     jobs.finalise()
-    assert jobs.wallet() == 0
-    assert jobs.batches()[0]["due"] == datetime(2027, 2, 17, tzinfo=ZONE)
+    assert jobs.balance() == 0
+    assert jobs.pending_notices()[0]["due"] == datetime(2027, 2, 17, tzinfo=ZONE)
 
 
 def test_credit_is_final_at_once_with_zero_notice_days(jobs: NoticeJobs) -> None:
@@ -102,7 +101,7 @@ def test_credit_is_final_at_once_with_zero_notice_days(jobs: NoticeJobs) -> None
     jobs.service.credit(attendance())
     jobs.open_notices()
     jobs.finalise()
-    assert jobs.wallet() == 148
+    assert jobs.balance() == 148
 
 
 def test_earnings_are_weighted_by_activity_kind_and_rounded_down(jobs: NoticeJobs) -> None:
@@ -110,7 +109,7 @@ def test_earnings_are_weighted_by_activity_kind_and_rounded_down(jobs: NoticeJob
     jobs.service.credit(attendance("09:00", "09:01"))
     jobs.open_notices()
     jobs.finalise()
-    assert jobs.wallet() == 1
+    assert jobs.balance() == 1
 
 
 def test_earnings_over_the_cap_are_donated(jobs: NoticeJobs) -> None:
@@ -118,8 +117,8 @@ def test_earnings_over_the_cap_are_donated(jobs: NoticeJobs) -> None:
     jobs.service.credit(attendance(name="1"), attendance(name="2", day=1))
     jobs.open_notices()
     jobs.finalise()
-    assert jobs.wallet() == 200
-    assert jobs.wallet(pool_wallet(ORGANISATION)) == 96
+    assert jobs.balance() == 200
+    assert jobs.balance(pool_wallet(ORGANISATION)) == 96
 
 
 def test_credit_reversed_during_the_notice_earns_nothing(jobs: NoticeJobs) -> None:
@@ -129,8 +128,8 @@ def test_credit_reversed_during_the_notice_earns_nothing(jobs: NoticeJobs) -> No
     jobs.open_notices()
     jobs.set_time(2026, 5, 20)
     jobs.finalise()
-    assert jobs.wallet() == 0
-    assert jobs.batches() == []
+    assert jobs.balance() == 0
+    assert jobs.pending_notices() == []
     assert jobs.service.database["currency_journals"].count_documents({}) == 0
 
 
@@ -141,9 +140,9 @@ def test_credit_with_an_unprocessed_reversal_earns_nothing(jobs: NoticeJobs) -> 
     jobs.service.credit(attendance(revision=2, void=True, reason="没有来"))
     jobs.set_time(2026, 5, 20)
     jobs.finalise()
-    assert jobs.wallet() == 0
+    assert jobs.balance() == 0
     jobs.open_notices()
-    assert jobs.wallet() == 0
+    assert jobs.balance() == 0
 
 
 def test_later_reversal_deducts_the_earning_and_its_cap_donation(jobs: NoticeJobs) -> None:
@@ -151,13 +150,13 @@ def test_later_reversal_deducts_the_earning_and_its_cap_donation(jobs: NoticeJob
     jobs.service.credit(attendance())
     jobs.open_notices()
     jobs.finalise()
-    assert jobs.wallet() == 100
+    assert jobs.balance() == 100
     jobs.service.credit(attendance(check_out="10:00", revision=2, reason="早退"))
     jobs.open_notices()
     jobs.finalise()
-    assert jobs.wallet() == 58
-    assert jobs.wallet(pool_wallet(ORGANISATION)) == 0
-    assert jobs.wallet(f"minted:{ORGANISATION}:2026-05") == -58
+    assert jobs.balance() == 58
+    assert jobs.balance(pool_wallet(ORGANISATION)) == 0
+    assert jobs.balance(f"minted:{ORGANISATION}:2026-05") == -58
 
 
 @pytest.mark.parametrize("dies_after", ["open", "close", "follow"])
@@ -177,24 +176,24 @@ def test_credit_earns_once_after_a_crash_at_any_step(jobs: NoticeJobs, dies_afte
     jobs.finalise()
     jobs.open_notices()
     jobs.finalise()
-    assert jobs.wallet() == (148 if dies_after == "follow" else 296)
-    assert jobs.batches() == []
+    assert jobs.balance() == (148 if dies_after == "follow" else 296)
+    assert jobs.pending_notices() == []
 
 
 def test_credit_under_objection_is_held_until_the_decision(jobs: NoticeJobs) -> None:
     jobs.service.credit(attendance(name="1"), attendance(name="2", day=1))
     jobs.open_notices()
-    [batch] = jobs.batches()
+    [batch] = jobs.pending_notices()
     held = batch["lines"][0]["journal_id"]
     jobs.store.transaction(lambda session: jobs.store.notices.hold(held, 1, session))
     jobs.set_time(2026, 5, 20)
     jobs.finalise()
-    assert jobs.wallet() == 148
+    assert jobs.balance() == 148
     jobs.finalise()
     jobs.store.transaction(lambda session: jobs.store.notices.hold(held, -1, session))
     jobs.finalise()
-    assert jobs.wallet() == 296
-    assert jobs.batches() == []
+    assert jobs.balance() == 296
+    assert jobs.pending_notices() == []
 
 
 def test_restored_attendance_earns_time_credits_again(jobs: NoticeJobs) -> None:
@@ -203,4 +202,4 @@ def test_restored_attendance_earns_time_credits_again(jobs: NoticeJobs) -> None:
         jobs.open_notices()
         jobs.service.clock.advance(days=9)
         jobs.finalise()
-        assert jobs.wallet() == balance
+        assert jobs.balance() == balance

@@ -5,7 +5,7 @@ may object. A held credit cannot become final and earn time credits. The hours a
 MEMBER belongs to the same organisation and STRANGER to another.
 
 ``notice(method, path, who, *grants)`` calls the API. ``jobs.finalise()`` ends the notices that
-are due (this one on 13 May 2026), and ``jobs.wallet()`` returns VOLUNTEER's time credits.
+are due (this one on 13 May 2026), and ``jobs.balance()`` returns VOLUNTEER's time credits.
 """
 
 from concurrent.futures import ThreadPoolExecutor
@@ -67,12 +67,12 @@ def test_objection_holds_the_credit_until_it_is_dismissed(jobs: NoticeJobs, noti
     assert notice("GET", "/notices", MEMBER).json["items"][0]["held"]
     jobs.set_time(2026, 5, 20)
     jobs.finalise()
-    assert jobs.wallet() == 0
+    assert jobs.balance() == 0
     [open_one] = notice("GET", "/objections", COORDINATOR, ("coordinator", PATH)).json["items"]
     response = decide(notice, open_one["objection_id"], "dismissed")
     assert response.json["status"] == "dismissed"
     jobs.finalise()
-    assert jobs.wallet() == 148
+    assert jobs.balance() == 148
     [own] = notice("GET", "/objections/mine", MEMBER).json["items"]
     assert own["decision_reason"] == "签到照片里有她"
 
@@ -84,10 +84,10 @@ def test_upheld_objection_reverses_the_credit(jobs: NoticeJobs, notice: Any) -> 
     jobs.open_notices()
     jobs.set_time(2026, 5, 20)
     jobs.finalise()
-    assert jobs.wallet() == 0
-    assert jobs.batches() == []
+    assert jobs.balance() == 0
+    assert jobs.pending_notices() == []
     assert decide(notice, key, "dismissed").status_code == 409
-    jobs.service.recount()
+    jobs.service.verify_ledger()
 
 
 def test_owner_and_outsiders_cannot_object_and_parties_cannot_decide(

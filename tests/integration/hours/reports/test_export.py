@@ -207,4 +207,4 @@ def test_the_figures_agree_with_the_totals_and_the_ledger(town: Shop) -> None:
     taken = tables(export(town))["服务信息"]
     exported = sum(int(row["签到时长（分钟）"]) + int(row["补录时长（分钟）"]) for row in taken)
     assert exported == report["minutes"]
-    town.service.recount()
+    town.service.verify_ledger()

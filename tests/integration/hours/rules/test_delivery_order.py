@@ -69,7 +69,7 @@ class Counts(NamedTuple):
 
 def stored_counts(service: HoursService) -> Counts:
     """Read the counts, asserting that each account equals the sum of its journals."""
-    service.recount()
+    service.verify_ledger()
     noted = {row["date"]: row.get("held", 0) for row in service.database["approvals"].find()}
     return Counts(counts_of(service), {day: minutes for day, minutes in noted.items() if minutes})
 

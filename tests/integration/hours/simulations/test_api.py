@@ -152,7 +152,7 @@ def test_applied_changes_equal_the_simulated_ones(client: SimulationClient) -> N
     }
     assert moved == client.lines(trial["trial_id"])
     assert (done["people"], done["gained"], done["lost"]) == (5, 80, 55)
-    client.service.recount()
+    client.service.verify_ledger()
     after = client.service.journals()
     assert [journal for journal in after if journal["_id"] in {row["_id"] for row in old}] == old
     assert len(after) - len(old) == done["journals"]
@@ -181,7 +181,7 @@ def test_opposite_simulation_restores_the_balances(client: SimulationClient) -> 
     assert (undo["gained"], undo["lost"]) == (first["lost"], first["gained"])
     client.finish(undo["trial_id"])
     assert balances(client.service) == before
-    client.service.recount()
+    client.service.verify_ledger()
 
 
 def test_lower_daily_limit_moves_minutes_to_another_organisation(client: SimulationClient) -> None:
@@ -272,7 +272,7 @@ def test_small_steps_give_the_same_result(
         for who in current_balances
         if current_balances[who] != before[who]
     } == (client.lines(trial["trial_id"]))
-    client.service.recount()
+    client.service.verify_ledger()
 
 
 @pytest.mark.parametrize(

@@ -209,4 +209,4 @@ def test_concurrent_recounting_and_crediting_give_the_expected_minutes(
         ]
         counts = {claim.attendance_id: claim.count for claim in unreversed_claims(own)}
         assert counts == count_all(claims, days)
-    service_with_rules.recount()
+    service_with_rules.verify_ledger()
