@@ -31,7 +31,7 @@ class Commands(CommandListener):
 
 
 @contextmanager
-def counted(mongo_uri: str, database: str) -> Iterator[tuple[Db, Commands]]:
+def record_commands(mongo_uri: str, database: str) -> Iterator[tuple[Db, Commands]]:
     """Yield a database on a connection of its own, whose commands are recorded."""
     commands = Commands()
     with MongoClient[Document](

@@ -68,7 +68,7 @@ class Installation:
 
 
 @contextmanager
-def opened(release: Path, folder: Path) -> Iterator[Installation]:
+def open_release(release: Path, folder: Path) -> Iterator[Installation]:
     """Start on the data of ``release`` in ``folder``. The start itself migrates it."""
     about: dict[str, Any] = json.loads((release / "set.json").read_text())
     (folder / "secrets.json").write_text(json.dumps(about["secrets"]))

@@ -20,14 +20,14 @@ from shared.contracts.catalogue import SERVICES
 from tests.releases.crawl import Crawler
 from tests.releases.earlier import EARLIER, released_interfaces
 from tests.releases.erasure import check_download_and_erasure
-from tests.releases.installation import ROLES, Installation, opened
+from tests.releases.installation import ROLES, Installation, open_release
 
 pytestmark = pytest.mark.timeout(600)
 
 
 @pytest.fixture(scope="module", params=EARLIER, ids=attrgetter("name"))
 def old(request: Any, tmp_path_factory: pytest.TempPathFactory) -> Iterator[Installation]:
-    with opened(request.param, tmp_path_factory.mktemp("old")) as certificates:
+    with open_release(request.param, tmp_path_factory.mktemp("old")) as certificates:
         yield certificates
 
 

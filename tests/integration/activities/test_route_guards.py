@@ -8,7 +8,7 @@ last line is expected.
 
 from tests.conftest import SettableClock
 from tests.integration.activities.harness import ActivitiesService
-from tests.integration.shared.provisional import open_commands, provisional
+from tests.integration.shared.provisional import make_provisional_header, open_commands
 from tests.integration.shared.route_guards import wrongly_admitted
 
 OPEN_TO_PROVISIONAL = {
@@ -33,7 +33,7 @@ def test_provisional_session_reaches_only_the_listed_commands(
     service: ActivitiesService, token_keys: tuple[str, str], clock: SettableClock
 ) -> None:
     assert (
-        open_commands(service.client.application, provisional(token_keys[0], clock))
+        open_commands(service.client.application, make_provisional_header(token_keys[0], clock))
         == OPEN_TO_PROVISIONAL
     )
 

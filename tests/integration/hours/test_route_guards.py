@@ -8,7 +8,7 @@ line such as "120 routes" with the number tried. A single line therefore means t
 from flask import Flask
 
 from tests.conftest import SettableClock
-from tests.integration.shared.provisional import open_commands, provisional
+from tests.integration.shared.provisional import make_provisional_header, open_commands
 from tests.integration.shared.route_guards import wrongly_admitted
 
 OPEN: set[str] = set()
@@ -25,4 +25,4 @@ def test_routes_refuse_callers_without_the_role_or_after_dismissal(
 def test_provisional_sign_in_allows_no_command(
     app: Flask, token_keys: tuple[str, str], clock: SettableClock
 ) -> None:
-    assert open_commands(app, provisional(token_keys[0], clock)) == OPEN
+    assert open_commands(app, make_provisional_header(token_keys[0], clock)) == OPEN

@@ -15,7 +15,7 @@ from flask import Flask
 from flask.testing import FlaskClient
 
 from tests.conftest import SettableClock
-from tests.integration.shared.provisional import open_commands, provisional
+from tests.integration.shared.provisional import make_provisional_header, open_commands
 from tests.integration.shared.route_guards import wrongly_admitted
 
 MESSAGE = "0123456789abcdef01234567"
@@ -90,5 +90,6 @@ def test_provisional_account_can_use_only_the_listed_commands(
     client: FlaskClient, token_keys: tuple[str, str], clock: SettableClock
 ) -> None:
     assert (
-        open_commands(client.application, provisional(token_keys[0], clock)) == OPEN_TO_PROVISIONAL
+        open_commands(client.application, make_provisional_header(token_keys[0], clock))
+        == OPEN_TO_PROVISIONAL
     )

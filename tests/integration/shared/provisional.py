@@ -11,7 +11,7 @@ from tests.conftest import SettableClock
 _COMMANDS = frozenset({"POST", "PUT", "PATCH", "DELETE"})
 
 
-def provisional(private_key: str, clock: SettableClock) -> str:
+def make_provisional_header(private_key: str, clock: SettableClock) -> str:
     """Return an Authorization header for a provisional session with every role.
 
     No real token is like this; it shows that roles do not unlock a command.

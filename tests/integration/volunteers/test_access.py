@@ -17,7 +17,7 @@ from collections.abc import Iterator
 import pytest
 
 from shared.web import revocation_cache
-from tests.integration.shared.provisional import open_commands, provisional
+from tests.integration.shared.provisional import make_provisional_header, open_commands
 from tests.integration.shared.route_guards import wrongly_admitted
 from tests.integration.volunteers.access_matrix import EVERYBODY, REFUSED, ROUTES, Factory
 from tests.integration.volunteers.conftest import VolunteersService, start_service
@@ -108,5 +108,6 @@ def test_provisional_account_can_use_only_the_listed_commands(
 ) -> None:
     monkeypatch.setattr(revocation_cache, "RELOAD_SECONDS", 3600)  # some commands revoke the token
     assert (
-        open_commands(service.app, provisional(token_keys[0], service.clock)) == OPEN_TO_PROVISIONAL
+        open_commands(service.app, make_provisional_header(token_keys[0], service.clock))
+        == OPEN_TO_PROVISIONAL
     )

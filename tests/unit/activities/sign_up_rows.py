@@ -41,7 +41,7 @@ def row(**overrides: Any) -> dict[str, Any]:
     }
 
 
-def opened(minutes: int, **overrides: Any) -> dict[str, Any]:
+def make_open_check_in(minutes: int, **overrides: Any) -> dict[str, Any]:
     """Return an open check-in, made ``minutes`` after the start."""
     at = START + timedelta(minutes=minutes)
     return {"attendance_id": "e" * 24, "at": at, "by": "qr", "recorded_by": None, **overrides}

@@ -23,7 +23,7 @@ from tests.integration.activities.harness import ActivitiesService
 from tests.integration.activities.samples import ORGANISER, PATHS, TOWN, problem_type, shift_fields
 from tests.integration.activities.scenario import ShiftScenario, in_parallel
 from tests.suites import sample
-from tests.unit.activities.sign_up_rows import RULES, START, opened, row
+from tests.unit.activities.sign_up_rows import RULES, START, make_open_check_in, row
 
 
 def test_scanning_twice_checks_in_once(service: ActivitiesService) -> None:
@@ -294,7 +294,7 @@ ROWS = st.builds(
     opens_at=st.integers(-5, 5).map(lambda minutes: START + timedelta(minutes=minutes)),
     end=st.integers(-5, 5).map(lambda minutes: START + timedelta(minutes=minutes)),
     pairs=st.dictionaries(st.sampled_from(["2025-11-22", "2025-11-21"]), st.integers(0, 4)),
-    open=st.none() | st.just(opened(0)),
+    open=st.none() | st.just(make_open_check_in(0)),
 )
 
 

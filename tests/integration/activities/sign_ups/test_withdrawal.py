@@ -9,7 +9,7 @@ the times for which she has a place. The sweep is the job that fills free places
 from services.activities.sign_ups.operations.waitlist import promote_waitlisted, sweep_waitlists
 from services.activities.store import Store
 from tests.contexts import make_context
-from tests.database_commands import counted
+from tests.database_commands import record_commands
 from tests.integration.activities.harness import ActivitiesService
 from tests.integration.activities.samples import (
     problem_type,
@@ -111,7 +111,7 @@ def test_long_waitlist_is_read_with_few_queries(service: ActivitiesService, mong
     taken = {"sign_up_id": "x", "start": place["start"], "end": place["end"], "title": "讲座"}
     service.store.people.rows.update_many({"_id": {"$in": busy}}, {"$set": {"busy": [taken]}})
     service.request("POST", f"/sign-ups/{rows[0]}/withdraw", by=first)
-    with counted(mongo_uri, service.store.database.name) as (database, commands):
+    with record_commands(mongo_uri, service.store.database.name) as (database, commands):
         place_id = f"{place['shift_id']}:{place['role_id']}"
         assert (
             promote_waitlisted(

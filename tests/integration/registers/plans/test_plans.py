@@ -28,7 +28,7 @@ from shared.settings import Settings
 from shared.tables import read_sheets
 from tests.conftest import SettableClock
 from tests.contexts import make_context
-from tests.database_commands import counted
+from tests.database_commands import record_commands
 from tests.integration.registers.conftest import Deliver
 from tests.integration.registers.office_records import TASK, USER_ID, organisation_tree
 from tests.unit.registers import sample_events
@@ -224,7 +224,7 @@ def test_query_count_does_not_grow_with_the_number_of_items(
     deliver([talk(f"of {key}", MARCH, key, guests=10 + index) for index, key in enumerate(keys)])
     by = Identity(USER_ID, "V1", (Grant("coordinator", TOWN_PATH),))
     home = store.copies.known_organisation(TOWN)
-    with counted(settings.mongo_uri, settings.mongo_database) as (database, commands):
+    with record_commands(settings.mongo_uri, settings.mongo_database) as (database, commands):
         context = make_context(Store(database), settings=RegistersSettings())
         plan = plan_of(home, 2026, by=by, context=context)
         assert len(commands.names) <= 8, commands.names

@@ -19,7 +19,7 @@ from shared.ids import new_id
 from shared.security.auth import Grant, Identity
 from shared.storage.mongo import Document
 from tests.contexts import make_context
-from tests.database_commands import counted
+from tests.database_commands import record_commands
 from tests.integration.volunteers.conftest import VolunteersService
 
 ADMINISTRATOR = Identity("a" * 24, "KH0001", (Grant("administrator", "/"),))
@@ -48,7 +48,7 @@ def test_subtree_changes_at_once_and_events_follow_in_batches(
         if change == "close"
         else {"parent_id": service.organisation_id("西区")}
     )
-    with counted(mongo_uri, service.store.database.name) as (database, commands):
+    with record_commands(mongo_uri, service.store.database.name) as (database, commands):
         store = Store(database, service.settings)
         change_organisation(
             service.organisation_id("东一镇"),

@@ -27,7 +27,7 @@ from services.activities.attendance.domain.check_in_rules import (
     own_code_refusal,
     shares_a_day,
 )
-from tests.unit.activities.sign_up_rows import END, RULES, START, interval, opened, row
+from tests.unit.activities.sign_up_rows import END, RULES, START, interval, make_open_check_in, row
 
 MINUTE = timedelta(minutes=1)
 
@@ -73,7 +73,7 @@ def test_refusal_shows_local_time() -> None:
 
 
 def test_repeated_check_in_is_not_refused_after_the_end() -> None:
-    assert check_in_refusal(row(open=opened(0)), END + MINUTE, RULES) is None
+    assert check_in_refusal(row(open=make_open_check_in(0)), END + MINUTE, RULES) is None
 
 
 def test_daily_limit_counts_by_local_date() -> None:

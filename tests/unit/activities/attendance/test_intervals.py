@@ -33,7 +33,15 @@ from services.activities.sign_ups.domain.intervals import (
 )
 from shared.contracts.activities import AttendanceRecorded
 from shared.refusal import Changed, Refusal
-from tests.unit.activities.sign_up_rows import END, START, VOLUNTEER, ZONE, interval, opened, row
+from tests.unit.activities.sign_up_rows import (
+    END,
+    START,
+    VOLUNTEER,
+    ZONE,
+    interval,
+    make_open_check_in,
+    row,
+)
 
 MINUTE = timedelta(minutes=1)
 LATER = END + timedelta(days=1)
@@ -46,24 +54,24 @@ def correct(sign_up: dict[str, Any], correction: Correction, by: str = ORGANISER
 
 
 def test_check_out_is_allowed_repeated_or_refused_by_state() -> None:
-    assert may_check_out(row(open=opened(0)), END) is True
+    assert may_check_out(row(open=make_open_check_in(0)), END) is True
     assert may_check_out(row(intervals=[interval(0, 60)]), END) is False
     with pytest.raises(NotCheckedIn):
         may_check_out(row(), END)
     with pytest.raises(CheckOutForgotten):
-        may_check_out(row(open=opened(0)), END + 61 * MINUTE)
+        may_check_out(row(open=make_open_check_in(0)), END + 61 * MINUTE)
     with pytest.raises(CheckOutForgotten):
         may_check_out(row(intervals=[interval(0, 240, checked_out_by="system")]), LATER)
 
 
 def test_interval_across_midnight_keeps_its_length() -> None:
-    closed = close_interval(opened(0), START + 200 * MINUTE, "qr", None)
+    closed = close_interval(make_open_check_in(0), START + 200 * MINUTE, "qr", None)
     assert closed["check_out_at"] - closed["check_in_at"] == 200 * MINUTE
 
 
 @given(MINUTES, MINUTES)
 def test_an_interval_is_never_negative(begin: int, end: int) -> None:
-    closed = close_interval(opened(begin), START + end * MINUTE, "qr", None)
+    closed = close_interval(make_open_check_in(begin), START + end * MINUTE, "qr", None)
     assert closed["check_out_at"] >= closed["check_in_at"] == START + begin * MINUTE
 
 
@@ -74,12 +82,14 @@ def test_an_interval_is_never_negative(begin: int, end: int) -> None:
 def test_interval_names_the_organiser_who_recorded_it(
     by_opener: Any, by_closer: Any, recorded_by: Any
 ) -> None:
-    closed = close_interval(opened(0, recorded_by=by_opener), END, "roll_call", by_closer)
+    closed = close_interval(
+        make_open_check_in(0, recorded_by=by_opener), END, "roll_call", by_closer
+    )
     assert closed["recorded_by"] == recorded_by
 
 
 def test_forgotten_check_out_closes_at_shift_end_with_a_valid_event() -> None:
-    forgetful = row(open=opened(30))
+    forgetful = row(open=make_open_check_in(30))
     closed = auto_close_interval(forgetful)
     assert (closed["check_out_at"], closed["checked_out_by"]) == (END, "system")
     assert AttendanceRecorded().validate(attendance_data(forgetful, closed)) == {}
@@ -140,7 +150,7 @@ def test_invalid_correction_times_are_refused(
 
 
 def test_own_future_unknown_and_overlapping_corrections_are_refused() -> None:
-    sign_up = row(intervals=[interval(0, 60)], open=opened(100))
+    sign_up = row(intervals=[interval(0, 60)], open=make_open_check_in(100))
     with pytest.raises(OwnAttendance):
         correct(sign_up, Correction("x", void=True), by=VOLUNTEER)
     with pytest.raises(NotOverYet):
