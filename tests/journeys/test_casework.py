@@ -71,21 +71,21 @@ def desks(installation):
 
 @pytest.fixture(scope="module")
 def town_member(desks):
-    member = desks.make_coordinator(desks.newcomer(), "town")
+    member = desks.make_coordinator(desks.register_volunteer(), "town")
     desks.known["town_seat"] = desks.appoint(member, "town", desks.administrator)
     return member
 
 
 @pytest.fixture(scope="module")
 def director(desks):
-    director = desks.make_coordinator(desks.newcomer(), "village")
+    director = desks.make_coordinator(desks.register_volunteer(), "village")
     desks.appoint(director, "village", desks.administrator)
     return director
 
 
 @pytest.fixture(scope="module")
 def deputy(desks):
-    deputy = desks.make_coordinator(desks.newcomer(), "county")
+    deputy = desks.make_coordinator(desks.register_volunteer(), "county")
     desks.appoint(deputy, "county", desks.head)
     return deputy
 
@@ -205,7 +205,10 @@ def test_an_outage_shows_the_hotlines_and_claims_no_delivery(desks):
 
 
 def test_a_proposed_member_gets_no_access_until_a_current_member_confirms(desks):
-    case, friend = desks.record(desks.head), desks.make_coordinator(desks.newcomer(), "county")
+    case, friend = (
+        desks.record(desks.head),
+        desks.make_coordinator(desks.register_volunteer(), "county"),
+    )
     seat = desks.propose(friend, "county")
     for outsider in (desks.colleague, friend, desks.administrator):
         assert desks.call(f"{seat}/confirm", outsider, {}).status == 403

@@ -25,7 +25,7 @@ def add_casework(office: SampleOffice) -> None:
         "members": [{"name": "Zhao Xiaoyu", "relation": "女儿"}],
     }
     family_id = office.post("families", family | unit, office.coordinator)["family_id"]
-    duplicate, survivor = office.newcomer(), office.newcomer()
+    duplicate, survivor = office.register_volunteer(), office.register_volunteer()
     pairing = {"family_id": family_id, "volunteer_id": duplicate.volunteer_id}
     pairing_id = office.post("pairings", pairing, office.coordinator)["pairing_id"]
     visit_id = office.post("visits/start", {"pairing_id": pairing_id}, duplicate)["visit_id"]

@@ -13,8 +13,10 @@ from tests.integration.activities.samples import (
     PATHS,
     TOWN,
     activity_fields,
+    role_id_of,
     shift_and_role_ids,
     shift_fields,
+    shift_id_of,
 )
 from tests.integration.activities.scenario import OTHER_ORGANISER, ShiftScenario
 
@@ -102,14 +104,14 @@ def cancel_one_shift(service: ActivitiesService) -> Call:
         shifts=[shift_fields(service), shift_fields(service, hours=73)]
     )
     return Call(
-        f"/shifts/{shift_and_role_ids(activity)[0]}/cancel",
+        f"/shifts/{shift_id_of(activity)}/cancel",
         {"reason": "台风"},
         service.organiser_headers(),
     )
 
 
 def cancel_last_shift(service: ActivitiesService) -> Call:
-    path = f"/shifts/{shift_and_role_ids(service.publish_activity())[0]}/cancel"
+    path = f"/shifts/{shift_id_of(service.publish_activity())}/cancel"
     return Call(path, {"reason": "台风"}, service.organiser_headers())
 
 
@@ -148,7 +150,7 @@ def send_message(service: ActivitiesService) -> Call:
 
 
 def invite(service: ActivitiesService) -> Call:
-    path = f"/shifts/{shift_and_role_ids(service.publish_activity())[0]}/invitations"
+    path = f"/shifts/{shift_id_of(service.publish_activity())}/invitations"
     people = [service.put_volunteer(), service.put_volunteer(accepts_invitations=False)]
     return Call(path, {"volunteer_ids": people}, service.organiser_headers())
 
@@ -187,7 +189,7 @@ def remove_photo(service: ActivitiesService) -> Call:
 
 def sign_up(service: ActivitiesService) -> Call:
     return Call(
-        f"/shifts/{shift_and_role_ids(service.publish_activity())[0]}/sign-ups",
+        f"/shifts/{shift_id_of(service.publish_activity())}/sign-ups",
         {},
         service.put_volunteer(),
     )
@@ -195,7 +197,7 @@ def sign_up(service: ActivitiesService) -> Call:
 
 def join_series(service: ActivitiesService) -> Call:
     return Call(
-        f"/shifts/{shift_and_role_ids(series(service))[0]}/series/sign-ups",
+        f"/shifts/{shift_id_of(series(service))}/series/sign-ups",
         {},
         service.put_volunteer(),
     )
@@ -234,9 +236,7 @@ def join_waitlist(service: ActivitiesService) -> Call:
 def create_sign_up(service: ActivitiesService, **fields: Any) -> tuple[str, str]:
     """Sign up a new volunteer, and return the ids of the sign-up and the volunteer."""
     volunteer_id = service.put_volunteer()
-    response = service.sign_up(
-        shift_and_role_ids(service.publish_activity(**fields))[0], volunteer_id
-    )
+    response = service.sign_up(shift_id_of(service.publish_activity(**fields)), volunteer_id)
     return response.json["sign_up_id"], volunteer_id
 
 
@@ -269,7 +269,7 @@ def move_role(service: ActivitiesService) -> Call:
     row = service.sign_up(shift_id, service.put_volunteer(), role_id).json["sign_up_id"]
     return Call(
         f"/sign-ups/{row}/move",
-        {"role_id": shift_and_role_ids(activity, role=1)[1]},
+        {"role_id": role_id_of(activity, role=1)},
         service.organiser_headers(),
     )
 
@@ -283,7 +283,7 @@ def move_shift(service: ActivitiesService) -> Call:
     row = service.sign_up(scenario.shift_id, volunteer_id).json["sign_up_id"]
     service.clock.now = service.get_sign_up(row)["start"]
     scenario.check_in(volunteer_id)
-    body = {"shift_id": shift_and_role_ids(scenario.activity, shift=1)[0]}
+    body = {"shift_id": shift_id_of(scenario.activity, shift=1)}
     return Call(f"/sign-ups/{row}/move", body, service.organiser_headers())
 
 
@@ -389,20 +389,20 @@ def accept_for_the_course(service: ActivitiesService) -> Call:
         publish_course(service, mode="organiser_chooses"),
         service.put_volunteer(),
     )
-    service.sign_up(shift_and_role_ids(course)[0], volunteer_id)
-    path = f"/sign-ups/{id_from(shift_and_role_ids(course, 1)[0], volunteer_id)}/accept"
+    service.sign_up(shift_id_of(course), volunteer_id)
+    path = f"/sign-ups/{id_from(shift_id_of(course, 1), volunteer_id)}/accept"
     return Call(path, None, service.organiser_headers())
 
 
 def leave_course(service: ActivitiesService) -> Call:
     course, volunteer_id = publish_course(service), service.put_volunteer()
-    service.sign_up(shift_and_role_ids(course)[0], volunteer_id)
+    service.sign_up(shift_id_of(course), volunteer_id)
     return Call(f"/activities/{course['activity_id']}/sign-ups/withdraw", None, volunteer_id)
 
 
 def excuse(service: ActivitiesService) -> Call:
     course, volunteer_id = publish_course(service), service.put_volunteer()
-    row = service.sign_up(shift_and_role_ids(course)[0], volunteer_id).json["sign_up_id"]
+    row = service.sign_up(shift_id_of(course), volunteer_id).json["sign_up_id"]
     service.clock.now = service.from_now(hours=60)
     return Call(f"/sign-ups/{row}/excuse", None, service.organiser_headers())
 

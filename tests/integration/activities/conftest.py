@@ -14,7 +14,10 @@ from shared.settings import Settings
 from shared.storage.mongo import Document, connect
 from tests.conftest import SettableClock
 from tests.integration.activities.harness import ACTIVITY_SETTINGS, ActivitiesService
-from tests.integration.activities.samples import shift_and_role_ids, shift_fields
+from tests.integration.activities.samples import (
+    shift_fields,
+    shift_id_of,
+)
 from tests.shared_apps import SharedApp, clear_database
 
 
@@ -66,6 +69,6 @@ def full_activity(service: ActivitiesService, monkeypatch: pytest.MonkeyPatch) -
     monkeypatch.setattr(rescheduling, "BATCH_SIZE", 3)
     activity = service.publish_activity(shifts=[shift_fields(service, places=8)])
     for person in service.put_volunteers(10):
-        assert service.sign_up(shift_and_role_ids(activity)[0], person).status_code == 201
+        assert service.sign_up(shift_id_of(activity), person).status_code == 201
     service.publish_events()
     return activity

@@ -62,6 +62,16 @@ def shift_and_role_ids(activity: Document, shift: int = 0, role: int = 0) -> tup
     return first["shift_id"], first["roles"][role]["role_id"]
 
 
+def shift_id_of(activity: Document, shift: int = 0) -> str:
+    """Return the id of the shift at this position in an activity response."""
+    return shift_and_role_ids(activity, shift)[0]
+
+
+def role_id_of(activity: Document, shift: int = 0, role: int = 0) -> str:
+    """Return the id of the role at this position in an activity response."""
+    return shift_and_role_ids(activity, shift, role)[1]
+
+
 def shift_body(shift: dict[str, Any]) -> dict[str, Any]:
     """Convert a shift from a response into its form in an edit request."""
     roles = [{k: role[k] for k in ("role_id", "name", "places")} for role in shift["roles"]]

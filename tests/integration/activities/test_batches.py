@@ -16,7 +16,12 @@ from services.activities.sign_ups.store.bookings import Bookings
 from shared.ids import id_from
 from shared.storage.kernel import RESPONSES
 from tests.batches import in_one_batch
-from tests.integration.activities.samples import problem_type, shift_and_role_ids, shift_fields
+from tests.integration.activities.samples import (
+    problem_type,
+    shift_and_role_ids,
+    shift_fields,
+    shift_id_of,
+)
 from tests.integration.activities.scenario import ShiftScenario, in_parallel
 
 
@@ -38,7 +43,7 @@ def test_one_transaction_fills_the_places_then_the_waitlist(service, monkeypatch
         service.publish_activity(shifts=[shift_fields(service, 49, 2, 2)])
     )
     first, clashing, second, third, fourth = service.put_volunteers(5)
-    service.sign_up(shift_and_role_ids(service.publish_activity(title="讲座"))[0], clashing)
+    service.sign_up(shift_id_of(service.publish_activity(title="讲座")), clashing)
     flushes, flush = [], Bookings.flush
     monkeypatch.setattr(Bookings, "flush", lambda self: flushes.append(flush(self)))
 
@@ -74,7 +79,7 @@ def test_a_retry_after_a_crash_finds_its_own_sign_up(service):
 def test_a_batch_of_refusals_writes_nothing(service):
     shift_id, _ = shift_and_role_ids(service.publish_activity())
     [person] = service.put_volunteers(1)
-    service.sign_up(shift_and_role_ids(service.publish_activity(title="讲座"))[0], person)
+    service.sign_up(shift_id_of(service.publish_activity(title="讲座")), person)
     before = list(service.store.places.rows.find())
     responses = sign_up_together(service, shift_id, [person, person])
     assert [problem_type(response) for response in responses] == ["times-overlap"] * 2

@@ -15,7 +15,7 @@ from tests.integration.activities.browsers import (
     organiser_browser,
 )
 from tests.integration.activities.harness import ActivitiesService
-from tests.integration.activities.samples import shift_and_role_ids
+from tests.integration.activities.samples import shift_id_of
 from tests.integration.activities.scenario import ShiftScenario
 
 
@@ -30,7 +30,7 @@ def test_publish_form_saves_the_field(service: ActivitiesService) -> None:
 
 def test_change_message_names_the_field(service: ActivitiesService) -> None:
     activity = service.publish_activity(meeting_point="东门花坛")
-    service.sign_up(shift_and_role_ids(activity)[0], service.put_volunteer())
+    service.sign_up(shift_id_of(activity), service.put_volunteer())
     service.publish_events()
     assert (
         service.edit_activity(activity, meeting_point="西门岗亭").json["meeting_point"]

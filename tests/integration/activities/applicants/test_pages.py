@@ -21,8 +21,8 @@ from tests.integration.activities.samples import (
     ORGANISER,
     OTHER,
     PATHS,
-    shift_and_role_ids,
     shift_fields,
+    shift_id_of,
 )
 
 pytestmark = pytest.mark.system
@@ -35,7 +35,7 @@ def activity_with_applicants(
         mode="organiser_chooses", shifts=[shift_fields(service, places=places)]
     )
     for person in service.put_volunteers(people):
-        assert service.sign_up(shift_and_role_ids(activity)[0], person).status_code == 201
+        assert service.sign_up(shift_id_of(activity), person).status_code == 201
     return activity
 
 
@@ -83,7 +83,7 @@ def test_decision_submitted_twice_applies_once(service: ActivitiesService) -> No
 def test_removal_keeps_the_reason_and_promotes_the_waitlist(service: ActivitiesService) -> None:
     activity = service.publish_activity()
     for person in service.put_volunteers(2):
-        service.sign_up(shift_and_role_ids(activity)[0], person)
+        service.sign_up(shift_id_of(activity), person)
     page = organiser_browser(service).get(f"/organise/{activity['activity_id']}?status=accepted")
     form = tick(form_posting_to(page, "/decide?status=accepted"), 0)
     form["reason"] = "需要会手语的人"
@@ -95,7 +95,7 @@ def test_removal_keeps_the_reason_and_promotes_the_waitlist(service: ActivitiesS
 
 def test_organiser_withdraws_on_behalf_of_a_volunteer(service: ActivitiesService) -> None:
     activity = service.publish_activity()
-    service.sign_up(shift_and_role_ids(activity)[0], service.put_volunteer())
+    service.sign_up(shift_id_of(activity), service.put_volunteer())
     page = organiser_browser(service).get(f"/organise/{activity['activity_id']}?status=accepted")
     form = tick(form_posting_to(page, "/decide?status=accepted"), 0)
     form["reason"] = "孩子病了"

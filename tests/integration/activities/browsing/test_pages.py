@@ -17,8 +17,8 @@ from tests.integration.activities.samples import (
     ORGANISER,
     PATHS,
     TOWN,
-    shift_and_role_ids,
     shift_fields,
+    shift_id_of,
 )
 from tests.suites import sample
 
@@ -35,7 +35,7 @@ def titles(page: object) -> list[str]:
 def seeded(service: ActivitiesService) -> ActivitiesService:
     """Three activities. A: today, full. B: tomorrow, another kind and address. C: two shifts."""
     a = service.publish_activity(title="重阳节敬老 A", shifts=[shift_fields(service, 4)])
-    service.sign_up(shift_and_role_ids(a)[0], service.put_volunteer())
+    service.sign_up(shift_id_of(a), service.put_volunteer())
     service.publish_activity(
         title="义诊 B", kind="健康", address="西溪湿地", shifts=[shift_fields(service, 25)]
     )
@@ -142,7 +142,7 @@ def test_empty_home_page_suggests_a_next_step(service: ActivitiesService) -> Non
 def test_home_page_explains_why_no_place_is_free(service: ActivitiesService) -> None:
     activity = service.publish_activity()
     for _ in range(activity["shifts"][0]["roles"][0]["places"]):
-        service.sign_up(shift_and_role_ids(activity)[0], service.put_volunteer())
+        service.sign_up(shift_id_of(activity), service.put_volunteer())
     assert "名额都满了" in main_text(browser_for(service).get("/"))
     service.clock.now = datetime.fromisoformat(activity["shifts"][0]["start"])
     assert "现在不能报名" in main_text(browser_for(service).get("/"))
@@ -153,7 +153,7 @@ def test_home_page_shows_my_next_shift_and_a_timely_check_in_link(
 ) -> None:
     activity = service.publish_activity()
     volunteer_id = service.put_volunteer()
-    service.sign_up(shift_and_role_ids(activity)[0], volunteer_id)
+    service.sign_up(shift_id_of(activity), volunteer_id)
     assert "我的下一个场次" in main_text(browser_for(service, volunteer_id).get("/"))
     assert (
         browser_for(service, volunteer_id).get("/").html.find("main").find("a", href="/c") is None

@@ -2,7 +2,7 @@
 
 from tests.integration.activities.browsers import browser_for, main_text
 from tests.integration.activities.harness import ActivitiesService
-from tests.integration.activities.samples import shift_and_role_ids
+from tests.integration.activities.samples import shift_id_of
 
 
 def series(service: ActivitiesService, times: int) -> list[str]:
@@ -29,7 +29,7 @@ def test_series_of_eight_weeks_has_one_card(service: ActivitiesService) -> None:
 def test_the_card_leads_to_the_next_week_with_a_free_place(service: ActivitiesService) -> None:
     weeks = series(service, 2)
     first = service.request("GET", f"/activities/{weeks[0]}").json
-    service.sign_up(shift_and_role_ids(first)[0], service.put_volunteer())
+    service.sign_up(shift_id_of(first), service.put_volunteer())
     page = browser_for(service).get("/activities")
     [link] = page.html.find_all("a", href=lambda href: href and href[12:] in weeks)
     assert link["href"].endswith(weeks[1])

@@ -9,7 +9,11 @@ from icalendar import Calendar
 from services.activities.calendar_feed.domain import NoSuchCalendar
 from tests.integration.activities.browsers import browser_for, form_posting_to
 from tests.integration.activities.harness import ActivitiesService
-from tests.integration.activities.samples import shift_and_role_ids, shift_body, shift_fields
+from tests.integration.activities.samples import (
+    shift_body,
+    shift_fields,
+    shift_id_of,
+)
 
 
 def feed_path(service: ActivitiesService, volunteer_id: str) -> str:
@@ -38,7 +42,7 @@ def test_feed_needs_no_sign_in_and_uses_the_local_time_zone(service: ActivitiesS
     volunteer_id, other = service.put_volunteer(), service.put_volunteer()
     activity = service.publish_activity(shifts=[shift_fields(service, places=2)])
     for person_id in (volunteer_id, other):
-        service.sign_up(shift_and_role_ids(activity)[0], person_id)
+        service.sign_up(shift_id_of(activity), person_id)
     response = feed(service, feed_path(service, volunteer_id))
     assert response.content_type.startswith("text/calendar")
     file: Any = Calendar.from_ical(response.body)
@@ -58,7 +62,7 @@ def test_a_change_arrives_under_the_same_uid_with_a_higher_sequence(
 ) -> None:
     volunteer_id = service.put_volunteer()
     activity = service.publish_activity()
-    service.sign_up(shift_and_role_ids(activity)[0], volunteer_id)
+    service.sign_up(shift_id_of(activity), volunteer_id)
     path = feed_path(service, volunteer_id)
     [before] = events(service, path)
     shift = shift_body(activity["shifts"][0]) | {"end": service.from_now(hours=52).isoformat()}
@@ -77,7 +81,7 @@ def test_cancelled_or_withdrawn_shift_is_marked_cancelled(service: ActivitiesSer
     shifts = [shift_fields(service, hours) for hours in (49, 52)]
     kinds = [service.publish_activity(shifts=[shift]) for shift in shifts]
     for activity in kinds:
-        service.sign_up(shift_and_role_ids(activity)[0], volunteer_id)
+        service.sign_up(shift_id_of(activity), volunteer_id)
     path = feed_path(service, volunteer_id)
     service.post_action(kinds[0], "cancel", {"reason": "台风"})
     service.publish_and_consume()
@@ -93,9 +97,9 @@ def test_cancelled_or_withdrawn_shift_is_marked_cancelled(service: ActivitiesSer
 
 def test_waitlisted_shift_is_tentative(service: ActivitiesService) -> None:
     activity = service.publish_activity()
-    service.sign_up(shift_and_role_ids(activity)[0], service.put_volunteer())
+    service.sign_up(shift_id_of(activity), service.put_volunteer())
     volunteer_id = service.put_volunteer()
-    service.sign_up(shift_and_role_ids(activity)[0], volunteer_id)
+    service.sign_up(shift_id_of(activity), volunteer_id)
     path = feed_path(service, volunteer_id)
     [event] = events(service, path)
     assert (event["STATUS"], event["SUMMARY"][:2]) == ("TENTATIVE", "候补")
@@ -126,7 +130,7 @@ def test_renewing_the_url_disables_the_old_one(service: ActivitiesService) -> No
 def test_wrong_key_or_departed_volunteer_gives_404(service: ActivitiesService) -> None:
     volunteer_id = service.put_volunteer()
     activity = service.publish_activity()
-    service.sign_up(shift_and_role_ids(activity)[0], volunteer_id)
+    service.sign_up(shift_id_of(activity), volunteer_id)
     path = feed_path(service, volunteer_id)
     key = path.partition("key=")[2]
     assert [event["SUMMARY"] for event in events(service, path)] == [activity["title"]]

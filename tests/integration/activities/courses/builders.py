@@ -6,7 +6,10 @@ from services.activities.closing.operations.closing import end_activities
 from shared.contracts.envelope import Event
 from shared.ids import id_from
 from tests.integration.activities.harness import ActivitiesService
-from tests.integration.activities.samples import shift_and_role_ids, shift_fields
+from tests.integration.activities.samples import (
+    shift_fields,
+    shift_id_of,
+)
 from tests.integration.activities.scenario import ShiftScenario
 
 LEARNER_ROLE = {"name": "学员", "places": 2, "gives": "training"}
@@ -26,7 +29,7 @@ def publish_course(
 def withdraw_from_shift(
     service: ActivitiesService, course: dict[str, Any], lesson: int, volunteer_id: str
 ) -> None:
-    path = f"/sign-ups/{id_from(shift_and_role_ids(course, lesson)[0], volunteer_id)}/withdraw"
+    path = f"/sign-ups/{id_from(shift_id_of(course, lesson), volunteer_id)}/withdraw"
     assert service.request("POST", path, by=volunteer_id).status_code == 200
 
 
@@ -50,19 +53,16 @@ class CourseRun:
             service.put_volunteer(),
         )
         self.activity_id = self.activity["activity_id"]
-        assert (
-            service.sign_up(shift_and_role_ids(self.activity)[0], self.volunteer_id).status_code
-            == 201
-        )
+        assert service.sign_up(shift_id_of(self.activity), self.volunteer_id).status_code == 201
         service.publish_events()
 
     def attend(self, lesson: int, minutes: int = 120) -> str:
         """Check the learner in on time and out after ``minutes``; return the attendance id."""
-        row = id_from(shift_and_role_ids(self.activity, lesson)[0], self.volunteer_id)
+        row = id_from(shift_id_of(self.activity, lesson), self.volunteer_id)
         self.service.clock.now = self.service.get_sign_up(row)["start"]
         for action in ("in", "out"):
             call = {"rows": [{"action": action, "sign_up_id": row}]}
-            path = f"/shifts/{shift_and_role_ids(self.activity, lesson)[0]}/roll-call"
+            path = f"/shifts/{shift_id_of(self.activity, lesson)}/roll-call"
             response = self.service.request(
                 "POST", path, call, by=ShiftScenario.organiser_headers(self)
             )  # type: ignore[arg-type]

@@ -1,7 +1,7 @@
 """Adding a lesson to a course that already has learners.
 
 A course is an activity whose shifts are lessons. ``publish_course`` creates three daily lessons
-with two places, the first in 49 hours; ``shift_and_role_ids(course, n)[0]`` is lesson n's shift id.
+with two places, the first in 49 hours; ``shift_id_of(course, n)`` is lesson n's shift id.
 ``lesson_notices`` returns (event name, volunteer id, number of lessons covered or None) for each
 message. A volunteer's ``busy`` list holds the times for which she has a place.
 """
@@ -18,7 +18,10 @@ from tests.integration.activities.courses.builders import (
     withdraw_from_shift,
 )
 from tests.integration.activities.harness import ActivitiesService
-from tests.integration.activities.samples import shift_and_role_ids, shift_fields
+from tests.integration.activities.samples import (
+    shift_fields,
+    shift_id_of,
+)
 
 pytestmark = pytest.mark.system
 
@@ -59,7 +62,7 @@ def test_learners_join_the_added_lessons_and_are_notified_once(service: Activiti
     course = publish_course(service)
     first, other, waits = service.put_volunteers(3)
     for volunteer_id in (first, other, waits):
-        service.sign_up(shift_and_role_ids(course)[0], volunteer_id)
+        service.sign_up(shift_id_of(course), volunteer_id)
     service.publish_events()
     assert add_lessons(service, course, 200, 224)["notified"] == 3
     events = service.publish_and_consume()
@@ -80,13 +83,13 @@ def test_learners_join_a_lesson_that_replaces_the_last_one(
 ) -> None:
     """This also holds when the other lessons are over."""
     course, volunteer_id = publish_course(service, lessons=2), service.put_volunteer()
-    service.sign_up(shift_and_role_ids(course)[0], volunteer_id)
+    service.sign_up(shift_id_of(course), volunteer_id)
     if over:
         service.clock.now = service.from_now(hours=60)
     add_lessons(service, course, 200)
     service.request(
         "POST",
-        f"/shifts/{shift_and_role_ids(course, 1)[0]}/cancel",
+        f"/shifts/{shift_id_of(course, 1)}/cancel",
         {"reason": "停电"},
         by=service.organiser_headers(),
     )
@@ -98,14 +101,14 @@ def test_withdrawn_learners_and_walk_ins_are_not_added(service: ActivitiesServic
     course = publish_course(service)
     left, excused = service.put_volunteers(2)
     for volunteer_id in (left, excused):
-        service.sign_up(shift_and_role_ids(course)[0], volunteer_id)
+        service.sign_up(shift_id_of(course), volunteer_id)
     path = f"/activities/{course['activity_id']}/sign-ups/withdraw"
     assert service.request("POST", path, by=left).status_code == 200
     withdraw_from_shift(service, course, 2, excused)
     passing = service.put_volunteer(name="路过的")
     service.clock.now = service.from_now(hours=49)
     drops_in = {"rows": [{"action": "in", "volunteer_id": passing, "walk_in": True}]}
-    url = f"/shifts/{shift_and_role_ids(course)[0]}/roll-call"
+    url = f"/shifts/{shift_id_of(course)}/roll-call"
     assert service.request("POST", url, drops_in, by=service.organiser_headers()).status_code == 200
     add_lessons(service, course, 200)
     service.publish_and_consume()
@@ -116,7 +119,7 @@ def test_withdrawn_learners_and_walk_ins_are_not_added(service: ActivitiesServic
 
 def test_suspended_learner_joins_the_added_lesson_on_return(service: ActivitiesService) -> None:
     course, volunteer_id = publish_course(service), service.put_volunteer()
-    service.sign_up(shift_and_role_ids(course)[0], volunteer_id)
+    service.sign_up(shift_id_of(course), volunteer_id)
     service.put_volunteer(volunteer_id, status="suspended", change="suspended", revision=2)
     add_lessons(service, course, 200)
     service.publish_and_consume()
@@ -128,9 +131,9 @@ def test_suspended_learner_joins_the_added_lesson_on_return(service: ActivitiesS
 def test_clashing_added_lesson_keeps_both_sign_ups(service: ActivitiesService) -> None:
     """The learner chooses between the two, as after a rescheduling."""
     course, volunteer_id = publish_course(service), service.put_volunteer()
-    service.sign_up(shift_and_role_ids(course)[0], volunteer_id)
+    service.sign_up(shift_id_of(course), volunteer_id)
     clash = service.publish_activity(title="重阳节敬老", shifts=[shift_fields(service, 200)])
-    assert service.sign_up(shift_and_role_ids(clash)[0], volunteer_id).status_code == 201
+    assert service.sign_up(shift_id_of(clash), volunteer_id).status_code == 201
     service.publish_events()
     course = add_lessons(service, course, 200)
     [event] = [
@@ -139,15 +142,14 @@ def test_clashing_added_lesson_keeps_both_sign_ups(service: ActivitiesService) -
     assert (event["overlaps"], event["done_by"]) == ("重阳节敬老", "organiser")
     assert len(service.store.people.require(volunteer_id)["busy"]) == 5
     assert (
-        service.get_sign_up(id_from(shift_and_role_ids(course, 3)[0], volunteer_id))["status"]
-        == "accepted"
+        service.get_sign_up(id_from(shift_id_of(course, 3), volunteer_id))["status"] == "accepted"
     )
 
 
 def test_undoing_an_added_lesson_cancels_its_sign_ups(service: ActivitiesService) -> None:
     """Learners who already joined the lesson are notified."""
     course, volunteer_id = publish_course(service), service.put_volunteer()
-    service.sign_up(shift_and_role_ids(course)[0], volunteer_id)
+    service.sign_up(shift_id_of(course), volunteer_id)
     course = add_lessons(service, course, 200)
     service.publish_and_consume()
     back = service.post_action(course, "take-back")

@@ -1,7 +1,7 @@
 """Course enrolment: one sign-up covers all lessons, and each change sends one message.
 
 A course is an activity whose shifts are lessons. ``publish_course`` creates three daily lessons
-with two places, the first in 49 hours; ``shift_and_role_ids(course, n)[0]`` is lesson n's shift id.
+with two places, the first in 49 hours; ``shift_id_of(course, n)`` is lesson n's shift id.
 ``lesson_notices`` returns (event name, volunteer id, number of lessons covered or None) for each
 message. A volunteer's ``busy`` list holds the times for which she has a place. "take-back" undoes
 the last edit or cancellation.
@@ -30,7 +30,11 @@ from tests.integration.activities.courses.builders import (
     withdraw_from_shift,
 )
 from tests.integration.activities.harness import ActivitiesService
-from tests.integration.activities.samples import problem_type, shift_and_role_ids, shift_fields
+from tests.integration.activities.samples import (
+    problem_type,
+    shift_fields,
+    shift_id_of,
+)
 
 
 def accept(service: ActivitiesService, shift_id: str, volunteer_id: str) -> None:
@@ -42,7 +46,7 @@ def accept(service: ActivitiesService, shift_id: str, volunteer_id: str) -> None
 
 def test_one_sign_up_enrols_in_every_lesson(service: ActivitiesService) -> None:
     course, volunteer_id = publish_course(service), service.put_volunteer()
-    assert service.sign_up(shift_and_role_ids(course)[0], volunteer_id).json["status"] == "accepted"
+    assert service.sign_up(shift_id_of(course), volunteer_id).json["status"] == "accepted"
     assert [row["status"] for row in service.sign_ups()] == ["accepted"] * 3
     events = [event for event in service.publish_events() if "sign_up" in event["type"]]
     assert [event["data"].get("lessons") for event in events] == [3], "one event for the course"
@@ -52,16 +56,16 @@ def test_one_sign_up_enrols_in_every_lesson(service: ActivitiesService) -> None:
 def test_clash_with_one_lesson_refuses_the_whole_course(service: ActivitiesService) -> None:
     course, volunteer_id = publish_course(service), service.put_volunteer()
     clash = service.publish_activity(shifts=[shift_fields(service, 49 + 24)])
-    assert service.sign_up(shift_and_role_ids(clash)[0], volunteer_id).status_code == 201
-    refused = service.sign_up(shift_and_role_ids(course)[0], volunteer_id)
+    assert service.sign_up(shift_id_of(clash), volunteer_id).status_code == 201
+    refused = service.sign_up(shift_id_of(course), volunteer_id)
     assert (refused.status_code, problem_type(refused)) == (409, "times-overlap")
     assert len(service.sign_ups()) == 1
 
 
 def test_learner_can_withdraw_from_one_lesson_and_rejoin_it(service: ActivitiesService) -> None:
     course, volunteer_id = publish_course(service), service.put_volunteer()
-    service.sign_up(shift_and_role_ids(course)[0], volunteer_id)
-    second = id_from(shift_and_role_ids(course, 1)[0], volunteer_id)
+    service.sign_up(shift_id_of(course), volunteer_id)
+    second = id_from(shift_id_of(course, 1), volunteer_id)
     assert (
         service.request("POST", f"/sign-ups/{second}/withdraw", by=volunteer_id).status_code == 200
     )
@@ -70,28 +74,22 @@ def test_learner_can_withdraw_from_one_lesson_and_rejoin_it(service: ActivitiesS
         "accepted",
         "withdrawn",
     ]
-    assert service.sign_up(shift_and_role_ids(course, 1)[0], volunteer_id).status_code == 201
+    assert service.sign_up(shift_id_of(course, 1), volunteer_id).status_code == 201
     assert [row["status"] for row in service.sign_ups()] == ["accepted"] * 3
-    assert (
-        problem_type(service.sign_up(shift_and_role_ids(course)[0], volunteer_id))
-        == "already-signed-up"
-    )
+    assert problem_type(service.sign_up(shift_id_of(course), volunteer_id)) == "already-signed-up"
 
 
 def test_late_learner_gets_the_remaining_lessons(service: ActivitiesService) -> None:
     course = publish_course(service)
     service.clock.now = service.from_now(hours=52)
-    assert (
-        service.sign_up(shift_and_role_ids(course, 1)[0], service.put_volunteer()).status_code
-        == 201
-    )
+    assert service.sign_up(shift_id_of(course, 1), service.put_volunteer()).status_code == 201
     assert len(service.sign_ups()) == 2
 
 
 def test_waitlist_covers_all_lessons(service: ActivitiesService) -> None:
     course = publish_course(service)
     for volunteer_id in service.put_volunteers(3):
-        last = service.sign_up(shift_and_role_ids(course)[0], volunteer_id).json
+        last = service.sign_up(shift_id_of(course), volunteer_id).json
     assert last["status"] == "waitlisted"
     statuses = [row["status"] for row in service.sign_ups()]
     assert (statuses.count("accepted"), statuses.count("waitlisted")) == (6, 3)
@@ -110,7 +108,7 @@ def test_page_has_one_button_for_all_lessons(service: ActivitiesService) -> None
 def test_returning_learner_signs_up_for_the_remaining_lessons(service: ActivitiesService) -> None:
     """The button offers all remaining lessons instead of one."""
     course, volunteer_id = publish_course(service), service.put_volunteer()
-    service.sign_up(shift_and_role_ids(course)[0], volunteer_id)
+    service.sign_up(shift_id_of(course), volunteer_id)
     for lesson in (1, 2):
         withdraw_from_shift(service, course, lesson, volunteer_id)
     service.clock.now = service.from_now(hours=52)
@@ -173,7 +171,7 @@ def test_copied_course_moves_all_lessons_to_the_new_first_day(service: Activitie
 def test_learner_leaves_all_lessons_before_their_deadline(service: ActivitiesService) -> None:
     """The learner stays in the lesson whose deadline has passed."""
     course, volunteer_id = publish_course(service, withdrawal_minutes=120), service.put_volunteer()
-    service.sign_up(shift_and_role_ids(course)[0], volunteer_id)
+    service.sign_up(shift_id_of(course), volunteer_id)
     service.clock.now = service.from_now(hours=48)
     path = f"/activities/{course['activity_id']}/sign-ups/withdraw"
     left = service.request("POST", path, by=volunteer_id)
@@ -194,7 +192,7 @@ def test_leaving_and_promotion_each_send_one_message(service: ActivitiesService,
     course = publish_course(service)
     people = service.put_volunteers(4)
     for learner_id in people:
-        service.sign_up(shift_and_role_ids(course)[0], learner_id)
+        service.sign_up(shift_id_of(course), learner_id)
     service.publish_events()
     if how == "leaves":
         path = f"/activities/{course['activity_id']}/sign-ups/withdraw"
@@ -209,7 +207,7 @@ def test_leaving_and_promotion_each_send_one_message(service: ActivitiesService,
 
 def test_return_from_suspension_sends_one_message(service: ActivitiesService) -> None:
     course, volunteer_id = publish_course(service), service.put_volunteer()
-    service.sign_up(shift_and_role_ids(course)[0], volunteer_id)
+    service.sign_up(shift_id_of(course), volunteer_id)
     service.put_volunteer(volunteer_id, status="suspended", change="suspended", revision=2)
     service.publish_events()
     service.put_volunteer(volunteer_id, status="active", change="returned", revision=3)
@@ -220,7 +218,7 @@ def test_return_from_suspension_sends_one_message(service: ActivitiesService) ->
 def test_edit_cancellation_and_undo_each_send_one_message(service: ActivitiesService) -> None:
     """A single cancelled lesson still gets its own message."""
     course, volunteer_id = publish_course(service), service.put_volunteer()
-    service.sign_up(shift_and_role_ids(course)[0], volunteer_id)
+    service.sign_up(shift_id_of(course), volunteer_id)
     service.publish_events()
     path, if_match = (
         f"/activities/{course['activity_id']}/effects",
@@ -239,7 +237,7 @@ def test_edit_cancellation_and_undo_each_send_one_message(service: ActivitiesSer
     ]
     service.request(
         "POST",
-        f"/shifts/{shift_and_role_ids(course)[0]}/cancel",
+        f"/shifts/{shift_id_of(course)}/cancel",
         {"reason": "停电"},
         by=service.organiser_headers(),
     )
@@ -256,7 +254,7 @@ def test_added_places_send_one_message_per_promoted_learner(service: ActivitiesS
     course = publish_course(service)
     people = service.put_volunteers(4)
     for learner_id in people:
-        service.sign_up(shift_and_role_ids(course)[0], learner_id)
+        service.sign_up(shift_id_of(course), learner_id)
     service.publish_events()
     places = service.store.places.rows
     places.update_many({"activity_id": course["activity_id"]}, {"$set": {"places": 4}})
@@ -268,9 +266,9 @@ def test_added_places_send_one_message_per_promoted_learner(service: ActivitiesS
 
 def test_learner_leaves_the_course_on_the_page(service: ActivitiesService) -> None:
     course, volunteer_id = publish_course(service), service.put_volunteer()
-    service.sign_up(shift_and_role_ids(course)[0], volunteer_id)
+    service.sign_up(shift_id_of(course), volunteer_id)
     lesson = browser_for(service, volunteer_id).get(
-        f"/my/shifts/{id_from(shift_and_role_ids(course)[0], volunteer_id)}"
+        f"/my/shifts/{id_from(shift_id_of(course), volunteer_id)}"
     )
     assert "3 节课中的一节" in main_text(lesson)
     page = form_posting_to(lesson.click("退出课程"), "/leave").submit().follow()
@@ -287,12 +285,10 @@ def test_one_decision_applies_to_all_lessons(service: ActivitiesService) -> None
     course = publish_course(service, mode="organiser_chooses")
     first, other = service.put_volunteers(2)
     for volunteer_id in (first, other):
-        assert (
-            service.sign_up(shift_and_role_ids(course)[0], volunteer_id).json["status"] == "applied"
-        )
+        assert service.sign_up(shift_id_of(course), volunteer_id).json["status"] == "applied"
     service.publish_events()
     assert main_text(browser_for(service, first).get("/my/courses")).count("待审核") == 3
-    accept(service, shift_and_role_ids(course, 1)[0], first)
+    accept(service, shift_id_of(course, 1), first)
     once = organiser_browser(service).get(f"/organise/{course['activity_id']}")
     assert len(decision_form(once).fields["people"]) == 1, "a learner is listed once"
     form = decision_form(
@@ -314,27 +310,27 @@ def test_full_lesson_stays_pending_when_the_others_are_accepted(service: Activit
         publish_course(service, mode="organiser_chooses"),
         service.put_volunteer(),
     )
-    service.sign_up(shift_and_role_ids(course)[0], volunteer_id)
+    service.sign_up(shift_id_of(course), volunteer_id)
     for learner_id in service.put_volunteers(2):
-        service.sign_up(shift_and_role_ids(course)[0], learner_id)
-        accept(service, shift_and_role_ids(course)[0], learner_id)
+        service.sign_up(shift_id_of(course), learner_id)
+        accept(service, shift_id_of(course), learner_id)
         for lesson in (0, 1):
-            row = id_from(shift_and_role_ids(course, lesson)[0], learner_id)
+            row = id_from(shift_id_of(course, lesson), learner_id)
             assert (
                 service.request("POST", f"/sign-ups/{row}/withdraw", by=learner_id).status_code
                 == 200
             )
-    accept(service, shift_and_role_ids(course)[0], volunteer_id)
+    accept(service, shift_id_of(course), volunteer_id)
     statuses = [row["status"] for row in service.sign_ups() if row["volunteer_id"] == volunteer_id]
     assert sorted(statuses) == ["accepted", "accepted", "applied"]
 
 
 def test_api_returns_the_attendance_sheet_to_organisers_only(service: ActivitiesService) -> None:
     course, volunteer_id = publish_course(service), service.put_volunteer()
-    service.sign_up(shift_and_role_ids(course)[0], volunteer_id)
+    service.sign_up(shift_id_of(course), volunteer_id)
     service.request(
         "POST",
-        f"/sign-ups/{id_from(shift_and_role_ids(course, 1)[0], volunteer_id)}/withdraw",
+        f"/sign-ups/{id_from(shift_id_of(course, 1), volunteer_id)}/withdraw",
         by=volunteer_id,
     )
     path = f"/activities/{course['activity_id']}/lessons"
@@ -357,11 +353,11 @@ def test_newcomer_is_waitlisted_for_all_lessons_when_only_some_have_a_place(
     course = publish_course(service)
     first, other, volunteer_id = service.put_volunteers(3)
     for learner_id in (first, other):
-        service.sign_up(shift_and_role_ids(course)[0], learner_id)
+        service.sign_up(shift_id_of(course), learner_id)
     for lesson in free:
         withdraw_from_shift(service, course, lesson, first)
     service.publish_events()
-    service.sign_up(shift_and_role_ids(course)[0], volunteer_id)
+    service.sign_up(shift_id_of(course), volunteer_id)
     assert lesson_notices(service.publish_events()) == [("sign_up_waitlisted", volunteer_id, 3)]
 
 
@@ -370,7 +366,7 @@ def test_learner_who_returns_to_the_waitlist_gets_one_message(service: Activitie
     course = publish_course(service)
     *_, volunteer_id = service.put_volunteers(3)
     for learner_id in service.put_volunteers(3):
-        service.sign_up(shift_and_role_ids(course)[0], learner_id)
+        service.sign_up(shift_id_of(course), learner_id)
     service.put_volunteer(volunteer_id, status="suspended", change="suspended", revision=2)
     service.publish_events()
     service.put_volunteer(volunteer_id, status="active", change="returned", revision=3)

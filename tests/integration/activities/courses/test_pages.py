@@ -22,8 +22,8 @@ from tests.integration.activities.samples import (
     COUNTY,
     PATHS,
     problem_type,
-    shift_and_role_ids,
     shift_fields,
+    shift_id_of,
 )
 
 pytestmark = pytest.mark.system
@@ -67,7 +67,7 @@ def test_sheet_shows_each_status_and_no_absence_before_joining(
     first = course_run.attend(0, minutes=60)
     assert first
     late = service.put_volunteer(name="晚来的")
-    service.sign_up(shift_and_role_ids(course_run.activity, 1)[0], late)
+    service.sign_up(shift_id_of(course_run.activity, 1), late)
     service.clock.now = service.from_now(days=1, hours=4)
     mark_no_shows(context=service.context)
     path = f"/organise/{course_run.activity_id}/lessons"
@@ -92,7 +92,7 @@ def test_organiser_marks_a_learner_present_after_the_lesson(course_run: CourseRu
     service, path = course_run.service, f"/organise/{course_run.activity_id}/lessons"
     course_run.attend(0)
     service.clock.now = service.get_sign_up(
-        id_from(shift_and_role_ids(course_run.activity, 1)[0], course_run.volunteer_id)
+        id_from(shift_id_of(course_run.activity, 1), course_run.volunteer_id)
     )["end"]
     sheet = organiser_browser(service).get(path)
     vouch = next(form for form in sheet.forms.values() if form.action.endswith("/was-there"))
@@ -115,14 +115,14 @@ def test_lesson_pages_offer_no_hours_or_hour_corrections(course_run: CourseRun) 
     course_run.attend(0)
     out = main_text(
         browser.get(
-            f"/c/attendances/{id_from(shift_and_role_ids(course_run.activity)[0], course_run.volunteer_id)}"
+            f"/c/attendances/{id_from(shift_id_of(course_run.activity), course_run.volunteer_id)}"
         )
     )
     assert "学习不计服务时长" in out
     assert "我的时长" not in out
     service.clock.now = service.from_now(days=2)
     absent = browser.get(
-        f"/my/shifts/{id_from(shift_and_role_ids(course_run.activity, 1)[0], course_run.volunteer_id)}"
+        f"/my/shifts/{id_from(shift_id_of(course_run.activity, 1), course_run.volunteer_id)}"
     )
     assert "请联系负责人在出勤簿上补记" in main_text(absent)
     for page in (absent, browser.get("/my/shifts?past=1")):
@@ -134,7 +134,7 @@ def test_lesson_pages_offer_no_hours_or_hour_corrections(course_run: CourseRun) 
 def test_organiser_cannot_mark_themselves_present(course_run: CourseRun) -> None:
     service = course_run.service
     service.clock.now = service.from_now(days=9)
-    row = id_from(shift_and_role_ids(course_run.activity)[0], course_run.volunteer_id)
+    row = id_from(shift_id_of(course_run.activity), course_run.volunteer_id)
     herself = service.bearer(course_run.volunteer_id, [("organiser", PATHS[COUNTY])])
     refused = service.request("POST", f"/sign-ups/{row}/was-there", by=herself)
     assert problem_type(refused) == "own-attendance"

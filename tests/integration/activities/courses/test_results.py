@@ -19,7 +19,11 @@ from shared.time.dates import add_months
 from tests.integration.activities.browsers import browser_for, main_text
 from tests.integration.activities.courses.builders import FIRST_AID_TERMS, CourseRun, publish_course
 from tests.integration.activities.harness import ActivitiesService
-from tests.integration.activities.samples import problem_type, shift_and_role_ids, shift_fields
+from tests.integration.activities.samples import (
+    problem_type,
+    shift_fields,
+    shift_id_of,
+)
 
 pytestmark = pytest.mark.system
 
@@ -33,7 +37,7 @@ def test_two_of_three_lessons_earn_the_qualification(course_run: CourseRun) -> N
     service = course_run.service
     needs = service.publish_activity(qualifications=["急救证"], shifts=[shift_fields(service, 400)])
     assert (
-        problem_type(service.sign_up(shift_and_role_ids(needs)[0], course_run.volunteer_id))
+        problem_type(service.sign_up(shift_id_of(needs), course_run.volunteer_id))
         == "qualification-missing"
     )
     course_run.attend(0)
@@ -46,7 +50,7 @@ def test_two_of_three_lessons_earn_the_qualification(course_run: CourseRun) -> N
     assert (data["qualification"], data["void"]) == ("急救证", False)
     assert data["until"] == add_months(date.fromisoformat(data["date"]), 24).isoformat()
     assert course_run.passes() == [], "the pass is published once"
-    assert service.sign_up(shift_and_role_ids(needs)[0], course_run.volunteer_id).status_code == 201
+    assert service.sign_up(shift_id_of(needs), course_run.volunteer_id).status_code == 201
     message = build_message(event, service.activity_settings.zone)
     assert message.texts["zh"].body.startswith("您已通过「急救培训」，3小时10分")
     assert "the qualification “急救证” until" in message.texts["en"].body
@@ -132,7 +136,7 @@ def test_result_waits_until_cancelling_the_last_lesson_cannot_be_undone(
     for lesson in (0, 1):
         course_run.attend(lesson)
     path, off = (
-        f"/shifts/{shift_and_role_ids(course_run.activity, 2)[0]}/cancel",
+        f"/shifts/{shift_id_of(course_run.activity, 2)}/cancel",
         {"reason": "停电"},
     )
     for _ in range(2):

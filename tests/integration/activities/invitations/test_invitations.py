@@ -9,17 +9,22 @@ from concurrent.futures import ThreadPoolExecutor
 
 from services.activities.invitations.domain import weekly_slots
 from shared.contracts.activities_invitations import InvitationSent
-from tests.integration.activities.samples import OTHER, PATHS, shift_and_role_ids, shift_fields
+from tests.integration.activities.samples import (
+    OTHER,
+    PATHS,
+    shift_fields,
+    shift_id_of,
+)
 from tests.pages import open_browser
 
 
 def invite(service, activity, *people):
-    path = f"/shifts/{shift_and_role_ids(activity)[0]}/invitations"
+    path = f"/shifts/{shift_id_of(activity)}/invitations"
     return service.request("POST", path, {"volunteer_ids": people}, by=service.organiser_headers())
 
 
 def listed(service, activity, name):
-    path = f"/shifts/{shift_and_role_ids(activity)[0]}/{name}"
+    path = f"/shifts/{shift_id_of(activity)}/{name}"
     return service.request("GET", path, by=service.organiser_headers()).json["items"]
 
 
@@ -58,7 +63,7 @@ def test_only_eligible_and_free_people_are_suggested_or_invited(service):
         "busy": person(),
         "signed_up": person(),
     }
-    service.sign_up(shift_and_role_ids(service.publish_activity())[0], unsuitable["busy"])
+    service.sign_up(shift_id_of(service.publish_activity()), unsuitable["busy"])
     service.sign_up(shift["shift_id"], unsuitable["signed_up"])
     plain, available = person(), person(availability=slots)
 

@@ -15,8 +15,8 @@ from tests.integration.activities.harness import ActivitiesService
 from tests.integration.activities.samples import (
     ORGANISER,
     problem_type,
-    shift_and_role_ids,
     shift_fields,
+    shift_id_of,
 )
 from tests.integration.activities.scenario import in_parallel
 
@@ -30,7 +30,7 @@ def activity(service: ActivitiesService) -> dict[str, Any]:
     activity = service.publish_activity(shifts=shifts)
     first, second = service.put_volunteers(2)
     for shift, person in ((0, first), (1, first), (0, second)):
-        assert service.sign_up(shift_and_role_ids(activity, shift)[0], person).status_code == 201
+        assert service.sign_up(shift_id_of(activity, shift), person).status_code == 201
     service.publish_events()
     return activity
 
@@ -61,7 +61,7 @@ def test_page_sends_one_message_per_volunteer(
     assert sorted(payload["volunteer_id"] for payload in data) == sorted(service.put_volunteers(2))
     assert {payload["message"] for payload in data} == {TEXT}
     assert {payload["sender"] for payload in data} == {"王组织"}
-    assert {payload["shift_id"] for payload in data} == {shift_and_role_ids(activity)[0]}, (
+    assert {payload["shift_id"] for payload in data} == {shift_id_of(activity)}, (
         "the volunteer's first shift"
     )
     form.submit().follow()
@@ -71,7 +71,7 @@ def test_page_sends_one_message_per_volunteer(
 def test_shift_and_status_filters_select_the_recipients(
     service: ActivitiesService, activity: dict[str, Any]
 ) -> None:
-    second = shift_and_role_ids(activity, 1)[0]
+    second = shift_id_of(activity, 1)
     assert send(service, activity, shift_id=second).json["people"] == 1
     assert [payload["shift_id"] for payload in sent_messages(service)] == [second]
     waiting = send(service, activity, statuses=["waitlisted"]).json

@@ -8,8 +8,8 @@ from tests.integration.activities.samples import (
     OTHER,
     PATHS,
     activity_fields,
-    shift_and_role_ids,
     shift_fields,
+    shift_id_of,
 )
 from tests.suites import sample
 
@@ -54,7 +54,7 @@ def test_filters_select_the_matching_activities(
     by = service.organiser_headers(PATHS[OTHER])
     third = service.request("POST", "/activities", body, by=by).json["activity_id"]
     service.request("POST", f"/activities/{third}/publish", by=by)
-    service.sign_up(shift_and_role_ids(a)[0], service.put_volunteer())
+    service.sign_up(shift_id_of(a), service.put_volunteer())
     response = service.request("GET", f"/activities?{query}")
     assert response.status_code == 200, response.json
     assert [item["title"][-1] for item in response.json["items"]] == expected

@@ -4,7 +4,11 @@ from typing import Any
 
 from tests.integration.activities.browsers import main_text, organiser_browser
 from tests.integration.activities.harness import ActivitiesService
-from tests.integration.activities.samples import activity_fields, shift_and_role_ids, shift_fields
+from tests.integration.activities.samples import (
+    activity_fields,
+    shift_fields,
+    shift_id_of,
+)
 
 
 def role(**overrides: Any) -> list[dict[str, Any]]:
@@ -19,7 +23,7 @@ def test_organiser_sees_the_shortfall_until_the_minimum_is_reached(
     browser = organiser_browser(service)
     for path in ("/organise", f"/organise/{activity['activity_id']}"):
         assert "还差 1 人" in main_text(browser.get(path)), path
-    service.sign_up(shift_and_role_ids(activity)[0], service.put_volunteer())
+    service.sign_up(shift_id_of(activity), service.put_volunteer())
     for path in ("/organise", f"/organise/{activity['activity_id']}"):
         assert "还差" not in main_text(browser.get(path)), path
     copied = service.post_action(activity, "copy").json

@@ -1,7 +1,7 @@
 """The edit page: previews, conflicts between editors, and cancellation.
 
 The county's organiser (王组织) manages the activities, which by default have one shift that starts
-in 49 hours and has one place. ``shift_and_role_ids(activity)`` is its (shift id, role id). "sheet"
+in 49 hours and has one place. "sheet"
 is the activity form and "do" its submit buttons; ``shifts__0__start`` fills in the field
 shifts.0.start. "take-back" undoes the last edit or cancellation.
 """
@@ -16,14 +16,18 @@ from tests.integration.activities.browsers import (
     organiser_browser,
 )
 from tests.integration.activities.harness import ActivitiesService
-from tests.integration.activities.samples import event_names, shift_and_role_ids, shift_fields
+from tests.integration.activities.samples import (
+    event_names,
+    shift_fields,
+    shift_id_of,
+)
 
 pytestmark = pytest.mark.system
 
 
 def test_edit_is_previewed_and_keeps_the_shift_ids(service: ActivitiesService) -> None:
     old = service.publish_activity(shifts=[shift_fields(service, places=3)])
-    assert service.sign_up(shift_and_role_ids(old)[0], service.put_volunteer()).status_code == 201
+    assert service.sign_up(shift_id_of(old), service.put_volunteer()).status_code == 201
     page = organiser_browser(service).get(f"/organise/{old['activity_id']}").click("^修改$")
     form = fill_activity_form(page, address="文化广场2号", shifts__0__roles__0__places="4")
     preview = form.submit("do", value="save")
@@ -33,7 +37,7 @@ def test_edit_is_previewed_and_keeps_the_shift_ids(service: ActivitiesService) -
     assert "已修改" in main_text(result_page)
     now = service.store.activities.require(old["activity_id"])
     assert now["address"] == "文化广场2号"
-    assert now["shifts"][0]["shift_id"] == shift_and_role_ids(old)[0]
+    assert now["shifts"][0]["shift_id"] == shift_id_of(old)
     assert now["shifts"][0]["roles"][0]["places"] == 4
     assert "activity_changed" in event_names(service.publish_events())
 
@@ -70,7 +74,7 @@ def test_a_shift_that_someone_else_added_survives_saving_again(service):
 def test_places_below_those_taken_are_refused_beside_the_field(service: ActivitiesService) -> None:
     old = service.publish_activity(shifts=[shift_fields(service, places=3)])
     for person in service.put_volunteers(2):
-        service.sign_up(shift_and_role_ids(old)[0], person)
+        service.sign_up(shift_id_of(old), person)
     page = organiser_browser(service).get(f"/organise/{old['activity_id']}/edit")
     refused = fill_activity_form(page, shifts__0__roles__0__places="1").submit(
         "do", value="save", status=409
@@ -110,7 +114,7 @@ def test_cancellation_takes_a_reason_and_can_be_undone(
     page = organiser_browser(service).get(f"/organise/{old['activity_id']}")
     end = {
         "activity": f"{old['activity_id']}/cancel",
-        "shift": f"{shift_and_role_ids(old)[0]}/cancel",
+        "shift": f"{shift_id_of(old)}/cancel",
     }[what]
     form = form_posting_to(page, end)
     form["reason"] = "台风"
@@ -133,7 +137,7 @@ def test_preview_names_volunteers_who_would_have_a_clash(service: ActivitiesServ
     other = service.publish_activity(title="讲座", shifts=[shift_fields(service, 73)])
     volunteer_id = service.put_volunteer(name="赵两处")
     for activity in (old, other):
-        service.sign_up(shift_and_role_ids(activity)[0], volunteer_id)
+        service.sign_up(shift_id_of(activity), volunteer_id)
     page = organiser_browser(service).get(f"/organise/{old['activity_id']}/edit")
     times = {"shifts__0__start": "2026-11-24T10:00", "shifts__0__end": "2026-11-24T12:00"}
     preview = fill_activity_form(page, **times).submit("do", value="save")
@@ -157,10 +161,10 @@ def test_editing_other_shifts_keeps_a_cancelled_shift(service: ActivitiesService
     old = service.publish_activity(shifts=[shift_fields(service), shift_fields(service, hours=73)])
     body = {"reason": "台风"}
     service.request(
-        "POST", f"/shifts/{shift_and_role_ids(old)[0]}/cancel", body, by=service.organiser_headers()
+        "POST", f"/shifts/{shift_id_of(old)}/cancel", body, by=service.organiser_headers()
     )
     page = organiser_browser(service).get(f"/organise/{old['activity_id']}/edit")
-    assert page.forms["sheet"]["shifts.0.shift_id"].value == shift_and_role_ids(old, 1)[0]
+    assert page.forms["sheet"]["shifts.0.shift_id"].value == shift_id_of(old, 1)
     assert "shifts.1.start" not in page.forms["sheet"].fields
     fill_activity_form(page, shifts__0__roles__0__places="9").submit("do", value="save").follow()
     now = service.store.activities.require(old["activity_id"])
@@ -189,7 +193,7 @@ def test_error_appears_on_the_right_row_after_a_shift_was_cancelled(
     old = service.publish_activity(shifts=shifts)
     service.request(
         "POST",
-        f"/shifts/{shift_and_role_ids(old)[0]}/cancel",
+        f"/shifts/{shift_id_of(old)}/cancel",
         {"reason": "台风"},
         by=service.organiser_headers(),
     )

@@ -1,7 +1,7 @@
 """Restrictions on editing a published activity.
 
 The county's organiser (王组织) manages the activities, which by default have one shift that starts
-in 49 hours and has one place. ``shift_and_role_ids(activity)`` is its (shift id, role id).
+in 49 hours and has one place.
 ``shift_body`` converts a shift from a response for use in an edit.
 """
 
@@ -15,6 +15,7 @@ from tests.integration.activities.samples import (
     shift_and_role_ids,
     shift_body,
     shift_fields,
+    shift_id_of,
 )
 
 
@@ -55,7 +56,7 @@ def test_edit_cannot_remove_a_booked_shift_or_change_fixed_fields(
     service: ActivitiesService,
 ) -> None:
     activity = service.publish_activity(shifts=[shift_fields(service), shift_fields(service, 73)])
-    service.sign_up(shift_and_role_ids(activity)[0], service.put_volunteer())
+    service.sign_up(shift_id_of(activity), service.put_volunteer())
     later = activity["shifts"][1]
     assert (
         problem_type(service.edit_activity(activity, shifts=[shift_body(later)])) == "shift-in-use"

@@ -1,7 +1,7 @@
 """An activity's life cycle (draft, publish, copy, end, close) and the organiser's scope.
 
 The county's organiser (王组织) manages the activities, which by default have one shift that starts
-in 49 hours and has one place. ``shift_and_role_ids(activity)`` is its (shift id, role id). TOWN
+in 49 hours and has one place. TOWN
 lies within COUNTY, and OTHER is unrelated; an organiser's scope is one organisation and those below
 it. Article 17 is that of China's Regulations on Volunteer Service.
 """

@@ -1,7 +1,7 @@
 """An organiser previews an edit and undoes a mistake; no volunteer loses a place.
 
 The county's organiser (王组织) manages the activities, which by default have one shift that starts
-in 49 hours and has one place. ``shift_and_role_ids(activity)`` is its (shift id, role id).
+in 49 hours and has one place.
 ``shift_fields(service, 49, 2, 3)`` is a shift that starts in 49 hours, lasts 2 and has 3 places.
 /effects is the preview. "take-back" undoes the last edit or cancellation. ``full_activity`` has 8
 accepted and 2 waitlisted volunteers. A volunteer's ``busy`` list holds the times for which she has
@@ -17,9 +17,10 @@ from tests.integration.activities.harness import ActivitiesService
 from tests.integration.activities.samples import (
     event_names,
     problem_type,
-    shift_and_role_ids,
+    role_id_of,
     shift_body,
     shift_fields,
+    shift_id_of,
 )
 from tests.integration.activities.scenario import ShiftScenario
 
@@ -39,7 +40,7 @@ def test_preview_counts_affected_volunteers_and_writes_nothing(service: Activiti
     reading = service.publish_activity(title="讲座", shifts=[shift_fields(service, 60, 2)])
     both, free = service.put_volunteer(name="赵两处"), service.put_volunteer()
     for volunteer_id, activity in ((both, moving), (free, moving), (both, reading)):
-        service.sign_up(shift_and_role_ids(activity)[0], volunteer_id)
+        service.sign_up(shift_id_of(activity), volunteer_id)
     before = service.sign_ups()
 
     def effects(**fields: Any) -> Any:
@@ -68,10 +69,10 @@ def test_correcting_a_wrong_date_keeps_places_and_waitlist_order(
     reading = service.publish_activity(title="讲座", shifts=[shift_fields(service, 60, 2)])
     both, waits = service.put_volunteers(2)
     rows = [
-        service.sign_up(shift_and_role_ids(river)[0], volunteer_id).json["sign_up_id"]
+        service.sign_up(shift_id_of(river), volunteer_id).json["sign_up_id"]
         for volunteer_id in (both, waits)
     ]
-    service.sign_up(shift_and_role_ids(reading)[0], both)
+    service.sign_up(shift_id_of(reading), both)
     before = [service.get_sign_up(sign_up_id) for sign_up_id in rows]
     moved = service.edit_activity(river, shifts=[moved_shift(service, river, 60)]).json
     service.publish_and_consume()
@@ -110,11 +111,11 @@ def test_undoing_a_cancellation_restores_all_sign_ups(
     path = (
         f"/activities/{full_activity['activity_id']}"
         if what == "activity"
-        else f"/shifts/{shift_and_role_ids(activity)[0]}"
+        else f"/shifts/{shift_id_of(activity)}"
     )
     if what == "shift":
         for volunteer_id in service.put_volunteers(2):
-            service.sign_up(shift_and_role_ids(activity)[0], volunteer_id)
+            service.sign_up(shift_id_of(activity), volunteer_id)
     service.publish_events()
     before = sign_up_states(service, where)
     response = service.request(
@@ -130,7 +131,7 @@ def test_undoing_a_cancellation_restores_all_sign_ups(
     service.clock.advance(minutes=59)
     back = service.post_action(where, "take-back")
     assert (back.status_code, back.json["status"], back.json["reason"]) == (200, "published", None)
-    late_comer = service.sign_up(shift_and_role_ids(where)[0], service.put_volunteer())
+    late_comer = service.sign_up(shift_id_of(where), service.put_volunteer())
     assert late_comer.json["status"] == "waitlisted", "the places are reserved at once"
     events = service.publish_events()
     service.consume(cancelled)
@@ -140,15 +141,13 @@ def test_undoing_a_cancellation_restores_all_sign_ups(
     published = service.publish_events()
     assert all(event["data"]["restored"] for event in published)
     assert len(published) == (0 if late else 10 if what == "activity" else 2)
-    counter = service.store.places.get(
-        f"{shift_and_role_ids(where)[0]}:{shift_and_role_ids(where)[1]}"
-    )
+    counter = service.store.places.get(f"{shift_id_of(where)}:{role_id_of(where)}")
     assert counter["taken"] == sum(row[1] == "accepted" for row in before)
 
 
 def test_undo_reverts_the_last_edit_once(service: ActivitiesService) -> None:
     activity = service.publish_activity(shifts=[shift_fields(service, 49)])
-    row = service.sign_up(shift_and_role_ids(activity)[0], service.put_volunteer()).json
+    row = service.sign_up(shift_id_of(activity), service.put_volunteer()).json
     service.edit_activity(activity, shifts=[moved_shift(service, activity, 70)], address="别处")
     service.publish_and_consume()
     back = service.post_action(activity, "take-back").json
@@ -174,10 +173,10 @@ def test_undo_keeps_a_clashing_sign_up_made_in_between(service: ActivitiesServic
     activity = service.publish_activity(shifts=[shift_fields(service, 49)])
     other = service.publish_activity(title="讲座", shifts=[shift_fields(service, 49)])
     volunteer_id = service.put_volunteer()
-    row = service.sign_up(shift_and_role_ids(activity)[0], volunteer_id).json["sign_up_id"]
+    row = service.sign_up(shift_id_of(activity), volunteer_id).json["sign_up_id"]
     service.post_action(activity, "cancel", {"reason": "台风"})
     service.publish_and_consume()
-    assert service.sign_up(shift_and_role_ids(other)[0], volunteer_id).json["status"] == "accepted"
+    assert service.sign_up(shift_id_of(other), volunteer_id).json["status"] == "accepted"
     service.post_action(activity, "take-back")
     [event] = [
         event

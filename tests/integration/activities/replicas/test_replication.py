@@ -15,7 +15,14 @@ from shared.contracts.registers import CaseChanged
 from shared.storage.mongo import Db
 from tests.contracts.examples import EXAMPLES
 from tests.integration.activities.harness import ActivitiesService
-from tests.integration.activities.samples import OTHER, PATHS, TOWN, event_names, shift_and_role_ids
+from tests.integration.activities.samples import (
+    OTHER,
+    PATHS,
+    TOWN,
+    event_names,
+    shift_and_role_ids,
+    shift_id_of,
+)
 from tests.migrations import check_migration
 
 
@@ -91,9 +98,7 @@ def test_migration_moves_the_year_out_of_plan_item_titles(
 
 def test_moving_an_organisation_moves_its_activities(service: ActivitiesService) -> None:
     activity = service.publish_activity()
-    row = service.sign_up(shift_and_role_ids(activity)[0], service.put_volunteer()).json[
-        "sign_up_id"
-    ]
+    row = service.sign_up(shift_id_of(activity), service.put_volunteer()).json["sign_up_id"]
     service.put_organisation(TOWN, path=f"/{OTHER}/{TOWN}/", revision=2)
     assert service.get_sign_up(row)["organisation_path"] == f"/{OTHER}/{TOWN}/"
     assert service.get_sign_up(row)["organisation_ids"] == [OTHER, TOWN]
@@ -111,9 +116,9 @@ def test_moving_an_organisation_moves_its_cases(service: ActivitiesService) -> N
 def test_organisation_move_resumes_after_a_crash(
     service: ActivitiesService, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    row = service.sign_up(
-        shift_and_role_ids(service.publish_activity())[0], service.put_volunteer()
-    ).json["sign_up_id"]
+    row = service.sign_up(shift_id_of(service.publish_activity()), service.put_volunteer()).json[
+        "sign_up_id"
+    ]
     state = {"path": f"/{OTHER}/{TOWN}/", "revision": 2}
 
     def die(*_: object) -> None:

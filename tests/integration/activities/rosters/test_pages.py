@@ -20,8 +20,8 @@ from tests.integration.activities.samples import (
     OTHER,
     PATHS,
     TOWN,
-    shift_and_role_ids,
     shift_fields,
+    shift_id_of,
 )
 
 pytestmark = pytest.mark.system
@@ -67,7 +67,7 @@ def test_filters_apply_and_stay_in_the_form(browser: Any, full_activity: Documen
     page = form.submit()
     assert len(names(page)) == 2
     assert page.forms[0]["activity_id"].value == full_activity["activity_id"]
-    assert page.forms[0]["shift_id"].options[1][0] == shift_and_role_ids(full_activity)[0]
+    assert page.forms[0]["shift_id"].options[1][0] == shift_id_of(full_activity)
     assert page.forms[0]["sort"].value == "-start"
     page.forms[0]["q"] = "没有的人"
     assert "没有符合条件的人" in page.forms[0].submit().text
@@ -116,7 +116,7 @@ def test_roster_is_paged(service: ActivitiesService, browser: Any) -> None:
     people = service.put_volunteers(60)
     activity = service.publish_activity(shifts=[shift_fields(service, places=60, hours=200)])
     for person in people:
-        assert service.sign_up(shift_and_role_ids(activity)[0], person).status_code == 201
+        assert service.sign_up(shift_id_of(activity), person).status_code == 201
     page = browser.get(f"/office/rosters?activity_id={activity['activity_id']}")
     assert len(names(page)) == 50
     second = page.click("下一页")

@@ -18,8 +18,8 @@ from tests.integration.activities.samples import (
     ORGANISER,
     make_family,
     problem_type,
-    shift_and_role_ids,
     shift_fields,
+    shift_id_of,
 )
 
 
@@ -27,9 +27,7 @@ from tests.integration.activities.samples import (
 def series(service):
     activity = service.publish_activity(shifts=[shift_fields(service, places=3)])
     service.post_action(activity, "repeat", {"times": 3, "publish": True})
-    dates = service.request("GET", f"/shifts/{shift_and_role_ids(activity)[0]}/series").json[
-        "items"
-    ]
+    dates = service.request("GET", f"/shifts/{shift_id_of(activity)}/series").json["items"]
     return activity["activity_id"], [date["shift_id"] for date in dates]
 
 
@@ -41,7 +39,7 @@ def test_family_gets_an_outcome_per_date_and_one_message_per_person_and_status(s
     (activity_id, shifts), (guardian, *children) = series, make_family(service)
     service.sign_up(shifts[1], service.put_volunteer())
     clash = service.publish_activity(shifts=[shift_fields(service, 49 + 14 * 24)])
-    service.sign_up(shift_and_role_ids(clash)[0], children[1])
+    service.sign_up(shift_id_of(clash), children[1])
     service.publish_events()
     path = f"/shifts/{shifts[0]}/series"
     response = service.request(
@@ -67,7 +65,7 @@ def test_family_gets_an_outcome_per_date_and_one_message_per_person_and_status(s
 
 def test_sign_up_is_refused_for_a_date_outside_the_series_or_with_no_date_left(service, series):
     path, person = f"/shifts/{series[1][0]}/series/sign-ups", service.put_volunteer()
-    body = {"shift_ids": [series[1][0], shift_and_role_ids(service.publish_activity())[0]]}
+    body = {"shift_ids": [series[1][0], shift_id_of(service.publish_activity())]}
     assert problem_type(service.request("POST", path, body, by=person)) == "not-in-series"
     assert service.sign_ups() == []
     service.request("POST", path, {}, by=person)

@@ -17,8 +17,8 @@ from tests.integration.activities.harness import ActivitiesService
 from tests.integration.activities.samples import (
     event_names,
     problem_type,
-    shift_and_role_ids,
     shift_fields,
+    shift_id_of,
 )
 from tests.integration.activities.scenario import ShiftScenario
 
@@ -104,7 +104,7 @@ def test_checked_in_volunteer_is_credited_until_the_cancellation(
     assert cancelled[present]["left_at"] == presence["check_out_at"]
     assert "left_at" not in cancelled[late]
     other = service.publish_activity(shifts=[shift_fields(service, 0.1, 2)])
-    assert service.sign_up(shift_and_role_ids(other)[0], present).json["status"] == "accepted", (
+    assert service.sign_up(shift_id_of(other), present).json["status"] == "accepted", (
         "no clash remains"
     )
 
@@ -154,23 +154,18 @@ def test_cancelling_one_shift_leaves_the_others(service: ActivitiesService) -> N
         shifts=[shift_fields(service, 49, 2), shift_fields(service, 73, 2)]
     )
     person = service.put_volunteer()
-    rows = [
-        service.sign_up(shift_and_role_ids(activity, n)[0], person).json["sign_up_id"]
-        for n in (0, 1)
-    ]
+    rows = [service.sign_up(shift_id_of(activity, n), person).json["sign_up_id"] for n in (0, 1)]
     service.publish_events()
-    path = f"/shifts/{shift_and_role_ids(activity)[0]}/cancel"
+    path = f"/shifts/{shift_id_of(activity)}/cancel"
     response = service.request("POST", path, {"reason": "停电"}, by=service.organiser_headers())
     assert [s["cancelled"] for s in response.json["shifts"]] == ["停电", None]
     assert response.json["starts_at"] == activity["shifts"][1]["start"]
     assert event_names(service.publish_and_consume()) == ["activity_changed", "sign_up_cancelled"]
     assert [service.get_sign_up(r)["status"] for r in rows] == ["cancelled", "accepted"]
-    assert (
-        service.sign_up(shift_and_role_ids(activity)[0], service.put_volunteer()).status_code == 409
-    )
+    assert service.sign_up(shift_id_of(activity), service.put_volunteer()).status_code == 409
     last = service.request(
         "POST",
-        f"/shifts/{shift_and_role_ids(activity, 1)[0]}/cancel",
+        f"/shifts/{shift_id_of(activity, 1)}/cancel",
         {"reason": "停电"},
         by=service.organiser_headers(),
     )

@@ -17,6 +17,7 @@ from tests.integration.activities.samples import (
     problem_type,
     shift_and_role_ids,
     shift_fields,
+    shift_id_of,
 )
 
 
@@ -34,7 +35,7 @@ def test_organiser_accepts_applicants_up_to_the_places(
     service: ActivitiesService, activity: dict[str, Any]
 ) -> None:
     people = service.put_volunteers(3)
-    responses = [service.sign_up(shift_and_role_ids(activity)[0], person) for person in people]
+    responses = [service.sign_up(shift_id_of(activity), person) for person in people]
     assert [a.json["status"] for a in responses] == ["applied"] * 3
     rows = [a.json["sign_up_id"] for a in responses]
     assert decide(service, rows[1], "accept").json["status"] == "accepted"
@@ -43,9 +44,7 @@ def test_organiser_accepts_applicants_up_to_the_places(
     assert problem_type(decide(service, rows[1], "accept")) == "not-an-application"
     declined = decide(service, rows[2], "decline", reason="名额有限")
     assert (declined.json["status"], declined.json["reason"]) == ("declined", "名额有限")
-    assert (
-        problem_type(service.sign_up(shift_and_role_ids(activity)[0], people[2])) == "was-declined"
-    )
+    assert problem_type(service.sign_up(shift_id_of(activity), people[2])) == "was-declined"
     counter = service.store.places.list_for_activities([activity["activity_id"]])[0]
     assert {k: counter[k] for k in ("taken", "applied", "waiting")} == {
         "taken": 1, "applied": 1, "waiting": 0,
@@ -58,9 +57,9 @@ def test_clash_is_checked_on_acceptance_and_not_on_application(
     service: ActivitiesService, activity: dict[str, Any]
 ) -> None:
     person = service.put_volunteer()
-    row = service.sign_up(shift_and_role_ids(activity)[0], person).json["sign_up_id"]
+    row = service.sign_up(shift_id_of(activity), person).json["sign_up_id"]
     other = service.publish_activity(title="讲座", shifts=[shift_fields(service, 50)])
-    assert service.sign_up(shift_and_role_ids(other)[0], person).status_code == 201
+    assert service.sign_up(shift_id_of(other), person).status_code == 201
     refused = decide(service, row, "accept")
     assert (refused.status_code, problem_type(refused)) == (409, "times-overlap")
 
@@ -76,7 +75,7 @@ def test_a_suspended_applicant_is_not_accepted(
     service: ActivitiesService, activity: dict[str, Any]
 ) -> None:
     person = service.put_volunteer()
-    row = service.sign_up(shift_and_role_ids(activity)[0], person).json["sign_up_id"]
+    row = service.sign_up(shift_id_of(activity), person).json["sign_up_id"]
     service.store.people.rows.update_one({"_id": person}, {"$set": {"status": "suspended"}})
     assert problem_type(decide(service, row, "accept")) == "not-active"
 
@@ -108,10 +107,8 @@ def test_walk_in_with_a_clashing_shift_is_refused(
 ) -> None:
     other = service.publish_activity(title="讲座", shifts=[shift_fields(service, 50)])
     person = service.put_volunteer()
-    service.sign_up(shift_and_role_ids(other)[0], person)
+    service.sign_up(shift_id_of(other), person)
     service.clock.advance(hours=49)
-    message = SignUpRequest(
-        shift_and_role_ids(activity)[0], person, signed_up_by=ORGANISER, walk_in=True
-    )
+    message = SignUpRequest(shift_id_of(activity), person, signed_up_by=ORGANISER, walk_in=True)
     with pytest.raises(TimesOverlap):
         sign_up(message, context=service.context)

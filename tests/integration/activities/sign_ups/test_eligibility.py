@@ -6,7 +6,11 @@ import pytest
 
 from shared.ids import new_id
 from tests.integration.activities.harness import ActivitiesService
-from tests.integration.activities.samples import problem_type, shift_and_role_ids
+from tests.integration.activities.samples import (
+    problem_type,
+    shift_and_role_ids,
+    shift_id_of,
+)
 
 
 @pytest.mark.parametrize(
@@ -62,7 +66,7 @@ def test_sign_up_is_refused_after_the_shift_begins(service: ActivitiesService) -
 
 def test_draft_or_unknown_shift_gives_404(service: ActivitiesService) -> None:
     person = service.put_volunteer()
-    for shift_id in (shift_and_role_ids(service.create_draft())[0], new_id(), "nonsense"):
+    for shift_id in (shift_id_of(service.create_draft()), new_id(), "nonsense"):
         response = service.sign_up(shift_id, person)
         assert (response.status_code, problem_type(response)) == (404, "no-such-shift")
 

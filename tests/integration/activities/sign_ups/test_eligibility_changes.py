@@ -27,9 +27,9 @@ from tests.integration.activities.samples import (
     PATHS,
     TOWN,
     problem_type,
-    shift_and_role_ids,
     shift_body,
     shift_fields,
+    shift_id_of,
 )
 
 pytestmark = pytest.mark.system
@@ -40,7 +40,7 @@ REQUIRED = {"qualifications": ["驾驶证"], "team_ids": [TEAM], "minimum_age": 
 
 
 def roster(service, activity):
-    path = f"/rosters?shift_id={shift_and_role_ids(activity)[0]}"
+    path = f"/rosters?shift_id={shift_id_of(activity)}"
     lines = service.request("GET", path, by=service.organiser_headers()).json["items"]
     return {line["volunteer_id"]: (line["status"], line["marks"]) for line in lines}
 
@@ -58,14 +58,14 @@ def messages(service, kind="sign_up_eligibility_changed"):
 
 
 def decide(service, activity, volunteer_id, step, body=None):
-    path = f"/sign-ups/{id_from(shift_and_role_ids(activity)[0], volunteer_id)}/{step}"
+    path = f"/sign-ups/{id_from(shift_id_of(activity), volunteer_id)}/{step}"
     return service.request("POST", path, body, by=service.organiser_headers())
 
 
 def full_course(service):
     activity, people = publish_course(service), service.put_volunteers(3)
     for volunteer_id in people:
-        service.sign_up(shift_and_role_ids(activity)[0], volunteer_id)
+        service.sign_up(shift_id_of(activity), volunteer_id)
     return activity, people[0], people[2]
 
 
@@ -83,7 +83,7 @@ def test_the_waitlist_passes_over_a_volunteer_until_eligible_again(service, chan
     activity = service.publish_activity(shifts=[shift_fields(service, places=1)], **REQUIRED)
     first, second, third = people = [service.put_volunteer(**ELIGIBLE) for _ in range(3)]
     for volunteer_id in people:
-        service.sign_up(shift_and_role_ids(activity)[0], volunteer_id)
+        service.sign_up(shift_id_of(activity), volunteer_id)
     for _ in range(2):
         service.put_volunteer(second, revision=2, **ELIGIBLE | change)
     withdraw_from_shift(service, activity, 0, first)
@@ -101,7 +101,7 @@ def test_the_waitlist_passes_over_a_volunteer_until_eligible_again(service, chan
 
 def test_a_new_requirement_flags_and_notifies_but_drops_nobody(service):
     activity, volunteer_id = service.publish_activity(), service.put_volunteer()
-    row = service.sign_up(shift_and_role_ids(activity)[0], volunteer_id).json
+    row = service.sign_up(shift_id_of(activity), volunteer_id).json
     service.edit_activity(activity, qualifications=["急救证"])
     [message] = messages(service)
     assert "you need the qualification “急救证”" in message
@@ -109,7 +109,7 @@ def test_a_new_requirement_flags_and_notifies_but_drops_nobody(service):
     staff = organiser_browser(service)
     for path in (
         f"/organise/{activity['activity_id']}",
-        f"/onsite/{shift_and_role_ids(activity)[0]}/roll",
+        f"/onsite/{shift_id_of(activity)}/roll",
     ):
         assert "缺少所需资格" in main_text(staff.get(path))
     assert "不再符合报名条件" in staff.get("/activities/parts/office").text
@@ -123,7 +123,7 @@ def test_a_new_requirement_flags_and_notifies_but_drops_nobody(service):
 def test_a_shift_postponed_past_a_birthday_is_rechecked(service):
     activity = service.publish_activity(maximum_age=59)
     volunteer_id = service.put_volunteer(birth_date=f"{service.from_now(days=5):1966-%m-%d}")
-    service.sign_up(shift_and_role_ids(activity)[0], volunteer_id)
+    service.sign_up(shift_id_of(activity), volunteer_id)
     times = {
         "start": service.from_now(days=9).isoformat(),
         "end": service.from_now(days=9.1).isoformat(),
@@ -156,14 +156,12 @@ def test_accepting_moving_and_restoring_run_the_same_check(service):
     )
     applicant, accepted = service.put_volunteer(**ELIGIBLE), service.put_volunteer(**ELIGIBLE)
     for volunteer_id in (applicant, accepted):
-        service.sign_up(shift_and_role_ids(activity)[0], volunteer_id)
+        service.sign_up(shift_id_of(activity), volunteer_id)
     decide(service, activity, accepted, "accept")
     for volunteer_id in (applicant, accepted):
         service.put_volunteer(volunteer_id, revision=2)
     assert problem_type(decide(service, activity, applicant, "accept")) == "qualification-missing"
-    move = decide(
-        service, activity, accepted, "move", {"shift_id": shift_and_role_ids(activity, 1)[0]}
-    )
+    move = decide(service, activity, accepted, "move", {"shift_id": shift_id_of(activity, 1)})
     assert problem_type(move) == "qualification-missing"
     service.put_volunteer(accepted, status="suspended", revision=3)
     service.put_volunteer(accepted, revision=4)
@@ -175,7 +173,7 @@ def test_revoked_training_survives_corrections_and_the_latest_decision_wins(serv
     attendance, *_ = [course_run.attend(lesson) for lesson in range(3)]
     [passed] = course_run.passes()
     duty = service.publish_activity(qualifications=["急救证"])
-    service.sign_up(shift_and_role_ids(duty)[0], course_run.volunteer_id)
+    service.sign_up(shift_id_of(duty), course_run.volunteer_id)
     training = {"training_id": passed["data"]["pass_id"], "volunteer_id": course_run.volunteer_id}
     training |= {"title": "急救培训", "reason": "核实"}
     service.deliver(hours_rewards.TrainingRevoked, training | {"decision": 1})
@@ -198,7 +196,7 @@ def test_waitlist_promotion_covers_the_whole_course(service):
     service.edit_activity(activity, shifts=[*map(shift_body, activity["shifts"]), extra])
     service.publish_and_consume()
     assert statuses(service, waiting) == ["waitlisted"] * 4
-    assert service.sign_up(shift_and_role_ids(activity, 1)[0], learner).json["status"] == "accepted"
+    assert service.sign_up(shift_id_of(activity, 1), learner).json["status"] == "accepted"
     service.request("POST", f"/activities/{activity['activity_id']}/sign-ups/withdraw", by=learner)
     assert statuses(service, waiting) == ["accepted"] * 4
 
@@ -227,9 +225,9 @@ def test_a_course_application_is_not_accepted_for_too_few_lessons_to_pass(servic
         publish_course(service, 2, mode="organiser_chooses"),
         service.put_volunteer(),
     )
-    service.sign_up(shift_and_role_ids(activity)[0], applicant)
+    service.sign_up(shift_id_of(activity), applicant)
     clash = service.publish_activity(shifts=[shift_fields(service, 73)])
-    service.sign_up(shift_and_role_ids(clash)[0], applicant)
+    service.sign_up(shift_id_of(clash), applicant)
     assert problem_type(decide(service, activity, applicant, "accept")) == "times-overlap"
     withdraw_from_shift(service, clash, 0, applicant)
     decide(service, activity, applicant, "decline", {})
@@ -247,7 +245,7 @@ def test_closing_an_organisation_cancels_and_reopening_restores(service):
     service.post_action(called_off, "cancel", {"reason": "台风"})
     volunteer_id = service.put_volunteer()
     for number in range(2):
-        service.sign_up(shift_and_role_ids(activity, number)[0], volunteer_id)
+        service.sign_up(shift_id_of(activity, number), volunteer_id)
     administrator = browser_for(service, service.put_volunteer(), [("administrator", PATHS[TOWN])])
     preview = "/activities/parts/closure?organisation_id="
     assert activity["activity_id"] in administrator.get(preview + TOWN).text
@@ -256,8 +254,7 @@ def test_closing_an_organisation_cancels_and_reopening_restores(service):
         service.put_organisation(TOWN, status="closed", revision=2)
     assert len(messages(service, "sign_up_cancelled")) == 2
     assert (
-        problem_type(service.sign_up(shift_and_role_ids(activity)[0], service.put_volunteer()))
-        == "not-open"
+        problem_type(service.sign_up(shift_id_of(activity), service.put_volunteer())) == "not-open"
     )
     assert problem_type(service.post_action(draft, "publish")) == "organisation-closed"
     assert problem_type(service.post_action(called_off, "take-back")) == "organisation-closed"
@@ -277,7 +274,7 @@ def test_a_merger_hands_over_upcoming_activities_and_lets_running_ones_finish(se
         [running, upcoming, service.create_draft(organisation_id=TOWN)],
         service.put_volunteer(),
     )
-    service.sign_up(shift_and_role_ids(upcoming)[0], volunteer_id)
+    service.sign_up(shift_id_of(upcoming), volunteer_id)
     service.clock.now = service.from_now(hours=100)
     for revision, status, successor in ((2, "closed", COUNTY), (3, "active", None)):
         service.put_organisation(TOWN, status=status, successor_id=successor, revision=revision)

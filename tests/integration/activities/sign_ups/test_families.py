@@ -15,6 +15,7 @@ from tests.integration.activities.samples import (
     problem_type,
     shift_and_role_ids,
     shift_fields,
+    shift_id_of,
 )
 from tests.integration.activities.scenario import in_parallel
 from tests.pages import open_browser
@@ -29,7 +30,7 @@ def as_guardian(service, family):
 
 
 def join(service, activity, family, by=None):
-    path = f"/api/v1/shifts/{shift_and_role_ids(activity)[0]}/sign-ups"
+    path = f"/api/v1/shifts/{shift_id_of(activity)}/sign-ups"
     client = service.client.application.test_client()
     return client.post(
         path, json={"child_ids": family[1:]}, headers=by or as_guardian(service, family)
@@ -37,7 +38,7 @@ def join(service, activity, family, by=None):
 
 
 def act(service, activity, person, action, by=None, body=None):
-    row = service.store.sign_ups.get_for_shift(shift_and_role_ids(activity)[0], person)
+    row = service.store.sign_ups.get_for_shift(shift_id_of(activity), person)
     return service.request("POST", f"/sign-ups/{row['_id']}/{action}", body or {}, by=by or person)
 
 
@@ -54,9 +55,9 @@ def status(service, activity, family, shift=0):
 
 def test_a_family_waits_until_all_fit(service):
     activity, family, singles = publish(service), make_family(service), service.put_volunteers(2)
-    service.sign_up(shift_and_role_ids(activity)[0], singles[0])
+    service.sign_up(shift_id_of(activity), singles[0])
     join(service, activity, family)
-    assert service.sign_up(shift_and_role_ids(activity)[0], singles[1]).json["status"] == "accepted"
+    assert service.sign_up(shift_id_of(activity), singles[1]).json["status"] == "accepted"
     for person in singles:
         assert status(service, activity, family) == "waitlisted"
         act(service, activity, person, "withdraw")
@@ -65,9 +66,9 @@ def test_a_family_waits_until_all_fit(service):
 
 def test_a_child_with_a_clash_keeps_the_family_waiting(service):
     activity, family, single = publish(service), make_family(service), service.put_volunteer()
-    service.sign_up(shift_and_role_ids(activity)[0], single)
+    service.sign_up(shift_id_of(activity), single)
     join(service, activity, family)
-    service.sign_up(shift_and_role_ids(publish(service))[0], family[2])
+    service.sign_up(shift_id_of(publish(service)), family[2])
     act(service, activity, single, "withdraw")
     assert status(service, activity, family) == "waitlisted"
 
@@ -118,7 +119,7 @@ def test_a_family_is_moved_together(service):
     activity, family = service.publish_activity(shifts=shifts), make_family(service)
     join(service, activity, family)
     for shift, expected in ((1, None), (2, "accepted")):
-        body = {"shift_id": shift_and_role_ids(activity, shift)[0]}
+        body = {"shift_id": shift_id_of(activity, shift)}
         act(service, activity, family[1], "move", service.organiser_headers(), body)
         assert status(service, activity, family, shift) == expected
     assert status(service, activity, family) == "withdrawn"
@@ -160,14 +161,14 @@ def test_guardian_signs_up_and_withdraws_the_family_on_the_pages(service):
     form_posting_to(page, "/withdraw").submit()
     assert status(service, activity, family) == "withdrawn"
     for person in family[:2]:  # signing up alone ends the link
-        service.sign_up(shift_and_role_ids(activity)[0], person)
+        service.sign_up(shift_id_of(activity), person)
     act(service, activity, family[1], "withdraw")
     assert status(service, activity, family[:1]) == "accepted"
 
 
 def test_waitlist_job_stops_considering_a_family_once_the_shift_starts(service):
     activity = publish(service)
-    service.sign_up(shift_and_role_ids(activity)[0], service.put_volunteer())
+    service.sign_up(shift_id_of(activity), service.put_volunteer())
     join(service, activity, make_family(service))
     for hours, expected in ((0, 1), (50, 0)):
         service.clock.advance(hours=hours)
@@ -179,7 +180,7 @@ def test_waitlist_job_stops_considering_a_family_once_the_shift_starts(service):
 def test_a_family_survives_a_merge_of_its_guardian(service, undo):
     activity, family = publish(service, 4, mode="organiser_chooses"), make_family(service)
     survivor = service.put_volunteer()
-    service.sign_up(shift_and_role_ids(activity)[0], survivor)
+    service.sign_up(shift_id_of(activity), survivor)
     join(service, activity, family)
     service.publish_events()
     merge = {"merged_into": survivor, "merge_chain": [survivor], "merge_targets": [survivor]}

@@ -24,7 +24,11 @@ import requests
 
 from shared.storage.mongo import Document
 from tests.integration.activities.harness import ActivitiesService
-from tests.integration.activities.samples import shift_and_role_ids, shift_fields
+from tests.integration.activities.samples import (
+    shift_and_role_ids,
+    shift_fields,
+    shift_id_of,
+)
 
 pytestmark = pytest.mark.system
 
@@ -126,7 +130,7 @@ def test_concurrent_sign_ups_of_one_volunteer_never_overlap(
     shifts = [shift_fields(service, 49 + n / 2, 1, places=5) for n in range(40)]
     activity = service.publish_activity(shifts=shifts)
     person = service.put_volunteer()
-    paths = [f"/shifts/{shift_and_role_ids(activity, n)[0]}/sign-ups" for n in range(40)]
+    paths = [f"/shifts/{shift_id_of(activity, n)}/sign-ups" for n in range(40)]
     responses = send_concurrently(service, base_url, [(person, "POST", path) for path in paths * 3])
     assert {a["status"] for a in responses} <= {"accepted", 409}, responses
     periods = sorted(

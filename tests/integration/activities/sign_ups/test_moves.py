@@ -14,9 +14,10 @@ from tests.integration.activities.samples import (
     ORGANISER,
     TOWN,
     event_names,
-    shift_and_role_ids,
+    role_id_of,
     shift_body,
     shift_fields,
+    shift_id_of,
     volunteer_state,
 )
 from tests.integration.activities.scenario import ShiftScenario
@@ -36,9 +37,7 @@ def two_parallel_shifts(service: ActivitiesService) -> tuple[ShiftScenario, list
     scenario = ShiftScenario(service, people=0, shifts=two)
     volunteer_id = service.put_volunteer()
     first, second = (shift["shift_id"] for shift in scenario.activity["shifts"])
-    row = service.sign_up(first, volunteer_id, shift_and_role_ids(scenario.activity)[1]).json[
-        "sign_up_id"
-    ]
+    row = service.sign_up(first, volunteer_id, role_id_of(scenario.activity)).json["sign_up_id"]
     service.clock.now = service.get_sign_up(row)["start"]
     scenario.check_in(volunteer_id)
     service.publish_events()
@@ -47,7 +46,7 @@ def two_parallel_shifts(service: ActivitiesService) -> tuple[ShiftScenario, list
 
 def test_checked_in_volunteer_changes_role_and_stays_checked_in(service: ActivitiesService) -> None:
     scenario, _, row = two_parallel_shifts(service)
-    other = shift_and_role_ids(scenario.activity, role=1)[1]
+    other = role_id_of(scenario.activity, role=1)
     assert move(scenario, row, role_id=other).json["role"] == "打扫"
     assert service.get_sign_up(row)["open"]
     [event] = service.publish_events()
@@ -95,7 +94,7 @@ def test_contact_of_a_departed_person_in_charge_is_hidden(service: ActivitiesSer
     )
     volunteer_id = service.put_volunteer()
     rows = [
-        service.sign_up(shift_and_role_ids(item)[0], volunteer_id).json["sign_up_id"]
+        service.sign_up(shift_id_of(item), volunteer_id).json["sign_up_id"]
         for item in (without_contact, with_contact)
     ]
     gone = volunteer_state(ORGANISER, name="王组织", status="left", revision=9)
@@ -142,7 +141,7 @@ def test_sign_up_window_moves_with_a_postponed_activity(service: ActivitiesServi
     moved = service.edit_activity(old, shifts=[shift | later], closes_at=closes)
     assert moved.status_code == 200
     service.clock.advance(days=3)
-    assert service.sign_up(shift_and_role_ids(old)[0], service.put_volunteer()).status_code == 201
+    assert service.sign_up(shift_id_of(old), service.put_volunteer()).status_code == 201
 
 
 def test_sign_up_window_moves_with_an_activity_brought_forward(service: ActivitiesService) -> None:
@@ -156,4 +155,4 @@ def test_sign_up_window_moves_with_an_activity_brought_forward(service: Activiti
     }
     assert service.edit_activity(old, shifts=[shift | sooner]).status_code == 200
     service.clock.advance(days=2)
-    assert service.sign_up(shift_and_role_ids(old)[0], service.put_volunteer()).status_code == 201
+    assert service.sign_up(shift_id_of(old), service.put_volunteer()).status_code == 201

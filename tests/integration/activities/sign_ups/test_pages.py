@@ -1,7 +1,7 @@
 """The volunteer's pages for signing up, waiting, applying and withdrawing.
 
 The county's organiser (王组织) manages the activities, which by default have one shift that starts
-in 49 hours and has one place. ``shift_and_role_ids(activity)`` is its (shift id, role id).
+in 49 hours and has one place.
 ``browser_for(service, id)`` is that volunteer's browser, anonymous without an id. The element
 "trouble" holds a page's error message.
 """
@@ -13,7 +13,10 @@ import pytest
 from shared.contracts.activities import ActivityChanged
 from tests.integration.activities.browsers import browser_for, form_posting_to, main_text
 from tests.integration.activities.harness import ActivitiesService
-from tests.integration.activities.samples import shift_and_role_ids, shift_fields
+from tests.integration.activities.samples import (
+    shift_fields,
+    shift_id_of,
+)
 
 
 @pytest.mark.parametrize("language", ["zh", "en"])
@@ -53,17 +56,17 @@ def test_anonymous_visitor_signs_in_and_returns_to_the_activity(service: Activit
     page = browser_for(service).get(f"/activities/{activity['activity_id']}")
     path = f"/activities/{activity['activity_id']}"
     assert page.html.find("a", string="登录后报名")["href"] == f"/sign-in?next={path}"
-    post = f"{path}/shifts/{shift_and_role_ids(activity)[0]}/sign-up"
+    post = f"{path}/shifts/{shift_id_of(activity)}/sign-up"
     sent = browser_for(service).post(post, {}, status=403)
     assert "过期" in main_text(sent)
     back = browser_for(service, service.put_volunteer()).get(post)
-    assert back.location.endswith(f"{path}#s-{shift_and_role_ids(activity)[0]}")
+    assert back.location.endswith(f"{path}#s-{shift_id_of(activity)}")
 
 
 def test_full_shift_offers_the_waitlist_and_shows_the_position(service: ActivitiesService) -> None:
     activity = service.publish_activity()
     for _ in range(2):
-        service.sign_up(shift_and_role_ids(activity)[0], service.put_volunteer())
+        service.sign_up(shift_id_of(activity), service.put_volunteer())
     browser = browser_for(service, service.put_volunteer())
     page = browser.get(f"/activities/{activity['activity_id']}")
     assert "候补 1 人" in main_text(page)
@@ -137,7 +140,7 @@ def test_past_shift_without_a_check_in_links_to_a_correction_request(
     browser = browser_for(service, service.put_volunteer())
     page = browser.get(f"/activities/{activity['activity_id']}")
     sign_up_page = form_posting_to(page, "/sign-up").submit().follow()
-    path = f"/my/corrections/new?shift_id={shift_and_role_ids(activity)[0]}"
+    path = f"/my/corrections/new?shift_id={shift_id_of(activity)}"
     assert sign_up_page.html.find("a", href=path) is None
     service.clock.now += timedelta(days=3)
     over = browser.get(sign_up_page.request.path)
@@ -175,7 +178,7 @@ def test_stored_text_is_escaped(service: ActivitiesService) -> None:
 def test_edited_items_to_bring_appear_on_the_sign_up_page(service: ActivitiesService) -> None:
     activity = service.publish_activity(bring="水杯", shifts=[shift_fields(service, places=3)])
     volunteer_id = service.put_volunteer()
-    assert service.sign_up(shift_and_role_ids(activity)[0], volunteer_id).status_code == 201
+    assert service.sign_up(shift_id_of(activity), volunteer_id).status_code == 201
     service.publish_events()
     assert service.edit_activity(activity, bring="雨衣").status_code == 200
     [changed] = [

@@ -20,7 +20,7 @@ from tests.integration.activities.samples import (
     ORGANISER,
     PATHS,
     problem_type,
-    shift_and_role_ids,
+    shift_id_of,
 )
 
 SIZE, NOTE = id_from("question", "尺码"), id_from("question", "备注")
@@ -40,7 +40,7 @@ def save_form(service, activity, questions):
 def join(service, activity, **changes):
     person = service.put_volunteer(team_ids=[TEAM])
     return service.request(
-        "POST", f"/shifts/{shift_and_role_ids(activity)[0]}/sign-ups", BODY | changes, by=person
+        "POST", f"/shifts/{shift_id_of(activity)}/sign-ups", BODY | changes, by=person
     )
 
 

@@ -1,7 +1,7 @@
 """A sign-up notices a change that commits between its reads and its write.
 
 The county's organiser (王组织) manages the activities, which by default have one shift that starts
-in 49 hours and has one place. ``shift_and_role_ids(activity)`` is its (shift id, role id).
+in 49 hours and has one place.
 ``before_first_write`` returns a list that will hold the result of the competing request.
 """
 
@@ -21,6 +21,7 @@ from tests.integration.activities.samples import (
     shift_and_role_ids,
     shift_body,
     shift_fields,
+    shift_id_of,
 )
 
 
@@ -46,7 +47,7 @@ def test_concurrent_activity_cancellation_refuses_the_sign_up(
     done = before_first_write(
         monkeypatch, lambda: service.post_action(activity, "cancel", {"reason": "雨"})
     )
-    refused = service.sign_up(shift_and_role_ids(activity)[0], service.put_volunteer())
+    refused = service.sign_up(shift_id_of(activity), service.put_volunteer())
     assert done[0].json["status"] == "cancelled"
     assert problem_type(refused) == "not-open"
     assert service.sign_ups() == []
@@ -56,14 +57,13 @@ def test_concurrent_shift_cancellation_refuses_the_sign_up(
     service: ActivitiesService, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     activity = service.publish_activity(shifts=[shift_fields(service), shift_fields(service, 73)])
-    path = f"/shifts/{shift_and_role_ids(activity)[0]}/cancel"
+    path = f"/shifts/{shift_id_of(activity)}/cancel"
     before_first_write(
         monkeypatch,
         lambda: service.request("POST", path, {"reason": "雨"}, by=service.organiser_headers()),
     )
     assert (
-        problem_type(service.sign_up(shift_and_role_ids(activity)[0], service.put_volunteer()))
-        == "not-open"
+        problem_type(service.sign_up(shift_id_of(activity), service.put_volunteer())) == "not-open"
     )
 
 
@@ -73,9 +73,7 @@ def test_concurrent_reschedule_gives_the_sign_up_the_new_time(
     activity = service.publish_activity()
     moved = shift_body(activity["shifts"][0]) | {"end": service.from_now(hours=53).isoformat()}
     before_first_write(monkeypatch, lambda: service.edit_activity(activity, shifts=[moved]))
-    row = service.sign_up(shift_and_role_ids(activity)[0], service.put_volunteer()).json[
-        "sign_up_id"
-    ]
+    row = service.sign_up(shift_id_of(activity), service.put_volunteer()).json["sign_up_id"]
     assert service.get_sign_up(row)["end"] == service.from_now(hours=53)
     assert service.get_sign_up(row)["activity_revision"] == 3
 
@@ -87,11 +85,11 @@ def test_concurrent_suspension_refuses_the_sign_up(
     """The volunteer would have been accepted in one case and waitlisted in the other."""
     activity, person = service.publish_activity(), service.put_volunteer()
     if places == 0:
-        service.sign_up(shift_and_role_ids(activity)[0], service.put_volunteers(1)[0])
+        service.sign_up(shift_id_of(activity), service.put_volunteers(1)[0])
     before_first_write(
         monkeypatch, lambda: service.put_volunteer(person, status="suspended", revision=2)
     )
-    assert problem_type(service.sign_up(shift_and_role_ids(activity)[0], person)) == "not-active"
+    assert problem_type(service.sign_up(shift_id_of(activity), person)) == "not-active"
 
 
 def test_concurrent_clashing_sign_up_refuses_the_later_one(
@@ -100,10 +98,8 @@ def test_concurrent_clashing_sign_up_refuses_the_later_one(
     here = service.publish_activity()
     elsewhere = service.publish_activity(title="讲座")
     person = service.put_volunteer()
-    done = before_first_write(
-        monkeypatch, lambda: service.sign_up(shift_and_role_ids(elsewhere)[0], person)
-    )
-    assert problem_type(service.sign_up(shift_and_role_ids(here)[0], person)) == "times-overlap"
+    done = before_first_write(monkeypatch, lambda: service.sign_up(shift_id_of(elsewhere), person))
+    assert problem_type(service.sign_up(shift_id_of(here), person)) == "times-overlap"
     assert done[0].status_code == 201
 
 
@@ -112,10 +108,10 @@ def test_concurrent_withdrawal_gives_the_place_to_the_new_sign_up(
 ) -> None:
     activity = service.publish_activity()
     holder, newcomer = service.put_volunteers(2)
-    row = service.sign_up(shift_and_role_ids(activity)[0], holder).json["sign_up_id"]
+    row = service.sign_up(shift_id_of(activity), holder).json["sign_up_id"]
     path = f"/sign-ups/{row}/withdraw"
     before_first_write(monkeypatch, lambda: service.request("POST", path, by=holder))
-    assert service.sign_up(shift_and_role_ids(activity)[0], newcomer).json["status"] == "accepted"
+    assert service.sign_up(shift_id_of(activity), newcomer).json["status"] == "accepted"
 
 
 def test_lock_timeout_gives_429_with_retry_after(

@@ -16,9 +16,9 @@ from services.activities.sign_ups.operations.reminders import remind
 from tests.integration.activities.harness import ActivitiesService
 from tests.integration.activities.samples import (
     event_names,
-    shift_and_role_ids,
     shift_body,
     shift_fields,
+    shift_id_of,
 )
 from tests.integration.activities.scenario import ShiftScenario
 
@@ -56,7 +56,7 @@ def test_reminder_comes_in_daytime_before_the_withdrawal_deadline(
 
 def test_volunteer_is_reminded_once(service: ActivitiesService) -> None:
     activity = service.publish_activity(withdrawal_minutes=60, bring="雨衣")
-    service.sign_up(shift_and_role_ids(activity)[0], service.put_volunteer())
+    service.sign_up(shift_id_of(activity), service.put_volunteer())
     service.publish_events()
     assert run_reminders(service) == []
     service.clock.now = service.from_now(hours=26)
@@ -70,7 +70,7 @@ def test_volunteer_is_reminded_once(service: ActivitiesService) -> None:
 def test_late_sign_up_gets_a_reminder_only_after_a_postponement(service: ActivitiesService) -> None:
     activity = service.publish_activity(withdrawal_minutes=60)
     service.clock.now = service.from_now(hours=30)
-    service.sign_up(shift_and_role_ids(activity)[0], service.put_volunteer())
+    service.sign_up(shift_id_of(activity), service.put_volunteer())
     service.publish_events()
     assert run_reminders(service) == []
     [row] = service.store.database["sign_ups"].find()
@@ -108,7 +108,7 @@ def test_message_to_a_role_is_visible_to_later_sign_ups(service: ActivitiesServi
 
 def test_fixing_a_typo_in_the_title_notifies_nobody(service: ActivitiesService) -> None:
     activity = service.publish_activity(title="重阳节敬老服努")
-    service.sign_up(shift_and_role_ids(activity)[0], service.put_volunteer())
+    service.sign_up(shift_id_of(activity), service.put_volunteer())
     service.publish_events()
     corrected = service.edit_activity(activity, title="重阳节敬老服务").json
     assert event_names(service.publish_and_consume()) == ["activity_changed"]

@@ -6,7 +6,12 @@ volunteers service, such as a suspension. ``publish_events`` returns the events 
 """
 
 from tests.integration.activities.harness import ActivitiesService
-from tests.integration.activities.samples import event_names, shift_and_role_ids, shift_fields
+from tests.integration.activities.samples import (
+    event_names,
+    shift_and_role_ids,
+    shift_fields,
+    shift_id_of,
+)
 from tests.integration.activities.scenario import ShiftScenario
 
 
@@ -51,9 +56,9 @@ def test_organiser_can_bar_a_removed_volunteer_from_signing_up_again(
 def test_declined_applicant_can_be_accepted_later(service: ActivitiesService) -> None:
     activity = service.publish_activity(mode="organiser_chooses")
     volunteer_id = service.put_volunteer()
-    path = f"/sign-ups/{service.sign_up(shift_and_role_ids(activity)[0], volunteer_id).json['sign_up_id']}"
+    path = f"/sign-ups/{service.sign_up(shift_id_of(activity), volunteer_id).json['sign_up_id']}"
     service.request("POST", f"{path}/decline", {}, by=service.organiser_headers())
-    assert service.sign_up(shift_and_role_ids(activity)[0], volunteer_id).status_code == 409
+    assert service.sign_up(shift_id_of(activity), volunteer_id).status_code == 409
     service.publish_events()
     assert (
         service.request("POST", f"{path}/accept", by=service.organiser_headers()).json["status"]

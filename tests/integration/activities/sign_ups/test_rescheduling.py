@@ -13,9 +13,9 @@ from tests.integration.activities.crashes import Killed, crash_after
 from tests.integration.activities.harness import ActivitiesService
 from tests.integration.activities.samples import (
     event_names,
-    shift_and_role_ids,
     shift_body,
     shift_fields,
+    shift_id_of,
 )
 
 
@@ -97,9 +97,9 @@ def test_new_time_that_clashes_keeps_both_sign_ups(service: ActivitiesService) -
     moving = service.publish_activity(shifts=[shift_fields(service, 49, 2)])
     fixed = service.publish_activity(title="讲座", shifts=[shift_fields(service, 60, 2)])
     both, waiter = service.put_volunteers(2)
-    row = service.sign_up(shift_and_role_ids(moving)[0], both).json["sign_up_id"]
-    other = service.sign_up(shift_and_role_ids(fixed)[0], both).json["sign_up_id"]
-    next_row = service.sign_up(shift_and_role_ids(moving)[0], waiter).json["sign_up_id"]
+    row = service.sign_up(shift_id_of(moving), both).json["sign_up_id"]
+    other = service.sign_up(shift_id_of(fixed), both).json["sign_up_id"]
+    next_row = service.sign_up(shift_id_of(moving), waiter).json["sign_up_id"]
     service.publish_events()
     moved = shift_body(moving["shifts"][0]) | {
         "start": service.from_now(hours=61).isoformat(),
@@ -125,7 +125,7 @@ def test_swapping_two_shifts_keeps_both_sign_ups(service: ActivitiesService) -> 
     )
     person = service.put_volunteer()
     for n in (0, 1):
-        assert service.sign_up(shift_and_role_ids(activity, n)[0], person).status_code == 201
+        assert service.sign_up(shift_id_of(activity, n), person).status_code == 201
     first, two = (shift_body(shift) for shift in activity["shifts"])
     swapped = [
         first | {k: two[k] for k in ("start", "end")},

@@ -1,13 +1,19 @@
 """Signing up: places, the waitlist and clashing shifts.
 
 The county's organiser (王组织) manages the activities, which by default have one shift that starts
-in 49 hours and has one place. ``shift_and_role_ids(activity)`` is its (shift id, role id).
+in 49 hours and has one place.
 ``shift_fields(service, 49, 2, 3)`` is a shift that starts in 49 hours, lasts 2 and has 3 places.
 """
 
 from shared.ids import new_id
 from tests.integration.activities.harness import ActivitiesService
-from tests.integration.activities.samples import problem_type, shift_and_role_ids, shift_fields
+from tests.integration.activities.samples import (
+    problem_type,
+    role_id_of,
+    shift_and_role_ids,
+    shift_fields,
+    shift_id_of,
+)
 
 
 def test_first_volunteer_gets_the_place_and_the_others_are_waitlisted(
@@ -47,12 +53,12 @@ def test_overlapping_shift_is_refused_and_adjacent_shift_is_allowed(
     after = service.publish_activity(title="义诊", shifts=[shift_fields(service, 52, 2)])
     before = service.publish_activity(title="晨练", shifts=[shift_fields(service, 49, 1)])
     person = service.put_volunteer()
-    assert service.sign_up(shift_and_role_ids(busy)[0], person).status_code == 201
-    refused = service.sign_up(shift_and_role_ids(overlapping)[0], person)
+    assert service.sign_up(shift_id_of(busy), person).status_code == 201
+    refused = service.sign_up(shift_id_of(overlapping), person)
     assert (refused.status_code, problem_type(refused)) == (409, "times-overlap")
     assert "重阳节敬老" in refused.json["detail"]
-    assert service.sign_up(shift_and_role_ids(after)[0], person).status_code == 201
-    assert service.sign_up(shift_and_role_ids(before)[0], person).status_code == 201
+    assert service.sign_up(shift_id_of(after), person).status_code == 201
+    assert service.sign_up(shift_id_of(before), person).status_code == 201
     counters = service.store.places.list_for_activities([overlapping["activity_id"]])
     assert [c["taken"] for c in counters] == [0]
 
@@ -69,7 +75,7 @@ def test_volunteer_cannot_sign_up_twice_for_a_shift(service: ActivitiesService) 
     shift_id, role_id = shift_and_role_ids(activity)
     assert problem_type(service.sign_up(shift_id, person)) == "choose-role"
     assert service.sign_up(shift_id, person, role_id).status_code == 201
-    for role in (role_id, shift_and_role_ids(activity, role=1)[1]):
+    for role in (role_id, role_id_of(activity, role=1)):
         again = service.sign_up(shift_id, person, role)
         assert (again.status_code, problem_type(again)) == (409, "already-signed-up")
     assert problem_type(service.sign_up(shift_id, person, new_id())) == "unknown-role"

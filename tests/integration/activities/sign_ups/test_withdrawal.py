@@ -1,7 +1,7 @@
 """Withdrawal and promotion from the waitlist.
 
 The county's organiser (王组织) manages the activities, which by default have one shift that starts
-in 49 hours and has one place. ``shift_and_role_ids(activity)`` is its (shift id, role id).
+in 49 hours and has one place.
 ``shift_fields(service, 50, 2)`` starts in 50 hours and lasts 2. A volunteer's ``busy`` list holds
 the times for which she has a place. The sweep is the job that fills free places from waitlists.
 """
@@ -16,6 +16,7 @@ from tests.integration.activities.samples import (
     shift_and_role_ids,
     shift_body,
     shift_fields,
+    shift_id_of,
 )
 
 
@@ -84,11 +85,8 @@ def test_promotion_skips_a_volunteer_with_a_clashing_shift(service: ActivitiesSe
     full = service.publish_activity(shifts=[shift_fields(service, 50, 2)])
     elsewhere = service.publish_activity(title="讲座", shifts=[shift_fields(service, 51, 2)])
     first, busy, third = service.put_volunteers(3)
-    rows = [
-        service.sign_up(shift_and_role_ids(full)[0], p).json["sign_up_id"]
-        for p in (first, busy, third)
-    ]
-    other = service.sign_up(shift_and_role_ids(elsewhere)[0], busy)
+    rows = [service.sign_up(shift_id_of(full), p).json["sign_up_id"] for p in (first, busy, third)]
+    other = service.sign_up(shift_id_of(elsewhere), busy)
     assert other.json["status"] == "accepted"
     service.request("POST", f"/sign-ups/{rows[0]}/withdraw", by=first)
     assert [service.get_sign_up(r)["status"] for r in rows] == [
@@ -104,8 +102,7 @@ def test_long_waitlist_is_read_with_few_queries(service: ActivitiesService, mong
     full = service.publish_activity(shifts=[shift_fields(service, 50, 2)])
     first, *busy = service.put_volunteers(40)
     rows = [
-        service.sign_up(shift_and_role_ids(full)[0], person).json["sign_up_id"]
-        for person in (first, *busy)
+        service.sign_up(shift_id_of(full), person).json["sign_up_id"] for person in (first, *busy)
     ]
     place = service.get_sign_up(rows[0])
     taken = {"sign_up_id": "x", "start": place["start"], "end": place["end"], "title": "讲座"}
@@ -129,10 +126,8 @@ def test_sweep_promotes_a_volunteer_whose_clash_has_gone(service: ActivitiesServ
     full = service.publish_activity(shifts=[shift_fields(service, 50, 2)])
     elsewhere = service.publish_activity(title="讲座", shifts=[shift_fields(service, 51, 2)])
     first, busy = service.put_volunteers(2)
-    rows = [
-        service.sign_up(shift_and_role_ids(full)[0], p).json["sign_up_id"] for p in (first, busy)
-    ]
-    other = service.sign_up(shift_and_role_ids(elsewhere)[0], busy).json["sign_up_id"]
+    rows = [service.sign_up(shift_id_of(full), p).json["sign_up_id"] for p in (first, busy)]
+    other = service.sign_up(shift_id_of(elsewhere), busy).json["sign_up_id"]
     service.request("POST", f"/sign-ups/{rows[0]}/withdraw", by=first)
     assert service.get_sign_up(rows[1])["status"] == "waitlisted"
     service.request("POST", f"/sign-ups/{other}/withdraw", by=busy)
@@ -145,11 +140,11 @@ def test_new_sign_up_does_not_jump_the_waitlist(service: ActivitiesService) -> N
     activity = service.publish_activity()
     first, second, newcomer = service.put_volunteers(3)
     for person in (first, second):
-        service.sign_up(shift_and_role_ids(activity)[0], person)
+        service.sign_up(shift_id_of(activity), person)
     shift = shift_body(activity["shifts"][0])
     shift["roles"][0]["places"] = 2
     assert service.edit_activity(activity, shifts=[shift]).status_code == 200
-    came = service.sign_up(shift_and_role_ids(activity)[0], newcomer)
+    came = service.sign_up(shift_id_of(activity), newcomer)
     assert (came.json["status"], came.json["position"]) == ("waitlisted", 1)
     accepted = [r["volunteer_id"] for r in service.sign_ups() if r["status"] == "accepted"]
     assert sorted(accepted) == sorted([first, second])

@@ -11,6 +11,7 @@ from tests.integration.activities.samples import (
     shift_and_role_ids,
     shift_body,
     shift_fields,
+    shift_id_of,
 )
 
 LatePlacement = Callable[[ActivitiesService, str], tuple[str, list[Any]]]
@@ -35,7 +36,7 @@ def chosen(service: ActivitiesService, volunteer_id: str) -> tuple[str, list[Any
     activity = service.publish_activity(
         shifts=[shift_fields(service, 30)], mode="organiser_chooses"
     )
-    row = service.sign_up(shift_and_role_ids(activity)[0], volunteer_id).json["sign_up_id"]
+    row = service.sign_up(shift_id_of(activity), volunteer_id).json["sign_up_id"]
     service.clock.advance(hours=27)
     service.request("POST", f"/sign-ups/{row}/accept", by=service.organiser_headers())
     return row, service.publish_events()
@@ -43,7 +44,7 @@ def chosen(service: ActivitiesService, volunteer_id: str) -> tuple[str, list[Any
 
 def moved_to_today(service: ActivitiesService, volunteer_id: str) -> tuple[str, list[Any]]:
     activity = service.publish_activity(shifts=[shift_fields(service, 72)])
-    row = service.sign_up(shift_and_role_ids(activity)[0], volunteer_id).json["sign_up_id"]
+    row = service.sign_up(shift_id_of(activity), volunteer_id).json["sign_up_id"]
     times = {
         "start": service.from_now(hours=3).isoformat(),
         "end": service.from_now(hours=5).isoformat(),
@@ -55,7 +56,7 @@ def moved_to_today(service: ActivitiesService, volunteer_id: str) -> tuple[str, 
 def deadline_advanced(service: ActivitiesService, volunteer_id: str) -> tuple[str, list[Any]]:
     """The organiser moves the deadline into the past."""
     activity = service.publish_activity(shifts=[shift_fields(service, 3)], withdrawal_minutes=0)
-    row = service.sign_up(shift_and_role_ids(activity)[0], volunteer_id).json["sign_up_id"]
+    row = service.sign_up(shift_id_of(activity), volunteer_id).json["sign_up_id"]
     service.clock.advance(minutes=-5)
     service.edit_activity(activity, withdrawal_minutes=1440)
     return row, service.publish_and_consume()
@@ -93,14 +94,14 @@ def test_volunteer_has_30_minutes_to_withdraw_and_is_notified_of_it(
 def test_grace_period_ends_when_the_shift_begins(service: ActivitiesService) -> None:
     volunteer_id = service.put_volunteer()
     activity = service.publish_activity(shifts=[shift_fields(service, 0.25)])
-    row = service.sign_up(shift_and_role_ids(activity)[0], volunteer_id).json
+    row = service.sign_up(shift_id_of(activity), volunteer_id).json
     assert row["withdraw_until"] == activity["shifts"][0]["start"]
 
 
 def test_unrelated_edit_does_not_extend_the_deadline(service: ActivitiesService) -> None:
     volunteer_id = service.put_volunteer()
     activity = service.publish_activity(shifts=[shift_fields(service, 3)])
-    row = service.sign_up(shift_and_role_ids(activity)[0], volunteer_id).json["sign_up_id"]
+    row = service.sign_up(shift_id_of(activity), volunteer_id).json["sign_up_id"]
     service.clock.advance(hours=1)
     service.edit_activity(activity, description="另有午餐。", withdrawal_minutes=60)
     service.publish_and_consume()

@@ -1,7 +1,7 @@
 """The recount detects accounts that differ from their journals.
 
 A journal is a ledger entry whose lines add minutes to a volunteer's account and subtract them
-from an organisation's. ``verify_ledger`` sums the journals again; the result is ``exact`` if all
+from an organisation's. ``recount`` sums the journals again; the result is ``exact`` if all
 accounts match. ``attendance(check_in, check_out, shift)`` builds an attendance event, by default
 of 148 creditable minutes on 3 May 2026; ``name`` determines its id.
 """

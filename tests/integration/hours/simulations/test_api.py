@@ -4,7 +4,7 @@ The API calls a simulation a "trial". Coordinator FIRST starts it for TOWN and M
 coordinator SECOND applies it. ``client.lines`` returns each volunteer's change in minutes;
 ``client.finish`` applies the simulation and runs the worker.
 
-``credit_attendance(service, volunteer, check_in, check_out)`` credits an attendance, by default at
+``serve(service, volunteer, check_in, check_out)`` credits an attendance, by default at
 a 09:00 to 11:30 shift; volunteers are named for their behaviour. ``grace_before`` (default 15) and
 ``grace_after`` (default 0) are the minutes that count around a shift; ``minimum_share`` is the
 percentage of it that must be attended.

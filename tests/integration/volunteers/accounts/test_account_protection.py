@@ -130,7 +130,8 @@ def test_a_signed_out_token_reads_nothing_with_the_key_of_its_sign_out(service):
 def test_retried_request_is_refused_after_signing_out(service):
     headers, refresh = start_session(service, "organiser")
     headers["Idempotency-Key"] = "same"
-    path = f"/grants/{service.person('organiser')['_id']}/organiser/{service.organisation_id('东一镇')}"
+    town_id = service.organisation_id("东一镇")
+    path = f"/grants/{service.person('organiser')['_id']}/organiser/{town_id}"
     assert service.call("DELETE", path, headers=headers).status_code < 300
     service.call("DELETE", "/sessions/current", json={"refresh_token": refresh})
     assert service.call("DELETE", path, headers=headers).status_code == 401

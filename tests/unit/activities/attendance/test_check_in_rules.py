@@ -1,9 +1,9 @@
 """The rules for checking in, and the reason given for each refusal.
 
 ``row()`` is an accepted sign-up for a shift from START (22:00 in Shanghai) to END (02:00).
-``open_as(0)`` is a check-in 0 minutes after START, and ``interval(0, 1)`` a finished attendance in
-the same unit. ``pairs`` counts check-ins per local date and ``tries`` counts wrong six-digit codes;
-RULES allows 3 check-ins a day and locks out after 5 wrong codes in 10 minutes.
+``make_open_check_in(0)`` is a check-in 0 minutes after START, and ``interval(0, 1)`` a finished
+attendance in the same unit. ``pairs`` counts check-ins per local date and ``tries`` counts wrong
+six-digit codes; RULES allows 3 check-ins a day and locks out after 5 wrong codes in 10 minutes.
 """
 
 from datetime import timedelta

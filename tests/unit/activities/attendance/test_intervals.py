@@ -1,9 +1,9 @@
 """Opening, closing and correcting an interval: never negative, overlapping or self-recorded.
 
 An interval is the time from a check-in to its check-out. ``row()`` is VOLUNTEER's accepted sign-up
-for a four-hour shift from START to END. ``open_as(30)`` is a check-in and ``interval(0, 60)`` a
-finished interval, in minutes after START. ``Correction`` takes the reason, then the new check-in
-and check-out; ``correct`` applies it as ORGANISER and returns None if nothing changes.
+for a four-hour shift from START to END. ``make_open_check_in(30)`` is a check-in and ``interval(0,
+60)`` a finished interval, in minutes after START. ``Correction`` takes the reason, then the new
+check-in and check-out; ``correct`` applies it as ORGANISER and returns None if nothing changes.
 """
 
 from datetime import timedelta
