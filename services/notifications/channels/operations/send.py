@@ -1,9 +1,6 @@
 """Send one channel's due alerts and deliveries, with retries and back-off.
 
 A delivery is one queued message to one recipient on one channel (email, SMS or the WeCom group
-chat).
-
-A delivery is one queued message to one recipient on one channel (email, SMS or the WeCom group
 chat). A worker claims deliveries by leasing them, so that no other worker sends them meanwhile. A
 notice is any notification other than a danger alert or a password reset code.
 
@@ -210,6 +207,8 @@ def _process_delivery(
     now = send_context.context.clock()
     if is_stale(delivery, now) and is_trusted(send_context.context.store.database, now):
         send_context.deliveries.finish(delivery, "expired", now)
+        # After a restore or an outage there are many, and each would use up a turn to send.
+        send_context.deliveries.expire_stale_notices(now)
     elif person and person.closed:
         send_context.deliveries.finish(delivery, "unwanted", now)
     elif delivery.to:

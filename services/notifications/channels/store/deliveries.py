@@ -159,6 +159,16 @@ class Deliveries:
             },
         )
 
+    def expire_stale_notices(self, now: datetime) -> None:
+        """Expire all due notices that are too old to send."""
+        self._deliveries.update_many(
+            _due_query(now, "notices") | {"at": {"$lt": now - self._channel.max_age}},
+            {
+                "$set": {"state": "expired", "settled_at": now, "claim": None},
+                "$unset": {"due_at": ""},
+            },
+        )
+
     def postpone(self, delivery: Delivery, until: datetime, error: str) -> None:
         """Record a failed attempt and schedule a retry at ``until``."""
         self._deliveries.update_one(

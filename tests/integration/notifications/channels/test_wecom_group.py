@@ -108,6 +108,20 @@ def test_posts_over_the_rate_limit_are_retried(
     assert len(vendor.posts) == 2
 
 
+def test_a_backlog_of_outdated_announcements_does_not_delay_a_new_one(
+    store: Store, clock: SettableClock, vendor: Vendors, post: Any
+) -> None:
+    for number in range(5):
+        post(number=number)
+    clock.advance(days=2)
+    post(number=5, title="今天的活动")
+    send_context = group_context(store, clock, vendor)
+    send_deliveries(send_context)
+    send_deliveries(send_context)
+    assert [text.splitlines()[0] for text in vendor.posts] == ["新活动：今天的活动"]
+    assert sorted(states(store)) == ["expired"] * 5 + ["sent"]
+
+
 def test_wrong_key_is_retried_and_not_logged_and_a_permanent_error_is_recorded(
     store: Store, clock: SettableClock, vendor: Vendors, post: Any
 ) -> None:
