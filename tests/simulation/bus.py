@@ -1,0 +1,129 @@
+"""Stand in for RabbitMQ and the workers: carry events from outboxes to handlers, and run jobs."""
+
+from collections.abc import Callable
+from importlib import import_module
+from random import Random
+
+from shared.contracts.catalogue import SERVICES, SUBSCRIPTIONS
+from shared.contracts.envelope import Event
+from shared.messaging.batch import process_events
+from shared.messaging.outcomes import Hold, Poison
+from shared.storage import outbox
+from tests.simulation.system import System
+from tests.simulation.violations import Violation, crash
+
+_OUTBOXES = {service: import_module(f"services.{service}.store").OUTBOXES for service in SERVICES}
+_SUBSCRIBED = {name: {kind.type for kind in kinds} for name, kinds in SUBSCRIPTIONS.items()}
+_PROMPT_JOB_SECONDS = 5
+_MAX_ROUNDS = 30
+_HELD_BACK, _REPEATED = 0.25, 3
+
+
+class Bus:
+    """The events in flight. ``published`` lists all events of this history, in order."""
+
+    def __init__(self, system: System, report: Callable[[Violation], None]) -> None:
+        self._system, self._report = system, report
+        self.published: list[Event] = []
+        self._queued: list[tuple[str, Event]] = []
+        self._delivered: list[tuple[str, Event]] = []
+        self._changed_outboxes: set[tuple[str, str]] = set()
+        self._changed_services: set[str] = set()
+        self._holds: dict[str, Hold] = {}
+
+    @property
+    def is_settled(self) -> bool:
+        """Whether every service has processed every change."""
+        self.note_writes()
+        return not (self._queued or self._changed_outboxes)
+
+    def note_writes(self) -> set[str]:
+        """Return the collections written since the last call, as "service.collection"."""
+        services = self._system.service_of_database
+        written = {(services[name], collection) for name, collection in self._system.writes.take()}
+        self._changed_outboxes |= {row for row in written if row[1] in _OUTBOXES[row[0]]}
+        self._changed_services |= {service for service, name in written if name != "sessions"}
+        return {".".join(row) for row in written}
+
+    def settle(self, *, all_jobs: bool = False) -> None:
+        """Deliver all events in order and run the frequent jobs, until nothing changes.
+
+        ``all_jobs`` also runs those that wait for minutes or hours.
+        """
+        self._deliver_all()
+        for service in SERVICES if all_jobs else ():
+            self._run_jobs(service, float("inf"))
+        for _ in range(_MAX_ROUNDS):
+            self._deliver_all()
+            changed, self._changed_services = self._changed_services, set()
+            if not changed:
+                break
+            for service in sorted(changed):
+                self._run_jobs(service, _PROMPT_JOB_SECONDS)
+        for name in dict(self._queued):
+            hold = self._holds.get(name, "events keep causing events")
+            self._report(Violation("No crash", f"{name} never gets through its queue", str(hold)))
+        self._queued = []
+
+    def deliver_untidily(self, random: Random) -> None:
+        """Deliver single events in any order, hold some back and repeat some earlier ones."""
+        for _ in range(2):
+            self._publish()
+            due, self._queued = self._queued, []
+            due += random.sample(self._delivered, min(_REPEATED, len(self._delivered)))
+            random.shuffle(due)
+            for name, event in due:
+                if random.random() < _HELD_BACK:
+                    self._queued.append((name, event))
+                else:
+                    self._deliver(name, [event])
+
+    def _deliver_all(self) -> None:
+        """Deliver until the queues are empty, or hold only events that wait for something."""
+        for _ in range(_MAX_ROUNDS):
+            self._publish()
+            due, self._queued = self._queued, []
+            for name in dict(due):
+                self._deliver(name, [event for handler, event in due if handler == name])
+            if len(self._queued) == len(due):
+                return
+
+    def _publish(self) -> None:
+        self.note_writes()
+        events = []
+        for service, collection in sorted(self._changed_outboxes):
+            database = self._system.db.of(service)
+            if records := outbox.pending(database, collection, 10_000):
+                outbox.archive_messages(database, outbox.build_messages(records))
+                outbox.clear(database, collection, records)
+                events += outbox.unpack_events(entry for row in records for entry in row["outbox"])
+        self._changed_outboxes = set()
+        self._system.writes.take()
+        self.published += events
+        self._queued += [
+            (name, event)
+            for event in events
+            for name, types in _SUBSCRIBED.items()
+            if event["type"] in types
+        ]
+
+    def _deliver(self, name: str, events: list[Event]) -> None:
+        try:
+            outcomes = process_events(name, self._system.handlers[name], events)
+        except Hold as hold:
+            self._holds[name] = hold
+            self._queued += [(name, event) for event in events]
+            return
+        self._delivered += [(name, event) for event in events]
+        for event, outcome in zip(events, outcomes, strict=True):
+            if isinstance(outcome, Poison):
+                kind = f"{name} makes a dead letter of {event['type']}"
+                self._report(Violation("No crash", kind, outcome.reason))
+
+    def _run_jobs(self, service: str, up_to_seconds: float) -> None:
+        for job in self._system.jobs[service]:
+            if job.seconds <= up_to_seconds:
+                try:
+                    job.work()
+                except Exception as error:
+                    self._report(crash(f"the job {service}.{job.name}", error))

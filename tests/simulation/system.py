@@ -1,0 +1,171 @@
+"""All five services in one process, on a real MongoDB, with a clock and ids that a seed repeats."""
+
+import logging
+import os
+import re
+from collections.abc import Iterator, Mapping
+from contextlib import ExitStack, contextmanager
+from dataclasses import dataclass
+from datetime import UTC, datetime
+from functools import cache, partial
+from importlib import import_module
+from pathlib import Path
+from typing import Any
+from unittest.mock import patch
+
+import structlog
+from flask.testing import FlaskClient
+from pymongo import MongoClient
+
+from deploy.local.keys import DATA_KEYS, token_pair
+from deploy.verify.readers import Databases
+from shared.background.jobs import Job
+from shared.context import Context
+from shared.contracts.catalogue import SERVICES
+from shared.messaging.batch import Handler
+from shared.settings import Settings
+from shared.storage.mongo import connect
+from tests.conftest import SettableClock
+from tests.databases import Snapshot, restore, take_snapshot
+from tests.moments import START
+from tests.shared_apps import SharedApp
+from tests.simulation.writes import WriteListener
+
+_NGINX = Path(__file__).parents[2] / "deploy/nginx/kindhours.conf.template"
+_START = START.astimezone(UTC)
+_KEY = "1:" + "A" * 43 + "="
+_STORE_ARGUMENTS = {
+    "volunteers": lambda own: (own,),
+    "activities": lambda own: (),
+    "hours": lambda own: (own.master_keys,),
+    "notifications": lambda own: (own,),
+    "registers": lambda own: (own.case_keys,),
+}
+# These caches expire by the machine's clock, which would make a history depend on its speed.
+_CACHES = (
+    "services.hours.rules.store.CACHE_SECONDS",
+    "shared.replicas.office_calendar._CACHE_SECONDS",
+    "shared.web.revocation_cache.RELOAD_SECONDS",
+)
+
+
+@dataclass(frozen=True)
+class SystemState:
+    """Everything that ``System.reset`` needs to return to an earlier moment."""
+
+    documents: Mapping[str, Snapshot]
+    now: datetime = _START
+    ids_issued: int = 0
+
+
+class System:
+    """The services' web applications, event handlers and jobs. Use ``open_system``."""
+
+    def __init__(self, mongo_uri: str, database_names: Mapping[str, str], public_key: str) -> None:
+        self.clock, self.writes = SettableClock(_START), WriteListener()
+        self.ids_issued = 0
+        self.logged_errors: list[BaseException] = []
+        self.contexts: dict[str, Context] = {}
+        self.handlers: dict[str, Handler] = {}
+        self.jobs: dict[str, tuple[Job, ...]] = {}
+        self.clients: dict[str, FlaskClient] = {}
+        self.service_of_database = {name: service for service, name in database_names.items()}
+        self._general = {
+            service: Settings(service, mongo_uri, name, "", public_key, "http://kindhours.test")
+            for service, name in database_names.items()
+        }
+        self._own = {service: _module(service, "settings").read() for service in SERVICES}
+        self._apps: dict[str, SharedApp] = {}
+        listening_client = partial(MongoClient, event_listeners=[self.writes])
+        with patch("shared.storage.mongo.MongoClient", listening_client):
+            self.db = Databases(**{name: connect(row) for name, row in self._general.items()})
+
+    def start(self) -> None:
+        for service in SERVICES:
+            store, wsgi = self._new_store(service), _module(service, "wsgi")
+            store.prepare()
+            create = partial(wsgi.create, self._general[service], own=self._own[service])
+            self._apps[service] = SharedApp(wsgi, store, lambda clock, f=create: f(clock=clock))
+            self.clients[service] = self._apps[service].app.test_client(use_cookies=False)
+        self.reset(SystemState({service: {} for service in SERVICES}))
+
+    def new_id(self) -> str:
+        """Return an id that sorts by time, as a real one does."""
+        self.ids_issued += 1
+        return f"{int(self.clock.now.timestamp()):08x}{self.ids_issued:016x}"
+
+    def save(self) -> SystemState:
+        documents = {service: take_snapshot(self.db.of(service)) for service in SERVICES}
+        return SystemState(documents, self.clock.now, self.ids_issued)
+
+    def reset(self, state: SystemState) -> None:
+        self.clock.now, self.ids_issued = state.now, state.ids_issued
+        for service in SERVICES:
+            restore(self.db.of(service), state.documents[service])
+            self.restart(service)
+        self.writes.take()
+
+    def restart(self, service: str) -> None:
+        """Make a service forget what its store, handlers and jobs hold in memory."""
+        store = self._new_store(service)
+        self._apps[service].on(store, self.clock)
+        context = self.contexts[service] = Context.from_settings(
+            self._general[service], store, self._own[service], self.clock
+        )
+        channels = {"by": store.sending.channels} if service == "notifications" else {}
+        self.handlers |= _module(service, "consumers").handlers(context, **channels)
+        self.jobs[service] = _module(service, "jobs").jobs(context)
+
+    def _new_store(self, service: str) -> Any:
+        arguments = _STORE_ARGUMENTS[service](self._own[service])
+        return _module(service, "store").Store(self.db.of(service), *arguments)
+
+    def record_log(self, _logger, _level, entry):
+        """Keep the exception behind a 500 response, and print nothing."""
+        if isinstance(error := entry.get("exc_info"), BaseException):
+            self.logged_errors.append(error)
+        raise structlog.DropEvent
+
+
+def _module(service: str, name: str) -> Any:
+    return import_module(f"services.{service}.{name}")
+
+
+@contextmanager
+def open_system(mongo_uri: str, database_names: Mapping[str, str]) -> Iterator[System]:
+    """Start the services on these databases, whose documents are deleted."""
+    private_key, public_key = token_pair()
+    environment = dict.fromkeys((*DATA_KEYS, "CODE_SECRET"), _KEY)
+    environment |= {"TOKEN_PRIVATE_KEY": private_key, "PASSWORD_PROFILE": "quick"}
+    with patch.dict(os.environ, environment, clear=True):
+        system = System(mongo_uri, database_names, public_key)
+    with ExitStack() as stack:
+        for service in SERVICES:
+            stack.callback(system.db.of(service).client.close)
+        stack.enter_context(patch("shared.ids.ObjectId", system.new_id))
+        for name in _CACHES:
+            stack.enter_context(patch(name, -1))
+        stack.enter_context(patch("shared.observability.logs.configure"))
+        stack.callback(structlog.configure, **structlog.get_config())
+        structlog.configure(
+            processors=[system.record_log],
+            wrapper_class=structlog.make_filtering_bound_logger(logging.ERROR),
+            cache_logger_on_first_use=False,
+        )
+        system.start()
+        yield system
+
+
+@cache
+def _routing_table() -> list[tuple[re.Pattern[str], str]]:
+    table = _NGINX.read_text().partition("map $uri $service {")[2].partition("}")[0]
+    rows = re.findall(r"~(\S+)\s+(\S+);", table)
+    return [(re.compile(pattern.replace("(?<", "(?P<")), service) for pattern, service in rows]
+
+
+def service_of_path(path: str) -> str:
+    """Return the service to which nginx sends a path."""
+    for pattern, service in _routing_table():
+        if match := pattern.search(path):
+            return match["named"] if service == "$named" else service
+    raise LookupError(f"nginx does not route {path}")

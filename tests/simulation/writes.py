@@ -1,0 +1,44 @@
+"""Observe which collections the services change, by listening to the MongoDB driver."""
+
+from pymongo import monitoring
+
+Collection = tuple[str, str]
+"""A database's name and the name of one of its collections."""
+
+_WRITES = ("insert", "update", "delete", "findAndModify")
+
+
+class WriteListener(monitoring.CommandListener):
+    """Collects changed collections in ``changed``. A transaction counts once it has committed."""
+
+    def __init__(self) -> None:
+        self.changed: set[Collection] = set()
+        self._running: dict[int, tuple[Collection, bool]] = {}
+        self._uncommitted: set[Collection] = set()
+
+    def take(self) -> set[Collection]:
+        """Return the collections that changed since the last call."""
+        changed, self.changed = self.changed, set()
+        return changed
+
+    def started(self, event):
+        if event.command.get("startTransaction"):
+            self._uncommitted = set()
+        if event.command_name in _WRITES:
+            collection = (event.database_name, event.command[event.command_name])
+            self._running[event.request_id] = (collection, "autocommit" in event.command)
+
+    def succeeded(self, event):
+        if event.command_name == "commitTransaction":
+            self.changed |= self._uncommitted
+        if (write := self._running.pop(event.request_id, None)) and _had_effect(event.reply):
+            collection, is_in_transaction = write
+            (self._uncommitted if is_in_transaction else self.changed).add(collection)
+
+    def failed(self, event):
+        self._running.pop(event.request_id, None)
+
+
+def _had_effect(reply) -> bool:
+    count = reply.get("lastErrorObject", reply).get("n")
+    return bool(reply.get("nModified", count) or reply.get("upserted"))
