@@ -152,9 +152,9 @@ class County:
         paths = {row["_id"]: row["path"] for row in tree}
         path = self.current_organisation(organisation_id)["path"] if organisation_id else ""
         known, depths = {person.id: person for person in self.people}, {}
-        query = {"status": "active", "roles.0": {"$exists": True}, "_id": {"$in": list(known)}}
-        for row in self.db.volunteers["people"].find(query, ["roles"]).sort("name"):
-            for grant in row["roles"]:
+        query = {"status": "active", "grants.0": {"$exists": True}, "_id": {"$in": list(known)}}
+        for row in self.db.volunteers["people"].find(query, ["grants"]).sort("name"):
+            for grant in row["grants"]:
                 scope = paths[grant["organisation_id"]]
                 if _RANKS[grant["role"]] >= _RANKS[role] and (not path or path.startswith(scope)):
                     depths[row["_id"]] = max(len(scope), depths.get(row["_id"], 0))
