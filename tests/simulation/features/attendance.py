@@ -41,4 +41,4 @@ def hold_shift(county, turn):
     organiser, organisation = pick_host(county, turn)
     person, hours = turn.pick("person", county.volunteers), turn.pick("hours", (2, 5))
     turn.say(f"{person} serves {hours} hours at activity {county.step_number} of {organiser}")
-    print(len(serve(county, organiser, organisation, [person], hours)["attendances"]), county.db.hours.journals.count_documents({}))
+    serve(county, organiser, organisation, [person], hours)

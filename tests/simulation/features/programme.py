@@ -79,7 +79,9 @@ def find_activities(county: County, *statuses: str, **query) -> list[Record]:
     """Return the labelled activities with any of these statuses, the oldest first."""
     query |= {"status": {"$in": statuses}} if statuses else {}
     labels, rows = county.memory.labels, county.db.activities["activities"].find(query).sort("_id")
-    return [Record(labels[row["_id"]], row["_id"], row, row) for row in rows if row["_id"] in labels]
+    return [
+        Record(labels[row["_id"]], row["_id"], row, row) for row in rows if row["_id"] in labels
+    ]
 
 
 def find_shifts(county: County, *statuses: str, **query) -> list[Record]:
