@@ -29,7 +29,8 @@ class Person:
     """An account as it was registered. The database has its current state.
 
     ``label`` names the account in stories. ``same_as`` is the label of the same woman's first
-    account, and ``guardian`` that of a child's guardian.
+    account, and ``guardian`` that of a child's guardian. Actions keep ``password`` and ``document``
+    up to date, because the database does not show them.
     """
 
     label: str
@@ -41,6 +42,7 @@ class Person:
     guardian: str = ""
     phone: str = ""
     password: str = PASSWORD
+    document: dict[str, str] | None = None
     id: str = ""
     number: str = ""
 
@@ -55,6 +57,8 @@ class Person:
     @property
     def identity(self) -> dict[str, str]:
         """The identity document. A second account needs another kind, or it would be refused."""
+        if self.document:
+            return self.document
         if self.same_as:
             return {"kind": "passport", "number": f"E{self.phone[-8:]}"}
         born, random = date.fromisoformat(self.born), Random(self.label)

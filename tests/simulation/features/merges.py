@@ -1,0 +1,54 @@
+"""Coordinators merge profiles, rightly or by mistake, and undo that."""
+
+from tests.simulation.feature import Feature
+from tests.simulation.features.picking import people_where, pick_coordinator, pick_subject
+
+feature = Feature(is_change=True)
+
+
+def _unmerged_volunteers(county):
+    return [row for row in people_where(county, {"merged_into": None}) if not row.role]
+
+
+def _merge(county, turn, duplicate, survivor, manner=""):
+    coordinator = pick_coordinator(county, turn, duplicate, survivor)
+    turn.say(f"{coordinator} merges {duplicate} into {survivor}{manner}")
+    body = {"into": survivor.id, "reason": "当面核对过证件", "documents_checked": True}
+    county.call(coordinator, f"POST volunteers/{duplicate.id}/merge", **body)
+    county.expire_tokens()
+
+
+@feature.action(weight=4)
+def merge_duplicate(county, turn):
+    people = people_where(county, {"merged_into": None})
+    women = [person.woman for person in people]
+    duplicate = turn.pick("duplicate", [row for row in people[::-1] if women.count(row.woman) > 1])
+    others = [row for row in people if row.woman == duplicate.woman and row is not duplicate]
+    _merge(county, turn, duplicate, turn.pick("survivor", others))
+
+
+@feature.action(weight=3)
+def merge_by_mistake(county, turn):
+    survivor = pick_subject(county, turn)
+    others = [row for row in _unmerged_volunteers(county) if row.woman != survivor.woman]
+    namesakes = [row for row in others if row.name == survivor.name]
+    duplicate = turn.pick("duplicate", others if turn.chance("any name") else namesakes or others)
+    _merge(county, turn, duplicate, survivor, " by mistake")
+
+
+@feature.action(weight=6)
+def undo_merge(county, turn):
+    duplicate = turn.pick("duplicate", people_where(county, {"merged_into": {"$ne": None}}))
+    coordinator = pick_coordinator(county, turn, duplicate, county.holder(duplicate))
+    turn.say(f"{coordinator} undoes the merge of {duplicate}")
+    county.call(coordinator, f"POST volunteers/{duplicate.id}/unmerge", reason="不是同一个人")
+    county.expire_tokens()
+
+
+@feature.action(weight=0.3)
+def mark_as_different(county, turn):
+    first = turn.pick("first", county.volunteers)
+    second = turn.pick("second", [row for row in county.volunteers if row is not first])
+    coordinator = pick_coordinator(county, turn, first, second)
+    turn.say(f"{coordinator} marks {first} and {second} as different people")
+    county.call(coordinator, f"POST volunteers/{first.id}/not-duplicate", other_id=second.id)

@@ -1,0 +1,91 @@
+"""The administrator founds, renames, moves, merges, closes and reopens towns and villages."""
+
+from tests.simulation.cast import Organisation
+from tests.simulation.feature import Feature
+from tests.simulation.features.picking import organisations_where
+
+feature = Feature(is_change=True)
+
+_PARENT_LEVELS = {"village": "town", "town": "county"}
+
+
+def _pick_open(county, turn):
+    """Choose an open village or, now and then, a town."""
+    level = "town" if turn.chance("a town", 0.2) else "village"
+    query = {"level": level, "status": "active"}
+    return turn.pick("organisation", organisations_where(county, query))
+
+
+def _change(county, organisation, **body):
+    county.call(county.administrator, f"PATCH organisations/{organisation.id}", **body)
+
+
+@feature.action()
+def found(county, turn):
+    level = turn.pick("level", _PARENT_LEVELS)
+    parent = turn.pick("parent", organisations_where(county, {"level": _PARENT_LEVELS[level]}))
+    number = county.step_number
+    row = Organisation(f"New {level} {number}", f"新{number}妇联", level, "", parent.label)
+    turn.say(f"{row} is founded in {parent}")
+    body = {"name": row.name, "level": level, "parent_id": parent.id}
+    row.id = county.call(county.administrator, "POST organisations", **body)["organisation_id"]
+    county.organisations.append(row)
+
+
+@feature.action()
+def rename(county, turn):
+    organisation = _pick_open(county, turn)
+    turn.say(f"{organisation} is renamed")
+    _change(county, organisation, name=f"第{county.step_number}妇联")
+
+
+@feature.action(weight=4)
+def move(county, turn):
+    villages = organisations_where(county, {"level": "village", "merger": None})
+    village = turn.pick("village", villages)
+    parent_id = county.db.volunteers["organisations"].find_one({"_id": village.id})["parent_id"]
+    query = {"level": "town", "status": "active", "_id": {"$ne": parent_id}}
+    town = turn.pick("town", organisations_where(county, query))
+    all_years = turn.chance("all years", 0.2)
+    turn.say(f"{village} moves to {town}{', for all years' if all_years else ''}")
+    _change(county, village, parent_id=town.id, all_years=all_years)
+
+
+@feature.action(weight=5)
+def merge(county, turn):
+    old = _pick_open(county, turn)
+    level = _PARENT_LEVELS[old.level] if turn.chance("upwards", 0.15) else old.level
+    query = {"level": level, "status": "active", "_id": {"$ne": old.id}}
+    successor = turn.pick("successor", organisations_where(county, query))
+    hands_over = not turn.chance("only certifies", 0.1)
+    turn.say(
+        f"{old} is merged into {successor}" if hands_over else f"{successor} certifies for {old}"
+    )
+    body = {"from_organisation_id": old.id, "to_organisation_id": successor.id}
+    body |= {"hands_over": hands_over, "reason": "行政区划调整"}
+    created = county.call(county.administrator, "POST successions", **body)
+    county.add("merger", created["transfer_id"], old=old.label, is_revoked=False)
+
+
+@feature.action(weight=4)
+def revoke_merger(county, turn):
+    in_effect = [row for row in county.things("merger") if not row.facts["is_revoked"]]
+    merger = turn.pick("merger", in_effect, lambda row: row.facts["old"])
+    turn.say(f"The merger of {merger.facts['old']} is revoked")
+    county.call(county.administrator, f"POST successions/{merger.id}/revoke", reason="登记有误")
+    merger.facts["is_revoked"] = True
+
+
+@feature.action()
+def close(county, turn):
+    organisation = _pick_open(county, turn)
+    turn.say(f"{organisation} is closed")
+    _change(county, organisation, status="closed")
+
+
+@feature.action(weight=4)
+def reopen(county, turn):
+    closed = organisations_where(county, {"status": "closed", "merger": None})
+    organisation = turn.pick("organisation", closed)
+    turn.say(f"{organisation} is reopened")
+    _change(county, organisation, status="active")
