@@ -8,6 +8,8 @@ from dataclasses import dataclass, field
 from datetime import datetime, timedelta
 from typing import Any
 
+from shared.security.auth import Identity
+from shared.security.tokens import verify
 from shared.storage.mongo import Document
 from tests.pages import open_browser
 from tests.simulation.bus import Bus
@@ -232,6 +234,11 @@ class County:
         self._check_response(f"the page {path}", response.status_int)
         self._check_privacy(person, f"the page {path}", response.text if is_settled else "")
         return response.text if response.status_int == 200 else ""
+
+    def identity(self, person: Person) -> Identity | None:
+        """Return the person as the services see her, or None if she cannot sign in."""
+        token = self._token(person)
+        return verify(token, self.system.public_key, self.now) if token else None
 
     def expire_tokens(self) -> None:
         """Make everybody sign in again, so that new roles and links take effect."""

@@ -63,7 +63,7 @@ class System:
 
     def __init__(self, mongo_uri: str, database_names: Mapping[str, str], public_key: str) -> None:
         self.clock, self.writes = SettableClock(_START), WriteListener()
-        self.ids_issued = 0
+        self.public_key, self.ids_issued = public_key, 0
         self.logged_errors: list[BaseException] = []
         self.contexts: dict[str, Context] = {}
         self.handlers: dict[str, Handler] = {}
