@@ -8,6 +8,7 @@ from dataclasses import dataclass, field
 from datetime import datetime, timedelta
 from typing import Any
 
+from shared.contracts.catalogue import SERVICES
 from shared.security.auth import Identity
 from shared.security.tokens import verify
 from shared.storage.mongo import Document
@@ -19,7 +20,10 @@ from tests.simulation.violations import Violation, crash
 
 _MARKER = re.compile(r"PRIVATE\d+X")
 # A refused request may be logged, counted against a limit, or stored for its retry.
-_WRITTEN_BY_REFUSALS = {"volunteers.attempts"}
+_WRITTEN_BY_REFUSALS = {
+    "volunteers.sign_ins",
+    *(f"{service}.{name}" for service in SERVICES for name in ("leases", "throttles")),
+}
 _RANKS = {"organiser": 1, "coordinator": 2, "administrator": 3}
 
 
@@ -143,7 +147,8 @@ class County:
     def current_organisation(self, organisation_id: str) -> Document:
         """Return the record of the organisation or, after mergers, of its last successor."""
         row = self.db.volunteers["organisations"].find_one({"_id": organisation_id})
-        return self.current_organisation(row["successor_id"]) if row.get("successor_id") else row
+        merger = row.get("merger")
+        return self.current_organisation(merger["successor_id"]) if merger else row
 
     def staff(self, role: str = "coordinator", organisation_id: str = "") -> list[Person]:
         """Return the active people with at least this role, the most local first.
