@@ -1,6 +1,6 @@
 # `make` alone lists the targets. Every target does the set-up it needs.
 .DEFAULT_GOAL := help
-.PHONY: help setup run demo test system coverage browser faults compose-test lint docs bench bundle pictures clean
+.PHONY: help setup run demo test system simulate coverage browser faults compose-test lint docs bench bundle pictures clean
 PYTHON := .venv/bin/python
 # Otherwise each of the many processes that commands and tests start would compile the source again.
 unexport PYTHONDONTWRITEBYTECODE
@@ -11,6 +11,7 @@ QUICK := $(if $(ARGS),,SUITE=quick)
 VOLUNTEERS ?= 3000
 ONLY ?=
 EVENTS ?= 50000
+MINUTES ?= $(if $(ARGS),0,2)
 
 help: ## list the targets
 	@echo 'Kindhours 爱心计时'
@@ -31,6 +32,9 @@ test: setup ## run unit and integration tests; make test ARGS="tests/unit -k hou
 system: setup ## run system tests: browser, fault injection, installation, upgrade, backup
 	@sh deploy/setup.sh browser
 	@SUITE=system $(PYTHON) -m pytest $(PARALLEL) $(ARGS)
+
+simulate: setup ## play random histories in a simulated county; make simulate MINUTES=60 for longer
+	@$(PYTHON) -m tests.simulation --minutes $(MINUTES) $(ARGS)
 
 coverage: setup ## report the line and branch coverage of make test for each feature; ARGS as for test
 	@$(PYTHON) -m coverage erase
