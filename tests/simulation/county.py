@@ -9,6 +9,7 @@ from datetime import datetime, timedelta
 from typing import Any
 
 from shared.contracts.catalogue import SERVICES
+from shared.pages import cookies
 from shared.security.auth import Identity
 from shared.security.tokens import verify
 from shared.storage.mongo import Document
@@ -239,6 +240,21 @@ class County:
         self._check_response(f"the page {path}", response.status_int)
         self._check_privacy(person, f"the page {path}", response.text if is_settled else "")
         return response.text if response.status_int == 200 else ""
+
+    def post_page(self, person: Person, path: str, fields: dict | None = None, json=None) -> Any:
+        """Submit a page's form, or its script's JSON, and return the response. Raises Refused."""
+        if not (token := self._token(person)):
+            raise Refused(path, Reply(401, {"type": "cannot-sign-in"}))
+        app = self.system.clients[service_of_path(path)].application
+        browser = open_browser(app, token, language="en")
+        browser.set_cookie(cookies.CSRF, "simulated")
+        self.system.clock.advance(seconds=1)
+        post = browser.post if json is None else browser.post_json
+        response = post(path, json or fields or {}, {"X-CSRF": "simulated"}, expect_errors=True)
+        self._check_response(f"the form {path}", response.status_int)
+        if response.status_int >= 400:
+            raise Refused(path, Reply(response.status_int, response.text))
+        return response
 
     def identity(self, person: Person) -> Identity | None:
         """Return the person as the services see her, or None if she cannot sign in."""
