@@ -14,12 +14,14 @@ Records are read from the database, so a confidential one has only its unencrypt
 from collections.abc import Callable, Mapping
 from dataclasses import KW_ONLY, dataclass
 from dataclasses import field as dataclass_field
+from operator import itemgetter
 
 from shared.cases import CaseRepository, CaseType
 from shared.cases.retention import DECISIONS
 from shared.cases.transitions import by_verdict
 from shared.refusal import Refusal
 from tests.simulation.feature import Action
+from tests.simulation.features.duties import Lists, has_changed
 from tests.simulation.features.field_values import generate
 from tests.simulation.violations import Violation
 
@@ -45,6 +47,9 @@ class Workflow:
     transition ``name``, or for the fields if that is "edit". It must send no request."""
     prepare: Callable | None = None
     """``prepare(county, record, name)`` runs just before a transition, such as to wait for it."""
+    unmet: Callable | None = None
+    """``unmet(county, actor, record, name)`` yields the conditions of a transition that do not hold
+    and are not shown to the actor. Still true is violated if the transition succeeds."""
     weights: Mapping[str, int] = dataclass_field(default_factory=dict)
     """By transition; 0 leaves one out. The default is 3 for progress, and otherwise 1."""
     waiting: tuple[str, ...] | None = None
@@ -115,7 +120,9 @@ class Workflow:
         turn.say(f"{actor} creates {self.name} {county.step_number} {about}".strip())
         record_id = county.call(actor, f"POST {self.path}", **body)[f"{self.type.name}_id"]
         known = [thing for thing in county.things(self.name) if thing.id == record_id]
-        return known[0] if known else county.add(self.name, record_id, **overrides)
+        thing = known[0] if known else county.add(self.name, record_id)
+        thing.facts |= overrides
+        return thing
 
     def advance(self, county, turn):
         """Let a plausible person apply an available transition to some record."""
@@ -142,7 +149,13 @@ class Workflow:
         turn.say(f"{actor} chooses “{transition.en}” on {self.label(county, record)}")
         if self.prepare:
             self.prepare(county, record, name)
-        return county.call(actor, f"POST {self._url(record)}/{transition.route_name}", **body)
+        is_known = self.unmet and county.bus.is_settled
+        unmet = list(self.unmet(county, actor, record, name)) if is_known else []
+        response = county.call(actor, f"POST {self._url(record)}/{transition.route_name}", **body)
+        for condition in unmet if response.get("status") == transition.target else ():
+            kind = f"“{transition.en}” succeeds on a {self.name} although {condition}"
+            county.report(Violation("Still true", kind, self.label(county, record)))
+        return response
 
     def edit(self, county, turn):
         """Read a record and save it with the overrides, or else with one field changed."""
@@ -207,7 +220,7 @@ class Workflow:
         records = self.records(county, *states) if states else []
         if not (records and has_changed(county, f"orphans of {self.path}", records)):
             return
-        lists = {}
+        lists = Lists(county, itemgetter(f"{self.type.name}_id"))
         for record in records:
             transitions = [row for row in self._transitions(record) if not row.owner_only]
             moving = [row for row in transitions if row.target and row.role != "volunteer"]
@@ -224,12 +237,8 @@ class Workflow:
                 yield Violation("No orphan", f"a waiting {self.name} {obstacle}", detail)
 
     def _obstacle(self, county, person, record, transitions, lists):
-        state = self.type.state_of(record)
-        if (person.id, state) not in lists:
-            reply = county.send(person, f"GET {self.path}?status={state}&limit=200")
-            items = reply.data["items"] if reply.ok else []
-            lists[person.id, state] = {item[f"{self.type.name}_id"] for item in items}
-        if record["_id"] not in lists[person.id, state]:
+        route = f"{self.path}?status={self.type.state_of(record)}&limit=200"
+        if not lists.shows(person, route, record["_id"]):
             return "is not on the list of the staff responsible"
         cases = CaseRepository(self.type, county.system.contexts[self.service])
         try:
@@ -241,20 +250,6 @@ class Workflow:
         if allowed & {row.name for row in transitions} or permissions.obstacle:
             return ""
         return "is listed for staff who may not act on it"
-
-
-class _Fingerprints(dict):
-    """The state that each check last examined."""
-
-
-def has_changed(county, check, records):
-    """Return whether these records, the tree or anybody's place in it changed since last asked."""
-    database = county.db.volunteers
-    tree = database["organisations"].find({}, ["path", "successor_id", "status"])
-    people = database["people"].find({}, ["status", "grants", "organisation_id", "merge_chain"])
-    fingerprints, current = county.notes(_Fingerprints), hash(repr([records, *tree, *people]))
-    previous, fingerprints[check] = fingerprints.get(check), current
-    return previous != current
 
 
 def _is_progress(transition):

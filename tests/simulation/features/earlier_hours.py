@@ -1,0 +1,222 @@
+"""Coordinators import earlier hours, decide and reverse imports, and move hours out and in.
+
+Checks that each row of an approved import counts exactly once for its person, whatever was merged,
+uploaded again or reversed, and that an export holds each balance and adds nothing when imported.
+"""
+
+from collections import Counter
+from io import BytesIO
+from operator import itemgetter
+from zipfile import ZipFile
+
+from shared.tables.simple import read_table
+from tests.simulation.feature import Feature
+from tests.simulation.features.duties import (
+    Lists,
+    accounts_of,
+    act,
+    has_changed,
+    members,
+    responsible,
+)
+from tests.simulation.features.ledger import account_of, as_csv, run_import
+from tests.simulation.features.picking import people_where
+from tests.simulation.violations import Violation
+
+feature = Feature()
+
+# The date and hours of each row. They are few, so that the same row comes under two accounts.
+_ROWS = {
+    "120 hours in 2020": ("2020", 120),
+    "3 hours on a day": ("2019-05-04", 3),
+    "250 hours in 2021": ("2021", 250),
+    "40 undated hours": ("", 40),
+}
+_FIRST_ROW = "80 hours in 2018"
+_ALL_ROWS = _ROWS | {_FIRST_ROW: ("2018", 80)}
+
+
+def _statuses(county):
+    return {row["_id"]: row["status"] for row in county.db.volunteers["hour_imports"].find()}
+
+
+def imports_with(county, *statuses):
+    """Return the imports in these states. ``facts["rows"]`` has pairs of a label and a row."""
+    current = _statuses(county)
+    return [row for row in county.things("import") if current.get(row.id) in statuses]
+
+
+def _held_rows(county, person_id, imports):
+    """Return the rows that these imports have for a person's accounts."""
+    ids = accounts_of(county, person_id)
+    return {row for thing in imports for key, row in thing.facts["entries"] if key in ids}
+
+
+def _new_entries(county, entries):
+    """Return the entries whose row nobody has imported for the person, nor imports with them."""
+    live, new = imports_with(county, "approved", "approving", "reversing"), set()
+    for key, row in sorted(entries):
+        owner = min(accounts_of(county, key))
+        if row not in _held_rows(county, key, live):
+            new.add((key, row, owner))
+    counts = Counter((owner, row) for _, row, owner in new)
+    return {(key, row) for key, row, owner in new if counts[owner, row] == 1}
+
+
+def _submit(county, actor, organisation, rows, *, has_preview=False):
+    """Upload pairs of a person's label and a row. Return the import, if anything was new."""
+    table = [("志愿者编号", "服务日期", "服务时长")]
+    table += [(county.person(label).number, *_ALL_ROWS[row]) for label, row in rows]
+    source = f"台账{len(county.things('import'))}号"
+    county.bus.settle()
+    entries = {(county.holder(county.person(label)).id, row) for label, row in rows}
+    form = {"organisation_id": organisation.id, "source": source, "has_preview": has_preview}
+    job = run_import(county, actor, "hours", "hours.csv", as_csv(table), **form)
+    if job["id"] not in _statuses(county):
+        return None
+    facts = {"rows": rows, "entries": entries, "new": _new_entries(county, entries)}
+    facts["named"] = {(county.person(label).id, row) for label, row in rows}
+    return county.add("import", job["id"], by=actor.id, **facts, **form)
+
+
+def _approvers(county, thing):
+    involved = [thing.facts["by"], *(key for key, _ in thing.facts["entries"])]
+    return responsible(county, "coordinator", thing.facts["organisation_id"], *involved)
+
+
+def _approve(county, actor, thing, *, time_credits):
+    county.bus.settle()
+    new = thing.facts["new"] & _new_entries(county, thing.facts["entries"])
+    route = f"POST imports/hours/{thing.id}/approve"
+    act(county, actor, route, "an import", lambda: True, time_credits=time_credits)
+    thing.facts |= {"new": new, "approver": actor.id}
+    county.bus.settle()
+
+
+@feature.setup
+def import_first_hours(county):
+    rows = [(label, _FIRST_ROW) for label in ("Mei", "Fang", "Lan")]
+    thing = _submit(county, county.administrator, county.organisations[0], rows)
+    _approve(county, _approvers(county, thing)[0], thing, time_credits=True)
+
+
+@feature.action(weight=5)
+def import_hours(county, turn):
+    person = turn.pick("person", county.volunteers)
+    rows = [(person.label, turn.pick("row", _ROWS))]
+    if turn.chance("second person", 0.4):
+        others = [row for row in county.volunteers if row.id not in accounts_of(county, person.id)]
+        namesakes = [row for row in others if row.name == person.name]
+        second = turn.pick("second", others if turn.chance("any name", 0.3) else namesakes)
+        rows.append((second.label, turn.pick("second row", [rows[0][1], rows[0][1], *_ROWS])))
+    people = [county.holder(county.person(label)) for label, _ in rows]
+    homes = [county.current_organisation(county.profile(row)["organisation_id"]) for row in people]
+    above = [row for row in county.organisations if all(row.id in home["path"] for home in homes)]
+    organisation = turn.pick("organisation", above)
+    first, *others = county.staff("coordinator", organisation.id)
+    is_approved = bool(others) and not turn.chance("left pending", 0.25)
+    has_preview, time_credits = turn.chance("preview", 0.2), turn.chance("time credits")
+    content = " and ".join(f"{row} for {label}" for label, row in rows)
+    outcome = f", which {others[0]} approves" if is_approved else ""
+    turn.say(f"{first} submits import {county.step_number} in {organisation}: {content}{outcome}")
+    thing = _submit(county, first, organisation, rows, has_preview=has_preview)
+    if thing and is_approved:
+        _approve(county, others[0], thing, time_credits=time_credits)
+
+
+@feature.action()
+def upload_again(county, turn):
+    thing = turn.pick("import", county.things("import"))
+    organisation = county.organisation(thing.facts["organisation_id"])
+    people = {county.holder(county.person(label)).id for label, _ in thing.facts["rows"]}
+    # Two equal rows for one person in one file would both count.
+    is_distinct = len(people) == len(thing.facts["rows"])
+    actor = turn.pick("actor", county.staff("coordinator", organisation.id) if is_distinct else [])
+    turn.say(f"{actor} uploads the file of {thing} again, as import {county.step_number}")
+    _submit(county, actor, organisation, thing.facts["rows"])
+
+
+@feature.action(weight=3)
+def decide_import(county, turn):
+    thing = turn.pick("import", imports_with(county, "pending"))
+    actor, is_rejected = turn.pick("actor", _approvers(county, thing)), turn.chance("rejects", 0.2)
+    time_credits = turn.chance("time credits")
+    turn.say(f"{actor} {'rejects' if is_rejected else 'approves'} {thing}")
+    if is_rejected:
+        county.call(actor, f"POST imports/hours/{thing.id}/reject", reason="文件有误")
+    else:
+        _approve(county, actor, thing, time_credits=time_credits)
+
+
+@feature.action(weight=3)
+def reverse_import(county, turn):
+    thing = turn.pick("import", imports_with(county, "approved"))
+    actor = turn.pick("actor", county.staff("coordinator", thing.facts["organisation_id"]))
+    turn.say(f"{actor} reverses {thing}")
+    route = f"POST imports/hours/{thing.id}/reverse"
+    act(county, actor, route, "an import", lambda: True, reason="文件有误")
+
+
+def _export(county, organisation):
+    """Return the workbooks of Move out by file name."""
+    route = f"GET exports/hours?organisation_id={organisation.id}"
+    with ZipFile(BytesIO(county.call(county.administrator, route))) as archive:
+        return {name.rpartition("/")[2]: archive.read(name) for name in archive.namelist()}
+
+
+def _check_export(county, organisation, workbook):
+    exported = Counter()
+    for row in read_table("hours.xlsx", workbook).rows:
+        number, _, _, _, hours, honorary, *_ = row.cells.values()
+        exported[number] += round(float(hours or honorary or 0) * 60)
+    for person in members(county, organisation.id):
+        if (minutes := account_of(county, person.id)["minutes"]) != exported[person.number]:
+            detail = f"{person} has {minutes} minutes, and the file {exported[person.number]}."
+            county.report(Violation("Reversible", "Move out omits or adds hours", detail))
+
+
+@feature.action(weight=0.7)
+def move_out_and_in(county, turn):
+    places = [row for row in county.organisations if row.level != "village"]
+    active = [row for row in places if county.current_organisation(row.id)["_id"] == row.id]
+    with_hours = [
+        row
+        for row in active
+        if any(account_of(county, person.id)["minutes"] for person in members(county, row.id))
+    ]
+    organisation = turn.pick("organisation", with_hours)
+    turn.say(f"The administrator exports the hours of {organisation}, and imports the file")
+    county.bus.settle()
+    workbook = _export(county, organisation)["hours.xlsx"]
+    _check_export(county, organisation, workbook)
+    form = {"organisation_id": organisation.id, "source": "迁出文件", "accept_valid": "true"}
+    job = run_import(county, county.administrator, "hours", "hours.xlsx", workbook, **form)
+    if job["id"] in _statuses(county):
+        kind = "importing the file of Move out submits its hours again"
+        county.report(Violation("Reversible", kind, f"{job['written']} rows are new."))
+
+
+@feature.check
+def rows_count_once(county):
+    """Compare each person's imported hours with the rows that must and that may count."""
+    if not has_changed(county, "imported rows", sorted(_statuses(county).items())):
+        return
+    approved, pending = imports_with(county, "approved"), imports_with(county, "pending")
+    partly = [thing for thing in pending if "approver" in thing.facts]
+    staff = {thing.facts.get("approver") for thing in approved}
+    for person in people_where(county, {"closed": {"$ne": "erased"}, "merged_into": None}):
+        ids, minutes = accounts_of(county, person.id), account_of(county, person.id)
+        entries = [e for t in approved + partly for e in t.facts["entries"] | t.facts["named"]]
+        most = _minutes(entries, ids)
+        least = 0 if ids & staff else _minutes([e for t in approved for e in t.facts["new"]], ids)
+        if not least <= (imported := minutes["imported_minutes"]) <= most:
+            kind = "imported hours are lost" if imported < least else "imported hours are left over"
+            detail = f"{person} has {imported} minutes, instead of {least} to {most}."
+            yield Violation("Reversible", kind, detail)
+    lists, kind = Lists(county, itemgetter("id")), "a pending import is not on its approver's list"
+    for thing in pending:
+        yield from lists.check(_approvers(county, thing), "imports/hours", thing.id, kind, thing)
+
+
+def _minutes(entries, ids):
+    return sum(_ALL_ROWS[row][1] * 60 for row in {row for key, row in entries if key in ids})

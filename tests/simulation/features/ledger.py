@@ -1,0 +1,97 @@
+"""Helpers that read the hours service's balances and entries, and upload tables."""
+
+import csv
+from dataclasses import dataclass
+from datetime import datetime, timedelta
+from io import BytesIO, StringIO
+
+from shared.storage.mongo import Document
+from tests.simulation.county import Refused
+from tests.simulation.features.field_values import today
+
+
+@dataclass
+class Labelled:
+    """A stored document with its name in stories."""
+
+    label: str
+    row: Document
+
+    def __str__(self) -> str:
+        return self.label
+
+    def __getitem__(self, key):
+        return self.row[key]
+
+
+def labelled(county, collection, **query):
+    """Return the documents of the hours service that an action has added, the oldest first."""
+    rows, labels = county.db.hours[collection].find(query).sort("_id"), county.memory.labels
+    return [Labelled(labels[row["_id"]], row) for row in rows if row["_id"] in labels]
+
+
+def account_of(county, person_id):
+    """Return the person's ``minutes``, ``imported_minutes`` and ``attendances``."""
+    row = county.db.hours["accounts"].find_one({"_id": f"volunteer:{person_id}"}) or {}
+    return {name: row.get(name, 0) for name in ("minutes", "imported_minutes", "attendances")}
+
+
+def people_with(county, collection, minutes=1):
+    """Return the people who have at least these minutes in "accounts" or "purses"."""
+    ids = county.db.hours[collection].distinct("_id", {"minutes": {"$gte": minutes}})
+    return [person for person in county.people if f"volunteer:{person.id}" in ids]
+
+
+def active_credits(county):
+    """Return the cast's unreversed entries for attendances."""
+    query = {"kind": {"$in": ["credit", "reversal"]}}
+    rows = list(county.db.hours["journals"].find(query).sort(["at", "volunteer_id"]))
+    reversed_ids = {row.get("reverses") for row in rows}
+    names = {person.id: person.label for person in county.people}
+    return [
+        Labelled(f"the hours of {name} in {county.label_of(row['shift_id'])}", row)
+        for row in rows
+        if row["kind"] == "credit"
+        and row["_id"] not in reversed_ids
+        and (name := names.get(row["volunteer_id"]))
+    ]
+
+
+def rule_of(county, person, key):
+    """Return the value of a rule that is in force in the person's organisation."""
+    route = f"GET rules?organisation_id={county.profile(person)['organisation_id']}"
+    items = county.call(county.administrator, route)["items"]
+    return next(item["value"] for item in items if item["key"] == key)
+
+
+def next_time(county, hour):
+    """Return the next moment at which the county's clocks show this hour."""
+    moment = datetime.fromisoformat(f"{today(county)}T{hour:02}:00+08:00")
+    return (moment if moment > county.now else moment + timedelta(days=1)).astimezone(
+        county.now.tzinfo
+    )
+
+
+def as_csv(rows):
+    text = StringIO()
+    csv.writer(text).writerows(rows)
+    return text.getvalue().encode()
+
+
+def upload(county, actor, route, name, content, **form):
+    """Send a file, and return the response's data. Raises Refused."""
+    reply = county.send(actor, f"POST {route}", data={"file": (BytesIO(content), name), **form})
+    if not reply.ok:
+        raise Refused(route, reply)
+    return reply.data
+
+
+def run_import(county, actor, kind, name, content, *, has_preview=False, **form):
+    """Upload a table, confirm its preview if it has one, and return the finished job."""
+    form |= {"preview": "true"} if has_preview else {}
+    job_id = upload(county, actor, f"imports/{kind}", name, content, **form)["id"]
+    county.bus.settle()
+    if has_preview:
+        job_id = county.call(actor, f"POST imports/{kind}/{job_id}/decision")["id"]
+        county.bus.settle()
+    return county.call(actor, f"GET imports/{kind}/{job_id}")

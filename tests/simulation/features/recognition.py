@@ -1,0 +1,90 @@
+"""Staff record, import and revoke honours, training and evaluations.
+
+Checks that uploading a file again adds nothing, and who reads an evaluation.
+"""
+
+from services.hours.recognition.cases import evaluations, records
+from tests.simulation.feature import Feature
+from tests.simulation.features.duties import accounts_of, has_role, responsible
+from tests.simulation.features.field_values import today
+from tests.simulation.features.ledger import active_credits, as_csv, run_import
+from tests.simulation.features.picking import pick_coordinator
+from tests.simulation.features.workflows import Workflow
+from tests.simulation.violations import Violation
+
+feature = Feature(needs=["hours"])
+
+HONOURS = Workflow(records.HONOURS, "honours", service="hours")
+TRAININGS = Workflow(records.TRAININGS, "trainings", service="hours", waiting=())
+EVALUATIONS = Workflow(evaluations.EVALUATIONS, "evaluations", service="hours")
+for workflow in (HONOURS, TRAININGS, EVALUATIONS):
+    workflow.declare(feature, 1, check=False)
+
+TITLES = ("优秀志愿者", "三八红旗手")
+_FILES = {
+    "honours": {"荣誉名称": TITLES[0], "授予日期": "2023-03-08", "授予单位": "区妇联"},
+    "trainings": {
+        "培训名称": "急救",
+        "培训日期": "2023-05-06",
+        "培训时长": 2,
+        "举办单位": "红十字会",
+    },
+}
+
+
+@feature.action(weight=2)
+def record_honour(county, turn):
+    person, title = turn.pick("person", county.volunteers), turn.pick("title", TITLES)
+    actor, level = pick_coordinator(county, turn, person), turn.pick("level", ("town", "county"))
+    values = {"volunteer_id": person.id, "title": title, "level": level}
+    HONOURS.create(county, turn, actor, f"for {person}", **values)
+
+
+@feature.action(weight=1.5)
+def record_training(county, turn):
+    person = turn.pick("person", county.volunteers)
+    actor = pick_coordinator(county, turn, person)
+    turn.say(f"{actor} records a training for {person}")
+    body = {"title": "急救", "content": "心肺复苏", "minutes": 90, "date": today(county)}
+    body |= {"organisation_id": county.profile(person)["organisation_id"]}
+    county.call(actor, "POST trainings", volunteer_ids=[person.id], **body)
+
+
+@feature.action(weight=3)
+def evaluate(county, turn):
+    credit = turn.pick("credit", active_credits(county))
+    host_id, subject_id = credit["organisation_id"], credit["volunteer_id"]
+    actor = turn.pick("actor", responsible(county, "organiser", host_id, subject_id))
+    subjects = accounts_of(county, subject_id)
+
+    def may_read(county, reader):
+        ids = accounts_of(county, *subjects)
+        homes = county.db.volunteers["people"].distinct("organisation_id", {"_id": {"$in": [*ids]}})
+        return (
+            reader.id in ids
+            or has_role(county, reader, "organiser", host_id)
+            or any(has_role(county, reader, "coordinator", home) for home in homes)
+        )
+
+    kind = turn.pick("kind", ("organiser", "served"))
+    values = {"volunteer_id": subject_id, "activity_id": credit["activity_id"], "kind": kind}
+    values |= {"said_by": "李奶奶" if kind == "served" else None}
+    values["text"] = county.private_text("an evaluation", actor, may_read)
+    EVALUATIONS.create(county, turn, actor, f"of {credit}", **values)
+
+
+@feature.action(weight=2)
+def import_records(county, turn):
+    kind, person = turn.pick("kind", _FILES), turn.pick("person", county.volunteers)
+    actor, has_preview = pick_coordinator(county, turn, person), turn.chance("preview")
+    turn.say(f"{actor} imports the file of earlier {kind} for {person}")
+    cells = {"志愿者编号": person.number, **_FILES[kind]}
+    form = {"organisation_id": county.profile(person)["organisation_id"]}
+    county.bus.settle()
+    ids = [*accounts_of(county, person.id)]
+    same = {"volunteer_id": {"$in": ids}, "date": [*cells.values()][2], "revoked": None}
+    before = county.db.hours[kind].count_documents(same)
+    content = as_csv([cells, cells.values()])
+    run_import(county, actor, kind, f"{kind}.csv", content, has_preview=has_preview, **form)
+    if county.db.hours[kind].count_documents(same) > max(1, before):
+        county.report(Violation("Reversible", f"uploading {kind} again adds a record", str(person)))
