@@ -153,7 +153,7 @@ def open_round(county, turn):
     _open_round(county, turn, actor, host, turn.pick("rule", _RULES))
 
 
-@feature.action(weight=2)
+@feature.action(weight=3)
 def nominate(county, turn):
     award = ROUNDS.pick(county, turn, ROUNDS.records(county, "open"))
     path = county.current_organisation(award["organisation_id"])["path"]

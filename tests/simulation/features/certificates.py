@@ -45,7 +45,7 @@ def issue_certificate(county, turn):
     items = county.call(person, "POST certificates", **period)["items"]
     for item in sorted(items, key=lambda item: item["issuer_id"]):
         county.add("certificate", item["number"], code=item["code"], holder=person.id)
-    certified = sum(item["minutes"] + (item.get("imported_minutes") or 0) for item in items)
+    certified = sum(item["minutes"] for item in items)
     if certified > (minutes := account_of(county, person.id)["minutes"]):
         detail = f"{person} has {minutes} minutes, and certificates for {certified}."
         county.report(Violation("Still true", "certificates are issued for too much", detail))

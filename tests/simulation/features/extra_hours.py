@@ -25,7 +25,7 @@ def serve_long_shift(county, turn):
     hold_shift(county, turn, ["10 hours", "13 hours", "a night"])
 
 
-@feature.action(weight=0.7)
+@feature.action(weight=0.3)
 def scan_for_anomalies(county, turn):
     turn.say("The administrator requests a scan for anomalies")
     county.call(county.administrator, "POST findings/look")

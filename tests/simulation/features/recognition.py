@@ -73,7 +73,7 @@ def evaluate(county, turn):
     EVALUATIONS.create(county, turn, actor, f"of {credit}", **values)
 
 
-@feature.action(weight=2)
+@feature.action()
 def import_records(county, turn):
     kind, person = turn.pick("kind", _FILES), turn.pick("person", county.volunteers)
     actor, has_preview = pick_coordinator(county, turn, person), turn.chance("preview")

@@ -41,6 +41,13 @@ def set_rule(county, organisation, values):
     county.call(second, f"POST rules/{_propose(county, first, organisation, values)}/confirm")
 
 
+def wait_for_first_rules(county):
+    """Wait, if need be, until the rules of the starting county are in force."""
+    first_day = min(county.db.hours["rules"].distinct("from", {"to": None}))
+    if today(county) < first_day:
+        county.wait_until(next_time(county, 0))
+
+
 def change_rule(county, turn, rules):
     """Change one of these rules somewhere, and wait until that is in force."""
     places = [row for row in county.organisations if county.staff("coordinator", row.id)[1:]]

@@ -8,7 +8,7 @@ import re
 from services.hours.recognition.cases import stars
 from tests.simulation.feature import Feature
 from tests.simulation.features import rules
-from tests.simulation.features.ledger import account_of, next_time, people_with, rule_of
+from tests.simulation.features.ledger import account_of, people_with, rule_of
 from tests.simulation.features.workflows import Workflow
 
 feature = Feature(needs=["earlier_hours"])
@@ -46,14 +46,10 @@ def require_applications(county):
 def apply_for_star(county, turn):
     waiting = {row["volunteer_id"] for row in STARS.records(county, "open")}
     people = [row for row in people_with(county, "accounts", 6000) if row.id not in waiting]
-    application = STARS.create(county, turn, turn.pick("person", people))
+    person = turn.pick("person", people)
+    rules.wait_for_first_rules(county)
+    application = STARS.create(county, turn, person)
     application.facts["page"] = _page_text(county, application.id)
-
-
-@feature.action()
-def wait_for_tomorrow(county, turn):
-    turn.say("The next day begins")
-    county.wait_until(next_time(county, 9))
 
 
 @feature.action(weight=0.7)

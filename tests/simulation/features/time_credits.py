@@ -9,7 +9,7 @@ from operator import itemgetter
 from tests.simulation.feature import Feature
 from tests.simulation.features import rules
 from tests.simulation.features.duties import Lists, act, has_changed, members, responsible
-from tests.simulation.features.ledger import account_of, labelled, next_time, people_with, rule_of
+from tests.simulation.features.ledger import account_of, labelled, people_with, rule_of
 from tests.simulation.features.picking import pick_coordinator
 from tests.simulation.violations import Violation
 
@@ -74,6 +74,7 @@ def reserve(county, turn):
     people = rich if turn.chance("anybody", 0.15) else [row for row in rich if row in local]
     person = turn.pick("person", people)
     turn.say(f"{person} reserves {offer}")
+    rules.wait_for_first_rules(county)
     is_settled, route = county.bus.is_settled, f"POST offers/{offer['_id']}/reservations"
     created = act(county, person, route, "an offer", lambda: person in _audience(county, offer))
     county.add("reservation", created["reservation_id"])
@@ -158,12 +159,6 @@ def unfreeze(county, turn):
     turn.say(f"{actor} unfreezes the wallet of {person}")
     route = f"POST hours/volunteers/{person.id}/unfreeze"
     act(county, actor, route, "a frozen wallet", lambda: True, reason="核查完毕")
-
-
-@feature.action(weight=0.7)
-def wait_for_tomorrow(county, turn):
-    turn.say("The next day begins")
-    county.wait_until(next_time(county, 9))
 
 
 @feature.action(weight=0.5)
