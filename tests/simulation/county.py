@@ -88,13 +88,17 @@ class Memory:
 
 
 class County:
-    """One history's state. ``completed`` collects the write operations that have succeeded."""
+    """One history's state. ``completed`` collects the write operations that have succeeded.
+
+    ``writes`` has the text of each successful write: the sender's id, the route and the JSON body.
+    """
 
     def __init__(self, system: System, memory: Memory, completed: set[str]) -> None:
         self.system, self.memory, self._completed = system, memory, completed
         self.db, self.bus = system.db, Bus(system, self.report)
         self.people, self.organisations = memory.people, memory.organisations
         self.step_number = 0
+        self.writes: list[str] = []
         self.violations: dict[str, tuple[int, Violation]] = {}
 
     def report(self, violation: Violation) -> None:
@@ -293,6 +297,7 @@ class County:
             self._check_privacy(person, operation, content.decode(errors="replace"))
         if reply.ok and method != "GET":
             self._completed.add(operation)
+            self.writes.append(f"{person and person.id} {route} {options.get('json')}")
         elif not reply.ok and written:
             kind = f"{operation} is refused, but writes to {', '.join(sorted(written))}"
             self.report(Violation("No crash", kind, reply.problem))

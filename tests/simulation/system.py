@@ -5,7 +5,7 @@ import os
 import re
 from collections.abc import Iterator, Mapping
 from contextlib import ExitStack, contextmanager
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from datetime import UTC, datetime
 from functools import cache, partial
 from importlib import import_module
@@ -75,6 +75,8 @@ class System:
             for service, name in database_names.items()
         }
         self._own = {service: _module(service, "settings").read() for service in SERVICES}
+        # Reset codes are issued as events, but no service has a channel that could send them.
+        self._own["volunteers"] = replace(self._own["volunteers"], code_channels={"sms": True})
         self._apps: dict[str, SharedApp] = {}
         listening_client = partial(MongoClient, event_listeners=[self.writes])
         with patch("shared.storage.mongo.MongoClient", listening_client):

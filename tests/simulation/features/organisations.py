@@ -1,12 +1,37 @@
-"""The administrator founds, renames, moves, merges, closes and reopens towns and villages."""
+"""The administrator founds, renames, moves, merges, closes and reopens towns and villages.
+
+No orphan: nobody stays behind in a merged organisation. Reversible: revoking hands everybody back.
+"""
 
 from tests.simulation.cast import Organisation
 from tests.simulation.feature import Feature
 from tests.simulation.features.picking import organisations_where
+from tests.simulation.violations import Violation
 
 feature = Feature(is_change=True)
 
 _PARENT_LEVELS = {"village": "town", "town": "county"}
+_MEMBERS = {
+    "people": ("volunteer", "organisation_id"),
+    "teams": ("team", "organisation_id"),
+    "organisations": ("sub-organisation", "parent_id"),
+}
+
+
+class _Homes(dict):
+    """By collection and id, a record's organisation before any merger and the writes until then."""
+
+
+def _mergers_in_effect(county):
+    return [row for row in county.things("merger") if not row.facts["is_revoked"]]
+
+
+def _note_homes(county):
+    if _mergers_in_effect(county) or not county.bus.is_settled:
+        return
+    for collection, (_, key) in _MEMBERS.items():
+        for row in county.db.volunteers[collection].find({"status": "active"}, [key]):
+            county.notes(_Homes)[collection, row["_id"]] = (row[key], len(county.writes))
 
 
 def _pick_open(county, turn):
@@ -63,14 +88,14 @@ def merge(county, turn):
     )
     body = {"from_organisation_id": old.id, "to_organisation_id": successor.id}
     body |= {"hands_over": hands_over, "reason": "行政区划调整"}
+    _note_homes(county)
     created = county.call(county.administrator, "POST successions", **body)
     county.add("merger", created["transfer_id"], old=old.label, is_revoked=False)
 
 
 @feature.action(weight=4)
 def revoke_merger(county, turn):
-    in_effect = [row for row in county.things("merger") if not row.facts["is_revoked"]]
-    merger = turn.pick("merger", in_effect, lambda row: row.facts["old"])
+    merger = turn.pick("merger", _mergers_in_effect(county), lambda row: row.facts["old"])
     turn.say(f"The merger of {merger.facts['old']} is revoked")
     county.call(county.administrator, f"POST successions/{merger.id}/revoke", reason="登记有误")
     merger.facts["is_revoked"] = True
@@ -89,3 +114,29 @@ def reopen(county, turn):
     organisation = turn.pick("organisation", closed)
     turn.say(f"{organisation} is reopened")
     _change(county, organisation, status="active")
+
+
+@feature.check
+def members_belong_to_the_successor(county):
+    old_ids = [county.organisation(row.facts["old"]).id for row in _mergers_in_effect(county)]
+    merged = [key for key in old_ids if county.current_organisation(key)["_id"] != key]
+    for collection, (noun, key) in _MEMBERS.items() if merged else ():
+        query = {key: {"$in": merged}, "status": "active"}
+        for row in county.db.volunteers[collection].find(query):
+            detail = f"{county.label_of(row['_id'])} is in {county.label_of(row[key])}."
+            yield Violation("No orphan", f"an active {noun} stays in a merged organisation", detail)
+
+
+@feature.check
+def revoking_hands_everybody_back(county):
+    homes = county.notes(_Homes)
+    if not homes or _mergers_in_effect(county):
+        return
+    for collection, (noun, key) in _MEMBERS.items():
+        for row in county.db.volunteers[collection].find({"status": "active"}, [key]):
+            home_id, since = homes.get((collection, row["_id"]), (row[key], 0))
+            moves = (text for text in county.writes[since:] if f"'{key}'" in text)
+            if row[key] != home_id and not any(row["_id"] in text for text in moves):
+                kind = f"a {noun} is not handed back when all mergers are revoked"
+                detail = f"{county.label_of(row['_id'])} is in {county.label_of(row[key])}."
+                yield Violation("Reversible", kind, detail)

@@ -4,6 +4,7 @@ from dataclasses import replace
 
 from tests.simulation.cast import Person
 from tests.simulation.feature import Feature
+from tests.simulation.features.field_values import today
 from tests.simulation.features.founding import register
 from tests.simulation.features.picking import (
     organisations_where,
@@ -21,6 +22,8 @@ _DETAILS = {
     "language": {"language": "en"},
     "skills": {"skills": ["理发"]},
     "availability": {"availability": ["sat_morning", "sun_morning"]},
+    "messages": {"accepts_messages": False},
+    "invitations": {"accepts_invitations": False},
     "email": {"email": "volunteer@example.org", "wants_email": True},
 }
 
@@ -69,12 +72,23 @@ def move(county, turn):
     county.call(person, "PATCH volunteers/me", organisation_id=home.id)
 
 
-@feature.action(weight=2)
+@feature.action(weight=4)
 def change_own_details(county, turn):
     person, detail = pick_subject(county, turn), turn.pick("detail", [*_DETAILS, "phone"])
     body = _DETAILS.get(detail) or {"phone": new_phone(county)}
-    turn.say(f"{person} changes her {detail}")
+    turn.say(f"{person} changes her profile: {detail}")
     county.call(person, "PATCH volunteers/me", password=person.password, **body)
+
+
+@feature.action(weight=1.5)
+def attest_qualification(county, turn):
+    person, days = pick_subject(county, turn), turn.pick("days", (365, 5, 0))
+    coordinator = pick_coordinator(county, turn, person)
+    expiry = [{"name": "急救", "until": today(county, days)}] if days else []
+    held = f"a qualification for {days} days" if days else "no qualification"
+    turn.say(f"{coordinator} attests that {person} holds {held}")
+    body = {"qualifications": [row["name"] for row in expiry], "qualification_expiry": expiry}
+    county.call(coordinator, f"PATCH volunteers/{person.id}", **body)
 
 
 @feature.action()
@@ -87,7 +101,7 @@ def correct_name(county, turn):
 
 @feature.action(weight=1.5)
 def correct_birth_date(county, turn):
-    person, age = turn.pick("person", county.volunteers), turn.pick("age", _BIRTH_DATES)
+    person, age = pick_subject(county, turn), turn.pick("age", _BIRTH_DATES)
     coordinator = pick_coordinator(county, turn, person)
     identity = replace(person, born=_BIRTH_DATES[age], document=None).identity
     body = {"birth_date": _BIRTH_DATES[age], "identity": identity}
@@ -141,7 +155,7 @@ def erase(county, turn):
 def record_death(county, turn):
     person = pick_subject(county, turn)
     coordinator = pick_coordinator(county, turn, person)
-    body = {"died_on": str(county.from_now(days=-2).date())} if turn.chance("dated") else {}
+    body = {"died_on": today(county, -2)} if turn.chance("dated") else {}
     turn.say(f"{coordinator} records the death of {person}")
     county.call(coordinator, f"POST volunteers/{person.id}/death", **body)
 
@@ -156,7 +170,7 @@ def undo_death(county, turn):
 
 @feature.action(weight=1.5)
 def link_guardian(county, turn):
-    child = turn.pick("child", people_where(county, {"guardian": {"$ne": None}}))
+    child = turn.pick("child", people_where(county, {"guardian": {"$ne": None}, "closed": None}))
     guardian = turn.pick("guardian", [row for row in county.volunteers if row is not child])
     coordinator = pick_coordinator(county, turn, child, guardian)
     turn.say(f"{coordinator} confirms {guardian} as a guardian of {child}")

@@ -1,0 +1,104 @@
+"""Coordinators enter volunteers, and import volunteers, organisations, teams and qualifications.
+
+Reversible: uploading again adds nothing. Not lost: a list that names a merged profile reaches the
+profile that was kept.
+"""
+
+from tests.simulation.cast import Organisation, Person
+from tests.simulation.feature import Feature
+from tests.simulation.features.field_values import today
+from tests.simulation.features.picking import organisations_where, pick_office
+from tests.simulation.features.profiles import new_phone
+from tests.simulation.features.uploads import Upload, upload_again, upload_first
+from tests.simulation.violations import Violation
+
+feature = Feature()
+
+_STRANGER = Person("", "周玉兰", "1971-09-14", "")
+
+
+def _new_person(county, turn, organisation):
+    """Invent a stranger, or a second profile of a woman who has one. She has no password yet."""
+    model = turn.pick("like", county.volunteers) if turn.chance("a duplicate") else _STRANGER
+    person = Person(f"Entry {county.step_number}", model.name, model.born, organisation.label)
+    person.same_as, person.phone = model.woman, new_phone(county)
+    return person
+
+
+def _join(county, person, record_id):
+    person.id = record_id
+    person.number = county.profile(person)["number"]
+    county.people.append(person)
+
+
+@feature.action()
+def enter_volunteer(county, turn):
+    coordinator, organisation = pick_office(county, turn)
+    person = _new_person(county, turn, organisation)
+    turn.say(f"{coordinator} enters {person} ({person.name}) in {organisation}")
+    body = person.registration() | {"organisation_id": organisation.id, "consent_version": "1"}
+    del body["password"]
+    _join(county, person, county.call(coordinator, "POST volunteers/enter", **body)["volunteer_id"])
+
+
+@feature.action(weight=3)
+def import_volunteer(county, turn):
+    coordinator, organisation = pick_office(county, turn)
+    person = _new_person(county, turn, organisation)
+    row = {"Name": person.name, "Sex": "女", "Birth date": person.born, "Phone": person.phone}
+    row |= {"Consent": "是", "Area of residence": "330603"}
+    if turn.chance("without a document"):
+        row |= {"Source": "旧系统", "Id": f"V{county.step_number}"}
+        about = f"{person} ({person.name}) without a document"
+    else:
+        row |= {"Document": "护照" if person.same_as else "居民身份证"}
+        row |= {"Document number": person.identity["number"]}
+        about = f"{person} ({person.name})"
+    upload = Upload("volunteers", organisation, [row])
+    for record_id in upload_first(county, turn, coordinator, upload, about)[1]:
+        _join(county, person, record_id)
+
+
+@feature.action()
+def import_village(county, turn):
+    town = turn.pick("town", organisations_where(county, {"level": "town"}))
+    number = county.step_number
+    village = Organisation(f"New village {number}", f"新{number}村妇联", "village", "", town.label)
+    upload = Upload("organisations", town, [{"Name": village.name, "Level": "village"}])
+    for record_id in upload_first(county, turn, county.administrator, upload, village.label)[1]:
+        village.id = record_id
+        county.organisations.append(village)
+
+
+@feature.action(weight=2)
+def import_team(county, turn):
+    coordinator, organisation = pick_office(county, turn)
+    person = turn.pick("member", county.volunteers)
+    row = {"Team": f"第{county.step_number}服务队", "Members": person.number}
+    upload, about = Upload("teams", organisation, [row]), f"a team with {person}"
+    for team_id in upload_first(county, turn, coordinator, upload, about)[1]:
+        county.add("team", team_id)
+        if team_id not in county.profile(county.holder(person))["team_ids"]:
+            county.report(Violation("Not lost", "an imported team lacks its member"))
+
+
+@feature.action(weight=3)
+def import_qualification(county, turn):
+    person, key = turn.pick("person", county.volunteers), turn.pick("by", ("number", "phone"))
+    profile, name = county.profile(person), f"资格{county.step_number}"
+    row = {"Name": profile["name"], "Phone": profile["phone"] or ""}
+    row = row if key == "phone" else {"Volunteer number": person.number}
+    row |= {"Qualification": name, "Valid until": today(county, 90)}
+    upload = Upload("qualifications", county.organisations[0], [row])
+    about = f"a qualification for {person}, named by her {key},"
+    job, _ = upload_first(county, turn, county.administrator, upload, about)
+    holder = county.profile(county.holder(person))
+    is_certain = key == "number" or (job["written"] and profile["phone"])
+    if is_certain and holder["status"] == "active" and name not in holder["qualifications"]:
+        kind = f"a qualification imported by {key} does not reach the volunteer"
+        county.report(Violation("Not lost", kind, str(job["problems"])))
+
+
+@feature.action(weight=5)
+def upload_file_again(county, turn):
+    upload_again(county, turn, "volunteers", "organisations", "teams")
