@@ -3,9 +3,12 @@
 from dataclasses import dataclass
 from datetime import datetime, timedelta
 
+from bs4 import BeautifulSoup
+
 from shared.storage.mongo import Document
+from tests.pages import fields_of
 from tests.simulation.cast import Organisation, Person
-from tests.simulation.county import County
+from tests.simulation.county import County, Refused, Reply
 from tests.simulation.feature import Turn
 
 
@@ -134,3 +137,46 @@ def pick_host(county: County, turn: Turn) -> tuple[Person, Organisation]:
     """Choose an organisation, and an organiser who is responsible for it."""
     organisation = turn.pick("organisation", county.organisations)
     return turn.pick("organiser", county.staff("organiser", organisation.id)), organisation
+
+
+def pick_volunteer(county: County, turn: Turn) -> Person:
+    """Choose a volunteer: mostly one whose account is active, and now and then anybody."""
+    active = set(county.db.volunteers["people"].distinct("_id", {"status": "active"}))
+    likely = [person for person in county.volunteers if person.id in active]
+    return turn.pick("person", county.people[1:] if turn.chance("anybody", 0.1) else likely)
+
+
+def series_of(county: County, activity: Document) -> list[Record]:
+    """Return all weeks of the activity's series, or else the activity alone."""
+    first = activity.get("series") or activity["_id"]
+    return find_activities(county, **{"$or": [{"_id": first}, {"series": first}]})
+
+
+def repeat_weekly(county: County, organiser: Person, activity_id: str, **body) -> None:
+    """Repeat an activity, and label the new weeks."""
+    county.call(organiser, f"POST activities/{activity_id}/repeat", **body)
+    weeks = county.db.activities["activities"].find({"series": {"$exists": True}}, ["_id"])
+    for week in list(weeks.sort("starts_at")):
+        label_activity(county, week["_id"])
+
+
+def read_form(county: County, person: Person, path: str, form_id: str) -> dict[str, str]:
+    """Return the fields that a page's untouched form submits. Raises Refused if it is not shown."""
+    form = BeautifulSoup(county.read_page(person, path), "html.parser").find("form", id=form_id)
+    if not form:
+        raise Refused(path, Reply(404, {"type": "form-not-shown"}))
+    return {name: value for name, value in fields_of(form) if name not in ("csrf", "command")}
+
+
+def require_done(result: dict) -> None:
+    """Raise Refused if a request with an outcome for each row refused them all."""
+    if all(row["outcome"] == "refused" for row in result["rows"]):
+        raise Refused("a row", Reply(409, {"type": result["rows"][0]["problem"]}))
+
+
+def send_edit(county: County, organiser: Person, route: str, **fields) -> None:
+    """Send a request such as "PATCH activities/…" with the activity's current revision."""
+    activity = county.db.activities["activities"].find_one({"_id": route.split("/")[1]})
+    headers = {"If-Match": f'"{activity["revision"]}"'}
+    if not (reply := county.send(organiser, route, json=fields, headers=headers)).ok:
+        raise Refused(route, reply)

@@ -1,0 +1,117 @@
+"""After an activity: results, photos, closing and voiding; logging, importing and archiving."""
+
+from io import BytesIO
+
+from PIL import Image
+
+from services.activities import archiver
+from tests.simulation.county import Refused
+from tests.simulation.feature import Feature
+from tests.simulation.features.programme import (
+    find_activities,
+    label_activity,
+    pick_host,
+    pick_manager,
+)
+
+feature = Feature(needs=["attendance"])
+
+
+def _pick_activity(county, turn, *statuses, **query):
+    activity = turn.pick("activity", find_activities(county, *statuses, **query))
+    return activity, pick_manager(county, turn, activity)
+
+
+def _pick_coordinator(county, turn, organisation_id):
+    return turn.pick("coordinator", county.staff("coordinator", organisation_id))
+
+
+@feature.action(weight=2)
+def log_past_activity(county, turn):
+    organiser, organisation = pick_host(county, turn)
+    days, is_closed = turn.pick("days ago", (2, 100)), turn.chance("closed")
+    turn.say(f"{organiser} logs activity {county.step_number} of {organisation}, {days} days ago")
+    start, end = county.from_now(days=-days), county.from_now(days=-days, hours=2)
+    body = {"title": f"普法宣传{county.step_number}", "kind": "普法", "address": "文化礼堂"}
+    body |= {"start": start.isoformat(), "end": end.isoformat(), "organisation_id": organisation.id}
+    body |= {"results": {"guests": 30}, "summary": "顺利完成。", "closed": is_closed}
+    label_activity(county, county.call(organiser, "POST activities/held", **body)["activity_id"])
+
+
+@feature.action(weight=2)
+def record_results(county, turn):
+    activity, organiser = _pick_activity(county, turn, "ended")
+    turn.say(f"{organiser} records the results and summary of {activity}")
+    results = {"guests": county.step_number, "goods": {"宣传册": 20}, "fen": 5000}
+    county.call(organiser, f"PUT activities/{activity.id}/results", **results)
+    county.call(organiser, f"PUT activities/{activity.id}/summary", summary="老人们很满意。")
+
+
+@feature.action(weight=0.2)
+def add_photo(county, turn):
+    activity, organiser = _pick_activity(county, turn, "ended")
+    is_deleted = turn.chance("deletes")
+    turn.say(f"{organiser} adds a photo to {activity}{' and deletes it' * is_deleted}")
+    photo, path = BytesIO(), f"activities/{activity.id}/photos"
+    Image.new("RGB", (8, 8)).save(photo, "JPEG")
+    form = {"photo": (BytesIO(photo.getvalue()), "photo.jpg"), "about": "合影"}
+    if not (reply := county.send(organiser, f"POST {path}", data=form)).ok:
+        raise Refused(path, reply)
+    if is_deleted:
+        county.call(organiser, f"DELETE {path}/{reply.data['photo_id']}")
+
+
+@feature.action()
+def link_to_work(county, turn):
+    activity, organiser = _pick_activity(county, turn, "published", "ended", "closed")
+    work = turn.pick("work", [None, *county.things("plan item"), *county.things("project")])
+    turn.say(f"{organiser} links {activity} to {work or 'no plan item or project'}")
+    ids = [work.id] if work else []
+    county.call(organiser, f"PUT activities/{activity.id}/belongs-to", belongs_to=ids)
+
+
+@feature.action(weight=3)
+def close(county, turn):
+    soon = {"$lt": county.from_now(days=1)}
+    activity, organiser = _pick_activity(county, turn, "ended", "published", ends_at=soon)
+    turn.say(f"Once it has ended, {organiser} closes {activity}")
+    county.wait_until(activity["ends_at"])
+    county.call(organiser, f"POST activities/{activity.id}/close")
+
+
+@feature.action()
+def reopen(county, turn):
+    activity, organiser = _pick_activity(county, turn, "closed")
+    turn.say(f"{organiser} reopens {activity}")
+    county.call(organiser, f"POST activities/{activity.id}/reopen")
+
+
+@feature.action(weight=2)
+def void(county, turn):
+    over = find_activities(county, "ended", "closed", "cancelled", voided=None)
+    activity = turn.pick("activity", over)
+    coordinator = _pick_coordinator(county, turn, activity["organisation_id"])
+    turn.say(f"{coordinator} voids {activity}")
+    county.call(coordinator, f"POST activities/{activity.id}/void", reason="重复登记")
+
+
+@feature.action(weight=2)
+def restore(county, turn):
+    activity = turn.pick("activity", find_activities(county, voided={"$ne": None}))
+    coordinator = _pick_coordinator(county, turn, activity["organisation_id"])
+    turn.say(f"{coordinator} restores the voided {activity}")
+    county.call(coordinator, f"POST activities/{activity.id}/restore", reason="作废有误")
+
+
+@feature.action(weight=0.3)
+def archive_year(county, turn):
+    organisation = turn.pick("organisation", county.organisations)
+    coordinator = _pick_coordinator(county, turn, organisation.id)
+    is_deleted = turn.chance("deletes")
+    turn.say(f"{coordinator} archives the year of {organisation}{' and deletes it' * is_deleted}")
+    body = {"organisation_id": organisation.id, "year": county.now.year, "fonds": "J001"}
+    key = county.call(coordinator, "POST archives/activities", **body)["archive_id"]
+    archiver.build(county.system.contexts["activities"])
+    county.call(coordinator, f"GET archives/activities/{key}/package.zip")
+    if is_deleted:
+        county.call(coordinator, f"DELETE archives/activities/{key}")
