@@ -254,10 +254,12 @@ class County:
         browser.set_cookie(cookies.CSRF, "simulated")
         self.system.clock.advance(seconds=1)
         post = browser.post if json is None else browser.post_json
-        response = post(path, json or fields or {}, {"X-CSRF": "simulated"}, expect_errors=True)
+        headers = {"X-CSRF": "simulated"}
+        response = post(path, json or fields or {}, headers=headers, expect_errors=True)
         self._check_response(f"the form {path}", response.status_int)
         if response.status_int >= 400:
             raise Refused(path, Reply(response.status_int, response.text))
+        self.writes.append(f"{person.id} POST {path} {json or fields}")
         return response
 
     def identity(self, person: Person) -> Identity | None:
