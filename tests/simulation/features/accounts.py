@@ -164,7 +164,7 @@ def request_data_copy(county, turn):
 
 @feature.action(weight=3)
 def download_data_copy(county, turn):
-    ids = county.db.volunteers["data_requests"].distinct("volunteer_id")
+    ids = county.db.volunteers["data_requests"].distinct("record_ids", {"kind": "download"})
     person = turn.pick("person", [row for row in county.people if row.id in ids])
     turn.say(f"{person} downloads the copy of her data")
     county.bus.settle()
