@@ -84,7 +84,7 @@ class Memory:
     labels: dict[str, str] = field(default_factory=dict)
     private_texts: dict[str, PrivateText] = field(default_factory=dict)
     notes: dict[type, Any] = field(default_factory=dict)
-    tokens: dict[str, tuple[str, datetime]] = field(default_factory=dict)
+    tokens: dict[str, tuple[str, datetime, dict[str, str]]] = field(default_factory=dict)
 
 
 class County:
@@ -272,14 +272,18 @@ class County:
         self.memory.tokens.clear()
 
     def _token(self, person: Person) -> str:
-        token, valid_until = self.memory.tokens.get(person.label, ("", self.now))
-        if valid_until <= self.from_now(minutes=1):
+        """Return an access token. One that predates a move of its holder's office is renewed."""
+        token, valid_until, old_paths = self.memory.tokens.get(person.label, ("", self.now, {}))
+        profile = self.db.volunteers["people"].find_one({"_id": person.id}, ["grants"])
+        paths = {row["organisation_id"]: row.get("organisation_path") for row in profile["grants"]}
+        has_moved = any(paths.get(key, path) != path for key, path in old_paths.items())
+        if has_moved or valid_until <= self.from_now(minutes=1):
             body = {"phone": person.number, "password": person.password}
             if not (reply := self._send_once(None, "POST sessions", {"json": body})).ok:
                 return ""
             token = reply.data["access_token"]
             valid_until = datetime.fromisoformat(reply.data["expires_at"])
-            self.memory.tokens[person.label] = (token, valid_until)
+            self.memory.tokens[person.label] = (token, valid_until, paths)
         return token
 
     def _send_once(self, person: Person | None, route: str, options: dict[str, Any]) -> Reply:

@@ -1,11 +1,11 @@
 """Upload a list to any import, and upload it again to check that this adds nothing."""
 
 import csv
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from io import BytesIO, StringIO
 
 from tests.simulation.cast import Organisation, Person
-from tests.simulation.county import County, Refused
+from tests.simulation.county import County, Refused, Thing
 from tests.simulation.feature import Turn
 from tests.simulation.violations import Violation
 
@@ -67,22 +67,30 @@ def upload_first(
 def upload_again(county: County, turn: Turn, *kinds: str) -> None:
     """Upload an earlier file of one of these kinds, and check that it creates no record.
 
-    A record that was since renamed, moved, dissolved or erased may be imported as a new one.
+    The file of a merged organisation goes to its successor.
     """
     files = [row for row in county.things("file") if row.facts["upload"].kind in kinds]
     file = turn.pick("file", files)
-    upload = file.facts["upload"]
-    actor = turn.pick("actor", county.staff("coordinator", upload.organisation.id))
-    turn.say(f"{actor} uploads {file} again")
+    first = file.facts["upload"]
+    home = county.organisation(county.current_organisation(first.organisation.id)["_id"])
+    role = "administrator" if first.kind == "organisations" else "coordinator"
+    actor = turn.pick("actor", county.staff(role, home.id))
+    turn.say(f"{actor} uploads {file} again, into {home}")
     county.bus.settle()
-    before = _records(county, upload.kind)
-    edits = [text for text in county.writes[file.facts["writes"] :] if _is_edit(text, upload.kind)]
-    is_edited = any(key in text for key in file.facts["created"] for text in edits)
-    upload.send(county, actor)
-    if _records(county, upload.kind) != before and not is_edited:
-        county.report(Violation("Reversible", f"uploading {upload.kind} again adds a record"))
+    before = _records(county, first.kind)
+    replace(first, organisation=home).send(county, actor)
+    if _records(county, first.kind) != before and not _is_edited(county, file):
+        where = "" if home.id == first.organisation.id else " into a successor"
+        kind = f"uploading {first.kind} again{where} adds a record"
+        county.report(Violation("Reversible", kind))
 
 
-def _is_edit(text: str, kind: str) -> bool:
-    """Check whether a write may change what a list identifies a record by."""
-    return "/erasure" in text if kind == "volunteers" else f" {kind}/" in text
+def _is_edited(county: County, file: Thing) -> bool:
+    """Check whether somebody has since changed what identifies one of the file's records."""
+    kind, created = file.facts["upload"].kind, file.facts["created"]
+    erased = {"_id": {"$in": created}, "closed": "erased"}
+    edits = ("'identity'",) if kind == "volunteers" else (f"PATCH {kind}/", " places/")
+    return bool(county.db.volunteers["people"].find_one(erased)) or any(
+        any(edit in text for edit in edits) and any(key in text for key in created)
+        for text in county.writes[file.facts["writes"] :]
+    )
