@@ -36,7 +36,7 @@ def name_signatories(county, turn):
     _name_signatories(county, actor, organisation)
 
 
-@feature.action(weight=4)
+@feature.action(weight=2)
 def issue_certificate(county, turn):
     person = turn.pick("person", people_with(county, "accounts"))
     years = 9 if account_of(county, person.id)["imported_minutes"] else 1

@@ -3,7 +3,7 @@
 from tests.simulation.county import Refused
 from tests.simulation.violations import Violation
 
-_ACCESS_PROBLEMS = ("out-of-scope", "not-of-the-organisation", "offer-not-for-volunteer")
+_ACCESS_PROBLEMS = ("out-of-scope", "not-of-the-organisation", "not-for-her")
 
 
 def accounts_of(county, *ids):

@@ -1,25 +1,21 @@
-"""Coordinators import earlier hours, decide and reverse imports, and move hours out and in.
+"""Coordinators import earlier hours, decide and reverse imports.
 
 Checks that each row of an approved import counts exactly once for its person, whatever was merged,
-uploaded again or reversed, and that an export holds each balance and adds nothing when imported.
+uploaded again or reversed, and that no row from outside her lifetime is approved unnoticed.
 """
 
 from collections import Counter
-from io import BytesIO
 from operator import itemgetter
-from zipfile import ZipFile
 
-from shared.tables.simple import read_table
 from tests.simulation.feature import Feature
 from tests.simulation.features.duties import (
     Lists,
     accounts_of,
     act,
     has_changed,
-    members,
     responsible,
 )
-from tests.simulation.features.ledger import account_of, as_csv, run_import
+from tests.simulation.features.ledger import account_of, as_csv, is_outside_lifetime, run_import
 from tests.simulation.features.picking import people_where
 from tests.simulation.violations import Violation
 
@@ -31,7 +27,11 @@ _ROWS = {
     "3 hours on a day": ("2019-05-04", 3),
     "250 hours in 2021": ("2021", 250),
     "40 undated hours": ("", 40),
+    "6 hours in 1995": ("1995", 6),
+    "4 hours in 2015": ("2015", 4),
+    "2 hours in 2036": ("2036", 2),
 }
+_MAX_EARNING_RATE = 2
 _FIRST_ROW = "80 hours in 2018"
 _ALL_ROWS = _ROWS | {_FIRST_ROW: ("2018", 80)}
 
@@ -52,9 +52,9 @@ def _held_rows(county, person_id, imports):
     return {row for thing in imports for key, row in thing.facts["entries"] if key in ids}
 
 
-def _new_entries(county, entries):
+def _new_entries(county, entries, *statuses):
     """Return the entries whose row nobody has imported for the person, nor imports with them."""
-    live, new = imports_with(county, "approved", "approving", "reversing"), set()
+    live, new = imports_with(county, "approved", "approving", "reversing", *statuses), set()
     for key, row in sorted(entries):
         owner = min(accounts_of(county, key))
         if row not in _held_rows(county, key, live):
@@ -73,9 +73,15 @@ def _submit(county, actor, organisation, rows, *, has_preview=False):
     form = {"organisation_id": organisation.id, "source": source, "has_preview": has_preview}
     job = run_import(county, actor, "hours", "hours.csv", as_csv(table), **form)
     if job["id"] not in _statuses(county):
+        if job["repeated"] == len(rows) and _new_entries(county, entries, "pending"):
+            county.report(Violation("Reversible", "a new row is skipped as imported", str(rows)))
         return None
     facts = {"rows": rows, "entries": entries, "new": _new_entries(county, entries)}
-    facts["named"] = {(county.person(label).id, row) for label, row in rows}
+    # A row may count for the account that it names or, if it was new, for that one's holder.
+    facts["possible"] = {(county.person(label).id, row) for label, row in rows} | facts["new"]
+    facts["is_impossible"] = not job["summary"]["warnings"] and any(
+        is_outside_lifetime(county, key, _ALL_ROWS[row][0]) for key, row in facts["new"]
+    )
     return county.add("import", job["id"], by=actor.id, **facts, **form)
 
 
@@ -86,11 +92,16 @@ def _approvers(county, thing):
 
 def _approve(county, actor, thing, *, time_credits):
     county.bus.settle()
-    new = thing.facts["new"] & _new_entries(county, thing.facts["entries"])
+    new = _new_entries(county, thing.facts["entries"])
     route = f"POST imports/hours/{thing.id}/approve"
     act(county, actor, route, "an import", lambda: True, time_credits=time_credits)
-    thing.facts |= {"new": new, "approver": actor.id}
+    thing.facts |= {"approver": actor.id, "time_credits": time_credits}
+    thing.facts["new"] &= new
+    thing.facts["possible"] |= new
     county.bus.settle()
+    if thing.facts["is_impossible"]:
+        kind = "hours from outside a volunteer's lifetime are approved without a warning"
+        county.report(Violation("Still true", kind, str(thing)))
 
 
 @feature.setup
@@ -101,7 +112,7 @@ def import_first_hours(county):
 
 
 @feature.action(weight=5)
-def import_hours(county, turn):
+def import_hours(county, turn, prepare=lambda county: None):
     person = turn.pick("person", county.volunteers)
     rows = [(person.label, turn.pick("row", _ROWS))]
     if turn.chance("second person", 0.4):
@@ -119,6 +130,7 @@ def import_hours(county, turn):
     content = " and ".join(f"{row} for {label}" for label, row in rows)
     outcome = f", which {others[0]} approves" if is_approved else ""
     turn.say(f"{first} submits import {county.step_number} in {organisation}: {content}{outcome}")
+    prepare(county)
     thing = _submit(county, first, organisation, rows, has_preview=has_preview)
     if thing and is_approved:
         _approve(county, others[0], thing, time_credits=time_credits)
@@ -157,45 +169,6 @@ def reverse_import(county, turn):
     act(county, actor, route, "an import", lambda: True, reason="文件有误")
 
 
-def _export(county, organisation):
-    """Return the workbooks of Move out by file name."""
-    route = f"GET exports/hours?organisation_id={organisation.id}"
-    with ZipFile(BytesIO(county.call(county.administrator, route))) as archive:
-        return {name.rpartition("/")[2]: archive.read(name) for name in archive.namelist()}
-
-
-def _check_export(county, organisation, workbook):
-    exported = Counter()
-    for row in read_table("hours.xlsx", workbook).rows:
-        number, _, _, _, hours, honorary, *_ = row.cells.values()
-        exported[number] += round(float(hours or honorary or 0) * 60)
-    for person in members(county, organisation.id):
-        if (minutes := account_of(county, person.id)["minutes"]) != exported[person.number]:
-            detail = f"{person} has {minutes} minutes, and the file {exported[person.number]}."
-            county.report(Violation("Reversible", "Move out omits or adds hours", detail))
-
-
-@feature.action(weight=0.7)
-def move_out_and_in(county, turn):
-    places = [row for row in county.organisations if row.level != "village"]
-    active = [row for row in places if county.current_organisation(row.id)["_id"] == row.id]
-    with_hours = [
-        row
-        for row in active
-        if any(account_of(county, person.id)["minutes"] for person in members(county, row.id))
-    ]
-    organisation = turn.pick("organisation", with_hours)
-    turn.say(f"The administrator exports the hours of {organisation}, and imports the file")
-    county.bus.settle()
-    workbook = _export(county, organisation)["hours.xlsx"]
-    _check_export(county, organisation, workbook)
-    form = {"organisation_id": organisation.id, "source": "迁出文件", "accept_valid": "true"}
-    job = run_import(county, county.administrator, "hours", "hours.xlsx", workbook, **form)
-    if job["id"] in _statuses(county):
-        kind = "importing the file of Move out submits its hours again"
-        county.report(Violation("Reversible", kind, f"{job['written']} rows are new."))
-
-
 @feature.check
 def rows_count_once(county):
     """Compare each person's imported hours with the rows that must and that may count."""
@@ -206,16 +179,36 @@ def rows_count_once(county):
     staff = {thing.facts.get("approver") for thing in approved}
     for person in people_where(county, {"closed": {"$ne": "erased"}, "merged_into": None}):
         ids, minutes = accounts_of(county, person.id), account_of(county, person.id)
-        entries = [e for t in approved + partly for e in t.facts["entries"] | t.facts["named"]]
+        entries = [e for t in approved + partly for e in t.facts["possible"]]
         most = _minutes(entries, ids)
         least = 0 if ids & staff else _minutes([e for t in approved for e in t.facts["new"]], ids)
         if not least <= (imported := minutes["imported_minutes"]) <= most:
             kind = "imported hours are lost" if imported < least else "imported hours are left over"
             detail = f"{person} has {imported} minutes, instead of {least} to {most}."
             yield Violation("Reversible", kind, detail)
-    lists, kind = Lists(county, itemgetter("id")), "a pending import is not on its approver's list"
-    for thing in pending:
-        yield from lists.check(_approvers(county, thing), "imports/hours", thing.id, kind, thing)
+    yield from _check_time_credits(county, approved + partly)
+
+
+def _check_time_credits(county, imports):
+    """Compare all wallets together with the most that the hours on record can have earned."""
+    earning = [e for t in imports if t.facts["time_credits"] for e in t.facts["possible"]]
+    people, volunteers = county.people, {"_id": {"$regex": "^volunteer:"}}
+    most = sum(_minutes(earning, {person.id}) for person in people)
+    for row in county.db.hours["accounts"].find(volunteers):
+        most += _MAX_EARNING_RATE * (row["minutes"] - row.get("imported_minutes", 0))
+    if (held := sum(row["minutes"] for row in county.db.hours["purses"].find(volunteers))) > most:
+        detail = f"The wallets hold {held} minutes, of at most {most}."
+        yield Violation("Reversible", "time credits outlast the hours that earned them", detail)
+
+
+@feature.check
+def imports_are_listed(county):
+    pending = imports_with(county, "pending")
+    if pending and has_changed(county, "imports", [thing.id for thing in pending]):
+        lists, route = Lists(county, itemgetter("id")), "imports/hours"
+        kind = "a pending import is not on its approver's list"
+        for thing in pending:
+            yield from lists.check(_approvers(county, thing), route, thing.id, kind, thing)
 
 
 def _minutes(entries, ids):

@@ -64,6 +64,12 @@ def rule_of(county, person, key):
     return next(item["value"] for item in items if item["key"] == key)
 
 
+def is_outside_lifetime(county, person_id, period):
+    """Return whether a year or a day lies before the person's birth or in the future."""
+    born = county.call(county.administrator, f"GET volunteers/{person_id}").get("birth_date") or ""
+    return bool(period) and not born[: len(period)] <= period <= today(county)
+
+
 def next_time(county, hour):
     """Return the next moment at which the county's clocks show this hour."""
     moment = datetime.fromisoformat(f"{today(county)}T{hour:02}:00+08:00")

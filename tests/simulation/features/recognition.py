@@ -1,13 +1,14 @@
 """Staff record, import and revoke honours, training and evaluations.
 
-Checks that uploading a file again adds nothing, and who reads an evaluation.
+Checks that uploading a file again adds nothing, that no record precedes a birth, and who reads
+an evaluation.
 """
 
 from services.hours.recognition.cases import evaluations, records
 from tests.simulation.feature import Feature
 from tests.simulation.features.duties import accounts_of, has_role, responsible
 from tests.simulation.features.field_values import today
-from tests.simulation.features.ledger import active_credits, as_csv, run_import
+from tests.simulation.features.ledger import active_credits, as_csv, is_outside_lifetime, run_import
 from tests.simulation.features.picking import pick_coordinator
 from tests.simulation.features.workflows import Workflow
 from tests.simulation.violations import Violation
@@ -21,11 +22,12 @@ for workflow in (HONOURS, TRAININGS, EVALUATIONS):
     workflow.declare(feature, 1, check=False)
 
 TITLES = ("优秀志愿者", "三八红旗手")
+# An empty cell takes the date.
 _FILES = {
-    "honours": {"荣誉名称": TITLES[0], "授予日期": "2023-03-08", "授予单位": "区妇联"},
+    "honours": {"荣誉名称": TITLES[0], "授予日期": "", "授予单位": "区妇联"},
     "trainings": {
         "培训名称": "急救",
-        "培训日期": "2023-05-06",
+        "培训日期": "",
         "培训时长": 2,
         "举办单位": "红十字会",
     },
@@ -77,14 +79,21 @@ def evaluate(county, turn):
 def import_records(county, turn):
     kind, person = turn.pick("kind", _FILES), turn.pick("person", county.volunteers)
     actor, has_preview = pick_coordinator(county, turn, person), turn.chance("preview")
-    turn.say(f"{actor} imports the file of earlier {kind} for {person}")
-    cells = {"志愿者编号": person.number, **_FILES[kind]}
+    day = turn.pick("day", ("2023-03-08", "2023-03-08", "2015-03-08"))
+    turn.say(f"{actor} imports {kind} of {day} for {person}")
+    cells = {"志愿者编号": person.number} | {
+        name: cell or day for name, cell in _FILES[kind].items()
+    }
     form = {"organisation_id": county.profile(person)["organisation_id"]}
     county.bus.settle()
     ids = [*accounts_of(county, person.id)]
-    same = {"volunteer_id": {"$in": ids}, "date": [*cells.values()][2], "revoked": None}
+    same = {"volunteer_id": {"$in": ids}, "date": day, "revoked": None}
     before = county.db.hours[kind].count_documents(same)
     content = as_csv([cells, cells.values()])
     run_import(county, actor, kind, f"{kind}.csv", content, has_preview=has_preview, **form)
-    if county.db.hours[kind].count_documents(same) > max(1, before):
+    after = county.db.hours[kind].count_documents(same)
+    if after > before and is_outside_lifetime(county, county.holder(person).id, day):
+        fault = f"{kind} from before a volunteer's birth are imported"
+        county.report(Violation("Still true", fault, str(person)))
+    if after > max(1, before):
         county.report(Violation("Reversible", f"uploading {kind} again adds a record", str(person)))

@@ -7,7 +7,7 @@ import re
 
 from services.hours.recognition.cases import stars
 from tests.simulation.feature import Feature
-from tests.simulation.features import rules
+from tests.simulation.features import earlier_hours, rules
 from tests.simulation.features.ledger import account_of, people_with, rule_of
 from tests.simulation.features.workflows import Workflow
 
@@ -34,24 +34,36 @@ def _unmet(county, _actor, record, name):
 STARS = Workflow(
     stars.STARS, "stars/applications", service="hours", unmet=_unmet, weights={"grant": 4}
 )
-STARS.declare(feature, 2)
+STARS.declare(feature, 1.5)
 
 
 @feature.setup
 def require_applications(county):
-    rules.set_rule(county, county.organisation("East Town"), {"stars_on_application": True})
+    rules.set_rule(county, county.organisations[0], {"stars_on_application": True})
 
 
-@feature.action(weight=4)
+def _seems_to_qualify(county, person):
+    """Return whether the default thresholds give a star that is neither held nor applied for."""
+    account = county.db.hours["accounts"].find_one({"_id": f"volunteer:{person.id}"})
+    applications = STARS.records(county, "open", "granted", volunteer_id=person.id)
+    held = max([account.get("star", 0), *(row["star"] for row in applications)])
+    return sum(account["minutes"] >= hours * 60 for hours in (100, 300, 600)) > held
+
+
+@feature.action(weight=2)
+def import_hours(county, turn):
+    earlier_hours.import_hours(county, turn, rules.wait_for_first_rules)
+
+
+@feature.action(weight=6)
 def apply_for_star(county, turn):
-    waiting = {row["volunteer_id"] for row in STARS.records(county, "open")}
-    people = [row for row in people_with(county, "accounts", 6000) if row.id not in waiting]
+    people = [row for row in people_with(county, "accounts") if _seems_to_qualify(county, row)]
     person = turn.pick("person", people)
     rules.wait_for_first_rules(county)
     application = STARS.create(county, turn, person)
     application.facts["page"] = _page_text(county, application.id)
 
 
-@feature.action(weight=0.7)
+@feature.action(weight=0.3)
 def change_star_rule(county, turn):
     rules.change_rule(county, turn, rules.STAR_RULES)

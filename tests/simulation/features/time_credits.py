@@ -10,7 +10,7 @@ from tests.simulation.feature import Feature
 from tests.simulation.features import rules
 from tests.simulation.features.duties import Lists, act, has_changed, members, responsible
 from tests.simulation.features.ledger import account_of, labelled, people_with, rule_of
-from tests.simulation.features.picking import pick_coordinator
+from tests.simulation.features.picking import organisations_where, pick_coordinator
 from tests.simulation.violations import Violation
 
 feature = Feature(needs=["earlier_hours", "hours"])
@@ -31,13 +31,13 @@ def open_shop(county):
 
 @feature.action(weight=2)
 def create_offer(county, turn):
-    organisation = turn.pick("organisation", county.organisations)
+    organisation = turn.pick("organisation", organisations_where(county, {"status": "active"}))
     actor = turn.pick("actor", county.staff("coordinator", organisation.id))
     turn.say(f"{actor} creates offer {county.step_number} for {organisation}")
     _create_offer(county, actor, organisation)
 
 
-@feature.action()
+@feature.action(weight=0.5)
 def edit_offer(county, turn):
     offer = turn.pick("offer", labelled(county, "offers"))
     actor = turn.pick("actor", county.staff("coordinator", offer["organisation_id"]))

@@ -1,0 +1,69 @@
+"""The administrator exports hours with Move out, and imports such a file.
+
+Checks that the file holds each balance, that all its rows can be read, and that it adds nothing.
+"""
+
+from collections import Counter
+from io import BytesIO
+from zipfile import ZipFile
+
+from shared.tables.simple import read_table
+from tests.simulation.feature import Feature
+from tests.simulation.features.duties import members
+from tests.simulation.features.ledger import account_of, people_with, run_import
+from tests.simulation.features.picking import organisations_where
+from tests.simulation.violations import Violation
+
+feature = Feature(needs=["earlier_hours", "hours"])
+
+
+def _export(county, organisation):
+    route = f"GET exports/hours?organisation_id={organisation.id}"
+    with ZipFile(BytesIO(county.call(county.administrator, route))) as archive:
+        (name,) = [name for name in archive.namelist() if name.endswith("hours.xlsx")]
+        return archive.read(name)
+
+
+def _check_balances(county, organisation, workbook):
+    exported = Counter()
+    for row in read_table("hours.xlsx", workbook).rows:
+        number, _, _, _, hours, honorary, *_ = row.cells.values()
+        exported[number] += round(float(hours or honorary or 0) * 60)
+    for person in members(county, organisation.id):
+        if (minutes := account_of(county, person.id)["minutes"]) != exported[person.number]:
+            detail = f"{person} has {minutes} minutes, and the file {exported[person.number]}."
+            county.report(Violation("Reversible", "Move out omits or adds hours", detail))
+
+
+def _move_in(county, export):
+    form = {"organisation_id": export.facts["scope"], "source": "迁出文件", "accept_valid": "true"}
+    workbook = export.facts["workbook"]
+    job = run_import(county, county.administrator, "hours", "hours.xlsx", workbook, **form)
+    if county.db.volunteers["hour_imports"].count_documents({"_id": job["id"]}):
+        kind = "importing the file of Move out submits its hours again"
+        county.report(Violation("Reversible", kind, f"{job['written']} rows are new."))
+    return job
+
+
+@feature.action()
+def move_out(county, turn):
+    people, active = people_with(county, "accounts"), {"status": "active"}
+    places = organisations_where(county, active)
+    places = [row for row in places if any(p in people for p in members(county, row.id))]
+    organisation, is_imported = turn.pick("organisation", places), turn.chance("imports it")
+    turn.say(f"The hours of {organisation} are exported{' and imported' * is_imported}")
+    county.bus.settle()
+    workbook = _export(county, organisation)
+    _check_balances(county, organisation, workbook)
+    key = f"export:{county.step_number}"
+    export = county.add("export", key, scope=organisation.id, workbook=workbook)
+    if is_imported and (job := _move_in(county, export))["refused"]:
+        detail = str(job["mistakes"] or job["problems"])[:200]
+        county.report(Violation("Reversible", "Move in refuses rows of Move out", detail))
+
+
+@feature.action()
+def move_in(county, turn):
+    export = turn.pick("export", county.things("export"))
+    turn.say(f"The file of {export} is imported")
+    _move_in(county, export)
