@@ -11,7 +11,7 @@ from tests.simulation.feature import Feature, Turn
 from tests.simulation.features import recognition
 from tests.simulation.features.duties import accounts_of, has_role, responsible
 from tests.simulation.features.field_values import today
-from tests.simulation.features.ledger import account_of
+from tests.simulation.features.ledger import account_of, people_with
 from tests.simulation.features.workflows import Workflow
 
 feature = Feature(needs=["earlier_hours"])
@@ -25,7 +25,7 @@ _RULES = {
     "another honour required": {"prerequisite": recognition.TITLES[0]},
 }
 _LEFT = r"(?i)has left|>left<|deceased|died|no longer"
-_ROUND_EDITS = {"one place": {"places": 1}, "a minimum of 100 hours": {"min_hours": 100}}
+_ROUND_EDITS = {"one place": {"places": 1}, "a minimum of 70 hours": {"min_hours": 70}}
 
 
 def _nomination_actors(county, record, transition):
@@ -112,14 +112,14 @@ NOMINATIONS = Workflow(
         "consent": 12,
         "record_consent": 6,
         "vet": 16,
-        "publish": 12,
+        "publish": 4,
         "award": 9,
     },
     waiting=("nominated", "reviewed", "vetted", "on_notice"),
 )
 OBJECTIONS = Workflow(notices.OBJECTIONS, "award-objections", actors=_objection_actors)
 ROUNDS.declare(feature, 0.3, edit=0.5, consult=0.3)
-NOMINATIONS.declare(feature, 8, consult=0.7)
+NOMINATIONS.declare(feature, 6, edit=0.5, consult=0.4)
 OBJECTIONS.declare(feature, 3, consult=2)
 
 
@@ -146,7 +146,7 @@ def open_first_round(county):
     _open_round(county, Turn({}), county.administrator, host, "a minimum of 60 hours")
 
 
-@feature.action(weight=0.7)
+@feature.action()
 def open_round(county, turn):
     host = turn.pick("host", county.organisations)
     actor = turn.pick("actor", county.staff("coordinator", host.id))
@@ -160,8 +160,9 @@ def nominate(county, turn):
     homes = {row.id: county.profile(row)["organisation_id"] for row in county.people}
     inside = {key for key in {*homes.values()} if path in county.current_organisation(key)["path"]}
     people = [row for row in county.people[::-1] if homes[row.id] in inside]
-    if award["min_hours"] and not turn.chance("anybody", 0.2):
-        people = [row for row in people if account_of(county, row.id)["minutes"]]
+    if award["min_hours"] and not turn.chance("anybody", 0.03):
+        qualified = people_with(county, "accounts", award["min_hours"] * 60)
+        people = [row for row in people if row in qualified]
     nominee = turn.pick("nominee", people)
     actor = turn.pick("actor", [nominee, *county.staff("organiser", homes[nominee.id])])
     values = {"volunteer_id": nominee.id}
@@ -194,10 +195,10 @@ def object_to_nomination(county, turn):
     county.add(OBJECTIONS.name, OBJECTIONS.records(county)[-1]["_id"])
 
 
-@feature.action(weight=3)
+@feature.action(weight=6)
 def bring_to_notice(county, turn):
     """Take a nomination through all steps that remain before its public notice."""
-    records = NOMINATIONS.records(county, "nominated", "reviewed", "vetted")
+    records = NOMINATIONS.records(county, "nominated", "reviewed")
     record = NOMINATIONS.pick(county, turn, records)
     involved = (record["by"], *record["nominee_ids"])
     actor = turn.pick("actor", responsible(county, "coordinator", record["host_id"], *involved))
@@ -209,11 +210,11 @@ def bring_to_notice(county, turn):
             county.bus.settle()
 
 
-@feature.action()
+@feature.action(weight=0.7)
 def record_honour(county, turn):
     recognition.record_honour(county, turn)
 
 
-@feature.action(weight=0.7)
+@feature.action(weight=0.4)
 def revoke_honour(county, turn):
     recognition.HONOURS.advance(county, turn)

@@ -9,6 +9,7 @@ from zipfile import ZipFile
 
 from shared.tables.simple import read_table
 from tests.simulation.feature import Feature
+from tests.simulation.features import earlier_hours
 from tests.simulation.features.duties import members
 from tests.simulation.features.ledger import account_of, people_with, run_import
 from tests.simulation.features.picking import organisations_where
@@ -67,3 +68,8 @@ def move_in(county, turn):
     export = turn.pick("export", county.things("export"))
     turn.say(f"The file of {export} is imported")
     _move_in(county, export)
+
+
+@feature.action(weight=3)
+def import_hours(county, turn):
+    earlier_hours.import_hours(county, turn)
