@@ -13,6 +13,7 @@ from tests.simulation.features.programme import (
     pick_host,
     pick_manager,
 )
+from tests.simulation.features.uploads import Upload, upload_again, upload_first
 
 feature = Feature(needs=["attendance"])
 
@@ -36,6 +37,31 @@ def log_past_activity(county, turn):
     body |= {"start": start.isoformat(), "end": end.isoformat(), "organisation_id": organisation.id}
     body |= {"results": {"guests": 30}, "summary": "顺利完成。", "closed": is_closed}
     label_activity(county, county.call(organiser, "POST activities/held", **body)["activity_id"])
+
+
+@feature.action()
+def import_activities(county, turn):
+    organisation, days = (
+        turn.pick("organisation", county.organisations),
+        turn.pick("days", (20, -20)),
+    )
+    day = county.from_now(days=days).date().isoformat()
+    row = {
+        "编号": f"A{county.step_number}",
+        "活动名称": f"健康讲座{county.step_number}",
+        "活动类别": "健康",
+    }
+    row |= {"活动内容": "量血压。", "风险提示": "无", "活动地点": "卫生院"}
+    row |= {"日期": day, "起止时间": "09:00-11:00", "人数": "2"}
+    coordinator = _pick_coordinator(county, turn, organisation.id)
+    upload = Upload("activities", organisation, [row])
+    for key in upload_first(county, turn, coordinator, upload, f"an activity on {day}")[1]:
+        label_activity(county, key)
+
+
+@feature.action(weight=0.7)
+def import_again(county, turn):
+    upload_again(county, turn, "activities")
 
 
 @feature.action(weight=2)

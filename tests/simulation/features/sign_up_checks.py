@@ -10,6 +10,7 @@ from functools import cached_property
 
 from tests.simulation.county import County
 from tests.simulation.feature import Feature
+from tests.simulation.features.duties import has_changed
 from tests.simulation.features.intentions import (
     ACTIVE,
     Intention,
@@ -79,14 +80,16 @@ class Roster:
     def intentions(self, row: Record):
         return intentions_behind(self.county, row.row, self.people)
 
+    def is_cancelled(self, row: Record) -> bool:
+        cancelled = [shift["shift_id"] for shift in self.activity["shifts"] if shift["cancelled"]]
+        return self.activity["status"] == "cancelled" or row["shift_id"] in cancelled
+
     def is_merged(self, row: Record) -> bool:
         return any(item.person_id != row["volunteer_id"] for item in self.intentions(row))
 
 
 @feature.check
 def sign_ups_are_sound(county):
-    if not all_intentions(county):
-        return
     by_activity, people = defaultdict(list), load_people(county)
     for row in find_sign_ups(county, end={"$gt": county.now - _RETENTION}):
         by_activity[row["activity_id"]].append(row)
@@ -180,7 +183,6 @@ def _accompanied(roster: Roster):
 
 def _still_true(roster: Roster):
     """Require a place to be one that could be granted now, or to be flagged on the roster."""
-    cancelled = {shift["shift_id"] for shift in roster.activity["shifts"] if shift["cancelled"]}
     for row in (row for row in roster.upcoming if row["status"] == "accepted"):
         faults = [
             f"unflagged {name}"
@@ -189,7 +191,7 @@ def _still_true(roster: Roster):
         ]
         if roster.people[row["volunteer_id"]]["status"] != "active":
             faults.append("an account that is not active")
-        if row["shift_id"] in cancelled or roster.activity["status"] == "cancelled":
+        if roster.is_cancelled(row):
             faults.append("a cancellation")
         for fault in faults:
             kind = f"a place is held despite {fault}{_circumstance(roster, row)}"
@@ -247,7 +249,7 @@ def _reversible(roster: Roster):
     """Require each side of a merge to keep the sign-ups that she asked for, and get no others."""
     county, people = roster.county, roster.people
     apart = {key for key in _merged_or_undone(county) if not people[key].get("merged_into")}
-    shift_ids = {row["shift_id"] for row in roster.upcoming}
+    shift_ids = {row["shift_id"] for row in roster.upcoming if not roster.is_cancelled(row)}
     intentions = [item for item in all_intentions(county).values() if item.shift_id in shift_ids]
     for item in intentions:
         if item.state == "wants" and item.person_id in apart and (cause := _loss(roster, item)):
@@ -293,7 +295,12 @@ def _has_been_inactive(county: County, person_id: str) -> bool:
 def applications_are_listed(county):
     """Require the nearest responsible organiser to find each application on her list."""
     by_organisation = defaultdict(list)
-    for row in find_sign_ups(county, "applied", start={"$gt": county.now}):
+    applications = find_sign_ups(county, "applied", start={"$gt": county.now})
+    if not applications or not has_changed(
+        county, "applications", [row.id for row in applications]
+    ):
+        return
+    for row in applications:
         by_organisation[row.activity["organisation_id"]].append(row)
     for organisation_id, rows in by_organisation.items():
         organiser = county.staff("organiser", organisation_id)[0]

@@ -30,15 +30,41 @@ feature = Feature(needs=["activities"])
 @feature.setup
 def publish_two_small_activities(county):
     """Start with a first-come activity of two shifts, and one whose organiser chooses."""
-    for label, name, mode, days in (
-        ("the clean-up", "Hill coordinator Sun", "first_come", (60, 61)),
-        ("the fair", "River coordinator He", "organiser_chooses", (62,)),
+    for label, name, mode, days, places in (
+        ("the clean-up", "Hill coordinator Sun", "first_come", (60, 61), 4),
+        ("the fair", "River coordinator He", "organiser_chooses", (62,), 2),
     ):
         organiser = county.person(name)
-        shifts = [build_shift(county.from_now(days=day), places=2) for day in days]
+        shifts = [build_shift(county.from_now(days=day), places=places) for day in days]
         host = county.organisation(organiser.organisation)
         activity = publish(county, organiser, host, label, shifts=shifts, mode=mode)
         ask_questions(county, organiser, activity["activity_id"])
+
+
+@feature.setup
+def fill_the_first_shifts(county):
+    """Start with a full shift, a waitlist, a family and applications, all with answers."""
+    county.expire_tokens()
+    for label, family in (
+        ("shift 1 of the clean-up", ["Mei"]),
+        ("shift 1 of the clean-up", ["Fang", "Fang's child"]),
+        ("shift 1 of the clean-up", ["Mei's namesake"]),
+        ("shift 1 of the clean-up", ["Mei's duplicate"]),
+        ("shift 1 of the clean-up", ["Fang's duplicate"]),
+        ("shift 1 of the fair", ["Mei's duplicate"]),
+        ("shift 1 of the fair", ["Lan"]),
+    ):
+        shift = next(row for row in upcoming_shifts(county) if row.label == label)
+        person, *children = map(county.person, family)
+        form = Form(county, person, shift.activity, tuple(children))
+        _submit(form, f"POST shifts/{shift.id}/sign-ups", form.topics, shift["roles"][0])
+
+
+def _submit(form, route, topics, role):
+    texts = {topic: form.write(topic) for topic in topics}
+    body = {"role_id": role["role_id"], "child_ids": [child.id for child in form.family]}
+    with track(form.county, "signs up", [form.author, *form.family], texts):
+        form.county.call(form.author, route, **body | form.as_body(texts))
 
 
 def sign_up(county, turn, person, shift, children=(), *, is_series=False):
@@ -49,11 +75,7 @@ def sign_up(county, turn, person, shift, children=(), *, is_series=False):
     company = "".join(f" with {child}" for child in children)
     given = f", giving her {' and '.join(topics)}" if topics else ""
     turn.say(f"{person} signs up{company} for {shift}{' and later weeks' * is_series}{given}")
-    texts = {topic: form.write(topic) for topic in topics}
-    body = form.as_body(texts) | {"role_id": role["role_id"]}
-    body["child_ids"] = [child.id for child in children]
-    with track(county, "signs up", [person, *children], texts):
-        county.call(person, f"POST shifts/{shift.id}{'/series' * is_series}/sign-ups", **body)
+    _submit(form, f"POST shifts/{shift.id}{'/series' * is_series}/sign-ups", topics, role)
 
 
 def pick_family(county, turn):

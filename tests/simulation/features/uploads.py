@@ -10,6 +10,7 @@ from tests.simulation.feature import Turn
 from tests.simulation.violations import Violation
 
 _COLLECTIONS = {
+    "activities": ("activities", "activities"),
     "volunteers": ("volunteers", "people"),
     "qualifications": ("volunteers", "people"),
     "organisations": ("volunteers", "organisations"),
