@@ -10,7 +10,7 @@ from tests.simulation.features.responses import (
     topic_of,
 )
 
-feature = Feature(needs=["sign_ups"], is_change=True)
+feature = Feature(needs=["sign_ups"])
 
 
 def _questions_of(activity) -> list[dict]:

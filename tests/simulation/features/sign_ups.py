@@ -24,7 +24,7 @@ from tests.simulation.features.responses import (
     meaning_of,
 )
 
-feature = Feature(needs=["activities"])
+feature = Feature(needs=["activities", "merges"])
 
 
 @feature.setup
@@ -94,7 +94,7 @@ def pick_own_sign_up(county, turn, **query):
     return row, county.person(row["volunteer_id"]), county.label_of(row["shift_id"])
 
 
-@feature.action(weight=10)
+@feature.action(weight=6)
 def sign_up_alone(county, turn):
     person = pick_volunteer(county, turn)
     taken = {row["shift_id"] for row in find_sign_ups(county, *ACTIVE, volunteer_id=person.id)}
@@ -102,13 +102,13 @@ def sign_up_alone(county, turn):
     sign_up(county, turn, person, turn.pick("shift", shifts))
 
 
-@feature.action(weight=3)
+@feature.action(weight=2)
 def sign_up_as_family(county, turn):
     guardian, children = pick_family(county, turn)
     sign_up(county, turn, guardian, turn.pick("shift", upcoming_shifts(county)), children)
 
 
-@feature.action(weight=4)
+@feature.action(weight=5)
 def withdraw(county, turn):
     row, person, shift = pick_own_sign_up(county, turn)
     turn.say(f"{person} cancels her sign-up for {shift}")
@@ -123,7 +123,7 @@ def _family_of(county, row) -> tuple:
     return tuple(county.person(member["volunteer_id"]) for member in rows)
 
 
-@feature.action(weight=3)
+@feature.action(weight=5)
 def edit_one_answer(county, turn):
     """Change one field of "Edit your answers", and any required one that is blank."""
     row, person, shift = pick_own_sign_up(county, turn)
