@@ -103,6 +103,7 @@ class Feature:
     is_change: bool = False
     actions: list[Action] = field(default_factory=list)
     setups: list[Callable[[County], None]] = field(default_factory=list)
+    observers: list[Callable[[County], None]] = field(default_factory=list)
     checks: list[Check] = field(default_factory=list)
 
     def action(self, weight: float = 1):
@@ -118,6 +119,11 @@ class Feature:
     def setup(self, function):
         """Declare ``function(county)``, which adds records that every history starts with."""
         self.setups.append(function)
+        return function
+
+    def observer(self, function):
+        """Declare ``function(county)``, which takes notes after each step and sends no request."""
+        self.observers.append(function)
         return function
 
     def check(self, function: Check) -> Check:

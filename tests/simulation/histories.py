@@ -73,6 +73,7 @@ class Simulator:
             for setup in feature.setups:
                 setup(county)
                 county.bus.settle()
+                self._observe(county)
         self._check(county)
         assert not county.violations, f"the starting county is faulty: {county.violations}"
         self._start = (system.save(), county.memory)
@@ -191,10 +192,17 @@ class Simulator:
             county.bus.settle()
         elif step.delivery == "untidy":
             county.bus.deliver_untidily(Random(step.number))
+        self._observe(county)
         return replace(step, sentence=turn.sentence, outcome=outcome)
+
+    def _observe(self, county: County) -> None:
+        for feature in self._features.values():
+            for observer in feature.observers:
+                observer(county)
 
     def _check(self, county: County) -> None:
         county.bus.settle(all_jobs=True)
+        self._observe(county)
         for feature in self._features.values():
             for check in feature.checks:
                 for violation in check(county):

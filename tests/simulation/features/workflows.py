@@ -14,6 +14,7 @@ Records are read from the database, so a confidential one has only its unencrypt
 from collections.abc import Callable, Mapping
 from dataclasses import KW_ONLY, dataclass
 from dataclasses import field as dataclass_field
+from itertools import islice
 from operator import itemgetter
 
 from shared.cases import CaseRepository, CaseType
@@ -218,23 +219,24 @@ class Workflow:
         """
         states = self._waiting_states()
         records = self.records(county, *states) if states else []
-        if not (records and has_changed(county, f"orphans of {self.path}", records)):
+        if not (records and self._has_changed(county, records)):
             return
         lists = Lists(county, itemgetter(f"{self.type.name}_id"))
         for record in records:
             transitions = [row for row in self._transitions(record) if not row.owner_only]
             moving = [row for row in transitions if row.target and row.role != "volunteer"]
             people = [person for row in moving for person in self.people(county, record, row)]
-            people = list({row.id: row for row in people if county.identity(row)}.values())
-            if not self.type.policy.conceals_cases:
-                people = people[:1]
-            obstacle = ""
-            for person in people:
+            people = {row.id: row for row in people}.values()
+            able, obstacle = (row for row in people if _can_work(county, row)), ""
+            for person in islice(able, None if self.type.policy.conceals_cases else 1):
                 if not (obstacle := self._obstacle(county, person, record, moving, lists)):
                     break
             if obstacle:
-                detail = f"{people[-1]} should handle {self.label(county, record)}."
+                detail = f"{person} should handle {self.label(county, record)}."
                 yield Violation("No orphan", f"a waiting {self.name} {obstacle}", detail)
+
+    def _has_changed(self, county, records):
+        return has_changed(county, f"orphans of {self.path}", records)
 
     def _obstacle(self, county, person, record, transitions, lists):
         route = f"{self.path}?status={self.type.state_of(record)}&limit=200"
@@ -250,6 +252,10 @@ class Workflow:
         if allowed & {row.name for row in transitions} or permissions.obstacle:
             return ""
         return "is listed for staff who may not act on it"
+
+
+def _can_work(county, person):
+    return (identity := county.identity(person)) and not identity.provisional
 
 
 def _is_progress(transition):
