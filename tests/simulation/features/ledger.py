@@ -6,7 +6,7 @@ from datetime import datetime, timedelta
 from io import BytesIO, StringIO
 
 from shared.storage.mongo import Document
-from tests.simulation.county import Refused
+from tests.simulation.county import Refused, Reply
 from tests.simulation.features.field_values import today
 
 
@@ -100,4 +100,7 @@ def run_import(county, actor, kind, name, content, *, has_preview=False, **form)
     if has_preview:
         job_id = county.call(actor, f"POST imports/{kind}/{job_id}/decision")["id"]
         county.bus.settle()
-    return county.call(actor, f"GET imports/{kind}/{job_id}")
+    job = county.call(actor, f"GET imports/{kind}/{job_id}")
+    if job["state"] == "refused":
+        raise Refused(f"imports/{kind}", Reply(422, job | {"type": "rows-with-errors"}))
+    return job

@@ -57,7 +57,8 @@ def move_out(county, turn):
     workbook = _export(county, organisation)
     _check_balances(county, organisation, workbook)
     key = f"export:{county.step_number}"
-    export = county.add("export", key, scope=organisation.id, workbook=workbook)
+    imports = {row.id for row in earlier_hours.imports_with(county, "approved", "pending")}
+    export = county.add("export", key, scope=organisation.id, workbook=workbook, imports=imports)
     if is_imported and (job := _move_in(county, export))["refused"]:
         detail = str(job["mistakes"] or job["problems"])[:200]
         county.report(Violation("Reversible", "Move in refuses rows of Move out", detail))
@@ -65,7 +66,10 @@ def move_out(county, turn):
 
 @feature.action()
 def move_in(county, turn):
-    export = turn.pick("export", county.things("export"))
+    # A corrected file may bring the hours of a reversed import again.
+    gone = {row.id for row in earlier_hours.imports_with(county, "reversing", "reversed")}
+    exports = [row for row in county.things("export") if not gone & row.facts["imports"]]
+    export = turn.pick("export", exports)
     turn.say(f"The file of {export} is imported")
     _move_in(county, export)
 
