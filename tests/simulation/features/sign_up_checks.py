@@ -6,7 +6,6 @@ An activity is examined only if it, its sign-ups or its volunteers have changed.
 from collections import defaultdict
 from dataclasses import dataclass, field
 from datetime import timedelta
-from functools import cached_property
 
 from tests.simulation.county import County
 from tests.simulation.feature import Feature
@@ -17,12 +16,12 @@ from tests.simulation.features.intentions import (
     age_at,
     all_intentions,
     holder_id,
-    intentions_behind,
     load_people,
     unmet_conditions,
 )
-from tests.simulation.features.programme import Record, find_sign_ups, managers_of, series_of
+from tests.simulation.features.programme import Record, find_sign_ups, series_of
 from tests.simulation.features.responses import CONTACT, meaning_of
+from tests.simulation.features.roster_view import Roster
 from tests.simulation.violations import Violation
 
 feature = Feature()
@@ -42,50 +41,6 @@ class Examined:
     """The state in which each activity was last examined."""
 
     by_activity: dict[str, int] = field(default_factory=dict)
-
-
-@dataclass
-class Roster:
-    """One activity's sign-ups, and what its staff are shown of them."""
-
-    county: County
-    rows: list[Record]
-    people: dict
-
-    @property
-    def activity(self):
-        return self.rows[0].activity
-
-    @property
-    def upcoming(self) -> list[Record]:
-        """The sign-ups for shifts that have not begun, of people who have not checked in."""
-        rows = (row for row in self.rows if row["start"] > self.county.now)
-        return [row for row in rows if not (row["open"] or row["intervals"])]
-
-    def _read(self, route: str, readers) -> list[dict] | None:
-        replies = (self.county.send(reader, route) for reader in readers)
-        return next((reply.data["items"] for reply in replies if reply.ok), None)
-
-    @cached_property
-    def shown(self) -> dict[str, dict]:
-        route = f"GET rosters?activity_id={self.activity['_id']}&limit=100"
-        lines = self._read(route, managers_of(self.county, self.activity)) or ()
-        return {line["sign_up_id"]: line for line in lines}
-
-    @cached_property
-    def contacts(self) -> list[dict] | None:
-        route = f"GET activities/{self.activity['_id']}/emergency-contacts"
-        return self._read(route, managers_of(self.county, self.activity)[:1])
-
-    def intentions(self, row: Record):
-        return intentions_behind(self.county, row.row, self.people)
-
-    def is_cancelled(self, row: Record) -> bool:
-        cancelled = [shift["shift_id"] for shift in self.activity["shifts"] if shift["cancelled"]]
-        return self.activity["status"] == "cancelled" or row["shift_id"] in cancelled
-
-    def is_merged(self, row: Record) -> bool:
-        return any(item.person_id != row["volunteer_id"] for item in self.intentions(row))
 
 
 @feature.check
@@ -157,7 +112,13 @@ def _may_be_move(message, activity) -> bool:
 
 def _willing(roster: Roster):
     for row in roster.upcoming:
-        states = {intention.state for intention in roster.intentions(row)}
+        intentions = roster.intentions(row)
+        if not intentions and roster.activity.get("course"):  # a lesson that was added later
+            lessons = [
+                other for other in roster.rows if other["volunteer_id"] == row["volunteer_id"]
+            ]
+            intentions = [item for lesson in lessons for item in roster.intentions(lesson)]
+        states = {intention.state for intention in intentions}
         if row["status"] in ACTIVE and "gave up" in states and not states & {"wants", "unknown"}:
             kind = f"somebody holds a place that she gave up{_circumstance(roster, row)}"
             yield Violation("Willing", kind, f"{row} is {row['status']}.")
