@@ -123,7 +123,8 @@ def give_credits(county, turn):
 @feature.action(weight=1.5)
 def donate(county, turn):
     person = turn.pick("person", people_with(county, "purses"))
-    teams = {county.label_of(row["_id"]): row["_id"] for row in county.db.hours["teams"].find()}
+    team_ids = county.db.hours["people"].find_one({"_id": person.id})["team_ids"]
+    teams = {county.label_of(key): key for key in team_ids}
     target = turn.pick("target", ["her organisation", *teams])
     turn.say(f"{person} donates an hour of credits to {target}")
     body = {"team_id": teams[target]} if target in teams else {}
