@@ -175,13 +175,16 @@ def import_families(county, turn):
     job, added = _import(county, actor, upload, preview=preview)
     if added:
         FAMILIES.bind(county, added[0], [needs])
-        county.add("family file", job["id"], upload=upload, actor=actor.label)
+        county.add("family file", job["id"], upload=upload, actor=actor.label, family_id=added[0])
 
 
 @feature.action(weight=1.5)
 def import_again(county, turn):
-    """Upload a file again, to the same organisation or the one that has taken over its families."""
-    file = turn.pick("file", county.things("family file"))
+    """Upload an open family's file again, into the organisation that has the family now."""
+    ids = [row["_id"] for row in FAMILIES.records(county, "open")]
+    file = turn.pick(
+        "file", [row for row in county.things("family file") if row.facts["family_id"] in ids]
+    )
     actor, upload = county.person(file.facts["actor"]), file.facts["upload"]
     place = county.organisation(county.current_organisation(upload.organisation.id)["_id"])
     turn.say(f"{actor} uploads {file} again, into {place}")

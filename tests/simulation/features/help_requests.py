@@ -27,8 +27,9 @@ _WEIGHTS = {
     **dict.fromkeys(("take_over", "decline_hand_over", "withdraw_hand_over", "extend"), 4),
     **dict.fromkeys(("exclude", "invite", "hand_over", "police_report", "safety_plan"), 3),
     **dict.fromkeys(("read_addition", "end_invitation", "cancel_police_report"), 4),
-    **dict.fromkeys(("decide_review", "request_review"), 8),
-    **dict.fromkeys(("void", "mark_spam", "answer_now"), 1),
+    **dict.fromkeys(("decide_review", "request_review", "acknowledge"), 8),
+    **dict.fromkeys(("take_charge", "mark_spam", "revoke_receipt"), 3),
+    **dict.fromkeys(("void", "answer_now"), 2),
 }
 
 
@@ -70,7 +71,7 @@ REQUESTS = DeskCases(
 )
 INCIDENTS = DeskCases(INCIDENT_TYPE, "incidents", noun="incident", page="/desk/incidents", **_RULES)
 REQUESTS.declare(feature, 24, edit=1.5, consult=3, look=3)
-INCIDENTS.declare(feature, 12, consult=3, look=2)
+INCIDENTS.declare(feature, 16, consult=3, look=2)
 
 
 def _pick_danger(turn):
@@ -101,7 +102,7 @@ def record_request(county, turn):
     _record_request(county, turn, actor, turn.pick("place", county.organisations))
 
 
-@feature.action(weight=2)
+@feature.action(weight=3)
 def report_incident(county, turn):
     actor, danger = exclusions.pick_person(county, turn, "actor"), _pick_danger(turn)
     place = turn.pick("place", county.organisations)

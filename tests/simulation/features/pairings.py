@@ -51,10 +51,13 @@ def _may_be_kept_from(county, pause, person):
 
 
 def _pause_actors(county, pause, _transition):
-    """Return the possible readers, provided that one of them is certainly not excluded."""
-    desks = handlers(county, pause, _is_kept_from).values()
-    people = [person for desk in desks for person in desk]
-    return [] if all(_may_be_kept_from(county, pause, person) for person in people) else people
+    """Return the members of each desk up to the first that certainly has a reader."""
+    people = []
+    for desk in handlers(county, pause, _is_kept_from).values():
+        people += desk
+        if not all(_may_be_kept_from(county, pause, person) for person in desk):
+            return people
+    return []
 
 
 def _may_read_pause(county, pause, person):
@@ -97,7 +100,7 @@ PAUSES = Confidential(
 )
 SCREENINGS.declare(feature, 0.5, consult=1, look=0.3)
 PAIRINGS.declare(feature, 0.7, edit=1, consult=1, look=0.5)
-PAUSES.declare(feature, 1, consult=1.5)
+PAUSES.declare(feature, 1.5, consult=1.5)
 
 
 def _screen(county, turn, actor, volunteer, place_id):
