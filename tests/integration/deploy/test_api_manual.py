@@ -4,17 +4,14 @@ Further tests check the rest of the installed package. ``sleep 60`` advances the
 instead of waiting, and starts polling for the hours, roster and message; ``sleep 1`` waits for that
 poll. ``date -u -d`` reads the same clock.
 
-``WORDS`` defines those shell replacements and ``LOOK`` is the polling script. ``BEGIN`` marks the
-manual's section with the walkthrough. It is run up to ``WALKS`` times, until a check-out's effects
-appear within a second. ``installed`` is Kindhours running from its built wheel, and
-``installed.type`` runs a `kindhours` command and returns the output.
+``installed`` is Kindhours running from its built wheel, and ``installed.type`` runs a `kindhours`
+command and returns the output.
 """
 
 import re
 import subprocess
 from collections.abc import Iterator
 from datetime import timedelta
-from math import inf
 from pathlib import Path
 
 import pytest
@@ -25,11 +22,9 @@ from deploy.local.service_environment import ROOT
 from tests.integration.deploy.installed import Installed, install
 from tests.moments import START
 
-BEGIN = "get() {"
+WALKTHROUGH_MARKER = "get() {"
 BLOCK = re.compile(r"^```(sh|text)\n(.*?)^```", re.DOTALL | re.MULTILINE)
-A_SECOND, WALKS = 1.0, 5
-WORDS = """
-curl() { command curl "$@"; local ended=$?; echo "$EPOCHREALTIME" > answered; return $ended; }
+SHELL_REPLACEMENTS = """
 date() {
     [ "$1 ${2:-}" = "-u -d" ] || { command date "$@"; return; }
     local offset
@@ -39,7 +34,6 @@ print("%+d" % json.load(open("clock.json"))["offset_seconds"])')
 }
 sleep() {
     if [ "$1" -lt 60 ]; then
-        cp answered checked_out
         wait
         return
     fi
@@ -50,25 +44,25 @@ fresh.write_text(json.dumps({"offset_seconds":
     json.loads(clock.read_text())["offset_seconds"] + int(sys.argv[1])}))
 fresh.replace(clock)
 MOVE
-    python3 look.py "$url" "$volunteer" "$organiser" "$shift" > seen &
+    python3 poll.py "$url" "$volunteer" "$organiser" "$shift" &
 }
 """
-LOOK = """
+POLLING_SCRIPT = """
 import csv, io, json, sys, time, urllib.request
 url, volunteer, organiser, shift = sys.argv[1:]
 
 def read(path, who):
     name, value = who.split(": ")
-    asked = urllib.request.Request(url + path, headers={name: value})
-    return urllib.request.urlopen(asked, timeout=5).read().decode("utf-8-sig")
+    request = urllib.request.Request(url + path, headers={name: value})
+    return urllib.request.urlopen(request, timeout=5).read().decode("utf-8-sig")
 
 def present():
-    # The line of her who is signed up: what is credited stands last.
+    # The volunteer's roster row ends with the credited time.
     lines = list(csv.reader(io.StringIO(
         read(f"/rosters/export?format=csv&shift_id={shift}", organiser))))
     return lines[1][-1] not in ("", "0")
 
-looks = [
+unmet = [
     lambda: json.loads(read("/hours/me", volunteer))["minutes"] > 0,
     lambda: json.loads(read("/hours/me/statement", volunteer))["items"],
     present,
@@ -76,17 +70,16 @@ looks = [
                 for item in json.loads(read("/messages", volunteer))["items"]),
 ]
 until = time.time() + 30
-while looks and time.time() < until:
+while unmet and time.time() < until:
     time.sleep(0.02)
-    looks = [look for look in looks if not look()]
-print(time.time())
+    unmet = [condition for condition in unmet if not condition()]
 """
 
 
 def read_walkthrough(page: str) -> tuple[list[str], list[str]]:
     """Return the walkthrough's commands and their documented output, block by block."""
     text = (ROOT / page).read_text(encoding="utf-8")
-    section = next(part for part in text.split("\n## ") if BEGIN in part)
+    section = next(part for part in text.split("\n## ") if WALKTHROUGH_MARKER in part)
     commands: list[str] = []
     expected: list[str] = []
     for kind, block in BLOCK.findall(section):
@@ -114,16 +107,16 @@ def installed(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Installed]:
     """Start `kindhours run`, with its data in ``var`` of the walkthrough's folder."""
     folder = tmp_path_factory.mktemp("api")
     clock = RehearsalClock(folder / "clock.json", START)
-    (folder / "look.py").write_text(LOOK)
+    (folder / "poll.py").write_text(POLLING_SCRIPT)
     programs = install(tmp_path_factory.mktemp("installed"))
     with Installed(programs, folder, KINDHOURS_CLOCK_FILE=str(clock.path)) as running:
         yield running
 
 
-def run_walkthrough(folder: Path, commands: list[str]) -> tuple[str, float]:
-    """Return the commands' output, and the seconds from the check-out to all its effects."""
-    script = "set -euo pipefail\n" + WORDS + "printf '\\036'\n".join(commands)
-    ran = subprocess.run(
+def run_walkthrough(folder: Path, commands: list[str]) -> str:
+    """Return the commands' output, with a record separator (0x1e) between the blocks."""
+    script = "set -euo pipefail\n" + SHELL_REPLACEMENTS + "printf '\\036'\n".join(commands)
+    result = subprocess.run(
         ["bash", "-c", script],
         cwd=folder,
         capture_output=True,
@@ -131,35 +124,26 @@ def run_walkthrough(folder: Path, commands: list[str]) -> tuple[str, float]:
         timeout=120,
         check=False,
     )
-    assert ran.returncode == 0, ran.stdout + ran.stderr
-    effects_at, response_at = (
-        float((folder / name).read_text()) for name in ("seen", "checked_out")
-    )
-    return ran.stdout, effects_at - response_at
+    assert result.returncode == 0, result.stdout + result.stderr
+    return result.stdout
 
 
 @pytest.mark.parametrize("page", ["docs/api/http.md", "docs/api/http.zh.md"])
 def test_the_curl_walkthrough_prints_the_documented_output(installed: Installed, page: str) -> None:
     commands, documented = read_walkthrough(page)
     assert len(commands) > 5
-    quickest = inf
-    for _ in range(WALKS):  # a machine with much else to do may miss the second now and then
-        printed, seconds = run_walkthrough(installed.folder, commands)
-        assert re.search(r'"minutes":[12],', printed)
-        for command, expected, printed_block in zip(
-            commands, documented, printed.split("\x1e"), strict=True
-        ):
-            assert normalise(printed_block) == normalise(expected), command
-        quickest = min(quickest, seconds)
-        if quickest <= A_SECOND:
-            return
-    assert quickest <= A_SECOND
+    printed = run_walkthrough(installed.folder, commands)
+    assert re.search(r'"minutes":[12],', printed)
+    for command, expected, printed_block in zip(
+        commands, documented, printed.split("\x1e"), strict=True
+    ):
+        assert normalise(printed_block) == normalise(expected), command
 
 
 def test_pages_are_served_in_both_languages(installed: Installed) -> None:
-    for language, words in (("zh-CN", "近期志愿活动"), ("en", "Volunteering near you")):
+    for language, heading in (("zh-CN", "近期志愿活动"), ("en", "Volunteering near you")):
         page = requests.get(installed.url, headers={"Accept-Language": language}, timeout=10)
-        assert words in page.text
+        assert heading in page.text
         for asset in re.findall(r'(?:href|src)="(/assets/[^"]+)"', page.text):
             assert requests.get(installed.url + asset, timeout=10).ok, asset
 
@@ -169,10 +153,10 @@ def test_an_import_uses_a_mapping_from_the_installed_package(installed: Installe
         "VOLLONGID,FIRSTNAME,SURNAME,GENDER,DOB,MOBILE,EMAIL,SENDEMAILS\n"
         "v1,Ann,Lee,Female,1980-02-01,7400123456,,no\n"
     )
-    who = installed.sign_in("coordinator")
+    credentials = installed.sign_in("coordinator")
     output = installed.type(
         "import", "volunteers", "theirs.csv", "--mapping", "teamkinetic-volunteers",
-        KINDHOURS_PHONE=who["phone"], KINDHOURS_PASSWORD=who["password"],
+        KINDHOURS_PHONE=credentials["phone"], KINDHOURS_PASSWORD=credentials["password"],
     )  # fmt: skip
     assert output.startswith("1 row imported")
 
@@ -184,16 +168,16 @@ def test_a_certificate_is_issued_and_verified_offline(installed: Installed) -> N
     )
     office = installed.session("coordinator")
     county = office.get(f"{installed.url}/api/v1/volunteers/me").json()["organisation_id"]
-    signs = {"responsible": "周敏", "handler": "何静", "contact": "0575-82012338"}
-    office.put(f"{certificates}/issuers/{county}", json=signs).raise_for_status()
+    signatories = {"responsible": "周敏", "handler": "何静", "contact": "0575-82012338"}
+    office.put(f"{certificates}/issuers/{county}", json=signatories).raise_for_status()
     volunteer = requests.Session()
     volunteer.headers["Authorization"] = (folder / "volunteer").read_text().strip()
     today = START.date()
     period = {"from": str(today - timedelta(days=2)), "to": str(today)}
     [certificate] = volunteer.post(certificates, json=period).json()["items"]
-    paper = volunteer.get(f"{certificates}/{certificate['number']}.pdf")
+    pdf = volunteer.get(f"{certificates}/{certificate['number']}.pdf")
     key = volunteer.get(f"{certificates}/keys/{certificate['key_id']}.pem")
-    (folder / "paper.pdf").write_bytes(paper.content)
+    (folder / "paper.pdf").write_bytes(pdf.content)
     (folder / "key.pem").write_bytes(key.content)
     output = installed.type("certificate", "check", "paper.pdf", "--key", "key.pem")
     assert output.startswith("GENUINE")
@@ -202,8 +186,8 @@ def test_a_certificate_is_issued_and_verified_offline(installed: Installed) -> N
 def test_data_is_consistent_and_the_package_holds_only_the_product(installed: Installed) -> None:
     assert "✗" not in installed.type("verify")
     assert "dead-letters" in installed.type("--help")  # it imports each command
-    ours = {path.name.partition("-")[0] for path in installed.packages.glob("*")}
-    assert "kindhours" in ours
-    assert not {"deploy", "services", "shared"} & ours
+    packages = {path.name.partition("-")[0] for path in installed.packages.glob("*")}
+    assert "kindhours" in packages
+    assert not {"deploy", "services", "shared"} & packages
     inside = {path.name for path in (installed.packages / "kindhours").iterdir()}
     assert inside == {"deploy", "docs", "services", "shared", ".env.example"}

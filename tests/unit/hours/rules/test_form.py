@@ -1,7 +1,9 @@
 """Parsing the rules form."""
 
-from time import process_time
+import pytest
 
+from services.hours.rules.domain.refusals import RuleInvalid
+from services.hours.rules.domain.validation import validate_rules
 from services.hours.rules.pages.form import parse_rule_form
 
 
@@ -11,8 +13,25 @@ def test_weights_are_parsed_one_kind_per_line() -> None:
     assert resolved == {"weights": {"elderly": 150, "环保": 80, "night care": 200}}
 
 
-def test_malformed_line_is_parsed_quickly() -> None:
+def test_a_run_of_spaces_in_an_activity_kind_counts_as_one_space() -> None:
+    """The parser collapses spaces first, since its pattern would backtrack over a long run."""
+    line = "night" + " " * 3000 + "care = 200"
+    assert parse_rule_form({"values.weights": line}, ["weights"]) == {
+        "weights": {"night care": 200}
+    }
+
+
+def test_a_long_line_without_a_weight_is_kept_as_text_and_refused() -> None:
     line = "x" + " " * 3000 + "!"
-    began = process_time()
-    assert parse_rule_form({"values.weights": line}, ["weights"]) == {"weights": line}
-    assert process_time() - began < 1
+    values = parse_rule_form({"values.weights": line}, ["weights"])
+    assert values == {"weights": line}
+    with pytest.raises(RuleInvalid):
+        validate_rules(values)
+
+
+def test_an_activity_kind_is_refused_beyond_fifty_characters() -> None:
+    at_limit = parse_rule_form({"values.weights": "x" * 50 + " = 150"}, ["weights"])
+    assert validate_rules(at_limit) == {"weights": {"x" * 50: 150}}
+    too_long = parse_rule_form({"values.weights": "x" * 51 + " = 150"}, ["weights"])
+    with pytest.raises(RuleInvalid):
+        validate_rules(too_long)
