@@ -1,14 +1,14 @@
-"""A rights desk member handles requests, and other staff cannot get at a case.
+"""A rights desk member handles confidential help requests, which other staff cannot read.
 
-The rights desk handles women's confidential help requests. The coordinator is its member.
+The rights desk is the team that helps women in disputes or danger. The coordinator is its member.
 
-``office`` is the running sample installation, reached through its API;
-``office.register_volunteer()`` registers a volunteer. ``browsers.open_in_profile(profile, user)``
-opens a page signed in as that user, with the profile's screen width, language and JavaScript
-setting. ``profile.translate(zh, en)`` picks the text in that language.
+``office`` is a running sample installation; its ``get`` and ``post`` call the API as the person
+given last. A ``profile`` is a screen width, language and JavaScript setting, and
+``profile.translate(zh, en)`` picks the text in its language.
 """
 
 from base64 import b32decode
+from contextlib import contextmanager
 
 from cryptography.hazmat.primitives.hashes import SHA1
 from cryptography.hazmat.primitives.twofactor.totp import TOTP
@@ -17,51 +17,66 @@ from playwright.sync_api import expect
 from deploy.county.waiting import wait_for
 from tests.browser import page_checks
 
+POLICE_NUMBER = "110"
 
-def test_a_member_records_a_call_in_four_taps_and_closes_a_case(browsers, profile):
+
+def tap(page, profile, role, zh, en):
+    """Click the element that has this accessibility role and label."""
+    page.get_by_role(role, name=profile.translate(zh, en), exact=True).click()
+
+
+@contextmanager
+def case_form(page, profile, zh, en):
+    """Open the case's form with this label; on exit, check its layout and submit it."""
+    tap(page, profile, "link", zh, en)
+    yield
+    assert page_checks.layout(page) == []
+    tap(page, profile, "button", zh, en)
+
+
+def test_a_member_records_and_closes_a_simple_call_in_four_taps(browsers, profile):
     with browsers.open_in_profile(profile, "coordinator") as page:
-
-        def tap(role, zh, en):
-            page.get_by_role(role, name=profile.translate(zh, en), exact=True).click()
-
-        def take_step(zh, en, fill=lambda: None):
-            tap("link", zh, en)
-            fill()
-            assert page_checks.layout(page) == []
-            tap("button", zh, en)
-
-        def fill_safety_plan():
-            page.locator("[name=options][value=shelter]").check()
-            page.locator("[name=decision][value=no_police]").check()
-            page.locator("[name=text]").fill("She will call us")
-
-        def fill_answer():
-            page.locator("[name=outcome]").select_option("legal_aid")
-            page.locator("[name=text]").fill("Lawyer arranged")
-
         page.goto("/office")
-        tap("link", "求助登记", "Help requests")
-        tap("link", "有人求助", "Record a request")
-        tap("radio", "财产权益", "Property")
-        tap("button", "已当场解答", "Answered on the spot")
+        tap(page, profile, "link", "求助登记", "Help requests")
+        tap(page, profile, "link", "有人求助", "Record a request")
+        tap(page, profile, "radio", "财产权益", "Property")
+        tap(page, profile, "button", "已当场解答", "Answered on the spot")
         expect(page.locator("main")).to_contain_text(
             profile.translate("已登记并办结", "recorded and closed")
         )
+        # The next call can be recorded from the same page.
+        tap(page, profile, "link", "有人求助", "Record a request")
 
-        tap("link", "有人求助", "Record a request")
-        tap("radio", "家庭暴力", "Domestic violence")
+
+def test_a_member_follows_up_a_violence_case_and_prints_its_record(browsers, profile):
+    with browsers.open_in_profile(profile, "coordinator") as page:
+        page.goto("/office")
+        tap(page, profile, "link", "求助登记", "Help requests")
+        tap(page, profile, "link", "有人求助", "Record a request")
+        tap(page, profile, "radio", "家庭暴力", "Domestic violence")
         page.locator("[name=story]").fill("He threatens me")
-        tap("button", "已当场解答", "Answered on the spot")
+
+        # A violence case cannot be closed on the spot: the form returns with the text intact.
+        tap(page, profile, "button", "已当场解答", "Answered on the spot")
         expect(page.locator("[name=story]")).to_have_value("He threatens me")
-        tap("button", "登记，继续办理", "Save for follow-up")
-        expect(page.locator(".alert-danger").first).to_contain_text("110")
-        take_step("登记安全告知", "Record safety plan", fill_safety_plan)
-        take_step("受理", "Accept request")
-        take_step("答复", "Record answer", fill_answer)
-        take_step("回访并办结", "Follow up and close", lambda: tap("radio", "满意", "Satisfied"))
-        tap("link", "出具求助记录", "Issue dated record")
+        tap(page, profile, "button", "登记，继续办理", "Save for follow-up")
+        expect(page.locator(".alert-danger").first).to_contain_text(POLICE_NUMBER)
+
+        with case_form(page, profile, "登记安全告知", "Record safety plan"):
+            page.locator("[name=options][value=shelter]").check()
+            page.locator("[name=decision][value=no_police]").check()
+            page.locator("[name=text]").fill("She will call us")
+        with case_form(page, profile, "受理", "Accept request"):
+            pass  # nothing to fill in
+        with case_form(page, profile, "答复", "Record answer"):
+            page.locator("[name=outcome]").select_option("legal_aid")
+            page.locator("[name=text]").fill("Lawyer arranged")
+        with case_form(page, profile, "回访并办结", "Follow up and close"):
+            tap(page, profile, "radio", "满意", "Satisfied")
+
+        tap(page, profile, "link", "出具求助记录", "Issue dated record")
         page.locator("[name=reason]").fill("Protection order")
-        tap("button", "查看并打印", "View and print")
+        tap(page, profile, "button", "查看并打印", "View and print")
         expect(page.locator("main")).to_contain_text("He threatens me")
         assert page_checks.layout(page) == []
 
@@ -69,63 +84,61 @@ def test_a_member_records_a_call_in_four_taps_and_closes_a_case(browsers, profil
 def turn_on_second_factor(office, person):
     path = "volunteers/me/second-factor"
     secret = office.post(path, {"password": person.password}, person)["secret"]
-    authenticator = TOTP(b32decode(secret), 6, SHA1(), 30)  # noqa: S303
+    authenticator = TOTP(b32decode(secret), length=6, algorithm=SHA1(), time_step=30)  # noqa: S303
     code = authenticator.generate(int(office.clock.now().timestamp())).decode()
     office.client.send_ok("PUT", f"/api/v1/{path}", {"one_time_code": code}, token=person.token)
 
 
-def test_a_reset_opens_nothing_and_an_exclusion_leaves_no_trace(office):
-    """An administrator cannot read a case by resetting an invited lawyer's sign-in.
-
-    The desk member is notified when the lawyer's second factor is removed and when her password is
-    reset, and the new session gets 404. A colleague who is excluded from the case finds no sign of
-    it in the log of who accessed her record.
-    """
-    member, administrator, accused = (
-        office.coordinator,
-        office.people["administrator"],
-        office.people["colleague"],
-    )
-    lawyer, accesses = office.register_volunteer(), office.get("volunteers/me/accesses", accused)
+def share_case_with_new_lawyer(office, **case_fields):
+    """Record a case and invite a lawyer to it. Return the case's API path and the lawyer."""
+    desk_member, lawyer = office.coordinator, office.register_volunteer()
     turn_on_second_factor(office, lawyer)
-    values = {
-        "channel": "phone",
-        "category": "property",
-        "excluded_people": [{"person_id": accused.volunteer_id}],
-    }
-    case = office.post("help-requests", values, member)
-    path = f"help-requests/{case['help_request_id']}"
-    office.post(
-        f"{path}/invite",
-        {"adviser_id": lawyer.volunteer_id, "until": case["next_due"][:10], "basis": "consent"},
-        member,
-    )
-    assert office.get(path, lawyer)["access"] == "content"
-    assert office.get("volunteers/me/accesses", accused) == accesses
+    fields = {"channel": "phone", "category": "property", **case_fields}
+    case = office.post("help-requests", fields, desk_member)
+    case_path = f"help-requests/{case['help_request_id']}"
+    due_date = case["next_due"][:10]
+    invitation = {"adviser_id": lawyer.volunteer_id, "until": due_date, "basis": "consent"}
+    office.post(f"{case_path}/invite", invitation, desk_member)
+    assert office.get(case_path, lawyer)["access"] == "content", "the lawyer reads the whole case"
+    return case_path, lawyer
 
-    def count_notices():
-        messages = office.get("messages", member)["items"]
-        return sum(lawyer.number in str(message) for message in messages)
 
-    factor = f"/api/v1/volunteers/{lawyer.volunteer_id}/second-factor"
-    office.client.send_ok("DELETE", factor, None, token=administrator.token)
-    wait_for(count_notices, "the notice of the removed second factor")
-    notices = count_notices()
-    code = office.post(f"volunteers/{lawyer.volunteer_id}/sign-in-code", None, administrator)[
+def reset_password_and_sign_in(office, person, administrator):
+    """Set ``person``'s password with a code from the administrator; return a new access token."""
+    code = office.post(f"volunteers/{person.volunteer_id}/sign-in-code", None, administrator)[
         "code"
     ]
     password = "another-long-phrase-7"
-    office.client.send_ok(
-        "PUT",
-        "/api/v1/volunteers/password",
-        {"number": lawyer.number, "code": code, "new_password": password},
-    )
-    session = office.client.send_ok(
-        "POST", "/api/v1/sessions", {"phone": lawyer.phone, "password": password}
-    )
-    assert (
-        office.client.send("GET", f"/api/v1/{path}", None, token=session["access_token"]).status
-        == 404
-    )
-    assert office.client.send("GET", f"/api/v1/{path}", token=administrator.token).status == 404
-    wait_for(lambda: count_notices() > notices, "the notice of the reset")
+    reset = {"number": person.number, "code": code, "new_password": password}
+    office.client.send_ok("PUT", "/api/v1/volunteers/password", reset)
+    credentials = {"phone": person.phone, "password": password}
+    return office.client.send_ok("POST", "/api/v1/sessions", credentials)["access_token"]
+
+
+def test_a_colleague_excluded_from_a_case_finds_no_trace_of_it_in_her_access_log(office):
+    """Everybody can see who looked at her own record; excluding her must not show up there."""
+    colleague = office.people["colleague"]
+    log_before = office.get("volunteers/me/accesses", colleague)
+    share_case_with_new_lawyer(office, excluded_people=[{"person_id": colleague.volunteer_id}])
+    assert office.get("volunteers/me/accesses", colleague) == log_before
+
+
+def test_an_administrator_cannot_read_a_case_by_resetting_the_lawyers_sign_in(office):
+    """The desk member is notified of both steps of the attempt."""
+    desk_member, administrator = office.coordinator, office.people["administrator"]
+    case_path, lawyer = share_case_with_new_lawyer(office)
+
+    def count_messages_about_lawyer():
+        messages = office.get("messages", desk_member)["items"]
+        return sum(lawyer.number in str(message) for message in messages)
+
+    second_factor_url = f"/api/v1/volunteers/{lawyer.volunteer_id}/second-factor"
+    office.client.send_ok("DELETE", second_factor_url, None, token=administrator.token)
+    wait_for(count_messages_about_lawyer, "the notice of the removed second factor")
+    count_before_reset = count_messages_about_lawyer()
+
+    lawyers_token = reset_password_and_sign_in(office, lawyer, administrator)
+
+    for token in (lawyers_token, administrator.token):
+        assert office.client.send("GET", f"/api/v1/{case_path}", token=token).status == 404
+    wait_for(lambda: count_messages_about_lawyer() > count_before_reset, "the notice of the reset")

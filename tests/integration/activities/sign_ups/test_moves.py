@@ -1,11 +1,12 @@
 """Changes after sign-up: a volunteer is moved, the person in charge leaves, or the date changes.
 
-``move`` is the organiser's request to move a sign-up to another role or shift. ORGANISER (王组织)
-is the person in charge of each activity. A sign-up's ``open`` is its current check-in. A
-volunteer's ``busy`` list holds the times for which she has a place. The sign-up window runs from
-``opens_at`` to ``closes_at``.
+An activity has shifts, and a shift has roles with a number of places. ``service`` is the activities
+service with a test clock, and ``service.publish_events()`` returns its events since the last call.
+``ShiftScenario`` publishes an activity. ``shift_fields(service, hours, length)`` describes a shift
+that starts in ``hours`` and lasts ``length`` hours. ORGANISER is in charge of every activity.
 """
 
+from functools import partial
 from typing import Any
 
 from shared.contracts.volunteers import VolunteerChanged
@@ -22,104 +23,138 @@ from tests.integration.activities.samples import (
 )
 from tests.integration.activities.scenario import ShiftScenario
 
-ROLES = [{"name": "引导", "places": 1}, {"name": "打扫", "places": 1}]
+ROLES = [{"name": "usher", "places": 1}, {"name": "cleaner", "places": 1}]
 
 
-def move(scenario: ShiftScenario, sign_up_id: str, **to: Any) -> Any:
+def move_as_organiser(scenario: ShiftScenario, sign_up_id: str, **target: Any) -> Any:
     return scenario.service.request(
-        "POST", f"/sign-ups/{sign_up_id}/move", to, by=scenario.organiser_headers()
+        "POST", f"/sign-ups/{sign_up_id}/move", target, by=scenario.organiser_headers()
     )
 
 
-def two_parallel_shifts(service: ActivitiesService) -> tuple[ShiftScenario, list[str], str]:
-    """Check a volunteer in to the first of two parallel shifts; return shift and sign-up ids."""
-    two = [shift_fields(service) | {"roles": ROLES}, shift_fields(service, length=3)]
-    scenario = ShiftScenario(service, people=0, shifts=two)
+def get_activity(service: ActivitiesService, activity: Any) -> Any:
+    return service.request("GET", f"/activities/{activity['activity_id']}").json
+
+
+def check_in_an_usher(service: ActivitiesService) -> tuple[ShiftScenario, str]:
+    """Check a volunteer in to the first of two parallel shifts; return her sign-up's id too."""
+    shifts = [shift_fields(service) | {"roles": ROLES}, shift_fields(service, length=3)]
+    scenario = ShiftScenario(service, people=0, shifts=shifts)
     volunteer_id = service.put_volunteer()
-    first, second = (shift["shift_id"] for shift in scenario.activity["shifts"])
-    row = service.sign_up(first, volunteer_id, role_id_of(scenario.activity)).json["sign_up_id"]
-    service.clock.now = service.get_sign_up(row)["start"]
+    response = service.sign_up(scenario.shift_id, volunteer_id, role_id_of(scenario.activity))
+    sign_up_id = response.json["sign_up_id"]
+    service.clock.now = service.get_sign_up(sign_up_id)["start"]
     scenario.check_in(volunteer_id)
     service.publish_events()
-    return scenario, [first, second], row
+    return scenario, sign_up_id
 
 
 def test_checked_in_volunteer_changes_role_and_stays_checked_in(service: ActivitiesService) -> None:
-    scenario, _, row = two_parallel_shifts(service)
-    other = role_id_of(scenario.activity, role=1)
-    assert move(scenario, row, role_id=other).json["role"] == "打扫"
-    assert service.get_sign_up(row)["open"]
+    scenario, sign_up_id = check_in_an_usher(service)
+    cleaner_id = role_id_of(scenario.activity, role=1)
+
+    assert move_as_organiser(scenario, sign_up_id, role_id=cleaner_id).json["role"] == "cleaner"
+
+    open_check_in = service.get_sign_up(sign_up_id)["open"]
+    assert open_check_in
     [event] = service.publish_events()
     assert (event["data"]["done_by"], event["data"]["changes"]) == ("organiser", ["role"])
-    taken = [r["taken"] for r in get_activity(service, scenario)["shifts"][0]["roles"]]
-    assert taken == [0, 1]
+    usher, cleaner = get_activity(service, scenario.activity)["shifts"][0]["roles"]
+    assert (usher["taken"], cleaner["taken"]) == (0, 1)
 
 
 def test_checked_in_volunteer_changes_shift_without_a_gap(service: ActivitiesService) -> None:
-    scenario, (_, second), row = two_parallel_shifts(service)
+    scenario, sign_up_id = check_in_an_usher(service)
+    second_shift_id = shift_id_of(scenario.activity, shift=1)
     scenario.advance(minutes=30)
-    moved = move(scenario, row, shift_id=second)
-    assert moved.status_code == 200, moved.json
-    old, new = service.get_sign_up(row), service.get_sign_up(moved.json["sign_up_id"])
+
+    response = move_as_organiser(scenario, sign_up_id, shift_id=second_shift_id)
+
+    assert response.status_code == 200, response.json
+    old, new = service.get_sign_up(sign_up_id), service.get_sign_up(response.json["sign_up_id"])
     assert (old["status"], old["open"], new["status"]) == ("withdrawn", None, "accepted")
-    assert old["intervals"][0]["check_out_at"] == new["open"]["at"] == service.clock.now
+    checked_out_at, checked_in_at = old["intervals"][0]["check_out_at"], new["open"]["at"]
+    assert checked_out_at == checked_in_at == service.clock.now
     assert sorted(event_names(service.publish_events())) == [
         "attendance_recorded",
         "sign_up_rescheduled",
     ]
+
+    # The organiser can check her out of the second shift, which alone is booked in her calendar.
     scenario.advance(minutes=60)
-    out = scenario.roll_call({"sign_up_id": new["_id"], "action": "out"}, shift_id=second)
-    assert out.json["rows"][0]["outcome"] == "done", out.json
-    busy = service.store.people.require(new["volunteer_id"])["busy"]
-    assert [entry["shift_id"] for entry in busy] == [second]
+    check_out = {"sign_up_id": new["_id"], "action": "out"}
+    response = scenario.roll_call(check_out, shift_id=second_shift_id)
+    assert response.json["rows"][0]["outcome"] == "done", response.json
+    booked_times = service.store.people.require(new["volunteer_id"])["busy"]
+    assert [booking["shift_id"] for booking in booked_times] == [second_shift_id]
 
 
 def test_move_to_a_full_role_needs_the_organisers_override(service: ActivitiesService) -> None:
-    scenario, (_, second), row = two_parallel_shifts(service)
-    assert service.sign_up(second, service.put_volunteer()).status_code in (201, 409)
-    service.store.places.rows.update_many({"shift_id": second}, {"$set": {"taken": 1}})
-    assert move(scenario, row, shift_id=second).status_code == 409
-    assert move(scenario, row, shift_id=second, over_places=True).status_code == 200
-    assert move(scenario, row, shift_id=second).status_code == 409, "already moved"
+    scenario, sign_up_id = check_in_an_usher(service)
+    full_shift_id = shift_id_of(scenario.activity, shift=1)
+    # The shift has started and may refuse a sign-up, so mark its only place as taken directly.
+    assert service.sign_up(full_shift_id, service.put_volunteer()).status_code in (201, 409)
+    service.store.places.rows.update_many({"shift_id": full_shift_id}, {"$set": {"taken": 1}})
+
+    move = partial(move_as_organiser, scenario, sign_up_id, shift_id=full_shift_id)
+    assert move().status_code == 409, "no place is free"
+    assert move(over_places=True).status_code == 200
+    assert move().status_code == 409, "already moved"
 
 
-def get_activity(service: ActivitiesService, scenario: ShiftScenario) -> Any:
-    return service.request("GET", f"/activities/{scenario.activity_id}").json
+def publish_two_activities(service: ActivitiesService) -> tuple[Any, Any]:
+    """Return an activity without a contact number of its own, and one with."""
+    return service.publish_activity(), service.publish_activity(
+        contact="138 0013 8000", shifts=[shift_fields(service, hours=73)]
+    )
+
+
+def let_organiser_leave(service: ActivitiesService) -> None:
+    departed = volunteer_state(ORGANISER, name="王组织", status="left", revision=9)
+    service.deliver(VolunteerChanged, departed)
 
 
 def test_contact_of_a_departed_person_in_charge_is_hidden(service: ActivitiesService) -> None:
-    without_contact = service.publish_activity()
-    with_contact = service.publish_activity(
-        contact="138 0013 8000", shifts=[shift_fields(service, hours=73)]
-    )
+    activities = publish_two_activities(service)
     volunteer_id = service.put_volunteer()
-    rows = [
-        service.sign_up(shift_id_of(item), volunteer_id).json["sign_up_id"]
-        for item in (without_contact, with_contact)
+    sign_ups = [
+        service.sign_up(shift_id_of(activity), volunteer_id).json for activity in activities
     ]
-    gone = volunteer_state(ORGANISER, name="王组织", status="left", revision=9)
-    service.deliver(VolunteerChanged, gone)
-    for activity in (without_contact, with_contact):
-        details = service.request("GET", f"/activities/{activity['activity_id']}").json
+
+    let_organiser_leave(service)
+
+    for activity in activities:
+        details = get_activity(service, activity)
         assert (details["person_in_charge"]["name"], details["contact"]) == ("", None)
-    contact = service.request("GET", f"/sign-ups/{rows[0]}", by=volunteer_id).json["contact"]
-    assert "13800138000" not in str(contact)
-    path = f"/{without_contact['organisation_id']}/"
-    assert service.store.overview.count_without_person_in_charge([path]) == 0
-    above = service.store.activities.require(without_contact["activity_id"])["organisation_path"]
-    assert service.store.overview.count_without_person_in_charge([above]) == 2
-    new = service.put_volunteer(name="李接手")
-    now = service.request("GET", f"/activities/{without_contact['activity_id']}").json
-    assert service.edit_activity(now, person_in_charge_id=new).status_code == 200
-    assert service.store.overview.count_without_person_in_charge([above]) == 1
+    sign_up = service.request("GET", f"/sign-ups/{sign_ups[0]['sign_up_id']}", by=volunteer_id).json
+    assert "13800138000" not in str(sign_up["contact"])
+
+
+def test_the_office_counts_activities_without_a_person_in_charge_until_one_is_named(
+    service: ActivitiesService,
+) -> None:
+    activity, _ = publish_two_activities(service)
+    count_within = service.store.overview.count_without_person_in_charge
+    own_path = service.store.activities.require(activity["activity_id"])["organisation_path"]
+    path_without_ancestors = f"/{activity['organisation_id']}/"
+
+    let_organiser_leave(service)
+    assert count_within([own_path]) == 2
+    assert count_within([path_without_ancestors]) == 0, "paths match from the root organisation"
+
+    successor_id = service.put_volunteer(name="李接手")
+    edit = service.edit_activity(get_activity(service, activity), person_in_charge_id=successor_id)
+    assert edit.status_code == 200
+    assert count_within([own_path]) == 1
 
 
 def test_roster_date_filter_includes_an_overnight_shift_on_both_days(
     service: ActivitiesService,
 ) -> None:
-    scenario = ShiftScenario(service, people=2, hours=61, length=6)  # 22:00 to 04:00
+    # The shift runs from 22:00 on 23 November to 04:00 on the 24th.
+    scenario = ShiftScenario(service, people=2, hours=61, length=6)
     path = f"/rosters?organisation_id={TOWN}"
-    for since, until, people in (
+    for since, until, expected_rows in (
         ("2026-11-24T00:00:00%2B08:00", "2026-11-25T00:00:00%2B08:00", 2),
         ("2026-11-23T00:00:00%2B08:00", "2026-11-24T00:00:00%2B08:00", 2),
         ("2026-11-24T04:00:00%2B08:00", "2026-11-25T00:00:00%2B08:00", 0),
@@ -127,32 +162,32 @@ def test_roster_date_filter_includes_an_overnight_shift_on_both_days(
     ):
         url = f"{path}&from={since}&to={until}"
         response = service.request("GET", url, by=scenario.organiser_headers())
-        assert len(response.json["items"]) == people, (since, response.json)
+        assert len(response.json["items"]) == expected_rows, (since, response.json)
 
 
 def test_sign_up_window_moves_with_a_postponed_activity(service: ActivitiesService) -> None:
-    closes = service.from_now(hours=30).isoformat()
-    old = service.publish_activity(closes_at=closes)
-    shift = shift_body(old["shifts"][0])
+    closes_at = service.from_now(hours=30).isoformat()
+    activity = service.publish_activity(closes_at=closes_at)
+    shift = shift_body(activity["shifts"][0])
     later = {
         "start": service.from_now(days=9).isoformat(),
         "end": service.from_now(days=9.1).isoformat(),
     }
-    moved = service.edit_activity(old, shifts=[shift | later], closes_at=closes)
-    assert moved.status_code == 200
-    service.clock.advance(days=3)
-    assert service.sign_up(shift_id_of(old), service.put_volunteer()).status_code == 201
+    response = service.edit_activity(activity, shifts=[shift | later], closes_at=closes_at)
+    assert response.status_code == 200
+    service.clock.advance(days=3)  # past the original closing time
+    assert service.sign_up(shift_id_of(activity), service.put_volunteer()).status_code == 201
 
 
 def test_sign_up_window_moves_with_an_activity_brought_forward(service: ActivitiesService) -> None:
-    old = service.publish_activity(
+    activity = service.publish_activity(
         shifts=[shift_fields(service, hours=200)], opens_at=service.from_now(days=5).isoformat()
     )
-    shift = shift_body(old["shifts"][0])
+    shift = shift_body(activity["shifts"][0])
     sooner = {
         "start": service.from_now(days=3).isoformat(),
         "end": service.from_now(days=3.1).isoformat(),
     }
-    assert service.edit_activity(old, shifts=[shift | sooner]).status_code == 200
-    service.clock.advance(days=2)
-    assert service.sign_up(shift_id_of(old), service.put_volunteer()).status_code == 201
+    assert service.edit_activity(activity, shifts=[shift | sooner]).status_code == 200
+    service.clock.advance(days=2)  # before the original opening time
+    assert service.sign_up(shift_id_of(activity), service.put_volunteer()).status_code == 201

@@ -1,9 +1,8 @@
-"""The system status page, its banner and its API.
+"""Coordinators see the system's health on a status page, in a banner and through the API.
 
-"watch" is the monitoring process that runs the health checks; ``record_round`` stores the
-results of one of its rounds, valid for five minutes. ``site.open(who, grants)`` returns a
-signed-in browser, by default of VOLUNTEER without roles. ``None`` is an anonymous visitor.
-``open_status`` returns the status page as a coordinator sees it.
+A monitoring process, named "watch", runs the health checks and stores their results.
+``site.open(volunteer_id, grants)`` returns a browser signed in with those roles, by default as a
+volunteer without any. ``bearer`` returns the same sign-in as API headers.
 """
 
 from datetime import timedelta
@@ -17,82 +16,97 @@ from shared.version import VERSION
 from tests.integration.hours.access_matrix.callers import VOLUNTEER
 
 BANNER = "/hours/parts/health-banner"
+ORGANISATION_PATH = "/a/"  # where a role applies; any organisation will do
+SERVICES = ("volunteers", "activities", "hours", "notifications", "registers")
+RESULT_LIFETIME = timedelta(minutes=5)
 
 
-def test_status_page_includes_every_service(site: Any) -> None:
-    for language, title in (("zh", "系统状态"), ("en", "System status")):
-        page = site.open(grants=[("coordinator", "/a/")], language=language)
-        page = page.get(f"/office/health?lang={language}")
-        assert title in page.html.h1.text
-        assert page.html.select_one("#version").text.endswith(VERSION)
-        for service in ("volunteers", "activities", "hours", "notifications", "registers"):
-            assert f'include virtual="/{service}/parts/health?lang={language}"' in page.text
-        assert len(page.html.select(".answer + .no-answer")) == 5
-    sheet = page.html.find("link", href=lambda to: "health" in to)
-    assert ".answer:empty" in site.open().get(sheet["href"]).text
+def browse_as(site: Any, role: str, language: str = "zh") -> Any:
+    return site.open(grants=[(role, ORGANISATION_PATH)], language=language)
 
 
-def test_hours_fragment_reports_an_unresponsive_worker(site: Any) -> None:
-    browser = site.open(grants=[("coordinator", "/a/")])
-    assert "后台程序无响应" in browser.get("/hours/parts/health").text
-
-
-def test_status_page_requires_a_coordinator(site: Any) -> None:
-    site.open().get("/office/health", status=403)
-    site.open(VOLUNTEER, [("organiser", "/a/")]).get("/office/health", status=403)
-    assert site.open(None).get("/office/health").status_int == 303
-
-
-def record_round(site: Any, *checks: Check, minutes_ago: int = 0) -> None:
-    at = system_clock() - timedelta(minutes=minutes_ago)
-    for check in (make_check("watch", "ok"), *checks):
-        store.record(site.service.store.database, check, at, timedelta(minutes=5))
+def open_status_page(site: Any) -> Any:
+    """Return the English status page as a coordinator sees it."""
+    return browse_as(site, "coordinator").get("/office/health?lang=en").html
 
 
 def make_check(name: str, status: Status) -> Check:
-    return Check(name, Bilingual(name, name), status, Bilingual("建议", "advice"))
+    title, advice = Bilingual(name, name), Bilingual("建议", "advice")
+    return Check(name, title, status, advice)
 
 
-def open_status(site: Any) -> Any:
-    return site.open(grants=[("coordinator", "/a/")]).get("/office/health?lang=en").html
+def store_check_results(site: Any, *checks: Check, minutes_ago: int = 0) -> None:
+    """Store ``checks`` as the monitoring process does, with its own sign of life."""
+    at = system_clock() - timedelta(minutes=minutes_ago)
+    for check in (make_check("watch", "ok"), *checks):
+        store.record(site.service.store.database, check, at, RESULT_LIFETIME)
+
+
+def test_status_page_includes_every_service(site: Any) -> None:
+    """nginx replaces each include with that service's section, in an "answer" element."""
+    for language, title in (("zh", "系统状态"), ("en", "System status")):
+        page = browse_as(site, "coordinator", language).get(f"/office/health?lang={language}")
+        assert title in page.html.h1.text
+        assert page.html.select_one("#version").text.endswith(VERSION)
+        for service in SERVICES:
+            assert f'include virtual="/{service}/parts/health?lang={language}"' in page.text
+        service_down_warnings = page.html.select(".answer + .no-answer")
+        assert len(service_down_warnings) == len(SERVICES)
+
+    # The stylesheet shows such a warning when the service's section is empty.
+    stylesheet = page.html.find("link", href=lambda url: "health" in url)
+    assert ".answer:empty" in site.open().get(stylesheet["href"]).text
+
+
+def test_the_hours_section_reports_a_worker_that_is_not_running(site: Any) -> None:
+    section = browse_as(site, "coordinator").get("/hours/parts/health")
+    assert "后台程序无响应" in section.text  # "the worker is not responding"
+
+
+def test_status_page_requires_a_coordinator(site: Any) -> None:
+    volunteer, organiser, signed_out = site.open(), browse_as(site, "organiser"), site.open(None)
+    volunteer.get("/office/health", status=403)
+    organiser.get("/office/health", status=403)
+    assert signed_out.get("/office/health").status_int == 303
 
 
 def test_the_verdict_and_the_failing_checks_come_first(site: Any) -> None:
-    record_round(site, make_check("holidays", "warning"), make_check("disk", "failing"))
-    page = open_status(site)
+    store_check_results(site, make_check("holidays", "warning"), make_check("disk", "failing"))
+    page = open_status_page(site)
     assert "1 fault needs attention" in page.select_one("#verdict").text
     assert [row["id"] for row in page.select("#problems > li")] == ["check-disk", "check-holidays"]
-    assert not page.select_one("#technical").has_attr("open")
+    assert not page.select_one("#technical").has_attr("open"), "the details are collapsed"
 
 
-def test_the_page_says_that_watch_never_ran_or_has_stopped(site: Any) -> None:
-    assert "never run" in open_status(site).select_one("#check-watch").text
-    record_round(site, make_check("disk", "ok"), minutes_ago=6)
-    [problem] = open_status(site).select("#problems > li")
+def test_the_page_reports_that_monitoring_never_ran_or_has_stopped(site: Any) -> None:
+    assert "never run" in open_status_page(site).select_one("#check-watch").text
+    store_check_results(site, make_check("disk", "ok"), minutes_ago=6)  # past RESULT_LIFETIME
+    [problem] = open_status_page(site).select("#problems > li")
     assert "They have stopped" in problem.text
 
 
 def test_every_office_page_has_the_banner_for_coordinators(site: Any) -> None:
-    coordinator = site.open(grants=[("coordinator", "/a/")])
+    coordinator = browse_as(site, "coordinator")
     for path in ("/office", "/office/hours"):
         assert coordinator.get(path).text.count(BANNER) == 1
     assert BANNER not in coordinator.get("/hours").text
-    record_round(site, make_check("disk", "failing"))
-    open_status(site)
-    assert "急事请打电话" in coordinator.get(BANNER).text
+    store_check_results(site, make_check("disk", "failing"))
+    open_status_page(site)  # refreshes the results that the banner caches
+    assert "急事请打电话" in coordinator.get(BANNER).text  # "telephone in urgent cases"
 
 
 def test_administrator_without_contact_details_is_warned_on_the_home_page(site: Any) -> None:
-    record_round(site, make_check("contact", "warning"))
-    open_status(site)
-    administrator = site.open(grants=[("administrator", "/a/")])
-    assert "可能收不到通知" in administrator.get(f"{BANNER}?home=1").text
-    assert administrator.get(BANNER).text.strip() == ""
+    store_check_results(site, make_check("contact", "warning"))
+    open_status_page(site)  # refreshes the results that the banner caches
+    administrator = browse_as(site, "administrator")
+    on_home_page, on_other_pages = administrator.get(f"{BANNER}?home=1"), administrator.get(BANNER)
+    assert "可能收不到通知" in on_home_page.text  # "may not receive notifications"
+    assert on_other_pages.text.strip() == ""
 
 
 def test_the_api_lists_the_checks_in_the_callers_language(site: Any, bearer: Any) -> None:
-    record_round(site, make_check("disk", "failing"))
-    headers = bearer(VOLUNTEER, [("coordinator", "/a/")]) | {"Accept-Language": "en"}
+    store_check_results(site, make_check("disk", "failing"))
+    headers = bearer(VOLUNTEER, [("coordinator", ORGANISATION_PATH)]) | {"Accept-Language": "en"}
     report = site.open(None).get("/api/v1/health", headers=headers).json
     disk = {"name": "disk", "title": "disk", "status": "failing", "text": "advice"}
     assert (report["has_fault"], report["checks"][0]) == (True, disk)
