@@ -157,9 +157,9 @@ def test_a_back_entry_and_resulting_long_day_need_separate_approvers(
 
     The charts show the counted hours at once.
     """
-    mine = pending_items[profile]
+    profile_items = pending_items[profile]
     with browsers.open_in_profile(profile, "organiser") as page:
-        page.goto(f"/office/back-entries/{mine.back_entry_id}")
+        page.goto(f"/office/back-entries/{profile_items.back_entry_id}")
         assert page.locator("main .btn-success").count() == 0
     with browsers.open_in_profile(profile, "coordinator") as page:
         page.goto("/")
@@ -170,23 +170,23 @@ def test_a_back_entry_and_resulting_long_day_need_separate_approvers(
             attendances(page),
             pending_count(page, LONG),
         )
-        open_item(page, "back-entries", mine.back_entry_id)
+        open_item(page, "back-entries", profile_items.back_entry_id)
         expect(page.locator("main")).to_contain_text("全天陪伴，忘记签到")
         expect(page.locator("main a[href$='/proof'], main img").first).to_be_visible()
         page.locator("main .btn-success").click()
         assert_decided(page, "back-entries", late)
-        wait_for(lambda: minutes_of(office, mine.volunteer) == 480, "the hours of eight")
+        wait_for(lambda: minutes_of(office, profile_items.volunteer) == 480, "the hours of eight")
         open_office(page)
         assert (attendances(page), pending_count(page, LONG)) == (counted + 1, long)
     with browsers.open_in_profile(profile, "administrator") as page:
         page.goto("/")
         open_office(page)
         long = pending_count(page, LONG)
-        open_item(page, LONG, mine.volunteer.volunteer_id)
+        open_item(page, LONG, profile_items.volunteer.volunteer_id)
         page.locator("[name=reason]").fill(REASON)
         submit_form(page.locator("main form[method=post]"))
         assert_decided(page, LONG, long)
-    wait_for(lambda: minutes_of(office, mine.volunteer) == 540, "all nine hours")
+    wait_for(lambda: minutes_of(office, profile_items.volunteer) == 540, "all nine hours")
 
 
 def minutes_of(office: SampleOffice, volunteer: Person) -> int:
@@ -201,27 +201,27 @@ def test_a_coordinator_decides_an_objection_and_a_finding(
     pending_items: dict[BrowserProfile, PendingItems],
     profile: BrowserProfile,
 ) -> None:
-    mine = pending_items[profile]
+    profile_items = pending_items[profile]
     with browsers.open_in_profile(profile, "coordinator") as page:
         page.goto("/")
         open_office(page)
         objections = pending_count(page, "objections")
-        open_item(page, "objections", mine.objection_id)
+        open_item(page, "objections", profile_items.objection_id)
         expect(page.locator("main")).to_contain_text("那天巡查没有见到她")
         page.locator("[name=verdict][value=dismissed]").check()
         page.locator("[name=reason]").fill(REASON)
         submit_form(page.locator("main form[method=post]"))
         assert_decided(page, "objections", objections)
         findings = pending_count(page, "findings")
-        open_item(page, "findings", mine.finding_id)
-        evidence = page.locator(f"main a[href='/office/hours/lines/{mine.journal_id}']")
+        open_item(page, "findings", profile_items.finding_id)
+        evidence = page.locator(f"main a[href='/office/hours/lines/{profile_items.journal_id}']")
         expect(evidence).to_be_visible()
         dismiss = page.locator("main form", has=page.locator("[value=dismiss]"))
         dismiss.locator("[name=reason]").fill(REASON)
         submit_form(dismiss)
         assert_decided(page, "findings", findings)
     settled = office.get("findings?status=dismissed&limit=50", office.coordinator)["items"]
-    assert mine.finding_id in [item["finding_id"] for item in settled]
+    assert profile_items.finding_id in [item["finding_id"] for item in settled]
 
 
 def test_coordinator_filters_the_annual_charts_by_organisation(

@@ -83,12 +83,12 @@ def run_trial(page: Page, office: SampleOffice) -> None:
     page.locator("[id='f-values.step']").fill("60")
     submit_form(page.locator("main form[method=post]"))
 
-    def counted() -> bool:
+    def is_count_finished() -> bool:
         if page.locator("main progress").count():
             page.goto(page.url)
         return page.locator("main progress").count() == 0
 
-    wait_for(counted, "the trial")
+    wait_for(is_count_finished, "the trial")
     expect(page.locator("main tbody tr", has_text="李秀兰").first).to_be_visible()
 
 
@@ -133,11 +133,11 @@ def dead_letters(office: SampleOffice, request: pytest.FixtureRequest) -> dict[B
     ]
     publish_dead_letters(Connection(office.live_system.stack.run.amqp_uri), HANDLER, dead)
 
-    def seen() -> bool:
+    def has_dead_letter() -> bool:
         snapshot = bus_store.load_snapshot(office.live_system.county.databases.hours)
         return any(queue["dead"] for queue in (snapshot or {"queues": []})["queues"])
 
-    wait_for(seen, "the watch")
+    wait_for(has_dead_letter, "the watch")
     return keys
 
 

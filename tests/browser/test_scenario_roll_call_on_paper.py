@@ -26,7 +26,7 @@ def test_an_organiser_records_five_people_from_a_paper_sheet(
     With the one volunteer who had signed up herself, the sheet has six rows.
     """
     title = f"纸上 {profile}"
-    known = [office.register_volunteer() for _ in range(3)]
+    registered = [office.register_volunteer() for _ in range(3)]
     start = office.clock.now() + timedelta(minutes=10)
     roles = [{"name": "队员", "places": 9}]
     shift = {"start": start.isoformat(), "end": (start + timedelta(hours=2)).isoformat()}
@@ -34,13 +34,18 @@ def test_an_organiser_records_five_people_from_a_paper_sheet(
         office, title, office.register_volunteer(), shifts=[shift | {"roles": roles}]
     )
     shift_id = activity["shifts"][0]["shift_id"]
+    # The profiles share one installation, so each enters a different name.
     width, language, script = profile
     unique_name = f"王{'甲乙'[width > PHONE]}{'子丑'[language == 'en']}{'桂兰'[script]}"
     with browsers.open_in_profile(profile, "organiser") as page:
         go_on_site(page, title)
         page.locator(f"main a[href='/onsite/{shift_id}/enter']").click()
         assert_layout(page)
-        lines = [f"{known[0].name} {known[0].phone}", known[1].phone, known[2].number]
+        lines = [
+            f"{registered[0].name} {registered[0].phone}",
+            registered[1].phone,
+            registered[2].number,
+        ]
         lines += [f"{unique_name} 女 62岁", f"陈{unique_name}"]
         page.locator("#f-people").fill("\n".join(lines))
         present_boxes = page.locator("input[name=here]")
@@ -52,15 +57,17 @@ def test_an_organiser_records_five_people_from_a_paper_sheet(
         page.locator("#rows button[type=submit]").click()
         _complete_details(page, f"陈{unique_name} 女 70岁")
         _print(
-            page, shift_id, [*(person.name for person in known), unique_name, f"陈{unique_name}"]
+            page,
+            shift_id,
+            [*(person.name for person in registered), unique_name, f"陈{unique_name}"],
         )
         office.advance_clock(hours=3)
         page.goto(f"/onsite/{shift_id}/paper")
         assert_layout(page)
         boxes = page.locator("input[name=signed]")
         expect(boxes).to_have_count(6)
-        for at in range(6):
-            boxes.nth(at).check(force=True)
+        for index in range(6):
+            boxes.nth(index).check(force=True)
         page.locator("#sheet button[type=submit]").click()
         expect(page.locator(".alert-success")).to_contain_text("6")
         expect(page.locator("input[name=signed]")).to_have_count(0)
@@ -83,7 +90,7 @@ def _print(page: Page, shift_id: str, names: list[str]) -> None:
     assert_layout(page)
     for name in names:
         expect(page.locator("table.signing").first).to_contain_text(name)
-    paper = page.request.get(str(page.locator("main a[href$='.pdf']").get_attribute("href")))
-    assert paper.headers["content-type"] == "application/pdf", (paper.status, paper.text()[:2000])
-    text = "".join(pdf_page.extract_text() for pdf_page in PdfReader(BytesIO(paper.body())).pages)
+    pdf = page.request.get(str(page.locator("main a[href$='.pdf']").get_attribute("href")))
+    assert pdf.headers["content-type"] == "application/pdf", (pdf.status, pdf.text()[:2000])
+    text = "".join(pdf_page.extract_text() for pdf_page in PdfReader(BytesIO(pdf.body())).pages)
     assert all(name in text for name in names), text

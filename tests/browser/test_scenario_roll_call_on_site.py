@@ -19,7 +19,7 @@ from tests.browser.organiser_steps import assert_layout, go_on_site, publish_sta
 from tests.browser.profiles import BrowserProfile
 from tests.browser.sample_office import SampleOffice
 
-_LIFE = 30  # seconds for which a code is valid
+CODE_LIFETIME_SECONDS = 30
 
 
 def test_the_check_in_screen_updates_its_code_and_count(
@@ -34,16 +34,16 @@ def test_the_check_in_screen_updates_its_code_and_count(
         _advance_to_next_code(office)
         page.locator(f"main a[href='/onsite/{shift_id}/screen']").click()
         digits, picture = page.locator("[data-digits]"), page.locator("[data-picture]")
-        first, drawn = digits.inner_text(), picture.get_attribute("src")
-        assert re.fullmatch(r"\d{3} \d{3}", first)
+        first_digits, first_picture = digits.inner_text(), picture.get_attribute("src")
+        assert re.fullmatch(r"\d{3} \d{3}", first_digits)
         expect(page.locator("[data-count=there]")).to_have_text("0")
-        office.post("check-ins", {"shift_id": shift_id, "digits": first}, person)
+        office.post("check-ins", {"shift_id": shift_id, "digits": first_digits}, person)
         expect(digits).not_to_have_text(
-            first, timeout=40_000
+            first_digits, timeout=40_000
         )  # a slow start waits for the next code
-        expect(picture).not_to_have_attribute("src", str(drawn))
+        expect(picture).not_to_have_attribute("src", str(first_picture))
         expect(page.locator("[data-count=there]")).to_have_text("1")
-        assert picture.evaluate("(one) => one.complete && one.naturalWidth > 0")
+        assert picture.evaluate("(image) => image.complete && image.naturalWidth > 0")
         assert_layout(page)
         _enter_full_screen(page, profile)
         page.locator(f"main a[href='/onsite/{shift_id}']").click()
@@ -52,8 +52,8 @@ def test_the_check_in_screen_updates_its_code_and_count(
 
 def _advance_to_next_code(office: SampleOffice) -> None:
     """Move the clock to three seconds before the code changes, to save waiting."""
-    left = _LIFE - office.clock.now().timestamp() % _LIFE
-    office.advance_clock(seconds=(left - 3) % _LIFE)
+    left = CODE_LIFETIME_SECONDS - office.clock.now().timestamp() % CODE_LIFETIME_SECONDS
+    office.advance_clock(seconds=(left - 3) % CODE_LIFETIME_SECONDS)
 
 
 def _enter_full_screen(page: Page, profile: BrowserProfile) -> None:
@@ -80,7 +80,7 @@ def test_an_organiser_takes_the_roll_and_adds_walk_in(
     activity, rows, (volunteer, _) = publish_starting_soon(
         office, title, shifts=[shift | {"roles": roles}]
     )
-    shift_id, guest = activity["shifts"][0]["shift_id"], office.register_volunteer()
+    shift_id, walk_in = activity["shifts"][0]["shift_id"], office.register_volunteer()
     line = f"#p-{rows[0]['sign_up_id']}"
     with browsers.open_in_profile(profile, "organiser") as page:
         go_on_site(page, title)
@@ -89,15 +89,15 @@ def test_an_organiser_takes_the_roll_and_adds_walk_in(
         expect(page.locator(".person")).to_have_count(2)
         search_roll(page, "".join(lazy_pinyin(volunteer.name)), profile)
         expect(page.locator(".person")).to_have_count(1)
-        there = profile.translate("在场", "On site")
+        on_site_label = profile.translate("在场", "On site")
         for label, badge in (("in", True), ("undo", False), ("in", True)):
             tap(page, line, label, profile)
-            badges = page.locator(line).get_by_text(there, exact=True)
+            badges = page.locator(line).get_by_text(on_site_label, exact=True)
             expect(badges).to_have_count(int(badge))
         assert_layout(page)
         tap(page, line, "out", profile)
         expect(page.locator(line)).to_contain_text(profile.translate("已签退", "Checked out"))
-        search_roll(page, guest.number, profile)
+        search_roll(page, walk_in.number, profile)
         page.locator("#people a[href*='/walk-in?q=']").click()
         name = profile.translate("登记并签到", "Add and check in")
         page.get_by_role("button", name=name).click()
@@ -105,9 +105,9 @@ def test_an_organiser_takes_the_roll_and_adds_walk_in(
         page.get_by_role(
             "button", name=profile.translate("超员登记并签到", "Check in over capacity")
         ).click()
-        expect(page.get_by_role("status").first).to_contain_text(guest.name)
+        expect(page.get_by_role("status").first).to_contain_text(walk_in.name)
         page.locator(".way-back a").click()
-        search_roll(page, guest.number, profile)
+        search_roll(page, walk_in.number, profile)
         expect(page.locator(".person .badge-success")).to_be_visible()
     roster = office.get(f"rosters?shift_id={shift_id}", office.organiser)["items"]
     assert len([row for row in roster if row["present"]]) == 1
@@ -123,12 +123,12 @@ def search_roll(page: Page, text: str, profile: BrowserProfile) -> None:
 
 def tap(page: Page, line: str, action: str, profile: BrowserProfile) -> None:
     """Press the button in a volunteer's row, and check its size."""
-    words = {
+    labels = {
         "in": profile.translate("签到", "Check in"),
         "out": profile.translate("签退", "Check out"),
         "undo": profile.translate("撤销", "Undo"),
     }
-    button = page.locator(line).get_by_role("button", name=re.compile(f"^{words[action]}:"))
+    button = page.locator(line).get_by_role("button", name=re.compile(f"^{labels[action]}:"))
     box = button.bounding_box()
     assert box is not None
     assert min(box["width"], box["height"]) >= 44

@@ -50,8 +50,10 @@ def test_an_organiser_plans_the_activity_and_repeats_copy_weekly(
         page.get_by_role("link", name=profile.translate("查看公开页面", "View public page")).click()
         expect(page.locator("h1")).to_have_text(title)
         expect(page.locator("main")).to_contain_text("物资")
-    mine = office.get(f"activities?q={title}&limit=50", office.people["volunteer"])["items"]
-    assert len([item for item in mine if item["title"] == title]) == 4
+    visible_activities = office.get(f"activities?q={title}&limit=50", office.people["volunteer"])[
+        "items"
+    ]
+    assert len([item for item in visible_activities if item["title"] == title]) == 4
 
 
 def _fill(page: Page, profile: BrowserProfile, title: str) -> None:

@@ -124,8 +124,8 @@ def test_petition_deadlines_ignore_holidays_and_extend_by_30_days_at_most(desks)
     assert due_days(desks.get(case, head)) == {"acknowledgement": "10-03", "decision": "11-27"}
     extension = {"days": 30, "notified_on": f"{year}-09-28", **REASON}
     assert due_days(desks.post(f"{case}/extend", extension, head))["decision"] == "12-27"
-    refused = desks.call(f"{case}/extend", head, extension | {"days": 1})
-    assert refused.problem == "extension-too-long"
+    is_refused_as_unavailable = desks.call(f"{case}/extend", head, extension | {"days": 1})
+    assert is_refused_as_unavailable.problem == "extension-too-long"
 
 
 def test_danger_on_a_holiday_night_escalates_across_a_restart(desks, vendor):
@@ -193,7 +193,7 @@ def test_a_receipt_shows_no_story_name_category_or_note(desks):
 def test_an_outage_shows_the_hotlines_and_claims_no_delivery(desks):
     web = desks.live_system.stack.process("registers.web")
 
-    def refused():
+    def is_refused_as_unavailable():
         web.kill_group()  # the supervisor restarts it
         response = post(desks, command="during the outage")
         return response.status_code == 503 and all(
@@ -201,7 +201,7 @@ def test_an_outage_shows_the_hotlines_and_claims_no_delivery(desks):
             for text in ("tel:110", "tel:12338", "quick-exit", "may not have reached us")
         )
 
-    wait_for(refused, "the error page")
+    wait_for(is_refused_as_unavailable, "the error page")
 
 
 def test_a_proposed_member_gets_no_access_until_a_current_member_confirms(desks):

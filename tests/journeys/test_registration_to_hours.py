@@ -44,31 +44,31 @@ def test_a_check_out_produces_hours_a_roster_row_and_a_message(
     walkthrough: Walkthrough, live_system: DemoStack, record_property: Callable[[str, object], None]
 ) -> None:
     shift_id, sign_up_id = attend_shift(walkthrough)
-    went = walkthrough.check_out(shift_id)
-    answered = time.monotonic()
-    me = walkthrough.volunteer
+    check_out = walkthrough.check_out(shift_id)
+    checked_out_at = time.monotonic()
+    token = walkthrough.volunteer
 
-    def credited() -> bool:
-        return bool(walkthrough.client.get("/api/v1/hours/me", me)["minutes"])
+    def has_hours() -> bool:
+        return bool(walkthrough.client.get("/api/v1/hours/me", token)["minutes"])
 
-    def statuses() -> bool:
-        messages = walkthrough.client.get("/api/v1/messages", me)["items"]
+    def has_message() -> bool:
+        messages = walkthrough.client.get("/api/v1/messages", token)["items"]
         return "hours_credited" in [message["kind"] for message in messages]
 
-    wait_for(credited, "hours", seconds=LONGEST_SECONDS)
-    hours_after = time.monotonic() - answered
-    wait_for(statuses, "the message", seconds=LONGEST_SECONDS)
-    told_after = time.monotonic() - answered
+    wait_for(has_hours, "hours", seconds=LONGEST_SECONDS)
+    hours_after = time.monotonic() - checked_out_at
+    wait_for(has_message, "the message", seconds=LONGEST_SECONDS)
+    message_after = time.monotonic() - checked_out_at
     record_property("seconds_to_hours", round(hours_after, 3))
-    record_property("seconds_to_message", round(told_after, 3))
-    print(f"hours after {hours_after:.3f} s, message after {told_after:.3f} s")  # noqa: T201
+    record_property("seconds_to_message", round(message_after, 3))
+    print(f"hours after {hours_after:.3f} s, message after {message_after:.3f} s")  # noqa: T201
 
-    assert walkthrough.client.get("/api/v1/hours/me", me)["minutes"] in (MINUTES, MINUTES - 1)
+    assert walkthrough.client.get("/api/v1/hours/me", token)["minutes"] in (MINUTES, MINUTES - 1)
     roster = walkthrough.client.get(f"/api/v1/rosters?shift_id={shift_id}", walkthrough.organiser)
     [row] = roster["items"]
     assert (row["sign_up_id"], row["present"]) == (sign_up_id, False)
-    assert row["attendances"][0]["attendance_id"] == went["attendance_id"]
-    evidence = Evidence([went["attendance_id"]])
+    assert row["attendances"][0]["attendance_id"] == check_out["attendance_id"]
+    evidence = Evidence([check_out["attendance_id"]])
     amqp_uri = live_system.stack.run.amqp_uri
     verdict, _ = verify_when_idle(live_system.county.databases, amqp_uri, evidence)
     assert verdict.findings == []
@@ -87,22 +87,22 @@ def test_a_check_outs_request_id_reaches_the_last_consumer(
 def test_signing_out_everywhere_reaches_every_service_within_seconds(
     walkthrough: Walkthrough,
 ) -> None:
-    mine = [
+    personal_paths = [
         f"/api/v1/{path}" for path in ("volunteers/me", "sign-ups/mine", "hours/me", "messages")
     ]
-    for path in mine:
+    for path in personal_paths:
         walkthrough.client.get(path, walkthrough.volunteer)
     ended = walkthrough.client.send("DELETE", "/api/v1/sessions", token=walkthrough.volunteer)
     assert ended.status == 204
 
-    def out() -> bool:
+    def is_signed_out_everywhere() -> bool:
         statuses = [
             walkthrough.client.send("GET", path, token=walkthrough.volunteer).status
-            for path in mine
+            for path in personal_paths
         ]
-        return statuses == [401] * len(mine)
+        return statuses == [401] * len(personal_paths)
 
-    wait_for(out, "the end of her access", seconds=LONGEST_SECONDS)
+    wait_for(is_signed_out_everywhere, "the end of the volunteer's access", seconds=LONGEST_SECONDS)
 
 
 def _mentions(live_system: DemoStack, name: str, word: str) -> bool:

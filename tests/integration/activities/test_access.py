@@ -277,5 +277,7 @@ def test_access_table_lists_every_route(service: ActivitiesService) -> None:
 
 def test_person_in_charge_can_accept_applicants_without_a_role(service: ActivitiesService) -> None:
     shift_id, _ = shift_and_role_ids(service.publish_activity(mode="organiser_chooses"))
-    row = service.sign_up(shift_id, service.put_volunteer()).json["sign_up_id"]
-    assert service.request("POST", f"/sign-ups/{row}/accept", by=ORGANISER).status_code == 200
+    sign_up_id = service.sign_up(shift_id, service.put_volunteer()).json["sign_up_id"]
+    assert (
+        service.request("POST", f"/sign-ups/{sign_up_id}/accept", by=ORGANISER).status_code == 200
+    )

@@ -186,7 +186,7 @@ def test_an_interrupted_restore_can_be_repeated(office: Client) -> None:
     assert before.items() <= dump_databases(office).items()
 
 
-def interrupted(out: BinaryIO) -> None:
+def raise_interrupt(out: BinaryIO) -> None:
     out.write(b"half")
     raise KeyboardInterrupt
 
@@ -194,7 +194,7 @@ def interrupted(out: BinaryIO) -> None:
 def test_the_backup_file_appears_only_when_complete(tmp_path: Path) -> None:
     target = tmp_path / "night.kindhours"
     with pytest.raises(KeyboardInterrupt), open_atomic(target) as out:
-        interrupted(out)
+        raise_interrupt(out)
     assert list(tmp_path.iterdir()) == []
     with open_atomic(target) as out:
         out.write(b"whole")

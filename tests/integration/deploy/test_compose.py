@@ -53,14 +53,14 @@ def test_each_service_has_a_web_and_a_worker_with_health_checks(compose: dict[st
 
 
 def test_an_env_file_gains_new_secrets_and_keeps_existing_ones(tmp_path: Path) -> None:
-    def made(*known: Path) -> list[str]:
+    def run_make_env(*known: Path) -> list[str]:
         command = ["sh", ROOT / "deploy/docker/make_env.sh", *known]
         return subprocess.run(command, capture_output=True, text=True, check=True).stdout.split()
 
-    first = [line for line in made() if "=" in line and line[0].isupper()]
+    first = [line for line in run_make_env() if "=" in line and line[0].isupper()]
     env, news = tmp_path / ".env", ("MONGO_HOURS", "BUS_HOURS", "BACKUP_KEYS")
     env.write_text("\n".join(line for line in first if not line.startswith(news)))
-    added = made(env)
+    added = run_make_env(env)
     assert sorted(line.partition("=")[0] for line in added) == sorted(news)
     assert all(line.partition("=")[2] for line in added)
 

@@ -39,10 +39,10 @@ class OfficeSite(OfficeApi):
     def credit_attendance(self, start: str = "09:02", end: str = "11:47", **more: Any) -> str:
         """Credit an attendance, put it on notice and return the journal id."""
         where = {"organisation_id": TOWN, "organisation_path": PATH, "volunteer_id": VOLUNTEER}
-        flash_message = attendance(start, end, **{**where, **more})
-        self.service.credit(flash_message)
+        attendance_data = attendance(start, end, **{**where, **more})
+        self.service.credit(attendance_data)
         open_new_notices(context=self.service.context)
-        return str(self.service.journals(attendance_id=flash_message["attendance_id"])[-1]["_id"])
+        return str(self.service.journals(attendance_id=attendance_data["attendance_id"])[-1]["_id"])
 
 
 def find_form(page: Any, *names: str) -> Any:

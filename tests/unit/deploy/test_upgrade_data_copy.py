@@ -40,7 +40,7 @@ def is_interrupted(action, folder, after):
     """Run ``action``, cutting the power after that many renames and deletions."""
     changes = itertools.count()
 
-    def counted(change):
+    def with_power_cut(change):
         def run(*arguments, **options):
             if next(changes) >= after:
                 raise PowerCut
@@ -50,7 +50,7 @@ def is_interrupted(action, folder, after):
 
     with pytest.MonkeyPatch.context() as patch:
         for name in ("rename", "unlink", "rmdir"):
-            patch.setattr(os, name, counted(getattr(os, name)))
+            patch.setattr(os, name, with_power_cut(getattr(os, name)))
         try:
             action(folder)
         except PowerCut:

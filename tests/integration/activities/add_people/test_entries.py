@@ -120,7 +120,7 @@ def test_retry_adds_nobody_twice(scenario: ShiftScenario) -> None:
     assert len(scenario.service.sign_ups()) == 1
 
 
-def stored(scenario: ShiftScenario) -> list[Any]:
+def read_stored_documents(scenario: ShiftScenario) -> list[Any]:
     names = ("people", "sign_ups", "places", "activities")
     return [list(scenario.service.store.database[name].find()) for name in names]
 
@@ -142,28 +142,31 @@ def test_conflicting_detail_requires_a_choice(scenario: ShiftScenario) -> None:
 
 def test_refused_line_writes_nothing(scenario: ShiftScenario) -> None:
     scenario.service.put_volunteer(name="钱停", status="suspended")
-    before = stored(scenario)
+    before = read_stored_documents(scenario)
     rows = enter(scenario, "豆豆 女 4", "钱停 女 1980", "孙兰 女 60 带孙子")
     assert [row["problem"] for row in rows] == ["too-young", "not-active", "unclear-name"]
     scenario.service.clock.now = scenario.service.from_now(hours=1)
     rows = enter(scenario, "王桂花 女 62", "李春", {"volunteer_id": "0" * 24}, here=True)
     assert [row["problem"] for row in rows] == ["too-early", "too-early", "person-not-found"]
-    assert stored(scenario) == before
+    assert read_stored_documents(scenario) == before
 
 
 def test_a_preview_predicts_the_outcomes_and_writes_nothing(scenario: ShiftScenario) -> None:
     scenario.service.store.places.rows.update_many({}, {"$set": {"places": 2}})
     lines = ("李春", "王桂花 女 62", "王桂花 女 62", "王芳", "孙兰 女 60")
-    expected, before = ["done", "done", "repeated", "choose", "refused"], stored(scenario)
+    expected, before = (
+        ["done", "done", "repeated", "choose", "refused"],
+        read_stored_documents(scenario),
+    )
     assert outcomes(enter(scenario, *lines, dry_run=True)) == expected
-    assert stored(scenario) == before
+    assert read_stored_documents(scenario) == before
     assert outcomes(enter(scenario, *lines)) == expected
 
 
 def test_an_identity_number_is_not_stored(scenario: ShiftScenario) -> None:
     [row] = enter(scenario, "杨梅\t女\t59\t33060319670101118X")
     assert row["person"]["name"] == "杨梅"
-    assert "3306031967" not in str(stored(scenario))
+    assert "3306031967" not in str(read_stored_documents(scenario))
 
 
 def test_concurrent_entries_register_a_new_person_once(scenario: ShiftScenario) -> None:

@@ -65,10 +65,10 @@ def test_retry_is_replayed_and_requests_are_counted_in_metrics(service: Activiti
     assert (first.data, second.headers["Idempotent-Replayed"]) == (second.data, "true")
     name = 'kindhours_request_seconds_count{method="POST",route="/api/v1/check-ins",status="200"}'
 
-    def counted() -> float:
+    def read_metric() -> float:
         lines = service.client.get("/activities/metrics").text.splitlines()
         return next(float(line.rsplit(" ", 1)[1]) for line in lines if line.startswith(name))
 
-    before = counted()
+    before = read_metric()
     assert post_check_in(scenario, body).status_code == 200
-    assert counted() == before + 1
+    assert read_metric() == before + 1

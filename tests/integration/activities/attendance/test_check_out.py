@@ -12,19 +12,19 @@ from typing import Any
 
 from shared.contracts.activities import AttendanceRecorded
 from tests.integration.activities.harness import ActivitiesService
-from tests.integration.activities.samples import problem_type
+from tests.integration.activities.samples import COUNTY, PATHS, problem_type
 from tests.integration.activities.scenario import ShiftScenario, in_parallel
 
 
 def test_a_check_out_records_the_attendance_once(service: ActivitiesService) -> None:
     scenario = ShiftScenario(service)
     volunteer_id = scenario.people[0]
-    came = scenario.check_in(volunteer_id)
+    check_in = scenario.check_in(volunteer_id)
     scenario.advance(minutes=95)
-    went = scenario.check_out(volunteer_id)
+    check_out = scenario.check_out(volunteer_id)
     scenario.advance(minutes=1)
-    assert scenario.check_out(volunteer_id) == went
-    assert went["attendance_id"] == came["attendance_id"]
+    assert scenario.check_out(volunteer_id) == check_out
+    assert check_out["attendance_id"] == check_in["attendance_id"]
     [event] = scenario.attendance_events()
     assert AttendanceRecorded().validate(event["data"]) == {}
     field_names = (
@@ -35,7 +35,7 @@ def test_a_check_out_records_the_attendance_once(service: ActivitiesService) -> 
         "checked_out_by",
     )
     assert {field: event["data"][field] for field in field_names} == {
-        field: went[field] for field in field_names
+        field: check_out[field] for field in field_names
     }
     assert (event["subject"], event["data"]["volunteer_id"]) == (
         scenario.sign_up_ids[0],
@@ -61,11 +61,11 @@ def test_concurrent_check_outs_publish_one_event(service: ActivitiesService) -> 
     scenario.check_in(scenario.people[0])
     body, headers = {"token": scenario.code()["url"]}, service.bearer(scenario.people[0])
 
-    def phone(_: int) -> Any:
+    def check_out_from_a_phone(_: int) -> Any:
         client = service.client.application.test_client()
         return client.post("/api/v1/check-outs", json=body, headers=headers)
 
-    responses = in_parallel(phone, 12)
+    responses = in_parallel(check_out_from_a_phone, 12)
     assert {response.status_code for response in responses} == {200}
     assert len({str(response.json) for response in responses}) == 1
     assert len(scenario.attendance_events()) == 1
@@ -87,10 +87,10 @@ def test_each_refusal_has_its_problem_type(service: ActivitiesService) -> None:
     scenario = ShiftScenario(service)
     assert problem_type(scenario.scan("check-outs", scenario.people[0])) == "not-checked-in"
     assert problem_type(scenario.scan("check-outs", service.put_volunteer())) == "not-signed-up"
-    old = scenario.code()["url"]
+    old_code = scenario.code()["url"]
     scenario.check_in(scenario.people[0])
     scenario.advance(seconds=90)
-    response = service.request("POST", "/check-outs", {"token": old}, by=scenario.people[0])
+    response = service.request("POST", "/check-outs", {"token": old_code}, by=scenario.people[0])
     assert problem_type(response) == "code-expired"
     scenario.advance(hours=3, seconds=1)  # the shift's end and the grace are over
     response = scenario.scan("check-outs", scenario.people[0])
@@ -106,20 +106,21 @@ def test_check_out_within_the_grace_period_keeps_the_real_time(service: Activiti
 
 
 def test_lockout_and_own_code_rules_apply_to_check_out(service: ActivitiesService) -> None:
+    """Five wrong codes lock a volunteer out, and an organiser cannot use a code she displays."""
     scenario = ShiftScenario(service)
-    volunteer_id, shower = scenario.people[:2]
+    volunteer_id, code_holder = scenario.people[:2]
     scenario.check_in(volunteer_id)
-    scenario.check_in(shower)
-    good = scenario.code()["digits"]
-    wrong = {"shift_id": scenario.shift_id, "digits": f"{(int(good) + 1) % 10**6:06}"}
+    scenario.check_in(code_holder)
+    valid_digits = scenario.code()["digits"]
+    wrong = {"shift_id": scenario.shift_id, "digits": f"{(int(valid_digits) + 1) % 10**6:06}"}
     for _ in range(5):
         service.request("POST", "/check-outs", wrong, by=volunteer_id)
-    right = {"shift_id": scenario.shift_id, "digits": good}
+    right = {"shift_id": scenario.shift_id, "digits": valid_digits}
     assert (
         problem_type(service.request("POST", "/check-outs", right, by=volunteer_id))
         == "too-many-tries"
     )
-    headers = service.bearer(shower, [("organiser", "/" + "c0" * 12 + "/")])
+    headers = service.bearer(code_holder, [("organiser", PATHS[COUNTY])])
     right["digits"] = scenario.code(by=headers)["digits"]
     assert problem_type(service.request("POST", "/check-outs", right, by=headers)) == "own-code"
     assert scenario.attendance_events() == []

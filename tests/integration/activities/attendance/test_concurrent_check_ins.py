@@ -54,9 +54,9 @@ def test_concurrent_valid_duplicate_and_refused_requests_record_once(
         assert list(stored["pairs"].values()) == [1]
 
     scenario.advance(minutes=30)
-    went = scan_from_all_phones(scenario, "check-outs")
-    assert [response.status_code for response in went] == [409] * 6 + [200] * 18
-    for response, other in zip(went[6::2], went[7::2], strict=True):
+    check_outs = scan_from_all_phones(scenario, "check-outs")
+    assert [response.status_code for response in check_outs] == [409] * 6 + [200] * 18
+    for response, other in zip(check_outs[6::2], check_outs[7::2], strict=True):
         assert response.json == other.json
         assert len(service.get_sign_up(response.json["sign_up_id"])["intervals"]) == 1
     assert len(scenario.attendance_events()) == PHONES // 2 - 3

@@ -72,15 +72,15 @@ def test_500_volunteers_are_checked_in_with_one_write(service: ActivitiesService
         def failed(self, event: Any) -> None: ...
 
     monitoring.register(Writes())
-    counted = ActivitiesService(service.settings, service.clock, service.bearer)
+    count_taken_and_waiting = ActivitiesService(service.settings, service.clock, service.bearer)
     Writes.seen.clear()
-    response = counted.request(
+    response = count_taken_and_waiting.request(
         "POST",
         f"/shifts/{scenario.shift_id}/roll-call",
         {"rows": called},
         by=scenario.organiser_headers(),
     )
-    counted.store.database.client.close()
+    count_taken_and_waiting.store.database.client.close()
     assert outcomes(response) == ["done"] * 500
     assert Writes.seen == [500]
 
@@ -161,7 +161,7 @@ def test_waitlisted_volunteer_can_be_checked_in_as_a_walk_in(service: Activities
     place = f"{scenario.shift_id}:{scenario.role_id}"
     first, second, third = scenario.people[2:]
 
-    def counted() -> list[int]:
+    def count_taken_and_waiting() -> list[int]:
         counter = service.store.places.get(place)
         assert counter is not None
         return [counter[name] for name in ("taken", "waiting")]
@@ -174,16 +174,16 @@ def test_waitlisted_volunteer_can_be_checked_in_as_a_walk_in(service: Activities
     queue = [scenario.row(index)["queue"] for index in (2, 3, 4)]
     assert call(second) == ["not-accepted"]
     assert call(second, walk_in=True) == ["shift-full"]
-    assert (counted(), scenario.row(3)["status"]) == ([2, 3], "waitlisted")
+    assert (count_taken_and_waiting(), scenario.row(3)["status"]) == ([2, 3], "waitlisted")
     assert call(second, walk_in=True, over_places=True) == ["done"]
     assert call(second, walk_in=True, over_places=True) == ["repeated"]
-    assert counted() == [3, 2]
+    assert count_taken_and_waiting() == [3, 2]
     assert {"walk_in", "over_places"} <= set(scenario.row(3)["marks"])
     assert [scenario.row(index)["queue"] for index in (2, 4)] == [queue[0], queue[2]]
     # The organiser can give a free place to a volunteer on site, ahead of the waitlist.
     service.store.places.rows.update_one({"_id": place}, {"$set": {"places": 4}})
     assert call(third, walk_in=True) == ["done"]
-    assert (counted(), scenario.row(2)["status"]) == ([4, 1], "waitlisted")
+    assert (count_taken_and_waiting(), scenario.row(2)["status"]) == ([4, 1], "waitlisted")
     kinds = [event["type"].split(".")[1] for event in service.publish_events()]
     assert kinds == ["sign_up_accepted"] * 2
     assert first == scenario.row(2)["volunteer_id"]

@@ -173,7 +173,7 @@ def test_undo_keeps_a_clashing_sign_up_made_in_between(service: ActivitiesServic
     activity = service.publish_activity(shifts=[shift_fields(service, 49)])
     other = service.publish_activity(title="讲座", shifts=[shift_fields(service, 49)])
     volunteer_id = service.put_volunteer()
-    row = service.sign_up(shift_id_of(activity), volunteer_id).json["sign_up_id"]
+    sign_up_id = service.sign_up(shift_id_of(activity), volunteer_id).json["sign_up_id"]
     service.post_action(activity, "cancel", {"reason": "台风"})
     service.publish_and_consume()
     assert service.sign_up(shift_id_of(other), volunteer_id).json["status"] == "accepted"
@@ -185,7 +185,7 @@ def test_undo_keeps_a_clashing_sign_up_made_in_between(service: ActivitiesServic
     ]
     assert event["data"]["overlaps"] == "讲座"
     assert (
-        service.request("GET", f"/sign-ups/{row}", by=volunteer_id).json["overlaps"][
+        service.request("GET", f"/sign-ups/{sign_up_id}", by=volunteer_id).json["overlaps"][
             "activity_title"
         ]
         == "讲座"

@@ -16,7 +16,7 @@ from tests.integration.activities.publishing.series_builders import SeriesEditor
 from tests.integration.activities.samples import shift_fields
 
 
-def moved(shift, hours):
+def move_shift(shift, hours):
     times = {name: datetime.fromisoformat(shift[name]) for name in ("start", "end")}
     return shift | {name: (at + timedelta(hours=hours)).isoformat() for name, at in times.items()}
 
@@ -40,17 +40,17 @@ def test_only_the_corresponding_shift_moves(series_editor, exception, hours):
     if exception == "cancelled":
         series_editor.cancel_morning(1)
     else:
-        instead = {"removed": [], "moved": [moved(morning, 8)], "extra": [early, morning]}
+        instead = {"removed": [], "moved": [move_shift(morning, 8)], "extra": [early, morning]}
         series_editor.edit_week(1, shifts=[*instead[exception], afternoon])
     morning, afternoon = series_editor.shifts(0)
-    weeks = series_editor.edit_series(shifts=[moved(morning, 1), afternoon])
+    weeks = series_editor.edit_series(shifts=[move_shift(morning, 1), afternoon])
     assert [series_editor.hours(1), series_editor.hours(2)] == [hours, [11, 15]]
     assert weeks[1]["kept"] == ([] if exception == "extra" else ["shifts"])
 
 
 def test_edit_from_a_week_with_a_cancelled_shift_moves_the_right_shift(series_editor):
     series_editor.cancel_morning(0)
-    series_editor.edit_series(shifts=[moved(series_editor.shifts(0)[0], 1)])
+    series_editor.edit_series(shifts=[move_shift(series_editor.shifts(0)[0], 1)])
     assert series_editor.hours(1) == [10, 16]
 
 
@@ -60,7 +60,7 @@ def test_a_shift_is_added_moved_and_removed_in_every_week(series_editor):
         shifts=[*series_editor.shifts(0), shift_fields(series_editor.service, 58)]
     )
     assert series_editor.hours(1) == [15, 19]
-    series_editor.edit_series(1, shifts=[moved(series_editor.shifts(1)[1], 1)])
+    series_editor.edit_series(1, shifts=[move_shift(series_editor.shifts(1)[1], 1)])
     assert [series_editor.hours(0), series_editor.hours(2)] == [[10, 15, 19], [10, 20]]
 
 
@@ -85,9 +85,11 @@ def test_series_edit_from_a_separately_edited_week_passes_on_only_the_new_change
     series_editor = SeriesEditor(service)
     morning, afternoon = series_editor.shifts(0)
     series_editor.edit_week(
-        0, address="老年大学", bring="围裙", shifts=[moved(morning, 1), afternoon]
+        0, address="老年大学", bring="围裙", shifts=[move_shift(morning, 1), afternoon]
     )
-    series_editor.edit_series(address="新食堂", bring="围裙", shifts=[moved(morning, 2), afternoon])
+    series_editor.edit_series(
+        address="新食堂", bring="围裙", shifts=[move_shift(morning, 2), afternoon]
+    )
     week = series_editor.week(1)
     assert (week["address"], week["bring"], series_editor.hours(1)) == ("新食堂", "", [12, 15])
 

@@ -51,12 +51,12 @@ def test_suspension_withdraws_future_sign_ups(service: ActivitiesService) -> Non
 def test_sign_ups_take_the_newest_volunteer_details(service: ActivitiesService) -> None:
     shift_id, _ = shift_and_role_ids(service.publish_activity())
     person = service.put_volunteer()
-    row = service.sign_up(shift_id, person).json["sign_up_id"]
+    sign_up_id = service.sign_up(shift_id, person).json["sign_up_id"]
     service.put_volunteer(
         person, name="李夏荷", pinyin=["lixiahe"], phone="+8613900139000", revision=3
     )
     service.put_volunteer(person, name="旧名", pinyin=["jiuming"], revision=2)
-    sign_up = service.get_sign_up(row)
+    sign_up = service.get_sign_up(sign_up_id)
     assert (sign_up["name"], sign_up["name_key"], sign_up["phone"]) == (
         "李夏荷",
         "lixiahe",
@@ -98,10 +98,10 @@ def test_migration_moves_the_year_out_of_plan_item_titles(
 
 def test_moving_an_organisation_moves_its_activities(service: ActivitiesService) -> None:
     activity = service.publish_activity()
-    row = service.sign_up(shift_id_of(activity), service.put_volunteer()).json["sign_up_id"]
+    sign_up_id = service.sign_up(shift_id_of(activity), service.put_volunteer()).json["sign_up_id"]
     service.put_organisation(TOWN, path=f"/{OTHER}/{TOWN}/", revision=2)
-    assert service.get_sign_up(row)["organisation_path"] == f"/{OTHER}/{TOWN}/"
-    assert service.get_sign_up(row)["organisation_ids"] == [OTHER, TOWN]
+    assert service.get_sign_up(sign_up_id)["organisation_path"] == f"/{OTHER}/{TOWN}/"
+    assert service.get_sign_up(sign_up_id)["organisation_ids"] == [OTHER, TOWN]
     listed = service.request("GET", f"/activities?organisation_id={OTHER}").json["items"]
     assert [item["activity_id"] for item in listed] == [activity["activity_id"]]
 
@@ -116,9 +116,9 @@ def test_moving_an_organisation_moves_its_cases(service: ActivitiesService) -> N
 def test_organisation_move_resumes_after_a_crash(
     service: ActivitiesService, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    row = service.sign_up(shift_id_of(service.publish_activity()), service.put_volunteer()).json[
-        "sign_up_id"
-    ]
+    sign_up_id = service.sign_up(
+        shift_id_of(service.publish_activity()), service.put_volunteer()
+    ).json["sign_up_id"]
     state = {"path": f"/{OTHER}/{TOWN}/", "revision": 2}
 
     def die(*_: object) -> None:
@@ -129,5 +129,5 @@ def test_organisation_move_resumes_after_a_crash(
         with pytest.raises(Killed):
             service.put_organisation(TOWN, **state)
     service.put_organisation(TOWN, **state)
-    assert service.get_sign_up(row)["organisation_path"] == state["path"]
+    assert service.get_sign_up(sign_up_id)["organisation_path"] == state["path"]
     assert "moving" not in (service.store.copies.organisation(TOWN) or {})

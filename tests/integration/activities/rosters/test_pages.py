@@ -86,12 +86,12 @@ def test_activity_choices_are_those_nearest_to_now(
     monkeypatch.setattr(rosters_views, "MAX_CHOICES", 4)
     browser = browser_for(service, ORGANISER, COORDINATOR)
 
-    def offered(query: str) -> list[str]:
+    def list_offered_activities(query: str) -> list[str]:
         form = browser.get(f"/office/rosters{query}").forms[0]
         return [label.split(" · ")[0] for _, _, label in form["activity_id"].options][1:]
 
-    assert offered("") == ["300 小时后", "50 小时后"]
-    assert offered(f"?organisation_id={TOWN}") == ["镇里的"]
+    assert list_offered_activities("") == ["300 小时后", "50 小时后"]
+    assert list_offered_activities(f"?organisation_id={TOWN}") == ["镇里的"]
 
 
 def test_date_filter_is_local_and_includes_the_last_day(

@@ -98,8 +98,13 @@ def test_checked_in_volunteer_is_credited_until_the_cancellation(
     }
     assert set(cancelled) == {present, left, late}
     [presence] = [e["data"] for e in published if e["type"].endswith("attendance_recorded")]
-    came, gone = (datetime.fromisoformat(presence[n]) for n in ("check_in_at", "check_out_at"))
-    assert (presence["volunteer_id"], gone - came) == (present, timedelta(minutes=counted))
+    checked_in_at, checked_out_at = (
+        datetime.fromisoformat(presence[n]) for n in ("check_in_at", "check_out_at")
+    )
+    assert (presence["volunteer_id"], checked_out_at - checked_in_at) == (
+        present,
+        timedelta(minutes=counted),
+    )
     assert (presence["checked_out_by"], presence["reason"]) == ("system", "停电")
     assert cancelled[present]["left_at"] == presence["check_out_at"]
     assert "left_at" not in cancelled[late]

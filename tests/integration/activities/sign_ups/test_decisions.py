@@ -57,10 +57,10 @@ def test_clash_is_checked_on_acceptance_and_not_on_application(
     service: ActivitiesService, activity: dict[str, Any]
 ) -> None:
     person = service.put_volunteer()
-    row = service.sign_up(shift_id_of(activity), person).json["sign_up_id"]
+    sign_up_id = service.sign_up(shift_id_of(activity), person).json["sign_up_id"]
     other = service.publish_activity(title="讲座", shifts=[shift_fields(service, 50)])
     assert service.sign_up(shift_id_of(other), person).status_code == 201
-    refused = decide(service, row, "accept")
+    refused = decide(service, sign_up_id, "accept")
     assert (refused.status_code, problem_type(refused)) == (409, "times-overlap")
 
 
@@ -75,9 +75,9 @@ def test_a_suspended_applicant_is_not_accepted(
     service: ActivitiesService, activity: dict[str, Any]
 ) -> None:
     person = service.put_volunteer()
-    row = service.sign_up(shift_id_of(activity), person).json["sign_up_id"]
+    sign_up_id = service.sign_up(shift_id_of(activity), person).json["sign_up_id"]
     service.store.people.rows.update_one({"_id": person}, {"$set": {"status": "suspended"}})
-    assert problem_type(decide(service, row, "accept")) == "not-active"
+    assert problem_type(decide(service, sign_up_id, "accept")) == "not-active"
 
 
 def test_walk_in_needs_a_free_place_or_the_organisers_override(

@@ -115,10 +115,10 @@ def test_volunteer_withdraws_after_confirming(service: ActivitiesService) -> Non
     sign_up_page = form_posting_to(page, "/sign-up").submit().follow()
     assert "11月22日 周日 10:00" in main_text(sign_up_page)
     assert sign_up_page.html.find("details").find("form")["action"].endswith("/withdraw")
-    gone = form_posting_to(sign_up_page, "/withdraw").submit().follow()
-    assert "已取消报名" in main_text(gone)
+    withdrawn_page = form_posting_to(sign_up_page, "/withdraw").submit().follow()
+    assert "已取消报名" in main_text(withdrawn_page)
     assert service.sign_ups()[0]["status"] == "withdrawn"
-    assert gone.html.find("details") is None
+    assert withdrawn_page.html.find("details") is None
 
 
 def test_after_the_deadline_the_page_says_whom_to_call(service: ActivitiesService) -> None:

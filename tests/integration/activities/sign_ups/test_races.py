@@ -73,9 +73,9 @@ def test_concurrent_reschedule_gives_the_sign_up_the_new_time(
     activity = service.publish_activity()
     moved = shift_body(activity["shifts"][0]) | {"end": service.from_now(hours=53).isoformat()}
     before_first_write(monkeypatch, lambda: service.edit_activity(activity, shifts=[moved]))
-    row = service.sign_up(shift_id_of(activity), service.put_volunteer()).json["sign_up_id"]
-    assert service.get_sign_up(row)["end"] == service.from_now(hours=53)
-    assert service.get_sign_up(row)["activity_revision"] == 3
+    sign_up_id = service.sign_up(shift_id_of(activity), service.put_volunteer()).json["sign_up_id"]
+    assert service.get_sign_up(sign_up_id)["end"] == service.from_now(hours=53)
+    assert service.get_sign_up(sign_up_id)["activity_revision"] == 3
 
 
 @pytest.mark.parametrize("places", [1, 0])
@@ -108,8 +108,8 @@ def test_concurrent_withdrawal_gives_the_place_to_the_new_sign_up(
 ) -> None:
     activity = service.publish_activity()
     holder, newcomer = service.put_volunteers(2)
-    row = service.sign_up(shift_id_of(activity), holder).json["sign_up_id"]
-    path = f"/sign-ups/{row}/withdraw"
+    sign_up_id = service.sign_up(shift_id_of(activity), holder).json["sign_up_id"]
+    path = f"/sign-ups/{sign_up_id}/withdraw"
     before_first_write(monkeypatch, lambda: service.request("POST", path, by=holder))
     assert service.sign_up(shift_id_of(activity), newcomer).json["status"] == "accepted"
 

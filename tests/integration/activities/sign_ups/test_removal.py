@@ -18,12 +18,12 @@ from tests.integration.activities.scenario import ShiftScenario
 def test_removed_volunteer_may_sign_up_again(service: ActivitiesService) -> None:
     shift_id, _ = shift_and_role_ids(service.publish_activity())
     volunteer_id = service.put_volunteer()
-    row = service.sign_up(shift_id, volunteer_id).json["sign_up_id"]
+    sign_up_id = service.sign_up(shift_id, volunteer_id).json["sign_up_id"]
     service.publish_events()
     reason = {"reason": "她来电：孩子病了"}
     assert (
         service.request(
-            "POST", f"/sign-ups/{row}/decline", reason, by=service.organiser_headers()
+            "POST", f"/sign-ups/{sign_up_id}/decline", reason, by=service.organiser_headers()
         ).json["status"]
         == "declined"
     )
@@ -74,12 +74,12 @@ def test_organiser_withdraws_for_a_volunteer_after_the_deadline(service: Activit
     """A volunteer who phones the organiser is not marked as a no-show."""
     shift_id, _ = shift_and_role_ids(service.publish_activity(shifts=[shift_fields(service, 30)]))
     volunteer_id = service.put_volunteer()
-    row = service.sign_up(shift_id, volunteer_id).json["sign_up_id"]
+    sign_up_id = service.sign_up(shift_id, volunteer_id).json["sign_up_id"]
     service.publish_events()
     service.clock.advance(hours=29)
     body = {"reason": "孩子病了"}
     response = service.request(
-        "POST", f"/sign-ups/{row}/withdraw", body, by=service.organiser_headers()
+        "POST", f"/sign-ups/{sign_up_id}/withdraw", body, by=service.organiser_headers()
     )
     assert response.json["status"] == "withdrawn"
     [event] = service.publish_events()
@@ -89,7 +89,7 @@ def test_organiser_withdraws_for_a_volunteer_after_the_deadline(service: Activit
 def test_suspension_withdraws_the_place_and_return_restores_it(service: ActivitiesService) -> None:
     shift_id, _ = shift_and_role_ids(service.publish_activity())
     volunteer_id = service.put_volunteer()
-    row = service.sign_up(shift_id, volunteer_id).json["sign_up_id"]
+    sign_up_id = service.sign_up(shift_id, volunteer_id).json["sign_up_id"]
     service.publish_events()
     why = {"change": "suspended", "reason": "材料不全"}
     service.put_volunteer(volunteer_id, status="suspended", revision=2, **why)
@@ -99,7 +99,7 @@ def test_suspension_withdraws_the_place_and_return_restores_it(service: Activiti
     service.put_volunteer(volunteer_id, status="active", change="details", revision=4)
     [event] = service.publish_events()
     assert (event["type"], event["data"]["restored"]) == ("activities.sign_up_accepted", True)
-    assert service.get_sign_up(row)["status"] == "accepted"
+    assert service.get_sign_up(sign_up_id)["status"] == "accepted"
 
 
 def test_volunteer_suspended_on_site_is_credited_until_then(service: ActivitiesService) -> None:

@@ -63,21 +63,21 @@ def test_volunteer_can_withdraw_only_their_own_sign_up_and_only_once(
 ) -> None:
     shift_id, _ = shift_and_role_ids(service.publish_activity())
     person, other = service.put_volunteers(2)
-    row = service.sign_up(shift_id, person).json["sign_up_id"]
-    assert service.request("POST", f"/sign-ups/{row}/withdraw", by=other).status_code == 404
-    assert service.request("POST", f"/sign-ups/{row}/withdraw", by=person).status_code == 200
-    again = service.request("POST", f"/sign-ups/{row}/withdraw", by=person)
+    sign_up_id = service.sign_up(shift_id, person).json["sign_up_id"]
+    assert service.request("POST", f"/sign-ups/{sign_up_id}/withdraw", by=other).status_code == 404
+    assert service.request("POST", f"/sign-ups/{sign_up_id}/withdraw", by=person).status_code == 200
+    again = service.request("POST", f"/sign-ups/{sign_up_id}/withdraw", by=person)
     assert (again.status_code, problem_type(again)) == (409, "not-live")
 
 
 def test_checked_in_volunteer_cannot_withdraw(service: ActivitiesService) -> None:
     shift_id, _ = shift_and_role_ids(service.publish_activity(withdrawal_minutes=0))
     person = service.put_volunteer()
-    row = service.sign_up(shift_id, person).json["sign_up_id"]
+    sign_up_id = service.sign_up(shift_id, person).json["sign_up_id"]
     service.store.sign_ups.rows.update_one(
-        {"_id": row}, {"$set": {"open": {"at": service.from_now()}}}
+        {"_id": sign_up_id}, {"$set": {"open": {"at": service.from_now()}}}
     )
-    response = service.request("POST", f"/sign-ups/{row}/withdraw", by=person)
+    response = service.request("POST", f"/sign-ups/{sign_up_id}/withdraw", by=person)
     assert problem_type(response) == "has-attendance"
 
 

@@ -26,40 +26,40 @@ def signed_up(service: ActivitiesService, volunteer_id: str) -> tuple[str, list[
 def moved_up(service: ActivitiesService, volunteer_id: str) -> tuple[str, list[Any]]:
     shift_id, _ = shift_and_role_ids(service.publish_activity(shifts=[shift_fields(service, 30)]))
     first = service.sign_up(shift_id, service.put_volunteer()).json["sign_up_id"]
-    row = service.sign_up(shift_id, volunteer_id).json["sign_up_id"]
+    sign_up_id = service.sign_up(shift_id, volunteer_id).json["sign_up_id"]
     service.clock.advance(hours=27)
     service.request("POST", f"/sign-ups/{first}/decline", {}, by=service.organiser_headers())
-    return row, service.publish_events()
+    return sign_up_id, service.publish_events()
 
 
 def chosen(service: ActivitiesService, volunteer_id: str) -> tuple[str, list[Any]]:
     activity = service.publish_activity(
         shifts=[shift_fields(service, 30)], mode="organiser_chooses"
     )
-    row = service.sign_up(shift_id_of(activity), volunteer_id).json["sign_up_id"]
+    sign_up_id = service.sign_up(shift_id_of(activity), volunteer_id).json["sign_up_id"]
     service.clock.advance(hours=27)
-    service.request("POST", f"/sign-ups/{row}/accept", by=service.organiser_headers())
-    return row, service.publish_events()
+    service.request("POST", f"/sign-ups/{sign_up_id}/accept", by=service.organiser_headers())
+    return sign_up_id, service.publish_events()
 
 
 def moved_to_today(service: ActivitiesService, volunteer_id: str) -> tuple[str, list[Any]]:
     activity = service.publish_activity(shifts=[shift_fields(service, 72)])
-    row = service.sign_up(shift_id_of(activity), volunteer_id).json["sign_up_id"]
+    sign_up_id = service.sign_up(shift_id_of(activity), volunteer_id).json["sign_up_id"]
     times = {
         "start": service.from_now(hours=3).isoformat(),
         "end": service.from_now(hours=5).isoformat(),
     }
     service.edit_activity(activity, shifts=[shift_body(activity["shifts"][0]) | times])
-    return row, service.publish_and_consume()
+    return sign_up_id, service.publish_and_consume()
 
 
 def deadline_advanced(service: ActivitiesService, volunteer_id: str) -> tuple[str, list[Any]]:
     """The organiser moves the deadline into the past."""
     activity = service.publish_activity(shifts=[shift_fields(service, 3)], withdrawal_minutes=0)
-    row = service.sign_up(shift_id_of(activity), volunteer_id).json["sign_up_id"]
+    sign_up_id = service.sign_up(shift_id_of(activity), volunteer_id).json["sign_up_id"]
     service.clock.advance(minutes=-5)
     service.edit_activity(activity, withdrawal_minutes=1440)
-    return row, service.publish_and_consume()
+    return sign_up_id, service.publish_and_consume()
 
 
 LATE_PLACEMENTS = [signed_up, moved_up, chosen, moved_to_today, deadline_advanced]
@@ -101,16 +101,16 @@ def test_grace_period_ends_when_the_shift_begins(service: ActivitiesService) -> 
 def test_unrelated_edit_does_not_extend_the_deadline(service: ActivitiesService) -> None:
     volunteer_id = service.put_volunteer()
     activity = service.publish_activity(shifts=[shift_fields(service, 3)])
-    row = service.sign_up(shift_id_of(activity), volunteer_id).json["sign_up_id"]
+    sign_up_id = service.sign_up(shift_id_of(activity), volunteer_id).json["sign_up_id"]
     service.clock.advance(hours=1)
     service.edit_activity(activity, description="另有午餐。", withdrawal_minutes=60)
     service.publish_and_consume()
     assert (
-        service.request("GET", f"/sign-ups/{row}", by=volunteer_id).json["withdraw_until"]
+        service.request("GET", f"/sign-ups/{sign_up_id}", by=volunteer_id).json["withdraw_until"]
         is not None
     )
     service.clock.advance(hours=1, seconds=1)
     assert (
-        problem_type(service.request("POST", f"/sign-ups/{row}/withdraw", by=volunteer_id))
+        problem_type(service.request("POST", f"/sign-ups/{sign_up_id}/withdraw", by=volunteer_id))
         == "too-late-to-withdraw"
     )

@@ -77,8 +77,10 @@ def test_invented_hours_are_found_with_their_evidence(
     assert many["explanation"]["zh"].startswith("2026-05-03，同一人补录了4人的时长，共360分钟")
     assert "4 people" in none["explanation"]["en"]
     whole = office_api.request("GET", f"findings/{none['finding_id']}", by=inspector).json
-    shown = [item["journal_id"] for item in whole["journals"]]
-    assert sorted(shown) == sorted(journal["_id"] for journal in office_api.service.journals())
+    listed_journal_ids = [item["journal_id"] for item in whole["journals"]]
+    assert sorted(listed_journal_ids) == sorted(
+        journal["_id"] for journal in office_api.service.journals()
+    )
     for who in (FILER, APPROVER):
         path, body = f"findings/{many['finding_id']}/dismiss", {"reason": "没有问题"}
         refused = office_api.request(

@@ -23,14 +23,18 @@ from tests.integration.hours.access_matrix.callers import PATH, TOWN, VOLUNTEER
 from tests.integration.hours.rewards.shop import Shop
 
 
-def passed(**more: Any) -> Any:
+def make_course_event(**more: Any) -> Any:
     data = {**EXAMPLES["activities.course_passed"], "volunteer_id": VOLUNTEER, **more}
     contract = CONTRACTS[CoursePassed.type]
     return new_event(contract, "v", data, event_id=new_id(), at=AT, request_id="r")
 
 
 def test_passed_course_is_recorded_whatever_the_event_order(shop: Shop) -> None:
-    states = [passed(), passed(revision=2, void=True), passed(revision=3, minutes=540, attended=4)]
+    states = [
+        make_course_event(),
+        make_course_event(revision=2, void=True),
+        make_course_event(revision=3, minutes=540, attended=4),
+    ]
     handler = handlers(shop.service.context)["hours.keep_training"]
     for order in permutations(states):
         shop.service.database["trainings"].delete_many({})
@@ -38,14 +42,16 @@ def test_passed_course_is_recorded_whatever_the_event_order(shop: Shop) -> None:
         [own] = shop.request("GET", "trainings/me").json["items"]
         assert (own["title"], own["minutes"], own["revoked"]) == ("急救培训", 540, None)
         assert own["content"] == "到课4/6节，获得急救证"
-    taken = passed(revision=4, void=True)
+    taken = make_course_event(revision=4, void=True)
     process_events("hours.keep_training", handler, [taken])
     [own] = shop.request("GET", "trainings/me").json["items"]
     assert "考勤更正后" in own["revoked"]["reason"]
 
 
 def report(shop, **state):
-    event = passed(organisation_id=TOWN, organisation_path=PATH, pass_id="7a" * 12, **state)
+    event = make_course_event(
+        organisation_id=TOWN, organisation_path=PATH, pass_id="7a" * 12, **state
+    )
     process_events(
         "hours.keep_training", handlers(shop.service.context)["hours.keep_training"], [event]
     )

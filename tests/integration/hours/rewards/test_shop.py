@@ -23,8 +23,12 @@ from tests.integration.hours.time_credits.wallets import NUMBERS, THIRD
 
 def test_reward_is_reserved_paid_and_collected(shop: Shop) -> None:
     offer = shop.offer()
-    [shown] = shop.request("GET", "offers").json["items"]
-    assert (shown["offer_id"], shown["stock"], shown["minutes"]) == (offer, 3, 60)
+    [listed_offer] = shop.request("GET", "offers").json["items"]
+    assert (listed_offer["offer_id"], listed_offer["stock"], listed_offer["minutes"]) == (
+        offer,
+        3,
+        60,
+    )
     created = shop.reserve(offer, minutes=60)
     assert created.status_code == 201, created.text
     key, code = created.json["reservation_id"], created.json["code"]

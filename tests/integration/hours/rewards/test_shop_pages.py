@@ -22,7 +22,7 @@ Offer = Callable[..., str]
 def offer(site: VolunteerSite, api: Any, bearer: Callable[..., dict[str, str]]) -> Offer:
     """Fund the volunteer with 200 minutes; return a function that creates an offer."""
     site.credit_attendance()
-    served = {"$set": {"minutes": 7_000}}
+    served = {"$set": {"minutes": 7_000}}  # more than the service needed to redeem rewards
     site.service.database["accounts"].update_one({"_id": WALLET}, served)
     fill(site.service, **{f"volunteer__{VOLUNTEER}": 200})
 
@@ -60,10 +60,10 @@ def test_volunteer_reserves_a_reward_and_sees_the_code(site: VolunteerSite, offe
     assert "剩 1 件" in page.text
     assert "用 1小时 时间币兑换“大米 5 公斤”" in page.html.select_one(".ask-once p").text
     form = reserve_form(site)
-    done = form.submit().follow()
+    receipt = form.submit().follow()
     stored = site.service.database["reservations"].find_one() or {}
-    assert done.html.select_one(".big").text == stored["code"]
-    assert "湖镇超市" in done.text
+    assert receipt.html.select_one(".big").text == stored["code"]
+    assert "湖镇超市" in receipt.text
     assert form.submit().status_int == 303, "a second tap is the same reservation"
     assert wallets(site.service)[WALLET] == 140
     assert stored["code"] in site.open().get("/shop").text
@@ -73,27 +73,27 @@ def test_volunteer_reserves_a_reward_and_sees_the_code(site: VolunteerSite, offe
 def test_owner_cancels_a_reservation_for_a_full_refund(site: VolunteerSite, offer: Offer) -> None:
     offer()
     page = reserve_form(site).submit().follow()
-    back = next(form for form in page.forms.values() if "give-back" in form.action)
-    assert "已退回" in back.submit().follow().text
+    cancel_form = next(form for form in page.forms.values() if "give-back" in form.action)
+    assert "已退回" in cancel_form.submit().follow().text
     assert wallets(site.service)[WALLET] == 200
     other = site.open(OTHER)
     csrf_token = other.get("/shop").html.select_one("meta[name=csrf]")["content"]
-    assert other.post(back.action, {"csrf": csrf_token}, status="*").status_int == 403
+    assert other.post(cancel_form.action, {"csrf": csrf_token}, status="*").status_int == 403
 
 
 def test_sold_out_reward_shows_an_error(site: VolunteerSite, offer: Offer) -> None:
-    key = offer()
+    offer_id = offer()
     form = reserve_form(site)
-    site.service.database["offers"].update_one({"_id": key}, {"$set": {"stock": 0}})
+    site.service.database["offers"].update_one({"_id": offer_id}, {"$set": {"stock": 0}})
     page = form.submit(status=409)
     assert "库存不足" in page.html.select_one("[role=alert]").text
     assert wallets(site.service)[WALLET] == 200
 
 
 def test_reservation_is_refused_if_the_price_changed(site: VolunteerSite, offer: Offer) -> None:
-    key = offer()
+    offer_id = offer()
     form = reserve_form(site)
-    site.service.database["offers"].update_one({"_id": key}, {"$set": {"minutes": 90}})
+    site.service.database["offers"].update_one({"_id": offer_id}, {"$set": {"minutes": 90}})
     assert "价格已变为 90 分钟" in form.submit(status=409).text
 
 

@@ -15,7 +15,7 @@ from services.registers.families.cases.families import FAMILIES
 from services.registers.office.cases.jobs import run_imports
 from shared.cases import CaseRepository
 from tests.integration.registers.desks import OTHER_TOWN, VILLAGE
-from tests.integration.registers.families.test_visit_hours import published
+from tests.integration.registers.families.test_visit_hours import read_outbox_events
 from tests.integration.registers.families.village import TEAM, identity_number
 
 LISTED, UNLISTED = identity_number("19800305"), identity_number("19810406")
@@ -32,7 +32,7 @@ def messages(village, collection):
     """Return the collection's events as (type, id of the person notified)."""
     return [
         (event["type"].removeprefix("registers."), event["data"]["volunteer_id"])
-        for event in published(village.database, collection)
+        for event in read_outbox_events(village.database, collection)
     ]
 
 

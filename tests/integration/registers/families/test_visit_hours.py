@@ -81,12 +81,12 @@ class Pairing:
 
     def minutes(self, volunteer=None):
         """Deliver every event so far again, newest first, verify, and return the balance."""
-        for event in reversed(published(self.databases.registers, "visits")):
+        for event in reversed(read_outbox_events(self.databases.registers, "visits")):
             self.send_to_hours(event)
         while open_new_notices(context=self.hours):
             pass
         handlers = registers_consumers.handlers(self.village.context)
-        deliver(handlers, published(self.databases.hours, "journals"))
+        deliver(handlers, read_outbox_events(self.databases.hours, "journals"))
         assert self.findings() == []
         return sum(entry["minutes"] for entry in self.statement(volunteer))
 
@@ -107,7 +107,7 @@ class Pairing:
         return [finding for check in checks for finding in check(self.databases)]
 
 
-def published(database, collection):
+def read_outbox_events(database, collection):
     rows = outbox.pending(database, collection, 100)
     return [*outbox.unpack_events([entry for row in rows for entry in row["outbox"]])]
 
@@ -263,7 +263,7 @@ def test_the_volunteer_is_notified_of_refused_hours_without_the_reason(pairing, 
     village.post(f"{pairing.visit()}/void", pairing.volunteer, reason="点错了")
     path = pairing.visit()
     village.post(f"{path}/{refusal}", reason="李家说没来")
-    [event] = published(village.database, "visits")
+    [event] = read_outbox_events(village.database, "visits")
     message = build_message(event, UTC)
     assert message.volunteer_id == pairing.volunteer.volunteer_id
     assert "2026-09-28的走访（访2026-0002）不计入" in message.texts["zh"].body
@@ -278,7 +278,7 @@ def test_time_shared_with_a_shift_counts_once(pairing, clock):
     pairing.visit()
     pairing.confirm()
     pairing.send_to_hours(sample_events.attendance("two hours", start, "甲", **IN_COUNTY))
-    pairing.send_to_hours(*published(pairing.databases.registers, "visits"))
+    pairing.send_to_hours(*read_outbox_events(pairing.databases.registers, "visits"))
     assert sum(entry["minutes"] for entry in pairing.statement()) == 150
 
 

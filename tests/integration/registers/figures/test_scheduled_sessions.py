@@ -30,10 +30,10 @@ ITEM = {
 def project(api: Api, deliver: Deliver) -> str:
     """Create a project and a plan item with a session on New Year's Day."""
     days = {"starts": "2027-01-01", "check_on": None, "ends": "2027-12-31"}
-    key: str = api("POST", "projects", {**PROJECT, **days}).json["project_id"]
-    task = api("POST", "tasks", ITEM).json["task_id"]
-    deliver([sample_events.activity("one", NEW_YEAR, belongs_to=[key, task])])
-    return key
+    project_id: str = api("POST", "projects", {**PROJECT, **days}).json["project_id"]
+    task_id = api("POST", "tasks", ITEM).json["task_id"]
+    deliver([sample_events.activity("one", NEW_YEAR, belongs_to=[project_id, task_id])])
+    return project_id
 
 
 @pytest.mark.parametrize(("now", "held"), [("2026-12-31", 0), ("2027-01-01", 1)])
@@ -51,5 +51,7 @@ def test_a_scheduled_session_counts_as_held_only_from_its_day(
     assert (target["reached"], target["arranged"]) == (held, 1)
     browser = visitor(app, USER_ID, [("coordinator", VILLAGE_PATH)])
     for page in (f"/desk/projects/{project}", f"/desk/tasks/{item['task_id']}"):
-        opened = browser.get(page).click(href="what=session.*take=rows|take=rows.*what=session")
-        assert len(opened.lxml.xpath("//main//li")) == held, page
+        session_list = browser.get(page).click(
+            href="what=session.*take=rows|take=rows.*what=session"
+        )
+        assert len(session_list.lxml.xpath("//main//li")) == held, page

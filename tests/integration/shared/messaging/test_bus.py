@@ -116,7 +116,7 @@ def write_events(database: Db, events: list[Event]) -> None:
     database["records"].insert_many(rows)
 
 
-def published(database: Db) -> list[Event]:
+def read_published_events(database: Db) -> list[Event]:
     return list(outbox.history(database, [hours.StarReached.type]))
 
 
@@ -130,7 +130,7 @@ def test_a_stored_event_is_consumed_once_and_archived(worker: Any, database: Db)
     until(lambda: consumed_count(database) >= 1000)
     until(lambda: not outbox.pending(database, "records", 10))
     assert consumed_count(database) == 1000
-    assert len(published(database)) == 1000
+    assert len(read_published_events(database)) == 1000
 
 
 @pytest.mark.system
@@ -145,7 +145,7 @@ def test_kills_and_restarts_lose_nothing(worker: Any, database: Db) -> None:
     worker()
     until(lambda: consumed_count(database) >= 3000)
     until(lambda: not outbox.pending(database, "records", 10))
-    assert (consumed_count(database), len(published(database))) == (3000, 3000)
+    assert (consumed_count(database), len(read_published_events(database))) == (3000, 3000)
 
 
 @pytest.mark.system
@@ -321,7 +321,7 @@ def test_the_relay_finds_events_whose_wake_up_was_lost(
     running.start()
     time.sleep(0.4)  # it sleeps now
     write_events(database, [event := star_event(1)])
-    assert until(lambda: published(database)) == [event]
+    assert until(lambda: read_published_events(database)) == [event]
     relay.finish()
     running.join()
 
@@ -351,7 +351,7 @@ def test_a_relay_killed_before_clearing_the_outbox_archives_each_event_once(
     while relay.pump():
         pass
     assert not outbox.pending(database, "records", 10)
-    volunteer_ids = [event["data"]["volunteer_id"] for event in published(database)]
+    volunteer_ids = [event["data"]["volunteer_id"] for event in read_published_events(database)]
     assert sorted(volunteer_ids) == sorted(f"v{number}" for number in range(200))
 
 

@@ -41,12 +41,12 @@ def split_names(database: Db, progress: Progress) -> None:
     )
 
 
-def counted(database: Db, _: Progress) -> None:
+def add_count_field(database: Db, _: Progress) -> None:
     database["people"].update_many({"count": {"$exists": False}}, {"$set": {"count": 0}})
 
 
 SECOND = Format({}, (Migration(2, "names have parts", split_names),))
-THIRD = Format({}, (*SECOND.steps, Migration(3, "people are counted", counted)))
+THIRD = Format({}, (*SECOND.steps, Migration(3, "people are counted", add_count_field)))
 
 
 @pytest.fixture
@@ -146,7 +146,7 @@ def test_concurrent_migrations_run_each_step_once(database: Db) -> None:
 
 def test_steps_are_numbered_without_a_gap() -> None:
     with pytest.raises(ValueError, match="numbered"):
-        Format({}, (Migration(3, "", counted),))
+        Format({}, (Migration(3, "", add_count_field),))
 
 
 def test_the_migration_check_returns_the_migrated_documents(database: Db) -> None:

@@ -23,7 +23,7 @@ def sign_in(
     return service.call("POST", "/sessions", json=body, headers=headers)
 
 
-def hashed(secret: str) -> str:
+def hash_secret(secret: str) -> str:
     return sha256(secret.encode()).hexdigest()
 
 
@@ -248,14 +248,23 @@ def test_session_id_without_its_secret_cannot_end_the_session(service: Volunteer
 def test_session_from_the_first_release_stays_valid(service: VolunteersService) -> None:
     """Those sessions stored hashes of used secrets, and their tokens are not signed."""
     at, person = service.clock.now, service.person("volunteer")["_id"]
-    session = {"_id": "a" * 24, "volunteer_id": person, "secret": hashed("due"), "began_at": at}
-    session |= {"rotated_at": at, "expires_at": at + timedelta(days=30), "spent": [hashed("old")]}
+    session = {
+        "_id": "a" * 24,
+        "volunteer_id": person,
+        "secret": hash_secret("due"),
+        "began_at": at,
+    }
+    session |= {
+        "rotated_at": at,
+        "expires_at": at + timedelta(days=30),
+        "spent": [hash_secret("old")],
+    }
     service.store.sessions.collection.insert_one(dict(session))
     successor = refresh(service, "a" * 24 + ".due").get_json()["refresh_token"]
     service.clock.advance(minutes=1)
     for spent in ("old", "due"):
         service.store.sessions.collection.insert_one(
-            {**session, "_id": spent * 8, "spent": [hashed(spent)]}
+            {**session, "_id": spent * 8, "spent": [hash_secret(spent)]}
         )
         body = {"refresh_token": f"{spent * 8}.{spent}"}
         assert service.call("DELETE", "/sessions/current", json=body).status_code == 204

@@ -22,7 +22,7 @@ OTHER = {"name": "别的", "places": 9}
 NEW_IDS = iter(f"new{n}" for n in range(1000))
 
 
-def merged(old: dict[str, Any], **fields: Any) -> dict[str, Any]:
+def merge_edit(old: dict[str, Any], **fields: Any) -> dict[str, Any]:
     return edit_rules.merge(old, fields, lambda: next(NEW_IDS))
 
 
@@ -50,7 +50,7 @@ def places(number: int) -> list[dict[str, Any]]:
 )
 def test_check_returns_the_changed_field_names(fields: dict[str, Any], expected: list[str]) -> None:
     old = activity()
-    assert edit_rules.check_change(old, merged(old, **fields), counters(), NOW) == expected
+    assert edit_rules.check_change(old, merge_edit(old, **fields), counters(), NOW) == expected
 
 
 @pytest.mark.parametrize(
@@ -73,7 +73,7 @@ def test_shift_edits_respect_existing_sign_ups_and_the_clock(
     change: dict[str, Any], count: dict[str, Any], refusal: type[Refusal] | None, field: str | None
 ) -> None:
     old = activity()
-    new = merged(old, shifts=[first_shift(old, **change)])
+    new = merge_edit(old, shifts=[first_shift(old, **change)])
     if refusal is None:
         assert edit_rules.check_change(old, new, count, NOW) == ["shifts"]
         return
@@ -85,21 +85,21 @@ def test_shift_edits_respect_existing_sign_ups_and_the_clock(
 def test_running_shift_can_be_extended_but_its_start_cannot_move() -> None:
     old = activity()
     during = at(50)
-    longer = merged(old, shifts=[first_shift(old, end=at(53))])
+    longer = merge_edit(old, shifts=[first_shift(old, end=at(53))])
     assert edit_rules.check_change(old, longer, counters(3), during) == ["shifts"]
     with pytest.raises(lifecycle.InThePast):
         edit_rules.check_change(
-            old, merged(old, shifts=[first_shift(old, start=at(50.5))]), {}, during
+            old, merge_edit(old, shifts=[first_shift(old, start=at(50.5))]), {}, during
         )
     with pytest.raises(lifecycle.InThePast):
         edit_rules.check_change(
-            old, merged(old, shifts=[first_shift(old, end=at(49.5))]), {}, during
+            old, merge_edit(old, shifts=[first_shift(old, end=at(49.5))]), {}, during
         )
 
 
 def test_edit_keeps_cancelled_shifts() -> None:
     old = activity(shift(cancelled="雨"), shift(60, 61))
-    new = merged(
+    new = merge_edit(
         old,
         shifts=[
             first_shift(old),
@@ -113,22 +113,22 @@ def test_edit_keeps_cancelled_shifts() -> None:
 def test_unknown_and_duplicate_ids_are_refused() -> None:
     old = activity()
     with pytest.raises(edit_rules.UnknownShift):
-        merged(old, shifts=[first_shift(old, shift_id="foreign")])
+        merge_edit(old, shifts=[first_shift(old, shift_id="foreign")])
     with pytest.raises(edit_rules.UnknownShift):
-        merged(
+        merge_edit(
             old, shifts=[first_shift(old, roles=[{"role_id": "foreign", "name": "a", "places": 1}])]
         )
-    twice = merged(old, shifts=[first_shift(old), first_shift(old)])
+    twice = merge_edit(old, shifts=[first_shift(old), first_shift(old)])
     with pytest.raises(validation.ShiftTwice):
         validation.validate_activity(twice, 24, 100)
 
 
 def test_cancelled_or_finished_shift_cannot_be_cancelled() -> None:
     published = activity()
-    gone = lifecycle.with_shift_cancelled(published, "1", "雨", NOW)
-    assert validation.span(gone) == {"starts_at": None, "ends_at": None}
+    after_cancellation = lifecycle.with_shift_cancelled(published, "1", "雨", NOW)
+    assert validation.span(after_cancellation) == {"starts_at": None, "ends_at": None}
     with pytest.raises(lifecycle.AlreadyOver):
-        lifecycle.with_shift_cancelled({**published, "shifts": gone}, "1", "雨", NOW)
+        lifecycle.with_shift_cancelled({**published, "shifts": after_cancellation}, "1", "雨", NOW)
     with pytest.raises(lifecycle.AlreadyOver):
         lifecycle.with_shift_cancelled(published, "1", "雨", at(51))
 

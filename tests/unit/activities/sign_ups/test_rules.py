@@ -163,7 +163,9 @@ def test_busy_time_that_ended_earlier_is_dropped() -> None:
     assert rules.add_busy_time(busy, row(5, 6), NOW) == [rules.busy_entry(row(5, 6))]
 
 
-def attended(check_out: float, *, void: bool = False, **overrides: Any) -> dict[str, Any]:
+def make_attended_sign_up(
+    check_out: float, *, void: bool = False, **overrides: Any
+) -> dict[str, Any]:
     return row(49, 51, intervals=[{"check_out_at": at(check_out), "void": void}], **overrides)
 
 
@@ -172,9 +174,9 @@ def attended(check_out: float, *, void: bool = False, **overrides: Any) -> dict[
     [
         (row(49, 51, status="withdrawn"), rules.NotLive),
         (row(49, 51, open={"at": at(49)}), rules.HasAttendance),
-        (attended(50), rules.HasAttendance),
-        (attended(50, opens_at=at(48)), rules.HasAttendance),
-        (attended(48, opens_at=at(48)), rules.HasAttendance),
+        (make_attended_sign_up(50), rules.HasAttendance),
+        (make_attended_sign_up(50, opens_at=at(48)), rules.HasAttendance),
+        (make_attended_sign_up(48, opens_at=at(48)), rules.HasAttendance),
     ],
 )
 def test_inactive_or_attended_sign_up_cannot_be_withdrawn(
@@ -186,8 +188,8 @@ def test_inactive_or_attended_sign_up_cannot_be_withdrawn(
 
 
 def test_void_attendance_or_one_before_a_postponement_does_not_block_withdrawal() -> None:
-    assert rules.may_be_released(attended(50, void=True))
-    assert rules.may_be_released(attended(47, opens_at=at(48)))
+    assert rules.may_be_released(make_attended_sign_up(50, void=True))
+    assert rules.may_be_released(make_attended_sign_up(47, opens_at=at(48)))
 
 
 @pytest.mark.parametrize(

@@ -65,7 +65,7 @@ class Ledger:
         }
 
 
-def counted(
+def count_attendances(
     latest: Sequence[Data], rules: Source, approved: Mapping[date, int] | None = None
 ) -> dict[str, Count]:
     claims = [build_claim(data, rules, ZONE) for data in latest]
@@ -83,7 +83,7 @@ def test_the_outcome_depends_on_the_attendances_alone(
         batch, arriving = arriving[:size], arriving[size:]
         ledger.credit(*batch)
     latest = {data["attendance_id"]: data for data in history}  # revisions are in order
-    expected = counted(list(latest.values()), rules, approved)
+    expected = count_attendances(list(latest.values()), rules, approved)
     assert ledger.counts() == expected
     assert ledger.minutes() == {key: count.minutes for key, count in expected.items()}
     held = {build_claim(data, rules, ZONE).session for data in latest.values() if not data["void"]}
@@ -103,7 +103,9 @@ def test_reversed_credit_leaves_its_minutes_to_overlapping_attendances(
     ledger.credit(*latest.values())
     ledger.reverse(reversed_id)
     rest = [data for key, data in latest.items() if key != reversed_id]
-    assert ledger.minutes() == {key: count.minutes for key, count in counted(rest, Rules()).items()}
+    assert ledger.minutes() == {
+        key: count.minutes for key, count in count_attendances(rest, Rules()).items()
+    }
     ledger.credit(latest[reversed_id])
     assert reversed_id not in ledger.minutes(), "the same revision does not bring it back"
 
@@ -114,7 +116,7 @@ def test_total_equals_the_minutes_covered_by_any_claim(history: list[Data]) -> N
     latest = {data["attendance_id"]: data for data in history}
     claims = [build_claim(data, rules, ZONE) for data in latest.values()]
     covered = {minute for claim in claims for minute in range(claim.start, claim.end)}
-    counts = counted(list(latest.values()), rules).values()
+    counts = count_attendances(list(latest.values()), rules).values()
     assert sum(count.minutes + count.held for count in counts) == len(covered)
 
 
@@ -146,7 +148,7 @@ def test_volunteer_on_several_shifts_earns_each_minute_once(
         attendance(f"08:0{index}", end, (start, end), name=str(index))
         for index, (start, end) in enumerate(shift.split("-") for shift in shifts)
     ]
-    counts = counted(history, Rules(grace_before=0))
+    counts = count_attendances(history, Rules(grace_before=0))
     assert [counts[data["attendance_id"]].minutes for data in history] == minutes
 
 

@@ -10,12 +10,12 @@ from services.hours.rules.domain.values import Rules
 from tests.unit.hours.attendances import ORGANISATION, ZONE, at, attendance
 
 
-def claimed(*times: Any, rules: Rules | None = None, **more: Any) -> Claim:
+def make_claim(*times: Any, rules: Rules | None = None, **more: Any) -> Claim:
     return build_claim(attendance(*times, **more), rules or Rules(), ZONE)
 
 
 def minutes(*times: Any, rules: Rules | None = None, **more: Any) -> int:
-    claim = claimed(*times, rules=rules, **more)
+    claim = make_claim(*times, rules=rules, **more)
     return claim.end - claim.start
 
 
@@ -42,7 +42,7 @@ def test_nothing_outside_the_shift_counts() -> None:
 
 
 def test_a_night_shift_passes_midnight() -> None:
-    claim = claimed("22:05", "26:10", ("22:00", "26:00"))
+    claim = make_claim("22:05", "26:10", ("22:00", "26:00"))
     assert claim.end - claim.start == 235
     assert claim.start == to_epoch_minute(at("22:05"))
 
@@ -53,20 +53,20 @@ def test_a_void_attendance_claims_nothing() -> None:
 
 
 def test_minutes_are_issued_in_the_local_month_of_the_shifts_start() -> None:
-    night = claimed("23:00", "26:00", ("22:50", "26:00"), day=28)
+    night = make_claim("23:00", "26:00", ("22:50", "26:00"), day=28)
     assert night.session.account == f"issued:{ORGANISATION}:2026-05"
     # Half past midnight in Shanghai on the first of June is still May in UTC.
-    june = claimed("00:30", "02:00", ("00:30", "02:00"), day=29)
+    june = make_claim("00:30", "02:00", ("00:30", "02:00"), day=29)
     assert june.session.account == f"issued:{ORGANISATION}:2026-06"
 
 
 def test_long_shift_has_one_session_per_24_hours() -> None:
-    first = claimed("07:30", "10:00", ("09:00", "60:00"), shift_id="s")
-    again = claimed("22:00", "26:00", ("09:00", "60:00"), shift_id="s")
-    next_day = claimed("33:00", "40:00", ("09:00", "60:00"), shift_id="s")
+    first = make_claim("07:30", "10:00", ("09:00", "60:00"), shift_id="s")
+    again = make_claim("22:00", "26:00", ("09:00", "60:00"), shift_id="s")
+    next_day = make_claim("33:00", "40:00", ("09:00", "60:00"), shift_id="s")
     assert first.session == again.session
     assert next_day.session.day - first.session.day == 24 * 60
-    moved = claimed("22:00", "26:00", ("09:05", "60:00"), shift_id="s")
+    moved = make_claim("22:00", "26:00", ("09:05", "60:00"), shift_id="s")
     assert moved.session != first.session
 
 

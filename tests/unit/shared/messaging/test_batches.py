@@ -36,18 +36,23 @@ def by_type(events: list[Event]) -> list[Event]:
 
 
 @given(EVENTS, st.integers(1, 250))
-def test_packed_events_unpack_in_order(events: list[Event], at_once: int) -> None:
+def test_packed_events_unpack_in_order(events: list[Event], events_per_record: int) -> None:
     records = [
-        {"outbox": pack_events(events[start : start + at_once])}
-        for start in range(0, len(events), at_once)
+        {"outbox": pack_events(events[start : start + events_per_record])}
+        for start in range(0, len(events), events_per_record)
     ]
     assert by_type(unpack_events(pack_events(events))) == by_type(events)
     decoded = [(batch, json.loads(decode_body(batch["body"]))) for batch in build_messages(records)]
-    assert all(0 < batch["count"] == len(inside) <= EVENTS_PER_MESSAGE for batch, inside in decoded)
-    assert all(event["type"] == batch["type"] for batch, inside in decoded for event in inside)
+    assert all(
+        0 < batch["count"] == len(batch_events) <= EVENTS_PER_MESSAGE
+        for batch, batch_events in decoded
+    )
+    assert all(
+        event["type"] == batch["type"] for batch, batch_events in decoded for event in batch_events
+    )
     # Single-event entries follow multi-event ones. Order is kept within each group.
-    got = by_type([event for _, inside in decoded for event in inside])
-    assert sorted(got, key=str) == sorted(events, key=str)
+    published = by_type([event for _, batch_events in decoded for event in batch_events])
+    assert sorted(published, key=str) == sorted(events, key=str)
     assert [batch["_id"] for batch, _ in decoded] == [
         batch["_id"] for batch in build_messages(records)
     ]

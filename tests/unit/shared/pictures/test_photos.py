@@ -20,7 +20,7 @@ from shared import pictures
 HEIC = Path(__file__).with_name("rotated.heic").read_bytes()
 
 
-def encoded(image, kind, **options):
+def encode_image(image, kind, **options):
     file = io.BytesIO()
     image.save(file, kind, **options)
     return file.getvalue()
@@ -33,7 +33,7 @@ def picture(kind, mode="RGB", **options):
     image, exif = Image.new("RGB", (128, 64), "blue"), Image.Exif()
     image.paste("red", (0, 0, 64, 64))
     exif.update({274: 6, 271: "PhoneMaker"})
-    return encoded(image.convert(mode), kind, exif=exif, **options)
+    return encode_image(image.convert(mode), kind, exif=exif, **options)
 
 
 @pytest.mark.parametrize(
@@ -56,7 +56,7 @@ def test_a_photo_comes_out_upright_and_without_metadata(kind, options):
 
 
 def test_a_50_megapixel_photo_with_an_appended_video_is_accepted():
-    data = encoded(Image.new("L", (8192, 6144), 120), "JPEG") + bytes(25_000_000)
+    data = encode_image(Image.new("L", (8192, 6144), 120), "JPEG") + bytes(25_000_000)
     assert pictures.resize_photo(data, 2000)[1] == (2000, 1500)
 
 
@@ -80,7 +80,7 @@ def test_the_heic_decoder_has_the_known_vulnerabilities_fixed():
 
 @pytest.mark.parametrize("mode", ["L", "LA", "RGBA", "I;16", "1"])
 def test_a_png_of_any_colour_type_is_accepted(mode):
-    data, size = pictures.resize_photo(encoded(Image.new(mode, (40, 20)), "PNG"), 100)
+    data, size = pictures.resize_photo(encode_image(Image.new(mode, (40, 20)), "PNG"), 100)
     expected = 255 if "A" in mode else 0  # transparent becomes white
     assert size == (40, 20)
     assert Image.open(io.BytesIO(data)).getpixel((5, 5)) == (expected,) * 3
@@ -89,7 +89,7 @@ def test_a_png_of_any_colour_type_is_accepted(mode):
 def test_a_large_sideways_picture_needs_no_temporary_file():
     exif = Image.Exif()
     exif[274] = 6
-    data = encoded(Image.new("RGB", (7000, 5200), "red"), "JPEG", exif=exif)
+    data = encode_image(Image.new("RGB", (7000, 5200), "red"), "JPEG", exif=exif)
     assert pictures.resize_photo(data, 3000)[1] == (2229, 3000)
 
 
@@ -149,4 +149,4 @@ def test_the_confined_decoder_opens_no_file_or_socket(action):
 def test_a_picture_cut_off_among_its_pixels_is_called_damaged(kind):
     noise = Image.frombytes("RGB", (400, 400), random.Random(1).randbytes(480_000))
     with pytest.raises(pictures.NotAPhoto):
-        pictures.resize_logo(encoded(noise, kind)[:3000])
+        pictures.resize_logo(encode_image(noise, kind)[:3000])

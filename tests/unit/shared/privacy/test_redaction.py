@@ -40,10 +40,10 @@ def test_similar_values_stay(text):
 
 
 def test_a_walk_in_event_is_redacted_only_if_it_is_about_the_erased_volunteer():
-    def entered(volunteer_id):
+    def make_person_entered_event(volunteer_id):
         data = {"volunteer_id": volunteer_id, "name": "王兰", "phone": "+8613755501234"}
         return {"type": "activities.person_entered", "data": data}
 
-    erased = REDACTOR.redact_event(entered("v1"))["data"]
+    erased = REDACTOR.redact_event(make_person_entered_event("v1"))["data"]
     assert erased == {"volunteer_id": "v1", "name": "已注销志愿者", "phone": None}
-    assert REDACTOR.redact_event(entered("v2")) == entered("v2")
+    assert REDACTOR.redact_event(make_person_entered_event("v2")) == make_person_entered_event("v2")

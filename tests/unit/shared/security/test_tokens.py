@@ -19,7 +19,7 @@ CLAIMS = {
 }  # fmt: skip
 
 
-def refused(token: str, public_key: str) -> bool:
+def is_refused(token: str, public_key: str) -> bool:
     with pytest.raises(NotSignedIn):
         verify(token, public_key, NOW)
     return True
@@ -36,18 +36,18 @@ def test_a_token_identifies_the_caller_until_it_expires(token_keys: tuple[str, s
 def test_token_issued_by_a_fast_clock_is_refused_when_it_returns(token_keys):
     private, public = token_keys
     token = sign(IDENTITY, private, at=NOW + timedelta(days=400), minutes=10)
-    assert refused(token, public)
+    assert is_refused(token, public)
 
 
 def test_both_keys_are_accepted_during_a_rotation(token_keys: tuple[str, str]) -> None:
     private, public = token_keys
     new_private, new_public = token_pair()
     before, after = (sign(IDENTITY, key, at=NOW, minutes=10) for key in (private, new_private))
-    assert refused(after, public)
+    assert is_refused(after, public)
     for both in (new_public + public, public + "\n" + new_public):
         assert verify(before, both, NOW) == verify(after, both, NOW) == IDENTITY
-    assert refused(before, new_public)
-    assert refused(before, "-")
+    assert is_refused(before, new_public)
+    assert is_refused(before, "-")
 
 
 def test_the_compact_form_of_a_token_is_equally_valid(token_keys: tuple[str, str]) -> None:
@@ -61,7 +61,7 @@ def test_the_compact_form_of_a_token_is_equally_valid(token_keys: tuple[str, str
         f"{packed}.{other[1]}", f"{other[0]}.{signature}", f"{packed}.", f".{signature}",
         f"{packed[:-9]}.{signature}", f"{bomb}.{signature}",
     ]  # fmt: skip
-    assert all(refused(forgery, public) for forgery in forged)
+    assert all(is_refused(forgery, public) for forgery in forged)
 
 
 def test_another_jwt_library_can_read_the_token(token_keys: tuple[str, str]) -> None:
@@ -74,8 +74,8 @@ def test_another_jwt_library_can_read_the_token(token_keys: tuple[str, str]) -> 
 
 def test_other_algorithms_are_refused(token_keys: tuple[str, str]) -> None:
     _, public = token_keys
-    assert refused(jwt.encode(CLAIMS, "", algorithm="none"), public)
-    assert refused(jwt.encode(CLAIMS, "x" * 32, algorithm="HS256"), public)
+    assert is_refused(jwt.encode(CLAIMS, "", algorithm="none"), public)
+    assert is_refused(jwt.encode(CLAIMS, "x" * 32, algorithm="HS256"), public)
 
 
 @pytest.mark.parametrize(
@@ -90,7 +90,7 @@ def test_other_algorithms_are_refused(token_keys: tuple[str, str]) -> None:
     ],
 )
 def test_foreign_claims_are_refused(token_keys: tuple[str, str], claims: dict[str, object]) -> None:
-    assert refused(jwt.encode(claims, token_keys[0], algorithm="EdDSA"), token_keys[1])
+    assert is_refused(jwt.encode(claims, token_keys[0], algorithm="EdDSA"), token_keys[1])
 
 
 def test_a_tampered_token_is_refused(token_keys: tuple[str, str]) -> None:
@@ -103,7 +103,7 @@ def test_a_tampered_token_is_refused(token_keys: tuple[str, str]) -> None:
         f"{header}.{claims}", f"{header}.{claims}.", f"{header}..{signature}",
         f"{header}.{other[1]}.{signature}", f"{header}.{claims}.{other[2]}", f"{claims}.{token}",
     ]  # fmt: skip
-    assert all(refused(forgery, public) for forgery in forged)
+    assert all(is_refused(forgery, public) for forgery in forged)
 
 
 def test_each_signature_is_verified_once_under_load(token_keys):
@@ -115,4 +115,4 @@ def test_each_signature_is_verified_once_under_load(token_keys):
     assert decode.call_count == len(people)
     with pytest.raises(NotSignedIn):
         verify(tokens[0], public, NOW + timedelta(minutes=10))
-    assert refused(tokens[1], token_pair()[1])
+    assert is_refused(tokens[1], token_pair()[1])
