@@ -49,8 +49,12 @@ def test_woman_exits_then_asks_and_reads_the_reply(browsers, office, profile):
         receipt = page.locator("#receipt").inner_text()
         assert page_checks.layout(page) == []
 
-        key = office.get("help-requests", office.coordinator)["items"][0]["help_request_id"]
-        office.post(f"help-requests/{key}/reply", {"text": "Come on Monday"}, office.coordinator)
+        help_request_id = office.get("help-requests", office.coordinator)["items"][0][
+            "help_request_id"
+        ]
+        office.post(
+            f"help-requests/{help_request_id}/reply", {"text": "Come on Monday"}, office.coordinator
+        )
         page.goto("/help")
         page.locator("[name=receipt]").fill(receipt)
         page.locator("#lookup button").click()

@@ -108,11 +108,11 @@ def _back_entry(office: SampleOffice, volunteer: Person) -> str:
         "check_out_at": over["end"],
         "reason": "全天陪伴，忘记签到",
     }
-    key = str(office.post("back-entries", entry, office.organiser)["back_entry_id"])
+    back_entry_id = str(office.post("back-entries", entry, office.organiser)["back_entry_id"])
     proof = ("proof.png", picture(), "image/png")
-    path = f"/api/v1/back-entries/{key}/proof"
-    office.client.upload(path, proof, token=office.organiser.token, key=f"proof {key}")
-    return key
+    path = f"/api/v1/back-entries/{back_entry_id}/proof"
+    office.client.upload(path, proof, token=office.organiser.token, key=f"proof {back_entry_id}")
+    return back_entry_id
 
 
 def _about(finding: Plain, activity: Plain) -> bool:

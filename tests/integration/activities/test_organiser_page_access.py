@@ -60,13 +60,13 @@ def test_page_admits_only_the_listed_users(service: ActivitiesService, page: str
 
 @pytest.mark.parametrize("step", ["publish", "cancel", "decide", "close", "summary", "check-out"])
 def test_action_by_another_organisation_is_refused(service: ActivitiesService, step: str) -> None:
-    key = service.publish_activity()["activity_id"]
+    activity_id = service.publish_activity()["activity_id"]
     other = browser_for(service, "0f" * 12, [("administrator", PATHS[OTHER])])
     csrf = other.get("/organise/new").forms["sheet"]["csrf"].value
     sent = {"csrf": csrf, "reason": "台风", "people": "0" * 24, "verdict": "accept"}
-    response = other.post(f"/organise/{key}/{step}", sent, expect_errors=True)
+    response = other.post(f"/organise/{activity_id}/{step}", sent, expect_errors=True)
     assert response.status_code in (403, 404)
-    assert service.store.activities.require(key)["status"] == "published"
+    assert service.store.activities.require(activity_id)["status"] == "published"
 
 
 def test_running_shifts_fragment_lists_only_shifts_within_the_users_scope(
@@ -83,11 +83,11 @@ def test_running_shifts_fragment_lists_only_shifts_within_the_users_scope(
 
 
 def test_form_without_a_csrf_token_is_refused(service: ActivitiesService) -> None:
-    key = service.publish_activity()["activity_id"]
+    activity_id = service.publish_activity()["activity_id"]
     browser = organiser_browser(service)
-    browser.get(f"/organise/{key}")
-    browser.post(f"/organise/{key}/cancel", {"reason": "台风"}, status=403)
-    assert service.store.activities.require(key)["status"] == "published"
+    browser.get(f"/organise/{activity_id}")
+    browser.post(f"/organise/{activity_id}/cancel", {"reason": "台风"}, status=403)
+    assert service.store.activities.require(activity_id)["status"] == "published"
 
 
 @pytest.mark.parametrize(
@@ -95,8 +95,8 @@ def test_form_without_a_csrf_token_is_refused(service: ActivitiesService) -> Non
     [("status=nonsense", 422), ("shift_id=abc", 422), ("cursor=zzz", 422), ("q=" + "x" * 41, 422)],
 )
 def test_invalid_filter_shows_an_error(service: ActivitiesService, query: str, status: int) -> None:
-    key = service.publish_activity()["activity_id"]
-    page = organiser_browser(service).get(f"/organise/{key}?{query}", status=status)
+    activity_id = service.publish_activity()["activity_id"]
+    page = organiser_browser(service).get(f"/organise/{activity_id}?{query}", status=status)
     assert "重阳节敬老" in main_text(page)
     assert page.html.find(id="trouble")
 
@@ -109,13 +109,15 @@ def test_an_unknown_activity_is_not_found(service: ActivitiesService) -> None:
 
 
 def test_cancellation_without_a_reason_is_refused(service: ActivitiesService) -> None:
-    key = service.publish_activity()["activity_id"]
+    activity_id = service.publish_activity()["activity_id"]
     browser = organiser_browser(service)
-    page = browser.get(f"/organise/{key}")
+    page = browser.get(f"/organise/{activity_id}")
     csrf = page.html.find("input", attrs={"name": "csrf"})["value"]
-    wrong = browser.post(f"/organise/{key}/cancel", {"csrf": csrf, "reason": "  "}, status=422)
+    wrong = browser.post(
+        f"/organise/{activity_id}/cancel", {"csrf": csrf, "reason": "  "}, status=422
+    )
     assert wrong.html.find(id="trouble")
-    assert service.store.activities.require(key)["status"] == "published"
+    assert service.store.activities.require(activity_id)["status"] == "published"
 
 
 @pytest.mark.parametrize(

@@ -130,20 +130,20 @@ def test_case_is_filed_approved_by_a_second_person_and_closed(
         created.json.items()
         >= {**LOAN_FIELDS, "status": "open", "lent": None, "keeper_id": None}.items()
     )
-    key = created.json["loan_id"]
-    own = call_api(f"/{key}/lend", {}, grant=COORDINATOR)
+    loan_id = created.json["loan_id"]
+    own = call_api(f"/{loan_id}/lend", {}, grant=COORDINATOR)
     assert (own.status_code, own.json["type"]) == (403, "/problems/own-case")
-    assert call_api(f"/{key}/lend", {}, by=OTHER).json["type"] == "/problems/role-missing"
-    away = call_api(f"/{key}/lend", {}, by=OTHER, grant=("coordinator", f"/{ELSEWHERE}/"))
+    assert call_api(f"/{loan_id}/lend", {}, by=OTHER).json["type"] == "/problems/role-missing"
+    away = call_api(f"/{loan_id}/lend", {}, by=OTHER, grant=("coordinator", f"/{ELSEWHERE}/"))
     assert away.json["type"] == "/problems/out-of-scope"
-    assert call_api(f"/{key}/return", {}).json["type"] == "/problems/step-taken"
-    lent = call_api(f"/{key}/lend", {}, by=OTHER, grant=COORDINATOR)
+    assert call_api(f"/{loan_id}/return", {}).json["type"] == "/problems/step-taken"
+    lent = call_api(f"/{loan_id}/lend", {}, by=OTHER, grant=COORDINATOR)
     assert (lent.json["status"], lent.json["lent"]["at"]) == ("lent", lent.json["at"])
     [row] = service.database["loans"].find()
     assert row["lent_on"] == row["at"]
     assert [event["data"]["organisation"] for event in unpack_events(row["outbox"])] == ["帐篷"]
-    assert call_api(f"/{key}/return", {}).json["status"] == "back"
-    assert [item["loan_id"] for item in call_api("?status=back").json["items"]] == [key]
+    assert call_api(f"/{loan_id}/return", {}).json["status"] == "back"
+    assert [item["loan_id"] for item in call_api("?status=back").json["items"]] == [loan_id]
     assert call_api("").json["items"] == []
 
 
@@ -157,9 +157,9 @@ def test_invalid_or_missing_fields_are_refused(call_api: CallApi) -> None:
         assert call_api("", wrong).status_code == 422
     assert call_api("", {**LOAN_FIELDS, "organisation_id": "9" * 24}).status_code == 404
     assert call_api("", {**LOAN_FIELDS, "organisation_id": COUNTY}).status_code == 403
-    key = call_api("", LOAN_FIELDS).json["loan_id"]
-    assert call_api(f"/{key}/decline", {}, by=OTHER, grant=COORDINATOR).status_code == 422
-    no = call_api(f"/{key}/decline", {"reason": "没有了"}, by=OTHER, grant=COORDINATOR)
+    loan_id = call_api("", LOAN_FIELDS).json["loan_id"]
+    assert call_api(f"/{loan_id}/decline", {}, by=OTHER, grant=COORDINATOR).status_code == 422
+    no = call_api(f"/{loan_id}/decline", {"reason": "没有了"}, by=OTHER, grant=COORDINATOR)
     assert no.json["declined"]["reason"] == "没有了"
     assert call_api(f"/{'9' * 24}/lend", {}, by=OTHER, grant=COORDINATOR).status_code == 404
 

@@ -27,9 +27,9 @@ def scenario(service: ActivitiesService) -> ShiftScenario:
 
 def open_page(scenario: ShiftScenario, volunteer_id: str = OTHER_ORGANISER) -> Any:
     grants = [("organiser", PATHS[COUNTY])] if volunteer_id == OTHER_ORGANISER else []
-    key = scenario.row()["intervals"][0]["attendance_id"]
+    attendance_id = scenario.row()["intervals"][0]["attendance_id"]
     return browser_for(scenario.service, volunteer_id, grants).get(
-        f"/organise/attendances/{key}", status="*"
+        f"/organise/attendances/{attendance_id}", status="*"
     )
 
 

@@ -70,8 +70,8 @@ def _correct(scenario: ShiftScenario, headers: Any, **body: Any) -> str:
     scenario.roll_call({"volunteer_id": scenario.people[0], "action": "in"})
     scenario.advance(minutes=30)
     scenario.roll_call({"volunteer_id": scenario.people[0], "action": "out"})
-    key = scenario.row()["intervals"][0]["attendance_id"]
-    path = f"/attendances/{key}/correct"
+    attendance_id = scenario.row()["intervals"][0]["attendance_id"]
+    path = f"/attendances/{attendance_id}/correct"
     return post_refused(scenario, path, {"reason": "更正", **body}, headers)
 
 

@@ -103,9 +103,12 @@ def test_reversed_back_entry_leaves_a_no_show(scenario: ShiftScenario) -> None:
 
 
 def test_interval_keeps_the_newest_credited_minutes(scenario: ShiftScenario) -> None:
-    key = scenario.row()["intervals"][0]["attendance_id"]
+    attendance_id = scenario.row()["intervals"][0]["attendance_id"]
     came = scenario.people[0]
-    events = [credit(scenario, came, key, 2, minutes=25), credit(scenario, came, key, minutes=30)]
+    events = [
+        credit(scenario, came, attendance_id, 2, minutes=25),
+        credit(scenario, came, attendance_id, minutes=30),
+    ]
     for event in events:
         scenario.service.consume([event])
     [interval] = scenario.row()["intervals"]

@@ -1,6 +1,6 @@
 """The HTTP requests of the offline roll call script, including invalid and forged ones.
 
-A ``Script`` is a county organiser's phone. ``prepare`` downloads the roster with its signed token
+The phone belongs to a county organiser. ``prepare`` downloads the roster with its signed token
 (``prepared``), ``tap`` builds a check-in of the first volunteer, and ``send`` uploads taps. In
 responses, ``told`` is the message for the organiser and ``tail`` the end of a phone number.
 ``looks`` is the access log.
@@ -22,7 +22,7 @@ pytestmark = pytest.mark.system
 JSON = {"Accept": "application/json"}
 
 
-class Script:
+class OrganisersPhone:
     """The requests of the page's script: get a CSRF token, download the roster and sync taps."""
 
     def __init__(
@@ -63,7 +63,7 @@ class Script:
 
 def test_downloaded_roster_has_only_the_needed_fields(service: ActivitiesService) -> None:
     scenario = ShiftScenario(service, people=3)
-    roster = Script(scenario).prepare()
+    roster = OrganisersPhone(scenario).prepare()
     assert datetime.fromisoformat(roster["at"]) == service.clock.now
     [person, *_] = roster["people"]
     assert set(person) == {
@@ -79,7 +79,7 @@ def test_downloaded_roster_has_only_the_needed_fields(service: ActivitiesService
 
 def test_resent_taps_get_the_same_outcomes(service: ActivitiesService) -> None:
     scenario = ShiftScenario(service, people=2)
-    phone = Script(scenario)
+    phone = OrganisersPhone(scenario)
     phone.prepare()
     taps = [phone.tap(), phone.tap(2, sign_up_id=scenario.sign_up_ids[1])]
     scenario.check_in(scenario.people[1])
@@ -89,7 +89,7 @@ def test_resent_taps_get_the_same_outcomes(service: ActivitiesService) -> None:
     assert "扫码" in first["taps"][1]["told"]
     scenario.advance(minutes=1)
     assert phone.send(*taps) == first
-    english = Script(scenario, language="en")
+    english = OrganisersPhone(scenario, language="en")
     english.prepared = phone.prepared
     assert "by QR code" in english.send(*taps)["taps"][1]["told"]
 
@@ -99,7 +99,7 @@ def test_clock_offset_is_reported(
     service: ActivitiesService, hours: int, expected_text: str
 ) -> None:
     scenario = ShiftScenario(service, people=1)
-    phone = Script(scenario)
+    phone = OrganisersPhone(scenario)
     phone.clock_offset = timedelta(hours=hours)
     phone.prepare()
     result = phone.send(phone.tap())
@@ -109,7 +109,7 @@ def test_clock_offset_is_reported(
 
 def test_clock_change_is_reported(service: ActivitiesService) -> None:
     scenario = ShiftScenario(service, people=1)
-    phone = Script(scenario)
+    phone = OrganisersPhone(scenario)
     phone.prepare()
     phone.clock_offset = timedelta(hours=-1)
     scenario.advance(minutes=90)
@@ -117,7 +117,7 @@ def test_clock_change_is_reported(service: ActivitiesService) -> None:
 
 
 @pytest.mark.parametrize(
-    "more",
+    "invalid_fields",
     [
         {"taps": []},
         {"taps": "all"},
@@ -131,16 +131,18 @@ def test_clock_change_is_reported(service: ActivitiesService) -> None:
         {"secret": 1},
     ],
 )
-def test_invalid_body_is_refused(service: ActivitiesService, more: dict[str, Any]) -> None:
+def test_invalid_body_is_refused(
+    service: ActivitiesService, invalid_fields: dict[str, Any]
+) -> None:
     scenario = ShiftScenario(service, people=1)
-    phone = Script(scenario)
+    phone = OrganisersPhone(scenario)
     phone.prepare()
-    assert phone.send(phone.tap(), status=422, **more)["errors"]
+    assert phone.send(phone.tap(), status=422, **invalid_fields)["errors"]
     assert scenario.row()["open"] is None
 
 
 @pytest.mark.parametrize(
-    "more",
+    "invalid_fields",
     [
         {"id": "short"},
         {"action": "undo"},
@@ -152,22 +154,22 @@ def test_invalid_body_is_refused(service: ActivitiesService, more: dict[str, Any
         {"way": "qr"},
     ],
 )
-def test_invalid_tap_is_refused(service: ActivitiesService, more: dict[str, Any]) -> None:
+def test_invalid_tap_is_refused(service: ActivitiesService, invalid_fields: dict[str, Any]) -> None:
     scenario = ShiftScenario(service, people=1)
-    phone = Script(scenario)
+    phone = OrganisersPhone(scenario)
     phone.prepare()
-    assert phone.send(phone.tap(**more), status=422)["errors"]
+    assert phone.send(phone.tap(**invalid_fields), status=422)["errors"]
 
 
 @pytest.mark.parametrize("body", [[], "x", 3, None])
 def test_body_that_is_not_an_object_is_refused(service: ActivitiesService, body: Any) -> None:
-    phone = Script(ShiftScenario(service, people=1))
+    phone = OrganisersPhone(ShiftScenario(service, people=1))
     assert phone.post("sync", body, status=400)["status"] == 400
 
 
 def test_forged_personal_code_or_roster_token_is_refused(service: ActivitiesService) -> None:
     scenario = ShiftScenario(service, people=1)
-    phone = Script(scenario)
+    phone = OrganisersPhone(scenario)
     phone.prepare()
     result = phone.send(phone.tap(code="KH1-" + "A" * 36))
     assert result["taps"][0]["problem"] == "personal-code-not-ours"
@@ -181,9 +183,9 @@ def test_organiser_of_another_organisation_cannot_download_or_sync(
     service: ActivitiesService,
 ) -> None:
     scenario = ShiftScenario(service, people=1)
-    ours = Script(scenario)
+    ours = OrganisersPhone(scenario)
     ours.prepare()
-    theirs = Script(scenario, PATHS[OTHER])
+    theirs = OrganisersPhone(scenario, PATHS[OTHER])
     theirs.prepared = ours.prepared
     base = f"/onsite/{scenario.shift_id}"
     csrf = theirs.browser.get(f"{base}/fresh", headers=JSON).json["csrf"]
@@ -198,7 +200,7 @@ def test_organiser_of_another_organisation_cannot_download_or_sync(
 
 def test_sync_needs_the_csrf_token_and_a_session(service: ActivitiesService) -> None:
     scenario = ShiftScenario(service, people=1)
-    phone = Script(scenario)
+    phone = OrganisersPhone(scenario)
     phone.prepare()
     body = phone.prepared | {"phone_sent_at": phone.now(), "taps": [phone.tap()]}
     endpoint = f"/onsite/{scenario.shift_id}/sync"
@@ -212,7 +214,7 @@ def test_offline_page_and_service_worker_contain_no_personal_data(
     service: ActivitiesService,
 ) -> None:
     scenario = ShiftScenario(service, people=2)
-    phone = Script(scenario)
+    phone = OrganisersPhone(scenario)
     page = phone.browser.get(f"/onsite/{scenario.shift_id}/kept")
     assert "李000" not in page.text
     assert page.html.find("noscript")

@@ -73,12 +73,14 @@ def test_activity_stays_open_when_photos_are_to_follow(service: ActivitiesServic
 
 
 def test_reopened_activity_is_closed_again_by_the_job(service: ActivitiesService) -> None:
-    key = service.request(
+    activity_id = service.request(
         "POST", "/activities/held", past_activity_fields(service), by=service.organiser_headers()
     ).json["activity_id"]
     service.clock.now = service.from_now(days=200)
     page = (
-        form_posting_to(organiser_browser(service).get(f"/organise/{key}/archive"), "/reopen")
+        form_posting_to(
+            organiser_browser(service).get(f"/organise/{activity_id}/archive"), "/reopen"
+        )
         .submit()
         .follow()
     )
@@ -88,7 +90,7 @@ def test_reopened_activity_is_closed_again_by_the_job(service: ActivitiesService
     form.submit(status=303)
     service.clock.now = service.from_now(days=200)
     close_overdue_activities(context=service.context)
-    activity = service.store.activities.require(key)
+    activity = service.store.activities.require(activity_id)
     assert (activity["status"], activity["summary"]) == ("closed", "补写的总结")
 
 

@@ -119,11 +119,11 @@ def test_later_weeks_follow_the_form_unless_they_have_their_own(service, activit
 
 
 def test_questions_are_set_answered_and_corrected_on_the_pages(service):
-    key = service.publish_activity()["activity_id"]
+    activity_id = service.publish_activity()["activity_id"]
     one_tap = form_posting_to(
-        browser_for(service, service.put_volunteer()).get(f"/activities/{key}"), "/sign-up"
+        browser_for(service, service.put_volunteer()).get(f"/activities/{activity_id}"), "/sign-up"
     )
-    editor = organiser_browser(service).get(f"/organise/{key}/questions").forms["questions"]
+    editor = organiser_browser(service).get(f"/organise/{activity_id}/questions").forms["questions"]
     editor["questions.2.options"], editor["questions.2.required"] = "中，偏小\r\n<大>", True
     editor = editor.submit(status=422).forms["questions"]
     editor["questions.2.text"], editor["emergency_contact"] = "尺码", "optional"
@@ -134,6 +134,6 @@ def test_questions_are_set_answered_and_corrected_on_the_pages(service):
     form[f"answers.{SIZE}"] = "<大>"
     form["emergency_contact.name"], form["emergency_contact.phone"] = CONTACT.values()
     form.submit(status=303)
-    page = organiser_browser(service).get(f"/organise/{key}")
+    page = organiser_browser(service).get(f"/organise/{activity_id}")
     assert "尺码 <大>" in main_text(page)
     assert "张建国" in main_text(page.click("紧急联系人"))

@@ -114,10 +114,10 @@ def test_an_interrupted_voiding_resumes(service, scenario, monkeypatch):
 
 
 def test_restoring_skips_attendance_that_was_voided_or_reversed_earlier(service, scenario):
-    key = scenario.row(0)["intervals"][0]["attendance_id"]
+    attendance_id = scenario.row(0)["intervals"][0]["attendance_id"]
     service.request(
         "POST",
-        f"/attendances/{key}/correct",
+        f"/attendances/{attendance_id}/correct",
         {"void": True, **REASON},
         by=scenario.organiser_headers(),
     )

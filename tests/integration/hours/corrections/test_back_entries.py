@@ -41,17 +41,17 @@ def problem(response: Any) -> tuple[int, str]:
 def test_approved_back_entry_is_credited_with_its_filer_and_approver(office_api: OfficeApi) -> None:
     filed = office_api.file()
     assert (filed.status_code, filed.json["status"]) == (201, "filed")
-    key = filed.json["back_entry_id"]
-    proven = office_api.upload_proof(key)
+    back_entry_id = filed.json["back_entry_id"]
+    proven = office_api.upload_proof(back_entry_id)
     assert proven.json["proof"]["kind"] == "application/pdf"
     assert not office_api.service.journals()
-    approved = office_api.approve(key, proof_sha256=proven.json["proof"]["sha256"])
+    approved = office_api.approve(back_entry_id, proof_sha256=proven.json["proof"]["sha256"])
     assert (approved.status_code, approved.json["status"]) == (200, "approved")
     assert approved.json["names"] == {VOLUNTEER: "王秀英", FILER: "李主任", APPROVER: "陈书记"}
     [journal] = office_api.service.journals()
-    assert (journal["_id"], journal["checked_in_by"]) == (f"{key}-000", "back_entry")
+    assert (journal["_id"], journal["checked_in_by"]) == (f"{back_entry_id}-000", "back_entry")
     assert journal["evidence"] == {
-        "back_entry_id": key,
+        "back_entry_id": back_entry_id,
         "filed_by": FILER,
         "filed_number": "V111111",
         "approved_by": APPROVER,
@@ -142,13 +142,13 @@ def test_filer_cannot_enter_own_hours(office_api: OfficeApi) -> None:
 
 
 def test_approval_requires_the_current_proof(office_api: OfficeApi) -> None:
-    key = office_api.file().json["back_entry_id"]
-    assert problem(office_api.approve(key)) == (409, "proof-missing")
-    seen = office_api.upload_proof(key).json["proof"]["sha256"]
-    office_api.upload_proof(key, PNG, "photo.png", "image/png")
-    assert problem(office_api.approve(key, proof_sha256=seen)) == (412, "changed")
-    assert office_api.approve(key).status_code == 200
-    assert problem(office_api.upload_proof(key)) == (409, "settled")
+    back_entry_id = office_api.file().json["back_entry_id"]
+    assert problem(office_api.approve(back_entry_id)) == (409, "proof-missing")
+    seen = office_api.upload_proof(back_entry_id).json["proof"]["sha256"]
+    office_api.upload_proof(back_entry_id, PNG, "photo.png", "image/png")
+    assert problem(office_api.approve(back_entry_id, proof_sha256=seen)) == (412, "changed")
+    assert office_api.approve(back_entry_id).status_code == 200
+    assert problem(office_api.upload_proof(back_entry_id)) == (409, "settled")
 
 
 def test_concurrent_approvals_credit_once(office_api: OfficeApi) -> None:
@@ -167,9 +167,9 @@ def test_duplicate_filing_returns_the_existing_back_entry(office_api: OfficeApi)
         other: Any = {"check_out_at": at("11:30").isoformat()}
         keys = set(threads.map(lambda _: office_api.file(**other).json["back_entry_id"], range(6)))
     assert len(keys) == 1
-    key = first["back_entry_id"]
-    office_api.upload_proof(key)
-    office_api.approve(key)
+    back_entry_id = first["back_entry_id"]
+    office_api.upload_proof(back_entry_id)
+    office_api.approve(back_entry_id)
     assert office_api.file().json["status"] == "approved"
 
 

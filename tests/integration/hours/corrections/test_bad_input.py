@@ -95,20 +95,24 @@ def test_invalid_correction_request_is_refused(
 def test_invalid_decision_is_refused_with_the_field(
     office_api: OfficeApi, body: Any, field: str
 ) -> None:
-    key = request_correction(office_api, shift_id=SHIFT).json["correction_id"]
-    check(office_api, key)
-    response = office_api.request("POST", f"corrections/{key}/decide", body, by=office_api.approver)
+    correction_id = request_correction(office_api, shift_id=SHIFT).json["correction_id"]
+    check(office_api, correction_id)
+    response = office_api.request(
+        "POST", f"corrections/{correction_id}/decide", body, by=office_api.approver
+    )
     assert (response.status_code, response.json["errors"][0]["field"]) == (422, field)
     assert not office_api.service.journals()
     assert (
-        office_api.request("GET", f"corrections/{key}", by=office_api.volunteer).json["status"]
+        office_api.request("GET", f"corrections/{correction_id}", by=office_api.volunteer).json[
+            "status"
+        ]
         == "checked"
     )
 
 
 def test_check_requires_a_finding_and_approval_the_full_digest(office_api: OfficeApi) -> None:
-    key = request_correction(office_api, shift_id=SHIFT).json["correction_id"]
-    assert check(office_api, key, "").status_code == 422
+    correction_id = request_correction(office_api, shift_id=SHIFT).json["correction_id"]
+    assert check(office_api, correction_id, "").status_code == 422
     entry = office_api.file_with_proof()
     assert office_api.approve(entry, proof_sha256="abc").status_code == 422
     assert office_api.approve(entry, proof_sha256="f" * 64).status_code == 412

@@ -27,8 +27,10 @@ from tests.integration.hours.office_site import (
 
 def file_request(office_site: OfficeSite, **about: Any) -> str:
     """File a request for 09:00 to 12:00 and return its page's URL."""
-    key = request_correction(office_site, **(about or {"shift_id": SHIFT})).json["correction_id"]
-    return f"/office/corrections/{key}"
+    correction_id = request_correction(office_site, **(about or {"shift_id": SHIFT})).json[
+        "correction_id"
+    ]
+    return f"/office/corrections/{correction_id}"
 
 
 def test_organiser_checks_and_coordinator_decides(office_site: OfficeSite) -> None:

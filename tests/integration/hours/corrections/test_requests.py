@@ -44,9 +44,9 @@ def problem(response: Any) -> tuple[int, str]:
 
 def test_order_67_articles_12_and_13_each_step_publishes_an_event(office_api: OfficeApi) -> None:
     line = credit_attendance(office_api)
-    key = request_correction(office_api, journal_id=line).json["correction_id"]
-    check(office_api, key)
-    response = decide(office_api, key)
+    correction_id = request_correction(office_api, journal_id=line).json["correction_id"]
+    check(office_api, correction_id)
+    response = decide(office_api, correction_id)
     assert (response.status_code, response.json["status"]) == (200, "accepted")
     kinds = [(kind, data["volunteer_id"]) for kind, data in outbox_events(office_api)]
     assert kinds == [
@@ -96,14 +96,17 @@ def test_accepted_request_without_an_attendance_becomes_a_back_entry(office_api:
 
 
 def test_request_file_becomes_the_back_entrys_proof(office_api: OfficeApi) -> None:
-    key = request_correction(office_api, shift_id=SHIFT).json["correction_id"]
+    correction_id = request_correction(office_api, shift_id=SHIFT).json["correction_id"]
     sent = office_api.upload_proof(
-        key, PNG, "me.png", "image/png", by=office_api.volunteer, collection="corrections"
+        correction_id, PNG, "me.png", "image/png", by=office_api.volunteer, collection="corrections"
     )
     assert sent.json["proof"]["kind"] == "image/png"
-    assert office_api.request("GET", f"corrections/{key}/proof", by=office_api.checker).data == PNG
-    check(office_api, key)
-    entry = decide(office_api, key).json["back_entry_id"]
+    assert (
+        office_api.request("GET", f"corrections/{correction_id}/proof", by=office_api.checker).data
+        == PNG
+    )
+    check(office_api, correction_id)
+    entry = decide(office_api, correction_id).json["back_entry_id"]
     assert office_api.request("GET", f"back-entries/{entry}/proof", by=office_api.filer).data == PNG
 
 
@@ -139,24 +142,24 @@ def test_accepted_request_restores_reversed_hours(office_api: OfficeApi) -> None
 
 
 def test_approver_can_accept_different_times(office_api: OfficeApi) -> None:
-    key = request_correction(office_api, shift_id=SHIFT).json["correction_id"]
-    check(office_api, key)
-    response = decide(office_api, key, check_out_at=at("10:00").isoformat())
+    correction_id = request_correction(office_api, shift_id=SHIFT).json["correction_id"]
+    check(office_api, correction_id)
+    response = decide(office_api, correction_id, check_out_at=at("10:00").isoformat())
     assert response.json["check_out_at"] == "2026-05-03T02:00:00.000+00:00"
     assert office_api.service.minutes(VOLUNTEER) == 60
-    late = decide(office_api, key)
+    late = decide(office_api, correction_id)
     assert problem(late) == (409, "settled")
 
 
 def test_declined_request_changes_nothing_and_can_be_refiled(
     office_api: OfficeApi,
 ) -> None:
-    key = request_correction(office_api, shift_id=SHIFT).json["correction_id"]
-    check(office_api, key, "名单上没有她")
-    assert decide(office_api, key, "decline").json["status"] == "declined"
+    correction_id = request_correction(office_api, shift_id=SHIFT).json["correction_id"]
+    check(office_api, correction_id, "名单上没有她")
+    assert decide(office_api, correction_id, "decline").json["status"] == "declined"
     assert outbox_events(office_api)[-1][1]["verdict"] == "declined"
     assert not office_api.service.journals()
-    assert request_correction(office_api, shift_id=SHIFT).json["correction_id"] != key
+    assert request_correction(office_api, shift_id=SHIFT).json["correction_id"] != correction_id
 
 
 @pytest.mark.parametrize(
@@ -171,9 +174,9 @@ def test_declined_request_changes_nothing_and_can_be_refiled(
 def test_checker_owner_and_unauthorised_staff_cannot_decide(
     office_api: OfficeApi, who: str, grants: list[tuple[str, str]], problem_: str
 ) -> None:
-    key = request_correction(office_api, shift_id=SHIFT).json["correction_id"]
-    check(office_api, key)
-    assert problem(decide(office_api, key, by=office_api.headers_for(who, *grants))) == (
+    correction_id = request_correction(office_api, shift_id=SHIFT).json["correction_id"]
+    check(office_api, correction_id)
+    assert problem(decide(office_api, correction_id, by=office_api.headers_for(who, *grants))) == (
         403,
         problem_,
     )
@@ -181,14 +184,16 @@ def test_checker_owner_and_unauthorised_staff_cannot_decide(
 
 
 def test_owner_cannot_check_and_decision_requires_a_check(office_api: OfficeApi) -> None:
-    key = request_correction(office_api, shift_id=SHIFT).json["correction_id"]
-    assert problem(check(office_api, key, by=office_api.headers_for(VOLUNTEER, *ORGANISER))) == (
+    correction_id = request_correction(office_api, shift_id=SHIFT).json["correction_id"]
+    assert problem(
+        check(office_api, correction_id, by=office_api.headers_for(VOLUNTEER, *ORGANISER))
+    ) == (
         403,
         "own-hours",
     )
-    assert problem(decide(office_api, key)) == (409, "not-checked-yet")
-    assert check(office_api, key).status_code == 200
-    assert problem(check(office_api, key)) == (409, "settled")
+    assert problem(decide(office_api, correction_id)) == (409, "not-checked-yet")
+    assert check(office_api, correction_id).status_code == 200
+    assert problem(check(office_api, correction_id)) == (409, "settled")
 
 
 def test_request_must_name_either_an_own_entry_or_a_shift(office_api: OfficeApi) -> None:
@@ -236,36 +241,40 @@ def test_pending_back_entry_blocks_accepting_a_request(office_api: OfficeApi) ->
     office_api.file_with_proof(
         check_in_at=at("09:00").isoformat(), check_out_at=at("12:00").isoformat()
     )
-    key = request_correction(office_api, shift_id=SHIFT).json["correction_id"]
-    check(office_api, key)
-    assert problem(decide(office_api, key)) == (409, "back-entry-waits")
+    correction_id = request_correction(office_api, shift_id=SHIFT).json["correction_id"]
+    check(office_api, correction_id)
+    assert problem(decide(office_api, correction_id)) == (409, "back-entry-waits")
     assert (
-        office_api.request("GET", f"corrections/{key}", by=office_api.volunteer).json["status"]
+        office_api.request("GET", f"corrections/{correction_id}", by=office_api.volunteer).json[
+            "status"
+        ]
         == "checked"
     )
 
 
 def test_concurrent_decisions_credit_once(office_api: OfficeApi) -> None:
-    key = request_correction(office_api, shift_id=SHIFT).json["correction_id"]
-    check(office_api, key)
+    correction_id = request_correction(office_api, shift_id=SHIFT).json["correction_id"]
+    check(office_api, correction_id)
     with ThreadPoolExecutor(6) as threads:
-        statuses = sorted(threads.map(lambda _: decide(office_api, key).status_code, range(6)))
+        statuses = sorted(
+            threads.map(lambda _: decide(office_api, correction_id).status_code, range(6))
+        )
     assert statuses == [200] + [409] * 5
     assert office_api.service.minutes(VOLUNTEER) == 180
     office_api.service.verify_ledger()
 
 
 def test_owner_checker_and_approver_each_see_their_list(office_api: OfficeApi) -> None:
-    key = request_correction(office_api, shift_id=SHIFT).json["correction_id"]
+    correction_id = request_correction(office_api, shift_id=SHIFT).json["correction_id"]
     own = office_api.request("GET", "corrections/me", by=office_api.volunteer).json["items"]
-    assert [item["correction_id"] for item in own] == [key]
+    assert [item["correction_id"] for item in own] == [correction_id]
     open_ = office_api.request("GET", "corrections?status=filed", by=office_api.checker).json[
         "items"
     ]
     assert [item["names"][VOLUNTEER] for item in open_] == ["王秀英"]
     waiting = "corrections?waiting=true"
     assert office_api.request("GET", waiting, by=office_api.approver).json["items"] == []
-    check(office_api, key)
+    check(office_api, correction_id)
     assert len(office_api.request("GET", waiting, by=office_api.approver).json["items"]) == 1
     both = office_api.headers_for(CHECKER, *COORDINATOR)
     assert office_api.request("GET", waiting, by=both).json["items"] == []

@@ -78,15 +78,15 @@ def test_objection_holds_the_credit_until_it_is_dismissed(jobs: NoticeJobs, noti
 
 
 def test_upheld_objection_reverses_the_credit(jobs: NoticeJobs, notice: Any) -> None:
-    key = raise_objection(notice).json["objection_id"]
-    assert decide(notice, key, "upheld").json["status"] == "upheld"
+    objection_id = raise_objection(notice).json["objection_id"]
+    assert decide(notice, objection_id, "upheld").json["status"] == "upheld"
     assert jobs.service.minutes(VOLUNTEER) == 0
     jobs.open_notices()
     jobs.set_time(2026, 5, 20)
     jobs.finalise()
     assert jobs.balance() == 0
     assert jobs.pending_notices() == []
-    assert decide(notice, key, "dismissed").status_code == 409
+    assert decide(notice, objection_id, "dismissed").status_code == 409
     jobs.service.verify_ledger()
 
 
@@ -95,13 +95,13 @@ def test_owner_and_outsiders_cannot_object_and_parties_cannot_decide(
 ) -> None:
     assert raise_objection(notice, VOLUNTEER).json["type"].endswith("own-line")
     assert raise_objection(notice, STRANGER).json["type"].endswith("not-of-the-organisation")
-    key = raise_objection(notice).json["objection_id"]
+    objection_id = raise_objection(notice).json["objection_id"]
     for concerned in (MEMBER, VOLUNTEER):
-        response = decide(notice, key, "upheld", concerned)
+        response = decide(notice, objection_id, "upheld", concerned)
         assert response.json["type"].endswith("needs-another-person")
     elsewhere = notice(
         "POST",
-        f"/objections/{key}/decide",
+        f"/objections/{objection_id}/decide",
         COORDINATOR,
         ("coordinator", "/other/"),
         json={"verdict": "upheld", "reason": "没有来"},
@@ -116,17 +116,19 @@ def test_objection_after_the_notice_is_refused(jobs: NoticeJobs, notice: Any) ->
 
 
 def test_concurrent_decisions_reverse_once(jobs: NoticeJobs, notice: Any) -> None:
-    key = raise_objection(notice).json["objection_id"]
+    objection_id = raise_objection(notice).json["objection_id"]
     deciders = [id_from("decider", str(number)) for number in range(4)]
     with ThreadPoolExecutor(4) as pool:
-        responses = list(pool.map(lambda who: decide(notice, key, "upheld", who), deciders))
+        responses = list(
+            pool.map(lambda who: decide(notice, objection_id, "upheld", who), deciders)
+        )
     assert sorted(response.status_code for response in responses) == [200, 409, 409, 409]
     assert len(jobs.service.journals(kind="reversal")) == 1
 
 
 def test_objector_and_volunteer_are_notified(jobs: NoticeJobs, notice: Any) -> None:
-    key = raise_objection(notice).json["objection_id"]
-    decide(notice, key, "dismissed")
+    objection_id = raise_objection(notice).json["objection_id"]
+    decide(notice, objection_id, "dismissed")
     rows = jobs.service.database["objections"].find()
     published = [event["type"] for row in rows for event in row["outbox"]]
     assert published == [
@@ -157,9 +159,9 @@ def test_statement_shows_notice_held_and_final_states(jobs: NoticeJobs, notice: 
         return line["state"], line["notice_until"] is not None
 
     assert state() == ("notice", True)
-    key = raise_objection(notice).json["objection_id"]
+    objection_id = raise_objection(notice).json["objection_id"]
     assert state() == ("held", True)
-    decide(notice, key, "dismissed")
+    decide(notice, objection_id, "dismissed")
     jobs.set_time(2026, 5, 20)
     jobs.finalise()
     assert state() == ("final", False)

@@ -56,8 +56,8 @@ def test_star_on_application_is_awarded_only_when_granted(shop: Shop) -> None:
 def test_declining_requires_a_reason_and_applicants_cannot_decide(shop: Shop) -> None:
     set_rules(shop.service, **ON_APPLICATION)
     shop.service.credit(attend(VOLUNTEER))
-    key = shop.request("POST", "stars/applications").json["application_id"]
-    url = f"stars/applications/{key}/decide"
+    application_id = shop.request("POST", "stars/applications").json["application_id"]
+    url = f"stars/applications/{application_id}/decide"
     own = shop.bearer(VOLUNTEER, [("coordinator", "/")], "en")
     assert shop.request("POST", url, {"verdict": "granted"}, by=own).status_code == 403
     no = {"verdict": "declined"}
@@ -67,15 +67,18 @@ def test_declining_requires_a_reason_and_applicants_cannot_decide(shop: Shop) ->
     assert shop.request("POST", url, {**no, "reason": "再次"}, by=shop.officer).status_code == 409
     assert star(shop) == (0, 2)
     assert shop.event_types("star_applications") == ["star_declined"]
-    assert shop.request("POST", "stars/applications").json["application_id"] != key
+    assert shop.request("POST", "stars/applications").json["application_id"] != application_id
 
 
 def test_star_is_lost_when_its_hours_are_voided(shop: Shop) -> None:
     set_rules(shop.service, **ON_APPLICATION)
     shop.service.credit(attend(VOLUNTEER))
-    key = shop.request("POST", "stars/applications").json["application_id"]
+    application_id = shop.request("POST", "stars/applications").json["application_id"]
     shop.request(
-        "POST", f"stars/applications/{key}/decide", {"verdict": "granted"}, by=shop.officer
+        "POST",
+        f"stars/applications/{application_id}/decide",
+        {"verdict": "granted"},
+        by=shop.officer,
     )
     shop.service.credit(attend(VOLUNTEER, revision=2, void=True, reason="误记"))
     assert star(shop) == (0, None)

@@ -123,8 +123,14 @@ def test_transferred_record_can_be_transferred_back_or_onward(
     """
     for start, end in [(EAST, WEST), *moves]:
         service.clock.advance(days=1)
-        key = post("/transfers", VOLUNTEER, **between(start, end)).json["transfer_id"]
-        post(f"/transfers/{key}/decide", OTHER, "coordinator", verdict="accepted", reason="欢迎")
+        transfer_id = post("/transfers", VOLUNTEER, **between(start, end)).json["transfer_id"]
+        post(
+            f"/transfers/{transfer_id}/decide",
+            OTHER,
+            "coordinator",
+            verdict="accepted",
+            reason="欢迎",
+        )
     assert (issuer(service, EAST), issuer(service, WEST)) == keepers
 
 

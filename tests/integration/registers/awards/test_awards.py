@@ -256,8 +256,8 @@ def test_neither_omitting_an_account_nor_nominating_again_evades_a_safeguard(off
     again = office.published()
     clock.advance(days=14)
     assert office.problem(f"{again}/award") == "award-objection-open"
-    key = office.get("award-objections")["items"][0]["award_objection_id"]
-    office.post(f"award-objections/{key}/uphold", {"finding": MARKER})
+    award_objection_id = office.get("award-objections")["items"][0]["award_objection_id"]
+    office.post(f"award-objections/{award_objection_id}/uphold", {"finding": MARKER})
     assert office.get(again)["status"] == "rejected"
 
 
@@ -311,8 +311,8 @@ def test_an_objection_is_hidden_from_everyone_involved(office, store):
     assert office.post(objections_of(path), body, "volunteer") == {"number": "异2026-0001"}
     readers = [name for name in GRANTS if office.get("award-objections", name).get("items")]
     assert readers == ["chair"]
-    key = office.get("award-objections")["items"][0]["award_objection_id"]
-    office.post(f"award-objections/{key}/uphold", {"finding": MARKER})
+    award_objection_id = office.get("award-objections")["items"][0]["award_objection_id"]
+    office.post(f"award-objections/{award_objection_id}/uphold", {"finding": MARKER})
     assert (office.get(path)["status"], office.last_days()) == ("rejected", [])
     rows = (row for row in find_everywhere(store.database) if row["collection"] != "people")
     stored = b"".join(map(bson.encode, rows))

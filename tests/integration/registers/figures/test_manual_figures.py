@@ -34,11 +34,13 @@ def test_town_cannot_read_a_villages_help_figures_unless_it_entered_them(
     """In a village, so small a number identifies the people."""
     created = api("POST", "reported", {**REPORTED, "fact": fact, "number": 2}, IN_VILLAGE)
     assert created.status_code == 201, created.text
-    key = created.json["reported_id"]
+    reported_id = created.json["reported_id"]
     assert len(api("GET", "reported", None, IN_VILLAGE).json["items"]) == 1
     town_browser = visitor(app, OTHER_USER_ID, IN_TOWN)
     assert len(town_browser.get("/desk/reported").html.select("ul.rows li")) == rows_seen_by_town
-    assert town_browser.get(f"/desk/reported/{key}", status="*").status_code == (
+    assert town_browser.get(f"/desk/reported/{reported_id}", status="*").status_code == (
         200 if rows_seen_by_town else 404
     )
-    assert visitor(app, USER_ID, IN_TOWN).get(f"/desk/reported/{key}"), "the author still reads it"
+    assert visitor(app, USER_ID, IN_TOWN).get(f"/desk/reported/{reported_id}"), (
+        "the author still reads it"
+    )

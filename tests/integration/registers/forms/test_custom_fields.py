@@ -171,22 +171,22 @@ def test_api_lists_the_custom_fields(api: Api) -> None:
 
 def test_an_edit_that_omits_custom_values_keeps_them(api: Api, town_browser: Any) -> None:
     add_field(town_browser.get("/desk/places/asked"), "面积", "measure")
-    key = api("POST", "places", {**PLACE, "own": {"面积": 60}}).json["place_id"]
+    place_id = api("POST", "places", {**PLACE, "own": {"面积": 60}}).json["place_id"]
     editable = {name: value for name, value in PLACE.items() if name != "organisation_id"}
-    assert api("PUT", f"places/{key}", editable).json["own"] == {"面积": 60}
-    assert api("PUT", f"places/{key}", {**editable, "own": {}}).json["own"] == {}
+    assert api("PUT", f"places/{place_id}", editable).json["own"] == {"面积": 60}
+    assert api("PUT", f"places/{place_id}", {**editable, "own": {}}).json["own"] == {}
 
 
 def test_removing_a_custom_field_keeps_its_stored_values(api: Api, town_browser: Any) -> None:
     """Adding a field of the same name fills the value in again."""
     page = add_field(town_browser.get("/desk/places/asked"), "面积", "measure").follow()
-    key = api("POST", "places", {**PLACE, "own": {"面积": 60}}).json["place_id"]
+    place_id = api("POST", "places", {**PLACE, "own": {"面积": 60}}).json["place_id"]
     page = remove_field(page, "面积")
     assert "面积" not in town_browser.get("/desk/places/new").text
-    change = town_browser.get(f"/desk/places/{key}/change").forms[0]
+    change = town_browser.get(f"/desk/places/{place_id}/change").forms[0]
     assert change.submit().follow().html.find("dt", string="面积").find_next("dd").text == "60"
     add_field(page, "面积", "measure")
-    assert 'value="60"' in town_browser.get(f"/desk/places/{key}/change").text
+    assert 'value="60"' in town_browser.get(f"/desk/places/{place_id}/change").text
 
 
 def test_town_fills_in_a_villages_custom_fields_after_saving(
@@ -258,7 +258,7 @@ def test_disabled_fields_are_neither_shown_nor_scored(
     town_browser: Any, app: Flask, visitor: Any, api: Api
 ) -> None:
     """The setting applies to lower organisations too, and stored values are retained."""
-    key = api("POST", "places", {**PLACE, "filed": True}).json["place_id"]
+    place_id = api("POST", "places", {**PLACE, "filed": True}).json["place_id"]
     form = town_browser.get("/desk/places/asked").forms["fields"]
     assert all(box.checked for box in form.fields["fields"])
     for box in form.fields["fields"]:
@@ -266,7 +266,7 @@ def test_disabled_fields_are_neither_shown_nor_scored(
     form.submit().follow()
     browser = visitor(app, USER_ID, [("organiser", VILLAGE_PATH)])
     assert not {"filed", "rooms"} & {*browser.get("/desk/places/new").forms[0].fields}
-    change = browser.get(f"/desk/places/{key}/change").forms[0]
+    change = browser.get(f"/desk/places/{place_id}/change").forms[0]
     assert "sign" in change.fields
     assert "filed" not in change.fields
     change["title"] = "新名称"

@@ -47,12 +47,12 @@ def test_organiser_creates_edits_and_completes_a_record(api: Api, store: Store, 
     created = api("POST", path, body)
     assert created.status_code == 201, created.text
     assert created.json.items() >= {**body, "status": "open"}.items()
-    key = created.json[f"{path.removesuffix('s')}_id"]
+    record_id = created.json[f"{path.removesuffix('s')}_id"]
     editable = {name: value for name, value in body.items() if name != "organisation_id"}
-    changed = api("PUT", f"{path}/{key}", {**editable, "title": "新名称"})
+    changed = api("PUT", f"{path}/{record_id}", {**editable, "title": "新名称"})
     assert (changed.status_code, changed.json["title"]) == (200, "新名称")
-    assert api("POST", f"{path}/{key}/{final_step}").json["status"] == "done"
-    assert api("PUT", f"{path}/{key}", editable).status_code == 409
+    assert api("POST", f"{path}/{record_id}/{final_step}").json["status"] == "done"
+    assert api("PUT", f"{path}/{record_id}", editable).status_code == 409
     events = published_data(store, path)
     assert [data["revision"] for data in events] == [1, 2, 3]
     assert [data["status"] for data in events] == ["open", "open", "done"]
@@ -68,10 +68,10 @@ def test_organiser_reopens_a_completed_record(
     """Reopening clears the completion, and organisers can choose the record again."""
     body, final_step = SAMPLES[path]
     created = api("POST", path, body).json
-    key = created[f"{path.removesuffix('s')}_id"]
-    assert api("POST", f"{path}/{key}/reopen").status_code == 409
-    assert api("POST", f"{path}/{key}/{final_step}").json["done"]
-    page = visitor(app, USER_ID, [("organiser", VILLAGE_PATH)]).get(f"/desk/{path}/{key}")
+    record_id = created[f"{path.removesuffix('s')}_id"]
+    assert api("POST", f"{path}/{record_id}/reopen").status_code == 409
+    assert api("POST", f"{path}/{record_id}/{final_step}").json["done"]
+    page = visitor(app, USER_ID, [("organiser", VILLAGE_PATH)]).get(f"/desk/{path}/{record_id}")
     page = page.forms[0].submit().follow()
     assert "修改" in page.text
     assert "处理时间" not in page.text, "the completion time is cleared"
@@ -85,12 +85,12 @@ def test_organiser_reopens_a_completed_record(
 
 
 def test_a_reopened_venue_counts_again(api: Api, store: Store) -> None:
-    key = api("POST", "places", {**PLACE, "level": "county"}).json["place_id"]
+    place_id = api("POST", "places", {**PLACE, "level": "county"}).json["place_id"]
     lines = store.database["lines"]
     before = list(lines.find().sort("_id"))
-    api("POST", f"places/{key}/leave")
+    api("POST", f"places/{place_id}/leave")
     assert lines.count_documents({"until": {"$gt": ""}}) == 2
-    api("POST", f"places/{key}/reopen")
+    api("POST", f"places/{place_id}/reopen")
     assert list(lines.find().sort("_id")) == before
 
 
@@ -139,13 +139,13 @@ def test_invalid_input_is_refused_naming_the_field(
 def test_only_staff_in_scope_read_and_change_records(api: Api, path: str, caller: str) -> None:
     grants, status = CALLERS[caller]
     body, final_step = SAMPLES[path]
-    key = api("POST", path, body).json[f"{path.removesuffix('s')}_id"]
+    record_id = api("POST", path, body).json[f"{path.removesuffix('s')}_id"]
     editable = {name: value for name, value in body.items() if name != "organisation_id"}
     responses = [
         api("POST", path, body, grants),
         api("GET", f"{path}?organisation_id={VILLAGE}", None, grants),
-        api("PUT", f"{path}/{key}", editable, grants),
-        api("POST", f"{path}/{key}/{final_step}", None, grants),
+        api("PUT", f"{path}/{record_id}", editable, grants),
+        api("POST", f"{path}/{record_id}/{final_step}", None, grants),
     ]
     expected = [201 if status == 200 else status, status, status, status]
     assert [response.status_code for response in responses] == expected
@@ -164,9 +164,9 @@ def test_a_retry_gets_the_first_response(api: Api, store: Store, path: str) -> N
         assert again.json == first.json
         return first.json
 
-    key = twice("POST", path, body, "file")[f"{path.removesuffix('s')}_id"]
-    twice("PUT", f"{path}/{key}", {**editable, "title": "新名称"}, "change")
-    twice("POST", f"{path}/{key}/{final_step}", None, "last")
+    record_id = twice("POST", path, body, "file")[f"{path.removesuffix('s')}_id"]
+    twice("PUT", f"{path}/{record_id}", {**editable, "title": "新名称"}, "change")
+    twice("POST", f"{path}/{record_id}/{final_step}", None, "last")
     assert len(published_data(store, path)) == 3
 
 

@@ -74,12 +74,12 @@ def test_owner_is_reminded_once_of_a_projects_review_and_end(
     """Each reminder comes a week ahead, unless the step is already done."""
     clock.now = RECORDED
     for title in ("甲", "乙"):
-        key = api("POST", "projects", {**PROJECT, "title": title}).json["project_id"]
+        project_id = api("POST", "projects", {**PROJECT, "title": title}).json["project_id"]
     for day, reminded in ((22, 0), (23, 1), (29, 0)):
         clock.now = datetime(2026, 6, day, 4, tzinfo=UTC)
         assert remind() == reminded
-    api("POST", f"projects/{key}/check")
-    api("POST", f"projects/{key}/close")
+    api("POST", f"projects/{project_id}/check")
+    api("POST", f"projects/{project_id}/close")
     clock.now = datetime(2026, 12, 28, 4, tzinfo=UTC)
     assert (remind(), remind()) == (1, 0)
     assert published_reminders(store, "projects", "projects_due") == [
@@ -118,12 +118,12 @@ def test_keeper_is_reminded_of_an_unused_venue(
 ) -> None:
     """Another reminder comes only after an activity there."""
     clock.now = RECORDED
-    key = api("POST", "places", {**PLACE, "keeper_id": USER_ID}).json["place_id"]
+    place_id = api("POST", "places", {**PLACE, "keeper_id": USER_ID}).json["place_id"]
     api("POST", "places", {**PLACE, "title": "没有负责人"})
     clock.now = SOON
     assert (remind(), remind()) == (1, 0)
     held = talk("one", SOON)
-    held["data"]["place_id"] = key
+    held["data"]["place_id"] = place_id
     deliver([held])
     assert remind() == 0
     clock.now = datetime(2026, 7, 12, 4, tzinfo=UTC)

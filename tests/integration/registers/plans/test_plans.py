@@ -270,7 +270,7 @@ def test_a_copied_plan_keeps_order_links_and_results(
 def test_a_merged_villages_plan_counts_activities_held_by_its_successor(
     send, deliver, client, bearer
 ):
-    key = send("", {**TASK, "organisation_id": VILLAGE}).json["task_id"]
+    task_id = send("", {**TASK, "organisation_id": VILLAGE}).json["task_id"]
     merged = {
         "organisation_id": VILLAGE,
         "path": sample_events.VILLAGE_PATH,
@@ -284,7 +284,9 @@ def test_a_merged_villages_plan_counts_activities_held_by_its_successor(
             )
         ]
     )
-    deliver([sample_events.activity("talk", MARCH, belongs_to=[key], organisation_path=TOWN_PATH)])
+    deliver(
+        [sample_events.activity("talk", MARCH, belongs_to=[task_id], organisation_path=TOWN_PATH)]
+    )
     plan = client.get(
         f"/api/v1/plans/2026?organisation_id={VILLAGE}", headers=bearer(USER_ID, COORDINATOR)
     )

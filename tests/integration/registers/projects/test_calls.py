@@ -100,14 +100,16 @@ def test_applications_are_accepted_only_within_the_window(
     api: Api, call: str, clock: SettableClock, day: int, status: int
 ) -> None:
     """Edits have the same window, and the error names its dates."""
-    key = api("POST", "applications", {**APPLICATION, "call_id": call}).json["application_id"]
+    application_id = api("POST", "applications", {**APPLICATION, "call_id": call}).json[
+        "application_id"
+    ]
     clock.now = datetime(2026, 2 if day == 28 else 3, day, 4, tzinfo=UTC)
     response = api("POST", "applications", {**APPLICATION, "call_id": call})
     assert response.status_code == status
     if status == 422:
         assert "from 2026-03-01 to 2026-03-05" in response.json["errors"][0]["message"]
     editable = {name: value for name, value in APPLICATION.items() if name != "organisation_id"}
-    changed = api("PUT", f"applications/{key}", editable)
+    changed = api("PUT", f"applications/{application_id}", editable)
     assert changed.status_code == (200 if status == 201 else 422)
 
 

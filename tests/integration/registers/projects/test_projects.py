@@ -104,9 +104,9 @@ def test_organiser_records_an_expense_from_the_project_page(
 
 
 def test_millions_are_written_in_full(app: Flask, visitor: Any, api: Api) -> None:
-    key = api("POST", "projects", {**PROJECT, "yuan": 3_000_000}).json["project_id"]
-    api("POST", "expenses", {**EXPENSE, "project_id": key, "yuan": 1_234_567})
-    page = visitor(app, USER_ID, [("organiser", VILLAGE_PATH)]).get(f"/desk/projects/{key}")
+    project_id = api("POST", "projects", {**PROJECT, "yuan": 3_000_000}).json["project_id"]
+    api("POST", "expenses", {**EXPENSE, "project_id": project_id, "yuan": 1_234_567})
+    page = visitor(app, USER_ID, [("organiser", VILLAGE_PATH)]).get(f"/desk/projects/{project_id}")
     assert "1,234,567" in page.text
     text = "".join(
         paragraph.text for paragraph in Document(io.BytesIO(page.click("Word").body)).paragraphs
@@ -119,15 +119,15 @@ def test_spending_is_broken_down_by_budget_line(
 ) -> None:
     """Spending without a budget line counts as "other", on the page and in the report."""
     body = {**PROJECT, "yuan": 6000, "budget": "场地 3000\n交通 2000"}
-    key = api("POST", "projects", body).json["project_id"]
-    deliver([sample_events.activity("one", MARCH, belongs_to=[key], results=RESULTS)])
+    project_id = api("POST", "projects", body).json["project_id"]
+    deliver([sample_events.activity("one", MARCH, belongs_to=[project_id], results=RESULTS)])
     for line, yuan in (("场地", 300), ("场地", 50), ("", 80)):
-        spent = {**EXPENSE, "project_id": key, "yuan": yuan, "budget_line": line}
+        spent = {**EXPENSE, "project_id": project_id, "yuan": yuan, "budget_line": line}
         assert api("POST", "expenses", spent).status_code == 201
-    response = api("POST", "expenses", {**EXPENSE, "project_id": key, "budget_line": "餐费"})
+    response = api("POST", "expenses", {**EXPENSE, "project_id": project_id, "budget_line": "餐费"})
     assert response.json["errors"][0]["field"] == "budget_line"
     browser = visitor(app, USER_ID, [("organiser", VILLAGE_PATH)])
-    page = browser.get(f"/desk/projects/{key}")
+    page = browser.get(f"/desk/projects/{project_id}")
     assert "预算3,000元，已用350元" in page.text
     assert "预算1,000元，已用580元" in page.text
     _, budget, _ = Document(io.BytesIO(page.click("Word").body)).tables

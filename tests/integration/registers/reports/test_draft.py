@@ -162,8 +162,10 @@ def test_a_running_item_is_behind_and_a_completed_one_has_missed(call, clock, it
 @pytest.mark.system
 def test_a_surplus_does_not_hide_a_shortfall_in_the_plan_total(call, deliver, app, visitor):
     body = {"title": "宣讲", "organisation_id": VILLAGE, "year": 2026, "sessions": 1}
-    key = call("/api/v1/tasks", body | {"first_month": 1, "last_month": 12}, status=201)["task_id"]
-    deliver([talk(name, 10, belongs_to=[key]) for name in ("座谈会", "普法")])
+    task_id = call("/api/v1/tasks", body | {"first_month": 1, "last_month": 12}, status=201)[
+        "task_id"
+    ]
+    deliver([talk(name, 10, belongs_to=[task_id]) for name in ("座谈会", "普法")])
     page = visitor(app, "0" * 24, [("coordinator", VILLAGE_PATH)]).get("/desk/plan/2026/table")
     assert "1场" in page.text.rpartition("100%")[2]
 

@@ -76,14 +76,16 @@ def test_new_coordinates_need_their_map_source_and_are_converted(
     app: Flask, visitor: Any, api: Api
 ) -> None:
     baidu = {**PLACE, "point": "116.416627,39.922700"}
-    key = api("POST", "places", PLACE).json["place_id"]
-    page = visitor(app, USER_ID, [("coordinator", VILLAGE_PATH)]).get(f"/desk/places/{key}/change")
+    place_id = api("POST", "places", PLACE).json["place_id"]
+    page = visitor(app, USER_ID, [("coordinator", VILLAGE_PATH)]).get(
+        f"/desk/places/{place_id}/change"
+    )
     [form] = {form for form in page.forms.values() if "point" in form.fields}
     form["point"] = baidu["point"]
     assert form.submit(status=422).html.find(id="e-map")
     form["map"] = "bd09"
     form.submit(status=303)
     del baidu["organisation_id"]
-    assert api("PUT", f"places/{key}", baidu).json["map"] == "bd09"
-    link = visitor(app).get(f"/places/{key}").html.select_one("a[href^=geo]")["href"]
+    assert api("PUT", f"places/{place_id}", baidu).json["map"] == "bd09"
+    link = visitor(app).get(f"/places/{place_id}").html.select_one("a[href^=geo]")["href"]
     assert [round(float(degrees), 5) for degrees in link[4:].split(",")] == [39.915, 116.404]
