@@ -27,9 +27,13 @@ _ORDER = (
     "tests/releases/",
     "tests/integration/deploy/",
     "tests/benchmarks/",
+    "tests/simulation/",
+    "tests/architecture/",
+    "tests/integration/registers/",
     "tests/integration/",
 )
 _FOLDER = "tests/browser/"  # its fixtures need the whole system
+_ARCHITECTURE = "tests/architecture/"  # its files share the parsed imports
 _EVERY_PAGE = f"{_FOLDER}test_every_page.py"
 _HELPER = re.compile(r"^def _\w+\([^)]*\)", re.MULTILINE)  # its parameters are not fixtures
 
@@ -50,6 +54,8 @@ def _shared_group(file: str) -> str | None:
     """Return the group that a file joins because of its fixtures, if any."""
     if file == _EVERY_PAGE:
         return PAGES
+    if file.startswith(_ARCHITECTURE):
+        return _ARCHITECTURE
     text = _HELPER.sub("", (ROOT / file).read_text(encoding="utf-8"))
     groups = {FIXTURES[name] for name in re.findall(rf"\b({'|'.join(FIXTURES)}): ", text)}
     if file.startswith(_FOLDER) or LIVE_SYSTEM in groups:

@@ -21,7 +21,7 @@ SYSTEM_FOLDERS = {
     Path(__file__).parent / name
     for name in (
         *("benchmarks", "browser", "faults", "installation"),
-        *("integration/deploy", "journeys", "releases"),
+        *("integration/deploy", "integration/merging", "journeys", "releases"),
     )
 }
 _SAMPLE_ONE_IN = 5

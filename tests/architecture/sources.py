@@ -29,18 +29,30 @@ def name_of(path: Path) -> str:
     return path.relative_to(ROOT).as_posix()
 
 
-@cache
 def tree_of(path: Path) -> ast.Module:
     return ast.parse(path.read_text(encoding="utf-8"))
 
 
+@cache
+def import_statements(path: Path) -> list[ast.Import | ast.ImportFrom]:
+    """Return a file's imports at any depth. Keeping whole trees would slow later tests."""
+    imports, statements = [], list(tree_of(path).body)
+    for node in statements:  # grows while it is read
+        if isinstance(node, ast.Import | ast.ImportFrom):
+            imports.append(node)
+        for block in ("body", "orelse", "finalbody", "handlers", "cases"):
+            statements += getattr(node, block, ())
+    return imports
+
+
+@cache
 def imports_of(path: Path) -> set[str]:
     """Return the full names of the modules that a file imports."""
     modules: set[str] = set()
-    for node in ast.walk(tree_of(path)):
+    for node in import_statements(path):
         if isinstance(node, ast.Import):
             modules |= {alias.name for alias in node.names}
-        elif isinstance(node, ast.ImportFrom):
+        else:
             assert node.level == 0, f"{name_of(path)}: imports are absolute here"
             for alias in node.names:
                 name = f"{node.module}.{alias.name}"

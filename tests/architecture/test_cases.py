@@ -6,7 +6,7 @@ a module to the names that the product must not import from it.
 
 import ast
 
-from tests.architecture.sources import files, name_of, tree_of
+from tests.architecture.sources import files, import_statements, name_of
 
 EARLIER_NAMES = {"HERSELF", "Case", "Field", "Kind", "Step", "change", "file", "take"}
 BANNED = {
@@ -21,7 +21,7 @@ def test_only_the_compatibility_layer_uses_the_earlier_names():
         name_of(path)
         for package in ("shared", "services", "deploy")
         for path in files(package)
-        for node in ast.walk(tree_of(path))
+        for node in import_statements(path)
         if isinstance(node, ast.ImportFrom)
         and BANNED.get(node.module, set()) & {alias.name for alias in node.names}
     }

@@ -15,6 +15,8 @@ EXEMPT = {
 def test_every_simulated_clock_is_given_its_start():
     unfixed = []
     for path in files("tests"):
+        if not any(name in path.read_text(encoding="utf-8") for name in STARTS):
+            continue
         for call in ast.walk(tree_of(path)):
             if isinstance(call, ast.Call) and getattr(call.func, "id", "") in STARTS:
                 count, keyword = STARTS[call.func.id]

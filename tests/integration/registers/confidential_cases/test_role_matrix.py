@@ -138,7 +138,10 @@ def sender(app, token):
     return send
 
 
-@pytest.mark.parametrize("name", quick_first(2, REGISTERED))
+_SIMPLEST_FIRST = sorted(REGISTERED, key=lambda name: len(REGISTERED[name].case_type.transitions))
+
+
+@pytest.mark.parametrize("name", quick_first(2, _SIMPLEST_FIRST))
 def test_an_unreadable_case_looks_missing(name, store, shared_app, clock, token_keys, monkeypatch):
     entry, database = REGISTERED[name], store.database
     context = make_context(Store(database, desks.KEYS), clock, RegistersSettings())

@@ -46,6 +46,8 @@ from tests.integration.verify.test_figures_agree import deliver
 from tests.shared_apps import clear_database, find_everywhere
 from tests.unit.registers import sample_events
 
+pytestmark = pytest.mark.system
+
 IN_COUNTY = {"organisation_id": COUNTY, "organisation_path": PATHS[COUNTY]}
 
 

@@ -22,6 +22,8 @@ from tests.integration.registers.rights_desk.office import office, with_keys
 from tests.suites import quick_first
 from tests.unit.volunteers.samples import card
 
+pytestmark = pytest.mark.system
+
 __all__ = ["federation", "office", "volunteers_service", "with_keys"]
 
 

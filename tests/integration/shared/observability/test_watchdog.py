@@ -11,6 +11,8 @@ import sys
 
 import pytest
 
+pytestmark = pytest.mark.system
+
 _PROGRAM = """
 import eventlet
 eventlet.monkey_patch()
