@@ -156,7 +156,7 @@ class Authoriser:
             raise RoleMissing(role=transition.role)
         for path, error in transition.barred.items():
             barred = value_at(record, path)
-            if identity.volunteer_id in (barred if isinstance(barred, list) else [barred]):
+            if {*self.caller.person_ids} & {*(barred if isinstance(barred, list) else [barred])}:
                 raise error
         if transition.guard:
             transition.guard(record, identity, self._context)

@@ -28,6 +28,7 @@ from shared.cases.routes import attachment_response
 from shared.cases.schemas import ALL_STATES, CORRECTION, REASON
 from shared.cases.transitions import Transition, by_verdict, merged_inputs
 from shared.cases.views import CasePage, CaseView
+from shared.conditions import Unmet
 from shared.fields import Words
 from shared.pages import EditForm, Form, Pages, done, show, t
 from shared.web import allow, current
@@ -220,6 +221,7 @@ class CasePages:
             "next_cursor": history["next_cursor"],
             "extra_rows": extra_rows(case, self.context) if extra_rows else (),
             "permissions": permissions,
+            "unmet_conditions": self.cases.unmet_conditions(key, by=by),
             "author_id": by.volunteer_id if case.access is Access.CONTENT else "",
             "obstacle": obstacle.text(language()) if obstacle else "",
             "transitions": [*verdicts.values()],
@@ -268,7 +270,7 @@ class CasePages:
 
     def transition_page(self, key: str, transition: Transition) -> Response:
         """Show and handle a transition's form. A refusal keeps the text, even if access is lost."""
-        form, title = Form(), t(transition.zh, transition.en)
+        form, title, unmet = Form(), t(transition.zh, transition.en), list[Unmet]()
         if not form.sent:
             permissions = self.cases.permissions(key, by=current())
             if transition in permissions.inapplicable:  # after Back, or a colleague was first
@@ -279,9 +281,13 @@ class CasePages:
                 )
             if transition not in permissions.transitions:
                 raise permissions.obstacle or ActionNotAllowed
+            if transition.conditions:
+                unmet = self.cases.unmet_conditions(key, by=current())
         elif form.attempt(lambda: self._apply(key, transition, form)):
             return self.after_write(form.result)
-        return self.show_form(form, title, transition.inputs, key, submit_label=title)
+        return self.show_form(
+            form, title, transition.inputs, key, submit_label=title, unmet_conditions=unmet
+        )
 
     def correction_page(self, key: str, sequence: int) -> Response:
         form = Form()

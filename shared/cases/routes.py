@@ -130,7 +130,9 @@ class CaseRoutes:
         def get_case(**path: str) -> Tagged:
             """Get one record, with its ETag."""
             case = self._cases.get(path[self._id], by=current())
-            return case, etag(case)
+            tag = etag(case)
+            case["unmet_conditions"] = self._cases.unmet_conditions(path[self._id], by=current())
+            return case, tag
 
         self._add("GET", self._case_rule, get_case)
 

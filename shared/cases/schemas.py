@@ -15,6 +15,7 @@ from shared.cases.fields import CaseField
 from shared.cases.policy import Access
 from shared.cases.retention import CHILD_BORN_ON, DECISIONS, STAGES
 from shared.cases.transitions import Transition, by_verdict, merged_inputs
+from shared.web.conditions import unmet_conditions_field
 from shared.web.problems import language
 from shared.web.schema_fields import Measure, SchemaField, input_field, response_field
 from shared.web.schemas import CursorArgs, Id, Input, Instant, Prose, QueryNumber, Text
@@ -232,6 +233,8 @@ def response_schema(case_type: CaseType) -> Schema:
         summary = {"at": Instant(), **_outputs(inputs, partial=partial)}
         summary_schema = Schema.from_dict(summary, name=_class_name(f"{case_type.name}_{name}"))
         schema_fields[name] = fields.Nested(summary_schema(), allow_none=True)
+    if any(transition.conditions for transition in case_type.transitions):
+        schema_fields["unmet_conditions"] = unmet_conditions_field()
     if case_type.number_prefix:
         schema_fields["number"] = fields.String()
     if case_type.deadlines:

@@ -1,15 +1,18 @@
 """Declare transitions: the named actions on a case, which may or may not change its state."""
 
-from collections.abc import Callable, Mapping, Sequence
+from collections.abc import Callable, Iterable, Mapping, Sequence
 from dataclasses import KW_ONLY, dataclass, replace
 from dataclasses import field as dataclass_field
 from typing import Any
+
+from pymongo.client_session import ClientSession
 
 from shared.cases.changes import Hook
 from shared.cases.context import Record
 from shared.cases.fields import CaseField
 from shared.cases.policy import Access
 from shared.cases.refusals import OwnCase
+from shared.conditions import Unmet
 from shared.refusal import Forbidden
 from shared.security.auth import Identity
 
@@ -45,6 +48,8 @@ class Transition:
     """Errors by the field, such as "checked.by", whose people must not apply it."""
     guard: Callable[[Record, Identity, Any], None] | None = None
     """A further check of a signed-in caller, which raises to refuse."""
+    conditions: Callable[[Record, Any, ClientSession | None], Iterable[Unmet]] | None = None
+    """Yields what stands against it now. The decider sees that, and what blocks is refused."""
     inputs: tuple[CaseField, ...] = ()
     logs_inputs: bool = True
     """False keeps the inputs out of the history, for text that a hook may move to another case."""

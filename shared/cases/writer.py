@@ -30,6 +30,7 @@ from shared.cases.refusals import (
 from shared.cases.storage import FILES, HISTORY_LENGTH, CaseStorage, without_encrypted_values
 from shared.cases.transitions import Transition
 from shared.cases.views import Action, HistoryEntry, mask_values
+from shared.conditions import require
 from shared.context import command_key
 from shared.ids import id_from
 from shared.parsing.phones import parse_phone
@@ -129,6 +130,8 @@ class CaseWriter:
             if field.required and values.get(field.stored_name) in (None, ""):
                 raise field.missing_error(field=field.name)
         change = self._begin(document, transition.inputs, values)
+        if transition.conditions:
+            require(transition.conditions(change.before, self._context, self._session))
         self._check_people(transition.inputs, change)
         self._check_links(transition.inputs, change)
         inputs = {

@@ -116,6 +116,9 @@ class VolunteerState(Contract):
         validate=validate.OneOf(("erased", "deceased")),
         metadata={"description": "Set if the person must receive no more messages."},
     )
+    died_on = fields.String(
+        allow_none=True, metadata={"description": "The date of a recorded death, if it is known."}
+    )
     revision = integer()
 
 

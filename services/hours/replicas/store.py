@@ -1,8 +1,8 @@
 """Local replicas of data owned by the volunteers and activities services.
 
 people         _id = volunteer_id, number, name, sex, birth_date, phone, language, organisation_id,
-               organisation_path, team_ids, status, revision, identified (False if known only
-               by name; absent in older documents)
+               organisation_path, team_ids, status, closed, died_on, revision, identified (False if
+               known only by name; absent in older documents)
 organisations  _id = organisation_id, name, level, code, parent_id, path, status, revision
 teams          _id = team_id, name, organisation_id, organisation_path, leader_ids, status, revision
 activities     _id = activity_id, title, kind, organisation_id, organisation_path,
@@ -36,6 +36,8 @@ _PERSON = (
     "team_ids",
     "status",
     "identified",
+    "closed",
+    "died_on",
 )
 _ACTIVITY = (
     "title",

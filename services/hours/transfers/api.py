@@ -8,6 +8,7 @@ from marshmallow import Schema, fields
 from services.hours.context import Context
 from services.hours.transfers.cases import SUCCESSIONS, TRANSFERS
 from shared.cases.routes import CaseRoutes, routes
+from shared.web.conditions import unmet_conditions_field
 from shared.web.schemas import Instant
 
 _MAX_PAGE_SIZE = 200
@@ -28,6 +29,7 @@ class Custody(Schema):
         metadata={"description": "The merger also hands over members, activities and figures."}
     )
     at = Instant()
+    unmet_conditions = unmet_conditions_field()
 
 
 def blueprints(context: Context) -> list[Blueprint]:

@@ -5,8 +5,12 @@ organisation decides. After a merger or dissolution (a succession) the successor
 (民发〔2015〕149号). Journals are unchanged and still name the recording organisation.
 """
 
+from collections.abc import Iterator
 from typing import Any
 
+from pymongo.client_session import ClientSession
+
+from services.hours.context import Context
 from services.hours.transfers.domain import (
     CannotHandOver,
     HasSuccessor,
@@ -30,9 +34,11 @@ from shared.cases import (
     RolePolicy,
     Transition,
 )
+from shared.conditions import Unmet, status_conditions
 from shared.contracts.hours_mergers import SuccessorChanged
 from shared.contracts.hours_people import TransferDecided as TransferDecidedEvent
 from shared.contracts.volunteers import LEVELS
+from shared.replicas.conditions import kept_profile, organisation_conditions
 from shared.security.auth import Identity
 from shared.storage.repeats import is_retry
 
@@ -64,10 +70,13 @@ def _prepare_transfer(change: CaseChange) -> Record | None:
     return None
 
 
-def _accept_transfer(change: CaseChange) -> None:
-    """Accept a transfer and notify the volunteer. Raises NotActive."""
-    change.context.store.copies.must_be_active(change.record["volunteer_id"], change.session)
-    _publish_decision(change)
+def _transfer_conditions(
+    transfer: Record, context: Context, session: ClientSession | None
+) -> Iterator[Unmet]:
+    """Require an active volunteer, and a receiver that can still certify."""
+    copies = context.store.copies
+    yield from status_conditions(kept_profile(copies, transfer["volunteer_id"], session))
+    yield from organisation_conditions(copies, transfer["to_id"])
 
 
 def _publish_decision(change: CaseChange) -> None:
@@ -128,7 +137,8 @@ TRANSFERS: CaseType = CaseType(
             "同意转入",
             "Accept transfer",
             target="accepted",
-            on_apply=_accept_transfer,
+            conditions=_transfer_conditions,
+            on_apply=_publish_decision,
             **_DECISION_OPTIONS,
         ),
         Transition(

@@ -21,6 +21,7 @@ from shared.cases.routes import CaseRoutes, routes
 from shared.json_types import JsonDict
 from shared.storage.paging import CursorPage
 from shared.web import allow, current
+from shared.web.conditions import unmet_conditions_field
 from shared.web.schemas import Instant
 
 START = schemas.input_schema(
@@ -62,6 +63,7 @@ class UnconfirmedVisit(Schema):
         metadata={"description": "A merge made its confirmation the visitor's own."}
     )
     is_own = fields.Boolean()
+    unmet_conditions = unmet_conditions_field()
 
 
 def visit_routes(context: Context) -> Blueprint:

@@ -1,7 +1,8 @@
 """Replicas of the volunteers service's people, organisations and teams.
 
 people         _id = volunteer_id, number, name, organisation_id, organisation_path, status,
-               roles, birth_date, team_ids, revision, and the fields on merges and the past
+               roles, birth_date, closed, died_on, team_ids, revision, and the fields on merges and
+               the past
 organisations  _id = organisation_id, name, level, code, parent_id, path, status, revision;
                states: the time, path and successor of each revision; successor_ids: all of these
 teams          _id = team_id, name, organisation_id, organisation_path, leader_ids, status, revision
@@ -20,7 +21,7 @@ from shared.storage.mongo import Db, Document
 
 _PERSON_FIELDS = (
     *("number", "name", "organisation_id", "organisation_path", "status", "roles"),
-    *("birth_date", "team_ids", *PAST_FIELDS),
+    *("birth_date", "closed", "died_on", "team_ids", *PAST_FIELDS),
 )
 INDEXES = {
     "organisations": [

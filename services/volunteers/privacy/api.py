@@ -13,7 +13,7 @@ from services.volunteers.privacy.operations import (
     request_download,
     undo_death,
 )
-from services.volunteers.privacy.views import Progress, own_sections, progress
+from services.volunteers.privacy.views import Progress, minutes_after_death, own_sections, progress
 from services.volunteers.records.domain.types import Volunteer
 from shared.json_types import JsonDict
 from shared.web import allow, current
@@ -46,6 +46,9 @@ class DeathInput(Input):
 class DeathResponse(Schema):
     deceased = fields.Boolean(required=True)
     died_on = fields.String(required=True, allow_none=True)
+    minutes_after_death = fields.Integer(
+        metadata={"description": "Present if hours are dated after the death: one is wrong."}
+    )
 
 
 class DataRequestResponse(Schema):
@@ -118,7 +121,7 @@ def blueprint(context: Context) -> Blueprint:
     @routes.response(200, DeathResponse())
     def get_death(volunteer_id: str) -> JsonDict:
         """Get whether a death is recorded. Access is logged."""
-        return _death(view_volunteer(volunteer_id, actor=current(), context=context))
+        return _death(view_volunteer(volunteer_id, actor=current(), context=context), context)
 
     @routes.post("/<string:volunteer_id>/death")
     @allow("coordinator")
@@ -126,17 +129,20 @@ def blueprint(context: Context) -> Blueprint:
     @routes.response(200, DeathResponse())
     def post_death(body: JsonDict, volunteer_id: str) -> JsonDict:
         """Record a death, or correct its date. All messages to the volunteer stop."""
-        return _death(record_death(volunteer_id, body["died_on"], actor=current(), context=context))
+        person = record_death(volunteer_id, body["died_on"], actor=current(), context=context)
+        return _death(person, context)
 
     @routes.delete("/<string:volunteer_id>/death")
     @allow("coordinator")
     @routes.response(200, DeathResponse())
     def delete_death(volunteer_id: str) -> JsonDict:
         """Undo a death that was recorded by mistake."""
-        return _death(undo_death(volunteer_id, actor=current(), context=context))
+        return _death(undo_death(volunteer_id, actor=current(), context=context), context)
 
     return routes
 
 
-def _death(person: Volunteer) -> JsonDict:
-    return {"deceased": person.get("closed") == "deceased", "died_on": person.get("died_on")}
+def _death(person: Volunteer, context: Context) -> JsonDict:
+    death = {"deceased": person.get("closed") == "deceased", "died_on": person.get("died_on")}
+    minutes = minutes_after_death(person, context.store)
+    return {**death, "minutes_after_death": minutes} if minutes else death

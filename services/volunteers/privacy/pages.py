@@ -159,9 +159,9 @@ def _add_death_routes(routes: Pages, context: Context) -> None:
             return record_death(volunteer_id, died_on, actor=current(), context=context)
 
         if form.sent and form.attempt(submit):
-            return done(
-                profile_url, "已登记，不再发送任何消息。", "Recorded. All messages have stopped."
-            )
+            has_later_hours = privacy_views.minutes_after_death(form.result, context.store)
+            url = request.path if has_later_hours else profile_url
+            return done(url, "已登记，不再发送任何消息。", "Recorded. All messages have stopped.")
         person = view_volunteer(volunteer_id, actor=current(), context=context)
         return show(
             "privacy/death.html",
@@ -170,6 +170,7 @@ def _add_death_routes(routes: Pages, context: Context) -> None:
             back=(profile_url, person["name"]),
             form=form,
             person=person,
+            later_minutes=privacy_views.minutes_after_death(person, context.store),
         )
 
     @routes.post("/office/people/<string:volunteer_id>/death/undo")

@@ -206,3 +206,9 @@ def heading_of(path: str, language: str) -> str | None:
         else:
             return None
     return " · ".join(words)
+
+
+def minutes_after_death(person: Volunteer, store: Store) -> int:
+    """Sum the credited minutes that are dated after the volunteer's recorded death."""
+    died_on = person.get("died_on")
+    return store.service_records.minutes_after(person["_id"], died_on) if died_on else 0

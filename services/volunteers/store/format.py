@@ -10,7 +10,7 @@ from services.volunteers.organisations.store import tree
 from services.volunteers.people.store import accesses, people, service_records
 from services.volunteers.privacy import store as privacy_store
 from services.volunteers.site import store as site_store
-from services.volunteers.store.migrations import publish_past_ties, publish_roles
+from services.volunteers.store.migrations import publish_closures, publish_past_ties, publish_roles
 from services.volunteers.teams import store as teams_store
 from shared.health import bus_store
 from shared.imports import jobs
@@ -21,6 +21,7 @@ from shared.storage.indexes import merge_indexes
 STEPS: tuple[Migration, ...] = (
     Migration(2, "publish staff roles", publish_roles),
     Migration(3, "publish past organisations and roles", publish_past_ties),
+    Migration(4, "publish dates of death", publish_closures),
 )
 
 

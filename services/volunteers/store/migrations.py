@@ -46,6 +46,14 @@ def publish_past_ties(database: Db, progress: Progress) -> None:
         progress(done, len(candidates))
 
 
+def publish_closures(database: Db, progress: Progress) -> None:
+    """Publish the state of everyone who has died or was erased, now with the date of death."""
+    people = _find(database, {"closed": {"$type": "string"}})
+    for done, person in enumerate(people, 1):
+        _republish(database, person, "closure", person.get("erased_at") or _last_change(person))
+        progress(done, len(people))
+
+
 def _last_change(person: Volunteer) -> datetime:
     return max(
         [

@@ -10,7 +10,6 @@ from collections.abc import Callable
 import pytest
 from flask.testing import FlaskClient
 
-from services.hours.replicas.domain import NotActive
 from shared.contracts.volunteers import OrganisationChanged, VolunteerRegistered
 from tests.integration.hours.access_matrix.callers import COUNTY, OTHER, PATH, TOWN, VOLUNTEER
 from tests.integration.hours.service import HoursService, organisation, person
@@ -52,6 +51,6 @@ def test_inactive_volunteers_hours_cannot_be_spent_moved_or_certified(
     service.database["people"].update_one({"_id": VOLUNTEER}, {"$set": {"status": status}})
     who = (OTHER, [("administrator", "/")]) if route in OFFICE else (VOLUNTEER,)
     refused = api.open(path, method="POST", headers=bearer(*who, language="en"), json=body)
-    assert (refused.status_code, refused.get_json()["detail"]) == (403, NotActive.en)
+    assert (refused.status_code, refused.get_json()["type"]) == (403, "/problems/not-active")
     service.database["people"].update_one({"_id": VOLUNTEER}, {"$set": {"status": "active"}})
     assert api.open(path, method="POST", headers=bearer(*who), json=body).status_code < 300

@@ -14,6 +14,7 @@ from services.hours.corrections.operations.back_entries import (
     decline_back_entry,
     file_back_entry,
 )
+from services.hours.corrections.operations.conditions import unmet_conditions
 from services.hours.corrections.operations.submissions import withdraw_submission
 from services.hours.corrections.views import (
     SubmissionFilter,
@@ -61,7 +62,8 @@ def blueprint(context: Context) -> Routes:
         """Submit a back-entry for another volunteer who could not check in."""
         reason, presence = body.pop("reason"), Presence(**body)
         back_entry = file_back_entry(presence, reason, by=current(), context=context)
-        return serialise_submission(back_entry, store=context.store)
+        unmet = unmet_conditions(back_entry, context)
+        return {**serialise_submission(back_entry, store=context.store), "unmet_conditions": unmet}
 
     @routes.post("/<string:key>/withdraw")
     @allow("organiser")

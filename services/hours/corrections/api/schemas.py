@@ -3,6 +3,7 @@
 from marshmallow import Schema, fields, validate
 
 from shared.imports.http import File
+from shared.web.conditions import unmet_conditions_field
 from shared.web.schemas import CursorArgs, Id, Input, Instant, Prose, Text
 
 _BACK_ENTRY_STATES = ("filed", "approved", "declined", "withdrawn")
@@ -92,6 +93,7 @@ class Presence(Schema):
     proof = fields.Nested(Proof(), allow_none=True)
     decision = fields.Nested(Decision(), allow_none=True)
     names = fields.Dict(keys=fields.String(), values=fields.String(allow_none=True))
+    unmet_conditions = unmet_conditions_field()
 
 
 class BackEntry(Presence):

@@ -190,3 +190,34 @@ class BackEntryWaits(Conflict):
 
     zh = "同一时间的补录正在等待批准，请直接处理该补录。"
     en = "A back-entry with the same times is pending. Review that one instead."
+
+
+class WitnessIsVolunteer(Conflict):
+    """Raised when a merge shows that the volunteer submitted or checked their own hours."""
+
+    zh = "资料合并后，登记（核实）人就是志愿者本人。请驳回，由他人重新办理。"
+    en = (
+        "Since a merge of profiles, the person who submitted or checked these hours is the "
+        "volunteer. Reject them, so that someone else can do that."
+    )
+
+
+class WitnessSuspended(Conflict):
+    """A warning that the person who submitted or checked the hours is suspended."""
+
+    zh = "登记（核实）人{number}已被停用。"
+    en = "{number}, who submitted or checked these hours, is suspended."
+
+
+class EntryReversedSince(Conflict):
+    """A warning that approving a correction would bring back reversed hours."""
+
+    zh = "该记录在申请之后已被冲销，通过将重新计入时长。"
+    en = "The entry was reversed after this request. Approving credits the hours again."
+
+
+class EntryCorrectedSince(Conflict):
+    """A warning that approving a correction would overwrite a later one."""
+
+    zh = "该记录在申请之后已有变动，通过将以申请的时间为准。"
+    en = "The entry has changed since this request. Approving replaces its current times."

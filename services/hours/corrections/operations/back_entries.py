@@ -23,14 +23,19 @@ from services.hours.corrections.domain.refusals import (
     ProofMissing,
 )
 from services.hours.corrections.domain.submissions import must_be_open, must_be_second_person
+from services.hours.corrections.operations.conditions import (
+    back_entry_conditions,
+    must_be_uninvolved,
+    rules_for_shift,
+    volunteer_conditions,
+)
 from services.hours.ledger.domain.daily_limits import DailyLimits
 from services.hours.ledger.domain.journals import entry_number, unreversed_claims
 from services.hours.ledger.domain.refusals import OwnHours
-from services.hours.ledger.domain.times import to_epoch_minute, to_local_time
 from services.hours.ledger.operations.posting import Changes, Entry, allocate_all, post_journals
 from services.hours.replicas.domain import NoSuchVolunteer
-from services.hours.rules.domain.values import Rules
 from services.hours.store import Store
+from shared.conditions import require
 from shared.context import request_id
 from shared.contracts.hours_people import BackEntryDeclined
 from shared.ids import command_id
@@ -61,6 +66,7 @@ def file_back_entry(presence: Presence, reason: str, *, by: Identity, context: C
     must_be_past_service(activity, presence.shift_id, now)
     must_be_within_shift(record, rules, now=now, zone=context.zone)
     must_not_exceed_shift(record)
+    require(volunteer_conditions(record, context))
     submitter = {"filed_by": by.volunteer_id, "filed_number": by.number, "filed_at": now}
     state = {"status": "filed", "standing": presence.key, "proof": None, "decision": None}
     row = {
@@ -87,12 +93,6 @@ def _get_authorised_activity(presence: Presence, by: Identity, store: Store) -> 
     return activity
 
 
-def rules_for_shift(record: Document, context: Context) -> Rules:
-    """Return the rules of the record's organisation on the local date its shift began."""
-    day = to_local_time(to_epoch_minute(record["shift_start"]), context.zone)[0]
-    return context.store.rules.book().rules_for(record["organisation_path"], day)
-
-
 def approve_back_entry(
     key: str, proof_sha256: str | None = None, *, by: Identity, context: Context
 ) -> Document:
@@ -101,18 +101,20 @@ def approve_back_entry(
     ``proof_sha256`` is the hash of the file the approver reviewed.
 
     Raises NoSuchBackEntry, OutOfScope, OwnHours (the hours are the caller's), NeedsSecondPerson,
-    Settled (already decided or withdrawn), BackEntryOff (disabled by the rules), ProofMissing,
-    Changed (the proof was replaced).
+    Settled (already decided or withdrawn), ProofMissing, Changed (the proof was replaced) and the
+    errors of ``back_entry_conditions``.
     """
     entries = context.store.back_entries
 
     def write(session: ClientSession) -> Document:
         entry = entries.get(key, session)
         by.must_reach("coordinator", context.store.copies.path_of(entry))
-        must_be_second_person(by.volunteer_id, entry, entry["filed_by"])
+        must_be_uninvolved(by.volunteer_id, entry, entry["filed_by"], context.store)
         if is_retry(entry):
             return entry
-        _must_be_approvable(entry, proof_sha256, context)
+        must_be_open(entry, "filed")
+        require(back_entry_conditions(entry, context, session))
+        _must_have_reviewed_proof(entry, proof_sha256)
         at = context.clock()
         decision = {"by": by.volunteer_id, "number": by.number, "reason": None, "at": at}
         approved = {"status": "approved", "decision": decision}
@@ -123,11 +125,7 @@ def approve_back_entry(
     return context.store.transaction(write)
 
 
-def _must_be_approvable(entry: Document, proof_sha256: str | None, context: Context) -> None:
-    """Check that the entry is pending, allowed by the rules and still has the reviewed proof."""
-    must_be_open(entry, "filed")
-    if not rules_for_shift(entry, context).back_entry_allowed:
-        raise BackEntryOff
+def _must_have_reviewed_proof(entry: Document, proof_sha256: str | None) -> None:
     if entry["proof"] is None:
         raise ProofMissing
     if proof_sha256 not in (None, entry["proof"]["sha256"]):

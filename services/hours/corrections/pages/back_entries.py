@@ -8,12 +8,12 @@ from marshmallow import fields, validate
 
 from services.hours.corrections.api.schemas import ApproveBody, DeclineBody
 from services.hours.corrections.domain.back_entries import Presence
-from services.hours.corrections.domain.submissions import must_be_second_person
 from services.hours.corrections.operations.back_entries import (
     approve_back_entry,
     decline_back_entry,
     file_back_entry,
 )
+from services.hours.corrections.operations.conditions import must_be_uninvolved
 from services.hours.corrections.operations.submissions import withdraw_submission
 from services.hours.corrections.pages.proofs import add_proof_pages
 from services.hours.corrections.views import SubmissionFilter, list_submissions, read_submission
@@ -153,7 +153,7 @@ def _denial_reason(entry: Any, context: OfficeContext) -> str | None:
 
     def check() -> None:
         current().must_reach("coordinator", context.store.copies.path_of(entry))
-        must_be_second_person(current().volunteer_id, entry, entry["filed_by"])
+        must_be_uninvolved(current().volunteer_id, entry, entry["filed_by"], context.store)
 
     return get_denial_message(check)
 

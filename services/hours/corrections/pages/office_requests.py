@@ -7,7 +7,7 @@ from marshmallow import fields, validate
 
 from services.hours.corrections.api.schemas import CheckBody, DecideBody
 from services.hours.corrections.domain.requests import Verdict
-from services.hours.corrections.domain.submissions import must_be_second_person
+from services.hours.corrections.operations.conditions import must_be_uninvolved
 from services.hours.corrections.operations.requests import check_correction, decide_correction
 from services.hours.corrections.pages.back_entries import ALL
 from services.hours.corrections.pages.proofs import add_proof_pages
@@ -129,6 +129,6 @@ def _denial_reason(request: Any, role: str, context: OfficeContext) -> str | Non
 
     def check() -> None:
         current().must_reach(role, context.store.copies.path_of(request))
-        must_be_second_person(current().volunteer_id, request, checked_by)
+        must_be_uninvolved(current().volunteer_id, request, checked_by, context.store)
 
     return get_denial_message(check)

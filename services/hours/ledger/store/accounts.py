@@ -59,7 +59,7 @@ class Accounts:
         self._rows = database[COLLECTION]
         self._chain = chain
 
-    def get_many(self, keys: Sequence[str], session: ClientSession) -> dict[str, Document]:
+    def get_many(self, keys: Sequence[str], session: ClientSession | None) -> dict[str, Document]:
         """Return the existing accounts (``minutes`` and ``star``) and the chain head, by id."""
         rows = self._rows.find(
             {"_id": {"$in": [*keys, self._chain.key]}},

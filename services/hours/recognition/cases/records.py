@@ -31,6 +31,7 @@ from shared.cases import (
     RolePolicy,
     Transition,
 )
+from shared.conditions import lifetime_conditions, require
 from shared.contracts.hours_rewards import (
     HonourAwarded,
     HonourRevoked,
@@ -275,6 +276,8 @@ def record_training(
     if by.volunteer_id in people:
         raise AboutOneself(field="volunteer_ids")
     validate_record_date(date.fromisoformat(values["date"]), context.today)
+    for person in people.values():
+        require(lifetime_conditions(person, values["date"]))
     common = {
         **values,
         "organisation_path": organisation["path"],

@@ -1,7 +1,11 @@
 """Applications for a star rating, used where the rule ``stars_on_application`` is on."""
 
+from collections.abc import Iterator
 from dataclasses import replace
 
+from pymongo.client_session import ClientSession
+
+from services.hours.context import Context
 from services.hours.ledger.domain.journals import volunteer_account
 from services.hours.ledger.operations.events import star_reached_event
 from services.hours.rules.domain.stars import current_star, star_for_minutes
@@ -15,9 +19,11 @@ from shared.cases import (
     RolePolicy,
     Transition,
 )
+from shared.conditions import Unmet, as_warnings, status_conditions
 from shared.context import request_id
 from shared.contracts.hours_rewards import StarDeclined
 from shared.refusal import Conflict, Forbidden, Invalid, NotFound, NotYet
+from shared.replicas.conditions import kept_profile, membership_conditions
 from shared.storage.outbox import pack_events
 
 
@@ -40,6 +46,26 @@ class NoStarToApplyFor(Conflict):
 
     zh = "您的服务时长尚未达到更高星级的标准。"
     en = "You do not have enough hours for a higher star rating yet."
+
+
+class StarHoursTooLow(Conflict):
+    """Raised when the applicant's hours or the thresholds have changed since the application."""
+
+    zh = "该志愿者现有服务时长{hours:g}小时，按现行标准达不到{star}星级。"
+    en = "The volunteer now has {hours:g} h, which is not enough for a rating of {star}."
+
+
+class StarAlreadyHeld(Conflict):
+    """Raised when the applicant has got the rating in another way, such as a merge."""
+
+    zh, en = "该志愿者已有这一星级。", "The volunteer already has this star rating."
+
+
+class StarsNowAutomatic(Conflict):
+    """A warning that the applicant's organisation no longer asks for applications."""
+
+    zh = "该志愿者所在组织现已自动授予星级。"
+    en = "The volunteer's organisation now awards stars automatically."
 
 
 class ApplicationDecided(Conflict):
@@ -75,8 +101,7 @@ def _prepare_application(change: CaseChange) -> Record | None:
     applications = CaseRepository.joining(change, STARS)
     if pending := applications.find_one({"standing": volunteer_id}, by=SYSTEM):
         return pending
-    name = volunteer_account(volunteer_id)
-    account = store.accounts.get_many([name], change.session).get(name, {"minutes": 0})
+    account = _get_account(volunteer_id, change.context, change.session)
     star = star_for_minutes(account["minutes"], rules.stars)
     if star <= current_star(
         account,
@@ -96,12 +121,39 @@ def _prepare_application(change: CaseChange) -> Record | None:
     return None
 
 
+def _get_account(volunteer_id: str, context: Context, session: ClientSession | None) -> Record:
+    name = volunteer_account(volunteer_id)
+    return context.store.accounts.get_many([name], session).get(name, {"minutes": 0})
+
+
+def _star_conditions(
+    application: Record, context: Context, session: ClientSession | None
+) -> Iterator[Unmet]:
+    """Require an active applicant whose hours earn the star under today's rules."""
+    store, star = context.store, application["star"]
+    person = kept_profile(store.copies, application["volunteer_id"], session)
+    yield from status_conditions(person)
+    path = person.get("organisation_path", application["organisation_path"])
+    rules = store.rules.book().rules_for(path, context.today)
+    account = _get_account(person["_id"], context, session)
+    granted = store.star_applications.granted_star(person["_id"], session)
+    if star_for_minutes(account["minutes"], rules.stars) < star:
+        yield Unmet(StarHoursTooLow(hours=account["minutes"] // 6 / 10, star=star))
+    elif not rules.stars_on_application:
+        yield Unmet(StarsNowAutomatic(), blocks=False)
+    elif current_star(account, star, granted, on_application=True) == star:
+        yield Unmet(StarAlreadyHeld())
+    yield from as_warnings(
+        membership_conditions(store.copies, person, application["organisation_id"])
+    )
+
+
 def _publish_star_awarded(change: CaseChange) -> None:
     """Publish the award under the event id an automatic award would have, so it is sent once."""
     row = change.record
-    event = star_reached_event(
-        row["volunteer_id"], row["star"], row["minutes"], change.at, request_id.get()
-    )
+    key = kept_profile(change.context.store.copies, row["volunteer_id"], change.session)["_id"]
+    minutes = _get_account(key, change.context, change.session)["minutes"]
+    event = star_reached_event(key, row["star"], minutes, change.at, request_id.get())
     change.events += pack_events([event])
 
 
@@ -160,6 +212,7 @@ STARS: CaseType = CaseType(
             stored_as="decision",
             inputs=(replace(REASON, required=False, blank=None),),
             barred=_NOT_THE_APPLICANT,
+            conditions=_star_conditions,
             on_apply=_publish_star_awarded,
         ),
         Transition(

@@ -26,6 +26,7 @@ from services.registers.families.cases.visits import VISITS
 from services.registers.families.domain import is_never_ended
 from shared.cases import SYSTEM, CaseRepository, Record
 from shared.cases.context import Filter
+from shared.conditions import Unmet, hours_conditions
 from shared.security.auth import Identity
 from shared.storage.paging import CursorPage
 
@@ -48,6 +49,7 @@ class PendingVisit(TypedDict):
     is_corrected: bool
     is_withheld: bool  # its confirmation became the visitor's own through a merge
     is_own: bool
+    unmet_conditions: list[Unmet]
 
 
 def pending_visits(
@@ -87,6 +89,7 @@ def _summarise(visit: Record, visitor: Visitor, by: Identity) -> PendingVisit:
         "is_corrected": bool(visit.get("corrected")),
         "is_withheld": bool(visit.get("is_withheld")),
         "is_own": by.volunteer_id in visitor.ids,
+        "unmet_conditions": [*hours_conditions(visitor.person, visit["day"])],
     }
 
 

@@ -8,9 +8,12 @@ first giver is asked to stop it. Neither organisation learns which the other is.
 """
 
 import secrets
+from collections.abc import Iterator
 from dataclasses import replace
 from datetime import date
 from typing import TypedDict
+
+from pymongo.client_session import ClientSession
 
 from services.registers.context import Context
 from services.registers.families.cases.families import FAMILIES, FAMILY, FAMILY_LINK
@@ -19,6 +22,7 @@ from services.registers.families.cases.policy import (
     CHILD_RETENTION,
     DAY,
     VOID,
+    CareEnded,
     LocalPolicy,
     local_coordinators,
     local_organisations,
@@ -48,6 +52,7 @@ from shared.cases import (
 )
 from shared.cases.refusals import ActionNotAllowed, FieldMissing
 from shared.cases.schemas import REASON
+from shared.conditions import Unmet
 from shared.contracts.registers import CaseAlert
 from shared.contracts.registers_care import GrantRepeated, GrantStopped
 from shared.refusal import Conflict, Invalid
@@ -80,6 +85,11 @@ class GiftEmpty(Invalid):
 class RecipientNotInFamily(Invalid):
     zh = "该家庭档案中没有此人，请先添加为家庭成员。"
     en = "This person is not in the family's record. Add them as a member first."
+
+
+class RecipientNoLongerListed(Conflict):
+    zh = "家庭档案中已没有这位领取人，请先核实。"
+    en = "The family's record no longer lists this recipient. Check why before you hand it over."
 
 
 class GiftPolicy(LocalPolicy):
@@ -137,6 +147,17 @@ def _stop_repeats(change: CaseChange) -> None:
 
 def _allow_repeats(change: CaseChange) -> None:
     take_repeats(change)
+
+
+def _gift_conditions(
+    gift: Record, context: Context, session: ClientSession | None
+) -> Iterator[Unmet]:
+    """Require a family that is still supported. A missing recipient may only have been renamed."""
+    family = CaseRepository(FAMILIES, context, session).read_unmasked(gift["family_id"], by=SYSTEM)
+    if family["status"] != "open":
+        yield Unmet(CareEnded())
+    elif not any(is_same_name(gift["recipient"], row["name"]) for _, row in people_of(family)):
+        yield Unmet(RecipientNoLongerListed(), blocks=False)
 
 
 def _hand_over(change: CaseChange) -> None:
@@ -273,6 +294,7 @@ GIFTS = CaseType(
             "Mark as handed over",
             target="given",
             inputs=(DAY,),
+            conditions=_gift_conditions,
             on_apply=_hand_over,
         ),
         Transition(

@@ -4,6 +4,7 @@
 a new confirmation. ``is_withheld`` marks one that is reversed because of a merge.
 """
 
+from collections.abc import Iterator
 from dataclasses import replace
 from datetime import datetime, timedelta
 
@@ -27,9 +28,11 @@ from services.registers.families.domain import (
 )
 from shared.cases import Access, CaseChange, CaseField, Record, Transition
 from shared.cases.schemas import REASON
+from shared.conditions import Unmet, hours_conditions
 from shared.contracts.envelope import format_instant
 from shared.contracts.registers_visits import VisitHoursDecided, VisitHoursRejected
 from shared.refusal import Conflict, Forbidden
+from shared.replicas.conditions import kept_profile
 from shared.security.auth import Identity
 
 OUTCOME = CaseField(
@@ -109,6 +112,14 @@ def are_one_person(first: str, second: str, context: Context, session: ClientSes
         return path[-1]
 
     return kept_profile(first) == kept_profile(second)
+
+
+def visit_conditions(
+    visit: Record, context: Context, session: ClientSession | None = None
+) -> Iterator[Unmet]:
+    """Yield what stands against crediting a visit. A pause is confidential, so it is not shown."""
+    person = kept_profile(context.store.copies, visit["volunteer_id"], session)
+    return hours_conditions(person, visit["day"])
 
 
 def _confirm(change: CaseChange) -> None:
@@ -205,6 +216,7 @@ CONFIRM = Transition(
     access=Access.METADATA,
     guard=_check_not_own,
     inputs=TIMES,
+    conditions=visit_conditions,
     on_apply=_confirm,
 )
 REJECT = Transition(

@@ -5,10 +5,12 @@ notifies the desk.
 """
 
 from collections import defaultdict
-from collections.abc import Sequence
+from collections.abc import Iterator, Sequence
 from contextlib import suppress
 from dataclasses import replace
 from functools import partial
+
+from pymongo.client_session import ClientSession
 
 from services.registers.context import Context
 from services.registers.forms.store import collections
@@ -33,8 +35,10 @@ from shared.cases import (
 )
 from shared.cases.principals import actor_id
 from shared.cases.refusals import EncryptionNotConfigured, OwnCase, StepTaken
+from shared.conditions import Unmet, as_warnings, status_conditions
 from shared.contracts.registers import DeskChanged
 from shared.contracts.volunteer_fields import ERASED_NAME
+from shared.replicas.conditions import kept_profile, organisation_conditions
 from shared.security.auth import Identity
 
 URL = "/desk/members"
@@ -52,8 +56,20 @@ def _check_can_serve(change: CaseChange) -> None:
         raise errors.NotACoordinator(field="volunteer_id")
 
 
+def _seat_conditions(
+    appointment: Record, context: Context, session: ClientSession | None
+) -> Iterator[Unmet]:
+    """Require an active coordinator and an open organisation. Warn of an inactive proposer."""
+    copies, member_id = context.store.copies, appointment["volunteer_id"]
+    yield from status_conditions(kept_profile(copies, member_id, session))
+    if not context.store.desks.person(member_id).can_serve(copies.path_of(appointment)):
+        yield Unmet(errors.NotACoordinator(field="volunteer_id"))
+    yield from organisation_conditions(copies, appointment["organisation_id"])
+    yield from as_warnings(status_conditions(kept_profile(copies, appointment["by"], session)))
+
+
 def _confirm(change: CaseChange) -> None:
-    _check_can_serve(change)
+    change.context.store.desks.lock(change.record["organisation_id"], change.session)
     for case_type in desk_types():
         if EXCLUSION_FIELDS[0] in case_type.fields:
             exclude_where_named(change, case_type)
@@ -167,6 +183,7 @@ DESK_MEMBERS = CaseType(
             target="active",
             barred={"volunteer_id": errors.SelfAppointment},
             guard=_check_confirmer,
+            conditions=_seat_conditions,
             on_apply=_confirm,
         ),
         Transition("reject", "驳回", "Reject", target="rejected"),

@@ -203,7 +203,7 @@ def event_payload(person: Volunteer) -> dict[str, Any]:
         ],
         "availability": person.get("availability", []),
         "accepts_invitations": person.get("accepts_invitations", True),
-        **({"closed": person["closed"]} if "closed" in person else {}),
+        **({key: person.get(key) for key in ("closed", "died_on")} if "closed" in person else {}),
         **{key: person.get(key) for key in MERGE_FIELDS if key in person},
         **past_payload(person),
         "identified": not person.get("by_name_only"),

@@ -53,6 +53,11 @@ class ServiceRecords:
             self._credits.bulk_write(writes, ordered=False, session=session)
             self._refresh_totals(owners, session)
 
+    def minutes_after(self, volunteer_id: str, day: str) -> int:
+        """Sum the volunteer's minutes that are dated after a day."""
+        rows = self._credits.find({"volunteer_id": volunteer_id, "day": {"$gt": day}}, ["minutes"])
+        return sum(row["minutes"] for row in rows)
+
     def save_pass(self, state: JsonDict, session: ClientSession) -> None:
         """Store a CoursePassed payload unless a later revision is stored."""
         key = {"_id": state["pass_id"]}

@@ -17,13 +17,17 @@ from services.volunteers.privacy.consumers import collect_replies
 from services.volunteers.privacy.store import DataRequests
 from services.volunteers.privacy.views import archived_identity
 from services.volunteers.store import OUTBOXES
+from services.volunteers.store.format import STEPS
+from services.volunteers.store.migrations import publish_closures
 from shared.contracts.catalogue import CONTRACTS
 from shared.contracts.privacy import REPLIES
 from shared.privacy import download, erasure
 from shared.refusal import NotYet
 from shared.storage import outbox
+from shared.storage.outbox import unpack_events
 from shared.tables.simple import read_table
 from tests.integration.volunteers.access_matrix import Factory
+from tests.migrations import check_migration
 from tests.pages import open_browser
 from tests.unit.volunteers.samples import PASSWORD, registration_body
 
@@ -235,6 +239,28 @@ def test_refused_deletions_write_nothing(service, person):
             == 409
         )
     assert service.store.database["data_requests"].count_documents({}) == 0
+
+
+def test_a_coordinator_is_warned_of_hours_after_a_death(service, person):
+    service.store.database["credits"].insert_many(
+        {"volunteer_id": person["_id"], "day": day, "minutes": 60}
+        for day in ("2026-10-02", "2026-10-03", "2026", None)
+    )
+    path = f"/volunteers/{person['_id']}/death"
+    death = service.call("POST", path, "coordinator", json={"died_on": "2026-10-02"})
+    assert death.json["minutes_after_death"] == 60
+    office = browser(service, service.signed_in("coordinator"))
+    assert "alert-warning" in office.get(f"/office/people/{person['_id']}/death").text
+
+
+def test_an_upgrade_publishes_the_date_of_an_earlier_death(service, person, make_database):
+    path = f"/volunteers/{person['_id']}/death"
+    service.call("POST", path, "coordinator", json={"died_on": "2026-10-02"})
+    stored = [*service.store.database["people"].find({}, {"outbox": 0})]
+    [step] = [step for step in STEPS if step.work is publish_closures]
+    after = check_migration(make_database("volunteers"), step, {"people": stored})["people"]
+    [event] = unpack_events([entry for row in after for entry in row.get("outbox", ())])
+    assert (event["subject"], event["data"]["died_on"]) == (person["_id"], "2026-10-02")
 
 
 def test_a_death_is_recorded_corrected_and_undone(service, person):

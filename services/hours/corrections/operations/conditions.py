@@ -1,0 +1,95 @@
+"""The conditions of approving a back-entry or a correction request (see shared/conditions.py)."""
+
+from collections.abc import Iterator
+
+from pymongo.client_session import ClientSession
+
+from services.hours.context import Context
+from services.hours.corrections.domain.refusals import (
+    BackEntryOff,
+    EntryCorrectedSince,
+    EntryReversedSince,
+    NotTakenPlace,
+    ShiftAlreadyCredited,
+    WitnessIsVolunteer,
+    WitnessSuspended,
+)
+from services.hours.corrections.domain.submissions import must_be_second_person
+from services.hours.ledger.domain.journals import entry_number, unreversed_claims
+from services.hours.ledger.domain.times import to_epoch_minute, to_local_time
+from services.hours.rules.domain.values import Rules
+from services.hours.store import Store
+from shared.conditions import Unmet, hours_conditions
+from shared.replicas.conditions import kept_profile
+from shared.storage.mongo import Document
+
+
+def rules_for_shift(record: Document, context: Context) -> Rules:
+    """Return the rules of the record's organisation on the local date its shift began."""
+    day = to_local_time(to_epoch_minute(record["shift_start"]), context.zone)[0]
+    return context.store.rules.book().rules_for(record["organisation_path"], day)
+
+
+def must_be_uninvolved(
+    caller_id: str, record: Document, earlier_actor_id: str | None, store: Store
+) -> None:
+    """Require a second person, counting merged profiles as one."""
+    volunteer_id = kept_profile(store.copies, record["volunteer_id"])["_id"]
+    actor_id = earlier_actor_id and kept_profile(store.copies, earlier_actor_id)["_id"]
+    must_be_second_person(caller_id, {"volunteer_id": volunteer_id}, actor_id)
+
+
+def volunteer_conditions(
+    record: Document, context: Context, session: ClientSession | None = None
+) -> Iterator[Unmet]:
+    """Yield what stands against crediting the volunteer on the day of the record."""
+    person = kept_profile(context.store.copies, record["volunteer_id"], session)
+    day = record["check_in_at"].astimezone(context.zone).date()
+    return hours_conditions(person, day.isoformat())
+
+
+def back_entry_conditions(
+    entry: Document, context: Context, session: ClientSession | None = None
+) -> Iterator[Unmet]:
+    if not rules_for_shift(entry, context).back_entry_allowed:
+        yield Unmet(BackEntryOff())
+    yield from _attendance_conditions(entry, entry["filed_by"], context, session)
+
+
+def correction_conditions(
+    request: Document, context: Context, session: ClientSession | None = None
+) -> Iterator[Unmet]:
+    checker_id, journals = (request["check"] or {}).get("by"), context.store.journals
+    yield from _attendance_conditions(request, checker_id, context, session)
+    if not request["attendance_id"]:
+        if unreversed_claims(journals.at_shift(request, session)):
+            yield Unmet(ShiftAlreadyCredited())
+        return
+    last = max(journals.chains([request["attendance_id"]], session), key=entry_number)
+    if last["at"] >= request["filed_at"] and last["_id"] != request["journal_id"]:
+        is_reversed = last["kind"] != "credit" or last["void"]
+        yield Unmet(EntryReversedSince() if is_reversed else EntryCorrectedSince(), blocks=False)
+
+
+def unmet_conditions(record: Document, context: Context) -> list[Unmet]:
+    """Return the unmet conditions of a back-entry or correction request that is still pending."""
+    if record["status"] not in ("filed", "checked"):
+        return []
+    conditions = correction_conditions if "check" in record else back_entry_conditions
+    return [*conditions(record, context)]
+
+
+def _attendance_conditions(
+    record: Document, witness_id: str | None, context: Context, session: ClientSession | None
+) -> Iterator[Unmet]:
+    """Check the activity, the volunteer and the witness, who submitted or checked the times."""
+    copies = context.store.copies
+    if (copies.activity(record["activity_id"]) or {}).get("void_reason") is not None:
+        yield Unmet(NotTakenPlace())
+    yield from volunteer_conditions(record, context, session)
+    if witness_id:
+        witness = kept_profile(copies, witness_id, session)
+        if witness["_id"] == kept_profile(copies, record["volunteer_id"], session)["_id"]:
+            yield Unmet(WitnessIsVolunteer())
+        elif witness.get("status") == "suspended":
+            yield Unmet(WitnessSuspended(number=witness["number"]), blocks=False)

@@ -1,0 +1,56 @@
+"""Look up the current state of the people and organisations that a request names."""
+
+from collections.abc import Iterator
+
+from pymongo.client_session import ClientSession
+
+from shared.conditions import Unmet
+from shared.refusal import Conflict
+from shared.replicas.volunteers import Replicas
+from shared.storage.mongo import Document
+
+
+class OrganisationNowClosed(Conflict):
+    zh, en = "{name}已停用。", "{name} has closed."
+
+
+class OrganisationNowMerged(Conflict):
+    zh, en = "{name}已并入{successor}。", "{name} has been merged into {successor}."
+
+
+class VolunteerMoved(Conflict):
+    zh = "志愿者{number}已转到其他组织。"
+    en = "Volunteer {number} has moved to another organisation."
+
+
+def kept_profile(
+    copies: Replicas, volunteer_id: str, session: ClientSession | None = None
+) -> Document:
+    """Return the profile that survives any merges, or only the id if it is not replicated yet."""
+    people = copies.kept["people"]
+    person = people.get(volunteer_id, session) or {"_id": volunteer_id}
+    if chain := person.get("merge_chain"):
+        return people.get(chain[-1], session) or {"_id": chain[-1]}
+    return person
+
+
+def organisation_conditions(copies: Replicas, organisation_id: str) -> Iterator[Unmet]:
+    """Yield an organisation's closure, which is only a warning if a successor carries on."""
+    organisation = copies.organisation(organisation_id)
+    if not organisation or organisation.get("status") != "closed":
+        return
+    successor = copies.final_successor(organisation_id)
+    if successor and successor["status"] == "active":
+        names = {"name": organisation["name"], "successor": successor["name"]}
+        yield Unmet(OrganisationNowMerged(**names), blocks=False)
+    else:
+        yield Unmet(OrganisationNowClosed(name=organisation["name"]))
+
+
+def membership_conditions(
+    copies: Replicas, person: Document, organisation_id: str
+) -> Iterator[Unmet]:
+    """Yield a move out of the subtree of the organisation, or of its successor."""
+    organisation, path = copies.final_successor(organisation_id), person.get("organisation_path")
+    if organisation and path and f"/{organisation['_id']}/" not in path:
+        yield Unmet(VolunteerMoved(number=person["number"]))
