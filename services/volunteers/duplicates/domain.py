@@ -1,24 +1,20 @@
 """Rules for recognising a duplicate record, merging it into the surviving one, and undoing that.
 
 The duplicate keeps its own details, with the status "left". The survivor inherits its teams,
-qualifications and interests, but never its roles, contact details or password.
+qualifications, interests and opt-outs, but never its roles, contact details or password.
 """
 
-from collections.abc import Iterator, Sequence
-from typing import Any, Final, cast
+from collections import Counter
+from collections.abc import Sequence
 
 from services.volunteers.people.domain.documents import UNVERIFIED
+from services.volunteers.people.domain.inheritance import LISTS, get_holdings
 from services.volunteers.people.domain.volunteers import MAX_TAGS, AlreadyMerged
-from services.volunteers.records.domain.types import Inherited, Volunteer, VolunteerChanges
+from services.volunteers.records.domain.types import Volunteer, VolunteerChanges
 from services.volunteers.teams.domain import MAX_TEAMS
 from shared.refusal import Conflict, Forbidden, Invalid
 
 MAX_MERGED = 50
-_LISTS: Final = ("team_ids", "qualifications", "skills", "service_kinds")
-_OPT_OUTS: Final = ("accepts_invitations", "accepts_messages")
-_NEVER = "9999-12-31"
-Holdings = dict[tuple[str, str], str]
-"""A record's list entries: the expiry date, or ``_NEVER``, by field and value."""
 
 REASONS = ("name", "pinyin", "phone", "birth_date", "no_document")
 _MAX_ESTIMATE_ERROR_YEARS = 15
@@ -127,80 +123,12 @@ def chain_changes(person: Volunteer, chain: Sequence[str]) -> VolunteerChanges:
     }
 
 
-def inherit(survivor: Volunteer, duplicate: Volunteer) -> VolunteerChanges:
-    """Add the duplicate's teams, qualifications, skills, interests and opt-outs to the survivor.
-
-    For a qualification that both have, the later expiry wins. Raises MergeTooLarge.
-    """
-    holdings, inherited = _holdings(survivor), _inherited(survivor)
-    for key, until in _holdings(duplicate).items():
-        if holdings.get(key, "") < until:
-            inherited.setdefault(key, holdings.get(key))
-            holdings[key] = until
-    for field in _LISTS:
-        limit = MAX_TEAMS if field == "team_ids" else MAX_TAGS
-        if sum(name == field for name, _ in holdings) > limit:
+def check_size(survivor: Volunteer) -> None:
+    """Raise MergeTooLarge if the survivor would have too many entries after the merge."""
+    counts = Counter(field for field, _ in get_holdings(survivor))
+    for field in LISTS:
+        if counts[field] > (limit := MAX_TEAMS if field == "team_ids" else MAX_TAGS):
             raise MergeTooLarge(most=limit)
-    changes = _to_changes(holdings, inherited)
-    for preference in _OPT_OUTS:
-        if duplicate.get(preference) is False:
-            changes[preference] = False
-    return changes
-
-
-def disinherit(
-    survivor: Volunteer, duplicate: Volunteer, others: Sequence[Volunteer]
-) -> VolunteerChanges:
-    """Undo ``inherit``: remove the entries that only the duplicate had, unless edited since."""
-    holdings, inherited = _holdings(survivor), _inherited(survivor)
-    remaining = [_holdings(other) for other in others]
-    for key, until in _holdings(duplicate).items():
-        if key not in inherited:
-            continue
-        offered = [other[key] for other in remaining if key in other]
-        own = inherited[key] if offered else inherited.pop(key)
-        if holdings.get(key) == until:
-            holdings[key] = max([own or "", *offered])
-    return _to_changes({key: until for key, until in holdings.items() if until}, inherited)
-
-
-def _holdings(person: Volunteer) -> Holdings:
-    """Return a profile's teams, qualifications, skills and interests, each with its expiry."""
-    expiry = {
-        ("qualifications", entry["name"]): entry["until"]
-        for entry in person.get("qualification_expiry", ())
-    }
-    return {key: expiry.get(key) or _NEVER for key in _list_entries(person)}
-
-
-def _list_entries(person: Volunteer) -> Iterator[tuple[str, str]]:
-    for field in _LISTS:
-        yield from ((field, value) for value in cast(list[str], person.get(field, [])))
-    if before := person.get("before_merge"):
-        yield from (("team_ids", team_id) for team_id in before["team_ids"])
-
-
-def _inherited(person: Volunteer) -> dict[tuple[str, str], str | None]:
-    """Return the entries gained in merges, each with the profile's own earlier expiry, if any."""
-    return {(row["field"], row["value"]): row["own_until"] for row in person.get("inherited", ())}
-
-
-def _to_changes(
-    holdings: Holdings, inherited: dict[tuple[str, str], str | None]
-) -> VolunteerChanges:
-    changes: dict[str, Any] = {
-        field: [value for name, value in holdings if name == field] for field in _LISTS
-    }
-    changes["qualification_expiry"] = [
-        {"name": name, "until": until}
-        for (_, name), until in sorted(holdings.items())
-        if until != _NEVER
-    ]
-    changes["inherited"] = [
-        Inherited(field=field, value=value, own_until=until)
-        for (field, value), until in inherited.items()
-    ]
-    return cast(VolunteerChanges, changes)
 
 
 def duplicate_reasons(first: Volunteer, second: Volunteer) -> list[str]:

@@ -8,7 +8,7 @@ from pymongo.client_session import ClientSession
 
 from services.volunteers.context import Context
 from services.volunteers.duplicates import domain as duplicates_domain
-from services.volunteers.people.domain import roles
+from services.volunteers.people.domain import inheritance, roles
 from services.volunteers.records.domain.types import MergeStep, Volunteer, VolunteerChanges
 from services.volunteers.store import Store
 from shared.contracts.envelope import Contract
@@ -62,9 +62,9 @@ def merge_volunteers(
         step = MergeStep(
             step="absorbed", other_id=duplicate_id, by=actor.volunteer_id, reason=reason, at=at
         )
-        changes = duplicates_domain.inherit(survivor, duplicate) | duplicates_domain.chain_changes(
-            survivor, []
-        )
+        changes = inheritance.inherit(survivor, duplicate)
+        duplicates_domain.check_size({**survivor, **changes})
+        changes |= duplicates_domain.chain_changes(survivor, [])
         changes["merged_ids"] = [*survivor.get("merged_ids", ()), duplicate_id, *absorbed]
         _save(survivor, changes, step, ProfilesMerged, store, session)
         changes = duplicates_domain.chain_changes(duplicate, [into]) | {
@@ -106,13 +106,12 @@ def undo_merge(duplicate_id: str, *, reason: str, actor: Identity, context: Cont
         # A copy made while merged would show the survivor another person's data.
         store.data_requests.delete_downloads([duplicate_id], session)
         staying = [key for key in survivor["merged_ids"] if key not in (duplicate_id, *absorbed)]
-        others = [store.people.get(key, session) for key in staying]
+        led = [("team_ids", team["_id"]) for team in store.teams.led_by(survivor["_id"], session)]
         step = MergeStep(
             step="undone", other_id=duplicate_id, by=actor.volunteer_id, reason=reason, at=at
         )
-        changes = duplicates_domain.disinherit(survivor, duplicate, others) | _distinct(
-            survivor, duplicate
-        )
+        changes = inheritance.disinherit(survivor, duplicate_id, keeping=led)
+        changes |= _distinct(survivor, duplicate)
         _save(survivor, changes | {"merged_ids": staying}, step, ProfilesSeparated, store, session)
         changes = duplicates_domain.chain_changes(duplicate, []) | _distinct(duplicate, survivor)
         changes["before_merge"] = None

@@ -14,7 +14,7 @@ from services.volunteers.context import Context
 from services.volunteers.organisations.domain.tree import parse_residence_code
 from services.volunteers.organisations.store.queries import changed_fields, retry_on_conflict
 from services.volunteers.organisations.store.tree import is_district
-from services.volunteers.people.domain import attributes, documents, roles, volunteers
+from services.volunteers.people.domain import attributes, documents, inheritance, roles, volunteers
 from services.volunteers.people.domain.documents import AgeLimits, check_age
 from services.volunteers.records.domain import formats
 from services.volunteers.records.domain.formats import parse_date
@@ -71,7 +71,9 @@ def change_details(
         updates = _parse_patch(person, patch, context)
         if "organisation_path" in updates and actor.volunteer_id != volunteer_id:
             actor.must_reach("coordinator", updates["organisation_path"])
+        opt_outs = [name for name in inheritance.PREFERENCES if patch.get(name) is False]
         changes = changed_fields(person, updates)
+        changes |= inheritance.adopt(person, [(inheritance.OPT_OUT, name) for name in opt_outs])
         if not changes:
             return person
         changed_contacts = [name for name in ("phone", "email") if name in changes]

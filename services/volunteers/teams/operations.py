@@ -8,6 +8,7 @@ from pymongo.client_session import ClientSession
 
 from services.volunteers.context import Context
 from services.volunteers.organisations.store.queries import changed_fields, retry_on_conflict
+from services.volunteers.people.domain.inheritance import adopt
 from services.volunteers.people.store.people import UnknownVolunteer
 from services.volunteers.records.domain.types import Team, TeamChanges, Volunteer, VolunteerChanges
 from services.volunteers.store import Store
@@ -129,7 +130,10 @@ def join_team(team_id: str, volunteer_id: str, *, actor: Identity, context: Cont
         person = context.store.people.get(volunteer_id)
         in_charge = actor.reaches("organiser", person["organisation_path"])
         teams_domain.check_belongs(team, person, in_charge)
-        return _save(person, teams_domain.join(team, person), context)
+        team_ids = teams_domain.join(team, person)
+        if adopted := adopt(person, [("team_ids", team_id)]):
+            return context.store.people.change_silently(person, adopted)
+        return _save(person, team_ids, context)
 
     return retry_on_conflict(work)
 

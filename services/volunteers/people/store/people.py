@@ -20,6 +20,7 @@ from services.volunteers.organisations.store.queries import (
 from services.volunteers.people.domain.attributes import MAX_CHILDREN
 from services.volunteers.people.domain.documents import UNVERIFIED
 from services.volunteers.people.domain.erasure import check_change_allowed
+from services.volunteers.people.domain.inheritance import adopt_edited
 from services.volunteers.people.domain.roles import RoleNotYours
 from services.volunteers.people.domain.volunteers import (
     AlreadyRegistered,
@@ -304,7 +305,7 @@ class People:
         """
         check_change_allowed(person, changes)
         updates: VolunteerChanges = {**changes, **_derive_search_fields(changes)}
-        updates |= home_changes(person, changes, at)
+        updates |= home_changes(person, changes, at) | adopt_edited(person, changes)
         state = event_payload({**person, **updates, "revision": person["revision"] + 1})
         state |= {"change": told, **status_reason(changes)}
         event = outbox_entry(VolunteerChanged, person["_id"], state, at=at)

@@ -196,7 +196,10 @@ def availability_pages(context: Context) -> Pages:
         form = EditForm(serialise_profile(person, context.settings, context.clock()), record=person)
 
         def submit() -> None:
-            change_details(volunteer_id, form.load(_SCHEMA), actor=current(), context=context)
+            # An untouched box is no choice: it may show the opt-out of a merged duplicate.
+            values = form.load(_SCHEMA).items()
+            edits = {name: value for name, value in values if value != person.get(name)}
+            change_details(volunteer_id, edits, actor=current(), context=context)
 
         if form.sent and form.attempt(submit):
             return done(profile_url, "已保存。", "Saved.")

@@ -153,12 +153,18 @@ class BeforeMerge(TypedDict):
     team_ids: list[str]
 
 
+class InheritedFrom(TypedDict):
+    volunteer_id: str  # the duplicate
+    until: str  # its expiry date
+
+
 class Inherited(TypedDict):
-    """A team, qualification or interest that a merge added or extended."""
+    """An entry that a merge added or extended; see people/domain/inheritance.py."""
 
     field: str
     value: str
     own_until: str | None  # the survivor's own expiry date; None if it lacked the entry
+    sources: list[InheritedFrom]
 
 
 class MergeFields(TypedDict, total=False):
