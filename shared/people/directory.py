@@ -1,8 +1,8 @@
 """Look people up in a service's ``people`` collection, within the caller's scope."""
 
 import re
-from collections.abc import Sequence
-from dataclasses import dataclass, replace
+from collections.abc import Iterable, Sequence
+from dataclasses import dataclass
 from datetime import date
 
 from pymongo.collection import Collection
@@ -30,7 +30,7 @@ class Directory:
     """People as one caller may find them: by name or phone only below ``paths``.
 
     A whole volunteer number finds anybody. Whether the caller may act on that person is for the
-    operation to check.
+    operation to check. The details of a merged duplicate find the profile that was kept.
     """
 
     people: Collection[Document]
@@ -50,14 +50,13 @@ class Directory:
     def match_exact(self, details: PersonDetails) -> Match:
         """Match among those who have the given number, name or phone."""
         records = self._find({"number": details.number}) if details.number else []
-        if details.number and not records and (records := self._survivors([details.number])):
-            details = replace(details, number=records[0]["number"])
         if normalise_name(details.name):
             records += self._find_in_scope([{"name": _same_name(details.name)}])
         if details.phone and all(differences(details, row, self.today) for row in records):
             records += self._find_in_scope([{"phone": details.phone}])
         unique = {record["_id"]: record for record in records}
-        return match_person(details, list(unique.values()), self.today)
+        duplicates = self._load(key for row in records for key in row.get("merged_ids", ()))
+        return match_person(details, list(unique.values()), self.today, duplicates)
 
     def match_text(self, text: str, field: str) -> Match:
         """Match the text of a form field. Raises what ``parse_person`` raises, for ``field``."""
@@ -83,12 +82,7 @@ class Directory:
     def holders_of(self, number: str) -> list[Document]:
         """Find the holder of a volunteer number, however it is typed."""
         forms = [form for form in number_variants(number) if form]
-        return self._find({"number": {"$in": forms}}) or self._survivors(forms)
-
-    def _survivors(self, numbers: list[str]) -> list[Document]:
-        """Find the record that the former holder of a number was merged into."""
-        merged = self.people.find_one({"number": {"$in": numbers}}, ["merged_into"]) or {}
-        return self._find({"_id": merged["merged_into"]}) if merged.get("merged_into") else []
+        return self._find({"number": {"$in": forms}})
 
     def is_in_scope(self, person: Document) -> bool:
         return str(person["organisation_path"]).startswith(tuple(self.paths))
@@ -99,12 +93,25 @@ class Directory:
         scope = subtree_conditions("organisation_path", self.paths)
         if self.roster_ids:
             scope = [*scope, {"_id": {"$in": self.roster_ids}}]
-        return self._find({"$and": [{"$or": scope}, {"$or": alternatives}]}, limit)
+        people = self._find({"$and": [{"$or": scope}, {"$or": alternatives}]}, limit)
+        return [row for row in people if self.is_in_scope(row) or row["_id"] in self.roster_ids]
 
     def _find(self, query: Document, limit: int = 0) -> list[Document]:
-        status = {} if self.include_former else {"status": {"$ne": "left"}}
-        rows = self.people.find(query | status | {"merged_into": None}, {"outbox": 0}, limit=limit)
-        return sorted(rows, key=lambda row: (row["name"], row["number"]))
+        """Find the matching people, with the kept profile in place of each merged duplicate."""
+        if not self.include_former:
+            query = query | {"$nor": [{"status": "left", "merged_into": None}]}
+        rows = list(self.people.find(query, {"outbox": 0}, limit=limit))
+        rows += self._load(row["merged_into"] for row in rows if row.get("merged_into"))
+        people = {
+            row["_id"]: row
+            for row in rows
+            if not row.get("merged_into") and (self.include_former or row.get("status") != "left")
+        }
+        return sorted(people.values(), key=lambda row: (row["name"], row["number"]))
+
+    def _load(self, volunteer_ids: Iterable[str]) -> list[Document]:
+        ids = list(volunteer_ids)
+        return list(self.people.find({"_id": {"$in": ids}}, {"outbox": 0})) if ids else []
 
 
 def _same_name(name: str) -> Document:

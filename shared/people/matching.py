@@ -32,13 +32,26 @@ class Match:
     candidates: Sequence[Document] = ()
 
 
-def match_person(details: PersonDetails, records: Sequence[Document], today: date) -> Match:
-    """Pick the only record that agrees; otherwise list the closest first."""
-    agreeing = [record for record in records if not differences(details, record, today)]
+def match_person(
+    details: PersonDetails,
+    records: Sequence[Document],
+    today: date,
+    duplicates: Sequence[Document] = (),
+) -> Match:
+    """Pick the only record that agrees; otherwise list the closest first.
+
+    A detail also agrees with a record if it agrees with one of the ``duplicates`` merged into it.
+    """
+
+    def count_differences(record: Document) -> int:
+        merged = (row for row in duplicates if row.get("merged_into") == record["_id"])
+        names = set(differences(details, record, today))
+        return len(names.intersection(*(differences(details, row, today) for row in merged)))
+
+    agreeing = [record for record in records if not count_differences(record)]
     if len(agreeing) == 1:
         return Match(agreeing[0])
-    closest = sorted(records, key=lambda record: len(differences(details, record, today)))
-    return Match(candidates=(agreeing or closest)[:MAX_CANDIDATES])
+    return Match(candidates=(agreeing or sorted(records, key=count_differences))[:MAX_CANDIDATES])
 
 
 def differences(details: PersonDetails, record: Document, today: date) -> list[str]:

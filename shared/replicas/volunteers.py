@@ -139,8 +139,11 @@ class Replicas:
         return self.kept["people"].get_many(volunteer_ids, session)
 
     def numbered(self, typed: str) -> Document | None:
-        """Find a person by volunteer number."""
-        return self.kept["people"].rows.find_one({"number": {"$in": number_variants(typed)}})
+        """Find a person by volunteer number, also by that of a duplicate merged into them."""
+        person = self.kept["people"].rows.find_one({"number": {"$in": number_variants(typed)}})
+        return (
+            self.person(person["merged_into"]) if person and person.get("merged_into") else person
+        )
 
     def named(self, typed: str, paths: Iterable[str]) -> list[Document]:
         """Find the person with this number, or else up to five with this name in the subtrees.

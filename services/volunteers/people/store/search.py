@@ -188,7 +188,7 @@ def build_query(
     """Build the query, which does not exclude UNLISTED records."""
     conditions = [
         *_scope_conditions(filters, by_path=by_path),
-        *_identity_conditions(filters),
+        *_identity_conditions(people, filters),
         *_profile_conditions(filters),
         *_service_conditions(filters),
     ]
@@ -211,19 +211,28 @@ def _scope_conditions(filters: Search, *, by_path: bool) -> Iterator[Document]:
         yield within(paths)
 
 
-def _identity_conditions(filters: Search) -> Iterator[Document]:
+def _identity_conditions(people: Collection[Document], filters: Search) -> Iterator[Document]:
     if filters.q:
-        yield _name_condition(filters.q)
+        yield _or_merged_from(people, _name_condition(filters.q))
     if filters.phone_tail:
-        yield {"phone_reversed": starts_with(filters.phone_tail[::-1])}
+        yield _or_merged_from(people, {"phone_reversed": starts_with(filters.phone_tail[::-1])})
+    if filters.number is not None:
+        yield _or_merged_from(people, {"number": filters.number})
     if filters.unverified:
         yield {"identity.kind": UNVERIFIED}
     if filters.provisional:
         yield PROVISIONAL
     if filters.volunteer_ids:
         yield {"_id": {"$in": list(filters.volunteer_ids)}}
-    exact = {"number": filters.number, "status": filters.status, "team_ids": filters.team_id}
+    exact = {"status": filters.status, "team_ids": filters.team_id}
     yield from ({key: value} for key, value in exact.items() if value is not None)
+
+
+def _or_merged_from(people: Collection[Document], condition: Document) -> Document:
+    """Widen a condition to the profiles into which a matching duplicate was merged."""
+    rows = people.find({"$and": [UNLISTED, condition]}, ["merged_into"], hint="unlisted")
+    survivor_ids = sorted({row["merged_into"] for row in rows if row.get("merged_into")})
+    return {"$or": [condition, {"_id": {"$in": survivor_ids}}]} if survivor_ids else condition
 
 
 def _name_condition(q: str) -> Document:

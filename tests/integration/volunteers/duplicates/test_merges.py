@@ -129,6 +129,56 @@ def test_an_undo_removes_only_what_that_duplicate_brought(service):
     assert holdings(first) == ([own, shared, single], "2030-01-01")
     undo(service, second)
     assert holdings(survivor) == ([own], "2028-01-01")
+    assert people.get(survivor)["accepts_messages"] is True
+
+
+def edit(service, volunteer_id, **fields):
+    response = service.call("PATCH", f"/volunteers/{volunteer_id}", "coordinator", json=fields)
+    assert response.status_code == 200, response.json
+
+
+def test_an_undo_keeps_what_the_survivor_chose_while_merged(service):
+    factory = Factory(service)
+    duplicate, survivor = factory.new_volunteer(), factory.new_volunteer()
+    led, _ = factory.team(duplicate), factory.team(duplicate)
+    opt_outs = {"accepts_messages": False, "accepts_invitations": False}
+    edit(service, duplicate, skills=["手语", "急救"], **opt_outs)
+    merge(service, duplicate, survivor)
+    edit(service, survivor, skills=["急救"], accepts_messages=False)
+    edit(service, survivor, skills=["急救", "手语"])
+    service.call("PATCH", f"/teams/{led}", "coordinator", json={"leader_ids": [survivor]})
+    undo(service, duplicate)
+    person = service.store.people.get(survivor)
+    assert (person["skills"], person["team_ids"]) == (["手语"], [led])
+    assert (person["accepts_messages"], person["accepts_invitations"]) == (False, True)
+
+
+def test_an_opt_out_passes_along_a_chain_of_merges_and_back(service):
+    first, second, third = people = [Factory(service).new_volunteer() for _ in range(3)]
+
+    def accept_messages():
+        return [service.store.people.get(key).get("accepts_messages", True) for key in people]
+
+    edit(service, first, accepts_messages=False)
+    merge(service, first, second)
+    merge(service, second, third)
+    assert accept_messages() == [False, False, False]
+    undo(service, second)
+    assert accept_messages() == [False, False, True]
+    undo(service, first)
+    assert accept_messages() == [False, True, True]
+
+
+def test_coordinator_finds_the_survivor_by_the_duplicates_number_name_or_phone(service):
+    survivor, people = service.person("volunteer")["_id"], service.store.people
+    duplicate = people.get(walk_in(service, "孙桂花", phone="+8613700004321"))
+    merge(service, duplicate["_id"], survivor)
+    for query in ({"number": duplicate["number"]}, {"q": "桂花"}, {"phone_tail": "4321"}):
+        page = service.call("GET", "/volunteers", "coordinator", query_string=query).json
+        assert ([row["volunteer_id"] for row in page["items"]], page["total"]) == ([survivor], 1)
+    for text in ("孙桂花", f"孙桂花 {duplicate['number']}", "王小芳 13700004321"):
+        match, _ = people.match_text(text, ["/"], service.context.today, field="q")
+        assert match["_id"] == survivor
 
 
 def test_a_merged_record_is_closed_and_its_number_finds_the_survivor(service):
