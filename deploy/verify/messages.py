@@ -148,8 +148,8 @@ def _find_message_faults(events: list[Event], notifications: Db) -> Iterator[str
     stored = {row["_id"]: row for row in rows}
     for key, event in keys.items():
         kind, volunteer_id = event["type"].split(".", 1)[1], event["data"]["volunteer_id"]
-        row = stored.get(key)
+        row, recipients = stored.get(key), (volunteer_id, event["data"].get("merged_from"))
         if row is None:
             yield f"{volunteer_id} has no message about {kind} {event['id']}"
-        elif (row["volunteer_id"], row["kind"]) != (volunteer_id, kind):
+        elif row["volunteer_id"] not in recipients or row["kind"] != kind:
             yield f"message {key} went to {row['volunteer_id']} as {row['kind']}"

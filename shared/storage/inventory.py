@@ -46,9 +46,21 @@ class Personal:
     merge_only: Document | None = None
 
     def query(self, volunteer_ids: Sequence[str]) -> Document:
-        """Build the filter for these people's documents."""
+        """Build the filter for these people's documents.
+
+        It leaves out those that came from a profile that is no longer merged into theirs: ledger
+        entries, which stay for good, and documents that have yet to move back.
+        """
         keys = [self.prefix + volunteer_id for volunteer_id in volunteer_ids]
-        return {"$or": [{path: {"$in": keys}} for path in self.owner]}
+        query: Document = {"$or": [{path: {"$in": keys}} for path in self.owner]}
+        if self.on_merge == "move" or self.immutable:
+            query |= originating_from(volunteer_ids)
+        return query
+
+
+def originating_from(volunteer_ids: Sequence[str]) -> Document:
+    """Build the filter that excludes documents which a merge brought from any other profile."""
+    return {"merged_from": {"$in": [None, *volunteer_ids]}}
 
 
 def derived(

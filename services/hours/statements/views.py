@@ -1,7 +1,8 @@
 """Build a volunteer's statement, and the history of one attendance.
 
 A statement has one explained entry per journal, and lists imported hours apart. A history shows the
-attendance's credits, reversals, objections and corrections.
+attendance's credits, reversals, objections and corrections. After an undone merge, both leave out
+the other person's entries, which cancel each other.
 """
 
 from collections import Counter
@@ -14,6 +15,7 @@ from services.hours.certificates.domain.lines import ImportedLine, build_importe
 from services.hours.context import Context
 from services.hours.ledger.domain.blocks import BLOCK
 from services.hours.ledger.domain.journals import entry_number
+from services.hours.ledger.domain.merges import origin_of
 from services.hours.ledger.domain.refusals import NoSuchJournal
 from services.hours.ledger.views.entries import StatementEntry, serialise_entry
 from services.hours.notices.views import get_notice_states
@@ -46,7 +48,8 @@ def read_statement(
 
     The first page also lists any ``imported`` hours. Raises CursorInvalid.
     """
-    rows = context.store.journals.statement(volunteer_id, _decode_cursor(cursor), limit + 1)
+    origins, after = _profile_ids(volunteer_id, context.store), _decode_cursor(cursor)
+    rows = context.store.journals.statement(volunteer_id, origins, after, limit + 1)
     page = rows[:limit]
     next_cursor = None
     if len(rows) > limit:
@@ -59,6 +62,11 @@ def read_statement(
     if not cursor and (imported := list_imported(volunteer_id, context.store)):
         statement["imported"] = imported
     return statement
+
+
+def _profile_ids(volunteer_id: str, store: Store) -> list[str]:
+    """Return the volunteer's id and those of the duplicates that are merged into it now."""
+    return [volunteer_id, *(store.copies.person(volunteer_id) or {}).get("merged_ids", ())]
 
 
 def _decode_cursor(cursor: str | None) -> tuple[datetime, str] | None:
@@ -83,6 +91,7 @@ class ImportedPage(NamedTuple):
 
 def list_imported(volunteer_id: str, store: Store) -> list[ImportedEntry]:
     """List the credits and reversals, latest date first."""
+    origins = _profile_ids(volunteer_id, store)
     return [
         {
             **build_imported_line(journal),
@@ -93,6 +102,7 @@ def list_imported(volunteer_id: str, store: Store) -> list[ImportedEntry]:
             "at": journal["at"],
         }
         for journal in store.imported.list_for_volunteer(volunteer_id)
+        if origin_of(journal) in origins
     ]
 
 
@@ -131,6 +141,8 @@ def get_attendance_history(
     volunteer_id = next(row["volunteer_id"] for row in chain if row["_id"] == journal_id)
     chain = [row for row in chain if row["volunteer_id"] == volunteer_id]  # a merge spans two
     authorise_read(volunteer_id, by, context=context)
+    if origin_of(chain[0]) not in _profile_ids(volunteer_id, context.store):
+        raise NoSuchJournal
     notice_states = get_notice_states(chain, context=context)
     steps = [
         serialise_entry(row, context.zone, language, notice_states.get(row["_id"])) for row in chain

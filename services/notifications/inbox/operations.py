@@ -45,6 +45,9 @@ def notify_volunteers(
         urgent = [replace(message, to=None) for message in messages if message.kind in SMS_KINDS]
         context.store.queues[SMS.name].add(urgent)
     context.store.inbox.put(messages)
+    # A message may arrive after its recipient was merged, or after that was undone.
+    former = {key for key, (person, _) in people.items() if person and person.status == "left"}
+    context.store.merges.follow(former | {row.merged_from for row in messages if row.merged_from})
 
 
 def _select_for_email(

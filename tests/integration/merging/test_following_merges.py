@@ -28,8 +28,10 @@ from services.activities.offline_roll_call.operations.download import prepare_ro
 from services.activities.offline_roll_call.operations.sync import Batch, sync_taps
 from services.hours.ledger.operations import posting
 from services.hours.merges import operations as merges_operations
+from services.hours.store.inventory import INVENTORY as HOURS_INVENTORY
 from services.hours.time_credits.views import wallet_statement
 from services.volunteers.earlier_hours.operations.decisions import import_hours
+from shared.privacy.download import collect
 from shared.security.auth import Grant, Identity
 from tests.integration.activities.courses.builders import FIRST_AID_TERMS, LEARNER_ROLE
 from tests.integration.activities.samples import shift_fields
@@ -251,6 +253,42 @@ def test_answers_messages_and_saved_searches_return_after_an_undo(system):
         system.from_now(days=1)
     )
     assert "emergency_contact" not in system.sign_up(shift, new)["displaced"][old]
+
+
+def test_survivor_no_longer_reads_about_the_duplicates_service_after_an_undo(system):
+    old, new = system.register(2)
+    shift = system.serve((old, 0, 2))
+    system.deliver()
+    attendance = first_attendance(system, shift, old)
+    system.merge(old, new)
+    system.deliver()
+    correct(system, attendance, check_out_at=system.from_now(hours=-1).isoformat())
+    system.deliver()
+    messages = system.db.notifications["messages"]
+    correction = messages.find_one({"volunteer_id": new, "kind": "hours_corrected"})["_id"]
+    assert system.call("hours", "GET /hours/me/statement", new)["items"]
+    system.undo(old)
+    system.deliver()
+    assert messages.find_one(correction)["volunteer_id"] == old
+    assert system.call("hours", "GET /hours/me/statement", new)["items"] == []
+    assert collect("hours", system.db.hours, HOURS_INVENTORY, [new]) == []
+
+
+def test_a_late_message_and_a_gift_for_the_duplicate_reach_the_survivor(system):
+    old, new, giver = system.register(3)
+    system.serve((giver, 0, 1))
+    system.deliver()
+    system.end_notices()
+    number = system.volunteers.store.people.get(old)["number"]
+    system.call("hours", "POST /currency/transfers", giver, number=number, minutes=10)
+    delayed, system.queue = system.publish(), []
+    system.merge(old, new)
+    system.deliver()
+    system.queue += delayed
+    system.deliver()
+    assert system.db.notifications["messages"].count_documents({"volunteer_id": old}) == 0
+    system.call("hours", "POST /currency/transfers", giver, number=number, minutes=20)
+    assert system.wallets(old, new) == [0, 30]
 
 
 def test_organiser_gains_no_hours_by_merging_with_a_profile_whose_hours_she_recorded(system):

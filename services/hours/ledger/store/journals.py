@@ -21,6 +21,7 @@ from services.hours.ledger.domain.times import from_epoch_minute, to_epoch_minut
 from services.hours.ledger.store.chains import RECORD, Chain, EncodedBatch
 from services.hours.ledger.store.commands import run_write_command
 from services.hours.rules.domain.values import DAY
+from shared.storage.inventory import originating_from
 from shared.storage.mongo import Db, Document
 from shared.storage.outbox import OutboxEntry, outbox_index
 from shared.storage.repeats import command_id_field
@@ -134,10 +135,15 @@ class Journals:
         run_write_command(self._database, self._chain.insert_command(batch, outbox), session)
 
     def statement(
-        self, volunteer_id: str, after: tuple[datetime, str] | None, limit: int
+        self,
+        volunteer_id: str,
+        origins: Sequence[str],
+        after: tuple[datetime, str] | None,
+        limit: int,
     ) -> list[Journal]:
-        """List a volunteer's journals, latest check-in first, after the cursor ``after``."""
+        """List a volunteer's journals that ``origins`` earned, latest check-in first."""
         query: Document = {"volume": {"$gt": 0}, "volunteer_id": volunteer_id}
+        query |= originating_from(origins)
         if after:
             moment, key = after
             query["volume"] = {"$lte": volume_of(to_epoch_minute(moment))}

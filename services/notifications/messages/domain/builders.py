@@ -82,6 +82,8 @@ class Message:
     texts: dict[str, Text]
     to: str | None = None
     """A previous email address, no longer in the replica; notified regardless of preferences."""
+    merged_from: str | None = None
+    """The duplicate whose record it is about, to which it moves if the merge is undone."""
 
     def to_dict(self) -> dict[str, Any]:
         """Return the fields as ``dataclasses.asdict`` does, without its slow deep copy."""
@@ -118,8 +120,9 @@ def build_message(event: Event, zone: tzinfo) -> Message:
         for name in ("activity_id", "shift_id", "sign_up_id", "case_url")
         if name in data
     }
-    previous_email = data.get("email_before")
-    return Message(event["id"], data["volunteer_id"], kind, at, about, texts, previous_email)
+    previous_email, origin = data.get("email_before"), data.get("merged_from")
+    recipient = data["volunteer_id"]
+    return Message(event["id"], recipient, kind, at, about, texts, previous_email, origin)
 
 
 def _placeholders(data: Mapping[str, Any], language: str, zone: tzinfo) -> dict[str, object]:
