@@ -60,6 +60,10 @@ def handlers(context: Context, amqp_uri: str = "") -> dict[str, Handler]:
         replicate_activities(batch.events, store=context.store)
         apply_voiding(batch.events, context=context)
 
+    def earlier_hours(batch: Batch) -> None:
+        post_earlier_hours(batch.events, context=context)
+        follow_merges(volunteer_ids_in(batch.events), context=context)
+
     def store_handler(operation: Callable[..., None]) -> Handler:
         return Handler(lambda batch: operation(batch.events, store=context.store))
 
@@ -80,9 +84,7 @@ def handlers(context: Context, amqp_uri: str = "") -> dict[str, Handler]:
         "hours.keep_team": replication_handler(replicas["teams"].keep),
         "hours.keep_activity": Handler(activities),
         "hours.credit_attendance": Handler(credit),
-        "hours.post_earlier_hours": Handler(
-            lambda batch: post_earlier_hours(batch.events, context=context)
-        ),
+        "hours.post_earlier_hours": Handler(earlier_hours),
         "hours.serve_awards": Handler(
             lambda batch: handle_award_events(batch.events, context=context)
         ),

@@ -4,6 +4,7 @@ from collections.abc import Mapping
 from dataclasses import replace
 from typing import Any
 
+from shared.contracts.volunteer_fields import ERASED_NAME
 from shared.imports.columns import CellMissing, CellUnreadable, Column, parse_code
 from shared.parsing.identity_numbers import redact
 from shared.people.details import PersonDetails, parse_person
@@ -71,7 +72,7 @@ def find_person(values: Mapping[str, Any], directory: Directory) -> Document:
                 raise unreadable
             details = replace(details, **{part: getattr(cell, part) for part in parts})
     match, text = directory.match_exact(details), redact(values["name"] or values["number"])
-    if match.person and directory.is_in_scope(match.person):
+    if match.person and directory.is_in_scope(match.person) and match.person["name"] != ERASED_NAME:
         return match.person
     if candidates := list(filter(directory.is_in_scope, match.candidates)):
         listed = ", ".join(f"{row['name']} {row['number']}" for row in candidates)

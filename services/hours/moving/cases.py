@@ -1,13 +1,14 @@
 """Import honours and training records. A row equal to a stored record, even revoked, is skipped."""
 
 import json
-from collections.abc import Mapping, Sequence
-from typing import Any
+from collections import defaultdict
+from collections.abc import Sequence
 
 from pymongo.client_session import ClientSession
 
 from services.hours.context import Context
-from services.hours.moving.operations import HONOUR_COLUMNS, TRAINING_COLUMNS
+from services.hours.merges.operations import move_leftovers
+from services.hours.moving.operations import HONOUR_COLUMNS, TRAINING_COLUMNS, record_key
 from services.hours.recognition.cases.records import HONOURS, TRAININGS
 from services.hours.recognition.domain import AboutOneself, validate_record_date
 from shared.cases import CaseRepository
@@ -15,17 +16,12 @@ from shared.ids import id_from
 from shared.imports.base import BaseImporter, run_pending, uploader_of
 from shared.imports.columns import Column
 from shared.imports.importer import Entry, ParsedRow
-from shared.imports.jobs import submitters
+from shared.imports.jobs import pending_names, submitters
 from shared.imports.people import PERSON_COLUMNS, find_person
 from shared.people.directory import Directory
+from shared.replicas.volunteers import number_variants
 from shared.security.keyring import KeyRing
 from shared.storage.mongo import Document
-
-_KEY_FIELDS = ("volunteer_id", "title", "date", "unit")
-
-
-def _key_of(record: Mapping[str, Any]) -> str:
-    return json.dumps([record[name] for name in _KEY_FIELDS])
 
 
 class _RecordImporter(BaseImporter):
@@ -53,25 +49,51 @@ class _RecordImporter(BaseImporter):
         record = {
             **{column.name: values[column.name] for column in self.columns[len(PERSON_COLUMNS) :]},
             "date": values["date"].isoformat(),
-            "volunteer_id": person["_id"],
+            "volunteer_id": self._named_id(person, values["number"]),
         }
         if self.name == "trainings":  # an honour derives these itself
             record |= {key: person[key] for key in ("organisation_id", "organisation_path")}
             record["content"] = values["content"] or ""
-        return Entry([_key_of(record)], record)
+        return Entry([record_key(record)], record)
 
     def write(self, records: Sequence[Document], job: Document, session: ClientSession) -> None:
         cases = CaseRepository(
             HONOURS if self.name == "honours" else TRAININGS, self._context, session
         )
         for record in records:
-            case_id = id_from(job["_id"], _key_of(record))
+            case_id = id_from(job["_id"], record_key(record))
             cases.create(record, by=uploader_of(job), case_id=case_id, check_people=False)
 
     def known(self, keys: Sequence[str]) -> set[str]:
         """Return the keys of the rows that are already stored."""
-        stored = self._records.of_volunteers({json.loads(key)[0] for key in keys})
-        return set(map(_key_of, stored)).intersection(keys)
+        named_ids = {json.loads(key)[0] for key in keys}
+        profiles = self._profiles_of(named_ids)
+        stored = defaultdict[str, list[Document]](list)
+        for record in self._records.of_volunteers(set().union(*profiles.values())):
+            stored[record["volunteer_id"]].append(record)
+        return {
+            record_key(record | {"volunteer_id": named_id})
+            for named_id, profile_ids in profiles.items()
+            for profile_id in profile_ids
+            for record in stored[profile_id]
+        }.intersection(keys)
+
+    def _named_id(self, person: Document, number: str | None) -> str:
+        """Prefer the merged duplicate with this number, so that an undo gives it the record."""
+        duplicates = self._context.store.copies.people(person.get("merged_ids", ())).values()
+        forms = number_variants(number or "")
+        return str(next((row for row in duplicates if row["number"] in forms), person)["_id"])
+
+    def _profiles_of(self, volunteer_ids: set[str]) -> dict[str, set[str]]:
+        """Map each volunteer to the ids of all their merged profiles."""
+        copies = self._context.store.copies
+        people = copies.people(volunteer_ids)
+        holder_ids = {key: row.get("merged_into") or key for key, row in people.items()}
+        holders = copies.people(holder_ids.values())
+        return {
+            key: {key, holder_id, *holders.get(holder_id, {}).get("merged_ids", ())}
+            for key, holder_id in holder_ids.items()
+        }
 
 
 class HonourImporter(_RecordImporter):
@@ -90,4 +112,8 @@ class TrainingImporter(_RecordImporter):
 
 def import_records(*, context: Context) -> None:
     """Run all pending imports of honours and training records."""
-    run_pending([HonourImporter, TrainingImporter], context, context.store.database, context.clock)
+    database, importers = context.store.database, [HonourImporter, TrainingImporter]
+    has_jobs = bool(pending_names(database, [importer.name for importer in importers]))
+    run_pending(importers, context, database, context.clock)
+    if has_jobs:
+        move_leftovers(context=context)  # the rows that name a merged duplicate

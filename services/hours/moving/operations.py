@@ -3,7 +3,8 @@
 Imports use the same spreadsheet columns.
 """
 
-from collections.abc import Iterator, Sequence
+import json
+from collections.abc import Iterator, Mapping, Sequence
 from itertools import islice
 
 from services.hours.context import Context
@@ -162,6 +163,11 @@ _HOURS_COLUMNS = [
 ]
 
 
+def record_key(record: Mapping[str, object]) -> str:
+    """Return the key by which an import recognises an honour or training record."""
+    return json.dumps([record[name] for name in ("volunteer_id", "title", "date", "unit")])
+
+
 def build_exporter(context: Context) -> Exporter:
     store = context.store
 
@@ -233,12 +239,15 @@ def _hours(people: dict[str, Cells], scope: ExportScope, context: Context) -> li
 
 
 def _records(records: Records, scope: ExportScope, context: Context) -> Iterator[Cells]:
-    """Yield a row for each honour or training record that is not revoked."""
+    """Yield a row for each honour or training record that is not revoked.
+
+    A record that two merged profiles both had is listed once, since an import refuses repeats.
+    """
     for people in _batches(scope, context):
-        for record in records.of_volunteers(people):
-            if not record.get("revoked"):
-                duration = _duration(record.get("minutes", 0))
-                yield {**record, **people[record["volunteer_id"]], "minutes": duration}
+        valid = (row for row in records.of_volunteers(people) if not row.get("revoked"))
+        for record in {record_key(row): row for row in valid}.values():
+            duration = _duration(record.get("minutes", 0))
+            yield {**record, **people[record["volunteer_id"]], "minutes": duration}
 
 
 def _duration(minutes: int) -> float:

@@ -35,8 +35,13 @@ INDEXES = {
 _RUNNING = {"status": {"$in": ["approving", "reversing"]}}
 _PERSON_FIELDS = (
     *("number", "name", "phone", "birth_date", "identity.kind", "identity.indexes"),
-    *("organisation_path", "by_name_only", "merged_into", "merged_ids"),
+    *("organisation_path", "by_name_only", "merged_into", "merged_ids", "merge_targets"),
 )
+
+
+def _is_reversal(journal_id: str) -> bool:
+    """Tell by its number. Minutes cannot, since a merge credits 0 for a row that both had."""
+    return int(journal_id.rpartition("-")[2]) % 2 == 1
 
 
 class EarlierHours:
@@ -90,20 +95,31 @@ class EarlierHours:
         Reversed imports are left out, because a corrected file may bring those hours again.
         """
         entry_ids = {key: key.rpartition("-")[0] for key in journal_ids}
-        query = {
-            "_id": {"$in": list(entry_ids.values())},
-            "$nor": [{"imported": True, "minutes": 0}],
+        rows = self._credits.find({"_id": {"$in": list(entry_ids.values())}}) if entry_ids else ()
+        owners = {
+            row["_id"]: row["volunteer_id"]
+            for row in rows
+            if not (row["imported"] and _is_reversal(row["journal_id"]))
         }
-        rows = self._credits.find(query, ["volunteer_id"]) if entry_ids else ()
-        owners = {row["_id"]: row["volunteer_id"] for row in rows}
         return {key: owners[entry] for key, entry in entry_ids.items() if entry in owners}
 
     def approved_periods(
-        self, records: Mapping[str, Sequence[str]], session: ClientSession | None = None
+        self,
+        records: Mapping[str, Sequence[str]],
+        import_id: str,
+        session: ClientSession | None = None,
     ) -> dict[str, dict[str, str]]:
-        """Return each volunteer's imported periods by row key, across their ``records``."""
+        """Return the periods that other imports brought each volunteer, by row key.
+
+        They include those of the volunteer's other ``records`` and earlier, deleted accounts.
+        """
+        records = self._with_deleted_accounts(records)
         stored: dict[str, dict[str, str]] = {key: {} for ids in records.values() for key in ids}
-        query = {"volunteer_id": {"$in": list(stored)}, "status": "approved"}
+        query = {
+            "volunteer_id": {"$in": list(stored)},
+            "status": "approved",
+            "import_id": {"$ne": import_id},
+        }
         for group in self._rows.find(
             query, ["volunteer_id", "rows.key", "rows.date"], session=session
         ):
@@ -112,6 +128,26 @@ class EarlierHours:
             }
         return {
             volunteer_id: {key: period for other in ids for key, period in stored[other].items()}
+            for volunteer_id, ids in records.items()
+        }
+
+    def _with_deleted_accounts(self, records: Mapping[str, Sequence[str]]) -> dict[str, list[str]]:
+        record_ids = [key for ids in records.values() for key in ids]
+        query = {"_id": {"$in": record_ids}, "former_account_ids": {"$exists": True}}
+        returned = self._people.find(query, ["former_account_ids"])
+        deleted = {
+            row["_id"]: [
+                key
+                for account in self._people.find(
+                    {"_id": {"$in": row["former_account_ids"]}, "closed": "erased"},
+                    ["merged_ids"],
+                )
+                for key in (account["_id"], *account.get("merged_ids", ()))
+            ]
+            for row in returned
+        }
+        return {
+            volunteer_id: [*ids, *(account for key in ids for account in deleted.get(key, ()))]
             for volunteer_id, ids in records.items()
         }
 

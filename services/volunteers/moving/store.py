@@ -91,7 +91,10 @@ class ImportLookups:
         return OrganisationNames(cast(Iterable[Organisation], rows), root_id)
 
     def organisation_keys(self, keys: Sequence[str]) -> set[str]:
-        """Return the area codes and "<parent id>|<name>" keys that active organisations have."""
+        """Return the area codes and "<parent id>|<name>" keys that active organisations have.
+
+        A merged organisation keeps the key of its former place, so that no import founds it again.
+        """
         parents = list({key.partition("|")[0] for key in keys})
         alternatives = [
             {"parent_id": {"$in": parents}},
@@ -99,7 +102,18 @@ class ImportLookups:
         ]
         rows = self._organisations.find({"status": "active", "$or": alternatives}, WITHOUT_OUTBOX)
         stored = {key for row in rows for key in (row["code"], f"{row['parent_id']}|{row['name']}")}
+        merged = self._organisations.find({"merger.parent_id": {"$in": parents}}, WITHOUT_OUTBOX)
+        stored |= {f"{row['merger']['parent_id']}|{row['name']}" for row in merged}
         return stored.intersection(keys)
+
+    def predecessor_ids(self, organisation_id: str) -> list[str]:
+        """Return the organisations that were merged into this one, directly or not."""
+        ids = [organisation_id]
+        while merged := self._organisations.distinct(
+            "_id", {"merger.successor_id": {"$in": ids}, "_id": {"$nin": ids}}
+        ):
+            ids += merged
+        return ids[1:]
 
 
 def iter_people(database: Db, organisation_id: str) -> Iterator[Volunteer]:

@@ -19,6 +19,7 @@ import pytest
 from services.hours.moving.cases import HonourImporter
 from services.volunteers.moving.operations.qualifications import QualificationImporter
 from services.volunteers.moving.operations.teams import TeamImporter
+from services.volunteers.reorganisation.operations import merge_organisation
 from shared.exports.archive import ExportTable, write_archive
 from shared.imports import jobs
 from shared.imports.columns import Column
@@ -31,6 +32,7 @@ from tests.integration.shared.retries import die_before_response
 from tests.moments import START
 from tests.moving import IMPORTS, MOVING_ROUTES
 from tests.unit.hours.attendances import attendance, attendance_event
+from tests.unit.volunteers.samples import registration_body
 
 TABLES = {
     "organisations": "名称,层级,上级\n"
@@ -191,6 +193,85 @@ def test_an_export_gives_an_empty_installation_the_same_balances(seeded, bearer,
             for table in (files[kind], data)
         )
         assert new == old, kind
+
+
+def merge(seeded, duplicate, survivor):
+    body = {"into": survivor["_id"], "reason": "当面核对", "documents_checked": True}
+    seeded.call("volunteers", "POST", f"volunteers/{duplicate['_id']}/merge", json=body)
+    seeded.work()
+
+
+def undo_merge(seeded, duplicate):
+    path = f"volunteers/{duplicate['_id']}/unmerge"
+    seeded.call("volunteers", "POST", path, json={"reason": "不是同一人"})
+    seeded.work()
+
+
+def minutes(seeded, *volunteers):
+    return [balances(seeded)[person["number"]][0] for person in volunteers]
+
+
+@pytest.mark.parametrize("is_merged_first", [False, True])
+def test_uploading_again_adds_nothing_after_a_merge_or_its_undo(seeded, is_merged_first):
+    """Both profiles have the same 60 hours and honour, and the duplicate has one hour more."""
+    duplicate, survivor, _ = people(seeded)
+    old, new = duplicate["number"], survivor["number"]
+    tables = {
+        "hours": f"志愿者编号,服务时长,服务日期\n{old},60,2019\n{new},60,2019\n{old},1,2020\n",
+        "honours": "志愿者编号,奖项,日期,颁发单位\n"
+        f"{old},三八红旗手,2019-03-08,市妇联\n{new},三八红旗手,2019-03-08,市妇联\n",
+    }
+
+    def count_added(files):
+        return [seeded.load(kind, files[kind])["accepted"] for kind in tables]
+
+    if is_merged_first:
+        merge(seeded, duplicate, survivor)
+    assert count_added(tables) == [3, 2]
+    first_export = seeded.export()
+    if not is_merged_first:
+        merge(seeded, duplicate, survivor)
+    merged_export = seeded.export()
+    assert [count_added(files) for files in (tables, first_export, merged_export)] == [[0, 0]] * 3
+    assert minutes(seeded, duplicate, survivor) == [0, 3660]
+    undo_merge(seeded, duplicate)
+    assert [count_added(files) for files in (tables, merged_export)] == [[0, 0]] * 2
+    assert minutes(seeded, duplicate, survivor) == [3660, 3600]
+
+
+def test_uploading_again_brings_back_neither_a_deleted_account_nor_its_hours(seeded):
+    hours = f"姓名,身份证号,服务日期,服务时长\n李梅,{card(6)},2019,60\n"
+    seeded.load("hours", hours)
+    *_, deleted = people(seeded)
+    request = {"number": deleted["number"], "received": "in_person"}
+    seeded.call("volunteers", "POST", f"volunteers/{deleted['_id']}/erasure", json=request)
+    job = seeded.finish("volunteers", seeded.upload("volunteers", TABLES["volunteers"]))
+    assert counts(job)[1:] == (0, 2, 1)
+    assert "deleted" in job["problems"][0]["en"]
+    identity = {"kind": "resident_card", "number": card(6)}
+    details = {"name": "李梅", "identity": identity, "birth_date": deleted["birth_date"]}
+    body = registration_body(seeded.root, password=None, **details)
+    assert seeded.call("volunteers", "POST", "volunteers/enter", json=body).status_code == 201
+    assert counts(seeded.load("hours", hours)) == ("done", 0, 1, 0)
+
+
+def test_uploading_again_adds_nothing_after_a_village_merger(seeded):
+    old, new = (person["organisation_id"] for person in people(seeded)[:2])
+    tables = {
+        "volunteers": "姓名,性别,出生日期,同意,来源,编号\n孙桂花,女,1960-05-04,是,村台账,7\n",
+        "places": "名称,类型,地址\n暖心屋,妇女之家,村口\n",
+    }
+
+    def load_into(village):
+        jobs = {kind: seeded.upload(kind, tables[kind], organisation_id=village) for kind in tables}
+        return [counts(seeded.finish(kind, job_id)) for kind, job_id in jobs.items()]
+
+    assert load_into(old) == [("done", 1, 0, 0)] * 2
+    merger = {"organisation_id": old, "successor_id": new, "revision": 1}
+    merge_organisation(merger, context=seeded.contexts["volunteers"])
+    seeded.work()
+    assert load_into(new) == [("done", 0, 1, 0)] * 2
+    assert seeded.load("organisations", TABLES["organisations"])["accepted"] == 0
 
 
 def test_doubtful_rows_are_refused_with_their_cause(seeded):

@@ -43,25 +43,31 @@ class DuplicatePair(TypedDict):
     other_number: str
 
 
-def find_duplicates(families: CaseRepository, family: Record) -> Iterator[CaseView]:
-    """Yield the open records of the same organisation that have one of this family's people."""
+def find_duplicates(
+    families: CaseRepository, family: Record, context: Context
+) -> Iterator[CaseView]:
+    """Yield the open records that have one of this family's people.
+
+    The search covers the family's organisation and those merged into it.
+    """
     numbers = filter(None, (person.get("identity_number") for _, person in people_of(family)))
     lookups = [families.lookup_filter("identity", number) for number in numbers]
     lookups.append(families.lookup_filter("name", family["name"]))
-    where = {"$or": lookups, "organisation_id": family["organisation_id"], "status": "open"}
+    organisation_ids = context.store.copies.with_predecessors([family["organisation_id"]])
+    where = {"$or": lookups, "organisation_id": {"$in": organisation_ids}, "status": "open"}
     for listed in families.iterate(where | {"_id": {"$ne": family.get("_id")}}, by=SYSTEM):
         if is_duplicate(family, other := families.read_unmasked(listed["_id"], by=SYSTEM)):
             yield other
 
 
-def find_duplicate(families: CaseRepository, family: Record) -> CaseView | None:
-    return next(find_duplicates(families, family), None)
+def find_duplicate(families: CaseRepository, family: Record, context: Context) -> CaseView | None:
+    return next(find_duplicates(families, family, context), None)
 
 
 def check_duplicates(families: CaseRepository, change: CaseChange) -> None:
     """Refuse or flag a new duplicate. One that was there before does not block an edit."""
     record, before = change.record, change.before
-    for other in find_duplicates(families, record):
+    for other in find_duplicates(families, record, change.context):
         if before.get("status") == "open" and is_duplicate(before, other):
             continue
         if before or is_local_coordinator(record["by"], record["organisation_id"], change.context):
@@ -99,7 +105,8 @@ def duplicate_pairs(
     }
     pairs: list[DuplicatePair] = []
     for flagged in families.iterate(where, by=by):
-        if other := find_duplicate(families, families.read_unmasked(flagged["_id"], by=SYSTEM)):
+        family = families.read_unmasked(flagged["_id"], by=SYSTEM)
+        if other := find_duplicate(families, family, context):
             pairs.append(
                 {
                     "family_id": flagged["_id"],

@@ -243,10 +243,16 @@ class FamilyImporter(BaseImporter):
         """A higher level's row is compared only with what that person entered before."""
         families, organisation_id = self._families, family["organisation_id"]
         if not is_local_coordinator(uploader_id, organisation_id, self._context):
-            digest = first_values_hash(families, family, uploader_id)
-            where = {"organisation_id": organisation_id, "status": "open", FIRST_VALUES: digest}
+            ids = self._context.store.copies.with_predecessors([organisation_id])
+            entered = [family | {"organisation_id": key} for key in ids]
+            digests = [first_values_hash(families, values, uploader_id) for values in entered]
+            where = {
+                "organisation_id": {"$in": ids},
+                "status": "open",
+                FIRST_VALUES: {"$in": digests},
+            }
             return bool(families.count(where, by=SYSTEM))
-        other = find_duplicate(families, family)
+        other = find_duplicate(families, family, self._context)
         if other and not (other["by"] == uploader_id and _is_part_of(family, other)):
             raise DuplicateFamily(field="name", number=other["number"])
         return bool(other)
@@ -286,7 +292,7 @@ def _is_part_of(family: Document, stored: Document) -> bool:
         value == known.get(name)
         for (_, person), (_, known) in zip(people_of(family), people_of(stored), strict=True)
         for name, value in person.items()
-        if value and name != "members"
+        if value and name not in ("members", "organisation_id")
     )
 
 

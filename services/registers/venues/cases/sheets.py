@@ -118,8 +118,13 @@ class PlaceImporter(BaseImporter):
         return Entry([_key_of(venue)], venue)
 
     def known(self, keys: Sequence[str]) -> set[str]:
-        stored = _iter_venues(self._context, {json.loads(key)[0] for key in keys})
-        return set(map(_key_of, stored)).intersection(keys)
+        """Return the keys of the venues that the organisation, or one merged into it, has."""
+        replicas = self._context.store.copies
+        return {
+            _key_of(venue | {"organisation_id": organisation_id})
+            for organisation_id in {json.loads(key)[0] for key in keys}
+            for venue in _iter_venues(self._context, replicas.with_predecessors([organisation_id]))
+        }.intersection(keys)
 
     def write(self, records: Sequence[Document], job: Document, session: ClientSession) -> None:
         for venue in records:

@@ -204,7 +204,7 @@ def _approve_batch(
         has_own_rows = repository.with_status(key, "pending", [], 1, session)
         record["status"] = "pending" if has_own_rows else "approved"
     records = repository.record_ids([group["volunteer_id"] for group in groups])
-    imported = repository.approved_periods(records, session)
+    imported = repository.approved_periods(records, key, session)
     for group in groups:
         group["status"], group["approved_by"] = "approved", approver
         if (known := imported.get(group["volunteer_id"])) is None:  # erased since the upload

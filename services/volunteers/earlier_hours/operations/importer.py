@@ -1,9 +1,10 @@
 """Read a spreadsheet of earlier hours, preview its totals, and submit its new rows for approval.
 
-A row is identified by its volunteer, its parsed content and its position among that volunteer's
-identical rows in the file. Two identical rows therefore both count, while a second upload adds
-nothing, however the file was sorted, renamed or saved. Nor does a row that this installation
-exported, which is recognised by the ledger entry in its "Record ID" column.
+A row is identified by the profile that it names, its parsed content and its position among that
+profile's identical rows in the file. Two identical rows therefore both count, while a second upload
+adds nothing, however the file was sorted, renamed or saved, and whether or not profiles were merged
+since. Nor does a row that this installation exported, which is recognised by the ledger entry in
+its "Record ID" column.
 """
 
 from collections import Counter, defaultdict
@@ -31,7 +32,11 @@ from services.volunteers.earlier_hours.domain import (
     read_amounts,
 )
 from services.volunteers.earlier_hours.operations.columns import COLUMNS
-from services.volunteers.earlier_hours.operations.people import NamedPerson, PersonFinder
+from services.volunteers.earlier_hours.operations.people import (
+    MatchedPerson,
+    NamedPerson,
+    PersonFinder,
+)
 from shared.ids import id_from
 from shared.imports.importer import Entry, ParsedRow
 from shared.imports.jobs import submitters
@@ -70,7 +75,7 @@ class _History:
 
     recorded: tuple[str, ...]
     imported: dict[str, str]  # periods by row key
-    occurrences: Counter[str] = field(default_factory=Counter)
+    occurrences: dict[str, Counter[str]] = field(default_factory=dict)  # by profile and content
     minutes: Counter[str] = field(default_factory=Counter)  # by period
 
 
@@ -109,27 +114,44 @@ class HoursImporter:
         if person.by_name_only:
             raise VolunteerUnidentified(field="name")
         history = self._histories[person.volunteer_id]
-        if history.occurrences.total() + len(amounts) > MAX_ROWS_PER_VOLUNTEER:
+        occurrences = history.occurrences.setdefault(person.named_id, Counter())
+        if occurrences.total() + len(amounts) > MAX_ROWS_PER_VOLUNTEER:
             raise TooManyRowsForVolunteer(field="name", limit=MAX_ROWS_PER_VOLUNTEER)
         for amount in amounts:
             check_possible(amount, person.birth_date, self._today)
-        built = [_build_row(amount, row, history, job["source"]) for amount in amounts]
+        built = [_build_row(amount, row, occurrences, job["source"]) for amount in amounts]
         new = [item for item in built if item["key"] not in history.imported]
-        if not new or self._ledger_owners.get(row.values["reference"]) in person.record_ids:
-            self._repeated.add(key := f"{person.volunteer_id}:{built[0]['key']}")
+        if not new or self._is_exported(row, person):
+            self._repeated.add(key := f"{person.named_id}:{built[0]['key']}")
             return Entry([key], {})
-        warnings = {kind for item in new for kind in _overlap_warnings(item, history)}
-        for item in new:
+        warnings = self._add_to_preview(new, person)
+        if person.volunteer_id in submitters(job):
+            warnings.add("own")
+        for kind in warnings:
+            self._preview.warn(kind, row)
+        return Entry([], {"volunteer_id": person.named_id, "rows": new})
+
+    def _add_to_preview(self, new: Sequence[EarlierRow], person: MatchedPerson) -> set[str]:
+        """Count a row's new amounts, and return the kinds of warning that they raise."""
+        history = self._histories[person.volunteer_id]
+        counted = [
+            item for item in new if not _is_listed_for_another_profile(item, person, history)
+        ]
+        warnings = {kind for item in counted for kind in _overlap_warnings(item, history)}
+        if len(counted) < len(new):
+            warnings.add("merged")
+        for item in counted:
             period = item["date"] or ""
             history.minutes[period] += item["minutes"]
             if history.minutes[period] > PLAUSIBLE_HOURS[len(period)] * 60:
                 warnings.add("implausible")
             self._preview.add(person.volunteer_id, item)
-        if person.volunteer_id in submitters(job):
-            warnings.add("own")
-        for kind in warnings:
-            self._preview.warn(kind, row)
-        return Entry([], {"volunteer_id": person.volunteer_id, "rows": new})
+        return warnings
+
+    def _is_exported(self, row: ParsedRow, person: MatchedPerson) -> bool:
+        """Check the row's record ID. An undone merge may have taken its entry to somebody else."""
+        owner_id = self._ledger_owners.get(row.values["reference"])
+        return owner_id is not None and (owner_id in person.record_ids or person.was_ever_merged)
 
     def known(self, keys: Sequence[str]) -> set[str]:
         """Return the keys of rows that had nothing new. Approval checks for duplicates again."""
@@ -184,27 +206,39 @@ class HoursImporter:
         if new := [person for person in people if person.volunteer_id not in self._histories]:
             records = {person.volunteer_id: person.record_ids for person in new}
             recorded = self._store.earlier_hours.recorded_days(list(records))
-            for key, imported in self._store.earlier_hours.approved_periods(records).items():
+            periods = self._store.earlier_hours.approved_periods(records, job["_id"])
+            for key, imported in periods.items():
                 self._histories[key] = _History(tuple(map(intern, recorded.get(key, ()))), imported)
         return finder
 
 
-def _build_row(amount: Amount, row: ParsedRow, history: _History, source: str) -> EarlierRow:
+def _build_row(
+    amount: Amount, row: ParsedRow, occurrences: Counter[str], source: str
+) -> EarlierRow:
     title, reference = " ".join(redact(row.values["title"] or "").split()), row.values["reference"]
     content = id_from(amount.period, normalise_name(title), str(amount.minutes), reference or "")
     if is_honorary := amount.column == "honorary":
         content += "h"
-    if reference and history.occurrences[content]:
+    if reference and occurrences[content]:
         raise RecordIdRepeated(field="reference")
-    history.occurrences[content] += 1
+    occurrences[content] += 1
     return {
-        "key": f"{content}.{history.occurrences[content]}",
+        "key": f"{content}.{occurrences[content]}",
         "date": intern(amount.period) or None,
         "title": intern(title) or None,
         "source": intern(redact(row.values["source"] or source)),
         "minutes": amount.minutes,
         "honorary": is_honorary,
     }
+
+
+def _is_listed_for_another_profile(
+    row: EarlierRow, person: MatchedPerson, history: _History
+) -> bool:
+    """Check whether the file has the row for a merged profile too. The ledger counts it once."""
+    content, _, position = row["key"].rpartition(".")
+    others = (counts for key, counts in history.occurrences.items() if key != person.named_id)
+    return any(counts[content] >= int(position) for counts in others)
 
 
 def _overlap_warnings(row: EarlierRow, history: _History) -> Iterator[str]:
@@ -245,6 +279,10 @@ _WARNINGS = {
     "identical": (
         "与前面某一行完全相同，两行都将计入。",
         "Identical to an earlier row. Both will count.",
+    ),
+    "merged": (
+        "已合并的另一份资料在本表中有相同的一行，只计一次。",
+        "The file has the same row for a profile merged with this one. It will count once.",
     ),
     "own": ("提交人本人的时长。", "The submitter's own hours."),
 }

@@ -58,6 +58,9 @@ class MatchedPerson(NamedTuple):
     by_name_only: bool
     record_ids: tuple[str, ...]
     """The volunteer's id and those of the records merged into it."""
+    named_id: str
+    """The one of these that the row names. The hours return to it if a merge is undone."""
+    was_ever_merged: bool
 
 
 class _Keys(NamedTuple):
@@ -168,7 +171,8 @@ def _match(
             has_no_document and keys.birth_date in (None, holder["birth_date"])
         )
 
-    matches = {record["holder"]["_id"]: record["holder"] for record in filter(agrees, candidates)}
+    agreeing = list(filter(agrees, candidates))
+    matches = {record["holder"]["_id"]: record["holder"] for record in agreeing}
     if not matches:
         return DetailsDisagree(field="name")
     if len(matches) > 1:
@@ -176,4 +180,12 @@ def _match(
         return SeveralMatch(field="name", numbers=", ".join(numbers))
     key, person = matches.popitem()
     record_ids = (key, *person.get("merged_ids", ()))
-    return MatchedPerson(key, person["birth_date"], bool(person.get("by_name_only")), record_ids)
+    named_ids = {key if record.get("by_name_only") else record["_id"] for record in agreeing}
+    return MatchedPerson(
+        volunteer_id=key,
+        birth_date=person["birth_date"],
+        by_name_only=bool(person.get("by_name_only")),
+        record_ids=record_ids,
+        named_id=named_ids.pop() if len(named_ids) == 1 else key,
+        was_ever_merged="merge_targets" in person,
+    )

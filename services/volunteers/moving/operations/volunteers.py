@@ -7,9 +7,10 @@ existing volunteer with that key.
 
 import secrets
 from collections import Counter
-from collections.abc import Mapping, Sequence
+from collections.abc import Callable, Mapping, Sequence
 from contextlib import suppress
 from datetime import date
+from functools import cached_property
 from typing import Any, Final
 
 from pymongo.client_session import ClientSession
@@ -87,6 +88,16 @@ class AlreadyEnteredByName(Invalid):
     )
 
 
+class DeletedOnRequest(Invalid):
+    """Raised when a row would bring back the details of a deleted account."""
+
+    zh = "此人的账号已注销，不能再导入，请删除该行。本人愿意的，可自行注册或由管理员代为登记。"
+    en = (
+        "This person's account was deleted, so a file cannot add them again. Remove the row. "
+        "If they wish to return, they can register, or you can use “Add volunteer”."
+    )
+
+
 def _restore_exported_state(person: Volunteer, values: Mapping[str, Any]) -> None:
     """Apply the columns that only an export from another installation has."""
     for name in _EXPORTED_FIELDS:
@@ -94,6 +105,10 @@ def _restore_exported_state(person: Volunteer, values: Mapping[str, Any]) -> Non
             person[name] = values[name]
     if values["by_name_only"] and not values["identity_number"]:
         person["by_name_only"] = True
+
+
+def _import_key(external_key: str) -> str:
+    return id_from("listed person", external_key)
 
 
 class VolunteerImporter:
@@ -112,6 +127,11 @@ class VolunteerImporter:
         self._batch: Sequence[ParsedRow] = ()
         self._holders: dict[str, Volunteer] = {}
         self._entered_by_name: dict[str, list[Volunteer]] | None = None
+        self._predecessor_ids: list[str] | None = None
+
+    @cached_property
+    def _was_deleted(self) -> Callable[[documents.IdentityDocument], bool]:
+        return self._store.former_identities.load_deleted_check()
 
     def look_up(self, rows: Sequence[ParsedRow]) -> None:
         """Start a batch by prefetching how many accounts use each of its phone numbers."""
@@ -122,6 +142,12 @@ class VolunteerImporter:
     def entry(self, rows: Sequence[ParsedRow], job: Document) -> Entry:
         """Build a volunteer from a row. Raises registration errors and NobodyKnown."""
         values, now = rows[0].values, self._context.clock()
+        self._load_holders(job)
+        earlier_keys = self._keys_before_mergers(values, job)
+        for key in map(_import_key, earlier_keys):
+            holder = self._holders.get(key)
+            if holder and normalise_name(holder["name"]) == normalise_name(values["name"]):
+                return Entry([key], {})
         source, external_id = values["source"], values["external_id"]
         if values["number"]:
             source, external_id = OWN_SOURCE, values["number"]
@@ -149,12 +175,16 @@ class VolunteerImporter:
         )
         keys = list(person["identity"]["indexes"])
         if external_key:
-            keys.append(id_from("listed person", external_key))
+            keys.append(_import_key(external_key))
             person["imported"] = {"key": keys[-1], "source": source, "job_id": job["_id"]}
         _restore_exported_state(person, values)
         if values["number"]:
             keys.append(person["number"])
         self._check_person(person, keys, job)
+        if self._holders.keys().isdisjoint(keys):
+            document = self._store.vault.decrypt(person["identity"], person["_id"])
+            if any(map(self._was_deleted, [document, *map(placeholder_document, earlier_keys)])):
+                raise DeletedOnRequest(field="name")
         if person["phone"] and person["status"] != "left":
             self._check_phone(person["phone"], keys)
         person["team_ids"] = self._teams(values["team"], person, job)
@@ -189,7 +219,6 @@ class VolunteerImporter:
 
     def _check_person(self, person: Volunteer, keys: Sequence[str], job: Document) -> None:
         """Reject a row whose ID belongs to someone else or that would duplicate a record."""
-        self._load_holders(job)
         name, today = (person["name"],), self._context.today
         holders = [self._holders[key] for key in keys if key in self._holders]
         if any(differences(PersonDetails(name), dict(holder), today) for holder in holders):
@@ -221,9 +250,19 @@ class VolunteerImporter:
                 external_key = build_external_key(
                     job["organisation_id"], values["source"], values["external_id"]
                 )
-                keys.append(id_from("listed person", external_key))
+                keys += map(_import_key, [external_key, *self._keys_before_mergers(values, job)])
         if self._batch:
             self._holders, self._batch = self._store.import_lookups.holders(keys), ()
+
+    def _keys_before_mergers(self, values: Mapping[str, Any], job: Document) -> list[str]:
+        """Return the row's external keys in the organisations merged into the job's."""
+        if self._predecessor_ids is None:
+            lookups = self._store.import_lookups
+            self._predecessor_ids = lookups.predecessor_ids(job["organisation_id"])
+        listed_as = values["source"], values["external_id"]
+        return [
+            build_external_key(key, *listed_as) for key in self._predecessor_ids if all(listed_as)
+        ]
 
     def _namesakes(self, name: str, job: Document) -> list[Volunteer]:
         if self._entered_by_name is None:

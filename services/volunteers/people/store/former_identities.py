@@ -8,7 +8,7 @@ The hashing key is a data key under IDENTITY_KEYS. A rotation re-encrypts it wit
 because the hashed details may no longer exist.
 """
 
-from collections.abc import Iterable, Sequence
+from collections.abc import Callable, Iterable, Sequence
 from typing import cast
 
 from services.volunteers.organisations.store.queries import WITHOUT_OUTBOX
@@ -55,6 +55,14 @@ class FormerIdentities:
             )
             for person, own in zip(people, hashes, strict=True)
         ]
+
+    def load_deleted_check(self) -> Callable[[IdentityDocument], bool]:
+        """Return a function that tells whether a document belonged to a deleted account."""
+        key = self._data_keys.get_many([_KEY]).get(_KEY)
+        query = {"former_identities": {"$exists": True}, "closed": "erased"}
+        rows = self._people.find(query, ["former_identities"])
+        hashes = {digest for row in rows for digest in row["former_identities"]}
+        return lambda document: key is not None and keyed_hash(key, document.key()) in hashes
 
     def list_unhashed(self) -> list[Volunteer]:
         rows = self._people.find({"former_identities": UNHASHED}, WITHOUT_OUTBOX)

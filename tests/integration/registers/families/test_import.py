@@ -15,7 +15,7 @@ from webtest import Upload
 from services.registers.families.cases.importing import FamilyImporter
 from services.registers.office.cases.jobs import run_imports
 from shared.imports import sheets
-from tests.integration.registers.desks import VILLAGE
+from tests.integration.registers.desks import OTHER_TOWN, VILLAGE
 from tests.integration.registers.families.village import identity_number
 
 MOTHER, CHILD = identity_number("19800305"), identity_number("20170601", 1)
@@ -53,6 +53,20 @@ def test_households_are_imported_once(village):
     assert family["types"] == ["low_income", "illness", "child_in_need"]
     job = finish(village, upload(village, TABLE))
     assert (job["problems"], job["accepted"], job["repeated"]) == ([], 0, 3)
+
+
+def test_uploading_again_for_a_villages_successor_adds_nothing(village):
+    def upload_into(organisation_id, caller):
+        form = {"organisation_id": organisation_id, "file": (io.BytesIO(TABLE.encode()), "a.csv")}
+        village.call("POST", "imports/families", caller, data=form)
+        run_imports(context=village.context)
+        return village.database.families.count_documents({})
+
+    assert upload_into(VILLAGE, village.director) == 2
+    village.database.organisations.update_one(
+        {"_id": VILLAGE}, {"$set": {"successor_id": OTHER_TOWN}}
+    )
+    assert upload_into(OTHER_TOWN, village.neighbour) == 2
 
 
 def test_duplicates_and_errors_name_their_cause(village):
