@@ -43,7 +43,7 @@ def _photo(seed: int) -> bytes:
 def populate(office: SampleOffice, size: int) -> int:
     """Hold one activity, copy it in the database, and return its year."""
     office.begin_at(9)
-    people = [office.newcomer() for _ in range(_VOLUNTEERS)]
+    people = [office.register_volunteer() for _ in range(_VOLUNTEERS)]
     held = office.publish("巡河", begins=timedelta(minutes=30), lasts=timedelta(minutes=30))
     sign_ups, held_id = office.sign_up(held, *people), held["activity_id"]
     for action in ("in", "out"):

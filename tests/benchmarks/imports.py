@@ -182,7 +182,7 @@ def main(people: int, kill: bool, publish: bool) -> None:
         ThreadPoolExecutor(2) as pool,
     ):
         office = SampleOffice(demo)
-        present = [office.newcomer() for _ in range(20)]
+        present = [office.register_volunteer() for _ in range(20)]
         activity = office.publish("巡河", begins=timedelta(minutes=10), lasts=timedelta(hours=3))
         sign_ups = office.sign_up(activity, *present)
         office.advance_clock(minutes=10)
