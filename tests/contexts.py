@@ -20,3 +20,7 @@ def make_context(
     """Return a context for this store."""
     where = ZoneInfo(zone) if isinstance(zone, str) else zone
     return Context(store, clock, settings, where, url)
+
+
+# The earlier name, which scripts outside this repository still import.
+context_of = make_context
