@@ -73,15 +73,17 @@ def status_conditions(person: Mapping[str, Any]) -> Iterator[Unmet]:
         yield Unmet(reason(number=person["number"]))
 
 
-def lifetime_conditions(person: Mapping[str, Any], period: str) -> Iterator[Unmet]:
+def lifetime_conditions(
+    person: Mapping[str, Any], period: str, field: str | None = None
+) -> Iterator[Unmet]:
     """Yield the reason why a period lies wholly outside the volunteer's life, if it does.
 
-    ``period`` is "2019-03-05", "2019-03", "2019", or "" if it is not known.
+    ``period`` is "2019-03-05", "2019-03", "2019", or "" if it is not known. ``field`` is its input.
     """
     if (died_on := person.get("died_on")) and period > died_on:
-        yield Unmet(DatedAfterDeath(number=person["number"], day=died_on))
+        yield Unmet(DatedAfterDeath(field=field, number=person["number"], day=died_on))
     if period < (person.get("birth_date") or "")[: len(period)]:
-        yield Unmet(DatedBeforeBirth(number=person["number"]))
+        yield Unmet(DatedBeforeBirth(field=field, number=person["number"]))
 
 
 def hours_conditions(person: Mapping[str, Any], period: str) -> Iterator[Unmet]:

@@ -15,6 +15,7 @@ from services.volunteers.earlier_hours.views import list_imports, rows_as_csv
 from shared.imports import http, sheets
 from shared.parsing.identity_numbers import redact
 from shared.web import allow, current, sends
+from shared.web.conditions import unmet_conditions_field
 from shared.web.problems import language
 from shared.web.schemas import Input, Instant, Prose, YesNo
 
@@ -87,6 +88,10 @@ class HoursApproval(Schema):
     credited_people = fields.Integer()
     credited_minutes = fields.Integer()
     repeated_minutes = fields.Integer(metadata={"description": "credited by another import first"})
+    impossible_minutes = fields.Integer(
+        dump_default=0, metadata={"description": "left out: after a death or before a birth"}
+    )
+    unmet_conditions = unmet_conditions_field()
 
 
 class HoursApprovals(Schema):
@@ -117,9 +122,10 @@ def blueprint(context: Context) -> Blueprint:
     @routes.get("/<import_id>/approval")
     @allow("coordinator")
     @routes.response(200, HoursApproval())
-    def get_approval(import_id: str) -> HoursImport:
+    def get_approval(import_id: str) -> dict[str, Any]:
         """Get the status of a submitted import, by the id of its job."""
-        return decisions.get_import(import_id, current(), context=context)
+        record = decisions.get_import(import_id, current(), context=context)
+        return {**record, "unmet_conditions": decisions.import_conditions(record, context)}
 
     @routes.get("/<import_id>/rows")
     @allow("coordinator")

@@ -88,6 +88,7 @@ class HoursImport(TypedDict):
     credited_people: int
     credited_minutes: int
     repeated_minutes: int  # left out on approval, because another import had brought them
+    impossible_minutes: NotRequired[int]  # left out, as dated after a death or before a birth
 
 
 class OwnImport(Forbidden):
@@ -142,6 +143,25 @@ class DateImpossible(Invalid):
     en = "The date cannot be in the future, before {year} or before the volunteer was born."
 
 
+class RowsOutsideLifetime(Conflict):
+    zh = "以下志愿者有日期在去世之后或出生之前的行，这些行不会计入：{numbers}。"
+    en = "Rows dated after a death or before a birth will be left out. Volunteers: {numbers}."
+
+
+class RowsOfSuspended(Conflict):
+    zh, en = "以下志愿者已被停用：{numbers}。", "These volunteers are suspended: {numbers}."
+
+
+class RowsOfDeceased(Conflict):
+    zh = "以下志愿者已登记去世，请核对时长是否为生前服务：{numbers}。"
+    en = "These volunteers have died. Check that the hours are from before then: {numbers}."
+
+
+class RowsOfErased(Conflict):
+    zh = "以下志愿者的账号已注销，其时长不会计入：{numbers}。"
+    en = "These accounts were deleted, so their rows will be left out: {numbers}."
+
+
 class TooManyHours(Invalid):
     zh = "超过 {hours} 小时，不可能在所填日期内完成。如为多日合计，日期请只填年份或月份。"
     en = (
@@ -156,6 +176,10 @@ class Amount(NamedTuple):
     column: str
     period: str
     minutes: int
+
+    @property
+    def date_column(self) -> str:
+        return self.column if self.column in YEAR_COLUMNS else "date"
 
 
 def read_amounts(values: Mapping[str, Any], present: Collection[str]) -> list[Amount]:
@@ -190,8 +214,7 @@ def check_possible(amount: Amount, birth_date: str, today: date) -> None:
     period = amount.period
     earliest = max(birth_date, str(YEARS[0]))[: len(period)]
     if not earliest <= period <= today.isoformat():
-        column = amount.column if amount.column in YEAR_COLUMNS else "date"
-        raise DateImpossible(field=column, year=YEARS[0])
+        raise DateImpossible(field=amount.date_column, year=YEARS[0])
     if amount.minutes > (hours := _POSSIBLE_HOURS[len(period)]) * 60:
         raise TooManyHours(field=amount.column, hours=hours)
 

@@ -71,6 +71,7 @@ def pages(context: Context) -> Pages:
             organisation=context.store.organisations.get(record["organisation_id"])["name"],
             names=context.store.people.names(staff),
             obstacle=decisions.approval_obstacle(record, by, context),
+            unmet_conditions=decisions.import_conditions(record, context),
             can_reverse=decisions.can_reverse(record),
             rows=rows[:_PAGE_SIZE],
             href=href,

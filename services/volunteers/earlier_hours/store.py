@@ -36,6 +36,7 @@ _RUNNING = {"status": {"$in": ["approving", "reversing"]}}
 _PERSON_FIELDS = (
     *("number", "name", "phone", "birth_date", "identity.kind", "identity.indexes"),
     *("organisation_path", "by_name_only", "merged_into", "merged_ids", "merge_targets"),
+    *("closed", "died_on"),
 )
 
 
@@ -81,6 +82,27 @@ class EarlierHours:
             if holder.get("closed") != "erased":
                 result[record["_id"]] = [holder["_id"], *holder.get("merged_ids", ())]
         return result
+
+    def kept_profiles(
+        self, volunteer_ids: Sequence[str], session: ClientSession | None = None
+    ) -> dict[str, Document]:
+        """Map each volunteer to the status and dates of the profile that survives any merges."""
+        fields = ("number", "status", "closed", "birth_date", "died_on", "merged_into")
+        profiles = {}
+        for record in self._people.find({"_id": {"$in": volunteer_ids}}, fields, session=session):
+            holder = record
+            while survivor := holder.get("merged_into"):
+                holder = self._people.find_one({"_id": survivor}, fields, session=session) or {}
+            profiles[record["_id"]] = holder
+        return profiles
+
+    def pending_periods(self, import_id: str) -> dict[str, set[str]]:
+        """Return the periods of each volunteer's rows that await approval."""
+        query = {"import_id": import_id, "status": "pending"}
+        return {
+            group["volunteer_id"]: {row.get("date") or "" for row in group["rows"]}
+            for group in self._rows.find(query, ["volunteer_id", "rows.date"])
+        }
 
     def recorded_days(self, volunteer_ids: Sequence[str]) -> dict[str, list[str]]:
         """Return the days on which these volunteers have checked-in or back-entered hours."""

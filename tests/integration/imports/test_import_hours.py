@@ -195,6 +195,32 @@ def test_doubtful_rows_are_refused_with_their_cause(services):
     assert services.imports.upload(TABLE, source=" ").status_code == 422
 
 
+def record_death(services, died_on):
+    """Mark Shen as deceased."""
+    death = {"status": "left", "closed": "deceased", "died_on": died_on}
+    people = services.imports.store.database["people"]
+    people.update_one({"_id": services.people[0]["_id"]}, {"$set": death})
+
+
+def test_rows_after_a_death_are_refused_and_doubtful_ones_get_a_warning(services):
+    record_death(services, "2024-03-01")
+    days = ("2023", "2024-03-01", "2024", "2024-03-02", "2025")
+    job = services.upload(
+        HEADINGS + "".join(f"{SHEN},{day},{day},2\n" for day in days), dry_run="true"
+    )
+    assert (job["accepted"], job["refused"]) == (3, 2)
+    assert {row["kind"]: row["rows"] for row in job["summary"]["warnings"]}["deceased"] == "3–4"
+
+
+def test_the_approver_is_told_that_rows_after_a_newly_recorded_death_are_left_out(services):
+    job = services.upload()
+    record_death(services, "2015-01-01")
+    [condition] = services.imports.get(f"{job['id']}/approval").json["unmet_conditions"]
+    assert condition["type"] == "/problems/rows-outside-lifetime"
+    assert services.apply(job)["impossible_minutes"] == 150
+    assert (services.balances(), services.faults()) == ([7800, 180], set())
+
+
 def test_preview_warns_of_large_amounts_and_overlaps(services):
     services.apply(services.upload(f"{HEADINGS}{SHEN},2018,,20"))
     credit = {

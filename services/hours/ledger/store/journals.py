@@ -98,7 +98,7 @@ class Journals:
         query = {"volume": {"$gt": 0}, "volunteer_id": {"$in": list(volunteer_ids)}}
         return self._find(query, None, session)
 
-    def at_shift(self, record: Mapping[str, Any], session: ClientSession) -> list[Journal]:
+    def at_shift(self, record: Mapping[str, Any], session: ClientSession | None) -> list[Journal]:
         """Return the journals for the volunteer and shift in ``record``."""
         first, last = (
             to_epoch_minute(record["shift_start"]) - DAY,

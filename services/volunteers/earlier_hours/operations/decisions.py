@@ -5,6 +5,7 @@ Each decision is one transaction. A background job then sends it to the hours se
 Each batch is a transaction, so a restarted worker continues where the last one stopped.
 """
 
+from collections import defaultdict
 from collections.abc import Callable, Iterator, Sequence
 from functools import partial
 
@@ -20,21 +21,28 @@ from services.volunteers.earlier_hours.domain import (
     NothingToApprove,
     OwnImport,
     OwnImportedHours,
+    RowsOfDeceased,
+    RowsOfErased,
+    RowsOfSuspended,
+    RowsOutsideLifetime,
     Status,
     VolunteerRows,
 )
 from services.volunteers.earlier_hours.operations.importer import HoursImporter
 from services.volunteers.earlier_hours.store import EarlierHours
+from shared.conditions import Unmet, lifetime_conditions
 from shared.contracts.volunteers_imports import EarlierHoursDecided
 from shared.imports import jobs
 from shared.imports.processing import run_next
 from shared.parsing.identity_numbers import redact
 from shared.refusal import NotFound, Refusal
 from shared.security.auth import Identity
+from shared.storage.mongo import Document
 from shared.storage.outbox import outbox_entry
 from shared.storage.repeats import is_retry
 
 PEOPLE_PER_BATCH, _ROWS_PER_BATCH = 50, 2_000
+_MAX_LISTED_PEOPLE = 20
 
 
 def get_import(
@@ -69,6 +77,30 @@ def approval_obstacle(record: HoursImport, by: Identity, context: Context) -> Re
     if record["status"] != "pending":
         return ImportDecided()
     return None if repository.with_status(record["_id"], "pending", own, 1) else OwnImportedHours()
+
+
+def import_conditions(record: HoursImport, context: Context) -> list[Unmet]:
+    """Warn of the pending rows whose volunteers are suspended, have died or were erased."""
+    if record["status"] != "pending":
+        return []
+    repository = context.store.earlier_hours
+    periods = repository.pending_periods(record["_id"])
+    numbers: defaultdict[type[Refusal], list[str]] = defaultdict(list)
+    for key, person in repository.kept_profiles([*periods]).items():
+        if person.get("closed") == "erased":
+            numbers[RowsOfErased].append(person["number"])
+        elif any(any(lifetime_conditions(person, period)) for period in periods[key]):
+            numbers[RowsOutsideLifetime].append(person["number"])
+        elif person.get("closed") == "deceased":
+            numbers[RowsOfDeceased].append(person["number"])
+        elif person.get("status") == "suspended":
+            numbers[RowsOfSuspended].append(person["number"])
+    return [Unmet(reason(numbers=_listed(rows)), blocks=False) for reason, rows in numbers.items()]
+
+
+def _listed(numbers: Sequence[str]) -> str:
+    ellipsis = " …" if len(numbers) > _MAX_LISTED_PEOPLE else ""
+    return ", ".join(sorted(numbers)[:_MAX_LISTED_PEOPLE]) + ellipsis
 
 
 def approve_import(
@@ -194,7 +226,7 @@ def _publish_batch(context: Context, session: ClientSession) -> None:
 def _approve_batch(
     record: HoursImport, repository: EarlierHours, session: ClientSession
 ) -> list[VolunteerRows]:
-    """Approve the next volunteers' rows, except those that another import has brought since."""
+    """Approve the next volunteers' rows, except those that are repeated or impossible by now."""
     key, approver = record["_id"], record["decisions"][-1]["by"]
     own = repository.record_ids([approver]).get(approver, [approver])
     groups = list(
@@ -205,17 +237,29 @@ def _approve_batch(
         record["status"] = "pending" if has_own_rows else "approved"
     records = repository.record_ids([group["volunteer_id"] for group in groups])
     imported = repository.approved_periods(records, key, session)
+    people = repository.kept_profiles([*records], session)
     for group in groups:
         group["status"], group["approved_by"] = "approved", approver
         if (known := imported.get(group["volunteer_id"])) is None:  # erased since the upload
             group["rows"] = []
             continue
+        if left_out := _drop_impossible_rows(group, people[group["volunteer_id"]]):
+            record["impossible_minutes"] = record.get("impossible_minutes", 0) + left_out
         submitted = _minutes(group)
         group["rows"] = [row for row in group["rows"] if row["key"] not in known]
         record["credited_people"] += bool(group["rows"])
         record["credited_minutes"] += _minutes(group)
         record["repeated_minutes"] += submitted - _minutes(group)
     return groups
+
+
+def _drop_impossible_rows(group: VolunteerRows, person: Document) -> int:
+    """Remove the rows dated outside the volunteer's life, and return their minutes."""
+    submitted = _minutes(group)
+    group["rows"] = [
+        row for row in group["rows"] if not any(lifetime_conditions(person, row["date"] or ""))
+    ]
+    return submitted - _minutes(group)
 
 
 def _reverse_batch(

@@ -37,6 +37,7 @@ from services.volunteers.earlier_hours.operations.people import (
     NamedPerson,
     PersonFinder,
 )
+from shared.conditions import lifetime_conditions, require
 from shared.ids import id_from
 from shared.imports.importer import Entry, ParsedRow
 from shared.imports.jobs import submitters
@@ -119,6 +120,8 @@ class HoursImporter:
             raise TooManyRowsForVolunteer(field="name", limit=MAX_ROWS_PER_VOLUNTEER)
         for amount in amounts:
             check_possible(amount, person.birth_date, self._today)
+            if person.death:
+                require(lifetime_conditions(person.death, amount.period, amount.date_column))
         built = [_build_row(amount, row, occurrences, job["source"]) for amount in amounts]
         new = [item for item in built if item["key"] not in history.imported]
         if not new or self._is_exported(row, person):
@@ -145,6 +148,8 @@ class HoursImporter:
             history.minutes[period] += item["minutes"]
             if history.minutes[period] > PLAUSIBLE_HOURS[len(period)] * 60:
                 warnings.add("implausible")
+            if person.death and (person.death["died_on"] or period).startswith(period):
+                warnings.add("deceased")
             self._preview.add(person.volunteer_id, item)
         return warnings
 
@@ -283,6 +288,10 @@ _WARNINGS = {
     "merged": (
         "已合并的另一份资料在本表中有相同的一行，只计一次。",
         "The file has the same row for a profile merged with this one. It will count once.",
+    ),
+    "deceased": (
+        "此人已登记去世，请核对时长是否为生前服务。",
+        "The volunteer is recorded as deceased. Check that the hours are from before the death.",
     ),
     "own": ("提交人本人的时长。", "The submitter's own hours."),
 }

@@ -58,6 +58,8 @@ class MatchedPerson(NamedTuple):
     by_name_only: bool
     record_ids: tuple[str, ...]
     """The volunteer's id and those of the records merged into it."""
+    death: Document | None
+    """The ``number`` and ``died_on`` of a volunteer who has died."""
     named_id: str
     """The one of these that the row names. The hours return to it if a merge is undone."""
     was_ever_merged: bool
@@ -181,11 +183,13 @@ def _match(
     key, person = matches.popitem()
     record_ids = (key, *person.get("merged_ids", ()))
     named_ids = {key if record.get("by_name_only") else record["_id"] for record in agreeing}
+    death = {"number": person["number"], "died_on": person.get("died_on")}
     return MatchedPerson(
         volunteer_id=key,
         birth_date=person["birth_date"],
         by_name_only=bool(person.get("by_name_only")),
         record_ids=record_ids,
+        death=death if person.get("closed") == "deceased" else None,
         named_id=named_ids.pop() if len(named_ids) == 1 else key,
         was_ever_merged="merge_targets" in person,
     )
