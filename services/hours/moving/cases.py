@@ -85,15 +85,22 @@ class _RecordImporter(BaseImporter):
         return str(next((row for row in duplicates if row["number"] in forms), person)["_id"])
 
     def _profiles_of(self, volunteer_ids: set[str]) -> dict[str, set[str]]:
-        """Map each volunteer to the ids of all their merged profiles."""
+        """Map each volunteer to their merged profiles and their earlier, deleted accounts."""
         copies = self._context.store.copies
         people = copies.people(volunteer_ids)
-        holder_ids = {key: row.get("merged_into") or key for key, row in people.items()}
-        holders = copies.people(holder_ids.values())
-        return {
-            key: {key, holder_id, *holders.get(holder_id, {}).get("merged_ids", ())}
-            for key, holder_id in holder_ids.items()
-        }
+        people |= copies.people(filter(None, (row.get("merged_into") for row in people.values())))
+        former = copies.people(
+            key for row in people.values() for key in row.get("former_account_ids", ())
+        )
+        deleted = {key: row for key, row in former.items() if row.get("closed") == "erased"}
+        profiles = {}
+        for key in volunteer_ids & people.keys():
+            holder = people.get(people[key].get("merged_into") or key, people[key])
+            earlier_ids = deleted.keys() & holder.get("former_account_ids", ())
+            accounts = [holder, *(deleted[account_id] for account_id in earlier_ids)]
+            merged_ids = (other for row in accounts for other in row.get("merged_ids", ()))
+            profiles[key] = {key, holder["_id"], *earlier_ids, *merged_ids}
+        return profiles
 
 
 class HonourImporter(_RecordImporter):

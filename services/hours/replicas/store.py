@@ -38,6 +38,7 @@ _PERSON = (
     "identified",
     "closed",
     "died_on",
+    "former_account_ids",
 )
 _ACTIVITY = (
     "title",

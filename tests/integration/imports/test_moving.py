@@ -239,9 +239,10 @@ def test_uploading_again_adds_nothing_after_a_merge_or_its_undo(seeded, is_merge
     assert minutes(seeded, duplicate, survivor) == [3660, 3600]
 
 
-def test_uploading_again_brings_back_neither_a_deleted_account_nor_its_hours(seeded):
+def test_uploading_again_brings_back_neither_a_deleted_account_nor_its_records(seeded):
     hours = f"姓名,身份证号,服务日期,服务时长\n李梅,{card(6)},2019,60\n"
     seeded.load("hours", hours)
+    seeded.load("trainings", TABLES["trainings"])
     *_, deleted = people(seeded)
     request = {"number": deleted["number"], "received": "in_person"}
     seeded.call("volunteers", "POST", f"volunteers/{deleted['_id']}/erasure", json=request)
@@ -253,6 +254,7 @@ def test_uploading_again_brings_back_neither_a_deleted_account_nor_its_hours(see
     body = registration_body(seeded.root, password=None, **details)
     assert seeded.call("volunteers", "POST", "volunteers/enter", json=body).status_code == 201
     assert counts(seeded.load("hours", hours)) == ("done", 0, 1, 0)
+    assert counts(seeded.load("trainings", TABLES["trainings"])) == ("done", 0, 1, 0)
 
 
 def test_uploading_again_adds_nothing_after_a_village_merger(seeded):
