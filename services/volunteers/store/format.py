@@ -10,7 +10,12 @@ from services.volunteers.organisations.store import tree
 from services.volunteers.people.store import accesses, people, service_records
 from services.volunteers.privacy import store as privacy_store
 from services.volunteers.site import store as site_store
-from services.volunteers.store.migrations import publish_closures, publish_past_ties, publish_roles
+from services.volunteers.store.migrations import (
+    publish_closures,
+    publish_past_ties,
+    publish_roles,
+    trace_inheritance,
+)
 from services.volunteers.teams import store as teams_store
 from shared.health import bus_store
 from shared.imports import jobs
@@ -22,6 +27,7 @@ STEPS: tuple[Migration, ...] = (
     Migration(2, "publish staff roles", publish_roles),
     Migration(3, "publish past organisations and roles", publish_past_ties),
     Migration(4, "publish dates of death", publish_closures),
+    Migration(5, "record what each merged profile brought", trace_inheritance),
 )
 
 

@@ -1,4 +1,4 @@
-"""The migrations that publish what the events of earlier releases did not carry."""
+"""The migrations that publish or recover what earlier releases did not record."""
 
 from collections import defaultdict
 from collections.abc import Iterator
@@ -6,10 +6,11 @@ from datetime import datetime
 from itertools import pairwise
 from typing import cast
 
+from services.volunteers.people.domain.inheritance import OPT_OUT, get_holdings
 from services.volunteers.people.domain.volunteers import event_payload, past_payload
 from services.volunteers.people.store.former_identities import UNHASHED
 from services.volunteers.people.store.people import COLLECTION
-from services.volunteers.records.domain.types import FormerHome, Volunteer
+from services.volunteers.records.domain.types import FormerHome, Inherited, InheritedFrom, Volunteer
 from shared.contracts.envelope import Event, new_event, parse_body
 from shared.contracts.volunteers import VolunteerChanged, VolunteerRegistered
 from shared.ids import id_from
@@ -18,6 +19,7 @@ from shared.storage.mongo import Db, Document
 from shared.storage.outbox import FIELD, HISTORY, pack_events, unpack_events
 
 _STATE_TYPES = (VolunteerRegistered.type, VolunteerChanged.type)
+_INVITATIONS = (OPT_OUT, "accepts_invitations")
 
 
 def publish_roles(database: Db, progress: Progress) -> None:
@@ -52,6 +54,64 @@ def publish_closures(database: Db, progress: Progress) -> None:
     for done, person in enumerate(people, 1):
         _republish(database, person, "closure", person.get("erased_at") or _last_change(person))
         progress(done, len(people))
+
+
+def trace_inheritance(database: Db, progress: Progress) -> None:
+    """Name the duplicates behind each inherited entry, and lift opt-outs that an undo left behind.
+
+    Only the opt-out from invitations was published, so only its origin can be traced.
+    """
+    survivors = _find(database, {"merge_history.step": "absorbed"})
+    opted_out = {row["_id"] for row in survivors if row.get("accepts_invitations") is False}
+    opted_out_by_merge = _opted_out_by_merge(database, opted_out)
+    survivors.sort(key=lambda row: -len(row["merge_chain"]))  # each before the one it merged into
+    for done, person in enumerate(survivors, 1):
+        rows = {(row["field"], row["value"]): row for row in person.get("inherited", ())}
+        if person["_id"] in opted_out_by_merge:
+            field, value = _INVITATIONS
+            rows[_INVITATIONS] = Inherited(field=field, value=value, own_until=None, sources=[])
+        duplicates = _find(database, {"_id": {"$in": person.get("merged_ids", [])}})
+        direct = [row for row in duplicates if row["merge_chain"][0] == person["_id"]]
+        traced = {entry: _trace(row, person, direct) for entry, row in rows.items()}
+        changes: Document = {"inherited": [row for row in traced.values() if row["sources"]]}
+        update: Document = {"$set": changes} if rows else {}
+        if _INVITATIONS in traced and not any(
+            row.get("accepts_invitations") is False for row in direct
+        ):
+            changes |= {"accepts_invitations": True, "revision": person["revision"] + 1}
+            state = cast(Volunteer, {**person, **changes})
+            update |= _publication(state, "inherited opt-out", _last_change(person))
+        if update:
+            database[COLLECTION].update_one({"_id": person["_id"]}, update)
+        progress(done, len(survivors))
+
+
+def _trace(row: Inherited, survivor: Volunteer, duplicates: list[Volunteer]) -> Inherited:
+    """Add an entry's sources. It gets none if it has been edited since it was inherited."""
+    entry = row["field"], row["value"]
+    sources = [
+        InheritedFrom(volunteer_id=duplicate["_id"], until=until)
+        for duplicate in duplicates
+        if (until := get_holdings(duplicate).get(entry, "")) > (row["own_until"] or "")
+    ]
+    is_edited = get_holdings(survivor).get(entry) != max((s["until"] for s in sources), default="")
+    return {**row, "sources": [] if is_edited else sources}
+
+
+def _opted_out_by_merge(database: Db, person_ids: set[str]) -> set[str]:
+    """Return those whose latest opt-out from invitations was published together with a merge."""
+    states: dict[str, set[tuple[int, bool, int]]] = defaultdict(set)
+    for event in _events(database) if person_ids else ():
+        if event["type"] in _STATE_TYPES and (data := event["data"])["volunteer_id"] in person_ids:
+            accepts, merges = data.get("accepts_invitations", True), data.get("merged_ids", ())
+            states[data["volunteer_id"]].add((data["revision"], accepts, len(merges)))
+    came_with_merge = {
+        person_id: merges_after > merges_before
+        for person_id, history in states.items()
+        for (_, accepted, merges_before), (_, accepts, merges_after) in pairwise(sorted(history))
+        if accepted and not accepts
+    }
+    return {person_id for person_id, is_inherited in came_with_merge.items() if is_inherited}
 
 
 def _last_change(person: Volunteer) -> datetime:
@@ -96,7 +156,11 @@ def _find(database: Db, query: Document) -> list[Volunteer]:
 
 
 def _republish(database: Db, person: Volunteer, purpose: str, at: datetime) -> None:
-    """Publish the current state under its revision. A rerun builds the same event."""
+    database[COLLECTION].update_one({"_id": person["_id"]}, _publication(person, purpose, at))
+
+
+def _publication(person: Volunteer, purpose: str, at: datetime) -> Document:
+    """Build the update that publishes a state under its revision. A rerun builds the same event."""
     time_prefix = f"{int(at.timestamp()):08x}"  # the history is ordered by event id
     event = new_event(
         VolunteerChanged(),
@@ -106,5 +170,4 @@ def _republish(database: Db, person: Volunteer, purpose: str, at: datetime) -> N
         at=at,
         request_id="",
     )
-    change = {"$addToSet": {FIELD: {"$each": pack_events([event])}}}
-    database[COLLECTION].update_one({"_id": person["_id"]}, change)
+    return {"$addToSet": {FIELD: {"$each": pack_events([event])}}}

@@ -13,8 +13,11 @@ third argument of ``call`` is the account that sends the request.
 from concurrent.futures import ThreadPoolExecutor
 
 from services.volunteers.registration.operations.register import register_entered
+from services.volunteers.store.migrations import trace_inheritance
 from shared.ids import new_id
+from shared.storage.format import Migration
 from tests.integration.volunteers.access_matrix import Factory
+from tests.migrations import check_migration
 from tests.pages import open_browser
 from tests.unit.volunteers.samples import PASSWORD
 
@@ -167,6 +170,38 @@ def test_an_opt_out_passes_along_a_chain_of_merges_and_back(service):
     assert accept_messages() == [False, False, True]
     undo(service, first)
     assert accept_messages() == [False, True, True]
+
+
+def test_upgrade_traces_inherited_entries_and_lifts_an_opt_out_left_by_an_undo(service):
+    """Release 0.3 copied opt-outs without a trace, and did not record who brought a skill."""
+    people, factory = service.store.people, Factory(service)
+    duplicate, survivor, separated, unwilling = (factory.new_volunteer() for _ in range(4))
+    edit(service, duplicate, accepts_invitations=False, skills=["手语"])
+    edit(service, unwilling, accepts_invitations=False)
+    for key in (separated, unwilling):
+        merge(service, duplicate, key)
+        if key == separated:
+            people.collection.update_one(
+                {"_id": key}, {"$pull": {"inherited": {"field": "opt_out"}}}
+            )
+        undo(service, duplicate)
+    merge(service, duplicate, survivor)
+    untraced = [{"field": "skills", "value": "手语", "own_until": None}]
+    people.collection.update_one({"_id": survivor}, {"$set": {"inherited": untraced}})
+
+    scratch = service.store.database.client[f"{service.store.database.name}_old"]
+    step = Migration(5, "trace", trace_inheritance)
+    after = check_migration(scratch, step, {"people": people.collection.find().to_list()})
+    scratch.client.drop_database(scratch.name)
+    for person in after["people"]:
+        people.collection.replace_one({"_id": person["_id"]}, person)
+
+    states = (event["data"] for event in service.events(_id=separated))
+    assert max(states, key=lambda state: state.get("revision", 0))["accepts_invitations"] is True
+    assert people.get(survivor)["accepts_invitations"] is False
+    undo(service, duplicate)
+    accepting = [people.get(key)["accepts_invitations"] for key in (survivor, separated, unwilling)]
+    assert (accepting, people.get(survivor)["skills"]) == ([True, True, False], [])
 
 
 def test_coordinator_finds_the_survivor_by_the_duplicates_number_name_or_phone(service):
