@@ -16,6 +16,7 @@ from deploy.verify import (
     ledger,
     merges,
     messages,
+    organisations,
     registers,
     visits,
 )
@@ -111,6 +112,8 @@ def verify(databases: Databases, amqp_uri: str, evidence: Evidence = Evidence())
             lambda: bus.check_dead_letters(amqp_uri, evidence.poison),
             lambda: merges.check_merges_followed(databases),
             lambda: bus.check_replicas(databases),
+            lambda: organisations.check_moves_followed(databases),
+            lambda: organisations.check_members_handed_over(databases),
             lambda: erasures.check_erasures(databases),
         ],
         "I8": [lambda: chain.check_hash_chains(databases)],

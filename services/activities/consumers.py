@@ -17,7 +17,6 @@ from services.activities.courses.operations.results import (
 from services.activities.credits.operations import replicate_credits
 from services.activities.profile_changes.operations.replication import replicate_volunteers
 from services.activities.publishing.operations.organisation_closure import follow_closures
-from services.activities.replicas.operations import replicate_organisations
 from services.activities.sign_ups.operations.eligibility import recheck_activity, recheck_teams
 from services.activities.sign_ups.operations.rescheduling import reschedule_sign_ups
 from services.activities.store import OUTBOXES
@@ -28,6 +27,7 @@ from shared.messaging.outcomes import Outcome
 from shared.privacy.erasure import ServiceData
 from shared.privacy.handler import data_request_handler
 from shared.replicas import site
+from shared.replicas.moves import replicate_organisations
 from shared.replicas.volunteers import replication_handler
 from shared.storage import revocations
 from shared.storage.clock_guard import save_confirmations
@@ -40,7 +40,7 @@ def handlers(context: Context, amqp_uri: str = "") -> dict[str, Handler]:
         replicate_volunteers([event["data"] for event in batch.events], context=context)
 
     def on_organisations(batch: Batch) -> None:
-        replicate_organisations([event["data"] for event in batch.events], store=context.store)
+        replicate_organisations(batch.events, context.store.database, INVENTORY)
         follow_closures(
             {event["data"]["organisation_id"] for event in batch.events}, context=context
         )

@@ -13,7 +13,9 @@ from services.activities.sign_ups.operations.eligibility import recheck_everyone
 from services.activities.sign_ups.operations.emergency_contacts import delete_expired_contacts
 from services.activities.sign_ups.operations.reminders import remind
 from services.activities.sign_ups.operations.waitlist import sweep_waitlists
+from services.activities.store.inventory import INVENTORY
 from shared.background.jobs import Job
+from shared.replicas.moves import follow_moves
 
 
 def jobs(context: Context) -> tuple[Job, ...]:
@@ -26,6 +28,13 @@ def jobs(context: Context) -> tuple[Job, ...]:
         Job("remind", 60, lambda: remind(context=context)),
         Job("remind_of_end", 3600, lambda: remind_of_expiry(context=context)),
         Job("mark_no_shows", 10, lambda: mark_no_shows(context=context)),
+        Job(
+            "follow_moves",
+            30,
+            lambda: follow_moves(context.store.database, INVENTORY),
+            rest=600,
+            on_any_clock=True,
+        ),
         Job("follow_closures", 600, lambda: follow_closures(context=context)),
         Job("recheck_everyone", 3600, lambda: recheck_everyone(context=context)),
         Job("delete_expired_contacts", 3600, lambda: delete_expired_contacts(context=context)),

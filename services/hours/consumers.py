@@ -32,6 +32,7 @@ from shared.messaging.outcomes import Outcome
 from shared.privacy.erasure import ServiceData
 from shared.privacy.handler import data_request_handler
 from shared.replicas import site
+from shared.replicas.moves import replicate_organisations
 from shared.replicas.volunteers import replication_handler
 from shared.storage import revocations
 from shared.storage.clock_guard import save_confirmations
@@ -79,7 +80,9 @@ def handlers(context: Context, amqp_uri: str = "") -> dict[str, Handler]:
             partial(revocations.save_revocations, context.store.database)
         ),
         "hours.keep_volunteer": Handler(people),
-        "hours.keep_organisation": replication_handler(replicas["organisations"].keep),
+        "hours.keep_organisation": Handler(
+            lambda batch: replicate_organisations(batch.events, context.store.database, INVENTORY)
+        ),
         "hours.keep_site": replication_handler(site.create_replica(context.store.database).keep),
         "hours.keep_team": replication_handler(replicas["teams"].keep),
         "hours.keep_activity": Handler(activities),

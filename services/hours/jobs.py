@@ -11,8 +11,10 @@ from services.hours.moving.cases import import_records
 from services.hours.notices.operations import finalise_notices, open_new_notices
 from services.hours.rewards.operations import expire_reservations
 from services.hours.simulations.operations import recount_by_rules
+from services.hours.store.inventory import INVENTORY
 from services.hours.time_credits.operations import expire_minutes
 from shared.background.jobs import Job
+from shared.replicas.moves import follow_moves
 
 
 def jobs(context: Context) -> tuple[Job, ...]:
@@ -30,6 +32,13 @@ def jobs(context: Context) -> tuple[Job, ...]:
             "renew_signing_keys",
             300,
             lambda: renew_signing_keys(store=context.store),
+            on_any_clock=True,
+        ),
+        Job(
+            "follow_moves",
+            30,
+            lambda: follow_moves(context.store.database, INVENTORY),
+            rest=600,
             on_any_clock=True,
         ),
         Job("move_leftovers", 600, lambda: move_leftovers(context=context), on_any_clock=True),

@@ -39,6 +39,7 @@ from shared.messaging.batch import Batch, Handler
 from shared.privacy.erasure import ServiceData
 from shared.privacy.handler import data_request_handler
 from shared.replicas import site
+from shared.replicas.moves import may_have_moved
 from shared.replicas.volunteers import replication_handler
 from shared.storage import revocations
 from shared.storage.clock_guard import save_confirmations
@@ -78,13 +79,13 @@ def handlers(context: Context, amqp_uri: str = "") -> dict[str, Handler]:
         unit(batch, "organisation")
         context.store.copies.record_organisation_states(batch.events)
         end_lapsed_seats(context=context)
+        if may_have_moved(batch.events):
+            follow_moves(context=context)
 
     def unit(batch: Batch, what: str) -> None:
         """Replicate and count organisations or teams, as ``what`` says."""
         replicas[f"{what}s"].keep(event["data"] for event in batch.events)
         count_unit(batch.events, what, context=context)
-        if any(event["data"].get("former_parents") for event in batch.events):
-            follow_moves(context=context)  # now, or figures would be wrong until the job runs
 
     return {
         "registers.handle_data_request": data_request_handler(

@@ -83,8 +83,11 @@ class CaseWriter:
         change.record |= dict.fromkeys(case_type.summaries)
         if case_type.on_create and (existing := case_type.on_create(change)):
             return self._storage.find([{"_id": existing["_id"]}], 1)[0]
-        if case_type.organisation.path not in change.record:
-            change.move_to(change.record[case_type.organisation.id])
+        handler = case_type.organisation
+        if handler.path in change.record:  # copied from a record that may predate a move
+            change.record[handler.path] = handler.current_path(change.record, self._context)
+        else:
+            change.move_to(change.record[handler.id])
         self.authoriser.check(
             case_type.policy.check_create, self._storage.clear_values(change.record)
         )

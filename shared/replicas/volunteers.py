@@ -42,6 +42,7 @@ INDEXES = {
         IndexModel([("path", ASCENDING)], name="path"),
         IndexModel([("name", ASCENDING)], name="name"),
         IndexModel([("former_parents.last_year", ASCENDING)], name="moved", sparse=True),
+        IndexModel("successor_id", name="merged"),
     ]
 }
 _LEGACY_DEFAULTS = {"identified": True}
@@ -225,6 +226,25 @@ class Replicas:
             seen.add(key)  # replicas that lag behind a revocation may form a cycle
             organisation = self.organisation(key)
         return organisation
+
+    def successor_path(self, record: State) -> str:
+        """Return the path of the organisation that now has the members and duties of the record's.
+
+        After a merger that is the successor. Otherwise the result equals ``path_of``.
+        """
+        successor = self.final_successor(record["organisation_id"]) or {}
+        return str(successor.get("path", record["organisation_path"]))
+
+    def with_predecessors(self, organisation_ids: Sequence[str]) -> list[str]:
+        """Add the organisations that were merged into these, directly or not."""
+        ids, rows = [*organisation_ids], self.kept["organisations"].rows
+        while merged := rows.distinct("_id", {"successor_id": {"$in": ids}, "_id": {"$nin": ids}}):
+            ids += merged
+        return ids
+
+    def lineage(self, paths: Iterable[str]) -> list[str]:
+        """Return the organisations at and above these paths, and those merged into them."""
+        return self.with_predecessors([key for path in paths for key in path.split("/") if key])
 
     def choices(self, paths: Iterable[str]) -> list[tuple[str, str]]:
         """Return (id, indented name) options for these subtrees, limited to the top 500."""

@@ -1,7 +1,8 @@
-"""The declaration of which collections hold or refer to a person.
+"""The declaration of which collections name a person or an organisation.
 
-Each service lists all its collections in ``store/inventory.py``. Data downloads, erasure and
-merging work from that list, and tests/architecture/test_inventory.py finds undeclared ones.
+Each service lists all its collections in ``store/inventory.py``. Data downloads, erasure, profile
+merges and organisation moves work from that list, and tests/architecture/test_inventory.py finds
+undeclared ones.
 """
 
 from collections.abc import Callable, Mapping, Sequence
@@ -11,6 +12,7 @@ from typing import Literal
 from shared.storage.mongo import Db, Document
 
 Erasure = Literal["delete", "retain", "pseudonymous"]
+OnMove = Literal["rewrite", "lookup", "replicate", "custom", "stay"]
 
 
 @dataclass(frozen=True, slots=True)
@@ -71,6 +73,31 @@ def derived(
     return Personal(collection, "", "", erasure, owner=paths, prefix=prefix, exported=False)
 
 
+@dataclass(frozen=True, slots=True)
+class Located:
+    """A collection whose documents name an organisation, and how they follow a move or merger.
+
+    on_move    "rewrite"    shared/replicas/moves.py keeps the stored ``path`` current
+               "lookup"     lists and access find the organisation by its id, in the current tree
+               "replicate"  the events of the service that owns the documents update them
+               "custom"     the service's own code updates them, usually one of its ``move_steps``
+               "stay"       they record the past, and no list or access depends on a path in them
+    path       the field that holds the organisation's path
+    ancestors  a field that holds the ids on that path, and is rewritten with it
+    """
+
+    collection: str
+    on_move: OnMove
+    _: KW_ONLY
+    path: str = "organisation_path"
+    ancestors: str | None = None
+
+
+def located(on_move: OnMove, *collections: str) -> tuple[Located, ...]:
+    """Declare several collections that follow their organisation in the same way."""
+    return tuple(Located(collection, on_move) for collection in collections)
+
+
 # Collections of the shared machinery. Erasure has its own steps for the first two groups; the
 # rest hold at most ids, or files that are encrypted and expire within minutes.
 INFRASTRUCTURE = (
@@ -82,6 +109,7 @@ INFRASTRUCTURE = (
     "secrets_confirmations",
     "inbox",  # event ids, left by the first release
 )
+_LOCATED_INFRASTRUCTURE = located("rewrite", "imports", "move_outs")
 
 
 @dataclass(frozen=True, slots=True)
@@ -92,12 +120,24 @@ class Inventory:
     erasure removes the person's contact details from that text. Erasure never reads the ``exempt``
     ones: settings, counters, keys and file contents. ``erasure_steps`` erase what no owner field
     can describe, given the database and the person's ids.
+
+    Each collection is also either ``located`` or, if it names no organisation, ``unlocated``.
+    ``move_steps`` update what is derived from the tree, and return the number of changes.
     """
 
     personal: tuple[Personal, ...]
     office: tuple[str, ...] = ()
     exempt: tuple[str, ...] = ()
     erasure_steps: tuple[Callable[[Db, Sequence[str]], None], ...] = ()
+    located: tuple[Located, ...] = ()
+    unlocated: tuple[str, ...] = ()
+    move_steps: tuple[Callable[[Db], int], ...] = ()
+
+    @property
+    def rewritten(self) -> list[Located]:
+        """The collections whose stored paths must equal the organisation tree."""
+        entries = (*self.located, *_LOCATED_INFRASTRUCTURE)
+        return [entry for entry in entries if entry.on_move == "rewrite"]
 
     @property
     def collections(self) -> set[str]:

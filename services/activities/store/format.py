@@ -18,10 +18,12 @@ from services.activities.programme.store import activities, places, series
 from services.activities.replicas.store import organisations, people
 from services.activities.rosters.store import access_log, rosters
 from services.activities.sign_ups.store import organiser_queries, reminders, sign_ups
+from services.activities.store.inventory import INVENTORY
 from shared.contracts.activities import ActivityClosed
 from shared.health import bus_store
 from shared.imports import jobs
 from shared.replicas import volunteers
+from shared.replicas.moves import catch_up_migration
 from shared.storage import archives, attachments, kernel, saved_views
 from shared.storage.format import Format, Migration, Progress, rewrite
 from shared.storage.indexes import merge_indexes
@@ -54,6 +56,7 @@ STEPS = (
     Migration(2, "items of the plan have a year", _add_plan_item_years),
     Migration(3, "photos are attachments", closing_store.move_images_to_attachments),
     Migration(4, "closed activities publish their summaries", _republish_closed),
+    catch_up_migration(5, INVENTORY),
 )
 _COLLECTIONS = (activities, places, sign_ups, people, access_log, messages_store, closing_store)
 FORMAT = Format(

@@ -1,9 +1,9 @@
-"""The collections of the activities service, by the personal data they hold."""
+"""The collections of the activities service, by the people and organisations they name."""
 
 from collections.abc import Sequence
 
 from services.activities.sign_ups.domain.questions import FORM_FIELDS
-from shared.storage.inventory import Inventory, Personal, derived
+from shared.storage.inventory import Inventory, Located, Personal, derived, located
 from shared.storage.mongo import Db
 
 
@@ -23,6 +23,7 @@ INVENTORY = Inventory(
             "pseudonymous",
             drop=("invited_at", "availability", "qualification_expiry"),
             owner=("_id",),
+            on_merge="stay",
         ),
         Personal(
             "sign_ups",
@@ -35,10 +36,22 @@ INVENTORY = Inventory(
             hidden=("pairs",),
         ),
         Personal(
-            "roster_views", "保存的花名册筛选", "Saved roster filters", "delete", owner=("owner",)
+            "roster_views",
+            "保存的花名册筛选",
+            "Saved roster filters",
+            "delete",
+            owner=("owner",),
+            on_merge="stay",
         ),
-        Personal("messages", "发出的通知", "Messages sent", "pseudonymous", owner=("sent_by",)),
-        Personal("invitations", "活动邀请", "Invitations", "delete"),
+        Personal(
+            "messages",
+            "发出的通知",
+            "Messages sent",
+            "pseudonymous",
+            owner=("sent_by",),
+            on_merge="stay",
+        ),
+        Personal("invitations", "活动邀请", "Invitations", "delete", on_merge="stay"),
         derived("activities", "person_in_charge_id"),
         derived("merged_sign_ups"),
         derived("teams", "leader_ids"),
@@ -49,5 +62,17 @@ INVENTORY = Inventory(
         *("photos", "photo_files.chunks", "photo_files.files", "photo_files.pending"),
         "pictures",
         "places",
+    ),
+    located=(
+        *located("rewrite", "activities", "cases", "news"),
+        Located("sign_ups", "rewrite", ancestors="organisation_ids"),
+        Located("looks", "rewrite", path="scope"),
+        *located("lookup", "roster_views"),
+        *located("replicate", "people", "teams"),
+        *located("stay", "merged_sign_ups"),
+    ),
+    unlocated=(
+        *("invitations", "messages", "pictures", "places"),
+        *("photos", "photo_files.chunks", "photo_files.files", "photo_files.pending"),
     ),
 )

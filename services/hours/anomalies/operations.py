@@ -11,6 +11,7 @@ from services.hours.anomalies.domain.evidence import Anomaly, local_day
 from services.hours.context import Context
 from services.hours.store import Store
 from shared.ids import id_from
+from shared.replicas.moves import current_paths
 from shared.storage.mongo import Document
 from shared.storage.repeats import is_retry
 
@@ -30,6 +31,8 @@ def detect(*, context: Context, limits: Thresholds) -> int:
         return 0
     since = now - timedelta(days=limits.days)
     lines = context.store.detector_queries.since(since, context.store.traces.since(since))
+    paths = current_paths(context.store.database, {line.organisation_path for line in lines})
+    lines = [line._replace(organisation_path=paths[line.organisation_path]) for line in lines]
     attended, objected = (
         context.store.detector_queries.attended(lines),
         context.store.detector_queries.objected(lines),

@@ -12,14 +12,13 @@ from services.hours.extra_hours.domain import (
     NothingWaits,
     OwnRecord,
 )
-from services.hours.extra_hours.store import day_key
+from services.hours.extra_hours.store import approver_paths, day_key
 from services.hours.ledger.domain.allocation import REACH
 from services.hours.ledger.domain.claims import Claim
 from services.hours.ledger.domain.daily_limits import DailyLimits
 from services.hours.ledger.domain.journals import unreversed_claims
 from services.hours.ledger.domain.refusals import OwnHours
 from services.hours.ledger.operations.posting import Entry, allocate_all, post_journals
-from services.hours.rules.domain.approval_levels import approver_path, common_ancestor_path
 from services.hours.rules.domain.refusals import SamePersonTwice
 from services.hours.store import Store
 from shared.context import request_id
@@ -88,9 +87,8 @@ def _decision_fields(decision: Decision, stage: int, limit: int) -> Document:
 
 def authorise_decision(row: Document, by: Identity, store: Store) -> None:
     """Check that the caller may decide this day. Raises OutOfScope, OwnHours, OwnRecord."""
-    held = [claim for claim in row["claims"] if claim["held"]] or row["claims"]
-    paths = [approver_path(store.copies.path_of(claim), row["stage"] or 1) for claim in held]
-    by.must_reach("coordinator", common_ancestor_path(paths))
+    [path] = approver_paths([row], store.copies)
+    by.must_reach("coordinator", path)
     if by.volunteer_id == row["volunteer_id"]:
         raise OwnHours
     if by.volunteer_id in row["recorded_by"]:

@@ -2,7 +2,7 @@
 
 _id               "<volunteer_id>:<date>"; ``volunteer_id``, ``date`` (local, "2026-05-04")
 minutes, held     minutes credited and minutes held for approval
-stage, ceiling, path   the next approval required, by the organisation tree at that time
+stage, ceiling, path   the next approval required; ``path`` follows the tree while it waits
 claims            [{attendance_id, activity_title, organisation_id, organisation_path, minutes,
                   held}] of the day
 recorded_by       staff who recorded one of the attendances and so may not approve
@@ -19,6 +19,8 @@ from typing import Any
 from pymongo import ASCENDING, IndexModel, ReturnDocument, UpdateOne
 from pymongo.client_session import ClientSession
 
+from services.hours.rules.domain.approval_levels import approver_path, common_ancestor_path
+from shared.replicas.volunteers import Replicas
 from shared.storage.mongo import Db, Document
 from shared.storage.repeats import push_command_id
 
@@ -37,11 +39,42 @@ def day_key(volunteer_id: str, day: date) -> str:
     return f"{volunteer_id}:{day.isoformat()}"
 
 
+def approver_paths(days: Sequence[Document], replicas: Replicas) -> list[str]:
+    """Return for each day the current path of the organisation that decides it.
+
+    Levels are counted from a merged organisation's successor, which must not approve its own hours.
+    """
+    claims = [[claim for claim in day["claims"] if claim["held"]] or day["claims"] for day in days]
+    by_organisation = {claim["organisation_id"]: claim for held in claims for claim in held}
+    paths = {key: replicas.successor_path(claim) for key, claim in by_organisation.items()}
+    return [
+        common_ancestor_path(
+            [approver_path(paths[claim["organisation_id"]], day["stage"] or 1) for claim in held]
+        )
+        for day, held in zip(days, claims, strict=True)
+    ]
+
+
+def misassigned_approvals(database: Db) -> list[tuple[Document, str]]:
+    """List the pending days whose approver has changed, each with the new approver's path."""
+    days = database[COLLECTION].find({"waiting": True}, ["path", "stage", "claims"]).to_list()
+    paths = approver_paths(days, Replicas(database))
+    return [(day, path) for day, path in zip(days, paths, strict=True) if path != day["path"]]
+
+
+def reassign_approvals(database: Db) -> int:
+    """Put pending days on the list of their current approver, and return the number changed."""
+    writes = [
+        UpdateOne(day, {"$set": {"path": path}}) for day, path in misassigned_approvals(database)
+    ]
+    return database[COLLECTION].bulk_write(writes, ordered=False).modified_count if writes else 0
+
+
 class Approvals:
-    """Repository of extra-hours approvals. Each method is one round trip."""
+    """Repository of extra-hours approvals."""
 
     def __init__(self, database: Db) -> None:
-        self._rows = database[COLLECTION]
+        self._rows, self._replicas = database[COLLECTION], Replicas(database)
 
     def approved_limits(
         self, days: Iterable[tuple[str, date]], session: ClientSession | None = None
@@ -58,18 +91,18 @@ class Approvals:
             by_date[date.fromisoformat(row["date"])] = row["limit"]
         return limits
 
-    def save_days(self, days: Iterable[Document], session: ClientSession) -> None:
+    def save_days(self, days: Sequence[Document], session: ClientSession) -> None:
         """Upsert the days' totals, marking those with held minutes as pending again."""
         writes = [
             UpdateOne(
                 {"_id": f"{day['volunteer_id']}:{day['date']}"},
                 {
-                    "$set": {**day, "waiting": day["held"] > 0},
+                    "$set": {**day, "waiting": day["held"] > 0, "path": day["path"] and path},
                     "$setOnInsert": {"limit": 0, "decisions": []},
                 },
                 upsert=True,
             )
-            for day in days
+            for day, path in zip(days, approver_paths(days, self._replicas), strict=True)
         ]
         if writes:
             self._rows.bulk_write(writes, ordered=False, session=session)

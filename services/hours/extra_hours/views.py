@@ -7,7 +7,7 @@ from typing import Any
 from services.hours.access.views import COORDINATOR, log_read
 from services.hours.context import Context
 from services.hours.extra_hours.domain import NoSuchLongDay
-from services.hours.extra_hours.store import day_key
+from services.hours.extra_hours.store import approver_paths, day_key
 from services.hours.replicas.views import with_organisations, with_people
 from services.hours.store import Store
 from shared.security.auth import Identity
@@ -69,7 +69,8 @@ def read_long_day(volunteer_id: str, day: date, *, by: Identity, context: Contex
     row = store.approvals.find(day_key(volunteer_id, day))
     if row is None:
         raise NoSuchLongDay
-    by.must_reach(COORDINATOR, row["path"])
+    [path] = approver_paths([row], store.copies)
+    by.must_reach(COORDINATOR, path)
     log_read([volunteer_id], by, context=context)
     deciders = [{"by": decision["by"]} for decision in row["decisions"]]
     people = with_people([{"by": volunteer_id}, *deciders], "by", store=store)[0]["people"]

@@ -15,10 +15,10 @@ from services.hours.notices.domain import (
     NeedsAnotherPerson,
     NoSuchObjection,
     NotInNotice,
-    NotOfTheOrganisation,
     ObjectionDecided,
     OwnLine,
 )
+from services.hours.notices.views import must_be_member_or_staff
 from shared.cases import (
     SYSTEM,
     CaseChange,
@@ -53,7 +53,9 @@ def _open_objection(change: CaseChange) -> Record | None:
     journal: Journal | None = store.journals.find(key, change.session)
     if journal is None or "volunteer_id" not in journal:
         raise NoSuchJournal
-    _must_be_a_member(change.by, journal, store)
+    if journal["volunteer_id"] == change.by.volunteer_id:
+        raise OwnLine
+    must_be_member_or_staff(journal, change.by, store)
     if store.notices.hold(key, 1, change.session) is None:
         raise NotInNotice
     subject = {name: journal[name] for name in ("volunteer_id", "activity_id", "activity_title")}
@@ -62,21 +64,6 @@ def _open_objection(change: CaseChange) -> Record | None:
     minutes, reason = journal["lines"][0]["minutes"], change.record["reason"]
     change.publish(CreditHeld, **subject, journal_id=key, minutes=minutes, reason=reason)
     return None
-
-
-def _must_be_a_member(by: Identity, journal: Journal, store: Any) -> None:
-    if journal["volunteer_id"] == by.volunteer_id:
-        raise OwnLine
-    person = store.copies.person(by.volunteer_id)
-    member_path, journal_path = (
-        (person or {}).get("organisation_path", ""),
-        journal["organisation_path"],
-    )
-    member = member_path and (
-        member_path.startswith(journal_path) or journal_path.startswith(member_path)
-    )
-    if not member and not by.reaches("organiser", journal_path):
-        raise NotOfTheOrganisation
 
 
 def _must_not_have_recorded(record: Record, by: Identity, context: Any) -> None:

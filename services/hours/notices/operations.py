@@ -28,6 +28,7 @@ from services.hours.time_credits.operations import (
     post_time_credits,
     reversal_journals,
 )
+from shared.replicas.moves import with_current_paths
 
 BLOCKS_PER_ROUND = 500
 _JOURNALS_PER_GROUP = 500
@@ -63,11 +64,12 @@ def _group_blocks(blocks: list[Block]) -> Iterator[list[Block]]:
 def _process_blocks(blocks: list[Block], context: Context) -> None:
     notices = context.store.notices
     contents = notices.journals_in_blocks(blocks)
-    notices.open(
+    batches = (
         batch
         for block, content in zip(blocks, contents, strict=True)
         for batch in _build_notices(block, content, context)
     )
+    notices.open(with_current_paths(context.store.database, batches))
     journals = [journal for content in contents for journal in content]
     for journal in journals:
         if journal["kind"] == "reversal" and not journal.get("continued"):

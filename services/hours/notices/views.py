@@ -64,24 +64,34 @@ def line_in_notice(journal_id: str, *, by: Identity, context: Context) -> Notice
     entries = _with_details(items[:1], context)
     if not entries:
         raise NotInNotice
-    _authorised_path(entries[0]["organisation_id"], by, context.store)
+    must_be_member_or_staff(items[0]["batch"], by, context.store)
     return entries[0]
 
 
+def must_be_member_or_staff(record: Mapping[str, Any], by: Identity, store: Store) -> None:
+    """Require a member of the record's organisation, of one above or below it, or its staff.
+
+    A merged organisation's members are those of its successor. Raises NotOfTheOrganisation.
+    """
+    own: str = (store.copies.person(by.volunteer_id) or {}).get("organisation_path", "")
+    path = store.copies.successor_path(record)
+    is_member = own and (own.startswith(path) or path.startswith(own))
+    if not is_member and not by.reaches("organiser", store.copies.path_of(record)):
+        raise NotOfTheOrganisation
+
+
 def _authorised_path(organisation_id: str | None, by: Identity, store: Store) -> str:
-    person = store.copies.person(by.volunteer_id) or {}
-    own: str = person.get("organisation_path", "")
     if organisation_id is None:
-        if not own:
-            raise NoSuchOrganisation
-        return own
+        if person := store.copies.person(by.volunteer_id):
+            return str(person["organisation_path"])
+        raise NoSuchOrganisation
     organisation = store.copies.organisation(organisation_id)
     if organisation is None:
         raise NoSuchOrganisation
     path: str = organisation["path"]
-    member = own and (own.startswith(path) or path.startswith(own))
-    if not member and not by.reaches("organiser", path):
-        raise NotOfTheOrganisation
+    must_be_member_or_staff(
+        {"organisation_id": organisation_id, "organisation_path": path}, by, store
+    )
     return path
 
 

@@ -9,6 +9,7 @@ from typing import Any
 
 from services.hours.store import Store
 from shared.contracts.envelope import Event
+from shared.replicas.moves import with_current_paths
 
 _LAPSED_REASON = "考勤更正后未达到到课比例 · too few lessons after a correction"
 
@@ -21,7 +22,8 @@ def replicate_volunteers(events: Sequence[Event], *, store: Store, zone: tzinfo)
 
 def replicate_activities(events: Sequence[Event], *, store: Store) -> None:
     """Store the highest revision of each activity, regardless of arrival order."""
-    store.copies.kept["activities"].keep(_to_replica(event["data"]) for event in events)
+    states = (_to_replica(event["data"]) for event in events)
+    store.copies.kept["activities"].keep(with_current_paths(store.database, states))
 
 
 def _to_replica(data: Mapping[str, Any]) -> dict[str, Any]:

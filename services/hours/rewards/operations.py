@@ -139,7 +139,7 @@ def reserve_offer(
 
 
 def _must_be_eligible(offer: Document, person: Document, store: Store) -> None:
-    if not person["organisation_path"].startswith(store.copies.path_of(offer)):
+    if not person["organisation_path"].startswith(store.copies.successor_path(offer)):
         raise OfferNotForVolunteer
 
 

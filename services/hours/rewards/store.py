@@ -58,11 +58,13 @@ class Offers:
             return offer
         return self.get(offer["_id"])
 
-    def page_for_organisation(
-        self, organisation_id: str, cursor: str | None, limit: int
+    def page_for_organisations(
+        self, organisation_ids: Sequence[str], cursor: str | None, limit: int
     ) -> Document:
-        """Return a page of all the organisation's rewards, newest first."""
-        return page_newest(self._rows, {"organisation_id": organisation_id}, cursor, limit)
+        """Return a page of all the organisations' rewards, newest first."""
+        return page_newest(
+            self._rows, {"organisation_id": {"$in": organisation_ids}}, cursor, limit
+        )
 
     def page_available(
         self, organisation_ids: Sequence[str], now: datetime, cursor: str | None, limit: int
@@ -120,11 +122,12 @@ class Reservations:
         query = {"volunteer_id": volunteer_id} | ({"status": status} if status else {})
         return page_newest(self._rows, query, cursor, limit)
 
-    def page_for_organisation(
-        self, organisation_id: str, status: str | None, cursor: str | None, limit: int
+    def page_for_organisations(
+        self, organisation_ids: Sequence[str], status: str | None, cursor: str | None, limit: int
     ) -> Document:
-        """Return a page of an organisation's reservations, newest first; of any status if None."""
-        query = {"organisation_id": organisation_id} | ({"status": status} if status else {})
+        """Return a page of organisations' reservations, newest first; of any status if None."""
+        query: Document = {"organisation_id": {"$in": organisation_ids}}
+        query |= {"status": status} if status else {}
         return page_newest(self._rows, query, cursor, limit)
 
     def close(

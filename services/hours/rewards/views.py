@@ -16,18 +16,22 @@ READER = "organiser"
 def list_available_offers(
     by: Identity, cursor: str | None, limit: int, *, context: Context
 ) -> dict[str, Any]:
-    """Return a page of the rewards available from the caller's organisation and its ancestors."""
+    """Return a page of the rewards available from the lineage of the caller's organisation."""
     person = context.store.copies.person(by.volunteer_id) or {"organisation_path": "/"}
-    organisation_ids = person["organisation_path"].strip("/").split("/")
+    organisation_ids = context.store.copies.lineage([person["organisation_path"]])
     return context.store.offers.page_available(organisation_ids, context.clock(), cursor, limit)
 
 
 def list_organisation_offers(
     organisation_id: str, by: Identity, cursor: str | None, limit: int, *, store: Store
 ) -> dict[str, Any]:
-    """Return a page of all of an organisation's rewards. Raises NoSuchOrganisation, OutOfScope."""
+    """Return a page of all rewards of an organisation and of those merged into it.
+
+    Raises NoSuchOrganisation, OutOfScope.
+    """
     get_authorised_organisation(organisation_id, "organiser", by, store=store)
-    return store.offers.page_for_organisation(organisation_id, cursor, limit)
+    organisation_ids = store.copies.with_predecessors([organisation_id])
+    return store.offers.page_for_organisations(organisation_ids, cursor, limit)
 
 
 def list_own_reservations(
@@ -46,12 +50,13 @@ def list_organisation_reservations(
     *,
     store: Store,
 ) -> dict[str, Any]:
-    """Return a page of an organisation's reservations, with volunteers' names.
+    """Return a page of the reservations of an organisation and those merged into it, with names.
 
     Callers must not reveal the collection codes. Raises NoSuchOrganisation, OutOfScope.
     """
     get_authorised_organisation(organisation_id, "organiser", by, store=store)
-    page = store.reservations.page_for_organisation(organisation_id, status, cursor, limit)
+    organisation_ids = store.copies.with_predecessors([organisation_id])
+    page = store.reservations.page_for_organisations(organisation_ids, status, cursor, limit)
     people = store.copies.people({row["volunteer_id"] for row in page["items"]})
     page["items"] = [
         {

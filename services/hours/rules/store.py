@@ -1,7 +1,7 @@
 """The ``rules`` collection: the history of organisations' rule changes, never deleted.
 
 _id               id of the change
-organisation_id, path   the organisation and its path at that time
+organisation_id, path   the organisation and its current path
 from, to          local dates, "2026-05-04"; only retroactive rows have ``to``
 values            {key: value} of the changed rules; None restores inheritance
 by, at, reason    author, time and, for a retroactive row, the reason

@@ -22,10 +22,12 @@ from services.hours.rewards import store as rewards_store
 from services.hours.rules import store as rules_store
 from services.hours.simulations import store as simulations_store
 from services.hours.statistics.store.memberships import record_initial_memberships
+from services.hours.store.inventory import INVENTORY
 from services.hours.time_credits import store as time_credits_store
 from services.hours.transfers import store as transfers_store
 from shared.health import bus_store
 from shared.imports import jobs
+from shared.replicas.moves import catch_up_migration
 from shared.replicas.office_calendar import PUBLISHED
 from shared.storage import kernel
 from shared.storage.format import Format, Migration
@@ -35,6 +37,7 @@ from shared.storage.outbox import outbox_index
 STEPS = (
     Migration(2, "revoked trainings withdraw their qualification", publish_revocations),
     Migration(3, "head counts are kept by year", record_initial_memberships),
+    catch_up_migration(4, INVENTORY),
 )
 FORMAT = Format(
     merge_indexes(

@@ -1,8 +1,9 @@
-"""The collections of the hours service, by the personal data they hold."""
+"""The collections of the hours service, by the people and organisations they name."""
 
 from collections.abc import Sequence
 
-from shared.storage.inventory import Inventory, Personal, derived
+from services.hours.extra_hours.store import reassign_approvals
+from shared.storage.inventory import Inventory, Located, Personal, derived, located
 from shared.storage.mongo import Db
 
 _ACCOUNT = "volunteer:"
@@ -62,7 +63,7 @@ INVENTORY = Inventory(
             on_merge="move",
             hidden=("_id", "by", "reason"),
         ),
-        Personal("freezes", "时间币冻结", "Wallet freezes", "pseudonymous"),
+        Personal("freezes", "时间币冻结", "Wallet freezes", "pseudonymous", on_merge="stay"),
         Personal(
             "reservations",
             "兑换记录",
@@ -96,4 +97,23 @@ INVENTORY = Inventory(
         *("proofs", "proofs.chunks", "proofs.files", "proofs.pending"),
         *("clock_confirmations", "published_calendar"),
     ),
+    located=(
+        *located("rewrite", "activities", "back_entries", "corrections", "findings", "freezes"),
+        *located("rewrite", "notices", "objections", "star_applications"),
+        Located("custody", "rewrite", path="to_path"),
+        Located("rules", "rewrite", path="path"),
+        *located("lookup", "accounts", "certificates", "evaluations", "exports", "honours"),
+        *located("lookup", "issuers", "offers", "purses", "reservations", "signing_keys"),
+        *located("lookup", "trainings", "trials"),
+        *located("replicate", "people", "teams"),
+        *located("custom", "approvals"),
+        *located("stay", "case_history", "currency_journals", "journals", "registrations"),
+        *located("stay", "trial_lines", "unidentified"),
+    ),
+    unlocated=(
+        *("calendar", "followed", "knocks", "looks", "reads", "reminders", "seals", "traces"),
+        *("proofs", "proofs.chunks", "proofs.files", "proofs.pending"),
+        *("clock_confirmations", "published_calendar"),
+    ),
+    move_steps=(reassign_approvals,),
 )

@@ -1,17 +1,42 @@
-"""The collections of the notifications service, by the personal data they hold."""
+"""The collections of the notifications service, by the people and organisations they name."""
 
 from shared.storage.inventory import Inventory, Personal, derived
 
 INVENTORY = Inventory(
     personal=(
         Personal("messages", "消息", "Messages", "delete", on_merge="move"),
-        Personal("preferences", "通知设置", "Notification settings", "delete", owner=("_id",)),
-        Personal("deliveries", "邮件发送记录", "Emails", "delete", hidden=("code", "texts")),
-        Personal("deliveries_sms", "短信发送记录", "SMS", "delete", hidden=("code", "texts")),
+        Personal(
+            "preferences",
+            "通知设置",
+            "Notification settings",
+            "delete",
+            owner=("_id",),
+            on_merge="stay",
+        ),
+        Personal(
+            "deliveries",
+            "邮件发送记录",
+            "Emails",
+            "delete",
+            hidden=("code", "texts"),
+            on_merge="stay",
+        ),
+        Personal(
+            "deliveries_sms",
+            "短信发送记录",
+            "SMS",
+            "delete",
+            hidden=("code", "texts"),
+            on_merge="stay",
+        ),
         derived("alerts", "_id", erasure="delete"),
         derived("people", "_id"),
         derived("phones", "_id"),
     ),
     office=("deliveries_group",),
     exempt=("sending",),
+    unlocated=(
+        *("alerts", "deliveries", "deliveries_group", "deliveries_sms", "messages", "people"),
+        *("phones", "preferences", "sending"),
+    ),
 )

@@ -21,7 +21,7 @@ from services.registers.awards.domain import FAMILY_SUFFIX, PENDING, HeldHonour,
 from shared.cases.indexes import COUNTERS, FILES, HISTORY, case_indexes
 from shared.cases.refusals import NoSuchCase
 from shared.contracts.volunteer_fields import ERASED_NAME
-from shared.replicas.volunteers import subtree_conditions
+from shared.replicas.volunteers import Replicas, subtree_conditions
 from shared.storage.archives import ArchiveStore
 from shared.storage.attachments import Attachments
 from shared.storage.indexes import Indexes
@@ -53,6 +53,38 @@ _ERASED: Document = {
     "name": ERASED_NAME,
     "has_consent": False,
 }
+
+
+def levels_below_host(nomination: Document, replicas: Replicas) -> list[str] | None:
+    """List the organisations from the nominee's up to the host, or None if it is not below it.
+
+    A merged host's round continues with its successor.
+    """
+    upwards = nomination["organisation_path"].strip("/").split("/")[::-1]
+    successor = replicas.final_successor(nomination["host_id"]) or {}
+    hosts = (nomination["host_id"], successor.get("_id"))
+    return next((upwards[: upwards.index(key)] for key in hosts if key in upwards), None)
+
+
+def reassign_reviews(database: Db) -> int:
+    """Give pending reviews to the organisations now above the nominee; return the number changed.
+
+    Each goes to the organisation of the same level. If none is left, the host reviews.
+    """
+    rows, replicas, changed = database[NOMINATIONS], Replicas(database), 0
+    fields = ("status", "host_id", "organisation_path", "pending_levels")
+    for row in rows.find({"status": "nominated"}, fields).to_list():
+        pending = row["pending_levels"]
+        if all(f"/{key}/" in row["organisation_path"] for key in pending):
+            continue
+        upwards = levels_below_host(row, replicas) or []
+        known = replicas.organisations([*upwards, *pending])
+        levels = {key: organisation["level"] for key, organisation in known.items()}
+        vacant = {levels.get(key) for key in pending if key not in upwards}
+        current = [key for key in upwards if key in pending or levels.get(key) in vacant]
+        change = {"$set": {"pending_levels": current or [row["host_id"]]}}
+        changed += rows.update_one(row, change).modified_count
+    return changed
 
 
 class Awards:

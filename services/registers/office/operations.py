@@ -4,7 +4,6 @@ from pymongo.client_session import ClientSession
 
 from services.registers.awards.store import NOMINATIONS
 from services.registers.context import Context
-from services.registers.families import store as families_store
 from services.registers.figures.domain.office_rows import (
     Lines,
     award_rows,
@@ -14,8 +13,9 @@ from services.registers.figures.domain.office_rows import (
 )
 from services.registers.figures.store import rows
 from services.registers.forms.store.collections import EXPENSES, PLACES, REPORTED
-from services.registers.office import store as office_store
-from services.registers.reports import store as reports_store
+from services.registers.store.inventory import INVENTORY
+from shared.replicas import moves
+from shared.storage.inventory import Located
 
 _COUNT_BATCH = 200
 _ROW_BUILDERS = {
@@ -26,6 +26,8 @@ _ROW_BUILDERS = {
 }
 
 _MOVE_BATCH = 500
+_FACT_ROWS = Located(rows.COLLECTION, "custom", path="path")
+"""Fact rows move in transactions, together with their monthly and half-year totals."""
 
 
 def count_cases(*, context: Context) -> None:
@@ -53,13 +55,11 @@ def _count_batch(collection: str, after: str, context: Context) -> str | None:
 
 def follow_moves(*, context: Context) -> int:
     """Update outdated paths and return the number of changed records. Safe to interrupt."""
-    store, changed = context.store, 0
-    for path in store.moves.outdated_paths(rows.COLLECTION):
-        while moved := _move_batch(path, context):
+    store = context.store
+    changed = moves.follow_moves(store.database, INVENTORY)
+    for outdated in moves.outdated_paths(store.database, [_FACT_ROWS]):
+        while moved := _move_batch(outdated.stored, context):
             changed += moved
-    for name in (*office_store.OUTBOXES, *families_store.INDEXES, reports_store.REPORTS):
-        for path, new_path in store.moves.outdated_paths(name).items():
-            changed += store.moves.update_path(name, path, new_path)
     return changed
 
 

@@ -26,7 +26,6 @@ _PERSON_FIELDS = (
 INDEXES = {
     "organisations": [
         *volunteers.INDEXES["organisations"],
-        IndexModel("successor_id", name="merged"),
         IndexModel("successor_ids", name="once_merged"),
     ],
     "people": [
@@ -58,13 +57,6 @@ class Replicas(volunteers.Replicas):
             writes.append(UpdateOne({"_id": data["organisation_id"]}, change))
         if writes:
             self.kept["organisations"].rows.bulk_write(writes)
-
-    def with_predecessors(self, organisation_ids: Sequence[str]) -> list[str]:
-        """Add the organisations that were merged into these, directly or not."""
-        ids, rows = [*organisation_ids], self.kept["organisations"].rows
-        while merged := rows.distinct("_id", {"successor_id": {"$in": ids}, "_id": {"$nin": ids}}):
-            ids += merged
-        return ids
 
     def with_successors(self, organisation_id: str) -> list[str]:
         """Add the organisations that this one was merged into, directly or not."""

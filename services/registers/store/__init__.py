@@ -1,7 +1,7 @@
 """MongoDB access for the registers service, one module per group of collections.
 
 ``copies`` holds replicas of other services' data, ``lines`` the fact rows behind the statistics,
-``cases`` office records such as projects, and ``moves`` updates paths after an organisation moves.
+``cases`` office records such as projects, and ``moves`` finds the fact rows of moved organisations.
 """
 
 from collections.abc import Callable

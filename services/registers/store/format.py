@@ -11,11 +11,13 @@ from services.registers.office import store as office_store
 from services.registers.replicas import store as replicas_store
 from services.registers.reports import store as reports_store
 from services.registers.rights_desk.store import alert_deliveries, throttles
+from services.registers.store.inventory import INVENTORY
 from services.registers.store.migrations import add_lasting_access
 from services.registers.tables import store as tables_store
 from shared.cases.indexes import SHARED_INDEXES
 from shared.health import bus_store
 from shared.imports import jobs
+from shared.replicas.moves import catch_up_migration
 from shared.storage import archives, data_keys, kernel
 from shared.storage.format import Format, Migration
 from shared.storage.indexes import merge_indexes
@@ -23,6 +25,7 @@ from shared.storage.indexes import merge_indexes
 STEPS: tuple[Migration, ...] = (
     Migration(2, "figures agree with the ledger", recount_rows),
     Migration(3, "link pauses to their cases and date invitations", add_lasting_access),
+    catch_up_migration(4, INVENTORY),
 )
 FORMAT = Format(
     merge_indexes(

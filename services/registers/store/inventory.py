@@ -1,7 +1,7 @@
-"""The collections of the registers service, by the personal data they hold."""
+"""The collections of the registers service, by the people and organisations they name."""
 
 from services.registers.awards import store as awards_store
-from shared.storage.inventory import Inventory, Personal, derived
+from shared.storage.inventory import Inventory, Personal, derived, located
 
 _ABOUT_THE_FAMILY = (
     *("family_id", "village_id", "organisation_id", "organisation_path", "has_children"),
@@ -9,13 +9,21 @@ _ABOUT_THE_FAMILY = (
 )
 INVENTORY = Inventory(
     personal=(
-        Personal("lines", "统计明细", "Statistics entries", "pseudonymous", owner=("who",)),
+        Personal(
+            "lines",
+            "统计明细",
+            "Statistics entries",
+            "pseudonymous",
+            owner=("who",),
+            on_merge="stay",
+        ),
         Personal(
             awards_store.NOMINATIONS,
             "评选推荐",
             "Award nominations",
             "pseudonymous",
             hidden=(*awards_store.OFFICE_NOTES, "by", "open_objections", "_files"),
+            on_merge="stay",
         ),
         derived("people", "_id"),
         derived("alert_deliveries"),
@@ -26,6 +34,7 @@ INVENTORY = Inventory(
             "Desk appointments",
             "pseudonymous",
             hidden=("notices",),
+            on_merge="stay",
         ),
         # Access rules match all of a person's merged records, so these need not move.
         Personal(
@@ -35,14 +44,23 @@ INVENTORY = Inventory(
             "pseudonymous",
             owner=("volunteer_id", "visitors.volunteer_id"),
             hidden=_ABOUT_THE_FAMILY,
+            on_merge="stay",
         ),
-        Personal("visits", "走访记录", "Visits", "pseudonymous", hidden=_ABOUT_THE_FAMILY),
+        Personal(
+            "visits",
+            "走访记录",
+            "Visits",
+            "pseudonymous",
+            hidden=_ABOUT_THE_FAMILY,
+            on_merge="stay",
+        ),
         Personal(
             "screenings",
             "违法犯罪记录查询",
             "Record checks",
             "pseudonymous",
             hidden=_ABOUT_THE_FAMILY,
+            on_merge="stay",
         ),
         derived("visit_pauses"),  # an allegation must not reach the person it is about
         derived("tasks", "owner_id"),
@@ -74,4 +92,19 @@ INVENTORY = Inventory(
         "months",
         "throttles",
     ),
+    located=(
+        *located("rewrite", "applications", "calls", "expenses", "places", "projects", "tasks"),
+        *located("rewrite", "award_objections", "awards", "nominations", "reported", "reports"),
+        *located("rewrite", "desk_members", "help_requests", "incidents", "visit_pauses"),
+        *located("rewrite", "families", "gifts", "pairings", "screenings", "visits"),
+        *located("lookup", "forms", "layouts"),
+        *located("replicate", "people", "teams"),
+        *located("custom", "halves", "lines", "months"),  # office/operations.py
+        *located("stay", "activities", "case_accesses", "case_history", "case_releases", "honours"),
+    ),
+    unlocated=(
+        *("alert_deliveries", "case_counters", "throttles"),
+        *("case_files.chunks", "case_files.files", "case_files.pending"),
+    ),
+    move_steps=(awards_store.reassign_reviews,),
 )

@@ -34,8 +34,10 @@ from services.volunteers.records.domain.types import (
 )
 from services.volunteers.reorganisation.store import Handovers
 from services.volunteers.store import Store
+from services.volunteers.store.inventory import INVENTORY
 from shared.messaging.outcomes import Done, Hold, Outcome, Poison
 from shared.refusal import Changed
+from shared.replicas import moves
 
 # Keep checking for this long: a registration that read the old path may still be in flight.
 _RECHECK_PERIOD = timedelta(minutes=5)
@@ -106,8 +108,9 @@ def follow_moves(*, context: Context) -> int:
     conflict is retried on the next run.
     """
     publish_cascaded_changes(context=context)
-    changed = 0
-    for node in context.store.organisations.list_recently_moved():
+    moved = context.store.organisations.list_recently_moved()
+    changed = moves.follow_moves(context.store.database, INVENTORY) if moved else 0
+    for node in moved:
         at = context.clock()
         old_paths = {move["path"] for move in node["moved_from"]} - {node["path"]}
         for path in sorted(old_paths):

@@ -10,6 +10,7 @@ from services.volunteers.organisations.store import tree
 from services.volunteers.people.store import accesses, people, service_records
 from services.volunteers.privacy import store as privacy_store
 from services.volunteers.site import store as site_store
+from services.volunteers.store.inventory import INVENTORY
 from services.volunteers.store.migrations import (
     publish_closures,
     publish_past_ties,
@@ -19,6 +20,7 @@ from services.volunteers.store.migrations import (
 from services.volunteers.teams import store as teams_store
 from shared.health import bus_store
 from shared.imports import jobs
+from shared.replicas.moves import catch_up_migration
 from shared.storage import kernel, saved_views
 from shared.storage.format import Format, Migration
 from shared.storage.indexes import merge_indexes
@@ -28,6 +30,7 @@ STEPS: tuple[Migration, ...] = (
     Migration(3, "publish past organisations and roles", publish_past_ties),
     Migration(4, "publish dates of death", publish_closures),
     Migration(5, "record what each merged profile brought", trace_inheritance),
+    catch_up_migration(6, INVENTORY),
 )
 
 

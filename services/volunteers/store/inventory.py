@@ -1,6 +1,6 @@
-"""The collections of the volunteers service, by the personal data they hold."""
+"""The collections of the volunteers service, by the people and organisations they name."""
 
-from shared.storage.inventory import Inventory, Personal, derived
+from shared.storage.inventory import Inventory, Personal, derived, located
 
 _SECRETS = (
     *("identity", "password_hash", "sign_in_code", "second_factor", "second_factor_offered"),
@@ -17,11 +17,17 @@ INVENTORY = Inventory(
             "pseudonymous",
             owner=("_id",),
             hidden=(*_SECRETS, *_SEARCH_FIELDS),
+            on_merge="stay",
         ),
         Personal(
-            "sessions", "登录设备", "Signed-in devices", "delete", hidden=("_id", "secret", "spent")
+            "sessions",
+            "登录设备",
+            "Signed-in devices",
+            "delete",
+            hidden=("_id", "secret", "spent"),
+            on_merge="stay",
         ),
-        Personal("sign_ins", "登录记录", "Sign-ins", "delete", hidden=("place",)),
+        Personal("sign_ins", "登录记录", "Sign-ins", "delete", hidden=("place",), on_merge="stay"),
         Personal(
             "accesses",
             "访问记录",
@@ -29,9 +35,17 @@ INVENTORY = Inventory(
             "pseudonymous",
             owner=("about",),
             hidden=("about",),
+            on_merge="stay",
         ),
         derived("own_codes", "volunteer_ids", erasure="delete"),
-        Personal("earlier_hours", "导入的历史时长", "Imported hours", "retain", immutable=True),
+        Personal(
+            "earlier_hours",
+            "导入的历史时长",
+            "Imported hours",
+            "retain",
+            immutable=True,
+            on_merge="stay",
+        ),
         derived("credits"),
         derived("course_passes"),
         Personal(
@@ -48,9 +62,20 @@ INVENTORY = Inventory(
             "Group messages sent",
             "pseudonymous",
             owner=("sent_by",),
+            on_merge="stay",
         ),
         derived("teams", "leader_ids"),
     ),
     office=("hour_imports",),
     exempt=("data_requests", "sending", "setup", "throttles", "trees"),
+    located=(
+        *located("rewrite", "hour_imports"),
+        *located("lookup", "saved_searches"),
+        *located("custom", "people", "teams"),  # reorganisation/operations.py publishes the change
+        *located("stay", "accesses", "earlier_hours", "office_messages"),
+    ),
+    unlocated=(
+        *("course_passes", "credits", "data_requests", "own_codes", "sending", "sessions"),
+        *("setup", "sign_ins", "throttles", "trees"),
+    ),
 )

@@ -31,16 +31,21 @@ def case_label(case: Record) -> str:
     return f"{case['year']} {case['title']}" if case["kind"] == TASK else str(case["title"])
 
 
-def check_case(case: Record | None, kinds: Iterable[str], paths: Iterable[str], field: str) -> None:
-    """Check that the case is open, of one of ``kinds``, and above or below one of ``paths``.
+def check_case(
+    case: Record | None,
+    kinds: Iterable[str],
+    paths: Iterable[str],
+    lineage: Iterable[str],
+    field: str,
+) -> None:
+    """Check that the case is open, of one of ``kinds``, and under ``paths`` or in their lineage.
 
     ``field`` is the input field to blame. Raises UnknownCase.
     """
-    is_linkable = case and case["status"] == "open" and case["kind"] in kinds
-    case_path = case["organisation_path"] if case else ""
-    if not is_linkable or not any(
-        case_path.startswith(path) or path.startswith(case_path) for path in paths
-    ):
+    if not (case and case["status"] == "open" and case["kind"] in kinds):
+        raise UnknownCase(field=field)
+    is_below = case["organisation_path"].startswith(tuple(paths))
+    if not is_below and case["organisation_id"] not in lineage:
         raise UnknownCase(field=field)
 
 

@@ -145,12 +145,6 @@ class Activities:
         unchanged = {"_id": draft["_id"], "revision": draft["revision"], "status": "draft"}
         return self.rows.delete_one(unchanged).deleted_count == 1
 
-    def move_organisation(self, organisation_id: str, path: str) -> None:
-        """Update the organisation path on an organisation's activities."""
-        self.rows.update_many(
-            {"organisation_id": organisation_id}, {"$set": {"organisation_path": path}}
-        )
-
     def flag_inactive_in_charge(
         self, inactive_ids: Sequence[str], active_ids: Sequence[str]
     ) -> None:

@@ -207,10 +207,12 @@ def _check_cases(fields: Mapping[str, Any], by: Identity, store: Store, before: 
     cases = store.copies.cases(
         case_id for case_id in ids_by_field.values() if case_id not in existing_ids
     )
+    paths = by.paths("organiser")
+    lineage = store.copies.lineage(paths) if cases else []
     for field, case_id in ids_by_field.items():
         kinds = [case_links.PLACE] if field == "place_id" else [case_links.TASK, case_links.PROJECT]
         if case_id not in existing_ids:
-            case_links.check_case(cases.get(case_id), kinds, by.paths("organiser"), field)
+            case_links.check_case(cases.get(case_id), kinds, paths, lineage, field)
 
 
 @dataclass(frozen=True, slots=True)

@@ -1,7 +1,6 @@
 """Replicas of organisations, teams and cases, built from other services' events.
 
-Organisation: {_id, name, level, code, parent_id, path, status, revision}, plus ``moving`` while its
-activities are being updated to a new path.
+Organisation: {_id, name, level, code, parent_id, path, status, revision}.
 
 Team: {_id, name, organisation_id, organisation_path, leader_ids, status, revision}.
 
@@ -15,7 +14,8 @@ from pymongo import ASCENDING, IndexModel
 
 from services.activities.programme.domain.case_links import TASK, with_year
 from shared.replicas import volunteers
-from shared.replicas.volunteers import ORGANISATION_FIELDS, Replica, State, subtree_conditions
+from shared.replicas.moves import with_current_paths
+from shared.replicas.volunteers import Replica, State, subtree_conditions
 from shared.storage.mongo import Db, Document
 
 INDEXES = {"cases": [IndexModel([("kind", ASCENDING), ("organisation_path", ASCENDING)])]}
@@ -35,7 +35,8 @@ class Replicas(volunteers.Replicas):
     """Repository of the records replicated from other services."""
 
     def __init__(self, database: Db) -> None:
-        super().__init__(database, organisations=(*ORGANISATION_FIELDS, "moving"))
+        super().__init__(database)
+        self._database = database
         self.kept["cases"] = Replica(database, "cases", "case_id", _CASE_FIELDS)
         self._organisations = self.kept["organisations"].rows
 
@@ -62,7 +63,7 @@ class Replicas(volunteers.Replicas):
         return list(rows.sort("name", 1))
 
     def replicate_cases(self, states: Iterable[State]) -> None:
-        self.kept["cases"].keep(map(with_year, states))
+        self.kept["cases"].keep(with_current_paths(self._database, map(with_year, states)))
 
     def case(self, case_id: str) -> Document | None:
         return self.kept["cases"].get(case_id)
@@ -96,27 +97,13 @@ class Replicas(volunteers.Replicas):
     def open_cases(
         self, kind: str, paths: Iterable[str], limit: int, *, below: bool = False
     ) -> list[Document]:
-        """Return the open cases of these organisations and their ancestors, latest year first.
+        """Return the open cases of these organisations' lineage, latest year first.
 
         With ``below``, include their descendants' cases too.
         """
         own_paths = list(paths)
-        ancestors = {
-            path[: end + 1] for path in own_paths for end, char in enumerate(path) if char == "/"
-        }
-        where: list[Document] = [{"organisation_path": {"$in": sorted(ancestors)}}]
+        where: list[Document] = [{"organisation_id": {"$in": self.lineage(own_paths)}}]
         where += subtree_conditions("organisation_path", own_paths) if below else []
         query = {"kind": kind, "status": "open", "$or": where}
         rows = self.kept["cases"].rows.find(query, limit=limit)
         return list(rows.sort([("year", -1), ("title", 1)]))
-
-    def move_organisation(self, organisation_id: str, path: str) -> None:
-        """Update the organisation path on an organisation's cases."""
-        self.kept["cases"].rows.update_many(
-            {"organisation_id": organisation_id}, {"$set": {"organisation_path": path}}
-        )
-
-    def finish_move(self, organisation: Document) -> None:
-        """Clear the ``moving`` flag, unless the replica has changed since it was read."""
-        unchanged = {"_id": organisation["_id"], "revision": organisation["revision"]}
-        self._organisations.update_one(unchanged, {"$unset": {"moving": ""}})

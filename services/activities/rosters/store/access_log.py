@@ -23,6 +23,7 @@ COLLECTION = "looks"
 INDEXES = [
     ExpiryIndex("at", RETENTION_SECONDS),
     IndexModel([("by", ASCENDING), ("_id", DESCENDING)]),
+    IndexModel("scope", name="moves"),
     IndexModel(
         [("filter.shift_id", ASCENDING), ("_id", ASCENDING)],
         name="printed",

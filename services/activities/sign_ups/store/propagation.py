@@ -1,4 +1,4 @@
-"""Propagate changes of an activity, volunteer or organisation to their sign-ups in bulk."""
+"""Propagate changes of an activity or volunteer to their sign-ups in bulk."""
 
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass
@@ -10,7 +10,6 @@ from pymongo.client_session import ClientSession
 
 from services.activities.programme.domain.courses import lessons
 from services.activities.programme.domain.records import Activity
-from services.activities.sign_ups.domain import payloads
 from services.activities.sign_ups.domain.edit_effects import active_shift_ids
 from services.activities.sign_ups.domain.records import SignUp, SignUpChanges
 from services.activities.sign_ups.domain.terminations import ACTIVITY
@@ -148,9 +147,3 @@ class SignUpSync:
         ]
         if writes:
             self.rows.bulk_write(writes, ordered=False)
-
-    def move_organisation(self, organisation_id: str, path: str) -> None:
-        """Update the organisation path on an organisation's sign-ups."""
-        self.rows.update_many(
-            {"organisation_id": organisation_id}, {"$set": payloads.organisation_fields(path)}
-        )

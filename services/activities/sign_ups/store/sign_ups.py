@@ -48,6 +48,7 @@ INDEXES = [
         partialFilterExpression=_IN_FAMILY,
     ),
     IndexModel([("end", DESCENDING)], name="contacts", partialFilterExpression=_HAS_CONTACT),
+    IndexModel("organisation_path", name="moves"),
     outbox_index(),
 ]
 

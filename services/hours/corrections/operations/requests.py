@@ -61,6 +61,7 @@ from shared.contracts.hours_people import (
     CorrectionRequested,
 )
 from shared.ids import command_id, id_from
+from shared.replicas.moves import with_current_paths
 from shared.security.auth import Identity
 from shared.storage.mongo import Document
 from shared.storage.outbox import FIELD, OutboxEntry, outbox_entry
@@ -83,7 +84,7 @@ def file_correction(correction: CorrectionInput, *, by: Identity, context: Conte
             return _record_for_entry(correction, by, context, now, session)
         return _record_for_shift(correction, by, context, now, session)
 
-    record = context.store.transaction(build_record)
+    [record] = with_current_paths(context.store.database, [context.store.transaction(build_record)])
     request = {
         "_id": command_id(),
         **record,

@@ -73,8 +73,7 @@ def reverse_in_transaction(
 
 def authorise_reversal(journal: Journal, by: Identity, store: Store) -> None:
     """Check that the caller may reverse the journal. Raises OutOfScope, OwnHours, NotACredit."""
-    organisation = store.copies.organisation(journal["organisation_id"])
-    by.must_reach("coordinator", (organisation or {"path": journal["organisation_path"]})["path"])
+    by.must_reach("coordinator", store.copies.path_of(journal))
     if journal["volunteer_id"] == by.volunteer_id:
         raise OwnHours
     if journal["kind"] != "credit" or journal["void"]:

@@ -11,12 +11,12 @@ import segno
 from services.registers.awards.cases.nominations import NOMINATIONS, held_honours, last_notice_day
 from services.registers.awards.cases.rounds import ROUNDS
 from services.registers.awards.domain import ACTIVE, LEVELS
+from services.registers.awards.store import levels_below_host
 from services.registers.context import Context
 from services.registers.documents.views.downloads import sheet_as_xlsx
 from services.registers.documents.views.tables import Cell, Table
 from services.registers.documents.views.word import OfficialDocument
 from services.registers.replicas.views import resolve_organisation
-from services.registers.rights_desk.domain.desks import ids_on_path
 from shared.cases import CaseRepository, Record
 from shared.cases.display import Names, format_state, format_value
 from shared.cases.refusals import ActionNotAllowed, NoSuchCase
@@ -76,14 +76,13 @@ def nomination_form(nomination_id: str, by: Identity, context: Context) -> Table
 
 
 def _progress_rows(nomination: Record, context: Context) -> Iterator[list[Cell]]:
-    upwards = ids_on_path(nomination["organisation_path"])
-    organisations = context.store.copies.organisations(upwards)
+    copies = context.store.copies
+    levels = [*(levels_below_host(nomination, copies) or ()), nomination["host_id"]]
+    organisations = copies.organisations(levels)
     reviews = {row["level_id"]: f"{row['opinion']}  {row['day']}" for row in nomination["reviews"]}
-    for level_id in upwards:
+    for level_id in levels:
         label = t("%s意见", "Opinion of %s") % organisations[level_id]["name"]
         yield [label, reviews.get(level_id, "") + _ROOM_FOR_SEAL + t("（盖章）", "(seal)")]
-        if level_id == nomination["host_id"]:
-            break
     yield [t("资格审查", "Vetting"), (nomination["vetted"] or {}).get("evidence", "")]
     if first := nomination["notice_from"]:
         award = context.store.awards.get_round(nomination["award_id"])

@@ -17,10 +17,10 @@ from services.registers.awards.cases.nomination_fields import (
 )
 from services.registers.awards.cases.policies import NominationPolicy
 from services.registers.awards.domain import ACTIVE, MAX_NOMINATIONS, PENDING, HeldHonour
+from services.registers.awards.store import levels_below_host
 from services.registers.context import Context
 from services.registers.figures.cases import replace_fact_rows
 from services.registers.figures.domain.office_rows import award_rows
-from services.registers.rights_desk.domain.desks import ids_on_path
 from shared.cases import (
     ATTACH,
     SYSTEM,
@@ -227,12 +227,11 @@ def _refuse_duplicate(change: CaseChange, *states: str) -> None:
 def _start_review(change: CaseChange) -> None:
     """Queue the levels below the host. An organisation does not review its own nomination."""
     record, path = change.record, change.record["organisation_path"]
-    upwards = ids_on_path(path)
-    if record["host_id"] not in upwards:
+    levels = levels_below_host(record, change.context.store.copies)
+    if levels is None:
         raise awards_domain.OutsideRound(
             field="volunteer_id" if record["volunteer_id"] else "organisation_id"
         )
-    levels = upwards[: upwards.index(record["host_id"])]
     is_nominee = change.by.volunteer_id in record["nominee_ids"]
     if not (change.before or is_nominee) and path in change.by.paths("coordinator"):
         levels = levels[1:]

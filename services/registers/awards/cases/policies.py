@@ -14,7 +14,7 @@ class RoundPolicy(RolePolicy):
 
     def rules(self, caller: Caller) -> AccessRules:
         paths = caller.paths(self.read_role)
-        above = [key for path in paths for key in path.strip("/").split("/")]
+        above = caller.context.store.copies.lineage(paths)
         return AccessRules(
             content=[{"organisation_id": {"$in": above + _organisations(caller, paths)}}]
         )

@@ -93,12 +93,11 @@ def _validate(change: CaseChange) -> None:
         raise NoBudget(field="yuan")
     call = change.context.store.cases.get_call(record["call_id"], change.session)
     copies = change.context.store.copies
-    path = copies.path_of(call)
     if record["status"] == APPLICATIONS.initial_state:
         must_accept_applications(call, change.today.isoformat())
-        if not copies.path_of(record).startswith(path):
+        if not copies.path_of(record).startswith(copies.successor_path(call)):
             raise NotAsked(field="organisation_id")
-    elif not change.by.reaches("coordinator", path):
+    elif not change.by.reaches("coordinator", copies.path_of(call)):
         raise Judged
 
 
@@ -127,10 +126,10 @@ def _start_project(change: CaseChange) -> None:
 
 
 def _open_calls(by: Identity, context: Context) -> list[tuple[str, str]]:
-    """List the calls open today in the caller's organisations and their ancestors."""
+    """List the calls open today in the caller's organisations and their lineage."""
     paths, today = by.paths("organiser"), context.today.isoformat()
     organisation_ids = {organisation["_id"] for organisation in context.store.copies.within(paths)}
-    organisation_ids |= {key for path in paths for key in path.strip("/").split("/")}
+    organisation_ids |= {*context.store.copies.lineage(paths)}
     return [
         (call["_id"], t(f"{call['title']}（{last}截止）", f"{call['title']} (closes {last})"))
         for call in context.store.cases.calls_accepting_applications(organisation_ids, today)

@@ -7,8 +7,10 @@ returns the documents.
 """
 
 from collections.abc import Callable
+from typing import Any
 
 import pytest
+from pymongo.collection import Collection
 
 from services.activities.store.format import STEPS
 from shared.contracts.registers import CaseChanged
@@ -109,8 +111,19 @@ def test_moving_an_organisation_moves_its_activities(service: ActivitiesService)
 def test_moving_an_organisation_moves_its_cases(service: ActivitiesService) -> None:
     service.put_case("d3" * 12, "place", organisation_id=TOWN, organisation_path=PATHS[TOWN])
     service.put_organisation(TOWN, path=f"/{OTHER}/{TOWN}/", revision=2)
-    for path, expected_count in ((PATHS[TOWN], 0), (f"/{OTHER}/{TOWN}/", 1)):
-        assert len(service.store.copies.open_cases("place", [path], 9)) == expected_count, path
+    for path, expected_count in ((PATHS[TOWN].removesuffix(f"{TOWN}/"), 0), (f"/{OTHER}/", 1)):
+        venues = service.store.copies.open_cases("place", [path], 9, below=True)
+        assert len(venues) == expected_count, path
+
+
+def test_a_merged_towns_venue_is_offered_in_its_successors_villages(
+    service: ActivitiesService,
+) -> None:
+    path = f"/{OTHER}/{TOWN}/"
+    service.put_organisation(TOWN, path=path, revision=2, status="closed", successor_id=OTHER)
+    service.put_case("d3" * 12, "place", organisation_id=TOWN, organisation_path=PATHS[TOWN])
+    [venue] = service.store.copies.open_cases("place", [f"/{OTHER}/village/"], 9)
+    assert venue["organisation_path"] == path, "the late event had the former path"
 
 
 def test_organisation_move_resumes_after_a_crash(
@@ -121,13 +134,16 @@ def test_organisation_move_resumes_after_a_crash(
     ).json["sign_up_id"]
     state = {"path": f"/{OTHER}/{TOWN}/", "revision": 2}
 
-    def die(*_: object) -> None:
-        raise Killed
+    update_many = Collection.update_many
+
+    def die(rows: Collection[Any], *args: Any, **options: Any) -> Any:
+        if rows.name == "sign_ups":
+            raise Killed
+        return update_many(rows, *args, **options)
 
     with monkeypatch.context() as patch:
-        patch.setattr(service.store.sign_up_sync, "move_organisation", die)
+        patch.setattr(Collection, "update_many", die)
         with pytest.raises(Killed):
             service.put_organisation(TOWN, **state)
     service.put_organisation(TOWN, **state)
     assert service.get_sign_up(sign_up_id)["organisation_path"] == state["path"]
-    assert "moving" not in (service.store.copies.organisation(TOWN) or {})

@@ -52,7 +52,6 @@ def moved(api: Api, deliver: Deliver, store: Store) -> Store:
         api("POST", "reports/2026/send", None, [("coordinator", VILLAGE_PATH)]).status_code == 200
     )
     deliver([event(sample_events.volunteers.OrganisationChanged, **MOVED_VILLAGE, revision=9)])
-    assert follow_moves(context=make_context(store=store)) > 0
     return store
 
 
@@ -92,6 +91,5 @@ def test_replay_gives_the_same_figures_when_organisations_arrive_last(
     town = {**MOVED_VILLAGE, "organisation_id": NEW_TOWN, "path": f"/{NEW_TOWN}/"}
     for data in (town, MOVED_VILLAGE):
         deliver([event(sample_events.volunteers.OrganisationChanged, **data, revision=9)])
-    follow_moves(context=make_context(store=moved))
     assert report_sentences(api, NEW_TOWN)[:4] == before
     assert VILLAGE_PATH not in moved.database["months"].distinct("path")

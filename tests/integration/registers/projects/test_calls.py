@@ -60,6 +60,20 @@ def application_id(api: Api, call: str, store: Store) -> str:
     return key
 
 
+def test_village_applies_to_the_call_of_its_former_town_after_a_merger(
+    api: Api, call: str, store: Store
+) -> None:
+    successor, tree = "f" * 24, store.database["organisations"]
+    tree.insert_one({"_id": successor, "path": f"/{successor}/", "status": "active"})
+    merged = {"path": f"/{successor}/{TOWN}/", "status": "closed", "successor_id": successor}
+    tree.update_one({"_id": TOWN}, {"$set": merged})
+    tree.update_one({"_id": VILLAGE}, {"$set": {"path": f"/{successor}/{VILLAGE}/"}})
+    villager = [("organiser", f"/{successor}/{VILLAGE}/")]
+    assert (
+        api("POST", "applications", {**APPLICATION, "call_id": call}, villager).status_code == 201
+    )
+
+
 @pytest.mark.usefixtures("check_openapi")
 def test_omitted_deadlines_default_to_days_after_the_previous_one(api: Api) -> None:
     created = api("POST", "calls", CALL, COORDINATOR).json

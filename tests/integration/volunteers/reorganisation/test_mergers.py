@@ -7,12 +7,15 @@ counties 东区 and 西区. 东区 contains the town 东一镇 with its village 
 town 西一镇.
 """
 
-from itertools import permutations
+from itertools import count, permutations
 
 import pytest
 
+from deploy.verify.organisations import check_members_handed_over, check_moves_followed
+from deploy.verify.readers import Databases
 from services.volunteers.reorganisation.operations import follow_moves, merge_organisation
 from shared.messaging.outcomes import Done, Poison
+from tests.migrations import CutOff
 
 
 def merge(service, name, successor, revision=1):
@@ -79,6 +82,24 @@ def test_a_chain_of_mergers_is_revoked_in_any_order(service, order):
     for name in order:
         merge(service, name, None, 2)
     assert snapshot(service) == before
+
+
+def test_interrupted_merger_resumes_when_its_event_is_delivered_again(service, monkeypatch):
+    databases = Databases(*[service.store.database] * 5)
+    change, calls = service.store.people.change, count()
+
+    def die_on_the_second_person(*args, **options):
+        if next(calls):
+            raise CutOff
+        return change(*args, **options)
+
+    with monkeypatch.context() as patch:
+        patch.setattr(service.store.people, "change", die_on_the_second_person)
+        with pytest.raises(CutOff):
+            merge(service, "东一镇", "西一镇")
+    assert check_members_handed_over(databases)
+    assert merge(service, "东一镇", "西一镇") == Done()
+    assert check_members_handed_over(databases) == check_moves_followed(databases) == []
 
 
 def test_someone_who_moved_on_is_not_handed_back(service):
