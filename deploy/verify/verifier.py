@@ -12,6 +12,7 @@ from deploy.verify import (
     currency,
     directory,
     erasures,
+    guardians,
     imported,
     ledger,
     merges,
@@ -115,6 +116,7 @@ def verify(databases: Databases, amqp_uri: str, evidence: Evidence = Evidence())
             lambda: organisations.check_moves_followed(databases),
             lambda: organisations.check_members_handed_over(databases),
             lambda: erasures.check_erasures(databases),
+            lambda: guardians.check_children_accompanied(databases),
         ],
         "I8": [lambda: chain.check_hash_chains(databases)],
     }

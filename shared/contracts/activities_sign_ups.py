@@ -48,6 +48,9 @@ class SignUpFact(Contract):
     family = fields.Boolean(
         metadata={"description": "Ended because a member of the family cannot attend."}
     )
+    profiles_changed = fields.Boolean(
+        metadata={"description": "States the status after a profile merge or its undoing."}
+    )
     left_at = Instant(
         metadata={"description": "If already checked in: when the attendance stops counting."}
     )

@@ -83,6 +83,9 @@ class VolunteerState(Contract):
             )
         }
     )
+    guardian_ids = fields.List(
+        fields.String(), metadata={"description": "A child's linked guardians, if ever any."}
+    )
     merged_into = fields.String(
         allow_none=True,
         metadata={"description": "The surviving volunteer, while this record is merged."},

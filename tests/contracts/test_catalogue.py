@@ -104,7 +104,8 @@ def test_no_handler_subscribes_to_a_type_twice() -> None:
 
 
 def test_no_event_has_an_identity_number_or_password_field() -> None:
-    forbidden = re.compile(r"identity|id_card|document|cipher|blind|password|guardian")
+    # A guardian's name and phone stay private; the ids of linked accounts keep a child with them.
+    forbidden = re.compile(r"identity|id_card|document|cipher|blind|password|guardian(?!_ids$)")
     for name, contract in CONTRACTS.items():
         for field in contract.fields:
             assert not forbidden.search(field), f"{name}.{field}"

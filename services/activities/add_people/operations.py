@@ -23,6 +23,7 @@ from services.activities.attendance.operations.roll_call import Roll, call_roll,
 from services.activities.context import Context
 from services.activities.programme.domain.records import Activity, counter_id
 from services.activities.programme.operations.permissions import get_managed_activity_by_shift
+from services.activities.sign_ups.domain.families import GuardianNotSignedUp
 from services.activities.sign_ups.domain.intervals import (
     check_can_still_check_out,
     check_not_own_attendance,
@@ -137,7 +138,10 @@ class Admission:
                 self._register(person, session)
             for place_id, taken in self._previewed_places.items():
                 self._store.places.adjust_counts(place_id, session, taken=taken)
-            row = sign_up_in_transaction(request, self._context, session)
+            previewed_ids = frozenset(other["_id"] for other in self._previewed_people)
+            row = sign_up_in_transaction(
+                replace(request, previewed_ids=previewed_ids), self._context, session
+            )
             if came_at:
                 self._check_attendance(row, came_at, left_at, session)
             if self._dry_run:
@@ -267,6 +271,9 @@ def enter_people(message: EnterPeople, *, context: Context) -> list[LineOutcome]
         return outcome
 
     entries = [admission.process(line, index, enter) for index, line in enumerate(message.people)]
+    for index, entry in enumerate(entries):
+        if isinstance(entry.refusal, GuardianNotSignedUp):  # the guardian may be on a later line
+            entries[index] = admission.process(message.people[index], index, enter)
     admission.log_access(message.shift_id, entries)
     return entries
 

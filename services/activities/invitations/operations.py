@@ -29,7 +29,7 @@ from services.activities.programme.operations.permissions import get_managed_act
 from services.activities.replicas.domain import VolunteerReplica
 from services.activities.sign_ups.domain import eligibility
 from services.activities.sign_ups.domain.rules import ACTIVE_STATUSES, AlreadySignedUp
-from services.activities.sign_ups.operations.eligibility import load_requirements
+from services.activities.sign_ups.operations.requirements import load_requirements
 from shared.contracts.activities_invitations import InvitationSent
 from shared.ids import command_id, id_from
 from shared.security.auth import Identity

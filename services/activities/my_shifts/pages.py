@@ -16,7 +16,7 @@ from services.activities.sign_ups.domain.questions import has_form
 from services.activities.sign_ups.domain.records import SignUp
 from services.activities.sign_ups.domain.roster_rows import UNMET_LABELS, roster_flags
 from services.activities.sign_ups.operations.series import has_later_dates
-from services.activities.sign_ups.operations.withdrawal import Withdraw, withdraw
+from services.activities.sign_ups.operations.withdrawal import Withdraw, list_party, withdraw
 from services.activities.sign_ups.pages.labels import METHOD_LABELS, can_check_in_or_out, state
 from shared.pages import Form, Pages, done, show, t
 from shared.web import allow, current
@@ -89,7 +89,7 @@ def _render_sign_up(sign_up_id: str, form: Form, context: Context) -> Response:
         status=form.status,
         back=("/my/shifts", t("我的报名", "My shifts")),
         sign_up=sign_up,
-        family=context.store.sign_ups.list_family(sign_up)[1:],
+        family=list_party(sign_up, context.store)[1:],
         has_form=has_form(sign_up["activity"]),
         has_later_dates=has_later_dates(sign_up, sign_up["activity"], context),
         totals=attendance_views.summarise_attendance(sign_up),

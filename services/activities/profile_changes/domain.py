@@ -1,63 +1,87 @@
 """Combine the sign-ups of two merged volunteer profiles, and separate them after an undo.
 
-A person has one sign-up (row) per shift. Where both profiles have one, the better status counts,
-the other is stored in ``displaced`` for an undo, and the attendance of both is kept.
+A person has one sign-up (row) per shift. Where both profiles have one, the better place counts, and
+the responses, family and attendance of both are kept. sign_ups/domain/originals.py decides who owns
+what was changed while they were merged.
 """
 
-from collections.abc import Mapping
+from collections.abc import Collection, Mapping
+from datetime import datetime
 from operator import itemgetter
 from typing import cast
 
+from services.activities.programme.domain.lifecycle import find_shift
+from services.activities.programme.domain.records import Activity
+from services.activities.sign_ups.domain import originals, questions, terminations
+from services.activities.sign_ups.domain.edit_effects import get_cancellation
 from services.activities.sign_ups.domain.intervals import first_check_in_time
-from services.activities.sign_ups.domain.questions import FORM_FIELDS
-from services.activities.sign_ups.domain.records import SignUp
+from services.activities.sign_ups.domain.records import SignUp, VoidedSignUp
+from services.activities.sign_ups.domain.rules import ACTIVE_STATUSES
+from services.activities.sign_ups.domain.terminations import ACTIVITY, Termination
 
 Parts = dict[str, SignUp]
 """The sign-ups that make up one row, by the id of the record that each was made for."""
 
 _STATUS_ORDER = ("accepted", "no_show", "waitlisted", "applied", "declined")
-_PLACE_FIELDS = (
-    "status",
-    "queue",
-    "reason",
-    "ended",
-    "marks",
-    "role_id",
-    "role",
-    "gives",
-    "guardian_id",
-    "signed_up_by",
-    *FORM_FIELDS,
-)
-_PRIVATE_FIELDS = (*FORM_FIELDS, "guardian_id")
-_DERIVED_FIELDS = ("merged_from", "attendance_origins", "displaced", "first_in_at")
+_ENDED_STATUSES = ("declined", "withdrawn", "cancelled")
+_DERIVED_FIELDS = ("merged_from", "attendance_origins", "originals", "first_in_at")
+_ORIGINAL_ONLY_FIELDS = ("origin", "ended_for", "shared_with")
 
 
 def split(row: SignUp) -> Parts:
     """Separate a combined sign-up into the original ones, by the profile each was made for."""
     holder, origins = row["volunteer_id"], row.get("attendance_origins", {})
-    common = {name: value for name, value in row.items() if name not in _DERIVED_FIELDS}
-    opened, displaced = row["open"], row.get("displaced", {})
+    common = _without(row, (*_DERIVED_FIELDS, *originals.OWN_FIELDS))
+    opened, places = row["open"], originals.separate(row)
     owners = {key: origins.get(key, holder) for key in _attendance_ids(row)}
+    shown = _without(originals.record(row, holder), (*questions.FORM_FIELDS, "guardian_id"))
     parts = {}
-    best = row.get("merged_from", holder)
-    for origin in {best, *displaced, *owners.values()}:
-        hidden = () if origin == best else _PRIVATE_FIELDS
-        part = cast(SignUp, {name: value for name, value in common.items() if name not in hidden})
-        if origin in displaced and row["status"] != "cancelled" and not row.get("voided"):
-            part.pop("gives", None)
-            part |= displaced[origin]
-        elif "answers" in displaced.get(origin, ()):
-            part["answers"] = displaced[origin]["answers"]
+    for origin in {*places, *owners.values()}:
+        part: SignUp = {**common, **places.get(origin, shown)}
         part["intervals"] = [
             interval for interval in row["intervals"] if owners[interval["attendance_id"]] == origin
         ]
         part["open"] = opened if opened and owners[opened["attendance_id"]] == origin else None
+        if origin == holder and _attendance_ids(part):  # whoever attended has the row's place
+            part |= shown
+        part |= originals.pick(row, ["bound_at"])
         if voided := row.get("voided"):
             own_ids = [key for key in voided["attendance_ids"] if owners.get(key) == origin]
-            part["voided"] = {**voided, "attendance_ids": own_ids}
+            state = {"status": part["status"], "reason": part["reason"], "attendance_ids": own_ids}
+            part["voided"] = cast(VoidedSignUp, {**voided, **state})
+            if part["status"] not in _ENDED_STATUSES:
+                part |= {"status": "cancelled", "reason": row["reason"]}
         parts[origin] = part
     return parts
+
+
+def leave_behind(part: SignUp, profile_ids: Collection[str], now: datetime) -> SignUp:
+    """Undo what a profile did to this part, unless it is one of the person's ``profile_ids``."""
+    if part.get("shared_with", "") not in ("", *profile_ids):
+        part = _without(part, (*questions.FORM_FIELDS, "shared_with"))
+    if part.get("ended_for") in (None, *profile_ids):
+        return part
+    part = {**part, "ended_for": None, "reason": None}
+    if part["start"] <= now or part.get("voided"):  # too late to come; nothing else may restore it
+        return {**part, **terminations.final_fields(part, terminations.VOLUNTEER)}
+    return {**part, **terminations.restored_fields(part), "bound_at": now}
+
+
+def follow_shift(part: SignUp, activity: Activity, now: datetime) -> SignUp:
+    """Cancel or reinstate a part to match its upcoming shift, which only the row has followed."""
+    role_ids = {role["role_id"] for shift in activity["shifts"] for role in shift["roles"]}
+    if part["role_id"] not in role_ids and _is_wanted(part):  # it was removed while unused
+        return {**part, "status": "withdrawn", "queue": None, "ended": None}
+    is_outdated = part["activity_revision"] < activity["revision"]  # rescheduling will do it
+    if is_outdated or part["end"] <= now or part.get("voided"):
+        return part
+    cancellation = get_cancellation(activity, find_shift(activity, part["shift_id"]))
+    if cancellation and part["status"] in ACTIVE_STATUSES:
+        termination = Termination("cancelled", ACTIVITY, cancellation[0])
+        return {**part, **terminations.termination_fields(part, termination)}
+    if not cancellation and terminations.ended_by(part) == ACTIVITY:
+        return {**part, **terminations.restored_fields(part)}
+    return part
 
 
 def join(first: SignUp, second: SignUp) -> SignUp:
@@ -65,7 +89,9 @@ def join(first: SignUp, second: SignUp) -> SignUp:
     intervals = [*first["intervals"], *second["intervals"]]
     unique = {interval["attendance_id"]: interval for interval in intervals}
     opened = first["open"] or second["open"]
-    return {**min(first, second, key=_rank), "intervals": list(unique.values()), "open": opened}
+    ranked = sorted((first, second), key=_rank)
+    responses = originals.combine_responses(ranked)
+    return {**ranked[0], **responses, "intervals": list(unique.values()), "open": opened}
 
 
 def can_combine(parts: Mapping[str, SignUp]) -> bool:
@@ -76,8 +102,9 @@ def can_combine(parts: Mapping[str, SignUp]) -> bool:
 
 def combine(parts: Mapping[str, SignUp], holder: str) -> SignUp:
     """Build one sign-up for the kept profile (``holder``). At most one part may be checked in."""
-    best = min(parts, key=lambda origin: (*_rank(parts[origin]), origin != holder, origin))
-    row = parts[best].copy()
+    ranked = sorted(parts, key=lambda origin: (*_rank(parts[origin]), origin != holder, origin))
+    best = ranked[0]
+    row = _without(parts[best], _ORIGINAL_ONLY_FIELDS)
     intervals = [interval for part in parts.values() for interval in part["intervals"]]
     row["intervals"] = sorted(intervals, key=itemgetter("check_in_at", "attendance_id"))
     row["open"] = next((part["open"] for part in parts.values() if part["open"]), None)
@@ -96,9 +123,24 @@ def combine(parts: Mapping[str, SignUp], holder: str) -> SignUp:
     others = {origin: part for origin, part in parts.items() if origin != holder}
     if origins := {key: origin for origin, part in others.items() for key in _attendance_ids(part)}:
         row["attendance_origins"] = origins
-    if displaced := {origin: _place(part) for origin, part in parts.items() if origin != best}:
-        row["displaced"] = displaced
+    if others:
+        brought = [originals.record(parts[origin], origin) for origin in ranked]
+        brought[0] |= originals.pick(originals.record(row, best), ("status", "queue"))
+        # The holder's responses come first.
+        row["originals"] = sorted(brought, key=lambda original: original["origin"] != holder)
+        row |= originals.combine_responses(row["originals"])
+        wanted = [part for part in brought if part is brought[0] or _is_wanted(part)]
+        guardian_id = next(filter(None, (part.get("guardian_id") for part in wanted)), None)
+        row["guardian_id"] = holder if guardian_id in parts else guardian_id
     return row
+
+
+def _is_wanted(row: SignUp) -> bool:
+    return terminations.status_unless_cancelled(row) in ACTIVE_STATUSES
+
+
+def _without(row: SignUp, names: Collection[str]) -> SignUp:
+    return cast(SignUp, {name: value for name, value in row.items() if name not in names})
 
 
 def _attendance_ids(row: SignUp) -> list[str]:
@@ -106,12 +148,9 @@ def _attendance_ids(row: SignUp) -> list[str]:
     return [*ids, row["open"]["attendance_id"]] if row["open"] else ids
 
 
-def _rank(row: SignUp) -> tuple[bool, int, bool, int]:
+def _rank(row: SignUp) -> tuple[bool, int, bool, bool, int]:
     """Return a sort key that puts first the sign-up to keep: attended, then by status."""
-    order = (*_STATUS_ORDER, row["status"]).index(row["status"])
-    return not _attendance_ids(row), order, not row.get("guardian_id"), row["queue"] or 0
-
-
-def _place(row: SignUp) -> SignUp:
-    """Return the status, role and answers that an undo needs to restore a sign-up."""
-    return cast(SignUp, {name: value for name, value in row.items() if name in _PLACE_FIELDS})
+    status = terminations.status_unless_cancelled(row)
+    order = (*_STATUS_ORDER, status).index(status)
+    is_ended = row["status"] in _ENDED_STATUSES
+    return not _attendance_ids(row), order, is_ended, not row.get("guardian_id"), row["queue"] or 0

@@ -5,7 +5,6 @@ A sign-up's id derives from its volunteer, so a merge deletes one row and writes
 """
 
 from collections.abc import Sequence
-from datetime import datetime
 from typing import cast
 
 from pymongo.client_session import ClientSession
@@ -27,9 +26,11 @@ class MergedSignUps:
         self._rows, self._ids = database[sign_ups.COLLECTION], database[COLLECTION]
         self._people = database["people"]
 
-    def list_for_people(self, volunteer_ids: Sequence[str]) -> list[SignUp]:
-        rows = self._rows.find({"volunteer_id": {"$in": list(volunteer_ids)}}, {"outbox": 0})
-        return cast(list[SignUp], list(rows))
+    def list_for_people(
+        self, volunteer_ids: Sequence[str], session: ClientSession | None = None
+    ) -> list[SignUp]:
+        query = {"volunteer_id": {"$in": list(volunteer_ids)}}
+        return cast(list[SignUp], list(self._rows.find(query, {"outbox": 0}, session=session)))
 
     def put(self, row: SignUp, events: Sequence[OutboxEntry], session: ClientSession) -> None:
         """Insert or replace a row, preserving the stored row's revision and unpublished events."""
@@ -52,24 +53,6 @@ class MergedSignUps:
         if not self._rows.delete_one(query, session=session).deleted_count:
             raise Hold(f"sign-up {row['_id']} has unpublished events")
         self._record_owner(row, session)
-
-    def move_children(self, guardian: SignUp, previous_id: str, session: ClientSession) -> None:
-        """Point the children's sign-ups for this shift at their guardian's new id."""
-        family = {name: guardian.get(name) for name in ("shift_id", "signed_up_by")}
-        change = {"$set": {"guardian_id": guardian["guardian_id"]}}
-        self._rows.update_many({**family, "guardian_id": previous_id}, change, session=session)
-
-    def delete_emergency_contacts(self, ended_before: datetime) -> None:
-        """Delete the expired contacts of the sign-ups that are stored for an undo."""
-        holders = self._people.distinct(
-            "merged_into", {"_id": {"$in": self._ids.distinct("volunteer_id")}}
-        )
-        query = {"volunteer_id": {"$in": holders}, "end": {"$lt": ended_before}}
-        for row in self._rows.find({**query, "displaced": {"$exists": True}}, ["displaced"]):
-            for origin, part in row["displaced"].items():
-                if "emergency_contact" in part:
-                    change = {"$unset": {f"displaced.{origin}.emergency_contact": ""}}
-                    self._rows.update_one({"_id": row["_id"]}, change)
 
     def _record_owner(self, row: SignUp, session: ClientSession) -> None:
         owner = {"volunteer_id": row["volunteer_id"]}

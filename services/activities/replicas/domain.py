@@ -37,6 +37,7 @@ class VolunteerReplica(TypedDict, total=False):
     qualification_expiry: list[dict[str, str]]
     availability: list[str]
     accepts_invitations: bool
+    guardian_ids: list[str]  # absent if no guardian's account was ever linked
     merged_into: str | None
     merge_chain: list[str]
     merge_targets: list[str]

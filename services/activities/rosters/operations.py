@@ -130,6 +130,11 @@ def _export_rows(
         is_unmasked = access.whole_phone(row)
         counts.rows += 1
         counts.whole_phones += is_unmasked
-        answers = {answer["question"]: answer["answer"] for answer in row.get("answers", ())}
+        answers = [
+            " / ".join(
+                item["answer"] for item in row.get("answers", ()) if item["question"] == text
+            )
+            for text in questions
+        ]
         cells = export_cells(row, is_unmasked, names, language, context.zone)
-        yield [*cells, *(answers.get(question, "") for question in questions)]
+        yield [*cells, *answers]

@@ -29,6 +29,7 @@ from services.activities.replicas.store.people import People
 from services.activities.rosters.store.access_log import AccessLog
 from services.activities.rosters.store.rosters import Rosters
 from services.activities.sign_ups.store import sign_ups
+from services.activities.sign_ups.store.families import Families
 from services.activities.sign_ups.store.organiser_queries import OrganiserQueries
 from services.activities.sign_ups.store.propagation import SignUpSync
 from services.activities.sign_ups.store.reminders import Reminders
@@ -69,6 +70,7 @@ class Store:
         self.places = Places(database)
         self.sign_ups = SignUps(database)
         self.merged_sign_ups = MergedSignUps(database)
+        self.families = Families(database)
         self.own_sign_ups = OwnSignUps(database)
         self.sign_up_sync = SignUpSync(database)
         self.attendance = Attendance(database, self.batches)

@@ -19,6 +19,7 @@ from services.activities.replicas.store import organisations, people
 from services.activities.rosters.store import access_log, rosters
 from services.activities.sign_ups.store import organiser_queries, reminders, sign_ups
 from services.activities.store.inventory import INVENTORY
+from services.activities.store.migrations import repair_sign_ups
 from shared.contracts.activities import ActivityClosed
 from shared.health import bus_store
 from shared.imports import jobs
@@ -57,6 +58,7 @@ STEPS = (
     Migration(3, "photos are attachments", closing_store.move_images_to_attachments),
     Migration(4, "closed activities publish their summaries", _republish_closed),
     catch_up_migration(5, INVENTORY),
+    Migration(6, "merged sign-ups keep their originals, and no child is alone", repair_sign_ups),
 )
 _COLLECTIONS = (activities, places, sign_ups, people, access_log, messages_store, closing_store)
 FORMAT = Format(

@@ -11,7 +11,18 @@ def _erase_sign_up_texts(database: Db, record_ids: Sequence[str]) -> None:
     """Erase reasons for cancelling, and a guardian's answers on their children's sign-ups."""
     rows, person = database["sign_ups"], {"$in": record_ids}
     rows.update_many({"volunteer_id": person, "status": "withdrawn"}, {"$set": {"reason": None}})
-    rows.update_many({"guardian_id": person}, {"$unset": dict.fromkeys(FORM_FIELDS, "")})
+    is_merged = {"originals.0": {"$exists": True}}
+    rows.update_many(
+        {"volunteer_id": person, **is_merged},
+        {"$set": {"originals.$[part].reason": None}},
+        array_filters=[{"part.status": "withdrawn"}],
+    )
+    family = {
+        "$or": [{key: person} for key in ("guardian_id", "answered_by", "originals.guardian_id")]
+    }
+    in_originals = {f"originals.$[].{name}": "" for name in FORM_FIELDS}
+    rows.update_many({**family, **is_merged}, {"$unset": in_originals})
+    rows.update_many(family, {"$unset": dict.fromkeys(FORM_FIELDS, "")})
 
 
 INVENTORY = Inventory(

@@ -335,7 +335,7 @@ def guardians_blueprint(context: Context) -> Blueprint:
     @allow("coordinator")
     @routes.response(204)
     def delete_guardian_link(volunteer_id: str, guardian_id: str) -> None:
-        """Remove a guardian link. Existing sign-ups stay."""
+        """Remove a guardian link. A young child's sign-ups with that guardian end."""
         unlink_guardian(volunteer_id, guardian_id, actor=current(), context=context)
 
     return routes

@@ -250,7 +250,8 @@ def link_guardian(child_id: str, guardian_id: str, *, actor: Identity, context: 
         link = GuardianLink(
             guardian_id=guardian_id, confirmed_by=actor.volunteer_id, confirmed_at=at
         )
-        store.people.change_silently(child, {"guardian_links": [*links, link]}, session)
+        changes: VolunteerChanges = {"guardian_links": [*links, link]}
+        store.people.change(child, changes, told="details", at=at, session=session)
         store.accesses.record(actor.volunteer_id, [child_id, guardian_id], "change", at, session)
 
     store.transaction(work)
@@ -267,7 +268,8 @@ def unlink_guardian(child_id: str, guardian_id: str, *, actor: Identity, context
         remaining = [link for link in links if link["guardian_id"] != guardian_id]
         if is_retry(child) or remaining == links:
             return
-        store.people.change_silently(child, {"guardian_links": remaining}, session)
+        changes: VolunteerChanges = {"guardian_links": remaining}
+        store.people.change(child, changes, told="details", at=at, session=session)
         store.token_revocations.revoke(guardian_id, at, session)
         store.accesses.record(actor.volunteer_id, [child_id, guardian_id], "change", at, session)
 

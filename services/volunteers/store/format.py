@@ -13,6 +13,7 @@ from services.volunteers.site import store as site_store
 from services.volunteers.store.inventory import INVENTORY
 from services.volunteers.store.migrations import (
     publish_closures,
+    publish_guardians,
     publish_past_ties,
     publish_roles,
     trace_inheritance,
@@ -31,6 +32,7 @@ STEPS: tuple[Migration, ...] = (
     Migration(4, "publish dates of death", publish_closures),
     Migration(5, "record what each merged profile brought", trace_inheritance),
     catch_up_migration(6, INVENTORY),
+    Migration(7, "publish children's guardians", publish_guardians),
 )
 
 

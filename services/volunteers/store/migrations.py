@@ -114,6 +114,14 @@ def _opted_out_by_merge(database: Db, person_ids: set[str]) -> set[str]:
     return {person_id for person_id, is_inherited in came_with_merge.items() if is_inherited}
 
 
+def publish_guardians(database: Db, progress: Progress) -> None:
+    """Publish the state of every child who is linked to a guardian, now with the links."""
+    children = _find(database, {"guardian_links.0": {"$exists": True}})
+    for done, child in enumerate(children, 1):
+        _republish(database, child, "guardians", child["guardian_links"][-1]["confirmed_at"])
+        progress(done, len(children))
+
+
 def _last_change(person: Volunteer) -> datetime:
     return max(
         [

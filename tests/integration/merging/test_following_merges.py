@@ -247,12 +247,6 @@ def test_answers_messages_and_saved_searches_return_after_an_undo(system):
     assert owners() == {old}
     assert [system.sign_up(shift, key)["answers"][0]["answer"] for key in (old, new)] == [old, new]
     assert system.sign_up(shift, old)["emergency_contact"] == contact
-    system.merge(old, new)
-    system.deliver()
-    system.contexts["activities"].store.merged_sign_ups.delete_emergency_contacts(
-        system.from_now(days=1)
-    )
-    assert "emergency_contact" not in system.sign_up(shift, new)["displaced"][old]
 
 
 def test_survivor_no_longer_reads_about_the_duplicates_service_after_an_undo(system):
@@ -405,6 +399,20 @@ def test_a_family_and_a_roster_saved_offline_follow_the_guardian(system):
     system.deliver()
     guardians = [system.sign_up(shift, key).get("guardian_id") for key in (old, new, child)]
     assert guardians == [old, None, old]
+
+
+def test_young_child_loses_her_place_when_the_link_to_her_mother_is_removed(system):
+    [mother], born = system.register(1), f"{system.clock.now.year - 8}-01-01"
+    guardian = {"name": "王芳", "phone": "13712345678", "relation": "mother", "accompanies": True}
+    child = system.volunteers.register(birth_date=born, guardian=guardian).json["volunteer_id"]
+    system.call("volunteers", f"POST /volunteers/{child}/guardians", guardian_id=mother)
+    system.deliver()
+    shift = system.shift()
+    system.call("activities", f"POST /shifts/{shift}/sign-ups", mother, child_ids=[child])
+    system.call("volunteers", f"DELETE /volunteers/{child}/guardians/{mother}")
+    system.deliver()
+    statuses = [system.sign_up(shift, key)["status"] for key in (mother, child)]
+    assert statuses == ["accepted", "withdrawn"]
 
 
 def test_spending_freezes_reversals_and_objections_outlast_a_merge(system):

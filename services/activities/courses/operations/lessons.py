@@ -15,7 +15,14 @@ from services.activities.programme.domain import courses
 from services.activities.programme.domain.not_found import NoSuchSignUp
 from services.activities.programme.domain.records import Activity
 from services.activities.programme.operations.permissions import require_activity_manager
-from services.activities.sign_ups.domain import edit_effects, eligibility, enrolment, rules
+from services.activities.sign_ups.domain import (
+    edit_effects,
+    eligibility,
+    enrolment,
+    families,
+    originals,
+    rules,
+)
 from services.activities.sign_ups.domain.intervals import (
     attendance_data,
     check_not_own_attendance,
@@ -24,7 +31,9 @@ from services.activities.sign_ups.domain.intervals import (
 )
 from services.activities.sign_ups.domain.records import SignUp, SignUpChanges
 from services.activities.sign_ups.domain.terminations import Termination, termination_fields
+from services.activities.sign_ups.operations.guardians import find_guardian
 from services.activities.sign_ups.operations.placement import (
+    Placement,
     PlacementMode,
     allocate_place,
     build_sign_up,
@@ -69,7 +78,12 @@ def learners_to_enrol(activity: Activity, *, context: Context) -> list[str]:
     for row in context.store.learners.list_sign_ups(activity["_id"]):
         learners[row["volunteer_id"]].append(row)
     ranked = [
-        (enrolment.enrolment_status(rows, now) != "accepted", rows[0]["signed_up_at"], volunteer_id)
+        (
+            enrolment.enrolment_status(rows, now) != "accepted",
+            any(map(families.needs_guardian, rows)),  # after their guardians
+            rows[0]["signed_up_at"],
+            volunteer_id,
+        )
         for volunteer_id, rows in learners.items()
         if enrolment.lessons_added_since_enrolment(activity, rows, now)
     ]
@@ -91,12 +105,15 @@ def _enrol_learner(activity_id: str, volunteer_id: str, context: Context) -> Non
         mode = _PLACEMENT_MODES.get(enrolment.enrolment_status(rows, now), "first_come")
         bookings = Bookings(store, session)
         new_sign_ups: list[tuple[SignUp, dict[str, Any]]] = []
+        latest = [row for row in rows if row["status"] in rules.ACTIVE_STATUSES] or rows
         for shift, role in enrolment.lessons_added_since_enrolment(activity, rows, now):
             row = build_sign_up(None, activity, shift, role, person, None, now, settings)
-            row |= carried_fields(rows[-1])
+            row |= carried_fields(latest[-1])
             row["team_waived"] = any(map(eligibility.is_team_waived, rows))
-            placement = allocate_place(row, None, mode, bookings.counters)
+            if (placement := _place_learner(row, mode, bookings)) is None:
+                continue
             row |= {"status": placement.status, "queue": placement.queue}
+            row |= originals.succession_fields(row, None, source=latest[-1])
             extra: dict[str, Any] = {"done_by": "organiser"}
             extra |= {"position": placement.position} if placement.position else {}
             if placement.status == "accepted":
@@ -123,6 +140,18 @@ def _enrol_learner(activity_id: str, volunteer_id: str, context: Context) -> Non
         bookings.flush()
 
     store.transaction(work)
+
+
+def _place_learner(row: SignUp, mode: PlacementMode, bookings: Bookings) -> Placement | None:
+    """Allocate a place, and name a young child's guardian in ``row``. Return None without one."""
+    guardian = find_guardian(row, "accepted", bookings)
+    if guardian is None:
+        mode = "waitlist" if mode == "first_come" else mode
+        guardian = find_guardian(row, "waitlisted", bookings)
+    if guardian is None:
+        return None
+    row.update(guardian)
+    return allocate_place(row, None, mode, bookings.counters)
 
 
 class NotAbsent(Conflict):

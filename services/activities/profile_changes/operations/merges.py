@@ -6,6 +6,7 @@ should have its data now. Each shift is one transaction, and a rerun finishes th
 
 from collections.abc import Iterable, Sequence
 from functools import partial
+from typing import Any
 
 from pymongo.client_session import ClientSession
 
@@ -16,30 +17,41 @@ from services.activities.programme.domain import records
 from services.activities.programme.domain.lifecycle import is_over
 from services.activities.programme.domain.records import Activity, required
 from services.activities.programme.domain.role_credits import TRAINING
-from services.activities.sign_ups.domain import payloads, rules
+from services.activities.sign_ups.domain import originals, payloads, questions, rules, terminations
 from services.activities.sign_ups.domain.records import SignUp, SignUpChanges
 from services.activities.sign_ups.domain.terminations import close_interval_early
+from services.activities.sign_ups.operations.rescheduling import reschedule_sign_ups
+from services.activities.sign_ups.operations.sign_up import EVENTS
 from services.activities.sign_ups.operations.transaction import TransactionContext
-from services.activities.sign_ups.operations.waitlist import placement_event_data, promote_next
-from services.activities.sign_ups.operations.withdrawal import auto_check_out_events
+from services.activities.sign_ups.operations.waitlist import (
+    placement_event_data,
+    promote_next,
+    return_to_waitlist,
+)
+from services.activities.sign_ups.operations.withdrawal import (
+    END_EVENTS,
+    auto_check_out_events,
+    list_party,
+)
 from services.activities.sign_ups.store.sign_ups import Change
-from shared.contracts.activities_sign_ups import SignUpWaitlisted
 from shared.ids import id_from
 from shared.language.stored_texts import MERGED
 from shared.refusal import Changed
 from shared.replicas.merges import Merge
 from shared.storage.outbox import OutboxEntry, outbox_entry
 
+_EVENTS = EVENTS | END_EVENTS
+
 
 def follow_merges(volunteer_ids: Iterable[str], *, context: Context) -> set[str]:
-    """Move the data of merges that involve these profiles; return the ids that now have it.
+    """Move the data of merges that involve these profiles; return the ids that have or had it.
 
     Raises Hold (retry later).
     """
     involved = context.store.merges.involving(volunteer_ids)
     for merge in involved:
         _follow(merge, context)
-    return {merge.holder for merge in involved}
+    return {key for merge in involved for key in merge.holders}
 
 
 def _follow(merge: Merge, context: Context) -> None:
@@ -54,9 +66,13 @@ def _follow(merge: Merge, context: Context) -> None:
         if row["volunteer_id"] != merge.holder and row["activity_id"] not in revoked:
             store.transaction(partial(_move_sign_up, row["_id"], merge.origin, context))
     course_ids = {row["activity_id"] for row in rows if row.get("gives") == TRAINING}
-    for course in store.activities.get_many(course_ids).values():
-        if is_over(course, context.clock()):
-            record_course_results(course, merge.holders, context=context)
+    ended_ids = {row["activity_id"] for row in rows if row["status"] not in rules.ACTIVE_STATUSES}
+    for activity in store.activities.get_many(course_ids | ended_ids).values():
+        if activity["_id"] in course_ids and is_over(activity, context.clock()):
+            record_course_results(activity, merge.holders, context=context)
+        if activity["_id"] in ended_ids and required(activity["ends_at"]) > context.clock():
+            # A restored sign-up has missed the edits that were made while it was ended.
+            reschedule_sign_ups(activity["_id"], context=context)
     store.merges.move_rows(merge)
 
 
@@ -69,61 +85,159 @@ def _move_sign_up(key: str, origin: str, context: Context, session: ClientSessio
     if not source or source["volunteer_id"] == holder or not store.people.get(holder, session):
         return
     staying = profile_changes_domain.split(source)
-    if (part := staying.pop(origin, None)) is None:
+    if origin not in staying:
         return
+    # Parts that go to the same profile go together, so that nobody is told of a state in between.
+    merges = [store.merges.lock(other, session) for other in sorted(staying)]
+    moving = {merge: staying.pop(merge.origin) for merge in merges if merge.holder == holder}
     target = store.sign_ups.get(id_from(source["shift_id"], holder), session)
     parts = profile_changes_domain.split(target) if target else {}
     events = []
-    if (
-        target
-        and target["open"]
-        and (interval := close_interval_early(part, transaction.now, MERGED))
-    ):
-        events = auto_check_out_events(source, interval, transaction.now)
-        part |= {"open": None, "intervals": [*part["intervals"], interval]}
-    if origin in parts:  # a late back-entry made a second row for the origin
-        part = profile_changes_domain.join(parts[origin], part)
-    parts[origin] = part
+    for merge, old_part in moving.items():
+        part = profile_changes_domain.leave_behind(old_part, _profile_ids(merge), transaction.now)
+        if (
+            target
+            and target["open"]
+            and (interval := close_interval_early(part, transaction.now, MERGED))
+        ):
+            events = auto_check_out_events(source, interval, transaction.now)
+            part |= {"open": None, "intervals": [*part["intervals"], interval]}
+        if merge.origin in parts:  # a late back-entry made a second row for the origin
+            part = profile_changes_domain.join(parts[merge.origin], part)
+        parts[merge.origin] = part
     if not profile_changes_domain.can_combine(parts):
         return
-    if part.get("guardian_id") == source["volunteer_id"]:
-        part["guardian_id"] = holder
-        store.merged_sign_ups.move_children(part, source["volunteer_id"], session)
-    _replace(source, staying, source["volunteer_id"], (), transaction)
-    _replace(target, parts, holder, events, transaction)
     activity = store.activities.require(source["activity_id"], session)
+    remaining = _replace(source, staying, source["volunteer_id"], (), activity, transaction)
+    moved = required(_replace(target, parts, holder, events, activity, transaction))
+    restored_children = [
+        child
+        for merge in moving
+        for child in _move_children(source, moved, merge, parts[merge.origin], transaction)
+    ]
     store.places.set_counts(activity["_id"], store.sign_up_sync.counts(activity, session), session)
-    if displaced := source.get("displaced"):
-        restored = holder if origin in displaced else source["volunteer_id"]
-        _waitlist_if_overfull(id_from(source["shift_id"], restored), activity, transaction)
-    for row in filter(None, (source, target)):
+
+    has_moved_best = originals.best_origin(source) in parts
+    if remaining:
+        had_place = source["status"] == "accepted" and not has_moved_best
+        _announce(remaining, [source], activity, transaction, had_place=had_place)
+    before = [source, target] if target else [source]
+    had_place = any(row["status"] == "accepted" for row in before[not has_moved_best :])
+    _announce(moved, before, activity, transaction, had_place=had_place)
+    for child in restored_children:
+        _announce(child, [], activity, transaction, had_place=False)
+    for row in before:
         promote_next(records.counter_id(row["shift_id"], row["role_id"]), transaction)
 
 
-def _waitlist_if_overfull(key: str, activity: Activity, transaction: TransactionContext) -> None:
-    """Waitlist a restored sign-up, with its family, if its place has gone to someone else."""
-    store, session, now = transaction.store, transaction.session, transaction.now
-    restored = store.sign_ups.get(key, session)
-    if not restored or restored["status"] != "accepted" or restored["start"] <= now:
-        return
-    place_id = records.counter_id(restored["shift_id"], restored["role_id"])
-    counter = store.places.get(place_id, session)
-    family = store.sign_ups.list_family(restored, session)
-    has_attended = any(row["open"] or row["intervals"] for row in family)
-    if not counter or counter["taken"] <= counter["places"] or has_attended:
-        return
-    for row in family:
-        store.places.adjust_counts(place_id, session, taken=-1)
-        counter = store.places.claim(place_id, session, allow_accept=False)
-        fields: SignUpChanges = {"status": "waitlisted", "queue": counter["queued"]}
-        data = placement_event_data(
-            {**row, **fields}, activity, transaction.settings, position=counter["waiting"]
+def _profile_ids(merge: Merge) -> tuple[str, ...]:
+    return merge.origin, *merge.chain
+
+
+def _move_children(
+    source: SignUp, moved: SignUp, merge: Merge, part: SignUp, transaction: TransactionContext
+) -> list[SignUp]:
+    """Hand the origin's children to the holder; return those whose sign-ups come back with it."""
+    store, session, previous_id = transaction.store, transaction.session, source["volunteer_id"]
+    is_restored = (
+        source["status"] not in rules.ACTIVE_STATUSES
+        and previous_id not in merge.chain
+        and moved["status"] in rules.ACTIVE_STATUSES
+        and moved["start"] > transaction.now
+    )
+    restored = []
+    for child in store.families.list_children(source, session, live=False):
+        ended_before = child["status"] == "withdrawn" and not child.get("guardian_origin")
+        if ended_before or (child.get("guardian_origin") or previous_id) != merge.origin:
+            continue
+        fields: SignUpChanges = {
+            "guardian_id": merge.holder,
+            "guardian_origin": merge.origin if merge.chain else None,
+        }
+        if child.get("answered_by") == previous_id and previous_id not in _profile_ids(merge):
+            fields |= {**questions.get_responses(part), "answered_by": merge.origin}
+        person = store.people.require(child["volunteer_id"], session)
+        comes_back = (
+            is_restored
+            and child["status"] in ("withdrawn", "cancelled")
+            and terminations.ended_by(child) in (terminations.FAMILY, "organiser")
+            and child["reason"] != terminations.MOVED_REASON
+            and person["status"] == "active"
+            and not rules.find_clash(person["busy"], child)
         )
-        event = outbox_entry(SignUpWaitlisted, row["_id"], data, at=now)
-        if not store.sign_ups.save(Change(row, fields, [event]), session):
+        if comes_back:
+            fields |= {**terminations.restored_fields(child), "bound_at": transaction.now}
+            restored.append(child | fields)
+            if fields["status"] == "accepted":
+                busy = rules.add_busy_time(person["busy"], child, transaction.now)
+                store.people.set_busy(person["_id"], busy, session)
+        if not store.sign_ups.save(Change(child, fields), session):
             raise Changed()
-        busy = store.people.require(row["volunteer_id"], session)["busy"]
-        store.people.set_busy(row["volunteer_id"], rules.remove_busy_time(busy, row), session)
+    return restored
+
+
+def _announce(
+    written: SignUp,
+    before: Sequence[SignUp],
+    activity: Activity,
+    transaction: TransactionContext,
+    *,
+    had_place: bool,
+) -> None:
+    """Notify the volunteer, unless all that was said about the rows ``before`` is still true.
+
+    A place that comes back after it has gone to someone else becomes one on the waitlist.
+    """
+    store, session, now = transaction.store, transaction.session, transaction.now
+    row = required(store.sign_ups.get(written["_id"], session))
+    if row["end"] <= now or row["status"] != written["status"] or row.get("voided"):
+        return
+    if not had_place and _waitlist_if_overfull(row, activity, transaction):
+        return
+    if before and not any(
+        old["status"] != row["status"] or originals.has_changed(old) for old in before
+    ):
+        return
+    event = _status_event(row, activity, transaction)
+    if event and not store.sign_ups.save(Change(row, {}, [event]), session):
+        raise Changed()
+
+
+def _status_event(
+    row: SignUp, activity: Activity, transaction: TransactionContext
+) -> OutboxEntry | None:
+    """Build the event that states a sign-up's present status."""
+    status = row["status"]
+    if status not in _EVENTS:
+        return None
+    extra: dict[str, Any] = {"profiles_changed": True}
+    if status == "waitlisted":
+        extra["position"] = transaction.store.sign_ups.waitlist_position(row)
+    if status in ("declined", "cancelled"):
+        extra["reason"] = row["reason"] or ""
+    if status == "cancelled" and terminations.ended_by(row) != terminations.ACTIVITY:
+        status = "withdrawn"  # the shift itself may be going ahead
+    state: SignUp = {"bound_at": transaction.now, **row}
+    data = placement_event_data(state, activity, transaction.settings, **extra)
+    return outbox_entry(_EVENTS[status], row["_id"], data, at=transaction.now)
+
+
+def _waitlist_if_overfull(row: SignUp, activity: Activity, transaction: TransactionContext) -> bool:
+    """Waitlist an accepted sign-up with its family if the role is overfull; return whether."""
+    store, session = transaction.store, transaction.session
+    if row["status"] != "accepted" or row["start"] <= transaction.now:
+        return False
+    counter = store.places.get(records.counter_id(row["shift_id"], row["role_id"]), session)
+    if not counter or counter["taken"] <= counter["places"]:
+        return False
+    family = [
+        member for member in list_party(row, store, session) if member["status"] == "accepted"
+    ]
+    if any(member["open"] or member["intervals"] for member in family):
+        return False
+    for member in family:
+        return_to_waitlist(member, activity, transaction)
+    return True
 
 
 def _replace(
@@ -131,22 +245,27 @@ def _replace(
     parts: profile_changes_domain.Parts,
     volunteer_id: str,
     events: Sequence[OutboxEntry],
+    activity: Activity,
     transaction: TransactionContext,
-) -> None:
+) -> SignUp | None:
     """Replace a person's sign-up with the combination of ``parts``; update their busy times."""
-    store, session = transaction.store, transaction.session
+    store, session, now = transaction.store, transaction.session, transaction.now
     person = store.people.require(volunteer_id, session)
-    busy = person["busy"]
+    busy, row = person["busy"], None
     if old:
         busy = rules.remove_busy_time(busy, old)
     if parts:
-        row = profile_changes_domain.combine(parts, volunteer_id) | payloads.fields_from_volunteer(
-            person
-        )
+        current = {
+            origin: profile_changes_domain.follow_shift(part, activity, now)
+            for origin, part in parts.items()
+        }
+        row = profile_changes_domain.combine(current, volunteer_id)
+        row |= payloads.fields_from_volunteer(person)
         row["_id"] = id_from(row["shift_id"], volunteer_id)
         store.merged_sign_ups.put(row, events, session)
-        if row["status"] == "accepted" and row["end"] > transaction.now:
-            busy = rules.add_busy_time(busy, row, transaction.now)
+        if row["status"] == "accepted" and row["end"] > now:
+            busy = rules.add_busy_time(busy, row, now)
     else:
         store.merged_sign_ups.delete(required(old), session)
     store.people.set_busy(volunteer_id, busy, session)
+    return row

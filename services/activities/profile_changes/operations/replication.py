@@ -1,7 +1,7 @@
 """Replicate volunteers and apply their changes to sign-ups.
 
 A volunteer who is suspended or leaves is withdrawn from their shifts. Lifting a suspension restores
-the sign-ups where places are still free.
+the sign-ups where places are still free. Leaving is final, even for someone who returns.
 """
 
 from collections import defaultdict
@@ -17,12 +17,17 @@ from services.activities.profile_changes.operations.merges import follow_merges
 from services.activities.replicas.domain import VolunteerReplica
 from services.activities.sign_ups.domain import payloads, rules
 from services.activities.sign_ups.domain.records import SignUp
-from services.activities.sign_ups.domain.terminations import LEAVING, SUSPENSION, Termination
+from services.activities.sign_ups.domain.terminations import (
+    LEAVING,
+    SUSPENSION,
+    Termination,
+    is_restorable,
+)
 from services.activities.sign_ups.operations.eligibility import recheck_people
 from services.activities.sign_ups.operations.rescheduling import reschedule_sign_ups
 from services.activities.sign_ups.operations.restoration import restore_sign_ups
 from services.activities.sign_ups.operations.transaction import TransactionContext
-from services.activities.sign_ups.operations.withdrawal import release
+from services.activities.sign_ups.operations.withdrawal import give_up, release
 
 _CAUSES = {"suspended": SUSPENSION, "left": LEAVING}
 
@@ -53,6 +58,8 @@ def replicate_volunteers(states: Sequence[Mapping[str, Any]], *, context: Contex
             reason = reasons.get((key, person["revision"]))
             termination = Termination("withdrawn", _CAUSES[person["status"]], reason)
             _withdraw_from_shifts(person, termination, context)
+            if person["status"] == "left":
+                context.store.transaction(partial(_give_up_shifts, key, context))
     _restore_after_suspension(people.values(), context)
     recheck_people(active, context=context)
 
@@ -74,6 +81,14 @@ def _withdraw_from_shifts(
     unfinished = context.store.sign_ups.list_unfinished(person["_id"], context.clock())
     for sign_up_ids in _by_activity(unfinished):
         context.store.transaction(partial(work, sign_up_ids))
+
+
+def _give_up_shifts(volunteer_id: str, context: Context, session: ClientSession) -> None:
+    """Keep a volunteer who has left from getting back any sign-up that ended earlier."""
+    transaction = TransactionContext(context.store, context.settings, context.clock(), session)
+    rows = context.store.merged_sign_ups.list_for_people([volunteer_id], session)
+    upcoming = [row for row in rows if row["end"] > transaction.now and is_restorable(row)]
+    give_up(upcoming, LEAVING, transaction)
 
 
 def _by_activity(rows: Iterable[SignUp]) -> Iterable[list[str]]:

@@ -97,9 +97,10 @@ class HeadCount(TypedDict):
 class Question(TypedDict):
     """An organiser's question on the sign-up form."""
 
-    question_id: str  # derived from the text
+    question_id: str  # stays when the question is reworded
     text: str
     options: list[str]  # empty: free text
+    option_ids: list[str]  # in the order of the options
     required: bool
 
 

@@ -17,7 +17,7 @@ from services.activities.replicas.domain import VolunteerReplica
 from services.activities.settings import ActivitySettings
 from services.activities.sign_ups.domain import edit_effects, payloads, rules
 from services.activities.sign_ups.domain.records import SignUp, SignUpChanges
-from services.activities.sign_ups.operations.eligibility import load_requirements
+from services.activities.sign_ups.operations.requirements import load_requirements
 from shared.refusal import Refusal
 from shared.storage.repeats import is_retry
 

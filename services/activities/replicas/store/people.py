@@ -39,6 +39,7 @@ _FIELDS = (
     "availability",
     "accepts_invitations",
     "identified",
+    "guardian_ids",
     *MERGE_FIELDS,
     *(field.name for field in ON_ROSTER),
 )
@@ -106,6 +107,10 @@ class People(TypedReplica[VolunteerReplica]):
         ]
         if writes:
             self.rows.bulk_write(writes, session=session)
+
+    def lock(self, volunteer_id: str, session: ClientSession) -> None:
+        """Make the transaction conflict with any concurrent change of the person's sign-ups."""
+        self.rows.update_one({"_id": volunteer_id}, {"$inc": {"turn": 1}}, session=session)
 
     def rotate_calendar_key(self, volunteer_id: str) -> bool:
         """Rotate the volunteer's calendar key. Return False if the volunteer is unknown."""

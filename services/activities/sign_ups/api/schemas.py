@@ -21,11 +21,19 @@ from shared.web.schemas import CursorArgs, Id, Input, Instant, Prose, Text, YesN
 
 
 class QuestionInput(Input):
-    """A question. With ``options`` the volunteer chooses one; without, they write freely."""
+    """A question. With ``options`` the volunteer chooses one; without, they write freely.
 
+    To reword a question or its options, send ``question_id`` or ``option_ids`` (null for a new
+    option). Without them, changed text is a new question or option.
+    """
+
+    question_id = Id(load_default=None, allow_none=True)
     text = Prose(required=True, max=100)
     options = fields.List(
         Prose(max=50), load_default=list, validate=validate.Length(max=questions.MAX_OPTIONS)
+    )
+    option_ids = fields.List(
+        Id(allow_none=True), load_default=list, validate=validate.Length(max=questions.MAX_OPTIONS)
     )
     required = YesNo(load_default=False)
 
@@ -59,10 +67,9 @@ class ResponsesInput(Input):
     answers = fields.Dict(
         keys=Id(),
         values=Prose(min=0, max=200),
-        load_default=dict,
-        validate=validate.Length(max=questions.MAX_QUESTIONS),
+        validate=validate.Length(max=questions.MAX_ANSWERS),
     )
-    emergency_contact = fields.Nested(EmergencyContactInput(), load_default=None, allow_none=True)
+    emergency_contact = fields.Nested(EmergencyContactInput(), allow_none=True)
 
 
 class SignUpInput(ResponsesInput):
@@ -85,6 +92,7 @@ class SignUpQuestion(Schema):
     question_id = fields.String(required=True)
     text = fields.String(required=True)
     options = fields.List(fields.String(), required=True)
+    option_ids = fields.List(fields.String(), required=True)
     required = fields.Boolean(required=True)
 
 
@@ -113,7 +121,7 @@ class OwnResponses(Schema):
 
 
 def to_responses(body: JsonDict) -> questions.Responses:
-    return questions.Responses(body["answers"], body["emergency_contact"])
+    return questions.Responses(body.get("answers", {}), body.get("emergency_contact"))
 
 
 def to_request(body: JsonDict, shift_id: str, context: Context) -> SignUpRequest:

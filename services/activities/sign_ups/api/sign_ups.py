@@ -19,7 +19,7 @@ from services.activities.sign_ups.api.schemas import (
     SignUpsAnswer,
     to_request,
 )
-from services.activities.sign_ups.domain.questions import get_form
+from services.activities.sign_ups.domain.questions import get_form, get_responses
 from services.activities.sign_ups.domain.records import SignUp
 from services.activities.sign_ups.operations.decisions import Accept, Decline, accept, decline
 from services.activities.sign_ups.operations.emergency_contacts import list_emergency_contacts
@@ -188,9 +188,14 @@ def form_blueprint(context: Context) -> Blueprint:
     @routes.response(200, schemas.OwnResponses())
     @if_match(load_responses)
     def put_own_answers(body: JsonDict, sign_up_id: str) -> Tagged:
-        """Replace your answers and emergency contact, until the shift ends."""
+        """Replace your answers, your emergency contact or both, until the shift ends.
+
+        A part that you leave out stays. So does an answer to a removed question, unless you send
+        it as "".
+        """
         given, volunteer_id = schemas.to_responses(body), current().volunteer_id
-        responses = _responses(save_responses(sign_up_id, given, volunteer_id, context=context))
+        row = save_responses(sign_up_id, given, body.keys(), volunteer_id, context=context)
+        responses = _responses(row)
         return responses, etag(responses)
 
     @routes.get("/sign-ups/children")
@@ -211,8 +216,4 @@ def form_blueprint(context: Context) -> Blueprint:
 
 
 def _responses(row: SignUp) -> SignUp:
-    return {
-        "answers": row.get("answers", []),
-        "emergency_contact": row.get("emergency_contact"),
-        "commands": row.get("commands", []),
-    }
+    return {**get_responses(row), "commands": row.get("commands", [])}

@@ -10,6 +10,7 @@ from services.activities.programme.domain.records import Activity, Record, Role,
 from services.activities.programme.domain.role_credits import TRAINING, get_credit_type
 from services.activities.replicas.domain import VolunteerReplica
 from services.activities.sign_ups.domain.records import SignUp
+from services.activities.sign_ups.domain.terminations import status_unless_cancelled
 
 
 def required_lesson_count(terms: Record, lesson_count: int) -> int:
@@ -28,7 +29,7 @@ def enrolment_status(rows: Iterable[SignUp], now: datetime) -> str:
     )
     relevant_rows = [row for row in sign_ups if row["start"] > now] or sign_ups[-1:]
     statuses = {
-        "accepted" if row["status"] == "no_show" else _status_before_cancellation(row)
+        "accepted" if row["status"] == "no_show" else status_unless_cancelled(row)
         for row in relevant_rows
     }
     return next(
@@ -43,12 +44,6 @@ def count_accepted_lessons(rows: Iterable[SignUp]) -> int:
     )
 
 
-def _status_before_cancellation(row: SignUp) -> str:
-    """Return the sign-up's status, or its previous status if the lesson was cancelled."""
-    cancellation = row["status"] == "cancelled" and row.get("ended")
-    return str(cancellation["was"] if cancellation else row["status"])
-
-
 def lessons_added_since_enrolment(
     activity: Activity, rows: Collection[SignUp], now: datetime
 ) -> list[tuple[Shift, Role]]:
@@ -56,7 +51,7 @@ def lessons_added_since_enrolment(
 
     The list is empty if the learner has left the course.
     """
-    if not enrolment_status(rows, now):
+    if not enrolment_status((row for row in rows if not row.get("left_course")), now):
         return []
     shift_ids, role_names = {row["shift_id"] for row in rows}, {row["role"] for row in rows}
     return [

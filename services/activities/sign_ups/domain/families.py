@@ -1,15 +1,25 @@
 """Rules for a guardian who signs up with their children.
 
 A family is the sign-ups of one shift that share a ``guardian_id``, the guardian's own included.
-They are accepted, waitlisted, promoted, moved and ended together.
+They are accepted, waitlisted, promoted, moved and ended together. A child who joins a guardian
+later gets the ``guardian_id`` alone: the child depends on the guardian, but not the reverse.
 """
 
 from services.activities.programme.domain.records import Role
 from services.activities.programme.domain.role_credits import TRAINING, get_credit_type
-from services.activities.sign_ups.domain.records import SignUp
+from services.activities.sign_ups.domain.records import SignUp, SignUpChanges
 from shared.refusal import Conflict, Invalid, Refusal
 
 MAX_CHILDREN = 5
+ACCOMPANIED = "accompanied"
+"""The roster flag of a child who is too young to come alone."""
+
+GUARDIAN_STATUSES = {
+    "accepted": ("accepted", "no_show"),
+    "waitlisted": ("accepted", "waitlisted", "applied"),
+    "applied": ("accepted", "waitlisted", "applied"),
+}
+"""The statuses that a guardian may have, by the status of a child who needs one."""
 
 
 class NotYourChild(Invalid):
@@ -39,13 +49,27 @@ class MemberRefused(Conflict):
 
 
 class GuardianNotSignedUp(Conflict):
-    zh = "监护人的报名已变更，不能单独录取孩子。请监护人重新报名，或使用“登记人员”。"
-    en = "The guardian's sign-up has changed. Ask the family to sign up again, or use Add people."
+    zh = "{name}须由监护人陪同，但监护人没有该场次的名额。请先录取监护人，或由监护人带孩子报名。"
+    en = (
+        "{name} must come with a guardian, and no guardian has a place on this shift. "
+        "Accept the guardian first, or ask them to sign up with the child."
+    )
 
 
 def is_guardian(row: SignUp) -> bool:
-    """Return whether this is the guardian's sign-up, also after their record was merged."""
-    return row.get("guardian_id") in (row["volunteer_id"], row.get("merged_from", ""))
+    """Return whether this is the sign-up of the guardian of a family."""
+    return row.get("guardian_id") == row["volunteer_id"]
+
+
+def needs_guardian(row: SignUp) -> bool:
+    return ACCOMPANIED in row["marks"] and not is_guardian(row)
+
+
+def guardian_fields(row: SignUp) -> SignUpChanges:
+    """Return the fields that name a sign-up's guardian, if it has one."""
+    if not row.get("guardian_id"):
+        return {}
+    return {"guardian_id": row["guardian_id"], "guardian_origin": row.get("guardian_origin")}
 
 
 def check_not_course(role: Role) -> None:

@@ -1,21 +1,29 @@
 """An activity's sign-up form: the organiser's questions and the request for an emergency contact.
 
-An answer stores the question's wording, so editing the form never changes what someone answered.
+Questions and options keep their ids when they are reworded. An answer stores the wording that was
+answered, so editing the form never changes what someone answered.
 """
 
-from collections.abc import Mapping
+from collections.abc import Collection, Mapping
 from dataclasses import dataclass, field
 from datetime import timedelta
+from typing import Final
 
-from services.activities.programme.domain.records import ActivityBase, SignUpForm
-from services.activities.sign_ups.domain.records import Answer, EmergencyContact, SignUpChanges
+from services.activities.programme.domain.records import ActivityBase, Question, SignUpForm
+from services.activities.sign_ups.domain.records import (
+    Answer,
+    EmergencyContact,
+    SignUp,
+    SignUpChanges,
+)
 from shared.refusal import Invalid
 
 MAX_QUESTIONS = 10
+MAX_ANSWERS = 100  # in one request, which may repeat those to removed questions
 MAX_OPTIONS = 20
 CONTACT_MODES = ("off", "optional", "required")
 CONTACT_RETENTION = timedelta(days=7)
-FORM_FIELDS = ("answers", "emergency_contact")
+FORM_FIELDS: Final = ("answers", "emergency_contact")
 """The keys of a sign-up that hold responses. Erasure drops them; merges keep them private."""
 
 
@@ -62,6 +70,11 @@ class Responses:
         )
 
 
+class OptionIdsUnmatched(Invalid):
+    zh = "“{question}”的选项编号须与选项一一对应。"
+    en = "For “{question}”, give one id, or null, for each option."
+
+
 def get_form(activity: ActivityBase) -> SignUpForm:
     return activity.get("sign_up_form") or {"questions": [], "emergency_contact": "off"}
 
@@ -71,20 +84,131 @@ def has_form(activity: ActivityBase) -> bool:
     return bool(form["questions"]) or form["emergency_contact"] != "off"
 
 
+def get_option_ids(question: Question | None) -> dict[str, str]:
+    """Return a question's option ids by their texts."""
+    return dict(zip(question["options"], question["option_ids"], strict=True)) if question else {}
+
+
+def current_wording(answer: Answer, question: Question | None) -> str:
+    """Return the answer, or the present text of the chosen option if that was reworded."""
+    chosen = answer.get("option_id")  # absent for free text, and in earlier releases
+    texts = (text for text, key in get_option_ids(question).items() if key == chosen)
+    return next(texts, answer["answer"])
+
+
+def answers_to(question_id: str, row: SignUp) -> list[Answer]:
+    """Return a sign-up's answers to one question; merged profiles may have given several."""
+    return [answer for answer in row.get("answers", ()) if answer["question_id"] == question_id]
+
+
 def validate_responses(form: SignUpForm, responses: Responses) -> SignUpChanges:
-    """Return the sign-up's fields. Raises AnswerMissing, UnknownOption, NotAsked."""
+    """Return a new sign-up's fields. Raises AnswerMissing, UnknownOption, NotAsked."""
     if responses.limited_to(form) != responses:
         raise NotAsked()
+    return revise_responses(form, {}, responses, FORM_FIELDS)
+
+
+def revise_responses(
+    form: SignUpForm, row: SignUp, responses: Responses, parts: Collection[str]
+) -> SignUpChanges:
+    """Return the sign-up's responses with the ``parts`` (of FORM_FIELDS) replaced.
+
+    Raises AnswerMissing, UnknownOption, NotAsked.
+    """
+    answers, contact = row.get("answers", []), row.get("emergency_contact")
+    if "answers" in parts:
+        answers = _revise_answers(form, row, responses.answers)
+    if "emergency_contact" in parts:
+        if form["emergency_contact"] == "off" and responses.emergency_contact not in (
+            None,
+            contact,
+        ):
+            raise NotAsked()
+        contact = responses.emergency_contact
+        if form["emergency_contact"] == "required" and not contact:
+            raise EmergencyContactMissing(field="emergency_contact.name")
+    return {"answers": answers, "emergency_contact": contact}
+
+
+def _revise_answers(form: SignUpForm, row: SignUp, texts: Mapping[str, str]) -> list[Answer]:
+    """Replace the answers. An unchanged one keeps its wording.
+
+    An answer to a question that is no longer asked stays unless ``texts`` names it.
+    """
+    asked = {question["question_id"]: question for question in form["questions"]}
+    keys = dict.fromkeys([*asked, *(answer["question_id"] for answer in row.get("answers", ()))])
+    if texts.keys() - keys:
+        raise NotAsked()
     answers: list[Answer] = []
-    for question in form["questions"]:
-        key, text, options = question["question_id"], question["text"], question["options"]
-        if answer := responses.answers.get(key):
-            if options and answer not in options:
-                choices = " / ".join(options)
-                raise UnknownOption(field=f"answers.{key}", question=text, options=choices)
-            answers.append({"question_id": key, "question": text, "answer": answer})
-        elif question["required"]:
-            raise AnswerMissing(field=f"answers.{key}", question=text)
-    if form["emergency_contact"] == "required" and not responses.emergency_contact:
-        raise EmergencyContactMissing(field="emergency_contact.name")
-    return {"answers": answers, "emergency_contact": responses.emergency_contact}
+    for key in keys:
+        question, stored, text = asked.get(key), answers_to(key, row), texts.get(key)
+        is_unchanged = stored and text in (
+            stored[0]["answer"],
+            current_wording(stored[0], question),
+        )
+        if is_unchanged or (question is None and text is None):
+            answers += stored
+        elif question and text:
+            answers.append(_build_answer(question, text))
+        elif text:
+            answers.append({"question_id": key, "question": stored[0]["question"], "answer": text})
+        elif question and question["required"]:
+            raise AnswerMissing(field=f"answers.{key}", question=question["text"])
+    return answers
+
+
+def _build_answer(question: Question, text: str) -> Answer:
+    key, option_ids = question["question_id"], get_option_ids(question)
+    answer: Answer = {"question_id": key, "question": question["text"], "answer": text}
+    if not option_ids:
+        return answer
+    if text not in option_ids:
+        choices = " / ".join(option_ids)
+        raise UnknownOption(field=f"answers.{key}", question=question["text"], options=choices)
+    return {**answer, "option_id": option_ids[text]}
+
+
+def get_responses(row: SignUp) -> SignUpChanges:
+    return {"answers": row.get("answers", []), "emergency_contact": row.get("emergency_contact")}
+
+
+def apply_edit(row: SignUp, before: SignUp, after: SignUp) -> SignUpChanges:
+    """Return the responses of ``row`` with only what changed from ``before`` to ``after``."""
+    edited = {
+        answer["question_id"]
+        for answer in (*before.get("answers", ()), *after.get("answers", ()))
+        if answers_to(answer["question_id"], before) != answers_to(answer["question_id"], after)
+    }
+    is_contact_edited = before.get("emergency_contact") != after.get("emergency_contact")
+    return {
+        "answers": [
+            *(answer for answer in row.get("answers", ()) if answer["question_id"] not in edited),
+            *(answer for answer in after.get("answers", ()) if answer["question_id"] in edited),
+        ],
+        "emergency_contact": (after if is_contact_edited else row).get("emergency_contact"),
+    }
+
+
+def form_for_editing(form: SignUpForm, row: SignUp) -> SignUpForm:
+    """Return the form with the sign-up's answered questions and options that were removed."""
+    by_id = {question["question_id"]: question for question in form["questions"]}
+    for answer in row.get("answers", ()):
+        key = answer["question_id"]
+        question = by_id.setdefault(
+            key,
+            {
+                "question_id": key,
+                "text": answer["question"],
+                "options": [],
+                "option_ids": [],
+                "required": False,
+            },
+        )
+        text = current_wording(answer, question)
+        if question["options"] and text not in question["options"]:
+            by_id[key] = {
+                **question,
+                "options": [*question["options"], text],
+                "option_ids": [*question["option_ids"], ""],
+            }
+    return {**form, "questions": list(by_id.values())}

@@ -11,7 +11,8 @@ from typing import NotRequired, TypedDict
 class Answer(TypedDict):
     question_id: str
     question: str  # as worded when it was answered
-    answer: str
+    answer: str  # for a choice, the option as worded when it was chosen
+    option_id: NotRequired[str]
 
 
 class EmergencyContact(TypedDict):
@@ -130,8 +131,11 @@ class SignUp(TypedDict, total=False):
     identified: bool  # False while only the person's name is known
     word: str  # how a volunteer added by an organiser confirmed
     guardian_id: str | None  # on every sign-up of a family; see families.py
+    guardian_origin: str | None  # the guardian's first profile, while that is merged into another
+    answered_by: str | None  # the guardian, if they gave this child's responses
     answers: list[Answer]
     emergency_contact: EmergencyContact | None  # for the person in charge only
+    left_course: bool  # a lesson that was too late to cancel when the learner left the course
     team_waived: bool  # admitted from outside the activity's teams
     unmet: list[str]  # requirements that the volunteer no longer meets
     bound_at: datetime  # when the place was given, or a change was last notified
@@ -142,11 +146,16 @@ class SignUp(TypedDict, total=False):
     tries: FailedAttempts  # recent incorrect check-in codes
     shows_code: bool  # this person has displayed the shift's check-in code
     voided: VoidedSignUp | None
-    merged_from: str  # the merged volunteer record that this place was given to
+    merged_from: str | None  # the merged volunteer record that this place was given to
     attendance_origins: dict[str, str]  # merged records by the id of their attendance
-    displaced: dict[str, "SignUp"]  # the places of the person's other records, for an undo
+    originals: list["SignUp"]  # what each merged profile brought; see originals.py
     changed_at: datetime  # by MongoDB's clock
     commands: list[str]  # latest idempotency ids; see shared/storage/repeats.py
+
+    # Only in ``originals``.
+    origin: str  # the profile that brought it
+    ended_for: str | None  # the profile it was merged into when that person's sign-up ended
+    shared_with: str  # a profile that may have edited the responses before format 6
 
 
 SignUpChanges = SignUp

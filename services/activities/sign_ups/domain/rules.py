@@ -12,6 +12,7 @@ from services.activities.programme.domain.records import Activity, Record
 from services.activities.replicas.domain import BusyTime
 from services.activities.sign_ups.domain.eligibility import format_local_time
 from services.activities.sign_ups.domain.records import SignUp
+from services.activities.sign_ups.domain.terminations import is_restorable
 from shared.refusal import Conflict
 
 ACTIVE_STATUSES = ("applied", "accepted", "waitlisted")
@@ -164,8 +165,8 @@ def has_attendance(row: SignUp) -> bool:
 
 
 def check_application(row: SignUp) -> None:
-    """Raise NotAnApplication unless the sign-up is pending or declined."""
-    if row["status"] not in ("applied", "declined"):
+    """Raise NotAnApplication unless the sign-up is pending, or declined and not given up."""
+    if row["status"] != "applied" and not (row["status"] == "declined" and is_restorable(row)):
         raise NotAnApplication()
 
 

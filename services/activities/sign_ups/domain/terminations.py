@@ -5,6 +5,7 @@ from datetime import datetime
 from typing import Any
 
 from services.activities.programme.domain.payloads import format_timestamp
+from services.activities.programme.domain.records import required
 from services.activities.sign_ups.domain.intervals import auto_close_interval, close_interval
 from services.activities.sign_ups.domain.records import (
     Interval,
@@ -17,6 +18,10 @@ ACTIVITY, SUSPENSION, LEAVING = "activity", "suspension", "leaving"
 """System causes. Sign-ups are restored when a cancellation or suspension is undone."""
 FAMILY = "family"
 """The cause when one member of a family drops out. These sign-ups are never restored."""
+
+VOLUNTEER = "volunteer"
+
+MOVED_REASON = "调到其他场次 · moved to another shift"
 
 
 @dataclass(frozen=True, slots=True)
@@ -57,6 +62,37 @@ def ended_by(row: SignUp) -> str | None:
     """Return who or what ended the sign-up early, if that is recorded."""
     ended = row.get("ended")
     return ended["by"] if ended else None
+
+
+def is_restorable(row: SignUp) -> bool:
+    """Return whether undoing a cancellation, suspension or decision would bring it back."""
+    if row["status"] == "declined":
+        return ended_by(row) not in (VOLUNTEER, LEAVING, FAMILY)
+    return ended_by(row) in (ACTIVITY, SUSPENSION)
+
+
+def final_fields(row: SignUp, by: str) -> SignUpChanges:
+    """Return the update after which nothing restores an ended sign-up."""
+    ended = row.get("ended") or {
+        "by": by,
+        "name": None,
+        "again": False,
+        "was": "applied",
+        "queue": None,
+    }
+    return {"ended": {**ended, "by": by}}
+
+
+def restored_fields(row: SignUp) -> SignUpChanges:
+    """Return the update that gives an ended sign-up its previous status."""
+    ended = required(row["ended"])
+    return {"status": ended["was"], "queue": ended["queue"], "reason": None, "ended": None}
+
+
+def status_unless_cancelled(row: SignUp) -> str:
+    """Return the status, or the one that comes back if the cancelled shift is reinstated."""
+    is_cancelled = row["status"] == "cancelled" and ended_by(row) == ACTIVITY
+    return required(row["ended"])["was"] if is_cancelled else row["status"]
 
 
 def was_removed(row: SignUp) -> bool:

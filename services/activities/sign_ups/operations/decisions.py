@@ -1,6 +1,6 @@
 """Let an organiser accept, decline or withdraw sign-ups, one or several at a time."""
 
-from collections.abc import Sequence
+from collections.abc import Collection, Sequence
 from dataclasses import dataclass
 from datetime import tzinfo
 from typing import Any
@@ -20,11 +20,13 @@ from services.activities.programme.operations.permissions import (
 from services.activities.sign_ups.domain import eligibility, enrolment, families, rules
 from services.activities.sign_ups.domain.records import SignUp, SignUpChanges
 from services.activities.sign_ups.domain.rules import has_attendance
-from services.activities.sign_ups.domain.terminations import Termination, was_removed
-from services.activities.sign_ups.operations.eligibility import load_requirements
+from services.activities.sign_ups.domain.terminations import Termination, is_restorable, was_removed
+from services.activities.sign_ups.operations.guardians import require_guardian
+from services.activities.sign_ups.operations.requirements import load_requirements
 from services.activities.sign_ups.operations.transaction import TransactionContext
 from services.activities.sign_ups.operations.waitlist import placement_event_data
 from services.activities.sign_ups.operations.withdrawal import Withdraw, release, withdraw
+from services.activities.sign_ups.store.bookings import Bookings
 from services.activities.sign_ups.store.sign_ups import Change
 from services.activities.store import Store
 from shared.contracts.activities_sign_ups import SignUpAccepted
@@ -65,8 +67,8 @@ def accept(message: Accept, *, context: Context) -> SignUp:
     For a course, accept every lesson applied for that has room, provided they are enough to pass.
     A family is accepted as a whole or not at all.
 
-    Raises NoSuchSignUp, OutOfScope, NotAnApplication, NotOpen, ShiftBegun, ShiftFull, TimesOverlap
-    and the eligibility errors.
+    Raises NoSuchSignUp, OutOfScope, NotAnApplication, NotOpen, ShiftBegun, ShiftFull, TimesOverlap,
+    GuardianNotSignedUp and the eligibility errors.
     """
 
     def work(session: ClientSession) -> SignUp:
@@ -75,23 +77,27 @@ def accept(message: Accept, *, context: Context) -> SignUp:
         if is_retry(row) or _is_decided(row, "accepted"):
             return row
         rules.check_application(row)
-        _accept_relatives(row, activity, transaction, context.zone)
+        family = context.store.sign_ups.list_family(row, session)
+        together = {member["volunteer_id"] for member in family}
+        _accept_relatives(family[1:], together, activity, transaction, context.zone)
         lessons = 1 + _accept_other_lessons(row, activity, transaction, context.zone)
-        return _accept(row, activity, lessons, transaction, context.zone)
+        return _accept(row, activity, lessons, transaction, context.zone, together)
 
     return context.store.transaction(work)
 
 
 def _accept_relatives(
-    row: SignUp, activity: Activity, transaction: TransactionContext, zone: tzinfo
+    relatives: Sequence[SignUp],
+    together: Collection[str],
+    activity: Activity,
+    transaction: TransactionContext,
+    zone: tzinfo,
 ) -> None:
-    """Accept the rest of the family. Raises ShiftFull, GuardianNotSignedUp, MemberRefused."""
-    family = transaction.store.sign_ups.list_family(row, transaction.session)
-    if row.get("guardian_id") and not any(map(families.is_guardian, family)):
-        raise families.GuardianNotSignedUp()
-    for member in family[1:]:
+    """Accept the rest of the family. Raises ShiftFull, MemberRefused."""
+    for member in relatives:
         try:
-            _accept(member, activity, 1, transaction, zone)
+            rules.check_application(member)
+            _accept(member, activity, 1, transaction, zone, together)
         except (Changed, rules.ShiftFull):
             raise
         except Refusal as refusal:
@@ -122,7 +128,12 @@ def _accept_other_lessons(
 
 
 def _accept(
-    row: SignUp, activity: Activity, lessons: int, transaction: TransactionContext, zone: tzinfo
+    row: SignUp,
+    activity: Activity,
+    lessons: int,
+    transaction: TransactionContext,
+    zone: tzinfo,
+    together: Collection[str] = (),
 ) -> SignUp:
     """Accept one sign-up. Its notification covers ``lessons`` lessons; 0 sends none."""
     store, session, now = transaction.store, transaction.session, transaction.now
@@ -131,6 +142,7 @@ def _accept(
     eligibility.check_not_started(shift, now)
     person = store.people.require(row["volunteer_id"], session)
     load_requirements(activity, transaction).check(person, row)
+    guardian = require_guardian(row, "accepted", Bookings(store, session), together)
     busy = rules.reserve_busy_time(person["busy"], row, now, zone)
     place_id = records.counter_id(row["shift_id"], row["role_id"])
     decrement = {"applied": -1} if row["status"] == "applied" else {}
@@ -138,6 +150,7 @@ def _accept(
         raise rules.ShiftFull(role=row["role"])
     store.people.set_busy(person["_id"], busy, session)
     fields: SignUpChanges = {
+        **guardian,
         "status": "accepted",
         "bound_at": now,
         "reason": None,
@@ -199,7 +212,8 @@ def _other_lessons(
 
 def _is_application(row: SignUp) -> bool:
     """Return whether the row is an open or a declined application."""
-    return row["status"] in ("applied", "declined") and not was_removed(row)
+    is_declined = row["status"] == "declined" and is_restorable(row) and not was_removed(row)
+    return row["status"] == "applied" or is_declined
 
 
 def _get_managed_sign_up(

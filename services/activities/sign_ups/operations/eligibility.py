@@ -1,40 +1,44 @@
-"""Load an activity's requirements, and flag sign-ups whose volunteer no longer meets them.
+"""Recheck sign-ups after a volunteer, a guardian or an activity has changed.
 
-Nobody loses a place here: the volunteer is notified and the organiser decides. Flags are derived
-from the current records, so events may repeat or arrive in any order.
+A volunteer who no longer meets the requirements is flagged and notified, and the organiser decides.
+Only a young child who would be alone loses a place here. Everything is derived from the current
+records, so events may repeat or arrive in any order.
 """
 
 from collections import defaultdict
 from collections.abc import Collection, Iterable
+from datetime import datetime
 from functools import partial
 
 from pymongo.client_session import ClientSession
 
 from services.activities.context import Context
-from services.activities.programme.domain.records import Activity
+from services.activities.programme.domain.records import counter_id
 from services.activities.replicas.domain import VolunteerReplica
-from services.activities.sign_ups.domain import eligibility, payloads, rules
-from services.activities.sign_ups.domain.eligibility import Requirements
+from services.activities.sign_ups.domain import eligibility, families, payloads, rules
 from services.activities.sign_ups.domain.records import SignUp, SignUpChanges
+from services.activities.sign_ups.domain.terminations import FAMILY, Termination
+from services.activities.sign_ups.operations.guardians import find_guardian
+from services.activities.sign_ups.operations.requirements import load_requirements
 from services.activities.sign_ups.operations.transaction import TransactionContext
+from services.activities.sign_ups.operations.waitlist import promote_next, return_to_waitlist
+from services.activities.sign_ups.operations.withdrawal import release
+from services.activities.sign_ups.store.bookings import Bookings
 from services.activities.sign_ups.store.sign_ups import Change
 from shared.contracts.activities_sign_ups import SignUpEligibilityChanged
 from shared.refusal import Changed
 from shared.storage.outbox import outbox_entry
 
 
-def load_requirements(activity: Activity, context: Context | TransactionContext) -> Requirements:
-    """Return the requirements. Only an activity for team members needs a query."""
-    teams = context.store.copies.teams(activity["team_ids"]) if activity["team_ids"] else {}
-    dissolved = frozenset(key for key, team in teams.items() if team["status"] != "active")
-    return Requirements(activity, context.settings.zone, context.settings.youngest_age, dissolved)
-
-
 def recheck_people(volunteer_ids: Collection[str], *, context: Context) -> None:
+    """Recheck these people's sign-ups, and those of the children in their care."""
     if volunteer_ids:
-        _recheck(
-            context.store.sign_up_sync.list_live_for_people(volunteer_ids, context.clock()), context
-        )
+        store, now = context.store, context.clock()
+        rows = [
+            *store.sign_up_sync.list_live_for_people(volunteer_ids, now),
+            *store.families.list_unfinished(volunteer_ids, now),
+        ]
+        _recheck({row["_id"]: row for row in rows}.values(), context)
 
 
 def recheck_activity(activity_id: str, *, context: Context) -> None:
@@ -69,6 +73,40 @@ def _recheck(sign_ups: Iterable[SignUp], context: Context) -> None:
             outdated[row["volunteer_id"], row["activity_id"]].append(row["_id"])
     for (volunteer_id, activity_id), sign_up_ids in outdated.items():
         store.transaction(partial(_update, volunteer_id, activity_id, sign_up_ids, context))
+    for row in rows:
+        if _is_expected_child(row, context.clock()):
+            store.transaction(partial(_recheck_child, row["_id"], context))
+
+
+def _is_expected_child(row: SignUp, now: datetime) -> bool:
+    """Return whether this is the upcoming sign-up of a young child."""
+    return families.needs_guardian(row) and rules.may_be_released(row) and row["end"] > now
+
+
+def _recheck_child(sign_up_id: str, context: Context, session: ClientSession) -> None:
+    transaction = TransactionContext(context.store, context.settings, context.clock(), session)
+    row = context.store.sign_ups.get(sign_up_id, session)
+    if not row or not _is_expected_child(row, transaction.now):
+        return
+    # A place given before any guardian was linked rests on the promise of an adult's company.
+    was_promised = not row.get("guardian_id") and not row.get("originals")
+    if not was_promised or find_guardian(row, row["status"], Bookings(context.store, session)):
+        _keep_with_guardian(row, transaction)
+
+
+def _keep_with_guardian(row: SignUp, transaction: TransactionContext) -> None:
+    """Let a child who would be alone join another guardian, wait with one, or lose the place."""
+    store, session = transaction.store, transaction.session
+    bookings = Bookings(store, session)
+    if (fields := find_guardian(row, row["status"], bookings)) is not None:
+        if fields and not store.sign_ups.save(Change(row, fields), session):
+            raise Changed()
+    elif (fields := find_guardian(row, "waitlisted", bookings)) is not None:
+        activity = store.activities.require(row["activity_id"], session)
+        return_to_waitlist({**row, **fields}, activity, transaction)
+        promote_next(counter_id(row["shift_id"], row["role_id"]), transaction)
+    else:  # the rest of the family may still come
+        release([{**row, "guardian_id": None}], Termination("withdrawn", FAMILY), transaction)
 
 
 def _corrections(
@@ -118,3 +156,8 @@ def _update(
             )
         if fields and not store.sign_ups.save(Change(row, fields, events), session):
             raise Changed()
+        if families.ACCOMPANIED in fields.get("marks", ()) and rules.may_be_released(row):
+            child: SignUp = {**row, **fields, "revision": row["revision"] + len(events)}
+            _keep_with_guardian(
+                child, TransactionContext(store, context.settings, context.clock(), session)
+            )

@@ -2,6 +2,7 @@
 
 from services.activities.context import Context
 from services.activities.programme.operations.permissions import require_managed_activity
+from services.activities.sign_ups.domain.originals import list_contacts
 from services.activities.sign_ups.domain.questions import CONTACT_RETENTION
 from services.activities.sign_ups.domain.records import SignUp
 from services.activities.sign_ups.operations.roster_access import (
@@ -21,6 +22,7 @@ class NotInCharge(Forbidden):
 def list_emergency_contacts(activity_id: str, by: Identity, *, context: Context) -> list[SignUp]:
     """Return the sign-ups of those who have a place or attended, and log the access.
 
+    A volunteer whose merged profiles gave different contacts is listed once with each.
     Raises NoSuchActivity, OutOfScope, NotInCharge.
     """
     activity = require_managed_activity(activity_id, by, store=context.store)
@@ -29,11 +31,12 @@ def list_emergency_contacts(activity_id: str, by: Identity, *, context: Context)
     criteria = Criteria(activity_id=activity_id)
     access = authorise_roster(criteria, by, store=context.store)
     cutoff = context.clock() - CONTACT_RETENTION
-    rows = [
-        row
+    rows: list[SignUp] = [
+        {**row, "emergency_contact": contact}
         for row in context.store.rosters.all(access.query, "start")
         if row["end"] > cutoff
         and (row["status"] in ("accepted", "no_show") or row.get("first_in_at"))
+        for contact in list_contacts(row)
     ]
     phones = sum(bool(row.get("emergency_contact")) for row in rows)
     log_roster_access(criteria, access, by, "emergency", len(rows), phones, context)
@@ -43,4 +46,3 @@ def list_emergency_contacts(activity_id: str, by: Identity, *, context: Context)
 def delete_expired_contacts(*, context: Context) -> None:
     cutoff = context.clock() - CONTACT_RETENTION
     context.store.sign_ups.delete_emergency_contacts(cutoff)
-    context.store.merged_sign_ups.delete_emergency_contacts(cutoff)

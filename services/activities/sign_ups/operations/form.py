@@ -2,6 +2,7 @@
 
 from collections.abc import Collection, Mapping, Sequence
 from datetime import date
+from itertools import count
 from typing import Any, TypedDict
 
 from pymongo.client_session import ClientSession
@@ -15,7 +16,7 @@ from services.activities.programme.operations.permissions import (
     require_managed_activity,
 )
 from services.activities.sign_ups.domain import questions, rules
-from services.activities.sign_ups.domain.families import NotYourChild, is_guardian
+from services.activities.sign_ups.domain.families import NotYourChild
 from services.activities.sign_ups.domain.records import SignUp
 from services.activities.sign_ups.store.sign_ups import Change
 from shared.ids import id_from
@@ -33,7 +34,7 @@ def save_form(
     """Replace the form; ``fields`` follows SignUpFormInput.
 
     Later dates of the series follow if they had the same form and the caller manages them.
-    Raises NoSuchActivity, OutOfScope, WrongStatus, DuplicateQuestion.
+    Raises NoSuchActivity, OutOfScope, WrongStatus, DuplicateQuestion, OptionIdsUnmatched.
     """
     store = context.store
     activity = require_managed_activity(activity_id, by, store=store)
@@ -41,7 +42,7 @@ def save_form(
         return questions.get_form(activity)
     lifecycle.check_status(activity, *_EDITABLE)
     form: SignUpForm = {
-        "questions": _build_questions(fields["questions"]),
+        "questions": _build_questions(fields["questions"], questions.get_form(activity)),
         "emergency_contact": fields["emergency_contact"],
     }
     series_id = store.series.find_series_id(activity)
@@ -58,27 +59,73 @@ def save_form(
     return form
 
 
-def _build_questions(rows: Sequence[Mapping[str, Any]]) -> list[Question]:
-    by_text: dict[str, Question] = {}
+def _build_questions(rows: Sequence[Mapping[str, Any]], form: SignUpForm) -> list[Question]:
+    """Build the questions that replace those of ``form``; ``rows`` follow QuestionInput.
+
+    Raises DuplicateQuestion, OptionIdsUnmatched.
+    """
+    claims: dict[str, str | None] = {}
     for row in rows:
         text = " ".join(row["text"].split())
-        if text in by_text:
+        if text in claims:
             raise questions.DuplicateQuestion(question=text)
-        by_text[text] = {
-            "question_id": id_from("question", text),
-            "text": text,
-            "options": list(dict.fromkeys(" ".join(item.split()) for item in row["options"])),
-            "required": row["required"],
-        }
-    return list(by_text.values())
+        claims[text] = row["question_id"]
+    existing = {question["question_id"]: question for question in form["questions"]}
+    ids = _assign_ids("question", claims, {old["text"]: key for key, old in existing.items()})
+    built: list[Question] = []
+    for row, text, key in zip(rows, claims, ids, strict=True):
+        texts = [" ".join(option.split()) for option in row["options"]]
+        claimed_ids = row["option_ids"] or [None] * len(texts)
+        if len(claimed_ids) != len(texts):
+            raise questions.OptionIdsUnmatched(question=text)
+        options = dict(zip(texts, claimed_ids, strict=True))
+        built.append(
+            {
+                "question_id": key,
+                "text": text,
+                "options": list(options),
+                "option_ids": _assign_ids(
+                    "option", options, questions.get_option_ids(existing.get(key))
+                ),
+                "required": row["required"],
+            }
+        )
+    return built
+
+
+def _assign_ids(
+    kind: str, claims: Mapping[str, str | None], existing: Mapping[str, str]
+) -> list[str]:
+    """Return an id for each text: that of the same text, else the one it claims, else a new one.
+
+    Similar wording never decides. ``existing`` has the current ids by text.
+    """
+    ids = {text: existing[text] for text in claims if text in existing}
+    for text, claimed in claims.items():
+        if claimed and claimed in existing.values() and claimed not in ids.values():
+            ids.setdefault(text, claimed)
+    for text in claims:
+        ids.setdefault(text, _new_id(kind, text, {*existing.values(), *ids.values()}))
+    return [ids[text] for text in claims]
+
+
+def _new_id(kind: str, text: str, taken: Collection[str]) -> str:
+    """Derive an id from the text, so that the dates of a series agree on it."""
+    candidates = (id_from(kind, text + " " * attempt) for attempt in count())
+    return next(key for key in candidates if key not in taken)
 
 
 def save_responses(
-    sign_up_id: str, responses: questions.Responses, volunteer_id: str, *, context: Context
+    sign_up_id: str,
+    responses: questions.Responses,
+    parts: Collection[str],
+    volunteer_id: str,
+    *,
+    context: Context,
 ) -> SignUp:
-    """Replace the volunteer's responses for one date; a guardian's also cover the children.
+    """Replace these ``parts`` of the responses for one date; a guardian's edit covers the children.
 
-    Raises NoSuchSignUp, NotLive and the errors of ``validate_responses``.
+    Raises NoSuchSignUp, NotLive and the errors of ``revise_responses``.
     """
     store = context.store
 
@@ -91,10 +138,13 @@ def save_responses(
         if row["status"] not in rules.ACTIVE_STATUSES or row["end"] <= context.clock():
             raise rules.NotLive()
         form = questions.get_form(store.activities.require(row["activity_id"], session))
-        fields = questions.validate_responses(form, responses)
-        for member in store.sign_ups.list_family(row, session) if is_guardian(row) else [row]:
-            if not store.sign_ups.save(Change(member, fields), session):
-                raise Changed()
+        fields = questions.revise_responses(form, row, responses, parts)
+        changes = [Change(row, fields)]
+        for child in store.families.list_children(row, session):
+            edited = questions.apply_edit(child, row, fields)
+            changes.append(Change(child, {**edited, "answered_by": volunteer_id}))
+        if not all(store.sign_ups.save(change, session) for change in changes):
+            raise Changed()
         return {**row, **fields}
 
     return store.transaction(work)

@@ -19,7 +19,7 @@ from services.activities.programme.operations.permissions import (
     organiser_attribution,
     require_activity_manager,
 )
-from services.activities.sign_ups.domain import eligibility, families, rules
+from services.activities.sign_ups.domain import eligibility, families, originals, rules
 from services.activities.sign_ups.domain.intervals import (
     attendance_data,
     check_not_own_attendance,
@@ -27,11 +27,18 @@ from services.activities.sign_ups.domain.intervals import (
     new_check_in,
 )
 from services.activities.sign_ups.domain.records import Interval, SignUp, SignUpChanges
-from services.activities.sign_ups.domain.terminations import Termination, termination_fields
-from services.activities.sign_ups.operations.eligibility import load_requirements
+from services.activities.sign_ups.domain.terminations import (
+    FAMILY,
+    MOVED_REASON,
+    Termination,
+    termination_fields,
+)
+from services.activities.sign_ups.operations.guardians import require_guardian
 from services.activities.sign_ups.operations.placement import build_sign_up, carried_fields
+from services.activities.sign_ups.operations.requirements import load_requirements
 from services.activities.sign_ups.operations.transaction import TransactionContext
 from services.activities.sign_ups.operations.waitlist import placement_event_data, promote_next
+from services.activities.sign_ups.operations.withdrawal import list_party, release
 from services.activities.sign_ups.store.bookings import Bookings
 from services.activities.sign_ups.store.sign_ups import Change
 from shared.contracts.activities import AttendanceRecorded
@@ -43,7 +50,6 @@ from shared.storage.outbox import OutboxEntry, outbox_entry
 from shared.storage.repeats import is_retry
 
 _CHECK_IN_METHOD = "roll_call"
-_MOVED_REASON = "调到其他场次 · moved to another shift"
 
 
 class NothingToMove(Conflict):
@@ -72,7 +78,7 @@ def move_sign_up(message: MoveSignUp, *, context: Context) -> SignUp:
 
     Raises GivesOther if a volunteer who has checked in would earn another type of credit,
     OwnAttendance if the caller would record their own attendance, and NoSuchSignUp, OutOfScope,
-    NothingToMove, NoSuchShift, NotOpen, ShiftOver, ShiftFull, TimesOverlap.
+    NothingToMove, NoSuchShift, NotOpen, ShiftOver, ShiftFull, TimesOverlap, GuardianNotSignedUp.
     """
 
     def work(session: ClientSession) -> SignUp:
@@ -89,15 +95,23 @@ def move_sign_up(message: MoveSignUp, *, context: Context) -> SignUp:
         if row["status"] != "accepted":
             raise NothingToMove()
         shift, role = _resolve_target(row, shift_id, activity, message, transaction)
-        family = context.store.sign_ups.list_family(row, session)
-        if row.get("guardian_id"):
+        party = list_party(row, context.store, session)
+        family = [member for member in party if member["status"] == "accepted"]
+        if shift_id == row["shift_id"]:  # a child who joined the guardian later keeps their role
+            family = context.store.sign_ups.list_family(row, session)
+        if any(map(families.is_guardian, family)):
             families.check_not_course(role)
-        moved = [
-            _move_one(member, shift, role, activity, message, transaction) for member in family
-        ]
+        moved = {
+            member["_id"]: _move_one(member, shift, role, activity, message, transaction)
+            for member in sorted(family, key=families.needs_guardian)  # the guardian first
+        }
+        if shift_id != row["shift_id"]:
+            children = context.store.families.list_children
+            waiting = [child for member in family for child in children(member, session)]
+            release(waiting, Termination("withdrawn", FAMILY), transaction)
         for member in family:
             promote_next(records.counter_id(row["shift_id"], member["role_id"]), transaction)
-        return moved[0]
+        return moved[row["_id"]]
 
     return context.store.transaction(work)
 
@@ -192,6 +206,9 @@ def _move_to_shift(
     new |= carried_fields(row)
     new |= {"status": "accepted", "queue": None, "team_waived": eligibility.is_team_waived(row)}
     load_requirements(activity, transaction).check(person, new)
+    bookings = Bookings(store, session)
+    new |= originals.succession_fields(new, old, source=row)
+    new |= require_guardian(new, "accepted", bookings)
     if row.get("shows_code"):
         new["shows_code"] = True
     interval, events = None, []
@@ -208,7 +225,7 @@ def _move_to_shift(
         rules.remove_busy_time(person["busy"], row), new, now, transaction.settings.zone
     )
     store.people.set_busy(person["_id"], busy, session)
-    termination = Termination("withdrawn", "organiser", _MOVED_REASON)
+    termination = Termination("withdrawn", "organiser", MOVED_REASON)
     if not store.sign_ups.save(
         Change(row, termination_fields(row, termination), events, interval), session
     ):
@@ -216,7 +233,6 @@ def _move_to_shift(
     changes = ["start", "end"] + (["role"] if role["name"] != row["role"] else [])
     state: SignUp = {"revision": 0, **(old or {}), **new}
     event = _rescheduled_event(state, changes, activity, message, transaction)
-    bookings = Bookings(store, session)
     saved = bookings.save(new, old, event)
     bookings.flush()
     return saved

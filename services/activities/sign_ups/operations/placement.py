@@ -14,7 +14,7 @@ from services.activities.programme.domain.records import Activity, Role, Shift
 from services.activities.programme.store.places import PlaceCounters
 from services.activities.replicas.domain import VolunteerReplica
 from services.activities.settings import ActivitySettings
-from services.activities.sign_ups.domain import eligibility, payloads, rules
+from services.activities.sign_ups.domain import eligibility, originals, payloads, questions, rules
 from services.activities.sign_ups.domain.records import SignUp, SignUpChanges
 from shared.ids import id_from
 
@@ -85,7 +85,7 @@ def build_sign_up(
     settings: ActivitySettings,
 ) -> SignUp:
     """Build a sign-up without its status, keeping any attendance from the earlier one."""
-    carried: SignUpChanges = carried_fields(old) if old else {}
+    carried = _kept_fields(old, is_own=by is None) if old else {}
     return {
         **carried,
         "_id": id_from(shift["shift_id"], person["_id"]),
@@ -106,14 +106,23 @@ def build_sign_up(
     }
 
 
-def carried_fields(old: SignUp) -> SignUpChanges:
+def _kept_fields(old: SignUp, *, is_own: bool) -> SignUpChanges:
     """Return the family and form responses for a sign-up that replaces ``old``.
 
-    They are kept if ``old`` is active, and cleared if it has ended.
+    A volunteer who signs up again answers again. One whom an organiser adds again is not asked, and
+    keeps their own responses.
     """
-    source: SignUp = old if old["status"] in rules.ACTIVE_STATUSES else {}
+    if old["status"] in rules.ACTIVE_STATUSES:
+        return carried_fields(old)
+    own: SignUp = {} if is_own else originals.separate(old).get(old["volunteer_id"], {})
+    return {**carried_fields({}), **questions.get_responses(own), "left_course": False}
+
+
+def carried_fields(source: SignUp) -> SignUpChanges:
+    """Return the family and form responses for a sign-up that continues ``source``."""
     return {
         "guardian_id": source.get("guardian_id"),
-        "answers": source.get("answers", []),
-        "emergency_contact": source.get("emergency_contact"),
+        "guardian_origin": source.get("guardian_origin"),
+        "answered_by": source.get("answered_by"),
+        **questions.get_responses(source),
     }

@@ -15,20 +15,25 @@ from services.activities.programme.domain import lifecycle
 from services.activities.programme.domain.records import Activity, required
 from services.activities.replicas.domain import VolunteerReplica
 from services.activities.settings import ActivitySettings
-from services.activities.sign_ups.domain import edit_effects, enrolment, payloads, rules
+from services.activities.sign_ups.domain import edit_effects, enrolment, families, payloads, rules
 from services.activities.sign_ups.domain.records import SignUp, SignUpChanges
 from services.activities.sign_ups.domain.terminations import (
     ACTIVITY,
     FAMILY,
+    LEAVING,
     Termination,
     close_interval_early,
+    final_fields,
+    restored_fields,
 )
+from services.activities.sign_ups.operations.guardians import find_guardian
 from services.activities.sign_ups.operations.sign_up import EVENTS
 from services.activities.sign_ups.operations.waitlist import (
     placement_event_data,
     promote_waitlisted,
 )
 from services.activities.sign_ups.operations.withdrawal import auto_check_out_events, end_sign_up
+from services.activities.sign_ups.store.bookings import Bookings
 from services.activities.sign_ups.store.sign_ups import Change
 from services.activities.store import Store
 from shared.contracts.activities_sign_ups import SignUpRescheduled
@@ -155,13 +160,16 @@ def _restore_rows(
     """Yield changes that restore active volunteers' sign-ups after a cancellation is undone.
 
     A volunteer who has since taken a clashing shift keeps both and is asked to choose. A family
-    stays cancelled if one of its members is no longer active.
+    stays cancelled if one of its members is no longer active, and a child who would be alone.
     """
-    incomplete = {row["_id"] for row, _ in rows if _is_family_incomplete(row, context.store)}
+    restorable: list[tuple[SignUp, SignUpChanges]] = []
     for row, target in rows:
-        if row["_id"] in incomplete:
-            yield Change(row, {**target, "ended": {**required(row["ended"]), "by": FAMILY}})
-    rows = [(row, target) for row, target in rows if row["_id"] not in incomplete]
+        guardian = _find_guardian(row, context.store)
+        if guardian is None or _is_family_incomplete(row, context.store):
+            yield Change(row, {**target, **final_fields(row, FAMILY)})
+        else:
+            restorable.append((row, {**target, **guardian}))
+    rows = restorable
     accepted = [
         (row, target) for row, target in rows if required(row["ended"])["was"] == "accepted"
     ]
@@ -177,16 +185,10 @@ def _restore_rows(
     for row, target in rows:
         person = people.get(row["volunteer_id"])
         if person is None or person["status"] != "active":
-            yield Change(row, {**target, "ended": {**required(row["ended"]), "by": "leaving"}})
+            yield Change(row, {**target, **final_fields(row, LEAVING)})
             continue
         previous_status = required(row["ended"])["was"]
-        fields: SignUpChanges = {
-            **target,
-            "status": previous_status,
-            "queue": required(row["ended"])["queue"],
-            "reason": None,
-        }
-        fields |= {"ended": None, "bound_at": now}
+        fields: SignUpChanges = {**target, **restored_fields(row), "bound_at": now}
         after: SignUp = {**row, **fields}
         extra: dict[str, Any] = {
             "restored": True,
@@ -202,6 +204,14 @@ def _restore_rows(
             fields,
             [outbox_entry(EVENTS[previous_status], row["_id"], data, at=now)] * bool(lesson_count),
         )
+
+
+def _find_guardian(row: SignUp, store: Store) -> SignUpChanges | None:
+    """Apply the guardian rule to a cancelled sign-up; only a young child's needs a transaction."""
+    if not families.needs_guardian(row):
+        return {}
+    status = required(row["ended"])["was"]
+    return store.transaction(lambda session: find_guardian(row, status, Bookings(store, session)))
 
 
 def _is_family_incomplete(row: SignUp, store: Store) -> bool:

@@ -11,14 +11,16 @@ from services.activities.programme.domain import records
 from services.activities.programme.domain.lifecycle import find_shift
 from services.activities.programme.domain.records import required
 from services.activities.programme.domain.role_credits import TRAINING, get_credit_type
-from services.activities.sign_ups.domain import eligibility, enrolment, rules
+from services.activities.sign_ups.domain import eligibility, enrolment, families, rules
 from services.activities.sign_ups.domain.records import SignUp, SignUpChanges
 from services.activities.sign_ups.domain.terminations import ended_by
-from services.activities.sign_ups.operations.eligibility import load_requirements
+from services.activities.sign_ups.operations.guardians import find_guardian
 from services.activities.sign_ups.operations.placement import Placement
+from services.activities.sign_ups.operations.requirements import load_requirements
 from services.activities.sign_ups.operations.sign_up import EVENTS
 from services.activities.sign_ups.operations.transaction import TransactionContext
 from services.activities.sign_ups.operations.waitlist import placement_event_data
+from services.activities.sign_ups.store.bookings import Bookings
 from services.activities.sign_ups.store.sign_ups import Change
 from shared.refusal import Changed, Refusal
 from shared.storage.outbox import outbox_entry
@@ -29,9 +31,15 @@ def restore_sign_ups(
 ) -> None:
     """Restore a volunteer's sign-ups for one activity, notifying once per course.
 
-    Shifts that have started or now clash are skipped.
+    Shifts that have started or now clash are skipped, as are those where a child would be alone.
     """
     rows = transaction.store.sign_ups.list_by_ids(sign_up_ids, transaction.session)
+    bookings = Bookings(transaction.store, transaction.session)
+    rows = [
+        {**row, **guardian}
+        for row in rows
+        if (guardian := find_guardian(row, "accepted", bookings)) is not None
+    ]
     lesson_places = [
         records.counter_id(row["shift_id"], row["role_id"])
         for row in rows
@@ -58,6 +66,7 @@ def restore_sign_ups(
         extra: dict[str, Any] = {"restored": True} | ({"position": position} if position else {})
         extra |= {"lessons": lesson_count} if lesson_count > 1 else {}
         fields: SignUpChanges = {
+            **families.guardian_fields(row),
             "status": placement.status,
             "queue": placement.queue,
             "reason": None,

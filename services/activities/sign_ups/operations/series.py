@@ -16,7 +16,7 @@ from services.activities.programme.domain.lifecycle import find_shift
 from services.activities.programme.domain.records import Activity, Role, Shift
 from services.activities.sign_ups.domain import eligibility, families, questions, rules
 from services.activities.sign_ups.domain.records import SignUp
-from services.activities.sign_ups.domain.terminations import Termination
+from services.activities.sign_ups.domain.terminations import VOLUNTEER, Termination, is_restorable
 from services.activities.sign_ups.operations.sign_up import (
     SignUpRequest,
     UnsavedSignUp,
@@ -26,7 +26,12 @@ from services.activities.sign_ups.operations.sign_up import (
     save_prepared,
 )
 from services.activities.sign_ups.operations.transaction import TransactionContext
-from services.activities.sign_ups.operations.withdrawal import check_deadline, release
+from services.activities.sign_ups.operations.withdrawal import (
+    check_deadline,
+    give_up,
+    list_party,
+    release,
+)
 from services.activities.sign_ups.store.bookings import Bookings
 from shared.ids import id_from
 from shared.refusal import Conflict, Invalid, Refusal
@@ -67,26 +72,33 @@ class _DateRefused(Exception):
 
 def list_dates(activity: Activity, shift: Shift, context: Context) -> list[SeriesDate]:
     """Return the shift and its repeats in later weeks that are published and have not started."""
+    return [
+        date
+        for date in _list_repeats(activity, shift, context)
+        if date.activity["status"] == "published" and date.shift["cancelled"] is None
+    ]
+
+
+def _list_repeats(activity: Activity, shift: Shift, context: Context) -> list[SeriesDate]:
+    """Return the shift and its repeats in later weeks that have not started, even if cancelled."""
     series, now = context.store.series, context.clock()
     return [
         SeriesDate(week, repeat)
         for week in series.list_activities(series.find_series_id(activity), activity["starts_at"])
-        if week["status"] == "published"
-        and (repeat := weekly_series.find_repeated_shift(activity, shift, week, context.zone))
-        and repeat["cancelled"] is None
+        if (repeat := weekly_series.find_repeated_shift(activity, shift, week, context.zone))
         and repeat["start"] > now
     ]
 
 
 def has_later_dates(row: SignUp, activity: Activity, context: Context) -> bool:
-    """Return whether an active sign-up's volunteer is also signed up for a later repeat."""
+    """Return whether an active sign-up's volunteer has, or could get back, a later repeat."""
     if row["status"] not in rules.ACTIVE_STATUSES:
         return False
-    dates = list_dates(activity, find_shift(activity, row["shift_id"]), context)
+    dates = _list_repeats(activity, find_shift(activity, row["shift_id"]), context)
     later = {id_from(date.shift["shift_id"], row["volunteer_id"]) for date in dates} - {row["_id"]}
     return bool(later) and any(
-        other["_id"] in later
-        for other in context.store.sign_ups.list_unfinished(row["volunteer_id"], context.clock())
+        other["status"] in rules.ACTIVE_STATUSES or is_restorable(other)
+        for other in context.store.sign_ups.get_many(later).values()
     )
 
 
@@ -187,10 +199,11 @@ def _save_dates(
 def leave_series(shift_id: str, volunteer_id: str, *, context: Context) -> list[DateOutcome]:
     """Cancel the sign-ups for a shift and its later repeats, except those past their deadline.
 
+    Cancelled dates are given up too, so reinstating them does not bring the volunteer back.
     Raises NoSuchShift, NotLive, or the first date's refusal if none can be cancelled.
     """
     activity = get_shift_activity(shift_id, context.store)
-    dates = list_dates(activity, find_shift(activity, shift_id), context)
+    dates = _list_repeats(activity, find_shift(activity, shift_id), context)
     weeks = {id_from(date.shift["shift_id"], volunteer_id): date.activity for date in dates}
 
     def work(session: ClientSession) -> list[DateOutcome]:
@@ -205,15 +218,17 @@ def leave_series(shift_id: str, volunteer_id: str, *, context: Context) -> list[
                     cancellable.append(row)
                 except Conflict as refusal:
                     refusals[row["_id"]] = refusal
+        restorable = [row for row in rows if is_restorable(row)]
+        ended |= {row["_id"]: row for row in give_up(restorable, VOLUNTEER, transaction)}
         if not ended and not cancellable:
             raise next(iter(refusals.values()), rules.NotLive())
         parties = [
             frozenset(member["volunteer_id"] for member in family)
-            for family in (context.store.sign_ups.list_family(row, session) for row in cancellable)
+            for family in (list_party(row, context.store, session) for row in cancellable)
         ]
         counts = Counter(parties)  # one notification for all dates with the same people
         for row, party in zip(cancellable, parties, strict=True):
-            termination = Termination("withdrawn", "volunteer", dates=counts.pop(party, 0))
+            termination = Termination("withdrawn", VOLUNTEER, dates=counts.pop(party, 0))
             [ended[row["_id"]]] = release([row], termination, transaction)
         return [
             DateOutcome(row["shift_id"], row["start"], ended.get(key), refusals.get(key))

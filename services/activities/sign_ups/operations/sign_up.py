@@ -23,14 +23,22 @@ from services.activities.programme.domain.not_found import NoSuchShift
 from services.activities.programme.domain.records import Activity, Shift
 from services.activities.programme.operations.permissions import organiser_attribution
 from services.activities.settings import ActivitySettings
-from services.activities.sign_ups.domain import eligibility, enrolment, families, questions, rules
+from services.activities.sign_ups.domain import (
+    eligibility,
+    enrolment,
+    families,
+    originals,
+    questions,
+    rules,
+)
 from services.activities.sign_ups.domain.records import SignUp, SignUpChanges
-from services.activities.sign_ups.operations.eligibility import load_requirements
+from services.activities.sign_ups.operations.guardians import find_guardian, require_guardian
 from services.activities.sign_ups.operations.placement import (
     PlacementMode,
     allocate_place,
     build_sign_up,
 )
+from services.activities.sign_ups.operations.requirements import load_requirements
 from services.activities.sign_ups.operations.waitlist import (
     placement_event_data,
     promote_waitlisted,
@@ -77,7 +85,8 @@ class SignUpRequest:
     unless ``over_places`` is set. ``came_at`` is the arrival time when it is recorded later.
 
     ``entered`` records how a volunteer added by an organiser confirmed, such as "by phone".
-    Organisers may add volunteers until the shift ends.
+    Organisers may add volunteers until the shift ends. ``previewed_ids`` are the people to whom a
+    preview has already given a place, without saving it.
     """
 
     shift_id: str
@@ -90,6 +99,7 @@ class SignUpRequest:
     entered: str | None = None
     responses: questions.Responses = field(default_factory=questions.Responses)
     children: dict[str, str] = field(default_factory=dict)  # from choose_children
+    previewed_ids: frozenset[str] = frozenset()
 
 
 @dataclass(frozen=True, slots=True)
@@ -202,10 +212,35 @@ def prepare_sign_ups(
         fields = questions.validate_responses(questions.get_form(activity), message.responses)
     if children:
         fields |= {"guardian_id": message.volunteer_id, "signed_up_by": message.volunteer_id}
-    if any(fields.values()):
-        for pending in unsaved:
-            pending.row.update(fields)
+    for pending in unsaved:
+        row = pending.row
+        if any(fields.values()):
+            row.update(fields)
+        if row["volunteer_id"] in children:
+            _check_link_replicated(row["volunteer_id"], message.volunteer_id, bookings)
+            row["answered_by"] = message.volunteer_id
+        row.update(_guardian_fields(row, message, bookings))
+        row.update(originals.succession_fields(row, pending.old))
     return unsaved
+
+
+def _check_link_replicated(child_id: str, guardian_id: str, bookings: Bookings) -> None:
+    """Raise PersonNotYet while the child's replica contradicts the guardian's access token."""
+    child = bookings.get_person(child_id) or {}
+    guardian = bookings.get_person(guardian_id) or {}
+    profile_ids = {guardian_id, *guardian.get("merged_ids", ())}
+    is_contradicted = "guardian_ids" in child and not profile_ids & {*child["guardian_ids"]}
+    if is_contradicted and not child.get("merged_ids"):
+        raise PersonNotYet()
+
+
+def _guardian_fields(row: SignUp, message: SignUpRequest, bookings: Bookings) -> SignUpChanges:
+    """Apply the guardian rule, except to past attendance. Raises GuardianNotSignedUp."""
+    together = {message.volunteer_id} if message.children else message.previewed_ids
+    if message.came_at is None:
+        return require_guardian(row, row["status"], bookings, together)
+    fields = find_guardian(row, row["status"], bookings, together)
+    return {"guardian_id": None} if fields is None else fields
 
 
 def _other_lesson_requests(

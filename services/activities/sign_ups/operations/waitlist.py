@@ -2,7 +2,8 @@
 
 A volunteer who has a clash or is ineligible is skipped but keeps their position; a periodic job
 checks again. A course is joined for all its remaining lessons or not at all.
-A family is skipped in the same way until there is room for all of it.
+A family is skipped in the same way until there is room for all of it, and a young child until a
+guardian has a place.
 """
 
 from collections.abc import Iterator, Sequence
@@ -16,13 +17,15 @@ from services.activities.programme.domain.records import Activity
 from services.activities.programme.domain.role_credits import TRAINING, get_credit_type
 from services.activities.replicas.domain import BusyTime, VolunteerReplica
 from services.activities.settings import ActivitySettings
-from services.activities.sign_ups.domain import enrolment, rules
+from services.activities.sign_ups.domain import enrolment, families, rules
 from services.activities.sign_ups.domain import payloads as payloads_domain
 from services.activities.sign_ups.domain.records import SignUp, SignUpChanges
-from services.activities.sign_ups.operations.eligibility import load_requirements
+from services.activities.sign_ups.operations.guardians import find_guardian
+from services.activities.sign_ups.operations.requirements import load_requirements
 from services.activities.sign_ups.operations.transaction import TransactionContext
+from services.activities.sign_ups.store.bookings import Bookings
 from services.activities.sign_ups.store.sign_ups import Change
-from shared.contracts.activities_sign_ups import SignUpMovedUp
+from shared.contracts.activities_sign_ups import SignUpMovedUp, SignUpWaitlisted
 from shared.observability.logs import logger
 from shared.refusal import Changed
 from shared.storage.mongo import Busy, Document
@@ -76,12 +79,14 @@ def promote_next(place_id: str, transaction: TransactionContext) -> bool:
         waiting = [
             row for row in rows if row["status"] == "waitlisted" and row["role_id"] in is_free
         ]
-        eligible_rows = [
-            row
+        bookings = Bookings(store, session)
+        eligible_rows: list[SignUp] = [
+            {**row, **guardian}
             for row in waiting
             if is_free[row["role_id"]]
             and requirements.are_met(person, row)
             and not rules.find_clash(person["busy"], row)
+            and (guardian := find_guardian(row, "accepted", bookings)) is not None
         ]
         held = enrolment.count_accepted_lessons(
             rows
@@ -98,16 +103,23 @@ def _promote_family(
 ) -> bool:
     """Promote the whole family if every member can take a place; return whether it did."""
     store, session = transaction.store, transaction.session
-    family = store.sign_ups.list_family(row, session)
+    family = [
+        member
+        for member in store.sign_ups.list_family(row, session)
+        if member["role_id"] == row["role_id"]
+    ]
     if counter["taken"] + len(family) > counter["places"]:
         return False
     requirements = load_requirements(activity, transaction)
-    members = [(store.people.require(member["volunteer_id"], session), member) for member in family]
-    if any(
-        not requirements.are_met(person, member) or rules.find_clash(person["busy"], member)
-        for person, member in members
-    ):
-        return False
+    bookings, together = Bookings(store, session), {member["volunteer_id"] for member in family}
+    members: list[tuple[VolunteerReplica, SignUp]] = []
+    for member in family:
+        person = store.people.require(member["volunteer_id"], session)
+        if not requirements.are_met(person, member) or rules.find_clash(person["busy"], member):
+            return False
+        if (guardian := find_guardian(member, "accepted", bookings, together)) is None:
+            return False
+        members.append((person, {**member, **guardian}))
     for person, member in members:
         _promote(person, [member], 0, activity, transaction)
     return True
@@ -167,11 +179,30 @@ def _promote(
             if row is rows[0]
             else []
         )
-        if not store.sign_ups.save(Change(row, fields, events), session):
+        change = Change(row, {**fields, **families.guardian_fields(row)}, events)
+        if not store.sign_ups.save(change, session):
             raise Changed()
         store.places.take(records.counter_id(row["shift_id"], row["role_id"]), session, waiting=-1)
         busy = rules.add_busy_time(busy, row, transaction.now)
     store.people.set_busy(person["_id"], busy, session)
+
+
+def return_to_waitlist(row: SignUp, activity: Activity, transaction: TransactionContext) -> None:
+    """Move an accepted volunteer to the end of the waitlist and notify them. Raises Changed."""
+    store, session = transaction.store, transaction.session
+    place_id = records.counter_id(row["shift_id"], row["role_id"])
+    store.places.adjust_counts(place_id, session, taken=-1)
+    counter = store.places.claim(place_id, session, allow_accept=False)
+    fields: SignUpChanges = {"status": "waitlisted", "queue": counter["queued"]}
+    fields |= families.guardian_fields(row)
+    data = placement_event_data(
+        {**row, **fields}, activity, transaction.settings, position=counter["waiting"]
+    )
+    event = outbox_entry(SignUpWaitlisted, row["_id"], data, at=transaction.now)
+    if not store.sign_ups.save(Change(row, fields, [event]), session):
+        raise Changed()
+    busy = store.people.require(row["volunteer_id"], session)["busy"]
+    store.people.set_busy(row["volunteer_id"], rules.remove_busy_time(busy, row), session)
 
 
 def placement_event_data(

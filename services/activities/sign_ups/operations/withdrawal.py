@@ -12,9 +12,10 @@ from operator import itemgetter
 from pymongo.client_session import ClientSession
 
 from services.activities.context import Context
-from services.activities.programme.domain import courses, records
+from services.activities.programme.domain import records
 from services.activities.programme.domain.not_found import NoSuchSignUp
 from services.activities.programme.domain.records import Activity, required
+from services.activities.programme.domain.role_credits import TRAINING, get_credit_type
 from services.activities.programme.operations.permissions import (
     can_manage_activity,
     organiser_attribution,
@@ -25,14 +26,18 @@ from services.activities.sign_ups.domain.records import Interval, SignUp, SignUp
 from services.activities.sign_ups.domain.terminations import (
     FAMILY,
     SUSPENSION,
+    VOLUNTEER,
     Termination,
     close_interval_early,
+    final_fields,
+    is_restorable,
     termination_event_data,
     termination_fields,
 )
 from services.activities.sign_ups.operations.transaction import TransactionContext
 from services.activities.sign_ups.operations.waitlist import promote_next
 from services.activities.sign_ups.store.sign_ups import Change
+from services.activities.store import Store
 from shared.contracts.activities import AttendanceRecorded
 from shared.contracts.activities_sign_ups import (
     SignUpCancelled,
@@ -46,7 +51,7 @@ from shared.security.auth import Identity
 from shared.storage.outbox import OutboxEntry, outbox_entry
 from shared.storage.repeats import is_retry
 
-_EVENTS: dict[str, type[SignUpFact]] = {
+END_EVENTS: dict[str, type[SignUpFact]] = {
     "declined": SignUpDeclined,
     "withdrawn": SignUpWithdrawn,
     "cancelled": SignUpCancelled,
@@ -96,7 +101,7 @@ def withdraw(message: Withdraw, *, context: Context) -> SignUp:
             )
             return withdrawn
         check_deadline(row, activity, transaction, context.zone)
-        [withdrawn] = release([row], Termination("withdrawn", "volunteer"), transaction)
+        [withdrawn] = release([row], Termination("withdrawn", VOLUNTEER), transaction)
         return withdrawn
 
     return context.store.transaction(work)
@@ -105,33 +110,46 @@ def withdraw(message: Withdraw, *, context: Context) -> SignUp:
 def leave_course(activity_id: str, volunteer_id: str, *, context: Context) -> list[SignUp]:
     """Cancel a learner's upcoming lessons, except those past their cancellation deadline.
 
+    Lessons that are reinstated or added later do not enrol the learner again.
     Raises NotLearning, or TooLateToWithdraw if all are past it.
     """
+    store = context.store
 
     def work(session: ClientSession) -> list[SignUp]:
-        transaction = TransactionContext(context.store, context.settings, context.clock(), session)
-        activity = context.store.activities.require(activity_id, session)
+        transaction = TransactionContext(store, context.settings, context.clock(), session)
+        activity = store.activities.require(activity_id, session)
         sign_up_ids = [
-            id_from(shift_id, volunteer_id)
-            for shift_id in courses.upcoming_lesson_ids(activity, transaction.now)
+            id_from(shift["shift_id"], volunteer_id)
+            for shift in activity["shifts"]
+            if shift["start"] > transaction.now
+            and any(get_credit_type(role) == TRAINING for role in shift["roles"])
         ]
-        rows = context.store.sign_ups.list_by_ids(sign_up_ids, session)
-        if already_withdrawn := [row for row in rows if is_retry(row)]:
-            return already_withdrawn
-        cancellable, deadline_error = [], None
+        rows = store.sign_ups.list_by_ids(sign_up_ids, session)
+        if done := [row for row in rows if is_retry(row)]:
+            withdrawn = [row for row in done if row["status"] == "withdrawn"]
+            return withdrawn or done
+        cancellable, kept, deadline_error = [], [], None
         for row in rows:
-            if not rules.may_be_released(row):
+            if row["status"] not in rules.ACTIVE_STATUSES:
                 continue
             try:
                 check_deadline(row, activity, transaction, context.zone)
                 cancellable.append(row)
             except rules.TooLateToWithdraw as error:
                 deadline_error = error
-        if not cancellable:
+                kept.append(row)
+            except rules.HasAttendance:
+                kept.append(row)
+        restorable = [row for row in rows if is_restorable(row)]
+        if not cancellable and (deadline_error or not restorable):
             raise deadline_error or NotLearning()
-        return release(cancellable, Termination("withdrawn", "volunteer"), transaction)
+        for row in kept:
+            if not store.sign_ups.save(Change(row, {"left_course": True}), session):
+                raise Changed()
+        given_up = give_up(restorable, VOLUNTEER, transaction)
+        return release(cancellable, Termination("withdrawn", VOLUNTEER), transaction) or given_up
 
-    return context.store.transaction(work)
+    return store.transaction(work)
 
 
 def check_deadline(
@@ -153,31 +171,60 @@ def release(
 ) -> list[SignUp]:
     """End a volunteer's active sign-ups in one activity and promote from the waitlists.
 
-    Their family's sign-ups end too, except for members who have already checked in.
+    Their family's and children's sign-ups end too, except for those who have already checked in.
     A course causes one notification per person. Raises Changed on a concurrent write.
     """
-    lessons = enrolment.lessons_per_notification(sorted(rows, key=itemgetter("start")))
-    relatives = [
-        member
-        for row in rows
-        for member in transaction.store.sign_ups.list_family(row, transaction.session)[1:]
-        if rules.may_be_released(member)
-    ]
-    for_family = termination
-    if termination.by != "organiser":  # the reason for a suspension is private
-        for_family = Termination("withdrawn", FAMILY, dates=termination.dates)
-    ended_rows = []
+    store, session = transaction.store, transaction.session
+    for_family = Termination("withdrawn", FAMILY, dates=termination.dates)
+    # The reason for a suspension is private; an organiser's decision applies to the whole family.
+    for_relatives = termination if termination.by == "organiser" else for_family
+    endings: dict[str, tuple[SignUp, Termination]] = {}
     for row in rows:
         # Lifting a suspension must not bring back one member of a family alone.
         is_final = row.get("guardian_id") and termination.by == SUSPENSION
-        cause = for_family if is_final else termination
-        ended_rows.append(_release_one(row, cause, lessons[row["_id"]], transaction))
-    for member in relatives:
-        _release_one(member, for_family, 1, transaction)
-    for row in (*rows, *relatives):
+        endings[row["_id"]] = row, for_family if is_final else termination
+    for row in rows:
+        for member in filter(rules.may_be_released, list_party(row, store, session)[1:]):
+            cause = for_relatives if member["status"] == row["status"] else for_family
+            endings.setdefault(member["_id"], (member, cause))
+    ending_rows = [row for row, _ in endings.values()]
+    lessons = enrolment.lessons_per_notification(sorted(ending_rows, key=itemgetter("start")))
+    ended_rows = [
+        _release_one(row, cause, lessons[key], transaction) for key, (row, cause) in endings.items()
+    ]
+    for row in ending_rows:
         if row["status"] == "accepted":
             promote_next(records.counter_id(row["shift_id"], row["role_id"]), transaction)
-    return ended_rows
+    return ended_rows[: len(rows)]
+
+
+def list_party(row: SignUp, store: Store, session: ClientSession | None = None) -> list[SignUp]:
+    """Return the sign-up, then those that end with it: its family's and its children's."""
+    members = [
+        *store.sign_ups.list_family(row, session),
+        *store.families.list_children(row, session),
+    ]
+    return list({member["_id"]: member for member in members}.values())
+
+
+def give_up(rows: Sequence[SignUp], by: str, transaction: TransactionContext) -> list[SignUp]:
+    """Make sure that nothing restores these ended sign-ups or their families'. Raises Changed.
+
+    Nobody is notified: the statuses stay as they were last announced.
+    """
+    store, session = transaction.store, transaction.session
+    endings = {row["_id"]: (row, by) for row in rows}
+    for row in rows:
+        children = store.families.list_children(row, session, live=False)
+        for member in filter(is_restorable, [*store.sign_ups.list_family(row, session), *children]):
+            endings.setdefault(member["_id"], (member, FAMILY))
+    given_up: list[SignUp] = []
+    for row, cause in endings.values():
+        if not store.sign_ups.save(Change(row, final_fields(row, cause)), session):
+            raise Changed()
+        store.people.lock(row["volunteer_id"], session)
+        given_up.append({**row, **final_fields(row, cause)})
+    return given_up[: len(rows)]
 
 
 def _release_one(
@@ -219,7 +266,7 @@ def end_sign_up(
         extra["lessons"] = lessons
     data = payloads.sign_up_data(after, **extra)
     events = (
-        [outbox_entry(_EVENTS[termination.status], row["_id"], data, at=now)]
+        [outbox_entry(END_EVENTS[termination.status], row["_id"], data, at=now)]
         if lessons and termination.dates
         else []
     )

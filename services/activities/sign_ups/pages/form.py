@@ -82,13 +82,23 @@ def pages(context: Context) -> Pages:
         lock_for_edit(sign_up_id)
         volunteer_id, url = current().volunteer_id, f"/my/shifts/{sign_up_id}"
         row = get_own_sign_up(sign_up_id, volunteer_id, store=context.store)
-        answers = {answer["question_id"]: answer["answer"] for answer in row.get("answers", ())}
+        activity = context.store.activities.require(row["activity_id"])
+        sign_up_form = questions.form_for_editing(questions.get_form(activity), row)
+        answers = {
+            question["question_id"]: questions.current_wording(stored[0], question)
+            for question in sign_up_form["questions"]
+            if (stored := questions.answers_to(question["question_id"], row))
+        }
         values = {"answers": answers, "emergency_contact": row.get("emergency_contact")}
         form = EditForm(values, record=row)
 
         def submit() -> None:
-            responses = schemas.to_responses(_load(form, schemas.ResponsesInput()))
-            save_responses(sign_up_id, responses, volunteer_id, context=context)
+            body = _load(form, schemas.ResponsesInput())
+            cleared = {key: "" for key in answers if f"answers.{key}" in form.submitted}
+            body["answers"] = answers | cleared | body["answers"]
+            parts = {name.partition(".")[0] for name in form.submitted}
+            responses = schemas.to_responses(body)
+            save_responses(sign_up_id, responses, parts, volunteer_id, context=context)
 
         if form.sent and form.attempt(submit):
             return done(url, "报名信息已保存。", "Your answers have been saved.")
@@ -98,7 +108,8 @@ def pages(context: Context) -> Pages:
             status=form.status,
             back=(url, row["activity_title"]),
             form=form,
-            sign_up_form=questions.get_form(context.store.activities.require(row["activity_id"])),
+            sign_up_form=sign_up_form,
+            answered=row.get("answers", []),
         )
 
     @routes.post("/my/shifts/<string:sign_up_id>/leave-series")

@@ -70,6 +70,10 @@ class Bookings:
         """Replace the busy times. This takes the person's lock even if they are unchanged."""
         self._busy[volunteer_id] = list(busy)
 
+    def lock_person(self, volunteer_id: str) -> None:
+        """Take the person's lock at once, without waiting for ``flush``."""
+        self._store.people.lock(volunteer_id, self._session)
+
     def save(self, row: SignUp, old: SignUp | None, event: OutboxEntry | None) -> SignUp:
         """Insert the sign-up, or overwrite the earlier one, together with its optional event."""
         events = [event] if event else []

@@ -29,6 +29,7 @@ _IN_FAMILY: Document = {"guardian_id": {"$gt": ""}}
 _HAS_CONTACT: Document = {"emergency_contact.phone": {"$exists": True}}
 
 
+_HAS_ORIGINAL_CONTACT: Document = {"originals.emergency_contact.phone": {"$exists": True}}
 SignUpWrite = InsertOne[Document] | UpdateOne
 
 LONGEST_SHIFT = timedelta(days=3)
@@ -49,6 +50,11 @@ INDEXES = [
     ),
     IndexModel([("end", DESCENDING)], name="contacts", partialFilterExpression=_HAS_CONTACT),
     IndexModel("organisation_path", name="moves"),
+    IndexModel(
+        [("end", DESCENDING), ("_id", ASCENDING)],
+        name="original_contacts",
+        partialFilterExpression=_HAS_ORIGINAL_CONTACT,
+    ),
     outbox_index(),
 ]
 
@@ -129,8 +135,14 @@ class SignUps:
         return [row, *(cast(SignUp, other) for other in members if other["_id"] != row["_id"])]
 
     def delete_emergency_contacts(self, ended_before: datetime) -> None:
-        query = {**_HAS_CONTACT, "end": {"$lte": ended_before}}
-        self.rows.update_many(query, {"$unset": {"emergency_contact": ""}}, hint="contacts")
+        """Delete the contacts of shifts that are over, also those that are kept for an undo."""
+        ended, shown = {"end": {"$lte": ended_before}}, {"emergency_contact": ""}
+        self.rows.update_many(
+            {**_HAS_ORIGINAL_CONTACT, **ended},
+            {"$unset": {**shown, "originals.$[].emergency_contact": ""}},
+            hint="original_contacts",
+        )
+        self.rows.update_many({**_HAS_CONTACT, **ended}, {"$unset": shown}, hint="contacts")
 
     def get_by_current_command(self, volunteer_id: str) -> SignUp | None:
         """Return the sign-up the current command already wrote, if it has an idempotency key."""
@@ -224,13 +236,15 @@ class SignUps:
 def unchanged_filter(row: SignUp) -> Document:
     """Build the optimistic-locking filter for a sign-up.
 
-    It also compares attendance, because a check-in does not increase ``revision``.
+    It also compares attendance and who ended it, because neither a check-in nor giving up a
+    cancelled date increases ``revision``.
     """
-    opened = row["open"]
+    opened, ended = row["open"], row.get("ended")
     return {
         "_id": row["_id"],
         "revision": row["revision"],
         **({"open.attendance_id": opened["attendance_id"]} if opened else {"open": None}),
+        **({"ended.by": ended["by"]} if ended else {}),
         "intervals": {"$size": len(row["intervals"])},
         "voided": {"$ne": None} if row.get("voided") else None,
     }

@@ -73,6 +73,18 @@ SIGN_UP_TEMPLATES: dict[str, dict[str, MessageTemplate]] = {
             "{address}.{lessons}{clash}{unless}",
         ),
     },
+    "sign_up_accepted.profiles_changed": {
+        "zh": MessageTemplate(
+            "您有名额：{activity}",
+            "志愿者资料合并或撤销合并后，您在「{activity}」有{role}名额。"
+            "时间：{when}；地点：{address}。{unless}",
+        ),
+        "en": MessageTemplate(
+            "You have a place: {activity}",
+            "After volunteer profiles were merged or separated, you have a place as {role} for "
+            "“{activity}”, {when}, at {address}.{unless}",
+        ),
+    },
     "sign_up_waitlisted": {
         "zh": MessageTemplate(
             "已进入候补：{activity}",
@@ -169,6 +181,17 @@ SIGN_UP_TEMPLATES: dict[str, dict[str, MessageTemplate]] = {
             "Family sign-up cancelled: {activity}",
             "Your family's sign-up for “{activity}” ({when}) was cancelled because one of you "
             "cannot attend.{dates}",
+        ),
+    },
+    "sign_up_withdrawn.profiles_changed": {
+        "zh": MessageTemplate(
+            "您没有报名：{activity}",
+            "志愿者资料合并或撤销合并后，您在「{activity}」（{when}）没有有效报名。如想参加，请重新报名。",
+        ),
+        "en": MessageTemplate(
+            "You are not signed up: {activity}",
+            "After volunteer profiles were merged or separated, you are not signed up for "
+            "“{activity}” ({when}). Sign up if you want to take part.",
         ),
     },
     "sign_up_withdrawn.organiser": {
@@ -271,6 +294,8 @@ def template_variant(kind: str, data: Data) -> str:
     """Return the template variant for an event, or "" for the default template."""
     if data.get("restored"):
         return "restored"
+    if data.get("profiles_changed"):
+        return "profiles_changed"
     if data.get("family"):
         return "family"
     if kind == "sign_up_eligibility_changed":

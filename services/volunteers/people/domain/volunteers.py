@@ -206,8 +206,15 @@ def event_payload(person: Volunteer) -> dict[str, Any]:
         **({key: person.get(key) for key in ("closed", "died_on")} if "closed" in person else {}),
         **{key: person.get(key) for key in MERGE_FIELDS if key in person},
         **past_payload(person),
+        **_guardians_payload(person),
         "identified": not person.get("by_name_only"),
     }
+
+
+def _guardians_payload(person: Volunteer) -> dict[str, list[str]]:
+    if "guardian_links" not in person and person.get("closed") != "erased":
+        return {}
+    return {"guardian_ids": [link["guardian_id"] for link in person.get("guardian_links", ())]}
 
 
 def home_changes(person: Volunteer, changes: VolunteerChanges, at: datetime) -> VolunteerChanges:

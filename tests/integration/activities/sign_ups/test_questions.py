@@ -137,3 +137,54 @@ def test_questions_are_set_answered_and_corrected_on_the_pages(service):
     page = organiser_browser(service).get(f"/organise/{activity_id}")
     assert "尺码 <大>" in main_text(page)
     assert "张建国" in main_text(page.click("紧急联系人"))
+
+
+@pytest.mark.parametrize("with_ids", [True, False])
+def test_new_contact_keeps_answers_in_the_wording_that_was_answered(service, activity, with_ids):
+    sign_up = join(service, activity).json
+    path = f"/activities/{activity['activity_id']}/sign-up-form"
+    size, note = service.request("GET", path).json["questions"]
+    reworded = [size | {"options": ["中", "大"]}, note | {"text": "其他"}]
+    if not with_ids:
+        reworded = [QUESTIONS[0] | {"options": ["中", "大"]}, {"text": "其他"}]
+    saved = save_form(service, activity, reworded).json["questions"]
+    assert (saved[1]["question_id"] == NOTE) == with_ids
+    assert (saved[0]["option_ids"] == size["option_ids"]) == with_ids
+
+    browser = browser_for(service, sign_up["volunteer_id"])
+    page = browser.get(f"/my/shifts/{sign_up['sign_up_id']}/answers")
+    assert "备注" in main_text(page)
+    page.forms["answers"]["emergency_contact.name"] = "王芳"
+    page.forms["answers"].submit(status=303)
+    row = service.get_sign_up(sign_up["sign_up_id"])
+    assert row["emergency_contact"]["name"] == "王芳"
+    answers = [(answer["question"], answer["answer"]) for answer in row["answers"]]
+    assert answers == [("尺码", "M"), ("备注", "=1+1")]
+
+
+def test_volunteer_changes_only_the_part_of_her_responses_that_she_sends(service, activity):
+    sign_up = join(service, activity).json
+    save_form(service, activity, QUESTIONS[:1])
+
+    def put(**body):
+        path = f"/sign-ups/{sign_up['sign_up_id']}/answers"
+        saved = service.request("PUT", path, body, by=sign_up["volunteer_id"]).json
+        return [row["answer"] for row in saved["answers"]], saved["emergency_contact"]["name"]
+
+    assert put(emergency_contact=CONTACT | {"name": "王芳"}) == (["M", "=1+1"], "王芳")
+    assert put(answers={SIZE: "L"}) == (["L", "=1+1"], "王芳")
+    assert put(answers={SIZE: "L", NOTE: ""}) == (["L"], "王芳")
+
+
+def test_question_keeps_its_id_when_the_organiser_rewords_it_on_the_page(service, activity):
+    key = activity["activity_id"]
+    editor = organiser_browser(service).get(f"/organise/{key}/questions").forms["questions"]
+    editor["questions.1.text"], editor["questions.2.text"] = "其他", "备注"
+    editor.submit(status=303)
+    questions = service.request("GET", f"/activities/{key}/sign-up-form").json["questions"]
+    assert [row["question_id"] for row in questions].index(NOTE) == 2
+    editor = organiser_browser(service).get(f"/organise/{key}/questions").forms["questions"]
+    editor["questions.2.text"] = "附言"
+    editor.submit(status=303)
+    questions = service.request("GET", f"/activities/{key}/sign-up-form").json["questions"]
+    assert (questions[2]["question_id"], questions[2]["text"]) == (NOTE, "附言")

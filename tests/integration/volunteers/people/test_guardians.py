@@ -8,7 +8,11 @@ registration says about her mother. Here "root" makes the links.
 the request.
 """
 
+from services.volunteers.store.format import STEPS
+from services.volunteers.store.migrations import publish_guardians
 from shared.security.tokens import verify
+from shared.storage.outbox import unpack_events
+from tests.migrations import check_migration
 
 GUARDIAN = {"name": "王芳", "relation": "mother", "phone": "13712345678", "accompanies": True}
 
@@ -48,3 +52,13 @@ def test_link_needs_a_child_and_an_adult_guardian_other_than_the_caller(service)
         ((child, service.person("root")["_id"]), "own-guardian-link"),
     ):
         assert link(service, *pair).json["type"] == f"/problems/{problem}"
+
+
+def test_upgrade_publishes_the_links_of_earlier_releases(service, make_database):
+    child, mother = register_child(service), service.register().json["volunteer_id"]
+    link(service, child, mother)
+    [step] = [step for step in STEPS if step.work is publish_guardians]
+    before = {"people": [service.store.people.get(child)]}
+    [migrated] = check_migration(make_database("volunteers"), step, before)["people"]
+    [event] = unpack_events(migrated["outbox"])
+    assert event["data"]["guardian_ids"] == [mother]

@@ -1,0 +1,179 @@
+"""Record what each profile brought to a sign-up of merged profiles, so that an undo can return it.
+
+An *original* is one profile's place (status, role, family) and responses when the sign-ups were
+combined; ``origin`` names that profile. The row belongs to the *holder* and shows the best place
+with everyone's responses. Later differences between the row and its originals are attributed when
+it is separated:
+
+- edited responses belong to the holder, who typed them;
+- an end that the holder caused applies to every place, but only while the profiles stay merged;
+- a cancelled shift applies to every place;
+- an organiser's decision or a promotion applies to the best place.
+"""
+
+from collections.abc import Iterable, Mapping, Sequence
+from typing import cast
+
+from services.activities.programme.domain.records import required
+from services.activities.sign_ups.domain import questions, terminations
+from services.activities.sign_ups.domain.records import EmergencyContact, SignUp, SignUpChanges
+from services.activities.sign_ups.domain.rules import ACTIVE_STATUSES
+from services.activities.sign_ups.domain.terminations import ACTIVITY, FAMILY, MOVED_REASON
+
+Originals = dict[str, SignUp]
+"""Places and responses by the id of the profile that each belongs to."""
+
+_STATE_FIELDS = ("status", "queue", "reason", "ended", "marks", "role_id", "role", "gives")
+PLACE_FIELDS = (*_STATE_FIELDS, "signed_up_by", "left_course", "guardian_id")
+OWN_FIELDS = (*PLACE_FIELDS, *questions.FORM_FIELDS, "ended_for", "shared_with")
+"""The keys in which the originals of one row can differ."""
+
+
+def pick(row: SignUp, names: Iterable[str]) -> SignUp:
+    return cast(SignUp, {name: row.get(name) for name in names if name in row})
+
+
+def origin_ids(row: SignUp) -> list[str]:
+    return [original["origin"] for original in row.get("originals", ())]
+
+
+def best_origin(row: SignUp) -> str:
+    """Return the profile whose place the row shows."""
+    return row.get("merged_from") or row["volunteer_id"]
+
+
+def record(row: SignUp, origin: str) -> SignUp:
+    """Build the original of a sign-up, as it would be without a voiding."""
+    return {**pick(_unvoided(row), (*OWN_FIELDS, "bound_at")), "origin": origin}
+
+
+def combine_responses(rows: Iterable[SignUp]) -> SignUpChanges:
+    """Return every distinct answer and the first emergency contact."""
+    combined = questions.get_responses({})
+    for row in rows:
+        combined["answers"] += [
+            answer for answer in row.get("answers", ()) if answer not in combined["answers"]
+        ]
+        combined["emergency_contact"] = combined["emergency_contact"] or row.get(
+            "emergency_contact"
+        )
+    return combined
+
+
+def list_contacts(row: SignUp) -> Sequence[EmergencyContact | None]:
+    """Return the emergency contact, or None; until it is replaced, the other profiles' too."""
+    shown, contacts = row.get("emergency_contact"), []
+    for original in row.get("originals", ()):
+        if (contact := original.get("emergency_contact")) and contact not in contacts:
+            contacts.append(contact)
+    return contacts if contacts[:1] == [shown] else [shown]
+
+
+def has_changed(row: SignUp) -> bool:
+    """Return whether the holder was told of a change since the sign-ups were combined."""
+    best = _by_origin(row).get(best_origin(row))
+    names = ("status", "bound_at")
+    return best is not None and pick(best, names) != pick(_unvoided(row), names)
+
+
+def separate(row: SignUp) -> Originals:
+    """Return each profile's present place and responses."""
+    holder, best, originals = row["volunteer_id"], best_origin(row), _by_origin(row)
+    current = record(row, holder)
+    if best not in originals:
+        return {holder: current}
+    parts = {
+        origin: _follow(original, current, originals[best])
+        for origin, original in originals.items()
+    }
+    own = _holders_responses(row, originals)
+    if holder in parts:
+        parts[holder] |= own
+    elif any(own.values()) or (has_changed(row) and row["status"] != "no_show"):
+        # The holder has treated the sign-up as their own, and keeps a record of that.
+        ended: SignUp = {"status": "withdrawn", "queue": None, "reason": None, "ended": None}
+        parts[holder] = {**current, **ended, **own, "guardian_id": None}
+    return parts
+
+
+def _holders_responses(row: SignUp, originals: Originals) -> SignUpChanges:
+    """Return the holder's original responses with their edits, and nothing of anyone else's."""
+    original = originals.get(row["volunteer_id"], {})
+    own = questions.apply_edit(original, combine_responses(originals.values()), row)
+    for other in originals.values():
+        own["answers"] = [
+            answer
+            for answer in own["answers"]
+            if answer in original.get("answers", ()) or answer not in other.get("answers", ())
+        ]
+        if own["emergency_contact"] and own["emergency_contact"] == other.get("emergency_contact"):
+            own["emergency_contact"] = original.get("emergency_contact")
+    return own
+
+
+def _follow(original: SignUp, current: SignUp, best: SignUp) -> SignUp:
+    """Apply to one original what has happened to the row since it showed ``best``."""
+    part, origin, holder = original.copy(), original["origin"], current["origin"]
+    if original is best:
+        if part.get("guardian_id") not in (None, origin):  # a child, who may have a new guardian
+            part["guardian_id"] = current.get("guardian_id")
+        part |= pick(current, (*_STATE_FIELDS, "signed_up_by"))
+        if current["status"] in ACTIVE_STATUSES:
+            part["ended_for"] = None
+    if origin == holder:
+        part |= pick(current, ["left_course"])
+    has_ended = current["status"] in ("withdrawn", "cancelled") and current.get("ended")
+    if not has_ended or pick(current, ("status", "ended")) == pick(best, ("status", "ended")):
+        return part
+    ended = required(current["ended"])
+    if original is not best:
+        if terminations.ended_by(part) == ACTIVITY:
+            part |= terminations.restored_fields(part)
+        if part["status"] not in ACTIVE_STATUSES:
+            return part
+        part["ended"] = {**ended, "was": part["status"], "queue": part["queue"]}
+        part |= pick(current, ("status", "queue", "reason"))
+    is_holders_doing = ended["by"] not in (ACTIVITY, FAMILY) and current["reason"] != MOVED_REASON
+    if is_holders_doing and origin != holder:
+        part["ended_for"] = holder
+    return part
+
+
+def succession_fields(
+    row: SignUp, old: SignUp | None, source: SignUp | None = None
+) -> SignUpChanges:
+    """Return the originals of a new sign-up, which replaces ``old`` on the same shift.
+
+    ``source`` is a sign-up for another shift that it continues, after a move or for an added
+    lesson. Without one, the new sign-up is the holder's own.
+    """
+    is_replacing = old and old.get("originals") and old["status"] not in ACTIVE_STATUSES
+    if not is_replacing and not (source and source.get("originals")):
+        return {}
+    holder = row["volunteer_id"]
+    parts, best = {holder: record(row, holder)}, holder
+    if source and source.get("originals"):
+        parts, best = _continue(separate(source), row, best_origin(source)), best_origin(source)
+    if old and is_replacing:
+        parts |= {key: part for key, part in separate(old).items() if key not in parts}
+    return {"originals": list(parts.values()), "merged_from": None if best == holder else best}
+
+
+def _continue(parts: Mapping[str, SignUp], row: SignUp, best: str) -> Originals:
+    """Give the places that are still wanted the new sign-up's status, and all of them its role."""
+    continued: Originals = {}
+    for origin, part in parts.items():
+        is_wanted = origin == best or part["status"] in ACTIVE_STATUSES
+        state = pick(row, _STATE_FIELDS if is_wanted else ("role_id", "role", "gives"))
+        # Without ``bound_at`` it counts as changed: only the holder was told of the new shift.
+        continued[origin] = {**pick(part, set(OWN_FIELDS) - {"gives"}), **state, "origin": origin}
+    return continued
+
+
+def _by_origin(row: SignUp) -> Originals:
+    return {original["origin"]: original for original in row.get("originals", ())}
+
+
+def _unvoided(row: SignUp) -> SignUp:
+    voided = row.get("voided")
+    return {**row, "status": voided["status"], "reason": voided["reason"]} if voided else row

@@ -1,0 +1,145 @@
+"""A merge keeps everything from both sign-ups, and its undo gives each woman only her own.
+
+``old`` is the duplicate profile and ``kept`` the one it is merged into. The form asks for an
+illness and an emergency contact; ``responses("None", "Fang")`` is a request body with both.
+"""
+
+import pytest
+
+from services.activities.sign_ups.operations.emergency_contacts import delete_expired_contacts
+from services.activities.store.inventory import INVENTORY
+from shared.ids import id_from
+from tests.integration.activities.samples import ORGANISER, event_names, shift_id_of
+from tests.integration.activities.sign_ups.shift_story import ShiftStory
+
+ILLNESS = id_from("question", "Illness")
+
+
+@pytest.fixture
+def story(service):
+    story = ShiftStory(service, places=2)
+    form = {"questions": [{"text": "Illness"}], "emergency_contact": "optional"}
+    service.request("PUT", f"{story.path}/sign-up-form", form, by=ORGANISER)
+    return story
+
+
+def responses(illness, contact):
+    contact = {"name": contact, "phone": "13900001111"}
+    return {"answers": {ILLNESS: illness}, "emergency_contact": contact}
+
+
+def edit(story, person, illness, contact):
+    path = f"/sign-ups/{story.row(person)['_id']}/answers"
+    response = story.service.request("PUT", path, responses(illness, contact), by=person)
+    assert response.status_code == 200, response.json
+
+
+def stored(story, person, shift=0):
+    """Return which of the tests' illnesses and contacts are anywhere in the person's sign-up."""
+    row = str(story.row(person, shift))
+    return {word for word in ("Asthma", "Epilepsy", "Fang", "Qiao") if word in row}
+
+
+def test_person_in_charge_has_both_profiles_answers_and_contacts_until_they_expire(service, story):
+    old, kept = service.put_volunteers(2)
+    story.join(old, **responses("Asthma", "Fang"))
+    story.join(kept, **responses("Epilepsy", "Qiao"))
+    story.merge(old, kept)
+    rows = service.request("GET", f"{story.path}/emergency-contacts", by=ORGANISER).json["items"]
+    assert [row["emergency_contact"]["name"] for row in rows] == ["Qiao", "Fang"]
+    export = f"/rosters/export?format=csv&shift_id={story.shift_id}"
+    assert "Epilepsy / Asthma" in service.request("GET", export, by=ORGANISER).text
+    service.clock.advance(days=10)
+    delete_expired_contacts(context=service.context)
+    assert stored(story, kept) == {"Asthma", "Epilepsy"}
+
+
+@pytest.mark.parametrize("shift", [0, 1], ids=["same shift", "moved by the organiser"])
+def test_undo_gives_each_woman_only_what_she_typed(service, story, shift):
+    old, kept = service.put_volunteers(2)
+    story.join(old, **responses("Asthma", "Fang"))
+    story.merge(old, kept)
+    edit(story, kept, "Epilepsy", "Fang")
+    if shift:
+        story.act(kept, "move", ORGANISER, shift_id=shift_id_of(story.activity, shift))
+    story.undo(old, kept)
+    assert story.statuses(old, kept, shift=shift) == ["accepted", "withdrawn"]
+    for number in {0, shift}:
+        assert stored(story, old, number) == {"Asthma", "Fang"}
+        assert stored(story, kept, number) == {"Epilepsy"}
+    assert shift == 0 or story.statuses(old) == ["withdrawn"]
+
+
+def test_cancelled_place_stays_cancelled_through_a_chain_and_returns_with_the_undo(service, story):
+    old, kept, last = service.put_volunteers(3)
+    story.join(old)
+    story.merge(old, kept)
+    story.act(kept, "withdraw")
+    story.merge(old, kept, last)
+    story.merge(kept, last)
+    assert story.statuses(old, kept, last) == [None, None, "withdrawn"]
+    story.undo(kept, last)
+    story.merge(old, kept, targets=[kept, last])
+    assert story.statuses(old, kept) == [None, "withdrawn"]
+    story.undo(old, kept, last)
+    assert story.statuses(old, kept) == ["accepted", "withdrawn"]
+    events = [event for event in service.publish_events() if event["data"]["volunteer_id"] == old]
+    assert event_names(events) == ["sign_up_accepted"]
+
+
+def test_undo_returns_no_place_that_the_kept_woman_cancelled_and_waitlists_if_full(service, story):
+    old, kept, *others = service.put_volunteers(4)
+    story.join(old)
+    story.join(others[0])
+    story.join(kept)
+    story.merge(old, kept)
+    story.act(kept, "withdraw")
+    story.join(others[1])
+    story.undo(old, kept)
+    assert story.statuses(old, kept) == ["waitlisted", "withdrawn"]
+
+
+def test_kept_woman_who_signs_up_again_keeps_her_own_sign_up_after_the_undo(service, story):
+    old, kept = service.put_volunteers(2)
+    story.join(old, **responses("Asthma", "Fang"))
+    story.merge(old, kept)
+    story.act(kept, "withdraw")
+    story.join(kept, **responses("Epilepsy", "Qiao"))
+    story.undo(old, kept)
+    assert story.statuses(old, kept) == ["accepted", "accepted"]
+    assert [stored(story, old), stored(story, kept)] == [{"Asthma", "Fang"}, {"Epilepsy", "Qiao"}]
+
+
+@pytest.mark.parametrize(("step", "expected"), [("cancel", "withdrawn"), ("undo", "waitlisted")])
+def test_child_follows_a_mother_who_got_her_place_through_a_merge(service, story, step, expected):
+    old, (mother, child) = service.put_volunteer(), story.family()
+    story.admit(old)
+    story.join(mother, child)
+    story.merge(old, mother)
+    assert story.statuses(mother, child) == ["accepted", "accepted"]
+    if step == "cancel":
+        story.act(mother, "withdraw")
+    else:
+        story.undo(old, mother)
+    assert story.statuses(mother, child) == [expected, expected]
+
+
+def test_undo_restores_a_family_without_the_other_womans_answers(service, story):
+    kept, (mother, child) = service.put_volunteer(), story.family()
+    story.join(mother, child, **responses("Asthma", "Fang"))
+    story.merge(mother, kept)
+    edit(story, kept, "Epilepsy", "Qiao")
+    story.act(kept, "withdraw")
+    story.undo(mother, kept)
+    assert story.statuses(mother, child) == ["accepted", "accepted"]
+    assert stored(story, child) == {"Asthma", "Fang"}
+    assert story.row(child)["guardian_id"] == mother
+
+
+def test_erasing_a_mother_removes_her_responses_from_her_childs_merged_sign_up(service, story):
+    kept, (mother, child) = service.put_volunteer(birth_date="2012-06-01"), story.family()
+    story.join(mother, child, **responses("Asthma", "Fang"))
+    story.merge(child, kept)
+    for erase in INVENTORY.erasure_steps:
+        erase(service.store.database, [mother])
+    assert stored(story, kept) == set()
