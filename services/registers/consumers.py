@@ -6,11 +6,11 @@ Events about volunteers, organisations, activities, attendance and hours become 
 statistics. A correction arrives as a later revision and updates its row.
 """
 
-from collections.abc import Callable
+from collections.abc import Callable, Sequence
 from functools import partial
 
 import services.registers.office.cases.catalogue  # noqa: F401 (registers the confidential types)
-from services.registers.awards.cases.nominations import update_nominations
+from services.registers.awards.cases.nominations import refresh_summaries, update_nominations
 from services.registers.context import Context
 from services.registers.families.cases.confirmation import review_confirmations
 from services.registers.families.cases.families import follow_closed_accounts
@@ -35,6 +35,9 @@ from services.registers.rights_desk.cases.upkeep import (
 )
 from services.registers.store import OUTBOXES
 from services.registers.store.inventory import INVENTORY
+from shared.contracts.envelope import Event
+from shared.contracts.hours import HoursCorrected
+from shared.contracts.hours_imports import EarlierHoursReversed
 from shared.messaging.batch import Batch, Handler
 from shared.privacy.erasure import ServiceData
 from shared.privacy.handler import data_request_handler
@@ -74,6 +77,7 @@ def handlers(context: Context, amqp_uri: str = "") -> dict[str, Handler]:
         end_lapsed_seats(context=context)
         end_lapsed_invitations([state["volunteer_id"] for state in states], context)
         maintain_pauses(context=context)
+        refresh_summaries((state["volunteer_id"] for state in states), context)
 
     def organisations(batch: Batch) -> None:
         unit(batch, "organisation")
@@ -113,9 +117,20 @@ def handlers(context: Context, amqp_uri: str = "") -> dict[str, Handler]:
         "registers.keep_team": Handler(partial(unit, what="team")),
         "registers.count_activity": counting(count_activity),
         "registers.count_attendance": personal(count_attendance),
-        "registers.count_hours": personal(count_hours),
+        "registers.count_hours": personal(_follow_hours),
         "registers.update_nominations": Handler(
             lambda batch: update_nominations(batch.events, context=context)
         ),
         "registers.count_honour": personal(count_honour),
     }
+
+
+def _follow_hours(events: Sequence[Event], *, context: Context) -> None:
+    """Count changed hours, and update the pending nominations that rest on them."""
+    count_hours(events, context=context)
+    reductions = (HoursCorrected.type, EarlierHoursReversed.type)
+    ids = {event["data"]["volunteer_id"] for event in events}
+    reduced = {event["data"]["volunteer_id"] for event in events if event["type"] in reductions}
+    if reduced:
+        refresh_summaries(reduced, context, may_have_fallen=True)
+    refresh_summaries(ids - reduced, context)

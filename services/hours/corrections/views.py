@@ -7,7 +7,6 @@ from services.hours.access.views import COORDINATOR, log_read
 from services.hours.context import Context
 from services.hours.corrections.domain.refusals import EitherLineOrShift, NoProof, NoSuchShift
 from services.hours.corrections.domain.submissions import STATEMENT, extension_for
-from services.hours.corrections.operations.conditions import unmet_conditions
 from services.hours.corrections.store import Submissions
 from services.hours.ledger.domain.journal_types import Journal
 from services.hours.ledger.domain.refusals import NoSuchJournal
@@ -76,9 +75,7 @@ def read_submission(
     if record["volunteer_id"] != by.volunteer_id:
         by.must_reach(READER, store.copies.path_of(record))
     log_read([record["volunteer_id"]], by, context=context)
-    is_own = record["volunteer_id"] == by.volunteer_id  # the conditions also concern other people
-    unmet = [] if is_own else unmet_conditions(record, context)
-    return {**serialise_submission(record, store=store), "unmet_conditions": unmet}
+    return serialise_submission(record, store=store)
 
 
 def read_proof(key: str, *, by: Identity, repository: Submissions, store: Store) -> Download:

@@ -13,6 +13,7 @@ from services.hours.extra_hours.views import list_pending_approvals, list_volunt
 from shared.parsing.numbers import MINUTES
 from shared.storage.mongo import Document
 from shared.web import allow, current
+from shared.web.conditions import unmet_conditions_field
 from shared.web.schemas import CursorArgs, Input, Instant, Prose, WholeNumber
 
 
@@ -66,6 +67,7 @@ class LongDay(Schema):
     )
     claims = fields.List(fields.Nested(Part()))
     decisions = fields.List(fields.Nested(Decided()))
+    unmet_conditions = unmet_conditions_field()
 
 
 class LongDays(Schema):

@@ -21,7 +21,9 @@ from services.hours.ledger.domain.refusals import OwnHours
 from services.hours.ledger.operations.posting import Entry, allocate_all, post_journals
 from services.hours.rules.domain.refusals import SamePersonTwice
 from services.hours.store import Store
+from shared.conditions import hours_conditions, require
 from shared.context import request_id
+from shared.replicas.conditions import kept_profile
 from shared.security.auth import Identity
 from shared.storage.mongo import Document
 from shared.storage.repeats import is_retry
@@ -65,6 +67,8 @@ def decide_long_day(
         if not decision.approve:
             context.store.approvals.decide(key, decision_record, {}, session)
             return context.store.approvals.set_pending(key, False, session)
+        person = kept_profile(context.store.copies, volunteer_id, session)
+        require(hours_conditions(person, row["date"]))
         context.store.approvals.decide(key, decision_record, {"limit": limit}, session)
         entry = _recount_day(volunteer_id, day, decision.reason, context, session)
         post_journals([entry], context=context, session=session, at=at)
@@ -91,7 +95,7 @@ def authorise_decision(row: Document, by: Identity, store: Store) -> None:
     by.must_reach("coordinator", path)
     if by.volunteer_id == row["volunteer_id"]:
         raise OwnHours
-    if by.volunteer_id in row["recorded_by"]:
+    if any(kept_profile(store.copies, key)["_id"] == by.volunteer_id for key in row["recorded_by"]):
         raise OwnRecord
 
 

@@ -10,6 +10,8 @@ from services.hours.extra_hours.domain import NoSuchLongDay
 from services.hours.extra_hours.store import approver_paths, day_key
 from services.hours.replicas.views import with_organisations, with_people
 from services.hours.store import Store
+from shared.conditions import hours_conditions
+from shared.replicas.conditions import kept_profile
 from shared.security.auth import Identity
 from shared.storage import paging
 from shared.storage.mongo import Document
@@ -30,8 +32,10 @@ def list_pending_approvals(
     next_cursor = paging.encode([page[-1]["date"], page[-1]["_id"]]) if len(rows) > limit else None
     people = store.copies.people({row["volunteer_id"] for row in page})
     items = [
-        row | {"name": people.get(row["volunteer_id"], {}).get("name")}
+        row
+        | {"name": person.get("name"), "unmet_conditions": [*hours_conditions(person, row["date"])]}
         for row in page
+        for person in [people.get(row["volunteer_id"], {})]
         if not _approved_other_stage(row, by)
     ]
     return {"items": items, "next_cursor": next_cursor}
@@ -75,4 +79,10 @@ def read_long_day(volunteer_id: str, day: date, *, by: Identity, context: Contex
     deciders = [{"by": decision["by"]} for decision in row["decisions"]]
     people = with_people([{"by": volunteer_id}, *deciders], "by", store=store)[0]["people"]
     units = with_organisations(row["claims"], "organisation_id", store=store)
-    return {**row, "people": people, "units": units[0]["units"] if units else {}}
+    unmet = [*hours_conditions(kept_profile(store.copies, volunteer_id), row["date"])]
+    return {
+        **row,
+        "unmet_conditions": unmet,
+        "people": people,
+        "units": units[0]["units"] if units else {},
+    }

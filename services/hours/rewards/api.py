@@ -13,6 +13,7 @@ from services.hours.rewards.operations import (
     hand_over,
     refund_reservation,
     reserve_offer,
+    with_conditions,
 )
 from services.hours.rewards.views import (
     list_available_offers,
@@ -22,6 +23,7 @@ from services.hours.rewards.views import (
 )
 from shared.parsing.numbers import DAYS, MINUTES
 from shared.web import allow, current
+from shared.web.conditions import unmet_conditions_field
 from shared.web.revisions import Tagged, etag, if_match
 from shared.web.schemas import CursorArgs, Id, Input, Instant, Prose, Text, WholeNumber
 
@@ -161,6 +163,7 @@ class Taken(Reserved):
 
     name = fields.String(allow_none=True)
     number = fields.String(allow_none=True)
+    unmet_conditions = unmet_conditions_field()
 
 
 class Reservations(Schema):
@@ -255,7 +258,8 @@ def reservations_blueprint(context: Context) -> Blueprint:
     def get_reservations(args: dict[str, Any]) -> dict[str, Any]:
         """List an organisation's reservations."""
         filters = (args.pop("organisation_id"), args.pop("status"))
-        return list_organisation_reservations(*filters, current(), **args, store=context.store)
+        page = list_organisation_reservations(*filters, current(), **args, store=context.store)
+        return {**page, "items": with_conditions(page["items"], context)}
 
     @routes.get("/mine")
     @allow("volunteer")

@@ -61,6 +61,26 @@ class NotEnoughService(Conflict):
     en = "You need {asked} minutes of volunteering to redeem rewards. You have {minutes}."
 
 
+class ServiceNowTooLow(Conflict):
+    """Raised at collection when the volunteer no longer has the minutes that redeeming requires."""
+
+    zh = "服务满 {asked} 分钟才能兑换，该志愿者现有 {minutes} 分钟。"
+    en = "Redeeming needs {asked} minutes of volunteering. The volunteer now has {minutes}."
+
+
+class PaymentReclaimed(Conflict):
+    """Raised at collection when the time credits that paid for a reward were reclaimed."""
+
+    zh = "该志愿者的时长已被冲销，时间币尚欠 {minutes} 分钟。"
+    en = "Hours were reversed, and the volunteer's time credits are {minutes} minutes overdrawn."
+
+
+class PayerFrozen(Conflict):
+    """Raised at collection while the wallet is frozen. The reason is not for the counter."""
+
+    zh, en = "该志愿者的时间币已冻结。", "The volunteer's time credits are frozen."
+
+
 class PriceChanged(Conflict):
     """Raised when the price differs from the one the volunteer saw."""
 

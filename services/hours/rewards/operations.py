@@ -4,6 +4,7 @@ A reservation is paid for at once. A refund restores the stock and the wallet ba
 automatic if the reward is not collected in time.
 """
 
+from collections.abc import Iterable, Iterator
 from datetime import datetime, timedelta, tzinfo
 from functools import partial
 from typing import Any
@@ -21,8 +22,11 @@ from services.hours.rewards.domain import (
     NotReserved,
     OfferNotForVolunteer,
     OwnReservation,
+    PayerFrozen,
+    PaymentReclaimed,
     PriceChanged,
     ReasonMissing,
+    ServiceNowTooLow,
     SoldOut,
     WrongCode,
     code_matches,
@@ -40,9 +44,11 @@ from services.hours.time_credits.domain.journals import (
     volunteer_wallet,
 )
 from services.hours.time_credits.operations import post_time_credits
+from shared.conditions import Unmet, as_warnings, require, status_conditions
 from shared.contracts.hours_rewards import OfferFetched, OfferReserved, OfferReturned
 from shared.ids import command_id
 from shared.refusal import NotYet
+from shared.replicas.conditions import kept_profile, membership_conditions
 from shared.security.auth import Identity
 from shared.storage.mongo import Document
 from shared.storage.outbox import FIELD, outbox_entry
@@ -147,12 +153,19 @@ def _must_have_enough_hours(
     person: Document, at: datetime, context: Context, session: ClientSession
 ) -> None:
     """Require the minimum service for redeeming (100 hours under the 2012 practice)."""
-    day = at.astimezone(context.zone).date()
-    required = context.store.rules.book().value("redeem_from", person["organisation_path"], day)
-    key = volunteer_account(person["_id"])
-    served = context.store.accounts.get_many([key], session).get(key, {}).get("minutes", 0)
-    if served < required:
+    required = _required_minutes(person["organisation_path"], at, context)
+    if (served := _served_minutes(person["_id"], context.store, session)) < required:
         raise NotEnoughService(asked=required, minutes=served)
+
+
+def _required_minutes(path: str, at: datetime, context: Context) -> int:
+    day = at.astimezone(context.zone).date()
+    return int(context.store.rules.book().value("redeem_from", path, day))
+
+
+def _served_minutes(volunteer_id: str, store: Store, session: ClientSession | None) -> int:
+    key = volunteer_account(volunteer_id)
+    return int(store.accounts.get_many([key], session).get(key, {}).get("minutes", 0))
 
 
 def _build_reservation(
@@ -198,10 +211,40 @@ def _pay(row: Document, store: Store, session: ClientSession) -> None:
     post_time_credits([payment], store=store, session=session, at=row["at"])
 
 
+def collection_conditions(
+    row: Document, context: Context, session: ClientSession | None = None
+) -> Iterator[Unmet]:
+    """Yield what stands against handing over. A later move or stricter rule is only a warning."""
+    if row["status"] != RESERVED:
+        return
+    store = context.store
+    person = kept_profile(store.copies, row["volunteer_id"], session)
+    yield from status_conditions(person)
+    wallet = store.wallets.find(volunteer_wallet(person["_id"]), session)
+    if wallet.get("frozen"):
+        yield Unmet(PayerFrozen())
+    if wallet["minutes"] < 0:
+        yield Unmet(PaymentReclaimed(minutes=-wallet["minutes"]))
+    path = person.get("organisation_path") or row["organisation_path"]
+    served = _served_minutes(person["_id"], store, session)
+    if served < (required := _required_minutes(path, context.clock(), context)):
+        was_required = served < _required_minutes(path, row["at"], context)
+        yield Unmet(ServiceNowTooLow(asked=required, minutes=served), blocks=was_required)
+    yield from as_warnings(membership_conditions(store.copies, person, row["organisation_id"]))
+
+
+def with_conditions(reservations: Iterable[Document], context: Context) -> list[Document]:
+    """Add what stands against handing each reward over."""
+    return [
+        {**row, "unmet_conditions": [*collection_conditions(row, context)]} for row in reservations
+    ]
+
+
 def hand_over(reservation_id: str, code: str, *, by: Identity, context: Context) -> Document:
     """Check the collection code, then mark the reservation as collected and return it.
 
-    Raises NoSuchReservation, OutOfScope, OwnReservation, NotActive, NotReserved, WrongCode.
+    Raises NoSuchReservation, OutOfScope, OwnReservation, NotReserved, WrongCode and the errors of
+    ``collection_conditions``.
     """
 
     def write(session: ClientSession) -> Document:
@@ -211,7 +254,7 @@ def hand_over(reservation_id: str, code: str, *, by: Identity, context: Context)
             raise OwnReservation
         if is_retry(row):
             return row
-        context.store.copies.must_be_active(row["volunteer_id"], session)
+        require(collection_conditions(row, context, session))
         at = context.clock()
         if row["status"] != RESERVED:
             raise NotReserved

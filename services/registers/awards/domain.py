@@ -233,6 +233,13 @@ class TooManyAwardObjections(Conflict):
     en = "There are already {limit} open objections to this nomination. Contact the office."
 
 
+class NamesakeSuspended(Conflict):
+    """A warning about a nominee who was named without an account."""
+
+    zh = "同名的志愿者{number}已被停用，请核实是否为同一人。"
+    en = "Volunteer {number} has this name and is suspended. Check whether it is the same person."
+
+
 class NoAwardPlaceLeft(Conflict):
     """Raised when all of a round's places have been awarded."""
 

@@ -11,7 +11,7 @@ pending_levels   the organisations that have yet to review it, lowest first
 open_objections  their number
 """
 
-from collections.abc import Sequence
+from collections.abc import Iterable, Sequence
 
 from bson import ObjectId
 from pymongo import IndexModel
@@ -136,6 +136,14 @@ class Awards:
         for field in ("merge_chain", "merged_ids"):
             ids |= {*filter(None, people.distinct(field, {"_id": {"$in": [*ids]}}))}
         return sorted(ids)
+
+    def pending_nominations_of(self, person_ids: Iterable[str]) -> list[str]:
+        """Return the undecided nominations that rest on these people's service records."""
+        nominations, pending = self._database[NOMINATIONS], {"status": {"$in": PENDING}}
+        if not nominations.find_one(pending, {"_id": 1}):  # as for most of the year
+            return []
+        ids = {"$in": self.with_merged_records([*person_ids])}
+        return nominations.distinct("_id", {**pending, "nominee_ids": ids, "service_ids": ids})
 
     def recorded_honours(self, person_ids: Sequence[str]) -> dict[str, HeldHonour]:
         """Return these volunteers' unrevoked honours by id."""

@@ -9,9 +9,16 @@ import pytest
 
 from shared.contracts.volunteers import OrganisationChanged, VolunteerRegistered
 from tests.integration.hours.access_matrix.callers import COUNTY, OTHER, PATH, TOWN, VOLUNTEER
+from tests.integration.hours.corrections.requests import (
+    check,
+    credit_attendance,
+    decide,
+    request_correction,
+)
 from tests.integration.hours.office_api import APPROVER, FILER
-from tests.integration.hours.rewards.shop import TRAINING, attend, set_rules
+from tests.integration.hours.rewards.shop import TRAINING, attend, set_rules, set_served_minutes
 from tests.integration.hours.service import organisation, person
+from tests.unit.hours.attendances import attendance
 
 DIED_EARLIER = {"status": "left", "closed": "deceased", "died_on": "2026-05-02"}
 AFTER_DEATH = "Volunteer V1 died on 2026-05-02. Hours cannot be dated after that."
@@ -106,3 +113,57 @@ def test_an_organiser_cannot_record_training_outside_a_lifetime(shop, state, pro
     body = {**TRAINING, "volunteer_ids": [VOLUNTEER]}
     refused = shop.request("POST", "trainings", body, by=shop.organiser)
     assert refused.json["type"] == f"/problems/{problem}"
+
+
+def test_a_coordinator_sees_that_a_correction_concerns_hours_reversed_since(office_site):
+    journal_id = credit_attendance(office_site)
+    key = request_correction(office_site, journal_id=journal_id).json["correction_id"]
+    check(office_site, key)
+    office_site.request(
+        "POST", f"journals/{journal_id}/reverse", {"reason": "未到场"}, by=office_site.approver
+    )
+    assert (
+        "reversed after this request" in office_site.open().get(f"/office/corrections/{key}").text
+    )
+    change(office_site.service, **DIED_EARLIER)
+    assert decide(office_site, key).json["detail"] == AFTER_DEATH
+    assert decide(office_site, key, "decline").json["status"] == "declined"
+
+
+def test_a_coordinator_cannot_approve_extra_hours_after_a_death(office_site):
+    home = {"volunteer_id": VOLUNTEER, "organisation_id": TOWN, "organisation_path": PATH}
+    office_site.service.credit(attendance("06:00", "17:50", ("06:00", "17:50"), **home))
+    change(office_site.service, **DIED_EARLIER)
+    path, approver = f"approvals/{VOLUNTEER}/2026-05-03", office_site.approver
+    [day] = office_site.request("GET", "approvals", by=approver).json["items"]
+    assert unmet(day) == [(AFTER_DEATH, True), (DECEASED, False)]
+    assert AFTER_DEATH in office_site.open().get(f"/office/{path}").text
+    for decision, status in (("approve", 409), ("decline", 200)):
+        body = {"decision": decision, "reason": "已核对"}
+        assert office_site.request("POST", path, body, by=approver).status_code == status
+
+
+@pytest.mark.parametrize(
+    ("wallet", "minutes", "problem"),
+    [
+        ({}, 99, "service-now-too-low"),
+        ({"minutes": -30}, 100, "payment-reclaimed"),
+        ({"frozen": {"reason": "核查中"}}, 100, "payer-frozen"),
+    ],
+)
+def test_an_organiser_cannot_hand_over_a_reward_that_is_no_longer_earned(
+    shop, wallet, minutes, problem
+):
+    set_rules(shop.service, redeem_from=100)
+    set_served_minutes(shop.service, VOLUNTEER, 100)
+    reservation = shop.reserve(shop.offer()).json
+    set_served_minutes(shop.service, VOLUNTEER, minutes)
+    shop.service.database["purses"].update_one({"_id": f"volunteer:{VOLUNTEER}"}, {"$set": wallet})
+    listed = shop.request("GET", f"reservations?organisation_id={TOWN}", by=shop.organiser)
+    [condition] = listed.json["items"][0]["unmet_conditions"]
+    url = f"reservations/{reservation['reservation_id']}"
+    refused = shop.request(
+        "POST", f"{url}/hand-over", {"code": reservation["code"]}, by=shop.organiser
+    )
+    assert refused.json["type"] == condition["type"] == f"/problems/{problem}"
+    assert shop.request("POST", f"{url}/give-back", {}).json["status"] == "given_back"

@@ -14,7 +14,7 @@ from services.hours.corrections.operations.back_entries import (
     decline_back_entry,
     file_back_entry,
 )
-from services.hours.corrections.operations.conditions import unmet_conditions
+from services.hours.corrections.operations.conditions import with_conditions
 from services.hours.corrections.operations.submissions import withdraw_submission
 from services.hours.corrections.views import (
     SubmissionFilter,
@@ -52,7 +52,8 @@ def blueprint(context: Context) -> Routes:
     @routes.response(200, schemas.BackEntry())
     def get_back_entry(key: str) -> dict[str, Any]:
         """Get a back-entry (its volunteer or organisers in scope)."""
-        return read_submission(key, by=current(), repository=store.back_entries, context=context)
+        entry = read_submission(key, by=current(), repository=store.back_entries, context=context)
+        return with_conditions(entry, current(), context)
 
     @routes.post("")
     @allow("organiser")
@@ -62,8 +63,7 @@ def blueprint(context: Context) -> Routes:
         """Submit a back-entry for another volunteer who could not check in."""
         reason, presence = body.pop("reason"), Presence(**body)
         back_entry = file_back_entry(presence, reason, by=current(), context=context)
-        unmet = unmet_conditions(back_entry, context)
-        return {**serialise_submission(back_entry, store=context.store), "unmet_conditions": unmet}
+        return with_conditions(serialise_submission(back_entry, store=store), current(), context)
 
     @routes.post("/<string:key>/withdraw")
     @allow("organiser")

@@ -9,6 +9,7 @@ from services.hours.corrections.api import schemas
 from services.hours.corrections.api.proofs import add_proof_routes
 from services.hours.corrections.domain.refusals import EitherLineOrShift
 from services.hours.corrections.domain.requests import CorrectionInput, Verdict
+from services.hours.corrections.operations.conditions import with_conditions
 from services.hours.corrections.operations.requests import (
     check_correction,
     decide_correction,
@@ -62,7 +63,8 @@ def blueprint(context: Context) -> Routes:
     @routes.response(200, schemas.CorrectionRequest())
     def get_correction(key: str) -> dict[str, Any]:
         """Get a correction request (its author or organisers in scope)."""
-        return read_submission(key, by=current(), repository=store.corrections, context=context)
+        request = read_submission(key, by=current(), repository=store.corrections, context=context)
+        return with_conditions(request, current(), context)
 
     @routes.post("")
     @allow("volunteer")

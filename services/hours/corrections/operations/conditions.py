@@ -21,6 +21,7 @@ from services.hours.rules.domain.values import Rules
 from services.hours.store import Store
 from shared.conditions import Unmet, hours_conditions
 from shared.replicas.conditions import kept_profile
+from shared.security.auth import Identity
 from shared.storage.mongo import Document
 
 
@@ -71,12 +72,13 @@ def correction_conditions(
         yield Unmet(EntryReversedSince() if is_reversed else EntryCorrectedSince(), blocks=False)
 
 
-def unmet_conditions(record: Document, context: Context) -> list[Unmet]:
-    """Return the unmet conditions of a back-entry or correction request that is still pending."""
-    if record["status"] not in ("filed", "checked"):
-        return []
+def with_conditions(record: Document, by: Identity, context: Context) -> Document:
+    """Add a pending submission's unmet conditions. They name staff, so its volunteer gets none."""
     conditions = correction_conditions if "check" in record else back_entry_conditions
-    return [*conditions(record, context)]
+    is_shown = (
+        record["status"] in ("filed", "checked") and record["volunteer_id"] != by.volunteer_id
+    )
+    return {**record, "unmet_conditions": [*conditions(record, context)] if is_shown else []}
 
 
 def _attendance_conditions(

@@ -45,7 +45,12 @@ from services.hours.corrections.domain.submissions import (
 from services.hours.corrections.operations.back_entries import (
     credit_back_entry,
     find_duplicate_or_release,
+)
+from services.hours.corrections.operations.conditions import (
+    correction_conditions,
+    must_be_uninvolved,
     rules_for_shift,
+    volunteer_conditions,
 )
 from services.hours.ledger.domain.journal_types import Journal
 from services.hours.ledger.domain.journals import entry_number, unreversed_claims
@@ -53,6 +58,7 @@ from services.hours.ledger.domain.refusals import NoSuchJournal
 from services.hours.ledger.domain.visits import CorrectTheVisit, is_visit
 from services.hours.ledger.operations.reversal import reverse_in_transaction
 from services.hours.store import Store
+from shared.conditions import require
 from shared.contracts.hours_people import (
     CorrectionAccepted,
     CorrectionChecked,
@@ -85,6 +91,7 @@ def file_correction(correction: CorrectionInput, *, by: Identity, context: Conte
         return _record_for_shift(correction, by, context, now, session)
 
     [record] = with_current_paths(context.store.database, [context.store.transaction(build_record)])
+    require(volunteer_conditions(record, context))
     request = {
         "_id": command_id(),
         **record,
@@ -230,7 +237,8 @@ def decide_correction(key: str, verdict: Verdict, *, by: Identity, context: Cont
     def write(session: ClientSession) -> Document:
         request = context.store.corrections.get(key, session)
         by.must_reach("coordinator", context.store.copies.path_of(request))
-        must_be_second_person(by.volunteer_id, request, (request["check"] or {}).get("by"))
+        checker_id = (request["check"] or {}).get("by")
+        must_be_uninvolved(by.volunteer_id, request, checker_id, context.store)
         if is_retry(request):
             return request
         if request["status"] == "filed":
@@ -283,6 +291,7 @@ def _apply_correction(request: Document, transaction: DecisionTransaction) -> Do
     must_be_within_shift(
         request, rules, now=transaction.at, zone=context.zone, original_times=old_times
     )
+    require(correction_conditions(request, context, session))
     if last and is_credited:
         must_differ(request, last)
         if "evidence" not in last:
@@ -296,8 +305,6 @@ def _apply_correction(request: Document, transaction: DecisionTransaction) -> Do
             at=transaction.at,
         )
     must_not_exceed_shift(request)
-    if last is None:
-        must_have_no_credit(request, context.store, session)
     return enter_correction(
         request,
         context=context,

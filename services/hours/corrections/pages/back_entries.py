@@ -13,7 +13,7 @@ from services.hours.corrections.operations.back_entries import (
     decline_back_entry,
     file_back_entry,
 )
-from services.hours.corrections.operations.conditions import must_be_uninvolved
+from services.hours.corrections.operations.conditions import must_be_uninvolved, with_conditions
 from services.hours.corrections.operations.submissions import withdraw_submission
 from services.hours.corrections.pages.proofs import add_proof_pages
 from services.hours.corrections.views import SubmissionFilter, list_submissions, read_submission
@@ -101,7 +101,7 @@ def pages(context: OfficeContext) -> Pages:
         return show(
             "corrections/back_entry.html",
             title=t("补录详情", "Back-entry details"),
-            entry=entry,
+            entry=with_conditions(entry, current(), context),
             status=max(form.status for form in forms.values()),
             forms=forms,
             words=STATES,

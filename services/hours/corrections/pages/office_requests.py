@@ -7,7 +7,7 @@ from marshmallow import fields, validate
 
 from services.hours.corrections.api.schemas import CheckBody, DecideBody
 from services.hours.corrections.domain.requests import Verdict
-from services.hours.corrections.operations.conditions import must_be_uninvolved
+from services.hours.corrections.operations.conditions import must_be_uninvolved, with_conditions
 from services.hours.corrections.operations.requests import check_correction, decide_correction
 from services.hours.corrections.pages.back_entries import ALL
 from services.hours.corrections.pages.proofs import add_proof_pages
@@ -85,7 +85,7 @@ def pages(context: OfficeContext) -> Pages:
             "corrections/office_request.html",
             title=t("更正申请详情", "Correction request"),
             status=max(form.status for form in forms.values()),
-            request=correction,
+            request=with_conditions(correction, by, context),
             forms=forms,
             line=line,
             words=STATES,

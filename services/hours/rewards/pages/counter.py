@@ -7,7 +7,7 @@ from marshmallow import fields, validate
 
 from services.hours.page_helpers.pages.office import STATES, OfficeContext
 from services.hours.rewards.api import GiveBackBody, HandOverBody
-from services.hours.rewards.operations import hand_over, refund_reservation
+from services.hours.rewards.operations import hand_over, refund_reservation, with_conditions
 from services.hours.rewards.views import (
     find_reservations_by_code,
     list_organisation_reservations,
@@ -45,7 +45,7 @@ def pages(context: OfficeContext) -> Pages:
             "rewards/counter.html",
             title=t("凭码领取", "Reward collection"),
             code=code,
-            reservations=reservations,
+            reservations=with_conditions(reservations, context),
         )
 
     @routes.post("/reservations/<string:key>/hand-over")
@@ -103,7 +103,7 @@ def pages(context: OfficeContext) -> Pages:
         return show(
             "rewards/reservation.html",
             title=t("兑换详情", "Reservation details"),
-            row=row,
+            row=with_conditions([row], context)[0],
             form=form,
             status=form.status,
             words=STATES,

@@ -1,6 +1,6 @@
 """Nominations (推荐): review by level, vetting, public notice, award and revocation."""
 
-from collections.abc import Sequence
+from collections.abc import Iterable, Iterator, Sequence
 from contextlib import suppress
 from dataclasses import replace
 from datetime import date, datetime
@@ -15,6 +15,7 @@ from services.registers.awards.cases.nomination_fields import (
     OPINION,
     PERSON_ONLY,
 )
+from services.registers.awards.cases.nominees import nominee_conditions
 from services.registers.awards.cases.policies import NominationPolicy
 from services.registers.awards.domain import ACTIVE, MAX_NOMINATIONS, PENDING, HeldHonour
 from services.registers.awards.store import levels_below_host
@@ -41,6 +42,7 @@ from shared.cases.refusals import (
     UnknownPerson,
 )
 from shared.cases.schemas import REASON
+from shared.conditions import Unmet, as_warnings
 from shared.contracts.envelope import Event
 from shared.contracts.hours_rewards import ServiceSummarised
 from shared.contracts.registers_awards import (
@@ -305,17 +307,36 @@ def _withdraw_consent(change: CaseChange) -> None:
         change.record |= {"status": "vetted", "notice_from": None}
 
 
-def _check_rules(change: CaseChange, award: Record) -> None:
-    held = held_honours(change.record, change.context, change.session)
-    for refusal in awards_domain.unmet_rules(award, change.record, held):
-        raise refusal
-    _refuse_duplicate(change, "awarded")  # two nominees may have been merged since
+def _rule_conditions(
+    nomination: Record, context: Context, session: ClientSession | None
+) -> Iterator[Unmet]:
+    award = context.store.awards.get_round(nomination["award_id"], session)
+    held = held_honours(nomination, context, session)
+    yield from map(Unmet, awards_domain.unmet_rules(award, nomination, held))
+    winners = {"award_id": award["_id"], "status": "awarded"}
+    for other in _of_same_nominee(nomination, winners, context, session):  # merged since
+        yield Unmet(awards_domain.AlreadyNominated(number=other["number"]))
+
+
+def _review_conditions(
+    nomination: Record, context: Context, session: ClientSession | None
+) -> Iterator[Unmet]:
+    """Leave time until the notice to meet the round's rules."""
+    yield from nominee_conditions(nomination, context, session)
+    yield from as_warnings(_rule_conditions(nomination, context, session))
+
+
+def _award_conditions(
+    nomination: Record, context: Context, session: ClientSession | None
+) -> Iterator[Unmet]:
+    yield from nominee_conditions(nomination, context, session)
+    yield from _rule_conditions(nomination, context, session)
 
 
 def _publish(change: CaseChange) -> None:
     if not change.context.store.data_keys.available:  # nobody could object
         raise EncryptionNotConfigured
-    _check_rules(change, _locked_round(change))
+    change.context.store.awards.lock(change.session)
     _start_notice(change)
 
 
@@ -333,7 +354,6 @@ def _award(change: CaseChange) -> None:
         record, contested, change.context, change.session
     ):
         raise awards_domain.AwardObjectionOpen
-    _check_rules(change, award)
     awards_domain.check_places(award, [record, *list_in_round(change, award["_id"], "awarded")])
     record["awarded_on"] = change.today.isoformat()
     _record_result(change)
@@ -430,6 +450,7 @@ NOMINATIONS: CaseType = CaseType(
             "Endorse",
             sources=("nominated",),
             inputs=(OPINION,),
+            conditions=_review_conditions,
             on_apply=_review,
         ),
         Transition(
@@ -439,6 +460,7 @@ NOMINATIONS: CaseType = CaseType(
             target="vetted",
             sources=("reviewed",),
             inputs=(_VETTED, *_EVIDENCE),
+            conditions=_review_conditions,
             on_apply=_require_confirmation,
         ),
         _CONSENT,
@@ -449,6 +471,7 @@ NOMINATIONS: CaseType = CaseType(
             "Publish notice",
             target="on_notice",
             sources=("vetted",),
+            conditions=_award_conditions,
             on_apply=_publish,
         ),
         Transition(
@@ -460,6 +483,7 @@ NOMINATIONS: CaseType = CaseType(
             inputs=(
                 CaseField(name="decision", zh="决定文号", en="decision reference", required=False),
             ),
+            conditions=_award_conditions,
             on_apply=_award,
         ),
         replace(ATTACH, sources=ACTIVE),
@@ -556,6 +580,24 @@ def update_nominations(events: Sequence[Event], *, context: Context) -> None:
                 nominations.apply(
                     data["honour_id"], "revoke", {"reason": data["reason"]}, by=SYSTEM
                 )
+
+
+def refresh_summaries(
+    volunteer_ids: Iterable[str], context: Context, *, may_have_fallen: bool = False
+) -> None:
+    """Request the totals again for these people's pending nominations. Safe to rerun.
+
+    Totals that may have fallen are not relied on until the new ones arrive.
+    """
+
+    def refresh(change: CaseChange) -> None:
+        if change.record["status"] in PENDING:
+            _request_summary(change)
+            if may_have_fallen:
+                change.record["service_as_of"] = None
+
+    for key in context.store.awards.pending_nominations_of(volunteer_ids):
+        CaseRepository(NOMINATIONS, context).update(key, refresh, by=SYSTEM)
 
 
 def _store_summary(event: Event, change: CaseChange) -> None:

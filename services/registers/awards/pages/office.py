@@ -11,16 +11,13 @@ from services.registers.awards.cases.nomination_fields import GROUP_ONLY, PERSON
 from services.registers.awards.cases.nominations import (
     NOMINATIONS,
     count_awarded,
-    held_honours,
     last_notice_day,
 )
 from services.registers.awards.cases.notices import OBJECTIONS, count_open_objections
 from services.registers.awards.cases.rounds import MIN_NOTICE_DAYS, ROUNDS
 from services.registers.awards.domain import (
-    PENDING,
     InterestedParty,
     accepts_nominations,
-    unmet_rules,
 )
 from services.registers.awards.pages import public
 from services.registers.context import Context
@@ -162,11 +159,6 @@ class NominationPages(_AwardPages):
         if case["status"] == "nominated":
             level = context.store.copies.known_organisation(case["pending_levels"][0])
             rows.append(DetailRow(t("当前审核单位", "Next review by"), level["name"]))
-        unmet = (
-            unmet_rules(award, case, held_honours(case, context))
-            if case["status"] in PENDING
-            else ()
-        )
         obstacle = self.cases.permissions(case["_id"], by=current()).obstacle
         return {
             # The standard page gives a reason only if no button at all is left.
@@ -177,7 +169,6 @@ class NominationPages(_AwardPages):
             ),
             "back": (f"/desk/awards/{award['_id']}", award["title"]),
             "extra_rows": rows,
-            "unmet": [refusal.text(language()) for refusal in unmet],
             "objections": count_open_objections(case["_id"], current(), context),
         }
 

@@ -1,8 +1,10 @@
 """Calls for projects and grant applications (申报). Signing an approved one starts a project."""
 
-from collections.abc import Mapping
+from collections.abc import Iterator, Mapping
 from dataclasses import replace
 from typing import Any
+
+from pymongo.client_session import ClientSession
 
 from services.registers.context import Context
 from services.registers.forms.cases.options import (
@@ -15,7 +17,9 @@ from services.registers.projects.domain.budgets import NoBudget, budget_total
 from services.registers.projects.domain.rules import (
     DEFAULT_DEADLINE_DAYS,
     OWN_SHARE,
+    CallCancelled,
     Judged,
+    MoreThanGiven,
     NotAsked,
     accepts_applications,
     grant_of,
@@ -39,9 +43,11 @@ from shared.cases import (
     Transition,
 )
 from shared.cases.display import format_state
+from shared.conditions import Unmet
 from shared.ids import id_from
 from shared.pages import t
 from shared.pages.words import on_day
+from shared.replicas.conditions import organisation_conditions
 from shared.security.auth import Identity
 from shared.web import current
 
@@ -105,6 +111,23 @@ def _require_call_coordinator(record: Record, by: Identity, context: Context) ->
     """Require a coordinator of the organisation that issued the call. Raises OutOfScope."""
     call = context.store.cases.get_call(record["call_id"])
     by.must_reach("coordinator", context.store.copies.path_of(call))
+
+
+def _grant_conditions(
+    application: Record, context: Context, session: ClientSession | None
+) -> Iterator[Unmet]:
+    """Require a valid call, an eligible applicant and, for signing, enough funding."""
+    copies = context.store.copies
+    call = context.store.cases.get_call(application["call_id"], session)
+    if call["status"] == "void":
+        yield Unmet(CallCancelled())
+    yield from organisation_conditions(copies, application["organisation_id"])
+    if not copies.successor_path(application).startswith(copies.successor_path(call)):
+        yield Unmet(NotAsked())
+    try:
+        granted_with(call, application)
+    except MoreThanGiven as refusal:
+        yield Unmet(refusal, blocks=application["status"] == "judged")
 
 
 def _start_project(change: CaseChange) -> None:
@@ -183,7 +206,14 @@ APPLICATIONS = CaseType(
         "void": ("已撤回", "Withdrawn"),
     },
     transitions=(
-        Transition("choose", "评审通过", "Approve", target="judged", **_REVIEW_OPTIONS),
+        Transition(
+            "choose",
+            "评审通过",
+            "Approve",
+            target="judged",
+            conditions=_grant_conditions,
+            **_REVIEW_OPTIONS,
+        ),
         Transition(
             "refuse",
             "未入选",
@@ -199,6 +229,7 @@ APPLICATIONS = CaseType(
             target="signed",
             sources=("judged",),
             guard=_require_call_coordinator,
+            conditions=_grant_conditions,
             on_apply=_start_project,
             inputs=(
                 CaseField(

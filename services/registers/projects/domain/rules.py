@@ -84,6 +84,12 @@ class CallOver(Conflict):
     en = "This call has ended and is no longer accepting applications."
 
 
+class CallCancelled(Conflict):
+    """Raised when approving or signing an application to a call that was cancelled."""
+
+    zh, en = "这次征集已取消。", "This call was cancelled."
+
+
 class NotAsked(Invalid):
     """Raised when the applicant is outside the issuing organisation's subtree."""
 

@@ -24,7 +24,8 @@ from python_calamine import CalamineWorkbook
 from services.registers.awards.store import erase_nominee
 from services.registers.office.operations import count_cases
 from services.registers.store import Store
-from shared.contracts.hours_rewards import HonourAwarded
+from shared.contracts.hours import HoursCorrected
+from shared.contracts.hours_rewards import HonourAwarded, ServiceSummarised
 from shared.ids import id_from
 from tests.contexts import make_context
 from tests.shared_apps import find_everywhere
@@ -165,6 +166,54 @@ def test_no_award_during_the_notice_period_or_while_an_objection_is_open(office,
         f"award-objections/{objection['award_objection_id']}/dismiss", {"finding": "不属实"}
     )
     assert office.post(f"{path}/award")["awarded_on"] == "2026-10-13"
+
+
+def report_minutes(store, deliver, path, minutes):
+    """Answer the nomination's latest request for hours, as the hours service would."""
+    stored = store.database.nominations.find_one({"_id": path.rpartition("/")[2]})
+    totals = {"minutes": minutes, "training_minutes": 0, "trainings": [], "star": 0}
+    request = {"nomination_id": stored["_id"], "request": stored["summary_request"]}
+    deliver([event(ServiceSummarised, **request, **totals)])
+
+
+@pytest.fixture
+def noticed(office, store, deliver):
+    """Return the path of a nomination of "volunteer", who has the one hour needed, after notice."""
+    office.open_round(min_hours=1, organisation_id=TOWN, awarded_by="镇妇联")
+    path = office.vetted(name="", volunteer_id=id_from("volunteer"))
+    report_minutes(store, deliver, path, 60)
+    office.post(f"{path}/publish")
+    office.clock.advance(days=14)
+    return path
+
+
+@pytest.mark.parametrize(
+    ("change", "cause"),
+    [
+        ({"status": "suspended"}, "已被停用"),
+        ({"status": "left", "closed": "deceased"}, "已登记去世"),
+        ({"organisation_path": PATHS[ELSEWHERE]}, "已转到其他组织"),
+    ],
+)
+def test_a_coordinator_can_only_reject_a_nominee_who_became_ineligible(
+    office, noticed, store, visitor, change, cause
+):
+    store.database.people.update_one({"_id": id_from("volunteer")}, {"$set": change})
+    [condition] = office.get(noticed)["unmet_conditions"]
+    assert cause in condition["detail"]
+    assert (
+        cause
+        in visitor(office.app, id_from("chair"), GRANTS["chair"]).get(f"/desk/{noticed}/award").text
+    )
+    assert office.send("POST", f"{noticed}/award", {}).json["detail"] == condition["detail"]
+    assert office.post(f"{noticed}/reject", REASON)["status"] == "rejected"
+
+
+def test_no_award_on_hours_that_were_reversed_during_the_notice(office, noticed, store, deliver):
+    deliver([event(HoursCorrected, volunteer_id=id_from("volunteer"), journal_id="a-1", minutes=0)])
+    assert office.problem(f"{noticed}/award") == "service-summary-pending"
+    report_minutes(store, deliver, noticed, 0)
+    assert office.problem(f"{noticed}/award") == "nominee-hours-too-low"
 
 
 def test_no_publication_while_objections_cannot_be_stored(office, shared_app, store, clock):

@@ -305,3 +305,15 @@ def test_an_application_needs_an_amount(api: Api, call: str) -> None:
     assert (refused.status_code, refused.json["errors"][0]["field"]) == (422, "yuan")
     by_lines = api("POST", "applications", {**bare, "call_id": call, "budget": "场地 3000"})
     assert by_lines.json["yuan"] == 3000
+
+
+def test_a_coordinator_cannot_sign_a_grant_after_cancelling_the_call(
+    api: Api, call: str, application_id: str
+) -> None:
+    path = f"applications/{application_id}"
+    api("POST", f"{path}/judge", {"verdict": "judged"}, COORDINATOR)
+    api("POST", f"calls/{call}/drop", {}, COORDINATOR)
+    [condition] = api("GET", path, None, COORDINATOR).json["unmet_conditions"]
+    refused = api("POST", f"{path}/sign", {}, COORDINATOR)
+    assert refused.json["type"] == condition["type"] == "/problems/call-cancelled"
+    assert api("POST", f"{path}/withdraw", {}, COORDINATOR).json["status"] == "void"
