@@ -42,11 +42,12 @@ def check_inboxes(databases: Databases, since: datetime | None = None) -> Iterat
     expected = 0
     published = _published_events(databases, NOTIFIED_TYPES, since)
     closed = set(databases.volunteers["people"].distinct("_id", {"closed": {"$exists": True}}))
-    notified = (event for event in published if event["data"]["volunteer_id"] not in closed)
+    notified = (event for event in published if not _recipients(event) <= closed)
     # A merge has one message of its own, not one for each credit that it moves.
     for events in _in_batches(event for event in notified if "merged_ids" not in event["data"]):
         expected += len(events)
-        yield from _find_message_faults(events, databases.notifications)
+        certain = [event for event in events if _recipients(event).isdisjoint(closed)]
+        yield from _find_message_faults(certain, databases.notifications)
     stored = databases.notifications["messages"].count_documents(
         {
             "kind": {"$ne": SYSTEM_STATUS},
@@ -140,6 +141,12 @@ def _in_batches(events: Iterator[Event]) -> Iterator[list[Event]]:
         yield batch
 
 
+def _recipients(event: Event) -> set[str]:
+    """Return the addressee, and the duplicate that gets the message if a merge is undone."""
+    data = event["data"]
+    return {data["volunteer_id"], data.get("merged_from", data["volunteer_id"])}
+
+
 def _find_message_faults(events: list[Event], notifications: Db) -> Iterator[str]:
     keys = {id_from(event["id"], event["data"]["volunteer_id"], "inbox"): event for event in events}
     rows = notifications["messages"].find(
@@ -148,8 +155,8 @@ def _find_message_faults(events: list[Event], notifications: Db) -> Iterator[str
     stored = {row["_id"]: row for row in rows}
     for key, event in keys.items():
         kind, volunteer_id = event["type"].split(".", 1)[1], event["data"]["volunteer_id"]
-        row, recipients = stored.get(key), (volunteer_id, event["data"].get("merged_from"))
+        row = stored.get(key)
         if row is None:
             yield f"{volunteer_id} has no message about {kind} {event['id']}"
-        elif row["volunteer_id"] not in recipients or row["kind"] != kind:
+        elif row["volunteer_id"] not in _recipients(event) or row["kind"] != kind:
             yield f"message {key} went to {row['volunteer_id']} as {row['kind']}"

@@ -10,6 +10,13 @@ from shared.contracts.envelope import Contract, Instant, integer, text
 from shared.contracts.volunteers_privacy import DataReply
 
 
+def merge_origin() -> fields.String:
+    """Return the optional field that lets a message follow its record when a merge is undone."""
+    return fields.String(
+        metadata={"description": "After a merge, the volunteer it was first recorded for."}
+    )
+
+
 class Explanation(Schema):
     """An explanation of how the credited minutes were calculated, in both languages."""
 
@@ -32,9 +39,7 @@ class HoursFact(Contract):
     check_out_at = Instant(required=True)
     minutes = integer(metadata={"description": "Minutes now credited for this attendance."})
     explanation = fields.Nested(Explanation(), required=True)
-    merged_from = fields.String(
-        metadata={"description": "After a merge, the volunteer it was first recorded for."}
-    )
+    merged_from = merge_origin()
     attendance_revision = fields.Integer(
         strict=True, metadata={"description": "The attendance revision that was credited."}
     )
@@ -78,6 +83,7 @@ class CertificateFact(Contract):
 
     certificate_number = text()
     volunteer_id = text()
+    merged_from = merge_origin()
     issuer_id = text()
     issuer = text(metadata={"description": "The name of the issuing organisation."})
     first_day = text()

@@ -8,12 +8,14 @@ national rules on volunteer service records and on volunteer service.
 from marshmallow import fields, validate
 
 from shared.contracts.envelope import Contract, Instant, integer, text
+from shared.contracts.hours import merge_origin
 
 
 class CreditFact(Contract):
     """The fields common to events about a credit that ``volunteer_id`` owns or objected to."""
 
     volunteer_id = text()
+    merged_from = merge_origin()
     journal_id = text()
     activity_id = text()
     activity_title = text()
@@ -87,6 +89,7 @@ class CorrectionFact(Contract):
 
     correction_id = text()
     volunteer_id = text()
+    merged_from = merge_origin()
     activity_id = text()
     activity_title = text()
     shift_id = text()
@@ -165,6 +168,7 @@ class TransferDecided(Contract):
 
     type = "hours.transfer_decided"
     volunteer_id = text()
+    merged_from = merge_origin()
     organisation = text(metadata={"description": "The name of the receiving organisation."})
     verdict = fields.String(required=True, validate=validate.OneOf(("accepted", "declined")))
     reason = text()

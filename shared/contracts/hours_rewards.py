@@ -7,6 +7,7 @@ can redeem with time credits.
 from marshmallow import fields, validate
 
 from shared.contracts.envelope import Contract, integer, text
+from shared.contracts.hours import merge_origin
 
 LEVELS = ("village", "town", "county", "city", "province", "nation")
 
@@ -16,6 +17,7 @@ class ReservationFact(Contract):
 
     reservation_id = text()
     volunteer_id = text()
+    merged_from = merge_origin()
     title = text()
     place = text()
     minutes = integer()
@@ -50,6 +52,7 @@ class HonourFact(Contract):
 
     honour_id = text()
     volunteer_id = text()
+    merged_from = merge_origin()
     title = text()
     unit = text()
     date = text()
@@ -102,6 +105,7 @@ class StarDeclined(Contract):
 
     type = "hours.star_declined"
     volunteer_id = text()
+    merged_from = merge_origin()
     star = integer()
     reason = text()
 

@@ -7,7 +7,7 @@ become final.
 from typing import Any
 
 from services.hours.ledger.domain.journal_types import Journal
-from services.hours.ledger.domain.merges import active_successor
+from services.hours.ledger.domain.merges import active_successor, origin_field
 from services.hours.ledger.domain.refusals import NoSuchJournal
 from services.hours.ledger.operations.reversal import reverse_in_transaction
 from services.hours.ledger.views.entries import serialise_entry
@@ -59,6 +59,7 @@ def _open_objection(change: CaseChange) -> Record | None:
     if store.notices.hold(key, 1, change.session) is None:
         raise NotInNotice
     subject = {name: journal[name] for name in ("volunteer_id", "activity_id", "activity_title")}
+    subject |= origin_field(journal)
     organisation = {name: journal[name] for name in ("organisation_id", "organisation_path")}
     change.record |= subject | organisation
     minutes, reason = journal["lines"][0]["minutes"], change.record["reason"]
@@ -95,7 +96,9 @@ def _release_hold(change: CaseChange) -> None:
     change.context.store.notices.hold(row["journal_id"], -1, change.session)
     event_data = {name: row[name] for name in ("activity_id", "activity_title", "journal_id")}
     event_data |= {"reason": row["decision"]["reason"], "verdict": row["status"]}
-    change.publish(HeldCreditDecided, **event_data, volunteer_id=row["volunteer_id"])
+    change.publish(
+        HeldCreditDecided, **event_data, volunteer_id=row["volunteer_id"], **origin_field(row)
+    )
     change.publish(ObjectionDecidedEvent, **event_data, volunteer_id=row["by"])
 
 

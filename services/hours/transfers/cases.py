@@ -11,6 +11,7 @@ from typing import Any
 from pymongo.client_session import ClientSession
 
 from services.hours.context import Context
+from services.hours.ledger.domain.merges import origin_field
 from services.hours.transfers.domain import (
     CannotHandOver,
     HasSuccessor,
@@ -88,6 +89,7 @@ def _publish_decision(change: CaseChange) -> None:
         organisation=receiver["name"],
         verdict=row["status"],
         reason=row["decision"]["reason"],
+        **origin_field(row),
     )
 
 

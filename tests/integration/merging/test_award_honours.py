@@ -125,3 +125,29 @@ def test_revocation_delivered_before_its_award_stays_in_force(system):
     [honour] = system.call("hours", "GET /honours/me", person)["items"]
     assert honour["revoked"]["reason"] == "材料不实"
     assert not system.db.registers.lines.find_one({"_id": {"$regex": key}, "what": {"$ne": None}})
+
+
+def test_reasons_for_revoking_the_duplicates_records_go_to_her_inbox_after_an_undo(system):
+    old, new = system.register(2)
+    system.serve((old, 0, 1))
+    system.deliver()
+    system.end_notices()
+    certificate = system.certify(old)
+    honour = system.call(
+        "hours", "POST /honours", volunteer_id=old, title="标兵", date="2026-05-03"
+    )
+    system.merge(old, new)
+    system.deliver()
+    for path in (f"honours/{honour['honour_id']}", f"certificates/{certificate['number']}"):
+        system.call("hours", f"POST /{path}/revoke", reason="材料不实")
+    system.deliver()
+
+    def recipients():
+        query = {"kind": {"$in": ["honour_revoked", "certificate_revoked"]}}
+        query["volunteer_id"] = {"$in": [old, new]}
+        return [row["volunteer_id"] for row in system.db.notifications["messages"].find(query)]
+
+    assert recipients() == [new, new]
+    system.undo(old)
+    system.deliver()
+    assert recipients() == [old, old]

@@ -12,7 +12,7 @@ from datetime import datetime
 from services.hours.certificates.domain.certificate import Certificate, certified_journal_ids
 from services.hours.certificates.domain.refusals import AlreadyRevoked, NoSuchCertificate
 from services.hours.context import Context
-from services.hours.ledger.domain.merges import origin_of
+from services.hours.ledger.domain.merges import origin_field, origin_of
 from services.hours.ledger.domain.refusals import OwnHours
 from services.hours.store import Store
 from shared.context import request_id
@@ -90,6 +90,7 @@ def certificate_event(
     data = {
         "certificate_number": certificate["_id"],
         "volunteer_id": certificate["volunteer_id"],
+        **origin_field(certificate),
         "issuer_id": certificate["issuer_id"],
         "issuer": certificate["issuer"]["name"],
         "first_day": certificate["from"],

@@ -10,6 +10,7 @@ from typing import Any, Final, NamedTuple
 
 from services.hours.corrections.domain.refusals import NothingToCorrect
 from services.hours.ledger.domain.journal_types import Journal
+from services.hours.ledger.domain.merges import origin_field
 
 _JOURNAL_FIELDS: Final = (
     "volunteer_id",
@@ -65,6 +66,7 @@ def correction_event_data(request: Mapping[str, Any], volunteer_id: str) -> dict
     return {
         "correction_id": request["_id"],
         "volunteer_id": volunteer_id,
+        **(origin_field(request) if volunteer_id == request["volunteer_id"] else {}),
         **{name: request[name] for name in _EVENT_FIELDS},
         "check_in_at": request["check_in_at"].isoformat(),
         "check_out_at": request["check_out_at"].isoformat(),

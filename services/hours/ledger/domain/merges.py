@@ -25,6 +25,11 @@ def origin_of(record: Mapping[str, Any]) -> str:
     return str(record.get("merged_from") or record["volunteer_id"])
 
 
+def origin_field(record: Mapping[str, Any]) -> dict[str, str]:
+    """Return the event field that names the duplicate from which a merge brought a record."""
+    return {"merged_from": record["merged_from"]} if "merged_from" in record else {}
+
+
 def noticed_id(credit: Journal) -> str:
     """Return the credit's id before any merge, to which its notice and time credits refer."""
     return credit.get("continues", credit["_id"])

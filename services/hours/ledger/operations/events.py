@@ -11,6 +11,7 @@ from typing import Any
 from services.hours.ledger.domain.explanations import explain_in_all_languages
 from services.hours.ledger.domain.journal_types import Journal
 from services.hours.ledger.domain.journals import minutes_of
+from services.hours.ledger.domain.merges import origin_field
 from services.hours.ledger.domain.times import to_local_time
 from shared.contracts.envelope import Contract, Event, format_instant
 from shared.contracts.hours import HoursCorrected, HoursCredited, StarReached
@@ -61,7 +62,7 @@ def _journal_payload(journal: Journal, minutes: int, zone: tzinfo) -> dict[str, 
         "explanation": explain_in_all_languages(journal, zone),
         "attendance_revision": journal["attendance_revision"],
         "kind": journal["activity_kind"],
-        **({"merged_from": journal["merged_from"]} if "merged_from" in journal else {}),
+        **origin_field(journal),
         "day": to_local_time(journal["day"], zone)[0].isoformat(),
         "void": journal["void"],
     }

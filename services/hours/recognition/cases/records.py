@@ -12,6 +12,7 @@ from pymongo.client_session import ClientSession
 
 from services.hours.access.views import authorise_read
 from services.hours.context import Context
+from services.hours.ledger.domain.merges import origin_field
 from services.hours.recognition.domain import (
     AboutOneself,
     AlreadyRevoked,
@@ -157,7 +158,7 @@ def _publish_honour_revoked(change: CaseChange) -> None:
 def _honour_event_data(row: Record) -> dict[str, Any]:
     names = ("volunteer_id", "title", "unit", "date", "organisation_id", "organisation_path")
     data = {"honour_id": row["_id"], **{name: row[name] for name in names}}
-    return {**data, "level": row.get("level")}
+    return {**data, "level": row.get("level"), **origin_field(row)}
 
 
 def _revoke_training(change: CaseChange) -> None:

@@ -7,6 +7,7 @@ from pymongo.client_session import ClientSession
 
 from services.hours.context import Context
 from services.hours.ledger.domain.journals import volunteer_account
+from services.hours.ledger.domain.merges import origin_field
 from services.hours.ledger.operations.events import star_reached_event
 from services.hours.rules.domain.stars import current_star, star_for_minutes
 from shared.cases import (
@@ -164,6 +165,7 @@ def _publish_star_declined(change: CaseChange) -> None:
         volunteer_id=row["volunteer_id"],
         star=row["star"],
         reason=row["decision"]["reason"],
+        **origin_field(row),
     )
 
 
