@@ -13,7 +13,7 @@ from pymongo.client_session import ClientSession
 
 from services.hours.context import Context
 from services.hours.ledger.domain.journals import volunteer_account
-from services.hours.ledger.domain.merges import origin_of
+from services.hours.ledger.domain.merges import origin_field, origin_of
 from services.hours.rewards.domain import (
     GIVEN_BACK,
     HANDED_OVER,
@@ -263,7 +263,7 @@ def hand_over(reservation_id: str, code: str, *, by: Identity, context: Context)
         names = ("volunteer_id", "title", "place", "minutes")
         data = {"reservation_id": row["_id"], **{name: row[name] for name in names}}
         changes = {"status": HANDED_OVER, "handed": {"by": by.volunteer_id, "at": at}}
-        event = outbox_entry(OfferFetched, reservation_id, data, at=at)
+        event = outbox_entry(OfferFetched, reservation_id, data | origin_field(row), at=at)
         return context.store.reservations.close(reservation_id, changes, event, session) or row
 
     return context.store.transaction(write)
@@ -320,7 +320,7 @@ def refund_in_transaction(
     names = ("volunteer_id", "title", "place", "minutes")
     data = {"reservation_id": row["_id"], **{name: row[name] for name in names}, "reason": reason}
     changes = {"status": GIVEN_BACK, "back": {"by": by, "at": at, "reason": reason}}
-    event = outbox_entry(OfferReturned, row["_id"], data, at=at)
+    event = outbox_entry(OfferReturned, row["_id"], data | origin_field(row), at=at)
     return store.reservations.close(row["_id"], changes, event, session) or row
 
 
