@@ -134,7 +134,7 @@ def _star_conditions(
     store, star = context.store, application["star"]
     person = kept_profile(store.copies, application["volunteer_id"], session)
     yield from status_conditions(person)
-    path = person.get("organisation_path", application["organisation_path"])
+    path = person.get("organisation_path") or application["organisation_path"]
     rules = store.rules.book().rules_for(path, context.today)
     account = _get_account(person["_id"], context, session)
     granted = store.star_applications.granted_star(person["_id"], session)

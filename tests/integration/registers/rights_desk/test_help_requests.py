@@ -186,6 +186,18 @@ def test_an_appointment_gives_no_access_until_a_member_confirms(office):
     assert office.access(friend, case) is None
 
 
+def test_a_member_can_only_reject_a_nominee_who_was_suspended_since(office):
+    nominee = add_person(office.database, "Chen", COUNTY, "coordinator")
+    seat = office.propose(office.deputy, nominee, COUNTY)
+    office.database.people.update_one(
+        {"_id": nominee.volunteer_id}, {"$set": {"status": "suspended"}}
+    )
+    shown = office.call(office.head, seat).json["unmet_conditions"]
+    assert shown[0]["type"] == "/problems/not-active"
+    assert office.refusal(office.head, f"{seat}/confirm", {}) == "not-active"
+    office.ok(office.head, f"{seat}/reject", {})
+
+
 def test_a_desks_first_member_is_proposed_and_confirmed_by_two_other_people(office):
     first = add_person(office.database, "Feng", OTHER_TOWN, "coordinator")
 
