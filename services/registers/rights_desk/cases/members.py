@@ -61,9 +61,9 @@ def _seat_conditions(
 ) -> Iterator[Unmet]:
     """Require an active coordinator and an open organisation. Warn of an inactive proposer."""
     copies, member_id = context.store.copies, appointment["volunteer_id"]
-    yield from status_conditions(kept_profile(copies, member_id, session))
     if not context.store.desks.person(member_id).can_serve(copies.path_of(appointment)):
         yield Unmet(errors.NotACoordinator(field="volunteer_id"))
+    yield from status_conditions(kept_profile(copies, member_id, session))
     yield from organisation_conditions(copies, appointment["organisation_id"])
     yield from as_warnings(status_conditions(kept_profile(copies, appointment["by"], session)))
 

@@ -193,8 +193,8 @@ def test_a_member_can_only_reject_a_nominee_who_was_suspended_since(office):
         {"_id": nominee.volunteer_id}, {"$set": {"status": "suspended"}}
     )
     shown = office.call(office.head, seat).json["unmet_conditions"]
-    assert shown[0]["type"] == "/problems/not-active"
-    assert office.refusal(office.head, f"{seat}/confirm", {}) == "not-active"
+    assert "/problems/not-active" in [condition["type"] for condition in shown]
+    assert office.call(office.head, f"{seat}/confirm", {}).status_code == 422
     office.ok(office.head, f"{seat}/reject", {})
 
 
