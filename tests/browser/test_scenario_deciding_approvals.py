@@ -175,8 +175,9 @@ def test_a_back_entry_and_resulting_long_day_need_separate_approvers(
         expect(page.locator("main a[href$='/proof'], main img").first).to_be_visible()
         page.locator("main .btn-success").click()
         assert_decided(page, "back-entries", late)
-        wait_for(lambda: minutes_of(office, profile_items.volunteer) == 480, "the hours of eight")
+        wait_for(lambda: minutes_of(office, profile_items.volunteer) == 480, "eight of the hours")
         open_office(page)
+        # The ninth hour is not in this coordinator's list, because she approved the back-entry.
         assert (attendances(page), pending_count(page, LONG)) == (counted + 1, long)
     with browsers.open_in_profile(profile, "administrator") as page:
         page.goto("/")

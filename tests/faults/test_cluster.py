@@ -17,6 +17,7 @@ from tests.faults import cluster
 @pytest.mark.timeout(1_800)
 def test_every_acknowledged_check_out_is_credited_once(tmp_path, capsys):
     recoveries = cluster.run(tmp_path)  # verifies the ledger
+    # One round without a fault, six for RabbitMQ, six for MongoDB and two for frozen workers.
     assert len(recoveries) == 15
     with capsys.disabled():
         click.echo(f"\n{cluster.format_report(recoveries, cluster.PEOPLE)}")

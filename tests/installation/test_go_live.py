@@ -185,6 +185,7 @@ def test_a_volunteer_registers_checks_in_and_sees_her_hours(server, browser, clo
     clock.move_to(clock.now() + timedelta(minutes=50))
     first_day.scan(volunteer, office, shift_id, "签退")
     reload_until(volunteer, "/hours", first_day.TITLE, seconds=60)
+    # She stayed about 50 minutes. Her first ten count too: the grace before a shift is 15.
     assert re.search(r"5\d\s*分钟", volunteer.locator("main .big").inner_text())
     assert volunteer.evaluate("isSecureContext")
     office.context.close()
@@ -301,6 +302,7 @@ def test_an_upgrade_that_loses_hours_is_undone(lab, server, phone, clock, state,
     started = time.monotonic()
     assert any("verifying the migrated" in line for line in upgrade.stdout), upgrade.stderr.read()
     listeners = server.sh("ss -Hltn | awk '{print $4}'").stdout.split()
+    # The new release is tried on a loopback address, where no visitor reaches it.
     assert "127.0.0.2:443" in listeners
     assert all(address.startswith(("127.", "[::1]")) for address in listeners)
     assert fetch(lab, phone, URL).returncode
@@ -317,6 +319,7 @@ def test_an_upgrade_installs_the_release_and_patched_servers(server, clock, stat
     newer = releases.derive(server, "newer", "99.0.0")
     mirror, caddy = releases.make_channel(server, "caddy")
     server.sh(f"echo CONDA_CHANNEL_ALIAS={mirror} >> /etc/kindhours/kindhours.env")
+    # An upgrade keeps only the previous release, so it must delete this older one.
     server.sh("mkdir /opt/kindhours/releases/0.0.1")
     started = time.monotonic()
     output = server.sh(newer).stdout
@@ -336,6 +339,7 @@ def test_an_upgrade_installs_the_release_and_patched_servers(server, clock, stat
 
 def test_uninstalling_leaves_only_the_data(server):
     server.sh("kindhours uninstall")
+    # The last line is the service's user, which stays too.
     left = server.sh(TRACES, check=False).stdout.splitlines()[:-1]
     assert left == ["/etc/kindhours", BACKUPS, "/var/lib/kindhours"]
     assert "was not installed here" in refusal(server, "/root/bundle/kindhours upgrade")

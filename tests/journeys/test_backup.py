@@ -5,7 +5,7 @@ volunteer and the organiser; its ``volunteer`` and ``organiser`` are their acces
 shift lasts ``MINUTES``.
 
 A rehearsal restores into a scratch folder and must send no message. ``wecom`` is a fake group chat
-server, and ``wecom.asked`` counts its requests. ``restore`` prints ✓ for each check that passes;
+server, and ``wecom.asked`` counts its requests. ``restore`` prints ✓ for each of its 8 checks;
 here it must also find every check-out acknowledged before the backup (``answered``).
 """
 
@@ -130,6 +130,7 @@ def test_a_nightly_backup_is_rehearsed_silently_and_restored_on_a_new_machine(
     ):
         crowd[0].publish()  # the group has yet to be notified
         leaving = [pool.submit(person.check_out, shift_id) for person in crowd]
+        # Start the backup when some check-outs are done and the rest are still to come.
         leaving[PEOPLE // 4].result()
         answered = {future.result()["attendance_id"] for future in leaving if future.done()}
         back_up_as_watch_does(live_system, monkeypatch)

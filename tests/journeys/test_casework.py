@@ -36,13 +36,14 @@ from tests.journeys.test_backup import run_command, use_data_folder
 from tests.moments import START
 
 pytestmark = pytest.mark.timeout(600)
+GENERAL_TEMPLATE, ALERT_TEMPLATE = "1110", "3330"  # the vendor's ids of two SMS texts
 SMS = {
     "SMS_APP_ID": "1400006666",
     "SMS_SECRET_ID": "our-id",
     "SMS_SECRET_KEY": "our-secret",
     "SMS_SIGN": "爱心计时",
-    "SMS_TEMPLATE": "1110",
-    "SMS_ALERT_TEMPLATE": "3330",
+    "SMS_TEMPLATE": GENERAL_TEMPLATE,
+    "SMS_ALERT_TEMPLATE": ALERT_TEMPLATE,
     "SMS_DAILY_LIMIT": "10",
 }
 CONTACT = {"name": "Li Na", "address": "12 Shelter Lane", "phone": "13800000421"}
@@ -117,6 +118,7 @@ def test_without_a_desk_there_are_only_telephone_numbers(installation):
 
 
 def test_petition_deadlines_ignore_holidays_and_extend_by_30_days_at_most(desks):
+    """The acknowledgement is due 15 days from receipt, the decision 60 from acceptance (today)."""
     desks.move_to_next(9, 28, 10)
     head, year = desks.head, desks.today().year
     desks.sign_in(*desks.people.values())
@@ -124,11 +126,17 @@ def test_petition_deadlines_ignore_holidays_and_extend_by_30_days_at_most(desks)
     assert due_days(desks.get(case, head)) == {"acknowledgement": "10-03", "decision": "11-27"}
     extension = {"days": 30, "notified_on": f"{year}-09-28", **REASON}
     assert due_days(desks.post(f"{case}/extend", extension, head))["decision"] == "12-27"
-    is_refused_as_unavailable = desks.call(f"{case}/extend", head, extension | {"days": 1})
-    assert is_refused_as_unavailable.problem == "extension-too-long"
+    second_extension = desks.call(f"{case}/extend", head, extension | {"days": 1})
+    assert second_extension.problem == "extension-too-long"
 
 
 def test_danger_on_a_holiday_night_escalates_across_a_restart(desks, vendor):
+    """A danger alerts the county's desk by SMS at once, here at 02:00 on National Day.
+
+    After 30 minutes without an acknowledgement it escalates: the county is alerted again, the city
+    for the first time, and a signed-in reporter is asked to telephone.
+    """
+
     def texts_to(person):
         return [text for text in vendor.texts if text["PhoneNumberSet"] == [f"+86{person.phone}"]]
 
@@ -138,21 +146,24 @@ def test_danger_on_a_holiday_night_escalates_across_a_restart(desks, vendor):
 
     county, city, reporter = desks.head, desks.city_member, desks.people["volunteer"]
     desks.move_to_next(10, 1, 2)
-    vendor.answers["3330"] = "FailedOperation.TemplateIncorrectOrUnapproved"
+    # When the vendor rejects the alert template, alerts fall back to the general one.
+    vendor.answers[ALERT_TEMPLATE] = "FailedOperation.TemplateIncorrectOrUnapproved"
     page = post(desks, dangers="violence").text
     assert all(text in page for text in ("tel:110", "8:30-17:00", "cannot promise"))
     wait_for(lambda: texts_to(county), "the first SMS to the county")
     incident = desks.post("incidents", {"what": STORY, "dangers": ["minor"]}, reporter)
     wait_for(lambda: len(texts_to(county)) == 2, "SMS to the county")
-    assert {text["TemplateId"] for text in vendor.texts} == {"1110"}
+    assert {text["TemplateId"] for text in vendor.texts} == {GENERAL_TEMPLATE}
     assert not texts_to(city)
     wait_for(lambda: sms_statuses() == ["sent"], "the reporter's confirmation")
     vendor.answers.clear()
     desks.live_system.stack.process("registers.worker").kill_group()
     desks.advance_clock(minutes=30)
+    # The reporter sees one status for each alerted desk: now the county and the city.
     wait_for(lambda: sms_statuses() == ["sent", "sent"], "the second round", seconds=120)
     wait_for(lambda: texts_to(reporter) and len(texts_to(county)) > 2, "the repeats")
-    # One SMS stands for all the cases that are waiting when it is sent.
+    # One SMS stands for all the cases that are waiting when it is sent. The county has had two
+    # first alerts and one repeat; the city's two first alerts may or may not share an SMS.
     assert [len(texts_to(person)) for person in (county, reporter)] == [3, 1]
     assert len(texts_to(city)) in (1, 2)
     assert all(text["TemplateParamSet"] == [] for text in vendor.texts)
@@ -173,7 +184,7 @@ def test_thirty_people_at_one_address_get_thirty_receipts(desks):
 
 
 def test_a_receipt_shows_no_story_name_category_or_note(desks):
-    desks.advance_clock(hours=1)  # after the previous test's burst, requests skip triage again
+    desks.advance_clock(hours=1)  # the previous test used up this IP address's hourly limit
     receipt = receipt_in(post(desks, command="found by her husband", **CONTACT))
     newest = desks.get("help-requests", desks.head)["items"][0]
     case = f"help-requests/{newest['help_request_id']}"
@@ -191,9 +202,10 @@ def test_a_receipt_shows_no_story_name_category_or_note(desks):
 
 
 def test_an_outage_shows_the_hotlines_and_claims_no_delivery(desks):
+    """110 is the police, and 12338 the federation's hotline."""
     web = desks.live_system.stack.process("registers.web")
 
-    def is_refused_as_unavailable():
+    def shows_error_page_after_kill():
         web.kill_group()  # the supervisor restarts it
         response = post(desks, command="during the outage")
         return response.status_code == 503 and all(
@@ -201,7 +213,7 @@ def test_an_outage_shows_the_hotlines_and_claims_no_delivery(desks):
             for text in ("tel:110", "tel:12338", "quick-exit", "may not have reached us")
         )
 
-    wait_for(is_refused_as_unavailable, "the error page")
+    wait_for(shows_error_page_after_kill, "the error page")
 
 
 def test_a_proposed_member_gets_no_access_until_a_current_member_confirms(desks):
@@ -231,6 +243,8 @@ def test_an_accused_member_is_shut_out_while_colleagues_work_on(desks, deputy):
 
 
 def test_an_excluded_village_notices_nothing(desks, town_member, director, vendor):
+    """A request that excludes its own village goes to the desk above, the town's."""
+
     def observe():
         wait_until_idle(desks)
         return (
@@ -252,6 +266,10 @@ def test_an_excluded_village_notices_nothing(desks, town_member, director, vendo
 
 
 def test_outsiders_get_the_same_answers_whether_cases_exist_or_not(desks, town_member, director):
+    """A coordinator on no desk gets case totals only for a half-year that has ended.
+
+    It is October, so nothing that she can query may change when cases are recorded.
+    """
     desks.advance_clock(days=1)
     today = desks.today().date()
     days = (today.replace(day=today.day - 1), today, today.replace(month=12, day=31))
@@ -260,18 +278,21 @@ def test_outsiders_get_the_same_answers_whether_cases_exist_or_not(desks, town_m
         responses = []
         for unit in desks.units.values():
             scope = f"organisation_id={unit}"
+            # Case statistics for July to December: of the unit's own desk, and of its whole area.
             tables = [
                 f"figures/cases?{scope}&year={today.year}&half=2&scope={name}"
                 for name in ("desk", "area")
             ]
+            # The number of people who came for help in person, up to each of ``days``.
             visits = f"figures?{scope}&what=reported&kind=visits&take=sum:people"
             paths = [f"{visits}&first={today.year}-07-01&last={day}" for day in days]
             responses += [desks.call(path, desks.colleague) for path in (*tables, *paths)]
-            assert {response.status for response in responses[-5:-3]} == {403}
+            assert {response.status for response in responses[-5:-3]} == {403}  # both tables
         reports = [desks.figures(level, desks.colleague) for level in desks.units]
         return reports, [response.problem or response.data for response in responses]
 
     before, own = answers(), desks.figures("town", town_member)
+    # Statistics treat fewer than five cases specially, so the town gets six and the village one.
     for member in (*[town_member] * 6, director):
         desks.record(member)
     assert answers() == before
@@ -293,6 +314,7 @@ def test_harm_to_a_child_closes_only_after_a_police_report(desks, town_member):
 
 
 def test_a_competent_adult_decides_and_nothing_is_referred(desks):
+    """An adult in danger chooses a safety plan, and a referral needs her consent."""
     head = desks.head
     case = desks.accepted(head, category="domestic_violence")
     assert desks.call(f"{case}/answer", head, ANSWER).problem == "safety-plan-needed"
@@ -300,7 +322,7 @@ def test_a_competent_adult_decides_and_nothing_is_referred(desks):
     referral = {"body": "Police", "basis": "law", "text": "Against her will"}
     assert desks.call(f"{case}/refer", head, referral).problem == "consent-needed"
     desks.post(f"{case}/answer", ANSWER, head)
-    closed = desks.post(f"{case}/follow_up", {"satisfaction": "unsafe"}, head)
+    closed = desks.post(f"{case}/follow_up", {"satisfaction": "unsafe"}, head)  # unsafe to contact
     assert (closed["status"], closed["referred"], closed["police_report"]) == ("closed", None, None)
     assert PLAN in [entry["values"] for entry in desks.get(f"{case}/history", head)["items"]]
 
@@ -318,6 +340,10 @@ def test_the_county_inherits_cases_and_deadlines_from_an_empty_desk(desks, town_
 
 
 def test_a_dated_record_is_issued_and_logged_four_years_later(desks):
+    """A dated record is a Word copy of the person's account, without notes, for use in court.
+
+    It outlasts the three years after which advice given on the spot is destroyed.
+    """
     head, day = desks.head, f"{desks.today():%Y-%m-%d}"
     case = desks.accepted(head, category="domestic_violence", **CONTACT)
     for step, values in {
@@ -350,6 +376,11 @@ def test_no_log_or_sms_has_a_story_or_a_visit_to_the_public_page(desks, vendor):
 
 
 def test_a_restored_backup_does_not_revive_a_destroyed_case(desks, deputy, tmp_path, monkeypatch):
+    """A closed case is kept for ten years, then two members agree to destroy it, which locks it.
+
+    Its encryption key is deleted 35 days later. A backup from those days has the key but also the
+    lock, which nobody can lift once the 35 days are over.
+    """
     head, year, old = desks.head, desks.today().year, desks.live_system.stack
     desks.sign_in(head)
     case, other = desks.accepted(head, **CONTACT), desks.record(head)
@@ -367,15 +398,15 @@ def test_a_restored_backup_does_not_revive_a_destroyed_case(desks, deputy, tmp_p
             query = {"_id": {"$regex": case.partition("/")[2]}}
             return bool(databases.registers["data_keys"].count_documents(query))
 
-    desks.advance_clock(days=16)
+    desks.advance_clock(days=16)  # any day within the lock period
     file, folder = tmp_path / "night.kindhours", tmp_path / "restored"
     use_data_folder(old.folder, monkeypatch)
     run_command("backup", str(file), MONGO_URI=old.run.mongo_uri, AMQP_URI=old.run.amqp_uri)
     assert has_key(old)
-    desks.advance_clock(days=19)
+    desks.advance_clock(days=19)  # day 35: the key is due for deletion
     desks.run_job("enforce_retention")
     assert not has_key(old)
-    desks.advance_clock(days=1)
+    desks.advance_clock(days=1)  # the restore comes after the lock period
     old.stop()
 
     folder.mkdir()

@@ -37,7 +37,7 @@ def test_a_small_season_adds_up_and_leaves_nothing_behind(tmp_path: Path) -> Non
     assert report["exact"] is True
     assert report["findings"] == []
     assert report["volunteers"] == VOLUNTEERS
-    assert report["activities"] == 33
+    assert report["activities"] == 33  # the demo's fixed programme
     assert report["check_outs"] >= 100
     # Each check-out has its journal, and so have the forgotten ones the system closed.
     assert report["journals"] >= report["check_outs"]

@@ -258,12 +258,17 @@ def test_all_views_agree_after_changes_in_random_order(office, seed):
             office.compare()
     office.compare()
     last_year = [office.figures(key, 2026) for key in (EAST, WEST, HILL)]
+    # It is 2027 by now, and moves and departures must not change an earlier year.
     for step in (office.move_village, *[office.move_or_leave] * 4, office.deliver_backlog):
         step()
     assert [office.figures(key, 2026) for key in (EAST, WEST, HILL)] == last_year
 
 
 def test_shift_over_new_year_counts_each_day_for_that_years_parent_organisation(office):
+    """Li serves 2 hours on 31 December, when HILL is under EAST, and 1 hour on 1 January.
+
+    HILL moves to WEST in 2027, and a move takes the whole current year with it.
+    """
     office.clock.now = NEW_YEAR + 48 * HOUR
     start = NEW_YEAR - 15 * HOUR
     office.sessions["watch"] = start, HILL

@@ -1,4 +1,9 @@
-"""What the installer makes of its options, certificate files and the settings file."""
+"""The installer's handling of its options, certificate files and the settings file.
+
+The keyword arguments of ``planned`` are the options of ``kindhours install``: ``plain_http`` is
+``--plain-http``. The setting HTTPS_MODE is "acme" (obtain a certificate automatically, the
+default), "files" (use the given certificate) or "" (no HTTPS).
+"""
 
 from datetime import UTC, datetime, timedelta
 
@@ -63,15 +68,19 @@ def test_an_ip_address_is_served_over_plain_http_only_on_request():
 
 
 def test_a_wildcard_certificate_is_copied_and_kept_by_a_second_run(authority):
+    """A second run without ``--certificate`` reads the files named in the earlier settings."""
     pair = authority.certify("*.example.test")
     first = planned(certificate=pair)
+    # ``files`` maps each path to write to its content. The key goes into a file of its own.
     assert b"PRIVATE" not in first.files[layout.CERTIFICATE]
+    # A plan writes nothing, so the original file stands in for the installed copies.
     previous = {**first.settings, "HTTPS_CERTIFICATE": str(pair), "HTTPS_KEY": str(pair)}
     second = planned(previous)
     assert (second.settings["HTTPS_MODE"], second.files) == ("files", first.files)
 
 
 def test_a_bad_certificate_is_refused_with_its_cause(authority, tmp_path):
+    """The authority's certificates are valid from an hour ago until this time tomorrow."""
     own, other = authority.certify(NAME), authority.certify("other.test")
     (tmp_path / "site.pfx").write_bytes(b"\x30\x82")
     for options, cause in (
@@ -89,6 +98,10 @@ def test_a_bad_certificate_is_refused_with_its_cause(authority, tmp_path):
 
 
 def test_a_server_behind_nat_recognises_itself(monkeypatch):
+    """Behind NAT, the domain's address is on none of the server's interfaces.
+
+    ``confirm`` then serves a random token on the port, and is true if the address returns it.
+    """
     monkeypatch.setattr(domain, "_is_own", lambda _: False)
     port = ports.free_port()
     assert domain.confirm("127.0.0.1", port)
@@ -96,6 +109,7 @@ def test_a_server_behind_nat_recognises_itself(monkeypatch):
 
 
 def test_changing_settings_keeps_the_offices_own_lines():
+    """An empty value removes a setting, and applying the same changes again has no effect."""
     text = "# mail\nSMTP_PASSWORD=a$b #c\nPUBLIC_URL=http://old\nHTTP_PORT=80\nSMS_SIGN='妇联'\n"
     changes = {"PUBLIC_URL": "https://new", "HTTP_PORT": ""}
     after = settings_file.changed(text, changes)
@@ -109,5 +123,6 @@ def test_changing_settings_keeps_the_offices_own_lines():
 
 
 def test_a_broken_line_is_named_without_its_text():
+    """The line may hold a password."""
     with pytest.raises(InstallError, match=r"^line 2 of \S+ is not NAME=value$"):
         settings_file.parse("A=1\nSMTP_PASSWORD secret\n")

@@ -151,6 +151,7 @@ def test_a_record_is_kept_until_the_child_turns_21(cases, clock):
     cases.edit(case_id, {"dangers": []}, by=MEMBER)
     cases.apply(case_id, "answer", TEXT, by=MEMBER)
     advance(clock, years=11)
+    # It is 2037. The child is of unknown age, turns 21 today, or has an impossible date of birth.
     for born_on in (None, "2016-09-28", "9999-12-31"):
         with pytest.raises(ChildTooYoung):
             decide(cases, case_id, "propose", child_born_on=born_on)
@@ -164,7 +165,7 @@ def test_reopening_ends_a_proposal_and_restarts_the_period(cases, clock):
     cases.apply(case_id, "reopen", by=MEMBER)
     cases.apply(case_id, "answer", TEXT, by=MEMBER)
     status = cases.retention_status(case_id, by=MEMBER)
-    assert (status["stage"], status["keep_until"].year) == ("kept", 2047)
+    assert (status["stage"], status["keep_until"].year) == ("kept", 2047)  # closed again in 2037
 
 
 def test_a_hold_unlocks_an_approved_case(cases, clock, approved):
@@ -189,6 +190,7 @@ def test_a_hold_wins_against_a_simultaneous_approval(cases, clock):
 
 
 def test_restoring_a_backup_does_not_revive_a_destroyed_case(cases, context, clock, approved):
+    """The backup is from day 16 of the 35-day lock, and is restored on day 36."""
     database, year = context.store.database, ("2026-01-01", "2026-12-31")
     figures = sorted(cases.sum_facts(*year, by=MEMBER))
     advance(clock, days=16)

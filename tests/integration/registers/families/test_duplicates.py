@@ -5,6 +5,10 @@ unless another caller is given: ``county`` is on the county's desk for confident
 ``neighbour`` coordinates another town. Only the director reads the village's families. LISTED is
 the identity number of a woman already registered there, UNLISTED of one who is not. GRANT is a
 payment that a person may receive only once; the "first giver" is the office that recorded it first.
+
+A family is a duplicate if it has the identity number of another, or its name and nothing to tell
+them apart. The director's duplicate is refused. The county's is saved, because a refusal would show
+that the family is listed, and the director gets a list of such pairs ("可能重复").
 """
 
 import io
@@ -55,10 +59,12 @@ def test_a_county_gets_the_same_import_result_for_a_listed_woman(village, option
     )
     assert comparable(listed) == comparable(unlisted)
     assert listed["accepted"] == 1
+    # Only a real import saves the duplicate and notifies the director.
     assert len(messages(village, "families")) == (0 if options else 1)
 
 
 def test_a_county_repeats_its_import_without_learning_of_the_villages_edits(village):
+    """A row counts as "repeated" if it equals what the county entered, whatever is stored now."""
     import_rows(village, village.county, "甲,", "乙,")
     family_id = village.get("families")["items"][0]["family_id"]
     families = CaseRepository(FAMILIES, village.context)
@@ -82,7 +88,7 @@ def test_a_county_cannot_read_the_result_of_a_villages_import(village):
     village.browser().get("/desk/families/import").mustcontain(job["id"])
 
 
-def test_the_village_resolves_a_duplicate_that_the_county_added_unawares(village):
+def test_only_the_village_sees_the_countys_duplicates_until_it_closes_them(village):
     first, county = village.add_family(identity_number=LISTED), village.county
     village.add_family("王桂花")
     again, other, namesake = (
@@ -92,6 +98,7 @@ def test_the_village_resolves_a_duplicate_that_the_county_added_unawares(village
     assert comparable(again) == comparable(other) == comparable(namesake)
     assert village.get("families/duplicates", county)["items"] == []
     village.browser(county).get(f"/desk/families/{again['family_id']}").mustcontain(no="可能重复")
+    # One message a day covers both duplicates, ``again`` and ``namesake``.
     assert messages(village, "families") == [("family_duplicated", village.director.volunteer_id)]
     entry = village.get(f"families/{first}/accesses")["items"][0]
     assert (entry["by"], entry["action"]) == (county.volunteer_id, "match")
@@ -99,7 +106,9 @@ def test_the_village_resolves_a_duplicate_that_the_county_added_unawares(village
         village.browser().get(url).mustcontain("可能重复", f"/desk/families/{first}")
 
     families = CaseRepository(FAMILIES, village.context)
+    # An existing duplicate does not block an unrelated edit: this must not raise.
     families.edit(first, {"members": [{"name": "李小雨"}]}, by=village.director)
+    # Closing one record of a pair takes that pair off the list.
     village.post(f"families/{namesake['family_id']}/close", reason="重复")
     [pair] = village.get("families/duplicates")["items"]
     assert (pair["family_id"], pair["other_id"]) == (again["family_id"], first)
@@ -118,6 +127,7 @@ def record_grants(village):
 
 
 def test_the_first_giver_stops_a_second_grant_and_neither_learns_of_the_other(village):
+    """A repeated grant is saved, and the first giver is asked to stop ("停发") or allow it."""
     first, second = record_grants(village)
     neighbour = village.neighbour
     assert messages(village, "gifts") == [("grant_repeated", village.director.volunteer_id)]
@@ -142,18 +152,21 @@ def test_the_first_giver_allows_a_second_grant_without_a_message(village):
     first, second = record_grants(village)
     village.post(f"{first}/allow_repeat", reason="我村未实际发放")
     assert village.post(f"{second}/hand_over", village.neighbour)["status"] == "given"
+    # The only message is the earlier one that asked the director to decide.
     assert len(messages(village, "gifts")) == 1
 
 
 def test_the_level_above_decides_for_a_first_giver_without_a_coordinator(village):
     add_family = village.add_family
 
-    def leave_then_add(name="李秀兰", **values):
+    def add_family_and_remove_director(name="李秀兰", **values):
+        # Only the neighbour's calls pass ``by``, so the director loses her role after the first
+        # grant and before the second.
         if values.get("by"):
             village.replicate(village.director, roles=[])
         return add_family(name, **values)
 
-    village.add_family = leave_then_add
+    village.add_family = add_family_and_remove_director
     first, second = record_grants(village)
     assert messages(village, "gifts") == [("grant_repeated", village.county.volunteer_id)]
     village.post(f"{first}/stop_repeat", village.county)
@@ -161,7 +174,12 @@ def test_the_level_above_decides_for_a_first_giver_without_a_coordinator(village
 
 
 def test_a_village_does_not_learn_the_number_of_the_countys_pairing(village):
+    """A pairing assigns a team to visit a village.
+
+    The refusal of a duplicate quotes the existing pairing's number, so only pairings that the
+    caller can read count as duplicates.
+    """
     pairing = {"village_id": VILLAGE, "team_id": TEAM}
     village.post("pairings", village.county, **pairing)
-    village.post("pairings", **pairing)
-    assert village.refusal("pairings", **pairing) == "already-paired"
+    village.post("pairings", **pairing)  # accepted: the director cannot read the county's
+    assert village.refusal("pairings", **pairing) == "already-paired"  # repeats her own

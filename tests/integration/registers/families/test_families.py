@@ -76,6 +76,7 @@ def test_invalid_and_duplicate_families_are_refused(village):
     ):
         assert village.refusal("families", **village.family(**values)) == problem
     assert "家2026-0001" in village.call("POST", "families", json=village.family()).json["detail"]
+    # A different date of birth makes her a namesake, not a duplicate.
     village.add_family(birth_date="1950-01-01")
     assert len(village.get("families")["items"]) == 2
 
@@ -99,10 +100,12 @@ def test_concurrent_duplicates_are_stored_once(village):
 
 
 def test_only_a_visit_in_person_postpones_the_next_due_visit(village):
+    """Families never seen come first, then those unseen for longest. Phoning does not count."""
     village.add_family("乙", seen_before="2026-09-01", every_days=1)
     family_id = village.add_family("甲", seen_before="2026-06-01", every_days=180)
     village.add_family("丙")
     village.post("visits", family_id=family_id, outcome="phoned")
+    # "1 family" is overdue: 乙.
     assert "1户家庭" in village.browser().get("/registers/parts/office").html.text
     assert due_names(village) == ["丙", "甲", "乙"]
     visit = village.post("visits", family_id=family_id, outcome="seen")
@@ -110,6 +113,7 @@ def test_only_a_visit_in_person_postpones_the_next_due_visit(village):
     assert due_names(village) == ["丙", "乙", "甲"]
     village.post(f"visits/{visit['visit_id']}/void", reason="点错了")
     family = village.get(f"families/{family_id}")
+    # The next visit is due 180 days (``every_days``) after the last one that remains.
     assert (family["last_seen"], family["next_due"][:10]) == ("2026-07-01", "2026-12-28")
 
 
@@ -321,8 +325,11 @@ def test_the_report_counts_visits_and_gifts(village):
         return {sentence["name"]: sentence for sentence in report["sentences"]}
 
     gifts, children = map(sentences().get, ("consoled", "children"))
+    # "3 recipients, 700 yuan in cash, 2 parcels": the planned gift does not count yet.
     assert gifts["text"] == "慰问3人次，发放慰问金700元，母亲邮包2个。"
+    # "1 visit to children, goods worth 160 yuan, 1 child": only the son's two gifts count.
     assert children["text"] == "儿童慰问与结对活动1次，赠物160元，受益1人。"
+    # Each of these six figures links to its source rows; ``rows`` is how many there are.
     for figure, rows in zip(
         gifts["figures"] + children["figures"], (3, 3, 1, 1, 2, 2), strict=True
     ):
@@ -332,6 +339,7 @@ def test_the_report_counts_visits_and_gifts(village):
     village.post(f"gifts/{planned['gift_id']}/hand_over")
     manual_figure = {"fact": "consoled", "number": 10, "day": "2026-01-05", "paper": "旧台账"}
     village.post("reported", organisation_id=VILLAGE, **manual_figure)
+    # The planned gift adds one recipient and 300 yuan, and the figure from paper ten recipients.
     assert sentences()["consoled"]["text"] == "慰问14人次，发放慰问金1000元，母亲邮包2个。"
 
 

@@ -31,6 +31,7 @@ def test_destroying_a_once_only_grant_deletes_the_hash_of_the_id_number(village)
 
 
 def test_a_child_born_after_the_record_was_opened_is_protected_until_21(village, clock):
+    """If the proposer gives no date of birth, the 21 years count from the record's closing."""
     families, family_id = CaseRepository(FAMILIES, village.context), village.add_family()
     advance(clock, years=9)
     baby = {"name": "李小军", "identity_number": identity_number("20350601")}

@@ -210,11 +210,13 @@ def test_a_coordinators_own_visit_needs_another_coordinator(pairing, village):
     pairing.confirm(village.county)
     assert pairing.minutes() == 50
     assert "缺药" not in str(village.get(path, village.county))
+    # Make both visits look self-confirmed, which the checks must report.
     village.database.visits.update_many({}, [{"$set": {"credit.confirmed_by": "$volunteer_id"}}])
     assert [finding.invariant for finding in pairing.findings()] == ["I3", "I3"]
 
 
 def test_a_visit_never_ended_earns_nothing_until_corrected(pairing, village, clock):
+    """A visit lasts at most 8 hours, and a correction moves its start by at most 24."""
     path, volunteer = pairing.start(), pairing.volunteer
     assert pairing.reviewed() == []
     clock.advance(hours=9)
@@ -222,6 +224,7 @@ def test_a_visit_never_ended_earns_nothing_until_corrected(pairing, village, clo
     for url in ("/pairings", f"/desk/{path}"):
         assert "暂不计时长" in village.browser(volunteer).get(url).text
     assert "更正时间前不计时长" in village.browser().get("/desk/visits/pending").text
+    # A concern is still passed to the desk, although the visit cannot be ended.
     late = village.post(f"{path}/end", volunteer, outcome="seen", concern="help", note="被欠薪")
     assert late["status"] == "running"
     assert len(village.get("help-requests", village.county)["items"]) == 1
@@ -238,7 +241,7 @@ def test_a_visit_never_ended_earns_nothing_until_corrected(pairing, village, clo
     village.post(f"{path}/correct", volunteer, **correction("10:00", "10:40"))
     assert pairing.minutes() == 0
     assert count_overdue(village.director, village.context) == 0
-    clock.advance(days=3)
+    clock.advance(days=3)  # 1 October: unconfirmed visits of an earlier month are overdue
     assert count_overdue(village.county, village.context) == 1
     assert "已逾期" in village.browser().get("/desk").text
     pairing.confirm()
@@ -276,6 +279,7 @@ def test_the_volunteer_is_notified_of_refused_hours_without_the_reason(pairing, 
 
 
 def test_time_shared_with_a_shift_counts_once(pairing, clock):
+    """The visit (10:00-10:50) and the shift (10:30-12:30) together cover 150 minutes."""
     start = clock() + timedelta(minutes=30)
     pairing.visit()
     pairing.confirm()
@@ -300,6 +304,7 @@ def test_merged_visits_move_to_the_survivor_who_cannot_confirm_them(pairing, vil
     village.post(f"{path}/correct", **correction("10:00", "10:30"))
     assert village.refusal("visits/confirmations", visits=pairing.reviewed()) == "own-visit"
     pairing.confirm(village.county)
+    # The survivor has the corrected 30 minutes and the second visit's 20.
     assert (pairing.minutes(), pairing.minutes(survivor)) == (0, 50)
 
 
@@ -337,6 +342,10 @@ def merge(pairing, **chains):
     ],
 )
 def test_a_merge_withdraws_a_self_confirmation_until_it_is_undone(pairing, village, chains, holder):
+    """Nobody may confirm their own visit, even by a merge of the visitor and the director.
+
+    ``holder`` is the surviving profile, and ``merge(pairing)`` without names undoes all merges.
+    """
     people = {"visitor": pairing.volunteer, "director": village.director}
     holder = people.get(holder, village.neighbour)
     path = pairing.visit()

@@ -127,10 +127,12 @@ def test_a_desk_counts_live_without_the_cases_that_exclude_the_caller(office, st
     assert "which are not listed: 4" in browser.get(url)
     workbook = browser.get("/desk/statistics").click("Excel").body
     rows = CalamineWorkbook.from_filelike(io.BytesIO(workbook)).get_sheet_by_index(0).to_python()
+    # The count and the percentage, then the comparison with the previous year.
     assert ["Handled", 3, 75, 0, ""] in rows
 
 
 def test_a_submitted_report_shares_the_desks_total_and_no_later_case(office):
+    """``value`` is the submitted total (2 cases + 10 from paper), and ``now`` today's figure."""
     office.receive(office.town, 2)
     manual_figure = {"organisation_id": TOWN, "fact": "calls", "number": 10, "day": "2026-03-31"}
     office.call(office.town, "/api/v1/reported", manual_figure | {"paper": "登记本"})
@@ -153,6 +155,7 @@ def test_county_totals_are_frozen_when_the_half_year_ends(office, clock):
     table = office.call(office.outsider, TABLE, half=1).json
     assert (counts(table["totals"])["total"], table["categories"]) == (3, None)
     assert office.sentence(office.outsider)["text"] == "来电3人次，处理率100%。"
+    # The county's desk sees its own two calls live, and the town's two that were frozen.
     assert office.sentence(office.county)["text"] == "来电4人次，处理率100%。"
     browser = office.browser(office.outsider)
     assert "only their desk" in browser.get("/desk/statistics")
@@ -160,6 +163,7 @@ def test_county_totals_are_frozen_when_the_half_year_ends(office, clock):
 
 
 def test_a_city_adds_up_its_counties_merged_tables(office, store, clock):
+    """Each county merges a category with fewer than five cases into "other" before the sum."""
     store.database.organisations.update_one({"_id": OTHER_TOWN}, {"$set": {"level": "county"}})
     office.receive(office.town, 5)
     office.receive(office.county, 3, "property")
@@ -178,6 +182,7 @@ def test_an_outsider_sees_a_category_only_from_five_cases(office, clock, cases, 
 
 
 def test_expired_advice_is_listed_and_still_counted(office, clock):
+    """Advice given on the spot is locked after three years (June), and destroyed 35 days later."""
     office.receive(office.town)
     for month in (6, 8):
         clock.now = datetime(2029, month, 1, tzinfo=UTC)

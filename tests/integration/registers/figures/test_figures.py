@@ -210,6 +210,7 @@ def test_each_confidential_row_is_authorised(client: FlaskClient, bearer: Bearer
     query = {"what": "reported", "take": "sum:people", "organisation_id": TOWN}
     figure = get_figure(client, town, **query)
     assert [row["id"] for row in figure["items"]] == ["town-calls", "parcels"]
+    # Over whole half-years the village's one call is in the sum (1 + 10 + 100), but is not listed.
     assert (figure["value"], figure["withheld"]) == (111, "rows")
     assert get_figure(client, town, **query, kind="calls", limit=1)["next_cursor"] is None
     assert len(get_figure(client, both, **query)["items"]) == 3
@@ -227,10 +228,12 @@ def test_each_confidential_row_is_authorised(client: FlaskClient, bearer: Bearer
 def test_narrowing_the_period_does_not_reveal_the_day(
     client: FlaskClient, bearer: Bearer, period: dict[str, str]
 ) -> None:
+    """Unless the period is whole half-years, the village's one call is left out of the sum too."""
     town = bearer("0" * 24, [("coordinator", TOWN_PATH)])
     query = {"what": "reported", "take": "sum:people", **period}
     figure = get_figure(client, town, **query, kind="calls")
     assert (figure["value"], figure["withheld"]) == (10, "rows_and_value")
+    # 100 parcels as a percentage of the town's own 10 calls, not of all 11.
     assert get_figure(client, town, **query, kind="parcels", share="help")["value"] == 1000
 
 

@@ -5,6 +5,10 @@ A desk is an organisation's team for confidential cases. In ``city`` (city.py), 
 village organiser on no desk. ``site`` extends it with the notifications service. ``vendor`` is the
 SMS mock, and ``vendor.answers["1"]`` the error that it returns for the SMS template. The clock
 starts at 02:00 local time. MARKER stands for confidential text.
+
+The director's request alerts the town. Every 30 minutes without an acknowledgement, the alert is
+repeated and the next desk up is added; if an SMS fails, that desk is added at once. The first such
+escalation also asks the director, as the reporter, to telephone.
 """
 
 import random
@@ -155,6 +159,11 @@ def refer(site):
     ],
 )
 def test_repeated_alerts_leave_sms_quota_for_new_cases(site, limit, expected):
+    """A case's first SMS always goes out; repeats only while under half of the day's ``limit``.
+
+    The cases arrive at 18:00, 22:00 and 10:00, and the first two are acknowledged at 08:00.
+    ``expected`` has the town's SMS times apart from the first alerts at 22:00 and 10:00.
+    """
     site.clock.now, site.vendor.daily_limit = datetime(2027, 3, 1, 10, tzinfo=UTC), limit
     site.restart()
     first = refer(site)
@@ -172,7 +181,7 @@ def test_repeated_alerts_leave_sms_quota_for_new_cases(site, limit, expected):
     assert site.texts("town") == sorted(
         [*expected.split(), "22:00", "10:00"], key=lambda time: (time < "18", time)
     )
-    assert site.texts("city")[0] == "19:00"
+    assert site.texts("city")[0] == "19:00"  # two desks up, so after two escalations
     assert not [time for name in NAMES for time in site.texts(name) if "08:00" <= time < "10:00"]
     assert site.vendor.asked == len(site.vendor.sent)  # the provider never had to refuse
     assert not site.waiting_texts()
@@ -192,7 +201,9 @@ def test_outage_alerts_every_desk_by_email_and_loses_no_sms(site, get, fault):
     acknowledged, unacknowledged = refer(site), refer(site)
     assert site.mailed() == {*NAMES}
     alerts = get(site.town, f"help-requests/{acknowledged}")["alerts"]
-    assert [(alert["sms"], alert["email"]) for alert in alerts] == [("failed", "sent")] * 3
+    assert [(alert["sms"], alert["email"]) for alert in alerts] == [
+        ("failed", "sent")
+    ] * 3  # per desk
     referrals = get(site.director, "help-requests/reported")["items"]
     assert [item["notification"] for item in referrals] == ["unconfirmed"] * 2
     site.run(60)
@@ -200,7 +211,7 @@ def test_outage_alerts_every_desk_by_email_and_loses_no_sms(site, get, fault):
     site.vendor.sent.clear()  # the mock also counts a request that it answers with 503
     site.vendor.failing, site.vendor.answers = 0, {}
     site.restart()
-    site.run(2, step=2)
+    site.run(2, step=2)  # a failed SMS is retried within two minutes
     assert [site.texts(name) for name in NAMES] == [["03:02"]] * 5
     alerts = get(site.town, f"help-requests/{unacknowledged}")["alerts"]
     assert [alert["sms"] for alert in alerts] == ["sent"] * 3
@@ -211,7 +222,7 @@ def test_nothing_is_sent_after_the_desk_has_responded(site, step, values):
     site.vendor.answers["1"] = "InternalError.Timeout"
     site.mailbox.close()
     key = refer(site)
-    assert len(site.waiting_texts()) == 5
+    assert len(site.waiting_texts()) == 5  # the failure escalated to everyone in NAMES
     site.requests.apply(key, step, values, by=site.town)
     site.vendor.answers.clear()
     site.mailbox.open()
@@ -233,6 +244,7 @@ def test_third_case_of_a_day_with_two_sms_goes_to_the_next_desk_at_once(site):
 
 @pytest.mark.system
 def test_second_case_within_thirty_seconds_waits_without_escalating(site):
+    """The provider allows one SMS to a number in 30 seconds. Waiting for that is no failure."""
     refer(site)
     refer(site)
     site.run(1, step=1)
@@ -244,6 +256,7 @@ def test_desk_and_reporter_see_who_was_not_reached(site, app, visitor, get):
     key = site.incidents.create({"what": MARKER, "dangers": ["minor"]}, by=site.director)["_id"]
     site.process_pending()
     [report] = get(site.director, "incidents/reported")["items"]
+    # Town, county and city. The colleague has no phone, so the city was alerted at once.
     assert [alert["sms"] for alert in report["alerts"]] == ["sent", "partial", "sent"]
     desk = visitor(app, *credentials(site.county), language="en").get(f"/desk/incidents/{key}")
     desk.mustcontain("No SMS for: Colleague", "An alert SMS failed")
@@ -262,6 +275,7 @@ def test_without_sms_the_reporter_is_asked_to_telephone(site, app, visitor, get)
 
 @pytest.mark.system
 def test_receipt_shows_a_failure_but_not_that_danger_was_ticked(site):
+    """An abuser may hold the receipt, so it shows "sending" for two minutes, danger or not."""
     receipts = Receipts(site.context, "network")
     calm, urgent = (
         receipts.submit({"story": "a", "dangers": ticked}) for ticked in ([], ["minor"])

@@ -91,12 +91,14 @@ def test_online_request_and_its_additions_skip_the_excluded(city):
 
 
 def test_a_flood_of_requests_is_announced_every_ten_minutes_until_none_is_left(city):
+    """A flood is whatever exceeds 20 requests an hour from one IP address."""
     receipts = Receipts(city.context, "network")
     for index in range(20):
         receipts.submit({"story": str(index)})
     announced(city)
     for index in range(4):
         receipts.submit({"story": f"flood {index}"})
+    # One message for the flood's first request, then one for the other three.
     for expected in (COUNTY_DESK, COUNTY_DESK, []):
         assert announced(city) == expected
         city.wait(10)

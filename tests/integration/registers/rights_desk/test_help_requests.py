@@ -150,6 +150,7 @@ def test_an_adviser_reads_and_adds_notes_until_the_last_day(office, clock):
     office.ok(lawyer, f"{case}/note", {"text": "Met her"})
     assert office.refusal(lawyer, case, REQUEST, "PUT") == "action-not-allowed"
     assert office.access(lawyer, other) is None
+    # The invitation runs until 30 September; this is the local midnight that ends it.
     clock.now = datetime(2026, 9, 30, 16, tzinfo=UTC)
     assert office.access(lawyer, case) is None
 
@@ -358,6 +359,7 @@ def test_harm_to_a_child_closes_only_after_a_police_report(office, harm):
     office.ok(office.town, f"{case}/hand_over", {"to_id": COUNTY, "basis": "law", **REASON})
     office.ok(head, f"{case}/take_over", {})
     office.ok(head, case, REQUEST, "PUT")  # unticks the danger
+    # Dropping the duty to report needs a second member's confirmation.
     assert office.refusal(head, f"{case}/cancel_police_report", REASON) == "own-case"
     office.browser(office.deputy).get(page_of(case)).mustcontain("Confirm that no report")
     for action, body in (("answer", ANSWER), ("void", REASON)):
@@ -408,6 +410,11 @@ def test_a_reply_closes_only_the_referral_to_its_agency(office):
 
 
 def test_a_petition_has_deadlines_that_only_the_head_extends_by_up_to_30_days(office):
+    """A petition is a formal complaint, due for a decision 60 days from acceptance (today).
+
+    Until it is accepted, the target is 60 days from receipt. A sender who gave a name and address
+    is owed an acknowledgement 15 days from receipt.
+    """
     head, petition = office.head, {"petition": True, "received_on": "2026-09-18"}
     assert due_days(office.ok(head, office.record(head, **petition))) == {"target": "2026-11-17"}
     case = office.accepted(head, **petition, **CONTACT)
@@ -419,6 +426,7 @@ def test_a_petition_has_deadlines_that_only_the_head_extends_by_up_to_30_days(of
     assert office.refusal(office.deputy, f"{case}/extend", extension) == "only-the-head"
     assert due_days(office.ok(head, f"{case}/extend", extension))["decision"] == "2026-12-27"
     assert office.refusal(head, f"{case}/extend", extension | {"days": 1}) == "extension-too-long"
+    # An answer can be dated neither before the acceptance nor in the future.
     for day in ("2026-09-27", "2026-09-29"):
         assert office.refusal(head, f"{case}/answer", ANSWER | {"day": day}) == "date-out-of-order"
     office.ok(head, f"{case}/answer", ANSWER)
@@ -426,6 +434,7 @@ def test_a_petition_has_deadlines_that_only_the_head_extends_by_up_to_30_days(of
 
 
 def test_a_date_with_only_one_possible_day_names_that_day(office):
+    """An acceptance is dated between receipt and today, which are the same day here."""
     refused = office.call(
         office.head, f"{office.record(office.head)}/accept", {"day": "2026-09-27"}
     )
@@ -433,6 +442,7 @@ def test_a_date_with_only_one_possible_day_names_that_day(office):
 
 
 def test_a_petition_is_reviewed_twice_each_time_one_level_higher(office, clock):
+    """The petitioner has 30 days from delivery to ask for a review, and the reviewer 30 more."""
     case, head = office.accepted(office.town, petition=True), office.head
     office.ok(office.town, f"{case}/answer", ANSWER)
     clock.now += timedelta(days=31)
@@ -457,10 +467,12 @@ def test_a_call_answered_on_the_spot_counts_once_in_the_work_report(office):
         form.submit("next").follow().mustcontain("求2026-0001 recorded and closed")
     office.record(office.head)
     office.ok(office.head, f"{office.record(office.head)}/void", REASON)
+    # The voided request does not count; of the other two, only the call is handled.
     assert office.figures(office.head, COUNTY) == [1, 1, 50]  # visits, calls, handled rate
 
 
 def test_each_member_gets_one_digest_a_day_without_excluded_cases(office, clock):
+    """Digests go out from 08:00. The town's request of 1 July is past its 60-day target."""
     office.record(office.head, excluded_people=excluding(office.deputy))
     office.accepted(office.town, received_on="2026-07-01")
     for hours in (0, 1, 15):  # the last is 02:00 on the next day

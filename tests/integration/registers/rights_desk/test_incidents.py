@@ -62,10 +62,12 @@ def test_domestic_violence_alerts_without_a_ticked_danger_only_for_a_child(city,
     city.requests.create(request, by=city.director)
     assert city.notified() == alerted
     city.wait(30)
+    # If the town was alerted, the escalation repeats that and adds the county.
     assert city.notified() == (alerted and [*COUNTY_DESK, "town"])
 
 
 def test_danger_escalates_until_the_county_or_above_acknowledges(city):
+    """An incident alerts each desk up to the county at once. The town alone cannot stop it."""
     key = report(city)
     assert city.notified() == [*COUNTY_DESK, "town"]
     city.wait(29)
@@ -220,6 +222,7 @@ def test_request_recorded_by_a_member_alerts_colleagues_but_does_not_escalate(ci
 
 
 def test_job_recomputes_after_a_calendar_change(city, monkeypatch):
+    """The follow-up is due ten working days after the answer, so a new holiday adds a day."""
     monkeypatch.setattr("shared.replicas.office_calendar._CACHE_SECONDS", 0)
     cases, job = city.requests, city.job()
     key = cases.create({"channel": "phone", "category": "labour"}, by=city.county)["_id"]
@@ -244,6 +247,7 @@ def test_job_recomputes_after_a_calendar_change(city, monkeypatch):
     [({"dangers": ["incapacity"]}, True), ({"dangers": ["incapacity"], "age": 70}, False)],
 )
 def test_a_dangerous_request_without_an_age_is_kept_as_a_childs(city, values, is_kept):
+    """An adult's case is kept for ten years; a child's, without a date of birth, for 21."""
     cases = city.requests
     key = cases.create({"channel": "visit", "story": MARKER, **values}, by=city.town)["_id"]
     police = {"reported_at": city.clock.now, "station": "青禾派出所", "reporter": "王主任"}
@@ -256,6 +260,7 @@ def test_a_dangerous_request_without_an_age_is_kept_as_a_childs(city, values, is
 
 
 def test_an_incident_without_an_age_is_kept_until_a_date_of_birth_allows(city):
+    """Eleven years suffice for an adult, but a child's case is kept until the child turns 21."""
     cases, key = city.incidents, report(city, dangers=[])
     cases.apply(key, "act", {"text": "送往卫生院"}, by=city.town)
     cases.apply(key, "state_position", {"text": "严厉谴责"}, by=city.town)

@@ -134,6 +134,7 @@ def test_a_request_does_not_close_over_an_unread_addition(app, browser, city, vi
 
 
 def test_a_new_kind_of_danger_alerts_at_once_without_delaying_escalation(browser, city):
+    """The city is alerted 30 minutes after the first alert, whatever is added meanwhile."""
     receipt = receipt_of(send(browser, dangers="violence"))
     city.notified()
     city.wait(20)
@@ -178,6 +179,11 @@ def test_error_keeps_the_text_but_a_later_reload_does_not(browser, city, clock, 
 
 @pytest.mark.parametrize("kind", ["receipt", "refusal", "lookup", "addition"])
 def test_resending_a_form_whose_result_was_displayed_gives_an_empty_form(browser, city, kind):
+    """An abuser who presses Back and resends the form must see nothing.
+
+    A result counts as displayed once the browser has loaded the style sheet that it links to. Until
+    then, resending is a retry.
+    """
     receipt = receipt_of(send(browser))
     values = {
         "receipt": {"story": MARKER},
@@ -203,6 +209,7 @@ def test_the_style_sheet_stores_nothing_for_an_invented_url(browser, city):
 
 
 def test_flood_is_queued_and_alerts_once_in_ten_minutes(browser, city):
+    """Beyond 20 requests an hour from one IP address, the rest wait in "triage" to be admitted."""
     receipts = {receipt_of(send(browser)) for _ in range(20)}
     receipts |= {receipt_of(send(browser, dangers="violence")) for _ in range(3)}
     assert len(receipts) == 23
@@ -212,13 +219,14 @@ def test_flood_is_queued_and_alerts_once_in_ten_minutes(browser, city):
     send(browser, dangers="violence")
     assert city.notified() == ["colleague", "county"]
     assert city.requests.apply(newest(city)["_id"], "admit", by=city.county)["status"] == "open"
-    city.wait(50)
+    city.wait(50)  # past the 30 minutes to escalation, and into a new hour
     assert city.notified() == ["city", "colleague", "county"]
     send(browser)
     assert newest(city)["status"] == "open"
 
 
 def test_only_wrong_receipts_are_throttled(browser, clock):
+    """Ten wrong receipts in ten minutes block an IP address. A receipt has 16 digits."""
     receipt = receipt_of(send(browser))
     look_up(browser, "123", 422)
     for _ in range(10):

@@ -33,6 +33,7 @@ def book(*rows: Row) -> RuleBook:
 
 def test_without_rows_the_defaults_hold() -> None:
     assert book().rules_for(PATH, MAY) == Rules(step=5)
+    # Unless set, ``notice_days`` is 3 and ``grace_after`` is 0.
     assert book().value("notice_days", PATH, MAY) == 3
     assert book().origin("step", PATH, MAY) == (5, None)
 
@@ -78,14 +79,21 @@ def test_row_for_a_past_period_overrides_open_ended_rows() -> None:
     rules = book(row(TOWN, "2026-05-01", step=10), period)
     days = [date(2026, 3, 31), date(2026, 4, 1), date(2026, 5, 10), date(2026, 5, 11)]
     assert [rules.value("step", PATH, day) for day in days] == [5, 20, 20, 10]
+    # A later row with None for the same period cancels the override.
     undone = rules.with_row(row(TOWN, "2026-04-01", at=10, last="2026-05-10", step=None))
     assert [undone.value("step", PATH, day) for day in days] == [5, 5, 10, 10]
 
 
 def test_daily_limit_precheck_uses_the_strictest_rules_of_any_organisation() -> None:
-    """``may_pass(minutes, attendances)`` is true if the day could exceed a daily limit."""
+    """``may_pass(minutes, attendances)`` is true if the day could exceed a daily limit.
+
+    Rounding and travel can add to each attendance, so it tests whether
+    minutes + attendances * (largest step + largest travel_minutes) > smallest day_limit.
+    """
+    # 475 + 1 * 5 is exactly the default limit of 480.
     assert [book().may_pass(minutes, 1) for minutes in (475, 476)] == [False, True]
     rules = book(row(TOWN, day_limit=300), row(COUNTY, day_limit=None, travel_minutes=20))
+    # 250 + 2 * (5 + 20) is exactly the town's limit of 300.
     assert [rules.may_pass(minutes, 2) for minutes in (250, 251)] == [False, True]
 
 
