@@ -136,6 +136,7 @@ def work_case(typist, entry, body):
     steps = [
         step for step in case_type.transitions if not step.is_internal and step.name not in SKIPPED
     ]
+    # Steps that change the status come late, and recusing last, as it ends the typist's access.
     for step in sorted(
         steps, key=lambda step: (step.name == "recuse", bool(step.target or step.sources))
     ):

@@ -292,6 +292,7 @@ def test_shift_over_new_year_counts_each_day_for_that_years_parent_organisation(
 
 
 def test_reopening_a_team_leaves_the_year_it_was_dissolved_unchanged(office):
+    """The four states are those of 2026 to 2029. A team always counts where it was founded."""
     for status, key in (
         ("active", HILL),
         ("dissolved", HILL),

@@ -20,13 +20,17 @@ from shared.storage import outbox
 from tests.integration.verify.dataset import ORGANISATION, PEOPLE, START, Dataset
 
 CHECKS: dict[str, Callable[[Dataset], list[Finding]]] = {
+    # Each check-out has one active credit.
     "credited": lambda dataset: attendance.check_attendances_credited(
         dataset.databases, dataset.attended
     ),
     "counted_once": lambda dataset: ledger.check_no_double_counting(dataset.databases),
+    # Each credit has evidence.
     "attended": lambda dataset: attendance.check_credits_supported(dataset.databases),
+    # Journals sum to zero, and ("recounted") each account equals its journals.
     "balanced": lambda dataset: ledger.check_zero_sums(dataset.databases),
     "recounted": lambda dataset: ledger.check_balances(dataset.databases),
+    # Each event has its message; each sign-up ("recorded") and journal ("announced") its event.
     "notified": lambda dataset: messages.check_inboxes(dataset.databases),
     "recorded": lambda dataset: messages.check_sign_up_events(dataset.databases),
     "announced": lambda dataset: messages.check_journal_events(dataset.databases),
@@ -236,6 +240,7 @@ def test_an_unexpected_reversal_is_reported(dataset: Dataset) -> None:
         | {"_id": f"{dataset.attended[0]}-001", "kind": "reversal", "reverses": first["_id"]}
         | {"lines": undone}
     )
+    # ``taken_back`` lists the reversals to expect. Without it, any reversal is accepted.
     assert not attendance.check_attendances_credited(dataset.databases)
     assert not attendance.check_attendances_credited(
         dataset.databases, taken_back={dataset.attended[0]}
@@ -254,5 +259,6 @@ def test_findings_beyond_the_limit_are_only_counted(dataset: Dataset) -> None:
     outbox.archive_messages(dataset.databases.hours, batches)
     findings = messages.check_inboxes(dataset.databases)
     assert len(findings) == MAX_FINDINGS + 1
+    # Besides the added events, each volunteer has lost two messages: her sign-up and her hours.
     more = MAX_FINDINGS + 6 + 2 * len(PEOPLE) - MAX_FINDINGS
     assert findings[-1] == Finding("I6", f"and {more} more like these")

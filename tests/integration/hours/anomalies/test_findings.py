@@ -66,6 +66,7 @@ def list_findings(
 def test_invented_hours_are_found_with_their_evidence(
     office_api: OfficeApi, inspector: dict[str, str]
 ) -> None:
+    # Four back-entries of 90 minutes each, for an activity at which nobody checked in.
     for who in PEOPLE[:4]:
         office_api.service.replicate(VolunteerRegistered, person(who, PATH, name="某人"))
         assert office_api.approve(office_api.file_with_proof(volunteer_id=who)).status_code == 200
@@ -92,6 +93,7 @@ def test_invented_hours_are_found_with_their_evidence(
 def test_recent_back_entries_for_old_activities_are_detected(
     office_api: OfficeApi, inspector: dict[str, str]
 ) -> None:
+    """Filed 200 days after the shift, they still give "many_back_entries" and "nobody_came"."""
     office_api.service.clock.now = at("18:00", 200)
     for who in PEOPLE[:3]:
         office_api.service.replicate(VolunteerRegistered, person(who, PATH))

@@ -158,6 +158,7 @@ def test_hours_in_notice_are_marked_and_disputed_hours_are_omitted(
     for day, name in enumerate("123"):
         client.credit_attendance(name=name, day=day)
     keys = [f"{id_from('attendance', name)}-000" for name in "12"]
+    # Both are on public notice. ``held`` counts objections: none to the first, one to the second.
     held = [{"journal_id": key, "volunteer_id": VOLUNTEER, "held": n} for n, key in enumerate(keys)]
     client.service.database["notices"].insert_one({"_id": "page:unit", "lines": held})
     certificate = client.issue()

@@ -99,6 +99,7 @@ def test_back_entered_minutes_are_reported_separately(office_api: OfficeApi) -> 
 
 
 def test_overlap_with_checked_in_hours_counts_once(office_api: OfficeApi) -> None:
+    """09:30-11:00 and 10:00-12:00 cover 150 minutes. The earlier start gets the shared hour."""
     location: Any = {"volunteer_id": VOLUNTEER, "organisation_id": TOWN, "organisation_path": PATH}
     times = ("09:00", "12:00")
     office_api.service.credit(attendance("10:00", "12:00", times, shift_id=SHIFT, **location))
@@ -276,6 +277,6 @@ def test_cancelled_running_and_old_activities_are_refused(office_api: OfficeApi)
     replicate_activity(office_api.service, status="published", revision=3)
     office_api.service.clock.now = at("11:30")
     assert problem(office_api.file()) == (409, "not-ended-yet")
-    office_api.service.clock.now = at("12:00", 400)
+    office_api.service.clock.now = at("12:00", 400)  # days later; the limit is a year
     late = office_api.headers_for(FILER, *ORGANISER)
     assert problem(office_api.file(by=late)) == (409, "too-long-ago")

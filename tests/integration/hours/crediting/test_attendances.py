@@ -18,6 +18,7 @@ from tests.unit.hours.attendances import ORGANISATION, VOLUNTEER, at, attendance
 
 
 def test_an_attendance_is_credited_by_double_entry(service: HoursService) -> None:
+    """The 148 minutes are 09:02 to 11:30: by default, time after the shift does not count."""
     data = attendance("09:02", "11:47", ("09:00", "11:30"))
     service.credit(data)
     [journal] = service.journals()
@@ -124,7 +125,7 @@ def test_repeatedly_moved_attendance_counts_once(service: HoursService) -> None:
         service.credit(attendance("09:00", "11:30", day=day, revision=revision))
         service.credit(attendance("09:00", "11:30", day=day, revision=revision))
         assert service.minutes(VOLUNTEER) == 150
-    assert service.verify_ledger().journals == 7
+    assert service.verify_ledger().journals == 7  # a credit, then a reversal and a credit per move
 
 
 def test_attendance_outside_the_shift_gets_a_zero_minute_journal(service: HoursService) -> None:
@@ -136,6 +137,7 @@ def test_attendance_outside_the_shift_gets_a_zero_minute_journal(service: HoursS
 
 
 def test_invalid_events_do_not_block_the_rest_of_the_batch(service: HoursService) -> None:
+    """``wrong`` ends before it starts, and ``long`` lasts over 24 hours (33:01 is the next day)."""
     wrong = attendance("11:00", "09:00", name="wrong")
     long = attendance("09:00", "09:01", name="long", check_out_at=format_instant(at("33:01")))
     good = [attendance(name=f"good {n}", volunteer_id=f"v{n}") for n in range(5)]
@@ -183,6 +185,7 @@ def test_star_event_is_published_once_even_after_a_reversal(service: HoursServic
 
 
 def test_each_star_reached_in_a_batch_gets_an_event(service: HoursService) -> None:
+    """38 days of 8 hours are 304 hours."""
     service.credit(
         *(attendance("09:00", "17:00", ("09:00", "17:00"), name=f"{n}", day=n) for n in range(38))
     )

@@ -139,6 +139,7 @@ def test_part_of_a_day_may_be_approved_and_more_of_it_later(approvals: ApprovalC
     approvals.credit_attendance("08:00", "19:00")
     assert approvals.decide("b", COUNTY, minutes_up_to=540).status_code == 200
     assert (approvals.minutes(), approvals.waiting("b", COUNTY)) == (540, [])
+    # A new total must be above the approved 540, and at most the 660 minutes attended.
     for wrong in (540, 661, 0):
         response = approvals.decide("b", COUNTY, minutes_up_to=wrong)
         assert response.get_json()["type"] == "/problems/approval-out-of-range"
@@ -224,5 +225,5 @@ def test_invalid_decision_is_refused_with_the_field(
 def test_night_shift_belongs_to_its_check_in_day(approvals: ApprovalClient) -> None:
     approvals.credit_attendance("20:00", "30:00", name="night")
     approvals.credit_attendance("33:00", "40:00", name="day")
-    assert approvals.minutes() == 480 + 420
+    assert approvals.minutes() == 480 + 420  # the night's 600 are capped; the next day's are not
     assert [day["date"] for day in approvals.waiting("b", COUNTY)] == ["2026-05-03"]

@@ -32,6 +32,7 @@ def test_reward_is_reserved_paid_and_collected(shop: Shop) -> None:
     created = shop.reserve(offer, minutes=60)
     assert created.status_code == 201, created.text
     key, code = created.json["reservation_id"], created.json["code"]
+    # By default a reward is kept for seven days after today, until local midnight.
     assert created.json["until"] == "2026-11-28T16:00:00.000+00:00"
     assert (shop.stock(offer), shop.wallet()) == (2, 240)
     assert [item["code"] for item in shop.request("GET", "reservations/mine").json["items"]] == [
@@ -107,7 +108,7 @@ def test_only_one_concurrent_reservation_gets_the_last_item(shop: Shop) -> None:
     with ThreadPoolExecutor(6) as crowd:
         got = list(crowd.map(reserve, [VOLUNTEER, OTHER, THIRD] * 4))
     assert (sum(got), shop.stock(offer)) == (1, 0)
-    assert sum(shop.wallet(who) for who in (VOLUNTEER, OTHER, THIRD)) == 840
+    assert sum(shop.wallet(who) for who in (VOLUNTEER, OTHER, THIRD)) == 840  # 3 * 300 - 60
 
 
 def test_no_wallet_is_overdrawn_by_many_reservations_at_once(shop: Shop) -> None:

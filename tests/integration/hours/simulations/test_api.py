@@ -7,7 +7,7 @@ coordinator SECOND applies it. ``client.lines`` returns each volunteer's change 
 ``serve(service, volunteer, check_in, check_out)`` credits an attendance, by default at
 a 09:00 to 11:30 shift; volunteers are named for their behaviour. ``grace_before`` (default 15) and
 ``grace_after`` (default 0) are the minutes that count around a shift; ``minimum_share`` is the
-percentage of it that must be attended.
+percentage of it that must be attended. ``day`` counts from 3 May, so 29 is in June.
 """
 
 from collections.abc import Callable
@@ -127,14 +127,14 @@ def test_simulation_reports_gains_and_losses_without_changing_the_ledger(
     trial = client.simulate({"grace_before": 0, "grace_after": 20, "minimum_share": 50})
     assert trial["state"] == "counted"
     assert client.lines(trial["trial_id"]) == {
-        "early": -15,
+        "early": -15,  # no more grace before the shift
         "late": 20,
-        "short": -40,
+        "short": -40,  # attended less than half of the shift
         "both": 10,  # gains 20 in the town, and loses 10 overlapping ones in the county
-        "often": 50,
+        "often": 50,  # 10 minutes on each of five days
     }
     assert (trial["people"], trial["gained"], trial["lost"]) == (5, 80, 55)
-    assert (trial["done"], trial["total"]) == (8, 8)
+    assert (trial["done"], trial["total"]) == (8, 8)  # volunteers examined: all who have hours
     assert client.service.journals() == before
     assert client.service.store.rules.book(fresh=True).rows == ()
 
@@ -163,6 +163,7 @@ def test_applied_changes_equal_the_simulated_ones(client: SimulationClient) -> N
 
 
 def test_late_attendances_follow_the_applied_rules(client: SimulationClient) -> None:
+    """The shift has 150 minutes. The 20 minutes of grace apply only to the simulated May."""
     serve(client.service, "late", "09:00", "12:10")
     client.finish(client.simulate({"grace_after": 20})["trial_id"])
     serve(client.service, "later", "09:00", "12:10", revision=2)
@@ -177,6 +178,7 @@ def test_opposite_simulation_restores_the_balances(client: SimulationClient) -> 
     first = client.simulate(values)
     client.finish(first["trial_id"])
     assert balances(client.service) != before
+    # None restores a rule's earlier value.
     undo = client.simulate(dict.fromkeys(values))
     assert (undo["gained"], undo["lost"]) == (first["lost"], first["gained"])
     client.finish(undo["trial_id"])
@@ -185,6 +187,11 @@ def test_opposite_simulation_restores_the_balances(client: SimulationClient) -> 
 
 
 def test_lower_daily_limit_moves_minutes_to_another_organisation(client: SimulationClient) -> None:
+    """She serves 300 minutes in the town, then 360 in the county; a day counts 480 at most.
+
+    When the town allows only 120, all of the county's fit, and the town's other 180 are "held" for
+    approval.
+    """
     serve(client.service, "long", "08:00", "13:00", shift=("08:00", "13:00"))
     elsewhere = {"organisation_id": COUNTY, "organisation_path": PATHS[COUNTY]}
     serve(client.service, "long", "14:00", "20:00", shift=("14:00", "20:00"), **elsewhere)
@@ -218,7 +225,7 @@ def test_only_a_finished_recent_simulation_can_be_applied(client: SimulationClie
     trial = client.start({"grace_after": 20}).get_json()["trial_id"]
     assert client.apply(trial).get_json()["type"] == "/problems/trial-not-counted"
     client.run_worker()
-    client.service.clock.now += timedelta(days=8)
+    client.service.clock.now += timedelta(days=8)  # a result can be applied for 7 days
     assert client.apply(trial).get_json()["type"] == "/problems/trial-too-old"
     assert client.apply("0" * 24).status_code == 404
 

@@ -61,8 +61,8 @@ def test_wallet_shows_its_balance_and_limits(send: Send) -> None:
         "received": 0,
         "spent": 0,
         "frozen": None,
-        "cap_minutes": 90_000,
-        "redeem_from": 6_000,
+        "cap_minutes": 90_000,  # by default, a wallet holds 1,500 hours at most
+        "redeem_from": 6_000,  # and rewards need 100 hours of service
         "teams": [
             {"team_id": TEAM, "name": "湖滨队", "leads": True, "minutes": 0, "earned": 0,
              "received": 0, "spent": 0, "frozen": None},
@@ -143,7 +143,7 @@ def test_invalid_request_is_refused_and_changes_no_wallet(
 
 
 def test_transfer_cannot_exceed_the_recipients_cap(send: Send, service: HoursService) -> None:
-    fill(service, **{f"volunteer__{OTHER}": 90_000 - 20})
+    fill(service, **{f"volunteer__{OTHER}": 90_000 - 20})  # 20 below the default cap
     refused = send("POST", "/transfers", number=NUMBERS[OTHER], minutes=21, language="en")
     assert refused.status_code == 409
     assert "can receive up to 20 min" in refused.get_json()["detail"]
@@ -237,7 +237,8 @@ def test_statement_is_paginated(send: Send, service: HoursService) -> None:
         block = send("GET", f"/me/statement?limit=2{cursor and '&cursor=' + cursor}").get_json()
         seen += [item["journal_id"] for item in block["items"]]
         cursor = block["next_cursor"]
-    assert len(seen) == len(set(seen)) == 5
+    assert len(seen) == len(set(seen)) == 5  # with the fixture's first 100 minutes
+    # Invalid cursors: no Base64, then the encoded [], [1,2] and [null,null].
     for wrong in ("x", "W10", "WzEsMl0", "W251bGwsbnVsbF0"):
         assert send("GET", f"/me/statement?cursor={wrong}").status_code == 422
 

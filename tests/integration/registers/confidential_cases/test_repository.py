@@ -287,6 +287,7 @@ def test_an_adviser_adds_notes_until_the_invitation_ends(cases, case_id, clock):
     cases.apply(case_id, "invite", invitation, by=MEMBER)
     assert [item.name for item in cases.permissions(case_id, by=LAWYER).transitions] == ["note"]
     cases.apply(case_id, "note", TEXT, by=LAWYER)
+    # History entries are numbered: 1 is the member's invitation, 2 the lawyer's note.
     cases.correct(case_id, 2, "own entry", by=LAWYER)
     with pytest.raises(ActionNotAllowed):
         cases.correct(case_id, 1, "someone else's entry", by=LAWYER)
@@ -372,11 +373,17 @@ def test_concurrent_writes_lose_nothing_and_lists_merge_the_rules(cases, case_id
         assert cursor is None
         assert sorted(case["number"] for case in listed) == [f"咨2026-000{n}" for n in range(1, 6)]
         assert all(case.has_content == (case["organisation_id"] == COUNTY) for case in listed)
+    # Numbering restarts at the local New Year.
     clock.now = datetime(2026, 12, 31, 16, tzinfo=UTC)
     assert cases.create(VALUES, by=MEMBER)["number"] == "咨2027-0001"
 
 
 def test_deadlines_start_extend_and_end(cases, context):
+    """Acceptance is due 15 days from receipt, and the answer 60 from acceptance (28 September).
+
+    The answer's deadline can be extended by 30 days in all.
+    """
+
     def due(case):
         return f"{case['next_due'].astimezone(context.zone):%m-%d %H:%M}"
 
@@ -393,10 +400,12 @@ def test_deadlines_start_extend_and_end(cases, context):
     assert cases.page(by=MEMBER, order="due")["items"] == []
     notice = Deadline("notice", "公示", "Notice", within=working_days(5), met_by=("note",))
     errands = CaseRepository(replace(ERRANDS, deadlines=(notice,)), context)
+    # 1 to 7 October are holidays, and Saturday the 10th is a working day in China.
     assert due(errands.create({"organisation_id": TOWN}, by=MEMBER)) == "10-10 23:59"
 
 
 def test_only_the_system_escalates_and_the_deadline_repeats(cases, clock):
+    """An open case with a danger is due to escalate every 30 minutes until it is accepted."""
     case_id = cases.create(VALUES | {"dangers": ["minor"]}, by=MEMBER)["_id"]
     with pytest.raises(ActionNotAllowed):
         cases.apply(case_id, "escalate", by=MEMBER)
@@ -445,6 +454,7 @@ def test_locking_hides_the_content_and_destroying_erases_it(context, cases, case
     assert database["case_files.chunks"].count_documents({}) == 0
     with pytest.raises(CaseLocked):
         cases.unlock(case_id, by=SYSTEM)
+    # Restoring the document does not help, because its encryption key is gone.
     database.consultations.replace_one({}, copy)
     with pytest.raises(CaseLocked):
         cases.get(case_id, by=MEMBER)
@@ -501,6 +511,7 @@ def test_the_api_stores_no_text_and_replays_nothing_to_a_former_member(context, 
     case = site.api("POST", "", body).json
     assert (case["aid"], case["dangers"], case["masked"]) == (19.99, ["minor"], ["name", "phone"])
     path = f"/{case['consultation_id']}"
+    # Money is entered in yuan and stored in fen (0.01 yuan).
     assert cases.find_one({}, by=SYSTEM)["aid"] == 1999
     tag = site.api("GET", path).headers["ETag"]
     for method, suffix, values, user in (

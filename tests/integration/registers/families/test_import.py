@@ -70,6 +70,7 @@ def test_uploading_again_for_a_villages_successor_adds_nothing(village):
 
 
 def test_duplicates_and_errors_name_their_cause(village):
+    """``rows`` maps each row to part of its error. The one valid row is not imported either."""
     village.add_family(address="桥头3号")
     rows = {
         ",李秀兰,,重病,本人同意,桥头5号,,": "家2026-0001",

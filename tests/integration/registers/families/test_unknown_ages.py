@@ -76,6 +76,7 @@ def test_removing_a_birth_date_makes_nobody_an_adult(village):
     for _ in range(2):
         edit(village, teenager, birth_date=None, age_group=None)
         assert pairing_status(village, teenager) == 409
+        # Remove the volunteer whom ``pairing_status`` added, so that it can add her again.
         village.database.people.delete_one({"name": teenager})
     grown = DAUGHTER | {"birth_date": "2000-01-01"}
     family_id, volunteer = village.add_family("王兰", members=[grown]), village.add_volunteer("甲")
