@@ -33,7 +33,7 @@ def publish_starting_soon(
     return activity, volunteers, office.sign_up(activity, *volunteers)
 
 
-def test_an_a_volunteer_signs_up_and_checks_in_by_digits(
+def test_a_volunteer_signs_up_and_checks_in_by_digits(
     browsers: Browsers, office: SampleOffice, profile: BrowserProfile
 ) -> None:
     """Also signs in, chooses large text and cancels a sign-up."""

@@ -53,6 +53,7 @@ def test_an_organiser_plans_the_activity_and_repeats_copy_weekly(
     visible_activities = office.get(f"activities?q={title}&limit=50", office.people["volunteer"])[
         "items"
     ]
+    # The original, its copy and the copy's two repeats.
     assert len([item for item in visible_activities if item["title"] == title]) == 4
 
 

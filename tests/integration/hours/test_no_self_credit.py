@@ -181,7 +181,7 @@ def test_administrator_cannot_confirm_own_rule_change(
     town.credit(
         attendance(volunteer_id=VOLUNTEER, organisation_id=TOWN, organisation_path=PATH, day=1)
     )
-    assert town.minutes(VOLUNTEER) == 148
+    assert town.minutes(VOLUNTEER) == 148  # the attendance alone, without the travel time
 
 
 def test_administrator_cannot_apply_rules_that_increase_own_hours(

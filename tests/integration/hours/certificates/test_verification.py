@@ -146,6 +146,7 @@ def test_issuers_coordinator_revokes_a_certificate_with_a_reason(client: Certifi
 
 
 def test_only_failed_verifications_are_rate_limited(client: CertificateClient) -> None:
+    """An IP address may make 20 wrong guesses in ten minutes."""
     client.credit_attendance()
     certificate = client.issue()
     path = f"/api/v1/certificates/{certificate['number']}/check"

@@ -67,6 +67,7 @@ def test_organiser_sees_only_organiser_tasks(office_site: OfficeSite) -> None:
 
 
 def test_overdue_task_comes_first_with_its_deadline(office_site: OfficeSite) -> None:
+    """Hours must be recorded within ten working days of the shift. 1 to 5 May are holidays."""
     office_site.file_with_proof()
     office_site.service.clock.now = at("18:00", 5)
     rows = "ul[aria-labelledby=today] > li"

@@ -163,6 +163,7 @@ def test_workbook_export_has_five_sheets(town: Shop) -> None:
      "from=1026-01-01&to=2026-01-01", "from=x&to=2026-01-01", "to=2026-01-01"],
 )  # fmt: skip
 def test_an_impossible_period_is_refused(shop: Shop, days: str) -> None:
+    """A period covers 366 days at most."""
     path = f"records/export?organisation_id={TOWN}&{days}"
     assert shop.request("GET", path, by=shop.officer).status_code == 422
 
@@ -176,13 +177,14 @@ def test_article_18_the_figures_of_a_year(town: Shop) -> None:
     report = year(town)
     named = ("name", "registered", "new", "active", "activities", "minutes", "back_minutes")
     assert [report[name] for name in named] == ["湖镇", 3, 3, 3, 1, 444, 148]
-    assert report["trainings"] == {"count": 1, "participants": 2, "minutes": 360}
+    assert report["trainings"] == {"count": 1, "participants": 2, "minutes": 360}  # 2 * 180
     assert (report["honours"], report["evaluations"]) == (1, {"count": 2, "average": 4.5})
     assert report["by_month"] == [
         {"month": "2026-05", "minutes": 444, "back_minutes": 148, "attendances": 3}
     ]
     assert report["by_kind"] == [
         {"kind": "elderly", "activities": 1, "minutes": 444, "back_minutes": 148},
+        # The only credit of this kind was reversed.
         {"kind": "park", "activities": 0, "minutes": 0, "back_minutes": 0},
     ]
     before = year(town, 2025)

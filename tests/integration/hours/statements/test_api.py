@@ -4,7 +4,8 @@
 creditable minutes on 3 May 2026; ``name`` determines its id. ``service.credit`` delivers
 attendances to the hours service. ``bearer(user, grants)`` returns signed-in headers.
 ``back_minutes`` are minutes entered afterwards, without a check-in. A star is a rating that a
-volunteer reaches by hours served. ``_line(id, name, minutes, attendances)`` builds an expected
+volunteer reaches by hours served: the first at 6,000 minutes, the second at 18,000. ``next_star``
+has the minutes still missing. ``_line(id, name, minutes, attendances)`` builds an expected
 row of the totals.
 """
 
@@ -32,6 +33,7 @@ def county(service: HoursService) -> HoursService:
     """Hours in May and June: 60 min in the county, 120 in the east, 30 in its village, 15 west."""
     names = {COUNTY: "县", EAST: "东镇", WEST: "西镇", VILLAGE: "东村"}
     service.replicate(OrganisationChanged, *(organisation(names[key], PATHS[key]) for key in PATHS))
+    # (organisation, minutes, days after 3 May); only day 40 is in June.
     given = [(COUNTY, 60, 0), (EAST, 90, 1), (EAST, 30, 40), (VILLAGE, 30, 2), (WEST, 15, 3)]
     service.credit(
         *(

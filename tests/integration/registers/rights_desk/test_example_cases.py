@@ -79,7 +79,7 @@ def test_new_requests_incidents_and_families_may_be_real(app, city, count_real):
     city.incidents.create({"what": MARKER}, by=city.director)
     family = {"name": "李秀兰", "organisation_id": COUNTY, "types": ["illness"], "consent": "self"}
     CaseRepository(FAMILIES, city.context).create(family, by=city.county)
-    assert sorted(count_real().values()) == [1, 1, 2]
+    assert sorted(count_real().values()) == [1, 1, 2]  # incident, family, help requests
 
 
 def test_an_addition_to_an_example_request_may_be_real(city, count_real):

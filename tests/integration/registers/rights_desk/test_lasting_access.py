@@ -6,6 +6,10 @@ its team for confidential cases. A seat is a person's membership of a desk. ``ad
 desk)`` appoints a person, ``request()`` records a help request as the head, and ``reads(person,
 case)`` says whether the person can open it. A request can exclude people, or everyone who lives or
 has a role in an organisation. ``card()`` makes an identity card number.
+
+Excluding an organisation bars everyone tied to it, or to one below it, at any time since the
+request was recorded. A seat needs a coordinator role that covers the desk, and ends for good
+when that role is lost.
 """
 
 from datetime import timedelta
