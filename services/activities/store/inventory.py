@@ -80,10 +80,9 @@ INVENTORY = Inventory(
         Located("looks", "rewrite", path="scope"),
         *located("lookup", "roster_views"),
         *located("replicate", "people", "teams"),
-        *located("stay", "merged_sign_ups"),
     ),
     unlocated=(
-        *("invitations", "messages", "pictures", "places"),
+        *("invitations", "merged_sign_ups", "messages", "pictures", "places"),
         *("photos", "photo_files.chunks", "photo_files.files", "photo_files.pending"),
     ),
 )

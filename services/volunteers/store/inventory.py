@@ -69,8 +69,7 @@ INVENTORY = Inventory(
     office=("hour_imports",),
     exempt=("data_requests", "sending", "setup", "throttles", "trees"),
     located=(
-        *located("rewrite", "hour_imports"),
-        *located("lookup", "saved_searches"),
+        *located("lookup", "hour_imports", "saved_searches"),
         *located("custom", "people", "teams"),  # reorganisation/operations.py publishes the change
         *located("stay", "accesses", "earlier_hours", "office_messages"),
     ),
