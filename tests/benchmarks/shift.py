@@ -112,7 +112,6 @@ class Shift:
             "pinyin": ["wangxiaoming", "wxm"],
             "name_key": f"wangxiaoming{number % 977:03d}",
             "team_ids": [],
-            "person_organisation_path": PATH,
             "person_revision": 1,
             "revision": 1,
         }

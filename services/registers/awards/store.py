@@ -21,7 +21,7 @@ from services.registers.awards.domain import FAMILY_SUFFIX, PENDING, HeldHonour,
 from shared.cases.indexes import COUNTERS, FILES, HISTORY, case_indexes
 from shared.cases.refusals import NoSuchCase
 from shared.contracts.volunteer_fields import ERASED_NAME
-from shared.replicas.volunteers import Replicas, subtree_conditions
+from shared.replicas.volunteers import Replicas, State, subtree_conditions
 from shared.storage.archives import ArchiveStore
 from shared.storage.attachments import Attachments
 from shared.storage.indexes import Indexes
@@ -55,7 +55,7 @@ _ERASED: Document = {
 }
 
 
-def levels_below_host(nomination: Document, replicas: Replicas) -> list[str] | None:
+def levels_below_host(nomination: State, replicas: Replicas) -> list[str] | None:
     """List the organisations from the nominee's up to the host, or None if it is not below it.
 
     A merged host's round continues with its successor.

@@ -1,5 +1,7 @@
 """Rebuild the cases' fact rows, and update stored paths after an organisation moves in the tree."""
 
+from functools import partial
+
 from pymongo.client_session import ClientSession
 
 from services.registers.awards.store import NOMINATIONS
@@ -25,7 +27,7 @@ _ROW_BUILDERS = {
     NOMINATIONS: award_rows,
 }
 
-_MOVE_BATCH = 500
+_MOVE_BATCH = 2_000
 _FACT_ROWS = Located(rows.COLLECTION, "custom", path="path")
 """Fact rows move in transactions, together with their monthly and half-year totals."""
 
@@ -58,16 +60,7 @@ def follow_moves(*, context: Context) -> int:
     store = context.store
     changed = moves.follow_moves(store.database, INVENTORY)
     for outdated in moves.outdated_paths(store.database, [_FACT_ROWS]):
-        while moved := _move_batch(outdated.stored, context):
+        move_batch = partial(store.lines.move_batch, outdated.stored, _MOVE_BATCH)
+        while moved := store.transaction(move_batch):
             changed += moved
     return changed
-
-
-def _move_batch(path: str, context: Context) -> int:
-    lines = context.store.lines
-
-    def work(session: ClientSession) -> int:
-        rows = lines.batch_at_path(path, _MOVE_BATCH, session)
-        return lines.put(rows, rows, session)
-
-    return context.store.transaction(work)

@@ -46,10 +46,7 @@ def replicate_volunteers(states: Sequence[Mapping[str, Any]], *, context: Contex
     }
     existing_ids = {state["volunteer_id"] for state in states} - new_ids
     existing_ids |= follow_merges(existing_ids, context=context)
-    people = context.store.people.get_many(existing_ids)
-    context.store.sign_up_sync.sync_people(
-        {key: payloads.fields_from_volunteer(person) for key, person in people.items()}
-    )
+    people = _copy_to_sign_ups(existing_ids, context)
     active = {key for key, person in people.items() if person["status"] == "active"}
     context.store.activities.flag_inactive_in_charge(sorted(set(people) - active), sorted(active))
     reasons = {(state["volunteer_id"], state["revision"]): state.get("reason") for state in states}
@@ -62,6 +59,18 @@ def replicate_volunteers(states: Sequence[Mapping[str, Any]], *, context: Contex
                 context.store.transaction(partial(_give_up_shifts, key, context))
     _restore_after_suspension(people.values(), context)
     recheck_people(active, context=context)
+
+
+def _copy_to_sign_ups(ids: set[str], context: Context) -> Mapping[str, VolunteerReplica]:
+    """Update these people's sign-ups, and return their replicas.
+
+    It repeats after a write, which may have undone another worker's newer state.
+    """
+    while True:
+        people = context.store.people.get_many(ids)
+        fields = {key: payloads.fields_from_volunteer(person) for key, person in people.items()}
+        if not context.store.sign_up_sync.sync_people(fields):
+            return people
 
 
 def _withdraw_from_shifts(

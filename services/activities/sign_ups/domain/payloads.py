@@ -76,7 +76,6 @@ def fields_from_volunteer(person: VolunteerReplica) -> SignUpChanges:
         "name_key": (person["pinyin"] or [person["name"]])[0],
         "phone": person["phone"],
         "team_ids": list(person["team_ids"]),
-        "person_organisation_path": person["organisation_path"],
         "person_revision": person["revision"],
         "identified": person.get("identified", True),
         **_roster_fields(OF_PERSON, person),

@@ -117,7 +117,6 @@ class SignUp(TypedDict, total=False):
     # Copied from the volunteer.
     volunteer_id: str
     person_revision: int
-    person_organisation_path: str
     number: str
     name: str
     pinyin: list[str]  # all readings of the name

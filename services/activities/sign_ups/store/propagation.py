@@ -5,7 +5,7 @@ from dataclasses import dataclass
 from datetime import datetime
 from typing import cast
 
-from pymongo import UpdateOne
+from pymongo import UpdateMany
 from pymongo.client_session import ClientSession
 
 from services.activities.programme.domain.courses import lessons
@@ -132,18 +132,21 @@ class SignUpSync:
         ]
         return self.rows.count_documents({**role, "$or": ahead}) + 1
 
-    def sync_people(self, people: Mapping[str, SignUpChanges]) -> None:
-        """Copy each person's fields (keyed by volunteer id) to their outdated sign-ups."""
-        rows = self.rows.find(
-            {"volunteer_id": {"$in": list(people)}}, {"volunteer_id": 1, "person_revision": 1}
-        )
+    def sync_people(self, people: Mapping[str, SignUpChanges]) -> int:
+        """Copy each person's fields (by volunteer id) to older sign-ups that differ; count them."""
         writes = [
-            UpdateOne(
-                {"_id": row["_id"], "person_revision": {"$lt": fields["person_revision"]}},
+            UpdateMany(
+                {
+                    "volunteer_id": key,
+                    "person_revision": {"$lt": fields["person_revision"]},
+                    "$or": [
+                        {name: {"$ne": value}}
+                        for name, value in fields.items()
+                        if name != "person_revision"
+                    ],
+                },
                 {"$set": dict(fields)},
             )
-            for row in rows
-            if (fields := people[row["volunteer_id"]])["person_revision"] > row["person_revision"]
+            for key, fields in people.items()
         ]
-        if writes:
-            self.rows.bulk_write(writes, ordered=False)
+        return self.rows.bulk_write(writes, ordered=False).modified_count if writes else 0

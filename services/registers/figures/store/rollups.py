@@ -8,6 +8,8 @@ from services.registers.figures.domain.rows import Line
 from shared.storage.mongo import Document
 
 MONTHS, HALVES = "months", "halves"
+ROLLUP_FIELDS = ("what", "kind", "path", "day", "who", *SUM_FIELDS)
+"""The fields of a fact row that its rollups depend on."""
 
 
 def rollup_deltas(

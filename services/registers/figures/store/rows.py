@@ -28,7 +28,13 @@ from services.registers.figures.domain.indicators import CONFIDENTIAL
 from services.registers.figures.domain.rows import Line
 from services.registers.figures.domain.service_rows import attendance_rows
 from services.registers.figures.store.moves import Moves
-from services.registers.figures.store.rollups import HALVES, MONTHS, field_expression, rollup_deltas
+from services.registers.figures.store.rollups import (
+    HALVES,
+    MONTHS,
+    ROLLUP_FIELDS,
+    field_expression,
+    rollup_deltas,
+)
 from shared.storage.mongo import Db, Document
 
 _Write = DeleteOne | InsertOne[Document] | ReplaceOne[Document] | UpdateOne
@@ -98,10 +104,19 @@ class Lines:
         rows = self._collections[COLLECTION].find({"who": {"$in": [*ids]}}, session=session)
         return {line["_id"]: line for line in rows}
 
-    def batch_at_path(self, path: str, limit: int, session: ClientSession) -> dict[str, Line]:
-        """Return a batch of the rows at exactly this path, by id."""
-        rows = self._collections[COLLECTION].find({"path": path}, limit=limit, session=session)
-        return {line["_id"]: line for line in rows}
+    def move_batch(self, path: str, limit: int, session: ClientSession) -> int:
+        """Give some rows at exactly this path their organisation's current one; return how many."""
+        rows = self._collections[COLLECTION]
+        found = rows.find({"path": path}, ROLLUP_FIELDS, limit=limit, session=session)
+        before = {line["_id"]: line for line in found}
+        after = self._moves.with_current_paths(before, session)
+        if after == before:
+            return 0
+        [current] = {line["path"] for line in after.values() if line}
+        rows.update_many({"_id": {"$in": [*before]}}, {"$set": {"path": current}}, session=session)
+        for name, deltas in rollup_deltas(before.values(), after.values()).items():
+            self._update_rollup(name, deltas, session)
+        return len(before)
 
     def put(
         self, before: Mapping[str, Line], after: Mapping[str, Line | None], session: ClientSession
