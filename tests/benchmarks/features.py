@@ -47,6 +47,12 @@ A whole local installation archives 1,500 activities, each with 20 volunteers an
 2,000 pixels. The worker is killed halfway. Memory is measured as for imports, during the build and
 the download. A run counts only if `bagit` validates the package and no item is missing. The times
 come from a machine that was busy with other work, so they are upper bounds.""",
+    "mergers": """## Merging a village
+
+A village's 1,500 people have each served ten times a year for ten years. The services run without
+HTTP, and a collection stands in for the broker. All workers are killed when half the sign-ups have
+moved. Meanwhile a volunteer checks in or out every two seconds. A run counts only if
+`verify` then finds no orphaned record, outdated replica or wrong total.""",
     "directory": """## Directory
 
 A county's coordinator requests 50 rows and the exact total. Seven in ten people have served, about
