@@ -74,7 +74,6 @@ class Voiding:
         writes = []
         for row, update, events in updates:
             change = sign_ups.Change(row, update.fields, events).update()
-            del change["$inc"]  # the revision counts only sign-up events
             if update.first_in_at:
                 change["$set"]["first_in_at"] = update.first_in_at
             else:

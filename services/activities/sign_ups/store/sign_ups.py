@@ -15,6 +15,7 @@ from pymongo.client_session import ClientSession
 
 from services.activities.sign_ups.domain.records import Interval, SignUp, SignUpChanges
 from shared.context import command_key
+from shared.contracts.activities import AttendanceRecorded
 from shared.ids import id_from
 from shared.storage.mongo import Db, Document
 from shared.storage.outbox import OutboxEntry, outbox_index
@@ -61,7 +62,7 @@ INDEXES = [
 
 @dataclass(frozen=True, slots=True)
 class Change:
-    """An update to a sign-up, with its events. The revision increases only if there are events.
+    """An update to a sign-up, with its events. Attendance events do not increase the revision.
 
     ``closed_interval`` ends the open check-in, if there is one. ``open_until``
     caps the automatic check-out of a check-in that stays open.
@@ -75,6 +76,7 @@ class Change:
 
     def update(self) -> Document:
         pushed: Document = {"outbox": {"$each": list(self.events)}, **push_command_id()}
+        is_announced = any(event["type"] != AttendanceRecorded.type for event in self.events)
         fields = dict(self.fields)
         if self.open_until:
             fields["open.until"] = self.open_until
@@ -83,7 +85,7 @@ class Change:
             fields["open"] = None
         return {
             "$set": fields,
-            "$inc": {"revision": 1 if self.events else 0},
+            "$inc": {"revision": int(is_announced)},
             "$currentDate": {"changed_at": True},
             "$push": pushed,
         }

@@ -13,6 +13,8 @@ import io
 import pytest
 from python_calamine import CalamineWorkbook
 
+from deploy.verify.messages import check_sign_up_events
+from deploy.verify.readers import Databases
 from services.activities.attendance.operations.after_shift import mark_no_shows
 from shared.ids import id_from
 from tests.integration.activities.browsers import browser_for, main_text, organiser_browser
@@ -101,6 +103,7 @@ def test_organiser_marks_a_learner_present_after_the_lesson(course_run: CourseRu
     service.clock.now = service.from_now(hours=30)
     [event] = course_run.passes()
     assert (event["data"]["attended"], event["data"]["void"]) == (2, False)
+    assert check_sign_up_events(Databases(*[service.store.database] * 5)) == []
     late = next(
         form
         for form in organiser_browser(service).get(path).forms.values()
