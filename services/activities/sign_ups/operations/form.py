@@ -141,6 +141,9 @@ def save_responses(
         fields = questions.revise_responses(form, row, responses, parts)
         changes = [Change(row, fields)]
         for child in store.families.list_children(row, session):
+            links = store.people.require(child["volunteer_id"], session).get("guardian_ids", ())
+            if child.get("guardian_origin") and volunteer_id not in links:
+                continue  # the child came with a merged profile, and may be someone else's
             edited = questions.apply_edit(child, row, fields)
             changes.append(Change(child, {**edited, "answered_by": volunteer_id}))
         if not all(store.sign_ups.save(change, session) for change in changes):

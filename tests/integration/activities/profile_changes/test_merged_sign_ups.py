@@ -129,6 +129,7 @@ def test_undo_restores_a_family_without_the_other_womans_answers(service, story)
     story.join(mother, child, **responses("Asthma", "Fang"))
     story.merge(mother, kept)
     edit(story, kept, "Epilepsy", "Qiao")
+    assert stored(story, child) == {"Asthma", "Fang"}
     story.act(kept, "withdraw")
     story.undo(mother, kept)
     assert story.statuses(mother, child) == ["accepted", "accepted"]
