@@ -133,7 +133,8 @@ def revise_responses(
 def _revise_answers(form: SignUpForm, row: SignUp, texts: Mapping[str, str]) -> list[Answer]:
     """Replace the answers. An unchanged one keeps its wording.
 
-    An answer to a question that is no longer asked stays unless ``texts`` names it.
+    An answer to a question that is no longer asked stays unless ``texts`` names it. Of several
+    answers from merged profiles, a new text replaces the first, and a blank clears them all.
     """
     asked = {question["question_id"]: question for question in form["questions"]}
     keys = dict.fromkeys([*asked, *(answer["question_id"] for answer in row.get("answers", ()))])
@@ -142,6 +143,7 @@ def _revise_answers(form: SignUpForm, row: SignUp, texts: Mapping[str, str]) -> 
     answers: list[Answer] = []
     for key in keys:
         question, stored, text = asked.get(key), answers_to(key, row), texts.get(key)
+        others = [answer for answer in stored[1:] if answer["answer"] != text]
         is_unchanged = stored and text in (
             stored[0]["answer"],
             current_wording(stored[0], question),
@@ -149,9 +151,10 @@ def _revise_answers(form: SignUpForm, row: SignUp, texts: Mapping[str, str]) -> 
         if is_unchanged or (question is None and text is None):
             answers += stored
         elif question and text:
-            answers.append(_build_answer(question, text))
+            answers += [_build_answer(question, text), *others]
         elif text:
-            answers.append({"question_id": key, "question": stored[0]["question"], "answer": text})
+            answers += [{"question_id": key, "question": stored[0]["question"], "answer": text}]
+            answers += others
         elif question and question["required"]:
             raise AnswerMissing(field=f"answers.{key}", question=question["text"])
     return answers
@@ -174,17 +177,19 @@ def get_responses(row: SignUp) -> SignUpChanges:
 
 def apply_edit(row: SignUp, before: SignUp, after: SignUp) -> SignUpChanges:
     """Return the responses of ``row`` with only what changed from ``before`` to ``after``."""
+    old, new = before.get("answers", []), after.get("answers", [])
+    added = [answer for answer in new if answer not in old]
     edited = {
-        answer["question_id"]
-        for answer in (*before.get("answers", ()), *after.get("answers", ()))
-        if answers_to(answer["question_id"], before) != answers_to(answer["question_id"], after)
+        answer["question_id"] for answer in (*added, *old) if answer not in new or answer in added
     }
+    kept = [
+        answer
+        for answer in row.get("answers", ())
+        if answer["question_id"] not in edited or (answer in new and answer not in added)
+    ]
     is_contact_edited = before.get("emergency_contact") != after.get("emergency_contact")
     return {
-        "answers": [
-            *(answer for answer in row.get("answers", ()) if answer["question_id"] not in edited),
-            *(answer for answer in after.get("answers", ()) if answer["question_id"] in edited),
-        ],
+        "answers": [*kept, *added],
         "emergency_contact": (after if is_contact_edited else row).get("emergency_contact"),
     }
 

@@ -144,3 +144,14 @@ def test_erasing_a_mother_removes_her_responses_from_her_childs_merged_sign_up(s
     for erase in INVENTORY.erasure_steps:
         erase(service.store.database, [mother])
     assert stored(story, kept) == set()
+
+
+def test_editing_one_of_two_merged_answers_keeps_the_other_and_gives_it_to_no_child(service, story):
+    old, (mother, child) = service.put_volunteer(), story.family()
+    story.join(mother, child, **responses("None", "Qiao"))
+    story.join(old, **responses("Asthma", "Fang"))
+    story.merge(old, mother)
+    edit(story, mother, "Epilepsy", "Qiao")
+    assert [row["answer"] for row in story.row(mother)["answers"]] == ["Epilepsy", "Asthma"]
+    story.undo(old, mother)
+    assert stored(story, mother) == stored(story, child) == {"Epilepsy", "Qiao"}
