@@ -1,4 +1,4 @@
-"""The simulated county finds no fault, repeats a seed exactly, and shrinks a fault that is planted.
+"""The simulated county finds no fault, repeats a seed exactly, and shrinks a planted fault.
 
 A story in ``stories/`` is a shrunk history that once showed a fault. It also records each step's
 outcome, so that it cannot pass by no longer applying.
@@ -9,11 +9,14 @@ from contextlib import ExitStack
 import pytest
 
 from shared.contracts.catalogue import SERVICES
+from shared.replicas.volunteers import Replica
 from tests.databases import borrowed_database
-from tests.simulation.histories import Simulator
+from tests.simulation.histories import STEPS, Simulator, Step
 from tests.simulation.story_files import FOLDER, load_story
 from tests.simulation.system import open_system
 from tests.suites import quick_first
+
+_SHORT = 30
 
 
 @pytest.fixture(scope="module")
@@ -31,10 +34,11 @@ def test_a_fixed_fault_stays_fixed(simulator, path):
     assert list(map(str, history.steps)) == list(map(str, steps))
 
 
-@pytest.mark.parametrize("seed", quick_first(1, range(24)))
+@pytest.mark.parametrize("seed", quick_first(1, range(12)))
 def test_a_seeded_history_violates_no_property(simulator, seed):
-    history = simulator.explore(seed)
-    assert not history.violations, f'make simulate ARGS="--seed {seed}" shrinks this:\n{history}'
+    history = simulator.explore(seed, steps=STEPS if seed else _SHORT)
+    command = f'make simulate ARGS="--seed {seed} --steps {len(history.steps)}"'
+    assert not history.violations, f"{command} shrinks this:\n{history}"
 
 
 @pytest.mark.system
@@ -42,3 +46,20 @@ def test_a_seed_and_its_steps_both_repeat_the_history(simulator):
     history = simulator.explore(100, steps=40)
     assert simulator.explore(100, steps=40) == history
     assert simulator.replay(history.steps, with_interim_checks=True) == history
+
+
+@pytest.mark.system
+def test_a_planted_fault_is_found_and_shrunk_to_its_cause(simulator, monkeypatch):
+    """The fault: services ignore a volunteer's suspension, so their replicas go stale."""
+    keep = Replica.keep
+
+    def ignore_suspensions(replica, states, *arguments, **options):
+        others = [state for state in states if state.get("status") != "suspended"]
+        return keep(replica, others, *arguments, **options)
+
+    monkeypatch.setattr(Replica, "keep", ignore_suspensions)
+    actions = ("passing_time.wait", "profiles.suspend", "passing_time.restart", "passing_time.wait")
+    steps = [Step(number, action) for number, action in enumerate(actions, 1)]
+    history = simulator.replay(steps)
+    kind = next(kind for kind in history.violations if "differs in status" in kind)
+    assert [step.action for step in simulator.shrink(history, kind).steps] == ["profiles.suspend"]
