@@ -1,6 +1,7 @@
 """Stand in for RabbitMQ and the workers: carry events from outboxes to handlers, and run jobs."""
 
-from collections.abc import Callable
+from collections.abc import Callable, Collection
+from dataclasses import dataclass, field
 from importlib import import_module
 from random import Random
 
@@ -19,6 +20,16 @@ _MAX_ROUNDS = 30
 _HELD_BACK, _REPEATED = 0.25, 3
 
 
+@dataclass
+class _JobState:
+    """A job, by its position among its service's jobs, and the collections that it has used."""
+
+    service: str
+    index: int
+    inputs: set[tuple[str, str]] = field(default_factory=set)
+    has_new_input: bool = True
+
+
 class Bus:
     """The events in flight. ``published`` lists all events of this history, in order."""
 
@@ -28,7 +39,11 @@ class Bus:
         self._queued: list[tuple[str, Event]] = []
         self._delivered: list[tuple[str, Event]] = []
         self._changed_outboxes: set[tuple[str, str]] = set()
-        self._changed_services: set[str] = set()
+        self._jobs = [
+            _JobState(service, index)
+            for service in SERVICES
+            for index in range(len(system.jobs[service]))
+        ]
         self._holds: dict[str, Hold] = {}
 
     @property
@@ -42,28 +57,40 @@ class Bus:
         services = self._system.service_of_database
         written = {(services[name], collection) for name, collection in self._system.writes.take()}
         self._changed_outboxes |= {row for row in written if row[1] in _OUTBOXES[row[0]]}
-        self._changed_services |= {service for service, name in written if name != "sessions"}
+        for state in self._jobs if written else ():
+            state.has_new_input |= not state.inputs.isdisjoint(written)
         return {".".join(row) for row in written}
 
     def settle(self, *, all_jobs: bool = False) -> None:
         """Deliver all events in order and run the frequent jobs, until nothing changes.
 
-        ``all_jobs`` also runs those that wait for minutes or hours.
+        A job runs again only if a collection that it used has changed. ``all_jobs`` first runs
+        every job once, also those that wait for minutes or hours.
         """
         self._deliver_all()
-        for service in SERVICES if all_jobs else ():
-            self._run_jobs(service, float("inf"))
+        for state in self._jobs if all_jobs else ():
+            self._run_job(state)
         for _ in range(_MAX_ROUNDS):
             self._deliver_all()
-            changed, self._changed_services = self._changed_services, set()
-            if not changed:
+            due = [
+                state for state in self._jobs if state.has_new_input and self._is_frequent(state)
+            ]
+            if not due:
                 break
-            for service in sorted(changed):
-                self._run_jobs(service, _PROMPT_JOB_SECONDS)
+            for state in due:
+                self._run_job(state)
         for name in dict(self._queued):
             hold = self._holds.get(name, "events keep causing events")
             self._report(Violation("No crash", f"{name} never gets through its queue", str(hold)))
         self._queued = []
+
+    def pass_time(self, busy_services: Collection[str]) -> None:
+        """Run the jobs after the clock has moved. Those of other services may be late."""
+        self._deliver_all()
+        for state in self._jobs:
+            if state.service in busy_services or self._is_frequent(state):
+                self._run_job(state)
+        self.settle()
 
     def deliver_untidily(self, random: Random) -> None:
         """Deliver single events in any order, hold some back and repeat some earlier ones."""
@@ -120,10 +147,15 @@ class Bus:
                 kind = f"{name} makes a dead letter of {event['type']}"
                 self._report(Violation("No crash", kind, outcome.reason))
 
-    def _run_jobs(self, service: str, up_to_seconds: float) -> None:
-        for job in self._system.jobs[service]:
-            if job.seconds <= up_to_seconds:
-                try:
-                    job.work()
-                except Exception as error:
-                    self._report(crash(f"the job {service}.{job.name}", error))
+    def _is_frequent(self, state: _JobState) -> bool:
+        return self._system.jobs[state.service][state.index].seconds <= _PROMPT_JOB_SECONDS
+
+    def _run_job(self, state: _JobState) -> None:
+        job, listener = self._system.jobs[state.service][state.index], self._system.writes
+        self.note_writes()
+        state.has_new_input, listener.used = False, set()
+        try:
+            job.work()
+        except Exception as error:
+            self._report(crash(f"the job {state.service}.{job.name}", error))
+        state.inputs |= {(state.service, name) for name in listener.used - {"leases"}}

@@ -101,6 +101,7 @@ class County:
         self.people, self.organisations = memory.people, memory.organisations
         self.step_number = 0
         self.writes: list[str] = []
+        self._busy_services: set[str] = set()
         self.violations: dict[str, tuple[int, Violation]] = {}
 
     def report(self, violation: Violation) -> None:
@@ -122,7 +123,7 @@ class County:
             self.bus.settle()
         if moment > self.now:
             self.system.clock.now = moment
-            self.bus.settle(all_jobs=True)
+            self.bus.pass_time(self._busy_services)
 
     # People and organisations
 
@@ -305,6 +306,7 @@ class County:
             self._check_privacy(person, operation, content.decode(errors="replace"))
         if reply.ok and method != "GET":
             self._completed.add(operation)
+            self._busy_services.add(service_of_path(bare_path))
             self.writes.append(f"{person and person.id} {route} {options.get('json')}")
         elif not reply.ok and written:
             kind = f"{operation} is refused, but writes to {', '.join(sorted(written))}"

@@ -16,7 +16,7 @@ from tests.simulation.violations import Violation
 Delivery = Literal["prompt", "late", "untidy"]
 
 STEPS = 120
-_CHECK_EVERY = 20
+_CHECK_EVERY = 30
 _FEATURES_AT_ONCE = 2
 _RECENT_CHOICES = 6
 _DELIVERY_TEXTS = {

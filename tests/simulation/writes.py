@@ -1,4 +1,4 @@
-"""Observe which collections the services change, by listening to the MongoDB driver."""
+"""Observe which collections the services use and change, by listening to the MongoDB driver."""
 
 from pymongo import monitoring
 
@@ -9,10 +9,14 @@ _WRITES = ("insert", "update", "delete", "findAndModify")
 
 
 class WriteListener(monitoring.CommandListener):
-    """Collects changed collections in ``changed``. A transaction counts once it has committed."""
+    """Collects changed collections in ``changed``. A transaction counts once it has committed.
+
+    ``used`` collects the names of all collections that a command addresses.
+    """
 
     def __init__(self) -> None:
         self.changed: set[Collection] = set()
+        self.used: set[str] = set()
         self._running: dict[int, tuple[Collection, bool]] = {}
         self._uncommitted: set[Collection] = set()
 
@@ -22,10 +26,12 @@ class WriteListener(monitoring.CommandListener):
         return changed
 
     def started(self, event):
+        if isinstance(name := event.command[event.command_name], str):
+            self.used.add(name)
         if event.command.get("startTransaction"):
             self._uncommitted = set()
         if event.command_name in _WRITES:
-            collection = (event.database_name, event.command[event.command_name])
+            collection = (event.database_name, name)
             self._running[event.request_id] = (collection, "autocommit" in event.command)
 
     def succeeded(self, event):
