@@ -9,7 +9,7 @@ from contextlib import ExitStack
 import pytest
 
 from shared.contracts.catalogue import SERVICES
-from shared.replicas.volunteers import Replica
+from shared.replicas.volunteers import TypedReplica
 from tests.databases import borrowed_database
 from tests.simulation.histories import STEPS, Simulator, Step
 from tests.simulation.story_files import FOLDER, load_story
@@ -51,13 +51,13 @@ def test_a_seed_and_its_steps_both_repeat_the_history(simulator):
 @pytest.mark.system
 def test_a_planted_fault_is_found_and_shrunk_to_its_cause(simulator, monkeypatch):
     """The fault: services ignore a volunteer's suspension, so their replicas go stale."""
-    keep = Replica.keep
+    keep = TypedReplica.keep
 
     def ignore_suspensions(replica, states, *arguments, **options):
         others = [state for state in states if state.get("status") != "suspended"]
         return keep(replica, others, *arguments, **options)
 
-    monkeypatch.setattr(Replica, "keep", ignore_suspensions)
+    monkeypatch.setattr(TypedReplica, "keep", ignore_suspensions)
     actions = ("passing_time.wait", "profiles.suspend", "passing_time.restart", "passing_time.wait")
     steps = [Step(number, action) for number, action in enumerate(actions, 1)]
     history = simulator.replay(steps)
