@@ -7,6 +7,7 @@ one attendance, in order. ``verifier`` lists the invariants.
 
 from collections import Counter, defaultdict
 from collections.abc import Iterable, Iterator
+from datetime import timedelta
 
 from deploy.verify.findings import check
 from deploy.verify.readers import (
@@ -74,7 +75,7 @@ def _find_overlaps(volunteer_id: str, active_credits: Iterable[Document]) -> Ite
     begin = end = None
     counted = 0
     windows = (
-        (credit["window"]["start"], credit["window"]["end"], minutes_of(credit))
+        (credit["window"]["start"], credit["window"]["end"], _attended_minutes(credit))
         for credit in active_credits
     )
     for start, stop, minutes in sorted(windows):
@@ -84,6 +85,16 @@ def _find_overlaps(volunteer_id: str, active_credits: Iterable[Document]) -> Ite
         counted += minutes
         if counted > (end - begin).total_seconds() / 60:
             yield f"{volunteer_id} has {counted} minutes from {begin} to {end}"
+
+
+def _attended_minutes(credit: Document) -> int:
+    """Return a credit's minutes without the travel time and rounding up that its rules allow."""
+    rules, window = credit["rules"], credit["window"]
+    travel = min(credit.get("travel", 0), rules.get("travel", 0))
+    minutes: int = minutes_of(credit) + credit.get("held", 0) - travel
+    present: int = (window["end"] - window["start"]) // timedelta(minutes=1) - credit["overlap"]
+    is_rounded_up = rules.get("nearest") and 0 < 2 * (minutes - present) <= rules["step"]
+    return present if is_rounded_up else minutes
 
 
 @check("I4")

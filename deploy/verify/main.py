@@ -42,7 +42,7 @@ def report(mongo_uri: str, amqp_uri: str, since: datetime | None, console: Conso
 @click.option(
     "--since",
     type=click.DateTime(["%Y-%m-%d"]),
-    help="Check messages only from this day on, if older ones have expired.",
+    help="Check messages only from this day on.",
 )
 def command(since: datetime | None) -> None:
     """Check data consistency across services.

@@ -20,6 +20,8 @@ from deploy.verify.readers import (
     minutes_of,
 )
 from services.notifications.channels.domain.channels import SYSTEM_STATUS
+from services.notifications.inbox.store import Inbox
+from services.volunteers.people.store.past_states import TRANSIENT_TYPES
 from shared.contracts.catalogue import SUBSCRIPTIONS
 from shared.contracts.envelope import Event, format_instant
 from shared.ids import id_from
@@ -28,6 +30,8 @@ from shared.storage import outbox
 NOTIFIED_TYPES = tuple(kind.type for kind in SUBSCRIPTIONS["notifications.tell_volunteer"])
 PUBLISHERS = tuple(dict.fromkeys(name.split(".")[0] for name in NOTIFIED_TYPES))
 _LEDGER = ("hours.hours_credited", "hours.hours_corrected")
+_UNCOUNTED_KINDS = [SYSTEM_STATUS, *(name.split(".", 1)[1] for name in TRANSIENT_TYPES)]
+"""The messages that have no event, or outlive it."""
 _BATCH_SIZE = 1_000
 _RECIPIENT = {"$ifNull": ["$merged_from", "$volunteer_id"]}  # a merge moves messages
 
@@ -36,21 +40,23 @@ _RECIPIENT = {"$ifNull": ["$merged_from", "$volunteer_id"]}  # a merge moves mes
 def check_inboxes(databases: Databases, since: datetime | None = None) -> Iterator[str]:
     """Check that each notifiable event has exactly one message, and that there are no extras.
 
-    Events before ``since`` are skipped, because old messages expire. So are people who
+    Events before ``since`` or whose messages have expired are skipped. So are people who
     deleted their account or were ever recorded as deceased.
     """
+    starts = (since, Inbox(databases.notifications).expired_before())
+    since = max(filter(None, starts), default=None)
     expected = 0
     published = _published_events(databases, NOTIFIED_TYPES, since)
     closed = set(databases.volunteers["people"].distinct("_id", {"closed": {"$exists": True}}))
     notified = (event for event in published if not _recipients(event) <= closed)
     # A merge has one message of its own, not one for each credit that it moves.
     for events in _in_batches(event for event in notified if "merged_ids" not in event["data"]):
-        expected += len(events)
+        expected += sum(event["type"] not in TRANSIENT_TYPES for event in events)
         certain = [event for event in events if _recipients(event).isdisjoint(closed)]
         yield from _find_message_faults(certain, databases.notifications)
     stored = databases.notifications["messages"].count_documents(
         {
-            "kind": {"$ne": SYSTEM_STATUS},
+            "kind": {"$nin": _UNCOUNTED_KINDS},
             "$expr": {"$not": {"$in": [_RECIPIENT, list(closed)]}},
             **({"at": {"$gte": since}} if since else {}),
         }

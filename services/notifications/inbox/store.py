@@ -4,6 +4,8 @@ _id = id_from(event, volunteer, "inbox"), event_id, volunteer_id, kind, at, read
 about{activity_id, shift_id, sign_up_id, where the event has them},
 texts{zh: {title, body}, en: {title, body}},
 commands: the id of the "mark all as read" command, if it had an idempotency key
+
+The ``retention`` collection records that messages ``before`` a time have expired.
 """
 
 from collections.abc import Sequence
@@ -21,6 +23,7 @@ from shared.storage.writes import delete_in_batches, insert_new
 _NO_SUCH_INDEX = 2  # BadValue: the hinted index does not exist
 NEWEST = [("at", DESCENDING), ("_id", DESCENDING)]
 COLLECTION = "messages"
+_RETENTION = "retention"
 _BY_VOLUNTEER = [("volunteer_id", ASCENDING), *NEWEST]
 INDEXES = [
     IndexModel(_BY_VOLUNTEER, name="newest"),
@@ -34,6 +37,7 @@ class Inbox:
 
     def __init__(self, database: Db) -> None:
         self._messages = database[COLLECTION]
+        self._retention = database[_RETENTION]
 
     def put(self, messages: Sequence[Message]) -> None:
         """Insert messages. Existing ones keep their read status."""
@@ -98,4 +102,10 @@ class Inbox:
 
     def delete_before(self, before: datetime) -> int:
         """Delete messages about events older than ``before``, in batches."""
+        self._retention.update_one({"_id": COLLECTION}, {"$max": {"before": before}}, upsert=True)
         return delete_in_batches(self._messages, {"at": {"$lt": before}})
+
+    def expired_before(self) -> datetime | None:
+        """Return the time before which messages may have been deleted for their age."""
+        row = self._retention.find_one({"_id": COLLECTION})
+        return row["before"] if row else None

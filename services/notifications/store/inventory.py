@@ -34,9 +34,9 @@ INVENTORY = Inventory(
         derived("phones", "_id"),
     ),
     office=("deliveries_group",),
-    exempt=("sending",),
+    exempt=("retention", "sending"),
     unlocated=(
         *("alerts", "deliveries", "deliveries_group", "deliveries_sms", "messages", "people"),
-        *("phones", "preferences", "sending"),
+        *("phones", "preferences", "retention", "sending"),
     ),
 )

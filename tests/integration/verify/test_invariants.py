@@ -15,6 +15,7 @@ import pytest
 
 from deploy.verify import attendance, bus, ledger, messages
 from deploy.verify.findings import MAX_FINDINGS, Finding
+from services.notifications.inbox.store import Inbox
 from shared.contracts.envelope import decode_body
 from shared.storage import outbox
 from tests.integration.verify.dataset import ORGANISATION, PEOPLE, START, Dataset
@@ -61,6 +62,15 @@ def test_deferred_hours_of_an_unidentified_volunteer_are_not_a_finding(dataset: 
     dataset.databases.hours["people"].update_one(person, {"$set": {"identified": False}})
     dataset.attend(PEOPLE[3], START + timedelta(days=1), identified=False)
     assert dataset.databases.hours["unidentified"].count_documents({}) == 1
+    assert failing_checks(dataset) == set()
+
+
+def test_expired_messages_are_not_a_finding_but_a_lost_one_is(dataset: Dataset) -> None:
+    inbox = Inbox(dataset.databases.notifications)
+    inbox.delete_before(START)
+    _lose_message(dataset)
+    assert failing_checks(dataset) == {"notified"}
+    assert inbox.delete_before(START + timedelta(days=1))
     assert failing_checks(dataset) == set()
 
 
@@ -229,6 +239,16 @@ def test_overlapping_credits_are_found_without_any_other_fault(dataset: Dataset)
         str(finding).split(" from")[0]
         for finding in ledger.check_no_double_counting(dataset.databases)
     ] == [f"I2 {PEOPLE[0]} has 240 minutes"]
+
+
+@pytest.mark.parametrize(("minutes", "findings"), [(150, 0), (170, 1)])
+def test_two_hours_may_be_rounded_up_by_half_a_step_only(
+    dataset: Dataset, minutes: int, findings: int
+) -> None:
+    rounded = {"rules.step": 75, "rules.nearest": True, "lines.0.minutes": minutes}
+    journal = {"_id": f"{dataset.attended[0]}-000"}
+    dataset.databases.hours["journals"].update_one(journal, {"$set": rounded})
+    assert len(ledger.check_no_double_counting(dataset.databases)) == findings
 
 
 def test_an_unexpected_reversal_is_reported(dataset: Dataset) -> None:

@@ -33,6 +33,8 @@ from shared.storage.outbox import HISTORY
 
 _SNAPSHOT_PREFIX = "state-"
 _STATE_EVENT_TYPES = (VolunteerRegistered.type, VolunteerChanged.type)
+TRANSIENT_TYPES = (SignInChanged.type, PasswordCodeRequested.type)
+"""The events that compaction deletes without a snapshot."""
 _DUPLICATE = 11000
 
 
@@ -47,7 +49,7 @@ class PastStates:
 
         Snapshots are written before messages are deleted, so an interrupted run is safe to repeat.
         """
-        types = [*_STATE_EVENT_TYPES, SignInChanged.type, PasswordCodeRequested.type]
+        types = [*_STATE_EVENT_TYPES, *TRANSIENT_TYPES]
         messages = self._messages.find(
             {"type": {"$in": types}, "_id": {"$lt": _SNAPSHOT_PREFIX}}, limit=limit
         )
