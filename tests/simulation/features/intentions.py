@@ -147,6 +147,14 @@ def _set_state(county, row, people, state: State, only_from: Sequence[State] = (
             )
 
 
+def give_up_cancelled(county: County, rows: Sequence[Document]) -> None:
+    """Note that leaving a series or course includes these sign-ups, if they have already ended."""
+    people = load_people(county)
+    for row in rows:
+        if row["status"] in ("cancelled", "withdrawn"):
+            _set_state(county, row, people, "gave up")
+
+
 def _carry_over(county, old_rows: Sequence[Document], new: Document, people: Mapping) -> None:
     for old in (row for row in old_rows if row["volunteer_id"] == new["volunteer_id"]):
         for intention in intentions_behind(county, old, people):

@@ -1,7 +1,7 @@
 """Weekly series and courses: repeating, signing up for all dates, leaving, and lessons."""
 
 from tests.simulation.feature import Feature
-from tests.simulation.features.intentions import track
+from tests.simulation.features.intentions import give_up_cancelled, track
 from tests.simulation.features.programme import (
     build_shift,
     find_activities,
@@ -12,6 +12,7 @@ from tests.simulation.features.programme import (
     publish,
     repeat_weekly,
     send_edit,
+    series_of,
     upcoming_shifts,
 )
 from tests.simulation.features.responses import ask_questions
@@ -25,6 +26,12 @@ _IN_SERIES = {"series": {"$exists": True}}
 def _pick_week(county, turn):
     activity = turn.pick("activity", find_activities(county, "published", **_IN_SERIES))
     return activity, pick_manager(county, turn, activity)
+
+
+def _give_up_later(county, person, activity_ids, after, **query):
+    query |= {"volunteer_id": person.id, "activity_id": {"$in": activity_ids}}
+    rows = find_sign_ups(county, start={"$gt": after}, **query)
+    give_up_cancelled(county, [row.row for row in rows])
 
 
 @feature.action(weight=2)
@@ -63,6 +70,9 @@ def leave_series(county, turn):
     turn.say(f"{person} cancels {shift} and all later dates")
     with track(county, "gives up"):
         county.call(person, f"POST shifts/{row['shift_id']}/series/withdraw")
+    weeks = series_of(county, row.activity)
+    if all(len(week["shifts"]) == 1 for week in weeks):  # or the repeats are not obvious
+        _give_up_later(county, person, [week.id for week in weeks], row["start"])
 
 
 @feature.action(weight=0.7)
@@ -111,6 +121,7 @@ def leave_course(county, turn):
     turn.say(f"{person} leaves the course {county.label_of(row['activity_id'])}")
     with track(county, "gives up"):
         county.call(person, f"POST activities/{row['activity_id']}/sign-ups/withdraw")
+    _give_up_later(county, person, [row["activity_id"]], county.now, gives="training")
 
 
 @feature.action(weight=2)

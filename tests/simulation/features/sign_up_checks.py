@@ -56,6 +56,7 @@ def sign_ups_are_sound(county):
             examined[key], roster = state, Roster(county, rows, people)
             for check in (_notified, _willing, _accompanied, _still_true, _not_lost, _reversible):
                 yield from check(roster)
+            yield from _messages_follow_places(roster)
             _read_own_answers(roster)
 
 
@@ -221,6 +222,21 @@ def _reversible(roster: Roster):
         if row["volunteer_id"] in apart and row["status"] in ACTIVE and not is_asked_for:
             kind = "somebody keeps a place that only the other side of a merge asked for"
             yield Violation("Reversible", kind, f"{row}.")
+
+
+def _messages_follow_places(roster: Roster):
+    """Require a message to everybody on a shift to be with somebody who signed up for it."""
+    county = roster.county
+    query = {
+        "volunteer_id": {"$in": sorted(_merged_or_undone(county))},
+        "about.activity_id": roster.activity["_id"],
+        "kind": {"$in": ["message_sent", "sign_up_reminded"]},
+    }
+    for message in county.db.notifications["messages"].find(query):
+        place = {"volunteer_id": message["volunteer_id"], "shift_id": message["about"]["shift_id"]}
+        if not county.db.activities["sign_ups"].count_documents(place):
+            kind = "a message about a sign-up stays with the other side of a merge"
+            yield Violation("Reversible", kind, f"{county.label_of(place['volunteer_id'])} has it.")
 
 
 def _loss(roster: Roster, intention: Intention) -> str:
