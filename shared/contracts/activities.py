@@ -3,7 +3,7 @@
 from marshmallow import Schema, fields, validate
 
 from shared.contracts.activity_fields import CREDIT_TYPES
-from shared.contracts.envelope import Contract, Instant, integer, text
+from shared.contracts.envelope import Contract, Instant, integer, merge_origin, text
 from shared.contracts.volunteers_privacy import DataReply
 
 # ``offline``: recorded on an organiser's phone without a connection and uploaded later.
@@ -153,6 +153,7 @@ class MessageSent(Contract):
     activity_title = text()
     shift_id = text()
     volunteer_id = text()
+    merged_from = merge_origin()
     start = Instant(required=True)
     end = Instant(required=True)
     message = text(metadata={"description": "The organiser's text, untranslated."})
@@ -210,9 +211,7 @@ class AttendanceRecorded(Contract):
     identified = fields.Boolean(
         metadata={"description": "False for a walk-in whose identity is not yet confirmed."}
     )
-    merged_from = fields.String(
-        metadata={"description": "After a merge, the volunteer it was first recorded for."}
-    )
+    merged_from = merge_origin()
     distance = fields.Integer(
         strict=True,
         metadata={"description": "Metres from the activity, for a check-in by location."},

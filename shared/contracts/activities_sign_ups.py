@@ -2,7 +2,7 @@
 
 from marshmallow import fields, validate
 
-from shared.contracts.envelope import Contract, Instant, integer, text
+from shared.contracts.envelope import Contract, Instant, integer, merge_origin, text
 
 # Who or what changed a sign-up. ``suspension`` and ``leaving`` refer to the volunteer's status.
 ACTORS = ("volunteer", "organiser", "activity", "suspension", "leaving")
@@ -23,6 +23,7 @@ class SignUpFact(Contract):
     shift_id = text()
     role = text(metadata={"description": "The role's display name."})
     volunteer_id = text()
+    merged_from = merge_origin()
     start = Instant(required=True)
     end = Instant(required=True)
     revision = integer()
@@ -50,6 +51,13 @@ class SignUpFact(Contract):
     )
     profiles_changed = fields.Boolean(
         metadata={"description": "States the status after a profile merge or its undoing."}
+    )
+    reopened_revision = fields.Integer(
+        strict=True,
+        metadata={
+            "description": "States the status after a recorded death was undone. "
+            "The volunteer's revision by then."
+        },
     )
     left_at = Instant(
         metadata={"description": "If already checked in: when the attendance stops counting."}

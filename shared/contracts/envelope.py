@@ -73,6 +73,13 @@ def integer(**options: Any) -> fields.Integer:
     return fields.Integer(required=True, strict=True, **options)
 
 
+def merge_origin() -> fields.String:
+    """Return the optional field that lets a message follow its record when a merge is undone."""
+    return fields.String(
+        metadata={"description": "After a merge, the volunteer it was first recorded for."}
+    )
+
+
 def format_instant(moment: datetime) -> str:
     """Format as RFC 3339 in UTC with milliseconds, the precision MongoDB stores."""
     return moment.astimezone(UTC).isoformat(timespec="milliseconds")

@@ -6,15 +6,8 @@ hours ledger: a credit of hours for an attendance, or its reversal.
 
 from marshmallow import Schema, fields
 
-from shared.contracts.envelope import Contract, Instant, integer, text
+from shared.contracts.envelope import Contract, Instant, integer, merge_origin, text
 from shared.contracts.volunteers_privacy import DataReply
-
-
-def merge_origin() -> fields.String:
-    """Return the optional field that lets a message follow its record when a merge is undone."""
-    return fields.String(
-        metadata={"description": "After a merge, the volunteer it was first recorded for."}
-    )
 
 
 class Explanation(Schema):

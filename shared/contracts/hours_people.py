@@ -7,8 +7,7 @@ national rules on volunteer service records and on volunteer service.
 
 from marshmallow import fields, validate
 
-from shared.contracts.envelope import Contract, Instant, integer, text
-from shared.contracts.hours import merge_origin
+from shared.contracts.envelope import Contract, Instant, integer, merge_origin, text
 
 
 class CreditFact(Contract):

@@ -6,8 +6,7 @@ can redeem with time credits.
 
 from marshmallow import fields, validate
 
-from shared.contracts.envelope import Contract, integer, text
-from shared.contracts.hours import merge_origin
+from shared.contracts.envelope import Contract, integer, merge_origin, text
 
 LEVELS = ("village", "town", "county", "city", "province", "nation")
 

@@ -5,6 +5,7 @@ from typing import Any, Final
 from services.activities.programme.domain.lifecycle import check_status
 from services.activities.programme.domain.payloads import format_timestamp
 from services.activities.programme.domain.records import Activity, Record
+from services.activities.sign_ups.domain.payloads import origin_field
 from services.activities.sign_ups.domain.records import SignUp
 from shared.refusal import Conflict, Invalid, TooMany
 
@@ -58,6 +59,7 @@ def message_data(message: Record, row: SignUp) -> dict[str, Any]:
         "message_id": message["_id"],
         "sign_up_id": row["_id"],
         **{name: row[name] for name in fields},
+        **origin_field(row),
         "start": format_timestamp(row["start"]),
         "end": format_timestamp(row["end"]),
         "message": message["text"],

@@ -30,7 +30,10 @@ INDEXES = [
     IndexModel([("activity_id", ASCENDING), ("sent_at", DESCENDING)]),
     outbox_index(),
 ]
-_RECIPIENT_FIELDS = ("activity_title", "shift_id", "volunteer_id", "activity_id", "start", "end")
+_RECIPIENT_FIELDS = (
+    *("activity_title", "shift_id", "activity_id", "start", "end"),
+    *("volunteer_id", "merged_from"),
+)
 
 
 class Messages:

@@ -38,6 +38,8 @@ class VolunteerReplica(TypedDict, total=False):
     availability: list[str]
     accepts_invitations: bool
     guardian_ids: list[str]  # absent if no guardian's account was ever linked
+    closed: str | None  # "erased" or "deceased"
+    died_on: str | None
     merged_into: str | None
     merge_chain: list[str]
     merge_targets: list[str]
@@ -48,5 +50,7 @@ class VolunteerReplica(TypedDict, total=False):
     turn: int  # incremented by every write of ``busy``
     shown: list[str]  # ids of the shifts whose check-in code they recently displayed
     invited_at: list[datetime]  # times of the latest invitations
+    death_revision: int  # the latest revision seen with a recorded death
+    reopened_revision: int  # the revision at which sign-ups were announced after its undoing
     calendar_turn: int  # how often the calendar key was rotated
     earned: list[dict[str, Any]]  # course results; see courses/store.py

@@ -37,7 +37,7 @@ def notify_volunteers(
         queue_alerts(alerts, context=context, by=by)
     messages = [build_message(event, context.zone) for event in events if not is_alert(event)]
     people = context.store.people.look_up(message.volunteer_id for message in messages)
-    closed = {key for key, (person, _) in people.items() if person and person.closed}
+    closed = _select_closed(events, people)
     messages = [message for message in messages if message.volunteer_id not in closed]
     if EMAIL in by:
         context.store.deliveries.add(_select_for_email(messages, people))
@@ -48,6 +48,18 @@ def notify_volunteers(
     # A message may arrive after its recipient was merged, or after that was undone.
     former = {key for key, (person, _) in people.items() if person and person.status == "left"}
     context.store.merges.follow(former | {row.merged_from for row in messages if row.merged_from})
+
+
+def _select_closed(
+    events: Sequence[Event], people: Mapping[str, tuple[Person | None, Preferences]]
+) -> set[str]:
+    """Select the closed accounts, unless an event that is newer than the replica reopens them."""
+    closed = {key: person for key, (person, _) in people.items() if person and person.closed}
+    for data in (event["data"] for event in events):
+        person = closed.get(data["volunteer_id"])
+        if person and person.revision < data.get("reopened_revision", 0):
+            del closed[data["volunteer_id"]]
+    return set(closed)
 
 
 def _select_for_email(

@@ -19,6 +19,7 @@ from services.activities.attendance.operations.check_out import serialise_interv
 from services.activities.context import Context
 from services.activities.programme.operations.permissions import require_activity_manager
 from services.activities.sign_ups.domain.intervals import attendance_data
+from services.activities.sign_ups.operations.lifetime import check_within_lifetime
 from shared.contracts.activities import AttendanceRecorded
 from shared.contracts.envelope import Event
 from shared.messaging.outcomes import Done, Hold, Outcome, Poison
@@ -35,7 +36,7 @@ def correct_attendance(
 ) -> CheckOutView:
     """Apply a correction and return the interval. Repeating it changes nothing.
 
-    Raises NoSuchAttendance, OutOfScope, OwnAttendance, Changed and the errors in
+    Raises NoSuchAttendance, OutOfScope, OwnAttendance, DatedAfterDeath, Changed and the errors in
     ``domain.corrections``.
     """
     now = context.clock()
@@ -50,6 +51,8 @@ def correct_attendance(
     interval = apply_correction(row, attendance_id, correction, by=by, now=now, zone=context.zone)
     if interval is None:
         return serialise_interval(row, find_interval(row, attendance_id))
+    if not interval["void"]:
+        check_within_lifetime(row, interval["check_in_at"], context.store, context.zone)
     event = outbox_entry(AttendanceRecorded, row["_id"], attendance_data(row, interval), at=now)
     if not context.store.attendance.correct(row, interval, event):
         raise Changed()

@@ -32,6 +32,7 @@ from services.activities.sign_ups.domain.intervals import (
 from services.activities.sign_ups.domain.records import SignUp, SignUpChanges
 from services.activities.sign_ups.domain.terminations import Termination, termination_fields
 from services.activities.sign_ups.operations.guardians import find_guardian
+from services.activities.sign_ups.operations.lifetime import check_within_lifetime
 from services.activities.sign_ups.operations.placement import (
     Placement,
     PlacementMode,
@@ -192,12 +193,13 @@ def get_absent_sign_up(sign_up_id: str, by: Identity, *, context: Context) -> Si
 def mark_learner_present(sign_up_id: str, by: Identity, *, context: Context) -> SignUp:
     """Record attendance for the whole lesson and return the sign-up.
 
-    Raises NoSuchSignUp, OutOfScope, NotAbsent, OwnAttendance, Changed.
+    Raises NoSuchSignUp, OutOfScope, NotAbsent, OwnAttendance, DatedAfterDeath, Changed.
     """
     row, recorder = get_absent_sign_up(sign_up_id, by, context=context), by.volunteer_id
     check_not_own_attendance(recorder, row["volunteer_id"])
     if is_retry(row):
         return row
+    check_within_lifetime(row, row["start"], context.store, context.zone)
     opened = new_check_in(command_id(), row["start"], _CHECK_IN_METHOD, recorder)
     interval = close_interval(opened, row["end"], _CHECK_IN_METHOD, recorder)
     fields: SignUpChanges = {"status": "accepted", "first_in_at": row["start"]}

@@ -33,6 +33,7 @@ from services.activities.sign_ups.domain.intervals import (
     new_check_in,
 )
 from services.activities.sign_ups.domain.records import Interval, SignUp
+from services.activities.sign_ups.operations.lifetime import check_within_lifetime
 from services.activities.store import Store
 from shared.context import command_key
 from shared.contracts.activities import AttendanceRecorded
@@ -113,6 +114,7 @@ def _correct_auto_check_out(
     )
     if interval is None:
         return Outcome("repeated", serialise_interval(row, last))
+    check_within_lifetime(row, interval["check_in_at"], sync.store, sync.rules.zone, session)
     interval["checked_out_by"] = OFFLINE
     event = outbox_entry(
         AttendanceRecorded, row["_id"], attendance_data(row, interval), at=sync.now
@@ -224,10 +226,11 @@ def _validate_check_in(
     deadline_error: Refusal | None,
     session: ClientSession | None,
 ) -> None:
-    """Validate as for a roll call at ``at``. Also raises LaterRecord."""
+    """Validate as for a roll call at ``at``. Also raises LaterRecord, DatedAfterDeath."""
     check_not_own_attendance(sync.recorder, row["volunteer_id"])
     if deadline_error:
         raise deadline_error
+    check_within_lifetime(row, at, sync.store, sync.rules.zone, session)
     if any(interval["check_out_at"] > at for interval in row["intervals"]):
         raise LaterRecord()
     check_in_count, day = None, sync.rules.day(at)

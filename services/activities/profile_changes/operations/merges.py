@@ -6,13 +6,13 @@ should have its data now. Each shift is one transaction, and a rerun finishes th
 
 from collections.abc import Iterable, Sequence
 from functools import partial
-from typing import Any
 
 from pymongo.client_session import ClientSession
 
 from services.activities.context import Context
 from services.activities.courses.operations.results import record_course_results
 from services.activities.profile_changes import domain as profile_changes_domain
+from services.activities.profile_changes.operations.announcements import announce_status
 from services.activities.programme.domain import records
 from services.activities.programme.domain.lifecycle import is_over
 from services.activities.programme.domain.records import Activity, required
@@ -21,26 +21,15 @@ from services.activities.sign_ups.domain import originals, payloads, questions, 
 from services.activities.sign_ups.domain.records import SignUp, SignUpChanges
 from services.activities.sign_ups.domain.terminations import close_interval_early
 from services.activities.sign_ups.operations.rescheduling import reschedule_sign_ups
-from services.activities.sign_ups.operations.sign_up import EVENTS
 from services.activities.sign_ups.operations.transaction import TransactionContext
-from services.activities.sign_ups.operations.waitlist import (
-    placement_event_data,
-    promote_next,
-    return_to_waitlist,
-)
-from services.activities.sign_ups.operations.withdrawal import (
-    END_EVENTS,
-    auto_check_out_events,
-    list_party,
-)
+from services.activities.sign_ups.operations.waitlist import promote_next, return_to_waitlist
+from services.activities.sign_ups.operations.withdrawal import auto_check_out_events, list_party
 from services.activities.sign_ups.store.sign_ups import Change
 from shared.ids import id_from
 from shared.language.stored_texts import MERGED
 from shared.refusal import Changed
 from shared.replicas.merges import Merge
-from shared.storage.outbox import OutboxEntry, outbox_entry
-
-_EVENTS = EVENTS | END_EVENTS
+from shared.storage.outbox import OutboxEntry
 
 
 def follow_merges(volunteer_ids: Iterable[str], *, context: Context) -> set[str]:
@@ -198,28 +187,7 @@ def _announce(
         old["status"] != row["status"] or originals.has_changed(old) for old in before
     ):
         return
-    event = _status_event(row, activity, transaction)
-    if event and not store.sign_ups.save(Change(row, {}, [event]), session):
-        raise Changed()
-
-
-def _status_event(
-    row: SignUp, activity: Activity, transaction: TransactionContext
-) -> OutboxEntry | None:
-    """Build the event that states a sign-up's present status."""
-    status = row["status"]
-    if status not in _EVENTS:
-        return None
-    extra: dict[str, Any] = {"profiles_changed": True}
-    if status == "waitlisted":
-        extra["position"] = transaction.store.sign_ups.waitlist_position(row)
-    if status in ("declined", "cancelled"):
-        extra["reason"] = row["reason"] or ""
-    if status == "cancelled" and terminations.ended_by(row) != terminations.ACTIVITY:
-        status = "withdrawn"  # the shift itself may be going ahead
-    state: SignUp = {"bound_at": transaction.now, **row}
-    data = placement_event_data(state, activity, transaction.settings, **extra)
-    return outbox_entry(_EVENTS[status], row["_id"], data, at=transaction.now)
+    announce_status(row, activity, transaction, profiles_changed=True)
 
 
 def _waitlist_if_overfull(row: SignUp, activity: Activity, transaction: TransactionContext) -> bool:

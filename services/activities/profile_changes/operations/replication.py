@@ -13,6 +13,10 @@ from pymongo.client_session import ClientSession
 
 from services.activities.context import Context
 from services.activities.courses.operations.lessons import join_added_lessons
+from services.activities.profile_changes.operations.announcements import (
+    announce_after_undone_death,
+    has_missed_messages,
+)
 from services.activities.profile_changes.operations.merges import follow_merges
 from services.activities.replicas.domain import VolunteerReplica
 from services.activities.sign_ups.domain import payloads, rules
@@ -39,6 +43,7 @@ def replicate_volunteers(states: Sequence[Mapping[str, Any]], *, context: Contex
     nothing.
     """
     context.store.people.keep(states)
+    context.store.people.note_deaths(states)
     new_ids = {
         state["volunteer_id"]
         for state in states
@@ -58,6 +63,8 @@ def replicate_volunteers(states: Sequence[Mapping[str, Any]], *, context: Contex
             if person["status"] == "left":
                 context.store.transaction(partial(_give_up_shifts, key, context))
     _restore_after_suspension(people.values(), context)
+    for person in filter(has_missed_messages, people.values()):
+        context.store.transaction(partial(announce_after_undone_death, person["_id"], context))
     recheck_people(active, context=context)
 
 

@@ -40,6 +40,8 @@ _FIELDS = (
     "accepts_invitations",
     "identified",
     "guardian_ids",
+    "closed",
+    "died_on",
     *MERGE_FIELDS,
     *(field.name for field in ON_ROSTER),
 )
@@ -111,6 +113,17 @@ class People(TypedReplica[VolunteerReplica]):
     def lock(self, volunteer_id: str, session: ClientSession) -> None:
         """Make the transaction conflict with any concurrent change of the person's sign-ups."""
         self.rows.update_one({"_id": volunteer_id}, {"$inc": {"turn": 1}}, session=session)
+
+    def note_deaths(self, states: Iterable[Mapping[str, Any]]) -> None:
+        """Remember each recorded death, even if its event arrives after the undoing's."""
+        for state in states:
+            if state.get("closed") == "deceased":
+                change = {"$max": {"death_revision": state["revision"]}}
+                self.rows.update_one({"_id": state["volunteer_id"]}, change)
+
+    def mark_reopened(self, person: VolunteerReplica, session: ClientSession) -> None:
+        change = {"$set": {"reopened_revision": person["revision"]}}
+        self.rows.update_one({"_id": person["_id"]}, change, session=session)
 
     def rotate_calendar_key(self, volunteer_id: str) -> bool:
         """Rotate the volunteer's calendar key. Return False if the volunteer is unknown."""

@@ -18,7 +18,7 @@ from services.activities.programme.domain.records import required
 from services.activities.sign_ups.domain import questions, terminations
 from services.activities.sign_ups.domain.records import EmergencyContact, SignUp, SignUpChanges
 from services.activities.sign_ups.domain.rules import ACTIVE_STATUSES
-from services.activities.sign_ups.domain.terminations import ACTIVITY, FAMILY, MOVED_REASON
+from services.activities.sign_ups.domain.terminations import ACTIVITY
 
 Originals = dict[str, SignUp]
 """Places and responses by the id of the profile that each belongs to."""
@@ -133,8 +133,7 @@ def _follow(original: SignUp, current: SignUp, best: SignUp) -> SignUp:
             return part
         part["ended"] = {**ended, "was": part["status"], "queue": part["queue"]}
         part |= pick(current, ("status", "queue", "reason"))
-    is_holders_doing = ended["by"] not in (ACTIVITY, FAMILY) and current["reason"] != MOVED_REASON
-    if is_holders_doing and origin != holder:
+    if terminations.is_ended_by_person(current) and origin != holder:
         part["ended_for"] = holder
     return part
 

@@ -9,6 +9,7 @@ from services.activities.programme.domain.payloads import format_timestamp
 from services.activities.programme.domain.records import Activity, Record, Role, Shift
 from services.activities.replicas.domain import VolunteerReplica
 from services.activities.sign_ups.domain.records import SignUp, SignUpChanges
+from services.activities.sign_ups.domain.terminations import is_ended_by_person
 from shared.contracts.activity_fields import ON_ROSTER as OF_ACTIVITY
 from shared.contracts.volunteer_fields import ON_ROSTER as OF_PERSON
 from shared.fields import Field, field_values
@@ -24,6 +25,7 @@ _SIGN_UP_FIELDS: Final = (
     "volunteer_id",
     "revision",
 )
+_PERSONAL_DETAILS: Final = frozenset(("unmet", "overlaps", "reopened_revision"))
 
 
 def fields_from_activity(
@@ -82,11 +84,23 @@ def fields_from_volunteer(person: VolunteerReplica) -> SignUpChanges:
     }
 
 
+def origin_field(row: SignUp) -> dict[str, str]:
+    """Return the event field with which a message follows its place when a merge is undone."""
+    origin = row.get("merged_from")
+    return {"merged_from": origin} if origin else {}
+
+
 def sign_up_data(row: SignUp, **extra: Any) -> dict[str, Any]:
-    """Build a sign-up event payload (SignUpFact) from the row about to be saved."""
+    """Build a sign-up event payload (SignUpFact) from the row about to be saved.
+
+    A message about the volunteer rather than the place, such as the reason for a suspension, stays
+    with them when a merge is undone.
+    """
+    is_personal = is_ended_by_person(row) or not _PERSONAL_DETAILS.isdisjoint(extra)
     return {
         "sign_up_id": row["_id"],
         **{name: row[name] for name in _SIGN_UP_FIELDS},
+        **({} if is_personal else origin_field(row)),
         "start": format_timestamp(row["start"]),
         "end": format_timestamp(row["end"]),
         **extra,

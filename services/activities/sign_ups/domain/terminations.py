@@ -64,6 +64,15 @@ def ended_by(row: SignUp) -> str | None:
     return ended["by"] if ended else None
 
 
+def is_ended_by_person(row: SignUp) -> bool:
+    """Return whether the volunteer's own wish or status ended the sign-up."""
+    return (
+        row["status"] in ("withdrawn", "cancelled")
+        and ended_by(row) not in (None, ACTIVITY, FAMILY)
+        and row["reason"] != MOVED_REASON
+    )
+
+
 def is_restorable(row: SignUp) -> bool:
     """Return whether undoing a cancellation, suspension or decision would bring it back."""
     if row["status"] == "declined":

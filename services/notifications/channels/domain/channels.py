@@ -68,6 +68,7 @@ class Person:
     status: str
     closed: str | None = None
     """Set to "erased" or "deceased" if the person must receive nothing."""
+    revision: int = 0
 
 
 def language_of(person: Person | None, preferences: Preferences) -> str:

@@ -58,9 +58,8 @@ class People(Replica):
 def _person(row: Document | None) -> Person | None:
     if row is None:
         return None
-    return Person(
-        row["language"], row["email"], row["wants_email"], row["status"], row.get("closed")
-    )
+    details = row["language"], row["email"], row["wants_email"], row["status"]
+    return Person(*details, row.get("closed"), row["revision"])
 
 
 def _preferences(row: Document | None) -> Preferences:

@@ -194,6 +194,17 @@ SIGN_UP_TEMPLATES: dict[str, dict[str, MessageTemplate]] = {
             "“{activity}” ({when}). Sign up if you want to take part.",
         ),
     },
+    "sign_up_withdrawn.reopened_revision": {
+        "zh": MessageTemplate(
+            "您没有报名：{activity}",
+            "您的账号曾被误停用，现已恢复。您在「{activity}」（{when}）没有有效报名。如想参加，请重新报名。",
+        ),
+        "en": MessageTemplate(
+            "You are not signed up: {activity}",
+            "Your account was closed by mistake and has been restored. You are not signed up for "
+            "“{activity}” ({when}). Sign up again if you want to take part.",
+        ),
+    },
     "sign_up_withdrawn.organiser": {
         "zh": MessageTemplate(
             "已为您取消报名：{activity}",
@@ -292,12 +303,9 @@ SIGN_UP_TEMPLATES: dict[str, dict[str, MessageTemplate]] = {
 
 def template_variant(kind: str, data: Data) -> str:
     """Return the template variant for an event, or "" for the default template."""
-    if data.get("restored"):
-        return "restored"
-    if data.get("profiles_changed"):
-        return "profiles_changed"
-    if data.get("family"):
-        return "family"
+    for name in ("restored", "profiles_changed", "reopened_revision", "family"):
+        if data.get(name):
+            return name
     if kind == "sign_up_eligibility_changed":
         return str(data["status"]) if data["unmet"] else "met"
     if kind == "course_passed" and data.get("revoked"):

@@ -134,6 +134,16 @@ def test_lesson_pages_offer_no_hours_or_hour_corrections(course_run: CourseRun) 
     assert closing.html.find("a", href=f"/organise/{course_run.activity_id}/lessons")
 
 
+def test_organiser_cannot_mark_a_learner_present_after_her_death(course_run: CourseRun) -> None:
+    service = course_run.service
+    service.clock.now = service.from_now(days=9)
+    death = {"status": "left", "closed": "deceased", "died_on": "2020-01-01"}
+    service.put_volunteer(course_run.volunteer_id, revision=5, **death)
+    row = id_from(shift_id_of(course_run.activity), course_run.volunteer_id)
+    refused = service.request("POST", f"/sign-ups/{row}/was-there", by=service.organiser_headers())
+    assert problem_type(refused) == "dated-after-death"
+
+
 def test_organiser_cannot_mark_themselves_present(course_run: CourseRun) -> None:
     service = course_run.service
     service.clock.now = service.from_now(days=9)

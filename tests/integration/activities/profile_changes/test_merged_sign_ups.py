@@ -87,6 +87,19 @@ def test_cancelled_place_stays_cancelled_through_a_chain_and_returns_with_the_un
     assert event_names(events) == ["sign_up_accepted"]
 
 
+def test_a_decision_names_the_places_owner_but_a_suspension_does_not(service, story):
+    """The undo moves messages to ``merged_from``, who must not read why another was suspended."""
+    old, kept = service.put_volunteers(2)
+    story.join(old)
+    story.merge(old, kept)
+    service.publish_events()
+    story.act(kept, "move", ORGANISER, shift_id=shift_id_of(story.activity, 1))
+    service.put_volunteer(kept, revision=100, status="suspended")
+    events = service.publish_events()
+    assert event_names(events) == ["sign_up_rescheduled", "sign_up_withdrawn"]
+    assert [event["data"].get("merged_from") for event in events] == [old, None]
+
+
 def test_undo_returns_no_place_that_the_kept_woman_cancelled_and_waitlists_if_full(service, story):
     old, kept, *others = service.put_volunteers(4)
     story.join(old)

@@ -96,6 +96,38 @@ def test_entered_sheet_records_attendance_with_its_times(scenario: ShiftScenario
     assert datetime.fromisoformat(first["check_in_at"]) == start
 
 
+def test_organiser_can_record_attendance_only_up_to_the_day_of_a_death(
+    scenario: ShiftScenario,
+) -> None:
+    """Both deaths are recorded after the shift. An offline upload takes the sheet's path."""
+    service = scenario.service
+    print_sheet(scenario)
+    service.clock.now = service.from_now(hours=54)
+    rows = service.sign_ups()[:2]
+    start, end = rows[0]["start"], rows[0]["end"]
+    day = start.astimezone(service.context.zone).date()
+
+    def record_death(row: Any, days_before: int, revision: int) -> None:
+        died_on = (day - timedelta(days=days_before)).isoformat()
+        death = {"status": "left", "closed": "deceased", "died_on": died_on}
+        service.put_volunteer(row["volunteer_id"], revision=revision, **death)
+
+    record_death(rows[0], days_before=1, revision=5)
+    record_death(rows[1], days_before=0, revision=5)
+    times = {"came_at": start.isoformat(), "left_at": end.isoformat()}
+    lines = [{"sign_up_id": row["_id"], **times} for row in rows]
+    assert enter_rows(scenario, *lines) == ["dated-after-death", "done"]
+
+    record_death(rows[1], days_before=1, revision=6)
+    [recorded] = scenario.attendance_events()
+    path = f"/attendances/{recorded['data']['attendance_id']}/correct"
+    earlier = {"check_in_at": (start - timedelta(minutes=5)).isoformat()}
+    for change, status in ((earlier, 409), ({"void": True}, 200)):
+        body = {"reason": "记错了", **change}
+        response = service.request("POST", path, body, by=scenario.organiser_headers())
+        assert response.status_code == status, response.json
+
+
 def test_sheet_must_be_printed_before_it_is_entered(scenario: ShiftScenario) -> None:
     row = {
         "sign_up_id": scenario.service.sign_ups()[0]["_id"],

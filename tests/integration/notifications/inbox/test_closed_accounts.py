@@ -12,6 +12,7 @@ from dataclasses import replace
 
 from services.notifications.inbox.operations import delete_expired
 from services.notifications.settings import NotificationSettings
+from shared.contracts.activities_sign_ups import SignUpWithdrawn
 from shared.contracts.hours import HoursCredited
 from tests.unit.notifications.events import event
 
@@ -41,6 +42,15 @@ def test_a_death_stops_all_messages_until_it_is_undone(mail_service, store):
     notify(3)
     mail_service.send()
     assert len(mail_service.smtp.received) == 1
+
+
+def test_news_of_an_ended_sign_up_may_overtake_the_undoing_of_a_death(mail_service, store):
+    for volunteer_id, revision in (("restored", 2), ("closed-again", 4)):
+        mail_service.add_recipient(volunteer_id, revision=revision, closed="deceased")
+        mail_service.deliver(event(SignUpWithdrawn, volunteer_id=volunteer_id, reopened_revision=3))
+    [message] = store.database["messages"].find()
+    assert message["volunteer_id"] == "restored"
+    assert "closed by mistake" in message["texts"]["en"]["body"]
 
 
 def test_a_message_that_raced_with_an_erasure_is_purged(mail_service, store):
