@@ -1,4 +1,4 @@
-"""MongoDB round trips: at most 0.03 per credit in a batch, and one for a balance."""
+"""MongoDB round trips: at most 0.03 per new credit in a batch, and one for a balance."""
 
 import pytest
 from pymongo import MongoClient
@@ -76,7 +76,10 @@ def test_batch_of_corrections_takes_eight_round_trips(
     counted_service.verify_ledger()
 
 
-def test_small_blocks_share_the_round_trips_of_opening_notices(counted_service, commands):
+def test_twelve_batches_go_on_public_notice_in_fewer_than_twelve_round_trips(
+    counted_service, commands
+):
+    """Each batch of credits gets one public notice, and the job opens many at once."""
     for number in range(12):
         counted_service.credit(attendance(name=f"{number}", volunteer_id=f"v{number}"))
     commands.names.clear()

@@ -1,7 +1,7 @@
 """An organisation that moves keeps its records, which then count for its new parent.
 
-``follow_moves`` is the job that rewrites stored organisation paths; it returns 0 when nothing is
-left to do. ``api(method, path, body, grants)`` calls as USER_ID, by default an organiser of the
+The handler of the move's event rewrites the stored paths. The job ``follow_moves`` returns the
+number that it missed. ``api(method, path, body, grants)`` calls as USER_ID, by default an organiser of the
 village (see office_records.py).
 
 The sample season (figures/season.py) has a talk in July with 120 guests, 500 yuan given and two
@@ -75,7 +75,7 @@ def test_a_moved_villages_figures_and_records_count_for_its_new_town(
 def test_a_late_event_with_the_former_path_counts_for_the_new_town(
     api: Api, moved: Store, deliver: Deliver
 ) -> None:
-    """The event still carries the village's former path."""
+    """The event replaces the talk with a revision without guests, under the former path."""
     deliver([sample_events.activity("talk", JULY, revision=8, organisation_path=VILLAGE_PATH)])
     assert report_sentences(api, NEW_TOWN)[0] == "1 session held."
     assert report_sentences(api, TOWN) == []
