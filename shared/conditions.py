@@ -46,8 +46,8 @@ class DatedAfterDeath(Conflict):
 
 
 class DatedBeforeBirth(Conflict):
-    zh = "日期早于志愿者{number}的出生日期，不能登记时长。"
-    en = "Hours cannot be dated before volunteer {number} was born."
+    zh = "日期早于志愿者{number}的出生日期。"
+    en = "This is dated before volunteer {number} was born."
 
 
 def require(conditions: Iterable[Unmet]) -> None:
@@ -82,6 +82,13 @@ def lifetime_conditions(
     """
     if (died_on := person.get("died_on")) and period > died_on:
         yield Unmet(DatedAfterDeath(field=field, number=person["number"], day=died_on))
+    yield from birth_conditions(person, period, field)
+
+
+def birth_conditions(
+    person: Mapping[str, Any], period: str, field: str | None = None
+) -> Iterator[Unmet]:
+    """Yield the reason if a period precedes the birth, which rules out even an honour."""
     if period < (person.get("birth_date") or "")[: len(period)]:
         yield Unmet(DatedBeforeBirth(field=field, number=person["number"]))
 

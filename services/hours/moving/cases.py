@@ -12,7 +12,7 @@ from services.hours.moving.operations import HONOUR_COLUMNS, TRAINING_COLUMNS, r
 from services.hours.recognition.cases.records import HONOURS, TRAININGS
 from services.hours.recognition.domain import AboutOneself, validate_record_date
 from shared.cases import CaseRepository
-from shared.conditions import lifetime_conditions, require
+from shared.conditions import birth_conditions, lifetime_conditions, require
 from shared.ids import id_from
 from shared.imports.base import BaseImporter, run_pending, uploader_of
 from shared.imports.columns import Column
@@ -52,8 +52,9 @@ class _RecordImporter(BaseImporter):
             "date": values["date"].isoformat(),
             "volunteer_id": self._named_id(person, values["number"]),
         }
+        profile = context.store.copies.person(person["_id"]) or {}
+        require(birth_conditions(profile, record["date"], "date"))
         if self.name == "trainings":  # an honour derives these itself, and may be posthumous
-            profile = context.store.copies.person(person["_id"]) or {}
             require(lifetime_conditions(profile, record["date"], "date"))
             record |= {key: person[key] for key in ("organisation_id", "organisation_path")}
             record["content"] = values["content"] or ""

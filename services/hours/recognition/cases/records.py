@@ -32,7 +32,7 @@ from shared.cases import (
     RolePolicy,
     Transition,
 )
-from shared.conditions import lifetime_conditions, require
+from shared.conditions import birth_conditions, lifetime_conditions, require
 from shared.contracts.hours_rewards import (
     HonourAwarded,
     HonourRevoked,
@@ -132,12 +132,13 @@ def list_records(
 def _award(change: CaseChange) -> None:
     """Validate a new honour and publish HonourAwarded.
 
-    Raises OutOfScope, DateImpossible, AboutOneself, NoSuchVolunteer.
+    Raises OutOfScope, DateImpossible, DatedBeforeBirth, AboutOneself, NoSuchVolunteer.
     """
     person, values = get_subject(change), change.values
     if change.principal != SYSTEM:  # the system records the results of award rounds
         change.by.must_reach("coordinator", person["organisation_path"])
         validate_record_date(date.fromisoformat(values["date"]), change.today)
+        require(birth_conditions(person, values["date"], "date"))
     organisation = change.context.store.copies.organisation(person["organisation_id"]) or {}
     change.record |= {
         "organisation_id": person["organisation_id"],
