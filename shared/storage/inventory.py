@@ -56,13 +56,21 @@ class Personal:
         keys = [self.prefix + volunteer_id for volunteer_id in volunteer_ids]
         query: Document = {"$or": [{path: {"$in": keys}} for path in self.owner]}
         if self.on_merge == "move" or self.immutable:
-            query |= originating_from(volunteer_ids)
+            query |= originating_from(volunteer_ids) | combining_only(volunteer_ids)
         return query
 
 
 def originating_from(volunteer_ids: Sequence[str]) -> Document:
     """Build the filter that excludes documents which a merge brought from any other profile."""
     return {"merged_from": {"$in": [None, *volunteer_ids]}}
+
+
+def combining_only(volunteer_ids: Sequence[str]) -> Document:
+    """Build the filter that excludes documents which quote records of any other profile.
+
+    A document that was compiled during a merge lists such profiles in ``merged_origins``.
+    """
+    return {"merged_origins": {"$not": {"$elemMatch": {"$nin": list(volunteer_ids)}}}}
 
 
 def derived(

@@ -117,6 +117,10 @@ class Replicas(volunteers.Replicas):
         if person and person["status"] != "active":
             raise NotActive
 
+    def profile_ids(self, volunteer_id: str) -> list[str]:
+        """Return the volunteer's id and those of the duplicates that are merged into it now."""
+        return [volunteer_id, *(self.person(volunteer_id) or {}).get("merged_ids", ())]
+
     def organisations_named(self, prefix: str, limit: int) -> list[Document]:
         """Return active organisations whose names start with ``prefix``, sorted by name."""
         query = {"name": {"$gte": prefix, "$lt": prefix + "\U0010ffff"}, "status": "active"}

@@ -48,7 +48,7 @@ def read_statement(
 
     The first page also lists any ``imported`` hours. Raises CursorInvalid.
     """
-    origins, after = _profile_ids(volunteer_id, context.store), _decode_cursor(cursor)
+    origins, after = context.store.copies.profile_ids(volunteer_id), _decode_cursor(cursor)
     rows = context.store.journals.statement(volunteer_id, origins, after, limit + 1)
     page = rows[:limit]
     next_cursor = None
@@ -62,11 +62,6 @@ def read_statement(
     if not cursor and (imported := list_imported(volunteer_id, context.store)):
         statement["imported"] = imported
     return statement
-
-
-def _profile_ids(volunteer_id: str, store: Store) -> list[str]:
-    """Return the volunteer's id and those of the duplicates that are merged into it now."""
-    return [volunteer_id, *(store.copies.person(volunteer_id) or {}).get("merged_ids", ())]
 
 
 def _decode_cursor(cursor: str | None) -> tuple[datetime, str] | None:
@@ -91,7 +86,7 @@ class ImportedPage(NamedTuple):
 
 def list_imported(volunteer_id: str, store: Store) -> list[ImportedEntry]:
     """List the credits and reversals, latest date first."""
-    origins = _profile_ids(volunteer_id, store)
+    origins = store.copies.profile_ids(volunteer_id)
     return [
         {
             **build_imported_line(journal),
@@ -141,7 +136,7 @@ def get_attendance_history(
     volunteer_id = next(row["volunteer_id"] for row in chain if row["_id"] == journal_id)
     chain = [row for row in chain if row["volunteer_id"] == volunteer_id]  # a merge spans two
     authorise_read(volunteer_id, by, context=context)
-    if origin_of(chain[0]) not in _profile_ids(volunteer_id, context.store):
+    if origin_of(chain[0]) not in context.store.copies.profile_ids(volunteer_id):
         raise NoSuchJournal
     notice_states = get_notice_states(chain, context=context)
     steps = [

@@ -38,6 +38,7 @@ STEPS = (
     Migration(2, "revoked trainings withdraw their qualification", publish_revocations),
     Migration(3, "head counts are kept by year", record_initial_memberships),
     catch_up_migration(4, INVENTORY),
+    Migration(5, "certificates name merged profiles", certificates.record_merged_origins),
 )
 FORMAT = Format(
     merge_indexes(

@@ -26,8 +26,10 @@ from services.activities.closing.operations.closing import end_activities
 from services.activities.offline_roll_call.domain.taps import Tap
 from services.activities.offline_roll_call.operations.download import prepare_roster
 from services.activities.offline_roll_call.operations.sync import Batch, sync_taps
+from services.hours.certificates.store.certificates import record_merged_origins
 from services.hours.ledger.operations import posting
 from services.hours.merges import operations as merges_operations
+from services.hours.store.format import STEPS
 from services.hours.store.inventory import INVENTORY as HOURS_INVENTORY
 from services.hours.time_credits.views import wallet_statement
 from services.volunteers.earlier_hours.operations.decisions import import_hours
@@ -36,6 +38,7 @@ from shared.security.auth import Grant, Identity
 from tests.integration.activities.courses.builders import FIRST_AID_TERMS, LEARNER_ROLE
 from tests.integration.activities.samples import shift_fields
 from tests.integration.volunteers.conftest import PASSWORD
+from tests.migrations import check_migration
 
 PDF = b"%PDF-1.4\n1 0 obj<<>>endobj\ntrailer<<>>\n%%EOF\n"
 
@@ -93,6 +96,37 @@ def test_overlap_counts_once_and_certificates_survive_a_merge_and_its_undo(syste
     assert counted(system, "honour", old, new) == [1, 0]
     assert system.states(*earlier, combined) == ["stands", "stands", "superseded"]
     assert [system.db.hours["journals"].find_one(row["_id"]) for row in journals] == journals
+
+
+def test_an_undo_hides_a_certificate_with_the_other_womans_hours(system, make_database):
+    old, new = system.register(2)
+    system.serve((old, 0, 1), (new, 2, 3))
+    system.deliver()
+    own = system.certify(new)["number"]
+    system.merge(old, new)
+    system.deliver()
+    combined = system.certify(new)
+    system.undo(old)
+    system.deliver()
+
+    listed = system.call("hours", "GET /certificates", new)["items"]
+    assert [row["number"] for row in listed] == [own]
+    download = str(collect("hours", system.db.hours, HOURS_INVENTORY, [new]))
+    assert own in download
+    assert combined["code"].replace(" ", "") not in download
+    route = f"GET /certificates/{combined['number']}/check?c={combined['code']}"
+    result = system.call("hours", route)
+    assert (result["state"], result["certificate"]) == ("superseded", None)
+
+    # Release 0.3 did not record whose hours a certificate lists.
+    before = {
+        name: system.db.hours[name].find({"volunteer_id": new}, {"merged_origins": 0}).to_list()
+        for name in ("certificates", "journals")
+    }
+    [step] = (step for step in STEPS if step.work is record_merged_origins)
+    after = check_migration(make_database("migrated"), step, before)["certificates"]
+    origins = {row["_id"]: row["merged_origins"] for row in after}
+    assert origins == {own: [], combined["number"]: [old]}
 
 
 def test_a_walk_in_gets_held_hours_by_merging_and_they_are_held_again_after_an_undo(system):

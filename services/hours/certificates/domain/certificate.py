@@ -13,6 +13,7 @@ imported       lines of imported hours (lines.py), and imported_minutes: their p
                ``minutes``; both absent if there are none
 left_out       number of services omitted because of a pending objection
 attendances    ids of the certified attendances
+merged_origins ids of the merged duplicates whose hours it lists; may be absent if there are none
 text, key_id   the signed text and the id of its signing key
 superseded_at  when one of its credits was reversed, or None
 revoked        None, or {at, by, reason}
@@ -128,6 +129,11 @@ def certificate_state(certificate: Mapping[str, Any], reversed_at: datetime | No
     if certificate["revoked"]:
         return "revoked"
     return "superseded" if reversed_at or certificate["superseded_at"] else "stands"
+
+
+def lists_other_people(certificate: Mapping[str, Any], profile_ids: Sequence[str]) -> bool:
+    """Return whether it lists hours of a profile that an undo has separated from its holder's."""
+    return not set(certificate.get("merged_origins", ())) <= set(profile_ids)
 
 
 def certificate_number(issued_on: date, seed: str) -> str:

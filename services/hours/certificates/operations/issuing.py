@@ -23,6 +23,7 @@ from services.hours.certificates.domain.certificate import (
     CertificateRequest,
     Issuer,
     certificate_number,
+    certified_journal_ids,
     draft_certificate,
     encode_base32,
 )
@@ -80,6 +81,9 @@ def issue_certificates(
             raise TooManyServices(field="from", found=count, most=MAX_SERVICES)
         if services.imported or any(line["minutes"] for line in services.lines):
             content = draft_certificate(request, person, issuer, *services, issued_on=today, at=at)
+            journal_ids = certified_journal_ids(content)
+            if origins := context.store.certificates.credits.merged_origins(journal_ids):
+                content["merged_origins"] = origins
             certificates.append(_sign(content, command, context.store))
     if not certificates:
         raise NothingToCertify

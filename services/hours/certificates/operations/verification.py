@@ -12,6 +12,7 @@ from services.hours.certificates.domain.certificate import (
     Certificate,
     certificate_state,
     certified_journal_ids,
+    lists_other_people,
     parse_code,
     parse_number,
     reversal_ids_for,
@@ -58,7 +59,8 @@ def check_certificate(number: str, code: str, *, address: str, context: Context)
     """Return {state, since, certificate} with the certificate's printed fields.
 
     ``state`` is "stands" (valid), "superseded", "revoked" or "unknown"; ``since`` is when it became
-    invalid. A wrong code looks the same as an unknown number. Raises TooManyChecks.
+    invalid. A wrong code looks the same as an unknown number. The fields are withheld if an undone
+    merge has made some of the hours somebody else's. Raises TooManyChecks.
     """
     at = context.clock()
     count_attempt(VERIFY_LIMIT, address, store=context.store, at=at)
@@ -68,7 +70,14 @@ def check_certificate(number: str, code: str, *, address: str, context: Context)
         count_wrong_guess(VERIFY_LIMIT, address, store=context.store, at=at)
         return _UNKNOWN
     state, since = current_state(certificate, store=context.store)
+    if _is_withheld(certificate, context.store):
+        state = "superseded" if state == "stands" else state  # the hours are yet to move back
+        return {"state": state, "since": since or at, "certificate": None}
     return {"state": state, "since": since, "certificate": _printed_fields(certificate)}
+
+
+def _is_withheld(certificate: Certificate, store: Store) -> bool:
+    return lists_other_people(certificate, store.copies.profile_ids(certificate["volunteer_id"]))
 
 
 def current_state(certificate: Certificate, *, store: Store) -> tuple[str, datetime | None]:
@@ -112,6 +121,7 @@ def prepare_download(number: str, *, by: Identity, context: Context) -> tuple[Ce
     if certificate is None or certificate["volunteer_id"] != by.volunteer_id:
         raise NoSuchCertificate
     count_attempt(ISSUE_LIMIT, by.volunteer_id, store=context.store, at=context.clock())
-    if current_state(certificate, store=context.store)[0] != "stands":
+    state, _ = current_state(certificate, store=context.store)
+    if state != "stands" or _is_withheld(certificate, context.store):
         raise CertificateNoLongerValid
     return certificate, context.store.keys.signer(certificate["issuer_id"])

@@ -18,8 +18,11 @@ from pymongo import ASCENDING, DESCENDING, IndexModel
 from pymongo.client_session import ClientSession
 
 from services.hours.access.store.attempts import Attempts
-from services.hours.certificates.domain.certificate import Certificate
+from services.hours.certificates.domain.certificate import Certificate, certified_journal_ids
 from services.hours.certificates.store.contents import Credits, Names
+from services.hours.ledger.store.journals import journal_collection
+from shared.storage.format import Progress, rewrite
+from shared.storage.inventory import combining_only
 from shared.storage.mongo import Db, Document
 from shared.storage.outbox import FIELD, OutboxEntry, outbox_index
 from shared.storage.repeats import push_command_id
@@ -57,10 +60,13 @@ class IssuedCertificates:
         return list(self._rows.find(query, _PROJECTION).sort("_id", ASCENDING))
 
     def list_for_volunteer(
-        self, volunteer_id: str, after: tuple[datetime, str] | None, limit: int
+        self, profile_ids: Sequence[str], after: tuple[datetime, str] | None, limit: int
     ) -> list[Certificate]:
-        """List a volunteer's certificates without service lines, newest first, after a cursor."""
-        query: Document = {"volunteer_id": volunteer_id}
+        """List a volunteer's certificates without service lines, newest first, after a cursor.
+
+        ``profile_ids`` are the volunteer's id, then those of her merged duplicates.
+        """
+        query: Document = {"volunteer_id": profile_ids[0], **combining_only(profile_ids)}
         if after:
             at, number = after
             query["$or"] = [{"at": {"$lt": at}}, {"at": at, "_id": {"$lt": number}}]
@@ -114,3 +120,16 @@ class Certificates:
         self.issuers = Issuers(database)
         self.attempts = Attempts(database)
         self.names = Names(database)
+
+
+def record_merged_origins(database: Db, progress: Progress) -> None:
+    """Migration: note whose hours are on the certificates of profiles that absorbed a duplicate."""
+    moved = {"merged_from": {"$exists": True}}
+    holders = {"$in": journal_collection(database).distinct("volunteer_id", moved)}
+    old = {"$or": [{"volunteer_id": holders}, {"merged_from": holders}], "merged_origins": None}
+
+    def change(certificate: Certificate) -> Document:
+        origins = Credits(database).merged_origins(certified_journal_ids(certificate))
+        return {"$set": {"merged_origins": origins}}
+
+    rewrite(database[CERTIFICATES], old, change, progress)

@@ -65,6 +65,10 @@ class Credits:
             journals = [next_reversal_id(key) for key in moved]
         return min(times, default=None)
 
+    def merged_origins(self, journals: Sequence[str]) -> list[str]:
+        """Return the duplicates from which a merge brought any of these credits."""
+        return sorted(self._rows.distinct("merged_from", {"_id": {"$in": list(journals)}}))
+
     def in_notice(self, journals: Iterable[str]) -> dict[str, int]:
         """Return the number of open objections for each of these credits on public notice."""
         journal_ids = set(journals)

@@ -36,7 +36,7 @@ def list_own_certificates(
 ) -> dict[str, Any]:
     """Return a page of the volunteer's certificates, newest first. Raises CursorInvalid."""
     rows = context.store.certificates.issued.list_for_volunteer(
-        volunteer_id, paging.decode_time_cursor(cursor), limit + 1
+        context.store.copies.profile_ids(volunteer_id), paging.decode_time_cursor(cursor), limit + 1
     )
     page = rows[:limit]
     next_cursor = paging.encode([page[-1]["at"], page[-1]["_id"]]) if len(rows) > limit else None
