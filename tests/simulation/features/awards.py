@@ -24,7 +24,7 @@ _RULES = {
     "a minimum age of 30": {"min_age": 30},
     "another honour required": {"prerequisite": recognition.TITLES[0]},
 }
-_LEFT = r"(?i)has left|>left<|deceased|died|no longer"
+_INACTIVE = r"(?i)has left|>left<|deceased|died|no longer|suspended"
 _ROUND_EDITS = {"one place": {"places": 1}, "a minimum of 70 hours": {"min_hours": 70}}
 
 
@@ -86,8 +86,8 @@ def _personal_faults(county, actor, record, award):
     held = {(row["title"], row["level"]) for row in honours if row["status"] == "stands"}
     born, last = date.fromisoformat(profile["birth_date"]), date.fromisoformat(award["nominate_by"])
     age = last.year - born.year - ((last.month, last.day) < (born.month, born.day))
-    has_left = profile["status"] == "left"
-    page = county.read_page(actor, f"/desk/nominations/{record['_id']}") if has_left else ""
+    is_inactive = profile["status"] != "active"
+    page = county.read_page(actor, f"/desk/nominations/{record['_id']}") if is_inactive else ""
     return {
         "the nominee is too young": age < (award["min_age"] or 0),
         "the nominee lacks the honour required": (
@@ -96,7 +96,7 @@ def _personal_faults(county, actor, record, award):
         "the nominee holds the title": (
             not award["allows_repeats"] and (award["title"], award["level"]) in held
         ),
-        "the nominee has left or died": has_left and not re.search(_LEFT, page),
+        "the nominee is no longer active": is_inactive and not re.search(_INACTIVE, page),
     }
 
 

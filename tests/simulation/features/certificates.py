@@ -1,8 +1,10 @@
 """Volunteers issue certificates and transfer their records; coordinators revoke and decide.
 
-Checks that a valid certificate lists nothing that has been reversed, and no more than is on record.
+Checks that a valid certificate lists nothing that has been reversed, and no more than is on record,
+and that none shows another person's hours after an undone merge.
 """
 
+from services.hours.certificates.domain.certificate import certified_journal_ids
 from services.hours.transfers import cases
 from tests.simulation.feature import Feature
 from tests.simulation.features.duties import accounts_of, act, has_changed, responsible
@@ -44,7 +46,10 @@ def issue_certificate(county, turn):
     period = {"from": today(county, -365 * years), "to": today(county)}
     items = county.call(person, "POST certificates", **period)["items"]
     for item in sorted(items, key=lambda item: item["issuer_id"]):
-        county.add("certificate", item["number"], code=item["code"], holder=person.id)
+        ids = certified_journal_ids(county.db.hours["certificates"].find_one(item["number"]))
+        earners = set(county.db.hours["journals"].distinct("merged_from", {"_id": {"$in": ids}}))
+        facts = {"code": item["code"], "holder": person.id, "earners": earners}
+        county.add("certificate", item["number"], **facts)
     certified = sum(item["minutes"] for item in items)
     if certified > (minutes := account_of(county, person.id)["minutes"]):
         detail = f"{person} has {minutes} minutes, and certificates for {certified}."
@@ -83,9 +88,13 @@ def valid_certificates_are_true(county):
     for thing in certificates:
         route = f"GET certificates/{thing.id}/check?c={thing.facts['code']}"
         reply = county.send(None, route)
-        if not reply.ok or reply.data["state"] != "stands":
+        if not reply.ok:
             continue
         printed, ids = reply.data["certificate"], accounts_of(county, thing.facts["holder"])
+        if printed and thing.facts["earners"] - ids:
+            yield Violation("Private", "a certificate shows another person's hours", str(thing))
+        if reply.data["state"] != "stands":
+            continue
         titles = {row["activity_title"] for row in entries if row["volunteer_id"] in ids}
         faults = {
             "a reversed import": reversed_sources

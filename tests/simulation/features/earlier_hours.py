@@ -7,6 +7,7 @@ uploaded again or reversed, and that no row from outside her lifetime is approve
 from collections import Counter
 from operator import itemgetter
 
+from tests.moments import START
 from tests.simulation.feature import Feature
 from tests.simulation.features.duties import (
     Lists,
@@ -29,6 +30,7 @@ _ROWS = {
     "40 undated hours": ("", 40),
     "6 hours in 1995": ("1995", 6),
     "4 hours in 2015": ("2015", 4),
+    "2 hours on the county's first day": (START.date().isoformat(), 2),
     "2 hours in 2036": ("2036", 2),
 }
 _MAX_EARNING_RATE = 2
@@ -63,6 +65,11 @@ def _new_entries(county, entries, *statuses):
     return {(key, row) for key, row, owner in new if counts[owner, row] == 1}
 
 
+def _is_impossible(county, person_id, row):
+    holder = county.holder(county.person(person_id))
+    return is_outside_lifetime(county, holder.id, _ALL_ROWS[row][0])
+
+
 def _submit(county, actor, organisation, rows, *, has_preview=False):
     """Upload pairs of a person's label and a row. Return the import, if anything was new."""
     table = [("志愿者编号", "服务日期", "服务时长")]
@@ -80,7 +87,7 @@ def _submit(county, actor, organisation, rows, *, has_preview=False):
     # A row may count for the account that it names or, if it was new, for that one's holder.
     facts["possible"] = {(county.person(label).id, row) for label, row in rows} | facts["new"]
     facts["is_impossible"] = not job["summary"]["warnings"] and any(
-        is_outside_lifetime(county, key, _ALL_ROWS[row][0]) for key, row in facts["new"]
+        _is_impossible(county, *entry) for entry in facts["new"]
     )
     return county.add("import", job["id"], by=actor.id, **facts, **form)
 
@@ -96,7 +103,7 @@ def _approve(county, actor, thing, *, time_credits):
     route = f"POST imports/hours/{thing.id}/approve"
     act(county, actor, route, "an import", lambda: True, time_credits=time_credits)
     thing.facts |= {"approver": actor.id, "time_credits": time_credits}
-    thing.facts["new"] &= new
+    thing.facts["new"] &= {entry for entry in new if not _is_impossible(county, *entry)}
     thing.facts["possible"] |= new
     county.bus.settle()
     if thing.facts["is_impossible"]:
@@ -140,10 +147,7 @@ def import_hours(county, turn, prepare=lambda county: None):
 def upload_again(county, turn):
     thing = turn.pick("import", county.things("import"))
     organisation = county.organisation(thing.facts["organisation_id"])
-    people = {county.holder(county.person(label)).id for label, _ in thing.facts["rows"]}
-    # Two equal rows for one person in one file would both count.
-    is_distinct = len(people) == len(thing.facts["rows"])
-    actor = turn.pick("actor", county.staff("coordinator", organisation.id) if is_distinct else [])
+    actor = turn.pick("actor", county.staff("coordinator", organisation.id))
     turn.say(f"{actor} uploads the file of {thing} again, as import {county.step_number}")
     _submit(county, actor, organisation, thing.facts["rows"])
 

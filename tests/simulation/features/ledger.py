@@ -65,9 +65,10 @@ def rule_of(county, person, key):
 
 
 def is_outside_lifetime(county, person_id, period):
-    """Return whether a year or a day lies before the person's birth or in the future."""
-    born = county.call(county.administrator, f"GET volunteers/{person_id}").get("birth_date") or ""
-    return bool(period) and not born[: len(period)] <= period <= today(county)
+    """Return whether a year or a day lies outside the person's life so far."""
+    person = county.db.volunteers["people"].find_one(person_id)
+    born, died = person.get("birth_date") or "", person.get("died_on")
+    return bool(period) and not born[: len(period)] <= period <= (died or today(county))
 
 
 def next_time(county, hour):
