@@ -153,6 +153,10 @@ class Cases:
             return call
         raise NoSuchCase
 
+    def call_ids(self, organisation_ids: Iterable[str]) -> list[str]:
+        query = {"organisation_id": {"$in": [*organisation_ids]}}
+        return self._database[CALLS].distinct("_id", query)
+
     def set_granted(self, call_id: str, yuan: int, session: ClientSession) -> None:
         """Store the total amount granted under a call for proposals."""
         self._database[CALLS].update_one(

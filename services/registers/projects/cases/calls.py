@@ -33,6 +33,8 @@ from services.registers.projects.store import MAX_LISTED, awaiting_review, valid
 from shared.cases import (
     NOT_THE_CREATOR,
     SYSTEM,
+    AccessRules,
+    Caller,
     CaseChange,
     CaseField,
     CaseRepository,
@@ -43,6 +45,7 @@ from shared.cases import (
     Transition,
 )
 from shared.cases.display import format_state
+from shared.cases.policy import id_filters
 from shared.conditions import Unmet
 from shared.ids import id_from
 from shared.pages import t
@@ -111,6 +114,32 @@ def _require_call_coordinator(record: Record, by: Identity, context: Context) ->
     """Require a coordinator of the organisation that issued the call. Raises OutOfScope."""
     call = context.store.cases.get_call(record["call_id"])
     by.must_reach("coordinator", context.store.copies.path_of(call))
+
+
+class ApplicationPolicy(RolePolicy):
+    """The call's coordinators keep an application whose applicant has moved out of their area."""
+
+    def rules(self, caller: Caller) -> AccessRules:
+        store = caller.context.store
+        hosts = store.copies.within(caller.paths("coordinator"))
+        call_ids = store.cases.call_ids(row["_id"] for row in hosts)
+        return AccessRules(
+            content=[*super().rules(caller).content, *id_filters("call_id", call_ids)]
+        )
+
+    def check_read(self, caller: Caller, record: Record) -> None:
+        if not _coordinates_call(caller, record):
+            super().check_read(caller, record)
+
+    def check_transition(self, caller: Caller, record: Record, name: str, role: str) -> None:
+        if not _coordinates_call(caller, record):
+            super().check_transition(caller, record, name, role)
+
+
+def _coordinates_call(caller: Caller, application: Record) -> bool:
+    store = caller.context.store
+    path: str = store.copies.path_of(store.cases.get_call(application["call_id"]))
+    return path.startswith(tuple(caller.paths("coordinator")))
 
 
 def _grant_conditions(
@@ -249,7 +278,7 @@ APPLICATIONS = CaseType(
     ),
     on_save=_validate,
     detail_rows=_application_details,
-    **OFFICE_RECORD,
+    **OFFICE_RECORD | {"policy": ApplicationPolicy(create_role="organiser", read_role="organiser")},
 )
 
 
