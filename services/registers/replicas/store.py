@@ -27,6 +27,7 @@ INDEXES = {
     "organisations": [
         *volunteers.INDEXES["organisations"],
         IndexModel("successor_ids", name="once_merged"),
+        IndexModel("parent_id", name="closed", partialFilterExpression={"status": "closed"}),
     ],
     "people": [
         *(IndexModel([(field, ASCENDING)], name=field) for field in ("number", "name")),
@@ -64,6 +65,11 @@ class Replicas(volunteers.Replicas):
         while (key := (self.organisation(ids[-1]) or {}).get("successor_id")) and key not in ids:
             ids.append(key)
         return ids
+
+    def closed_children(self, parent_ids: Sequence[str]) -> list[str]:
+        """Return the organisations directly below these that were closed without a successor."""
+        query = {"parent_id": {"$in": parent_ids}, "status": "closed", "successor_id": None}
+        return self.kept["organisations"].rows.distinct("_id", query)
 
     def active_coordinators(self, organisation_ids: Sequence[str]) -> list[str]:
         role = {"role": "coordinator", "organisation_id": {"$in": organisation_ids}}

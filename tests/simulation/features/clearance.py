@@ -3,15 +3,27 @@
 from datetime import date
 
 from tests.simulation.features.field_values import today
-from tests.simulation.features.ties import accounts_of, is_active, lineage, scopes_of
+from tests.simulation.features.ties import Ties, accounts_of, is_active, lineage, scopes_of
 
 _ADULT_AGE = 18
 
 
 def is_local(county, record, person):
-    """Return whether a person coordinates a record's organisation, or one it was merged into."""
+    """Return whether a person coordinates a record's organisation, or one that took it over."""
     scopes = scopes_of(county, person, "coordinator")
-    return not scopes.isdisjoint(lineage(county, record["organisation_id"]))
+    return not scopes.isdisjoint(_responsible(county, record["organisation_id"]))
+
+
+def _responsible(county, organisation_id):
+    """Add an organisation's successors, and the parent of a closed one without a coordinator."""
+    ids = lineage(county, organisation_id)
+    last = county.notes(Ties).tree[ids[-1]]
+    is_vacant = last["status"] == "closed" and not any(
+        last["_id"] in scopes_of(county, person, "coordinator") for person in county.people
+    )
+    return ids + (
+        _responsible(county, last["parent_id"]) if is_vacant and last["parent_id"] else []
+    )
 
 
 def local_coordinators(county, record, _transition=None):

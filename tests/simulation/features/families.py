@@ -180,8 +180,8 @@ def import_families(county, turn):
 
 @feature.action(weight=1.5)
 def import_again(county, turn):
-    """Upload an open family's file again, into the organisation that has the family now."""
-    ids = [row["_id"] for row in FAMILIES.records(county, "open")]
+    """Upload a file again, into the organisation that has its family now."""
+    ids = [row["_id"] for row in FAMILIES.records(county, destroyed_at=None)]
     file = turn.pick(
         "file", [row for row in county.things("family file") if row.facts["family_id"] in ids]
     )

@@ -44,9 +44,9 @@ class DuplicatePair(TypedDict):
 
 
 def find_duplicates(
-    families: CaseRepository, family: Record, context: Context
+    families: CaseRepository, family: Record, context: Context, status: str = "open"
 ) -> Iterator[CaseView]:
-    """Yield the open records that have one of this family's people.
+    """Yield the unlocked records in this state that have one of this family's people.
 
     The search covers the family's organisation and those merged into it.
     """
@@ -54,8 +54,9 @@ def find_duplicates(
     lookups = [families.lookup_filter("identity", number) for number in numbers]
     lookups.append(families.lookup_filter("name", family["name"]))
     organisation_ids = context.store.copies.with_predecessors([family["organisation_id"]])
-    where = {"$or": lookups, "organisation_id": {"$in": organisation_ids}, "status": "open"}
-    for listed in families.iterate(where | {"_id": {"$ne": family.get("_id")}}, by=SYSTEM):
+    where = {"$or": lookups, "organisation_id": {"$in": organisation_ids}, "status": status}
+    where |= {"_id": {"$ne": family.get("_id")}, "locked_at": None}
+    for listed in families.iterate(where, by=SYSTEM):
         if is_duplicate(family, other := families.read_unmasked(listed["_id"], by=SYSTEM)):
             yield other
 

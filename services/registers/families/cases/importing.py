@@ -17,6 +17,7 @@ from services.registers.families.cases.duplicates import (
     FIRST_VALUES,
     DuplicateFamily,
     find_duplicate,
+    find_duplicates,
     first_values_hash,
 )
 from services.registers.families.cases.families import FAMILIES
@@ -240,22 +241,25 @@ class FamilyImporter(BaseImporter):
                 record_outdated(self._context.store.database, job["_id"], subject, session)
 
     def _is_already_imported(self, family: Document, uploader_id: str) -> bool:
-        """A higher level's row is compared only with what that person entered before."""
-        families, organisation_id = self._families, family["organisation_id"]
-        if not is_local_coordinator(uploader_id, organisation_id, self._context):
-            ids = self._context.store.copies.with_predecessors([organisation_id])
-            entered = [family | {"organisation_id": key} for key in ids]
-            digests = [first_values_hash(families, values, uploader_id) for values in entered]
-            where = {
-                "organisation_id": {"$in": ids},
-                "status": "open",
-                FIRST_VALUES: {"$in": digests},
-            }
-            return bool(families.count(where, by=SYSTEM))
-        other = find_duplicate(families, family, self._context)
-        if other and not (other["by"] == uploader_id and _is_part_of(family, other)):
+        """Recognise the uploader's earlier rows, even if the record was edited or closed since.
+
+        Only the row of a local coordinator is also compared with what other people entered.
+        """
+        families, context = self._families, self._context
+        ids = context.store.copies.with_predecessors([family["organisation_id"]])
+        entered = [family | {"organisation_id": key} for key in ids]
+        digests = [first_values_hash(families, values, uploader_id) for values in entered]
+        where = {"organisation_id": {"$in": ids}, FIRST_VALUES: {"$in": digests}}
+        if families.count(where, by=SYSTEM):
+            return True
+        if not is_local_coordinator(uploader_id, family["organisation_id"], context):
+            return False
+        if other := find_duplicate(families, family, context):
+            if other["by"] == uploader_id and _is_part_of(family, other):
+                return True
             raise DuplicateFamily(field="name", number=other["number"])
-        return bool(other)
+        closed = find_duplicates(families, family, context, "closed")
+        return any(_is_part_of(family, record) for record in closed)
 
     def _check_household_number(self, row: ParsedRow) -> None:
         """Offices often number only a household's first row. Its other rows are no new families."""

@@ -53,19 +53,34 @@ class CareEnded(Conflict):
 
 
 def local_organisations(by: Identity | None, context: Context) -> list[str]:
-    """Return the organisations where the person is a coordinator, and those merged into them."""
+    """Return the organisations whose care records the person reads; see ``local_coordinators``."""
     grants, replicas = by.grants if by else (), context.store.copies
     paths = [grant.organisation_path for grant in grants if grant.role == "coordinator"]
     if not paths:
         return []
     own = [organisation_id_of(path) or (replicas.root() or {}).get("_id", "") for path in paths]
-    return replicas.with_predecessors(own)
+    local = added = replicas.with_predecessors(own)
+    while closed := replicas.closed_children(added):
+        vacant = [key for key in closed if not replicas.active_coordinators([key])]
+        added = [key for key in replicas.with_predecessors(vacant) if key not in local]
+        local = [*local, *added]
+    return local
 
 
 def local_coordinators(organisation_id: str, context: Context) -> list[str]:
-    """Return the people who read an organisation's care records, also after its merger."""
+    """Return the people who read an organisation's care records, also after its merger.
+
+    Nobody can be appointed in a closed organisation. Once it has no coordinator left, its parent's
+    take over, so that its families are still visited.
+    """
     replicas = context.store.copies
-    return replicas.active_coordinators(replicas.with_successors(organisation_id))
+    ids = replicas.with_successors(organisation_id)
+    last = replicas.organisation(ids[-1]) or {}
+    people = replicas.active_coordinators(ids)
+    is_vacant = last.get("status") == "closed" and not replicas.active_coordinators(ids[-1:])
+    if is_vacant and not last.get("successor_id") and last["parent_id"]:
+        return [*dict.fromkeys([*people, *local_coordinators(last["parent_id"], context)])]
+    return people
 
 
 def is_local_coordinator(volunteer_id: str, organisation_id: str, context: Context) -> bool:

@@ -20,7 +20,7 @@ from shared.contracts.volunteers import VolunteerChanged
 from shared.messaging.batch import process_events
 from shared.messaging.outcomes import Done
 from shared.privacy import download
-from tests.integration.registers.desks import COUNTY, OTHER_TOWN, VILLAGE, add_person
+from tests.integration.registers.desks import COUNTY, OTHER_TOWN, TOWN, VILLAGE, add_person
 from tests.integration.registers.families.village import TEAM, identity_number
 from tests.unit.registers.sample_events import event
 
@@ -49,6 +49,22 @@ def test_only_local_coordinators_read_a_family(village):
     merger = {"$set": {"successor_id": OTHER_TOWN, "status": "closed"}}
     village.database.organisations.update_one({"_id": VILLAGE}, merger)
     assert village.get(path, village.neighbour)["name"] == "李秀兰"
+
+
+def test_the_level_above_takes_over_the_families_of_a_closed_village_without_a_coordinator(village):
+    family_id = village.add_family()
+    town = add_person(village.database, "镇主席", TOWN, "coordinator")
+
+    def readers(status, roles):
+        village.database.organisations.update_one({"_id": VILLAGE}, {"$set": {"status": status}})
+        village.replicate(village.director, roles=roles)
+        others = (town, village.county, village.neighbour)
+        return [person for person in others if village.get("families/due", person)["items"]]
+
+    assert readers("closed", [{"role": "coordinator", "organisation_id": VILLAGE}]) == []
+    assert readers("active", []) == []
+    assert readers("closed", []) == [town]
+    village.post(f"families/{family_id}/close", town, reason="迁出本村")
 
 
 def test_only_readers_of_an_open_family_record_a_visit_to_it(village):

@@ -55,6 +55,22 @@ def test_households_are_imported_once(village):
     assert (job["problems"], job["accepted"], job["repeated"]) == ([], 0, 3)
 
 
+@pytest.mark.parametrize("first_uploader", ["director", "county"])
+def test_uploading_again_does_not_bring_back_a_closed_family(village, first_uploader):
+    def upload_as(caller):
+        form = {"organisation_id": VILLAGE, "file": (io.BytesIO(TABLE.encode()), "a.csv")}
+        job_id = village.call("POST", "imports/families", caller, data=form).json["id"]
+        run_imports(context=village.context)
+        job = village.get(f"imports/families/{job_id}", caller)
+        return job["accepted"], job["repeated"]
+
+    uploader = getattr(village, first_uploader)
+    assert upload_as(uploader) == (3, 0)
+    for family in village.get("families")["items"]:
+        village.post(f"families/{family['family_id']}/close", reason="迁出本村")
+    assert [upload_as(uploader), upload_as(village.director)] == [(0, 3), (0, 3)]
+
+
 def test_uploading_again_for_a_villages_successor_adds_nothing(village):
     def upload_into(organisation_id, caller):
         form = {"organisation_id": organisation_id, "file": (io.BytesIO(TABLE.encode()), "a.csv")}
