@@ -2,6 +2,7 @@
 
 from collections.abc import Mapping
 from dataclasses import replace
+from datetime import date
 from typing import Any
 
 from shared.contracts.volunteer_fields import ERASED_NAME
@@ -49,11 +50,8 @@ PERSON_COLUMNS = (
 )
 
 
-def find_person(values: Mapping[str, Any], directory: Directory) -> Document:
-    """Return the only volunteer in scope who agrees with all of a row's PERSON_COLUMNS.
-
-    Raises CellMissing, CellUnreadable, PersonNotFound, PersonUnclear.
-    """
+def read_person(values: Mapping[str, Any], today: date) -> PersonDetails:
+    """Read a row's PERSON_COLUMNS. Raises CellMissing, CellUnreadable."""
     if not (values["name"] or values["number"]):
         raise CellMissing(field="name")
     details = PersonDetails((values["name"],) if values["name"] else ())
@@ -65,13 +63,22 @@ def find_person(values: Mapping[str, Any], directory: Directory) -> Document:
                 field=column.name, zh=f"有效的{column.zh}", en=f"a valid “{column.en}”"
             )
             try:
-                cell = parse_person(f"某,{text}", directory.today)  # a line needs a name
+                cell = parse_person(f"某,{text}", today)  # a line needs a name
             except Invalid:
                 raise unreadable from None
             if len(cell.words) > 1 or not getattr(cell, parts[0]):
                 raise unreadable
             details = replace(details, **{part: getattr(cell, part) for part in parts})
-    match, text = directory.match_exact(details), redact(values["name"] or values["number"])
+    return details
+
+
+def find_person(values: Mapping[str, Any], directory: Directory) -> Document:
+    """Return the only volunteer in scope who agrees with all of a row's PERSON_COLUMNS.
+
+    Raises CellMissing, CellUnreadable, PersonNotFound, PersonUnclear.
+    """
+    match = directory.match_exact(read_person(values, directory.today))
+    text = redact(values["name"] or values["number"])
     if match.person and directory.is_in_scope(match.person) and match.person["name"] != ERASED_NAME:
         return match.person
     if candidates := list(filter(directory.is_in_scope, match.candidates)):

@@ -79,6 +79,21 @@ class Directory:
         listed = ", ".join(f"{row['name']} {row['number']}" for row in match.candidates)
         raise PersonUnclear(field=field, text=redact(text), candidates=listed)
 
+    def named_profile(self, person: Document, details: PersonDetails) -> Document:
+        """Return the matched person, or the merged duplicate that alone has these details."""
+        profiles = [person, *self._load(person.get("merged_ids", ()))]
+        named = [row for row in profiles if row["number"] == details.number] or [
+            row for row in profiles if not differences(details, row, self.today)
+        ]
+        return named[0] if len(named) == 1 else person
+
+    def profile_in_text(self, person: Document, text: str) -> Document:
+        """Return ``named_profile`` for the text by which ``match_text`` found a person."""
+        if not person.get("merged_ids"):
+            return person
+        numbered = self.people.find_one({"number": {"$in": number_variants(text)}}, {"outbox": 0})
+        return numbered or self.named_profile(person, parse_person(text, self.today))
+
     def holders_of(self, number: str) -> list[Document]:
         """Find the holder of a volunteer number, however it is typed."""
         forms = [form for form in number_variants(number) if form]

@@ -15,7 +15,7 @@ from pymongo.client_session import ClientSession
 
 from services.volunteers.context import Context
 from services.volunteers.organisations.domain.tree import OrganisationClosed
-from services.volunteers.people.domain import roles, volunteers
+from services.volunteers.people.domain import inheritance, roles, volunteers
 from services.volunteers.people.store.past_states import PastStates
 from services.volunteers.records.domain.types import Volunteer, VolunteerChanges
 from services.volunteers.store import Store
@@ -25,6 +25,34 @@ from shared.storage.repeats import is_retry
 
 BATCH_SIZE = 20
 _MAX_BATCHES = 50  # then the job releases its lease and the next run continues
+
+
+def get_holder(person: Volunteer, store: Store, session: ClientSession | None = None) -> Volunteer:
+    """Return the profile that this one is merged into, or else itself."""
+    holder_id = person.get("merged_into")
+    return store.people.get(holder_id, session) if holder_id else person
+
+
+def give_to_duplicate(
+    duplicate: Volunteer,
+    entry: inheritance.Entry,
+    until: str | None,
+    context: Context,
+    session: ClientSession,
+) -> Volunteer:
+    """Give a merged profile a team or qualification. Return the kept one, which inherits it.
+
+    An undo then leaves the entry with the person whom the coordinator named.
+    """
+    people, source_id = context.store.people, None
+    for key in (duplicate["_id"], *duplicate["merge_chain"]):
+        person = people.get(key, session)
+        changes = inheritance.give(person, entry, until or inheritance.NEVER, source_id)
+        kind = "teams" if entry[0] == "team_ids" else "qualifications"
+        told = "details" if person.get("merged_into") else kind
+        person = people.change(person, changes, told=told, at=context.clock(), session=session)
+        source_id = key
+    return person
 
 
 def view_volunteer(volunteer_id: str, *, actor: Identity, context: Context) -> Volunteer:

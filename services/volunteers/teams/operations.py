@@ -9,6 +9,7 @@ from pymongo.client_session import ClientSession
 from services.volunteers.context import Context
 from services.volunteers.organisations.store.queries import changed_fields, retry_on_conflict
 from services.volunteers.people.domain.inheritance import adopt
+from services.volunteers.people.operations import get_holder, give_to_duplicate
 from services.volunteers.people.store.people import UnknownVolunteer
 from services.volunteers.records.domain.types import Team, TeamChanges, Volunteer, VolunteerChanges
 from services.volunteers.store import Store
@@ -108,10 +109,7 @@ def _add_leaders_as_members(
             person = store.people.get(leader_id, session)
         except UnknownVolunteer:
             raise NoSuchLeader(field="leader_ids") from None
-        teams_domain.check_belongs(
-            team, person, actor.reaches("organiser", person["organisation_path"])
-        )
-        team_ids = teams_domain.join(team, person)
+        team_ids = _check_joining(team, person, actor)
         if team_ids != person["team_ids"]:
             changes: VolunteerChanges = {"team_ids": team_ids}
             store.people.change(person, changes, told="teams", at=at, session=session)
@@ -128,14 +126,27 @@ def join_team(team_id: str, volunteer_id: str, *, actor: Identity, context: Cont
         team = context.store.teams.get(team_id)
         _check_actor(team, actor)
         person = context.store.people.get(volunteer_id)
-        in_charge = actor.reaches("organiser", person["organisation_path"])
-        teams_domain.check_belongs(team, person, in_charge)
-        team_ids = teams_domain.join(team, person)
+        team_ids = _check_joining(team, person, actor)
         if adopted := adopt(person, [("team_ids", team_id)]):
             return context.store.people.change_silently(person, adopted)
         return _save(person, team_ids, context)
 
     return retry_on_conflict(work)
+
+
+def join_team_as_duplicate(
+    team_id: str, duplicate_id: str, *, actor: Identity, context: Context
+) -> Volunteer:
+    """Add a merged profile to a team, and return the kept one. Raises what ``join_team`` raises."""
+
+    def work(session: ClientSession) -> Volunteer:
+        team = context.store.teams.get(team_id, session)
+        _check_actor(team, actor)
+        duplicate = context.store.people.get(duplicate_id, session)
+        _check_joining(team, get_holder(duplicate, context.store, session), actor)
+        return give_to_duplicate(duplicate, ("team_ids", team_id), None, context, session)
+
+    return context.store.transaction(work)
 
 
 def leave_team(team_id: str, volunteer_id: str, *, actor: Identity, context: Context) -> Volunteer:
@@ -152,6 +163,13 @@ def leave_team(team_id: str, volunteer_id: str, *, actor: Identity, context: Con
         return _save(person, teams_domain.leave(team, person), context)
 
     return retry_on_conflict(work)
+
+
+def _check_joining(team: Team, person: Volunteer, actor: Identity) -> list[str]:
+    """Return the person's team ids after joining. Raises Outsider and the errors of ``join``."""
+    in_charge = actor.reaches("organiser", person["organisation_path"])
+    teams_domain.check_belongs(team, person, in_charge)
+    return teams_domain.join(team, person)
 
 
 def _check_actor(team: Team, actor: Identity) -> None:

@@ -26,6 +26,7 @@ from services.volunteers.teams.operations import (
     change_team,
     create_team,
     join_team,
+    join_team_as_duplicate,
     leave_team,
 )
 from shared.pages import EditForm, Form, Pages, done, show, t
@@ -124,9 +125,11 @@ def _add_join_route(routes: Pages, actions: TeamActions) -> None:
             if "volunteer_id" in request.form:
                 volunteer_id = form.load(MemberPage())["volunteer_id"]
             else:
-                volunteer_id = find_volunteer_id(
-                    form.load(WhoPage())["who"], "who", candidates, actions.context
-                )
+                text, context = form.load(WhoPage())["who"], actions.context
+                volunteer_id = find_volunteer_id(text, "who", candidates, context)
+                named_id = context.store.people.named_id(volunteer_id, text, context.today)
+                if named_id != volunteer_id:
+                    return join_team_as_duplicate(team_id, named_id, **actions.operation_kwargs())
             return join_team(team_id, volunteer_id, **actions.operation_kwargs())
 
         if form.attempt(join):

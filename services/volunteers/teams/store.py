@@ -1,5 +1,6 @@
 """The ``teams`` collection. Membership is stored on each volunteer's record."""
 
+import re
 from collections.abc import Iterable, Iterator, Sequence
 from datetime import datetime
 from typing import cast
@@ -74,6 +75,16 @@ class Teams:
     def find_by_name(self, name: str, scope: str) -> list[Team]:
         """Return the active teams with this name under ``scope``."""
         query = {"organisation_path": starts_with(scope), "name": name, "status": "active"}
+        return list(self.collection.find(query, WITHOUT_OUTBOX))
+
+    def find_renamed(self, name: str, scope: str) -> list[Team]:
+        """Return the active teams under ``scope`` to whose name a merger has added a suffix."""
+        query = {
+            "organisation_path": starts_with(scope),
+            "name": {"$regex": f"^{re.escape(name)}（.+）$"},
+            "handover": {"$ne": None},
+            "status": "active",
+        }
         return list(self.collection.find(query, WITHOUT_OUTBOX))
 
     def list_page(

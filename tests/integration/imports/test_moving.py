@@ -239,6 +239,30 @@ def test_uploading_again_adds_nothing_after_a_merge_or_its_undo(seeded, is_merge
     assert minutes(seeded, duplicate, survivor) == [3660, 3600]
 
 
+def test_an_undo_gives_the_duplicate_the_team_and_qualification_imported_for_her(seeded):
+    """She is merged into one profile, and that into another. The lists name her in two ways."""
+    duplicate, middle, survivor = people(seeded)
+    merge(seeded, duplicate, middle)
+    merge(seeded, middle, survivor)
+    tables = {
+        "teams": f"队名,队员\n助老队,{middle['name']} {duplicate['number']}\n",
+        "qualifications": f"志愿者编号,证书,有效期\n{duplicate['number']},急救员,2030.6.30\n",
+    }
+
+    def count_added():
+        return [seeded.load(kind, table)["accepted"] for kind, table in tables.items()]
+
+    def holdings():
+        return [(len(row["team_ids"]), row["qualifications"]) for row in people(seeded)]
+
+    both, neither = (1, ["急救员"]), (0, [])
+    assert (count_added(), count_added(), holdings()[2]) == ([1, 1], [0, 0], both)
+    undo_merge(seeded, middle)
+    assert holdings()[1:] == [both, neither]
+    undo_merge(seeded, duplicate)
+    assert (holdings(), count_added()) == ([both, neither, neither], [0, 0])
+
+
 def test_uploading_again_brings_back_neither_a_deleted_account_nor_its_records(seeded):
     hours = f"姓名,身份证号,服务日期,服务时长\n李梅,{card(6)},2019,60\n"
     seeded.load("hours", hours)
@@ -274,6 +298,26 @@ def test_uploading_again_adds_nothing_after_a_village_merger(seeded):
     seeded.work()
     assert load_into(new) == [("done", 0, 1, 0)] * 2
     assert seeded.load("organisations", TABLES["organisations"])["accepted"] == 0
+
+
+def test_a_merged_villages_list_adds_nobody_to_the_successors_team_of_the_same_name(seeded):
+    elder, member, _ = people(seeded)
+    old, new = elder["organisation_id"], member["organisation_id"]
+
+    def load(table, village, kind="teams"):
+        return seeded.finish(kind, seeded.upload(kind, table, organisation_id=village))
+
+    old_list, new_list = (f"队名,队员\n助老队,{row['number']}\n" for row in (elder, member))
+    assert [load(old_list, old)["accepted"], load(new_list, new)["accepted"]] == [1, 1]
+    merger = {"organisation_id": old, "successor_id": new, "revision": 1}
+    merge_organisation(merger, context=seeded.contexts["volunteers"])
+    seeded.work()
+    assert [counts(load(table, new)) for table in (old_list, new_list)] == [("done", 0, 1, 0)] * 2
+    both = f"{elder['number']}、{member['number']}"
+    newcomer = f"姓名,身份证号,同意,服务队\n赵兰,{card(8)},是,助老队\n"
+    for job in (load(f"队名,队员\n助老队,{both}\n", new), load(newcomer, new, "volunteers")):
+        assert "助老队（和平村）" in job["problems"][0]["zh"]
+    assert load(f"队名,所属组织,队员\n助老队,和平村,{both}\n", new)["accepted"] == 1
 
 
 def test_doubtful_rows_are_refused_with_their_cause(seeded):

@@ -57,6 +57,7 @@ def upload_first(
     """Upload a new file, and return its job and the ids of the records that it created."""
     preview = turn.chance("preview", 0.3)
     turn.say(f"{actor} imports {about} into {upload.organisation} (file {county.step_number})")
+    county.bus.settle()  # or a late walk-in would count as imported
     before = _records(county, upload.kind)
     job = upload.send(county, actor, preview=preview)
     created = sorted(_records(county, upload.kind) - before)

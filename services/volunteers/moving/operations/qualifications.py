@@ -9,13 +9,14 @@ from pymongo.client_session import ClientSession
 from services.volunteers.context import Context
 from services.volunteers.people.domain.attributes import attest, list_qualifications
 from services.volunteers.people.domain.volunteers import OwnQualification
+from services.volunteers.people.operations import get_holder, give_to_duplicate
 from services.volunteers.records.domain.types import Volunteer
 from shared.imports.base import BaseImporter
 from shared.imports.columns import Column, text_up_to
 from shared.imports.dates import parse_date
 from shared.imports.importer import Entry, ParsedRow
 from shared.imports.jobs import record_outdated, submitters
-from shared.imports.people import PERSON_COLUMNS, find_person
+from shared.imports.people import PERSON_COLUMNS, find_person, read_person
 from shared.refusal import Refusal
 from shared.security.keyring import KeyRing
 from shared.storage.mongo import Document
@@ -60,7 +61,7 @@ COLUMNS = (
 class _Attestation(NamedTuple):
     """A validated row. Its JSON form is the key by which repeated rows are recognised."""
 
-    volunteer_id: str
+    volunteer_id: str  # the profile that the row names, even if it is merged
     name: str
     until: str | None
 
@@ -91,8 +92,9 @@ class QualificationImporter(BaseImporter):
         person = cast(Volunteer, find_person(values, directory))
         if person["_id"] in submitters(job):
             raise OwnQualification(field="name")
+        named = directory.named_profile(dict(person), read_person(values, directory.today))
         row = _Attestation(
-            person["_id"], " ".join(values["qualifications"].split()), values["until"]
+            named["_id"], " ".join(values["qualifications"].split()), values["until"]
         )
         person["qualifications"] = self._planned.get(person["_id"], person["qualifications"])
         self._planned[person["_id"]] = attest(person, row.name, row.until)["qualifications"]
@@ -103,14 +105,16 @@ class QualificationImporter(BaseImporter):
         rows = {key: _Attestation(*json.loads(key)) for key in keys}
         holders = self._store.import_lookups.people([row.volunteer_id for row in rows.values()])
         people = {person["_id"]: person for person in holders}
-        return {key for key, row in rows.items() if row.is_held_by(people[row.volunteer_id])}
+        return {key for key, row in rows.items() if self._is_stored(row, people[row.volunteer_id])}
 
     def write(self, records: Sequence[Document], job: Document, session: ClientSession) -> None:
         store, at = self._store, self._context.clock()
-        rows = [_Attestation(**record) for record in records]
-        for row in rows:
-            person = store.people.get(row.volunteer_id, session)
-            if row.is_held_by(person):  # through a renewal earlier in the file
+        holder_ids = set()
+        for row in (_Attestation(**record) for record in records):
+            named = store.people.get(row.volunteer_id, session)
+            person = get_holder(named, store, session)
+            holder_ids.add(person["_id"])
+            if self._is_stored(row, named, session):  # through a renewal earlier in the file
                 continue
             try:
                 changes = attest(person, row.name, row.until)
@@ -118,8 +122,15 @@ class QualificationImporter(BaseImporter):
                 record_outdated(
                     store.database, job["_id"], f"{person['number']} {row.name}", session
                 )
+                continue
+            if named.get("merged_into"):
+                entry = ("qualifications", row.name)
+                give_to_duplicate(named, entry, row.until, self._context, session)
             else:
                 store.people.change(person, changes, told="qualifications", at=at, session=session)
-        store.accesses.record(
-            job["by"], list({row.volunteer_id for row in rows}), "change", at, session
-        )
+        store.accesses.record(job["by"], list(holder_ids), "change", at, session)
+
+    def _is_stored(
+        self, row: _Attestation, named: Volunteer, session: ClientSession | None = None
+    ) -> bool:
+        return row.is_held_by(named) and row.is_held_by(get_holder(named, self._store, session))

@@ -16,6 +16,7 @@ from typing import Any, Final
 from pymongo.client_session import ClientSession
 
 from services.volunteers.context import Context
+from services.volunteers.moving.operations.teams import TeamRenamed, find_renamed_teams
 from services.volunteers.people.domain import documents
 from services.volunteers.people.domain.documents import build_external_key, placeholder_document
 from services.volunteers.people.domain.volunteers import ConsentMissing, PhoneOverused
@@ -185,6 +186,7 @@ class VolunteerImporter:
             document = self._store.vault.decrypt(person["identity"], person["_id"])
             if any(map(self._was_deleted, [document, *map(placeholder_document, earlier_keys)])):
                 raise DeletedOnRequest(field="name")
+            self._check_team_not_renamed(values, job)
         if person["phone"] and person["status"] != "left":
             self._check_phone(person["phone"], keys)
         person["team_ids"] = self._teams(values["team"], person, job)
@@ -291,6 +293,11 @@ class VolunteerImporter:
             if registered + len(new) >= limit:
                 raise PhoneOverused(field="phone", most=limit)
         pending.append(keys)
+
+    def _check_team_not_renamed(self, values: Mapping[str, Any], job: Document) -> None:
+        name, organisation = values["team"], values["organisation"]
+        if name and (renamed := find_renamed_teams(name, organisation, job, self._store)):
+            raise TeamRenamed(field="team", names=", ".join(team["name"] for team in renamed))
 
     def _teams(self, name: str | None, person: Volunteer, job: Document) -> list[str]:
         if not name:

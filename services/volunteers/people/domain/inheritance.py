@@ -37,14 +37,29 @@ def inherit(survivor: Volunteer, duplicate: Volunteer) -> VolunteerChanges:
     """Add the duplicate's entries. For a qualification that both have, the later expiry wins."""
     holdings, inherited = get_holdings(survivor), _get_inherited(survivor)
     for entry, until in get_holdings(duplicate).items():
-        row = inherited.get(entry) or Inherited(
-            field=entry[0], value=entry[1], own_until=holdings.get(entry), sources=[]
-        )
-        if (row["own_until"] or "") < until:
-            source = InheritedFrom(volunteer_id=duplicate["_id"], until=until)
-            inherited[entry] = {**row, "sources": [*row["sources"], source]}
-            holdings[entry] = max(holdings.get(entry, ""), until)
+        source = InheritedFrom(volunteer_id=duplicate["_id"], until=until)
+        _inherit_entry(holdings, inherited, entry, source)
     return _to_changes(holdings, inherited.values())
+
+
+def give(person: Volunteer, entry: Entry, until: str, source_id: str | None) -> VolunteerChanges:
+    """Add an entry to a profile of a merge: as its own, or from the duplicate ``source_id``.
+
+    A merged profile's teams wait in ``before_merge``.
+    """
+    holdings, inherited = get_holdings(person), _get_inherited(person)
+    if source_id:
+        source = InheritedFrom(volunteer_id=source_id, until=until)
+        _inherit_entry(holdings, inherited, entry, source)
+    else:
+        holdings[entry] = max(holdings.get(entry, ""), until)
+    changes = _to_changes(holdings, inherited.values())
+    team_ids = changes.pop("team_ids")
+    if entry[0] != "team_ids":
+        return changes
+    if before := person.get("before_merge"):
+        return changes | {"before_merge": {**before, "team_ids": team_ids}}
+    return changes | {"team_ids": team_ids}
 
 
 def disinherit(
@@ -75,7 +90,21 @@ def adopt_edited(person: Volunteer, changes: VolunteerChanges) -> VolunteerChang
     if not edited.get("inherited") or "merge_history" in changes:  # a merge or undo is no edit
         return {}
     before, after = get_holdings(person), get_holdings(edited)
-    return adopt(edited, [entry for entry, until in before.items() if after.get(entry) != until])
+    rows, edited_rows = _get_inherited(person), _get_inherited(edited)
+    unchanged = (entry for entry in rows if rows[entry] == edited_rows.get(entry))  # else given
+    return adopt(edited, [entry for entry in unchanged if after.get(entry) != before.get(entry)])
+
+
+def _inherit_entry(
+    holdings: Holdings, inherited: dict[Entry, Inherited], entry: Entry, source: InheritedFrom
+) -> None:
+    row = inherited.get(entry) or Inherited(
+        field=entry[0], value=entry[1], own_until=holdings.get(entry), sources=[]
+    )
+    if (row["own_until"] or "") < source["until"]:
+        sources = [other for other in row["sources"] if other != source]
+        inherited[entry] = {**row, "sources": [*sources, source]}
+        holdings[entry] = max(holdings.get(entry, ""), source["until"])
 
 
 def _iter_entries(person: Volunteer) -> Iterator[Entry]:

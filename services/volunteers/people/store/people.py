@@ -180,6 +180,11 @@ class People:
         match = directory.match_text(text, field)
         return cast(Volunteer | None, match.person), cast(list[Volunteer], list(match.candidates))
 
+    def named_id(self, holder_id: str, text: str, today: date) -> str:
+        """Return the id of the profile, merged or kept, by which ``match_text`` found a holder."""
+        directory = Directory(cast(Collection[Document], self.collection), (), today)
+        return str(directory.profile_in_text(dict(self.get(holder_id)), text)["_id"])
+
     def list_role_holders(
         self, paths: Sequence[str], cursor: str | None, limit: int
     ) -> tuple[list[Volunteer], str | None]:

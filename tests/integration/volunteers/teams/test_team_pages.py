@@ -9,6 +9,7 @@ from tests.integration.volunteers.browsing import (
     form_with,
 )
 from tests.integration.volunteers.conftest import VolunteersService
+from tests.integration.volunteers.duplicates.test_merges import merge, undo, walk_in
 
 
 def create_team(service: VolunteersService, browser: Any) -> str:
@@ -54,6 +55,22 @@ def test_namesakes_are_offered_in_a_list(service: VolunteersService) -> None:
         if form.action == f"{url}/add" and "volunteer_id" in form.fields
     )
     assert "王小芳" in chosen.submit().follow().text
+
+
+def test_a_member_added_by_a_duplicates_number_is_the_duplicate_after_an_undo(
+    service: VolunteersService,
+) -> None:
+    duplicate, survivor = walk_in(service, "王小方"), service.person("volunteer")["_id"]
+    merge(service, duplicate, survivor)
+    browser = browser_as(service, "coordinator")
+    form = form_with(browser.get(create_team(service, browser)), "who")
+    form["who"] = service.store.people.get(duplicate)["number"]
+    assert "王小芳" in form.submit().follow().text
+    undo(service, duplicate)
+    assert [len(service.store.people.get(key)["team_ids"]) for key in (duplicate, survivor)] == [
+        1,
+        0,
+    ]
 
 
 def test_name_without_a_match_shows_a_field_error(service: VolunteersService) -> None:
