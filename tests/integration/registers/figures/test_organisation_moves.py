@@ -1,8 +1,8 @@
 """An organisation that moves keeps its records, which then count for its new parent.
 
 The handler of the move's event rewrites the stored paths. The job ``follow_moves`` returns the
-number that it missed. ``api(method, path, body, grants)`` calls as USER_ID, by default an organiser of the
-village (see office_records.py).
+number that it missed. ``api(method, path, body, grants)`` calls as USER_ID, by default an
+organiser of the village (see office_records.py).
 
 The sample season (figures/season.py) has a talk in July with 120 guests, 500 yuan given and two
 credited volunteers (90 and 60 minutes), a course with one learner, and one valid honour.
