@@ -37,16 +37,29 @@ def name_key(text: str) -> str:
     return "".join(normalise_code(text).casefold().split())
 
 
+def _is_merged(node: Mapping[str, Any]) -> bool:
+    """Check the volunteers service's own record, or another service's replica."""
+    return bool(node.get("merger") or node.get("successor_id"))
+
+
 class OrganisationNames(Generic[Node]):
-    """The active organisations of one subtree, by id, area code, name and "parent/name"."""
+    """The active organisations of one subtree, by id, area code, name and "parent/name".
+
+    An organisation that a merger renamed also answers to its former name. That name is then
+    ambiguous, so that an old list cannot reach the successor's organisation of the same name.
+    """
 
     def __init__(self, nodes: Iterable[Node], root_id: str) -> None:
         self._root_id = root_id
         self._by_id: dict[str, Node] = {}
         self._by_text: dict[str, list[Node]] = defaultdict(list)
-        for node in sorted(nodes, key=lambda node: node["path"]):
+        tree = sorted(nodes, key=lambda node: node["path"])
+        suffixes = {f"（{node['name']}）" for node in tree if _is_merged(node)}
+        for node in tree:
             if node["status"] == "active":
                 self.add(node)
+                for suffix in filter(node["name"].endswith, suffixes):
+                    self._by_text[name_key(node["name"].removesuffix(suffix))].append(node)
 
     def add(self, node: Node) -> None:
         """Add an organisation after its parent."""

@@ -320,6 +320,22 @@ def test_a_merged_villages_list_adds_nobody_to_the_successors_team_of_the_same_n
     assert load(f"队名,所属组织,队员\n助老队,和平村,{both}\n", new)["accepted"] == 1
 
 
+def test_a_merged_towns_list_adds_nothing_to_the_successors_village_of_the_same_name(seeded):
+    old, new = (person["organisation_path"].split("/")[-3] for person in people(seeded)[:2])
+
+    def load(village, town):
+        table = f"名称,类型,地址,所属组织\n暖心屋,妇女之家,村口,{village}\n"
+        return seeded.finish("places", seeded.upload("places", table, organisation_id=town))
+
+    assert load("和平村", old)["accepted"] == 1
+    merger = {"organisation_id": old, "successor_id": new, "revision": 1}
+    merge_organisation(merger, context=seeded.contexts["volunteers"])
+    seeded.work()
+    [problem] = load("和平村", new)["problems"]
+    assert "本级/和平村" in problem["zh"]
+    assert load("本级/和平村", new)["accepted"] == 1
+
+
 def test_doubtful_rows_are_refused_with_their_cause(seeded):
     honour = "姓名,手机,奖项,日期,颁发单位\n{},{},标兵,{},市妇联\n".format
     for kind, table, cause in (

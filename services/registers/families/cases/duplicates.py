@@ -54,8 +54,13 @@ def find_duplicates(
     lookups = [families.lookup_filter("identity", number) for number in numbers]
     lookups.append(families.lookup_filter("name", family["name"]))
     organisation_ids = context.store.copies.with_predecessors([family["organisation_id"]])
-    where = {"$or": lookups, "organisation_id": {"$in": organisation_ids}, "status": status}
-    where |= {"_id": {"$ne": family.get("_id")}, "locked_at": None}
+    where = {
+        "$or": lookups,
+        "_id": {"$ne": family.get("_id")},
+        "organisation_id": {"$in": organisation_ids},
+        "status": status,
+        "locked_at": None,
+    }
     for listed in families.iterate(where, by=SYSTEM):
         if is_duplicate(family, other := families.read_unmasked(listed["_id"], by=SYSTEM)):
             yield other
