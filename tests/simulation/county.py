@@ -23,6 +23,7 @@ _MARKER = re.compile(r"PRIVATE\d+X")
 # A refused request may be logged, counted against a limit, or stored for its retry.
 _WRITTEN_BY_REFUSALS = {
     "volunteers.sign_ins",
+    "hours.knocks",  # rate limits
     # An attachment is stored before its transaction, and discarded after a refusal.
     *(f"registers.case_files.{name}" for name in ("chunks", "files", "pending")),
     *(f"{service}.{name}" for service in SERVICES for name in ("leases", "throttles")),
