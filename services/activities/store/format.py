@@ -18,6 +18,7 @@ from services.activities.programme.store import activities, places, series
 from services.activities.replicas.store import organisations, people
 from services.activities.rosters.store import access_log, rosters
 from services.activities.sign_ups.store import organiser_queries, reminders, sign_ups
+from services.activities.sign_ups.store.propagation import SignUpSync
 from services.activities.store.inventory import INVENTORY
 from services.activities.store.migrations import repair_sign_ups
 from shared.contracts.activities import ActivityClosed
@@ -53,12 +54,19 @@ def _republish_closed(database: Db, progress: Progress) -> None:
             progress(done, total)
 
 
+def _hand_over_sign_ups(database: Db, _: Progress) -> None:
+    """Bring along the ended sign-ups of activities that passed to a successor, or back."""
+    for row in database[activities.COLLECTION].find({"handed_over_from": {"$exists": True}}):
+        SignUpSync(database).sync_organisation(cast(Activity, row))
+
+
 STEPS = (
     Migration(2, "items of the plan have a year", _add_plan_item_years),
     Migration(3, "photos are attachments", closing_store.move_images_to_attachments),
     Migration(4, "closed activities publish their summaries", _republish_closed),
     catch_up_migration(5, INVENTORY),
     Migration(6, "merged sign-ups keep their originals, and no child is alone", repair_sign_ups),
+    Migration(7, "ended sign-ups follow their activity to a successor", _hand_over_sign_ups),
 )
 _COLLECTIONS = (activities, places, sign_ups, people, access_log, messages_store, closing_store)
 FORMAT = Format(

@@ -57,6 +57,7 @@ def sign_ups_are_sound(county):
             for check in (_notified, _willing, _accompanied, _still_true, _not_lost, _reversible):
                 yield from check(roster)
             yield from _messages_follow_places(roster)
+            yield from _held_by_the_host(roster)
             _read_own_answers(roster)
 
 
@@ -198,6 +199,13 @@ def _shown_texts(roster: Roster, row: Record, topic: str) -> str | None:
     )
 
 
+def _held_by_the_host(roster: Roster):
+    """Require sign-ups to belong to their activity's organisation, whose staff may read them."""
+    for row in roster.rows:
+        if row["organisation_id"] != roster.activity["organisation_id"]:
+            yield Violation("Private", "a sign-up stays with its activity's former host", f"{row}.")
+
+
 def _read_own_answers(roster: Roster):
     """Read the answers of those whose accounts were merged; ``County`` inspects each response."""
     merged = _merged_or_undone(roster.county)
@@ -227,6 +235,8 @@ def _reversible(roster: Roster):
 def _messages_follow_places(roster: Roster):
     """Require a message to everybody on a shift to be with somebody who signed up for it."""
     county = roster.county
+    if roster.activity.get("course"):  # the lessons of a revoked pass stay with the duplicate
+        return
     query = {
         "volunteer_id": {"$in": sorted(_merged_or_undone(county))},
         "about.activity_id": roster.activity["_id"],

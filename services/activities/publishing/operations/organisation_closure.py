@@ -70,6 +70,7 @@ def _hand_over(activity_id: str, context: Context, session: ClientSession) -> No
         events.append(outbox_entry(ActivityChanged, activity_id, data, at=context.clock()))
     if not context.store.activities.save(old, changes, events, session):
         raise Changed()
+    context.store.sign_up_sync.sync_organisation(new, session)
 
 
 def _cancel_or_restore(activity_id: str, context: Context, session: ClientSession) -> None:

@@ -11,6 +11,7 @@ from pymongo.client_session import ClientSession
 from services.activities.programme.domain.courses import lessons
 from services.activities.programme.domain.records import Activity
 from services.activities.sign_ups.domain.edit_effects import active_shift_ids
+from services.activities.sign_ups.domain.payloads import organisation_fields
 from services.activities.sign_ups.domain.records import SignUp, SignUpChanges
 from services.activities.sign_ups.domain.terminations import ACTIVITY
 from services.activities.sign_ups.store import sign_ups
@@ -131,6 +132,13 @@ class SignUpSync:
             {**restorable, "ended.queue": {"$lt": row["queue"]}},
         ]
         return self.rows.count_documents({**role, "$or": ahead}) + 1
+
+    def sync_organisation(self, activity: Activity, session: ClientSession | None = None) -> None:
+        """Give the activity's sign-ups to its organisation, also the ended ones that edits skip."""
+        owner_id = activity["organisation_id"]
+        fields = {"organisation_id": owner_id, **organisation_fields(activity["organisation_path"])}
+        query = {"activity_id": activity["_id"], "organisation_id": {"$ne": owner_id}}
+        self.rows.update_many(query, {"$set": fields}, session=session)
 
     def sync_people(self, people: Mapping[str, SignUpChanges]) -> int:
         """Copy each person's fields (by volunteer id) to older sign-ups that differ; count them."""

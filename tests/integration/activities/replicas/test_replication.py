@@ -126,6 +126,19 @@ def test_a_merged_towns_venue_is_offered_in_its_successors_villages(
     assert venue["organisation_path"] == path, "the late event had the former path"
 
 
+def test_upgrade_gives_the_successor_a_sign_up_that_a_merger_left_behind(
+    service: ActivitiesService, make_database: Any
+) -> None:
+    service.sign_up(shift_id_of(service.publish_activity()), service.put_volunteer())
+    database = service.store.database
+    owner = {"organisation_id": OTHER, "organisation_path": f"/{OTHER}/"}
+    database["activities"].update_many({}, {"$set": {**owner, "handed_over_from": TOWN}})
+    before = {name: list(database[name].find()) for name in ("activities", "sign_ups")}
+    [step] = [step for step in STEPS if step.version == 7]
+    [row] = check_migration(make_database("activities"), step, before)["sign_ups"]
+    assert (row["organisation_id"], row["organisation_ids"]) == (OTHER, [OTHER])
+
+
 def test_organisation_move_resumes_after_a_crash(
     service: ActivitiesService, monkeypatch: pytest.MonkeyPatch
 ) -> None:
