@@ -100,6 +100,14 @@ def _may_read(topic, family_labels, activity_id, county, reader) -> bool:
     (activity,) = find_activities(county, _id=activity_id)
     for week in series_of(county, activity.row):
         managers = managers_of(county, week.row)
-        if reader is county.holder(managers[0]) or (topic != CONTACT and reader in managers):
+        if reader is county.holder(managers[0]) or (
+            topic != CONTACT and (reader in managers or _works_for_host(county, reader, week.row))
+        ):
             return True
     return False
+
+
+def _works_for_host(county: County, reader: Person, activity: dict) -> bool:
+    """Check for a role at or above the host, which keeps its past activities after a merger."""
+    grants = county.profile(reader)["grants"]
+    return any(grant["organisation_id"] in activity["organisation_path"] for grant in grants)
