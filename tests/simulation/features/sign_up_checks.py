@@ -7,6 +7,7 @@ from collections import defaultdict
 from dataclasses import dataclass, field
 from datetime import timedelta
 
+from shared.contracts.volunteers import VolunteerChanged
 from tests.simulation.county import County
 from tests.simulation.feature import Feature
 from tests.simulation.features.duties import has_changed
@@ -271,7 +272,8 @@ def _has_been_inactive(county: County, person_id: str) -> bool:
     """Check whether any account of this woman was suspended or left, other than by a merge."""
     woman = county.person(person_id).woman
     ids = {person.id for person in county.people if person.woman == woman}
-    states = (event["data"] for event in county.bus.published if "birth_date" in event["data"])
+    events = (event for event in county.bus.published if event["type"] == VolunteerChanged.type)
+    states = (event["data"] for event in events)
     return any(
         data["volunteer_id"] in ids and data["status"] != "active" and not data.get("merged_into")
         for data in states
