@@ -19,9 +19,10 @@ from services.volunteers.privacy.operations import (
 )
 from shared.contracts.catalogue import SERVICES
 from shared.imports.sheets import XLSX
-from shared.pages import Form, Pages, done, show, t
+from shared.pages import EditForm, Form, Pages, done, show, t
 from shared.replicas.volunteers import number_variants
 from shared.web import allow, current
+from shared.web.revisions import lock_for_edit
 
 
 def pages(context: Context) -> Pages:
@@ -152,7 +153,10 @@ def _add_death_routes(routes: Pages, context: Context) -> None:
     @allow("coordinator")
     def death(volunteer_id: str) -> Response:
         """Record a death or correct its date."""
-        form, profile_url = Form(), f"/office/people/{volunteer_id}"
+        lock_for_edit(volunteer_id)
+        person = view_volunteer(volunteer_id, actor=current(), context=context)
+        form = EditForm({"died_on": person.get("died_on")}, record=person)
+        profile_url = f"/office/people/{volunteer_id}"
 
         def submit() -> object:
             died_on = form.load(DeathInput())["died_on"]
@@ -162,7 +166,6 @@ def _add_death_routes(routes: Pages, context: Context) -> None:
             has_later_hours = privacy_views.minutes_after_death(form.result, context.store)
             url = request.path if has_later_hours else profile_url
             return done(url, "已登记，不再发送任何消息。", "Recorded. All messages have stopped.")
-        person = view_volunteer(volunteer_id, actor=current(), context=context)
         return show(
             "privacy/death.html",
             title=t("去世登记", "Record a death"),

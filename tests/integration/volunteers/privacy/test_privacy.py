@@ -250,7 +250,19 @@ def test_a_coordinator_is_warned_of_hours_after_a_death(service, person):
     death = service.call("POST", path, "coordinator", json={"died_on": "2026-10-02"})
     assert death.json["minutes_after_death"] == 60
     office = browser(service, service.signed_in("coordinator"))
-    assert "alert-warning" in office.get(f"/office/people/{person['_id']}/death").text
+    page = office.get(f"/office/people/{person['_id']}/death")
+    assert page.html.select_one(".alert-warning a")["href"] == f"/hours/people/{person['_id']}"
+
+
+def test_a_coordinator_does_not_erase_the_date_of_a_death_by_saving_the_form(service, person):
+    office = browser(service, service.signed_in("coordinator"))
+    url, path = f"/office/people/{person['_id']}/death", f"/volunteers/{person['_id']}/death"
+    opened_earlier = form_with(office.get(url), "died_on")
+    service.call("POST", path, "coordinator", json={"died_on": "2026-10-02"})
+    form_with(office.get(url), "died_on").submit(status=303)
+    assert service.call("GET", path, "coordinator").json["died_on"] == "2026-10-02"
+    opened_earlier.submit(status=412)
+    assert service.call("GET", path, "coordinator").json["died_on"] == "2026-10-02"
 
 
 def test_an_upgrade_publishes_the_date_of_an_earlier_death(service, person, make_database):
