@@ -89,6 +89,7 @@ class HoursImport(TypedDict):
     credited_minutes: int
     repeated_minutes: int  # left out on approval, because another import had brought them
     impossible_minutes: NotRequired[int]  # left out, as dated after a death or before a birth
+    impossible_by_volunteer: NotRequired[dict[str, int]]  # those minutes by volunteer id
 
 
 class OwnImport(Forbidden):

@@ -5,7 +5,12 @@ from flask import Response, request
 from services.volunteers.context import Context
 from services.volunteers.earlier_hours.api import HoursImportReason, HoursImportTerms, HoursSource
 from services.volunteers.earlier_hours.operations import decisions
-from services.volunteers.earlier_hours.views import list_imports, read_rows, rows_as_csv
+from services.volunteers.earlier_hours.views import (
+    list_imports,
+    read_left_out,
+    read_rows,
+    rows_as_csv,
+)
 from shared.imports.http import file_response
 from shared.imports.pages import Begin
 from shared.pages import Bilingual, Form, Pages, done, show, t
@@ -74,6 +79,7 @@ def pages(context: Context) -> Pages:
             unmet_conditions=decisions.import_conditions(record, context),
             can_reverse=decisions.can_reverse(record),
             rows=rows[:_PAGE_SIZE],
+            left_out=[] if running else read_left_out(record, by, context=context),
             href=href,
             next_href=last and f"{href}?after={last}",
             first_href=after and href,

@@ -23,6 +23,13 @@ class NamedRows(NamedTuple):
     group: VolunteerRows
 
 
+class LeftOut(NamedTuple):
+    volunteer_id: str
+    number: str
+    name: str
+    minutes: int
+
+
 def list_imports(
     store: Store, paths: Sequence[str], status: Status | None = None
 ) -> list[HoursImport]:
@@ -49,6 +56,17 @@ def read_rows(
         for group in batch:
             person = people[group["volunteer_id"]]
             yield NamedRows(person["number"], person["name"], group)
+
+
+def read_left_out(record: HoursImport, by: Identity, *, context: Context) -> list[LeftOut]:
+    """List the volunteers with rows dated outside their lives, and log the read."""
+    if not (minutes := record.get("impossible_by_volunteer")):
+        return []
+    context.store.accesses.record(by.volunteer_id, [*minutes], "hours", context.clock())
+    return [
+        LeftOut(person["_id"], person["number"], person["name"], minutes[person["_id"]])
+        for person in context.store.people.find_many(minutes, "number", "name")
+    ]
 
 
 def rows_as_csv(record: HoursImport, by: Identity, language: str, *, context: Context) -> bytes:

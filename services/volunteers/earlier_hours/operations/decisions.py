@@ -245,6 +245,7 @@ def _approve_batch(
             continue
         if left_out := _drop_impossible_rows(group, people[group["volunteer_id"]]):
             record["impossible_minutes"] = record.get("impossible_minutes", 0) + left_out
+            record.setdefault("impossible_by_volunteer", {})[group["volunteer_id"]] = left_out
         submitted = _minutes(group)
         group["rows"] = [row for row in group["rows"] if row["key"] not in known]
         record["credited_people"] += bool(group["rows"])
