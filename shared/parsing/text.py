@@ -5,12 +5,14 @@ records stored by earlier releases may hold characters that Word and Excel rejec
 """
 
 import re
+import unicodedata
 
 # Word and PowerPoint use \v for a line break inside a paragraph.
 _LINE_BREAK = re.compile("\r\n|[\r\v\f\u2028\u2029]")
 # Joiners and variation selectors stay: emoji and several scripts need them.
 _INVISIBLE = re.compile("[\xad\u200b\u200e\u200f\u202a-\u202e\u2060-\u2069\ufeff]")
 _CONTROL = re.compile("[\x00-\x08\x0e-\x1f\x7f-\x9f\ud800-\udfff\ufffe\uffff]")
+_CODE_SEPARATOR = re.compile(r"[\s\u2010-\u2015\u2212-]")
 
 
 def clean_text(text: str) -> str:
@@ -18,6 +20,11 @@ def clean_text(text: str) -> str:
     if text.isprintable():
         return text
     return _CONTROL.sub("", _INVISIBLE.sub("", _LINE_BREAK.sub("\n", text)))
+
+
+def clean_code(text: str) -> str:
+    """Return a typed code as it was issued: half-width capitals, without spaces or dashes."""
+    return _CODE_SEPARATOR.sub("", unicodedata.normalize("NFKC", clean_text(text))).upper()
 
 
 def has_control_characters(text: str) -> bool:

@@ -8,7 +8,7 @@ from typing import Any, Literal
 from marshmallow import RAISE, Schema, ValidationError, fields, pre_load, validate
 
 from shared.parsing.numbers import COUNT
-from shared.parsing.text import clean_text, has_control_characters
+from shared.parsing.text import clean_code, clean_text, has_control_characters
 
 _MAX_INTEGER = 2**53 - 1
 
@@ -52,6 +52,13 @@ class Text(fields.String):
             raise ValidationError("Contains characters that cannot be saved.")
         text = unicodedata.normalize(self.form, clean_text(parsed))
         return text.rstrip() if self.keeps_indent else text.strip()
+
+
+class TypedCode(Text):
+    """A code that a person types. Case, width, spaces and dashes are ignored."""
+
+    def _deserialize(self, value: Any, attr: Any, data: Any, **kwargs: Any) -> str:
+        return clean_code(super()._deserialize(value, attr, data, **kwargs))
 
 
 class Prose(Text):

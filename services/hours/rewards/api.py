@@ -25,7 +25,7 @@ from shared.parsing.numbers import DAYS, MINUTES
 from shared.web import allow, current
 from shared.web.conditions import unmet_conditions_field
 from shared.web.revisions import Tagged, etag, if_match
-from shared.web.schemas import CursorArgs, Id, Input, Instant, Prose, Text, WholeNumber
+from shared.web.schemas import CursorArgs, Id, Input, Instant, Prose, TypedCode, WholeNumber
 
 _MAX_MINUTES, _MAX_STOCK = 1_500 * 60, 1_000_000
 
@@ -89,7 +89,7 @@ class ReservationsArgs(OfferedArgs):
 class HandOverBody(Input):
     """A request to confirm that a reward was collected."""
 
-    code = Text(required=True, max=10, metadata={"description": "The collection code."})
+    code = TypedCode(required=True, max=10, metadata={"description": "The collection code."})
 
 
 class GiveBackBody(Input):

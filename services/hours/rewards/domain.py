@@ -141,4 +141,4 @@ def new_code() -> str:
 
 
 def code_matches(code: str, entered_code: str) -> bool:
-    return secrets.compare_digest(code.encode(), entered_code.strip().upper().encode())
+    return secrets.compare_digest(code.encode(), entered_code.encode())

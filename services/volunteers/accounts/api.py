@@ -26,7 +26,7 @@ from services.volunteers.context import Context
 from shared.json_types import JsonDict
 from shared.web import allow, current
 from shared.web.caller import client_network, device
-from shared.web.schemas import Input, Instant, Text
+from shared.web.schemas import Input, Instant, Text, TypedCode
 
 
 class SignedAnswer(Schema):
@@ -80,17 +80,10 @@ class Phone(fields.Field[Any]):
         return value[:60] if isinstance(value, str) else value
 
 
-class OneTimeCode(Text):
-    """A one-time code. Spaces, as in "123 456", are removed."""
-
-    def _deserialize(self, value: Any, attr: Any, data: Any, **kwargs: Any) -> str:
-        return "".join(super()._deserialize(value, attr, data, **kwargs).split())
-
-
 class SignInInput(Input):
     phone = Phone(required=True, metadata={"description": "Phone or volunteer number."})
     password = Secret(required=True)
-    one_time_code = OneTimeCode(
+    one_time_code = TypedCode(
         max=12,
         metadata={"description": ("Six-digit code, required if two-step verification is on.")},
     )
@@ -109,15 +102,15 @@ class AskForCodeInput(Input):
 class OwnCodeInput(AskForCodeInput):
     """A password reset with a code received by SMS or email."""
 
-    code = OneTimeCode(required=True, max=12)
+    code = TypedCode(required=True, max=12)
     new_password = Secret(required=True)
 
 
 class CodeInput(Input):
     """A new password, with the volunteer number and a coordinator's sign-in code."""
 
-    number = Text(required=True, validate=validate.Regexp(r"\d{12}\Z"))
-    code = Text(required=True, max=40)
+    number = TypedCode(required=True, validate=validate.Regexp(r"\d{12}\Z"))
+    code = TypedCode(required=True, max=40)
     new_password = Secret(required=True)
 
 
@@ -139,7 +132,7 @@ class PasswordAgainInput(Input):
 
 
 class OneTimeCodeInput(Input):
-    one_time_code = OneTimeCode(required=True, max=12)
+    one_time_code = TypedCode(required=True, max=12)
 
 
 def sessions_blueprint(context: Context) -> Blueprint:

@@ -12,7 +12,7 @@ from marshmallow import Schema, fields, validate, validates_schema
 from services.activities.attendance.domain.codes import DIGITS, TOKEN_LENGTH
 from services.activities.attendance.domain.roll_call import Outcome
 from shared.refusal import Invalid
-from shared.web.schemas import Id, Input, Instant, Prose, Text, WholeNumber, YesNo
+from shared.web.schemas import Id, Input, Instant, Prose, Text, TypedCode, WholeNumber, YesNo
 
 MAX_ROLL_CALL_ROWS = 500
 _TOKEN_IN_URL = re.compile(r"/c/([A-Za-z0-9_-]+)\s*$")
@@ -70,11 +70,11 @@ class Token(fields.String):
         return match[1] if match else text
 
 
-class Digits(Text):
-    """A six-digit code. Full-width digits and spaces are accepted."""
+class Digits(TypedCode):
+    """A six-digit check-in code."""
 
     def _deserialize(self, value: Any, attr: Any, data: Any, **kwargs: Any) -> str:
-        digits = "".join(super()._deserialize(value, attr, data, **kwargs).split())
+        digits = super()._deserialize(value, attr, data, **kwargs)
         if len(digits) != DIGITS or not (digits.isascii() and digits.isdigit()):
             raise NotSixDigits(field="digits")
         return digits

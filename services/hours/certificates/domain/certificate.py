@@ -27,6 +27,7 @@ from typing import Any, NamedTuple
 
 from services.hours.certificates.domain.lines import ImportedLine, ServiceLine
 from shared.language.stored_texts import localise
+from shared.parsing.text import clean_code
 
 Certificate = dict[str, Any]
 
@@ -158,7 +159,7 @@ def parse_number(user_input: str) -> str | None:
 
 
 def parse_code(user_input: str) -> str:
-    """Normalise a verification code, ignoring case, spaces and hyphens."""
+    """Normalise a verification code, ignoring case, width, spaces and hyphens."""
     return _normalise(user_input)
 
 
@@ -168,4 +169,4 @@ def format_code(code: str) -> str:
 
 
 def _normalise(user_input: str) -> str:
-    return re.sub(r"[\s-]", "", user_input).upper().translate(_LOOKALIKES)[:64]
+    return clean_code(user_input).translate(_LOOKALIKES)[:64]

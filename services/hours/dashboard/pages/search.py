@@ -7,6 +7,7 @@ from urllib.parse import quote
 
 from flask import Response, request
 
+from services.hours.certificates.domain.certificate import parse_number
 from services.hours.page_helpers.pages.office import OfficeContext
 from shared.pages import Pages, show, t
 from shared.web import allow, current
@@ -30,9 +31,10 @@ def pages(context: OfficeContext) -> Pages:
     return routes
 
 
-def _find_certificate(number: str, context: OfficeContext) -> dict[str, str] | None:
+def _find_certificate(term: str, context: OfficeContext) -> dict[str, str] | None:
     """Return the certificate with this number if its holder is in the coordinator's scope."""
-    certificate = context.store.certificates.issued.find(number.upper()) if number else None
+    number = parse_number(term)
+    certificate = context.store.certificates.issued.find(number) if number else None
     person = context.store.copies.person(certificate["volunteer_id"]) if certificate else None
     if not certificate or not person:
         return None

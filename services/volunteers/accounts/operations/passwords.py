@@ -116,9 +116,7 @@ def use_sign_in_code(number: str, code: str, new: str, *, address: str, context:
     if accounts and is_password_retry(accounts[0], new, context.store):
         return
     stored_code = accounts[0]["sign_in_code"] if accounts else None
-    if not context.store.passwords.verify(
-        code.strip().upper(), stored_code["hash"] if stored_code else None
-    ):
+    if not context.store.passwords.verify(code, stored_code["hash"] if stored_code else None):
         raise CodeWrong(field="code")
     if not stored_code or stored_code["expires_at"] <= at:
         raise CodeWrong(field="code")

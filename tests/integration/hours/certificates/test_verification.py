@@ -74,6 +74,8 @@ def test_verification_tolerates_typing_variations(client: CertificateClient) -> 
         client.verify({**certificate, "number": certificate["number"].lower()}, entered)["state"]
         == "stands"
     )
+    full_width = "".join(chr(ord(character) + 0xFEE0) for character in entered)
+    assert client.verify(certificate, full_width)["state"] == "stands"
 
 
 def test_reversal_supersedes_the_certificate_immediately(client: CertificateClient) -> None:

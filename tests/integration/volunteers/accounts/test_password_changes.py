@@ -69,7 +69,8 @@ def test_volunteer_entered_by_a_coordinator_sets_a_password_with_a_code(
     code = service.call("POST", path, "coordinator").get_json()["code"]
     assert code not in str(service.store.people.get(entered["volunteer_id"]))
     assert set_by_code(service, entered["number"], "WRONGCODE2").status_code == 422
-    assert set_by_code(service, entered["number"], code.lower()).status_code == 204
+    typed = f"{code[:5]} - {code[5:]}".lower()
+    assert set_by_code(service, entered["number"], typed).status_code == 204
     assert set_by_code(service, entered["number"], code).status_code == 422, "it works once"
     headers = service.sign_in("13855556666", NEW_PASSWORD)
     access_log = service.call("GET", "/volunteers/me/accesses", headers=headers).get_json()["items"]

@@ -10,7 +10,6 @@ the URL of its style sheet, which needs neither JavaScript nor a cookie.
 import hmac
 import re
 import threading
-import unicodedata
 from collections.abc import Iterable
 from datetime import timedelta
 from typing import NamedTuple
@@ -25,7 +24,7 @@ from shared.cases.refusals import StepTaken
 from shared.cases.views import CaseView, HistoryEntry
 from shared.fields import Words
 from shared.ids import command_id, id_from
-from shared.parsing.text import clean_text
+from shared.parsing.text import clean_code
 from shared.refusal import Conflict, Invalid, NotFound, TooMany
 
 _DIGITS, _HOUR = 16, timedelta(hours=1)
@@ -178,7 +177,7 @@ class Receipts:
         return Anonymous(self._cases.keyed_hash("receipt", receipt)[:24])
 
     def _find_by_receipt(self, text: str) -> tuple[Anonymous, CaseView]:
-        receipt = re.sub(r"[\s‐-—-]", "", unicodedata.normalize("NFKC", clean_text(text)))
+        receipt = clean_code(text)
         if not re.fullmatch(f"[0-9]{{{_DIGITS}}}", receipt):
             raise ReceiptUnreadable(field="receipt")
         key, holder = self._cases.keyed_hash("lookups", self._network), self._principal_for(receipt)
