@@ -8,6 +8,7 @@ A ``person`` is a volunteer's profile or its replica, after following any merges
 """
 
 from collections.abc import Iterable, Iterator, Mapping
+from itertools import chain
 from typing import Any, NamedTuple
 
 from shared.refusal import Conflict, Forbidden, Refusal
@@ -57,6 +58,18 @@ def require(conditions: Iterable[Unmet]) -> None:
             raise condition.reason
 
 
+def is_blocked(conditions: Iterable[Unmet]) -> bool:
+    return any(condition.blocks for condition in conditions)
+
+
+def distinct(groups: Iterable[Iterable[Unmet]]) -> list[Unmet]:
+    """Join the conditions of several decisions, stating each reason once."""
+    by_reason: dict[str, Unmet] = {}
+    for condition in chain.from_iterable(groups):
+        by_reason.setdefault(str(condition.reason), condition)
+    return [*by_reason.values()]
+
+
 def as_warnings(conditions: Iterable[Unmet]) -> Iterator[Unmet]:
     return (Unmet(condition.reason, blocks=False) for condition in conditions)
 
@@ -95,5 +108,7 @@ def birth_conditions(
 
 def hours_conditions(person: Mapping[str, Any], period: str) -> Iterator[Unmet]:
     """Yield the conditions of crediting hours. Those served earlier count whatever the status."""
-    yield from lifetime_conditions(person, period)
-    yield from as_warnings(status_conditions(person))
+    outside_life = [*lifetime_conditions(person, period)]
+    yield from outside_life
+    if not any(isinstance(condition.reason, DatedAfterDeath) for condition in outside_life):
+        yield from as_warnings(status_conditions(person))

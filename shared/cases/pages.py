@@ -28,7 +28,7 @@ from shared.cases.routes import attachment_response
 from shared.cases.schemas import ALL_STATES, CORRECTION, REASON
 from shared.cases.transitions import Transition, by_verdict, merged_inputs
 from shared.cases.views import CasePage, CaseView
-from shared.conditions import Unmet
+from shared.conditions import Unmet, distinct, is_blocked
 from shared.fields import Words
 from shared.pages import EditForm, Form, Pages, done, show, t
 from shared.web import allow, current
@@ -199,8 +199,13 @@ class CasePages:
         """Show a case. A POST reveals a field or, without a timeline, makes a decision."""
         case_type, by = self.case_type, current()
         case, permissions = self.cases.get(key, by=by), self.cases.permissions(key, by=by)
-        verdicts = self._verdicts(permissions)
-        form = Form({"verdict": next(iter(verdicts), None)})
+        allowed, unmet = self._verdicts(permissions), self.cases.unmet_by_transition(key, by=by)
+        verdicts = {
+            verdict: transition
+            for verdict, transition in allowed.items()
+            if not is_blocked(unmet.get(transition.name, ()))
+        }
+        form = Form({"verdict": next(iter(allowed), None)})  # none is selected if that is blocked
         if form.sent and case_type.has_timeline:
             case = self._with_revealed_field(key, case, form.value("field"))
         elif form.sent and form.attempt(lambda: self._decide(key, form)):
@@ -208,7 +213,7 @@ class CasePages:
         history = self.cases.history(key, by=by, cursor=request.args.get("cursor") or None)
         inputs = [] if case_type.has_timeline else merged_inputs([*verdicts.values()])
         extra_rows = case_type.detail_rows if case.has_content else None
-        obstacle = None if verdicts else permissions.obstacle
+        obstacle = None if allowed else permissions.obstacle
         url = self.case_url(case)
         variables: dict[str, Any] = {
             "title": format_title(case_type, case),
@@ -221,7 +226,7 @@ class CasePages:
             "next_cursor": history["next_cursor"],
             "extra_rows": extra_rows(case, self.context) if extra_rows else (),
             "permissions": permissions,
-            "unmet_conditions": self.cases.unmet_conditions(key, by=by),
+            "unmet_conditions": distinct(unmet.values()),
             "author_id": by.volunteer_id if case.access is Access.CONTENT else "",
             "obstacle": obstacle.text(language()) if obstacle else "",
             "transitions": [*verdicts.values()],
@@ -281,10 +286,10 @@ class CasePages:
                 )
             if transition not in permissions.transitions:
                 raise permissions.obstacle or ActionNotAllowed
-            if transition.conditions:
-                unmet = self.cases.unmet_conditions(key, by=current())
         elif form.attempt(lambda: self._apply(key, transition, form)):
             return self.after_write(form.result)
+        if transition.conditions:
+            unmet = self.cases.unmet_by_transition(key, by=current()).get(transition.name, [])
         return self.show_form(
             form, title, transition.inputs, key, submit_label=title, unmet_conditions=unmet
         )

@@ -33,7 +33,7 @@ from shared.cases.views import (
     mask_values,
 )
 from shared.cases.writer import CaseWriter
-from shared.conditions import Unmet
+from shared.conditions import Unmet, distinct
 from shared.ids import command_id
 from shared.parsing.phones import parse_phone
 from shared.refusal import NotFound, Refusal
@@ -144,20 +144,24 @@ class CaseRepository:
 
     def unmet_conditions(self, case_id: str, *, by: Principal) -> list[Unmet]:
         """Return what stands against the case's next steps, as far as the principal may know."""
+        return distinct(self.unmet_by_transition(case_id, by=by).values())
+
+    def unmet_by_transition(self, case_id: str, *, by: Principal) -> dict[str, list[Unmet]]:
+        """Return the unmet conditions of each next step that has conditions, by its name."""
         case_type, authoriser = self.case_type, self._authoriser(by)
         checked = [transition for transition in case_type.transitions if transition.conditions]
         if not checked:
-            return []
+            return {}
         document, access = authoriser.load_readable(case_id)
         if document.get("locked_at"):
-            return []
-        record, unmet = authoriser.storage.decrypt(document), dict[str, Unmet]()
+            return {}
+        record, unmet = authoriser.storage.decrypt(document), dict[str, list[Unmet]]()
         for transition in checked:
             is_next = access >= transition.access and case_type.is_applicable(transition, document)
             if is_next and transition.conditions:
-                for condition in transition.conditions(record, self._context, self._session):
-                    unmet.setdefault(str(condition.reason), condition)
-        return [*unmet.values()]
+                conditions = transition.conditions(record, self._context, self._session)
+                unmet[transition.name] = distinct([conditions])
+        return unmet
 
     def history(
         self,

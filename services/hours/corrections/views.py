@@ -124,7 +124,8 @@ def _with_names(rows: Sequence[Document], store: Store) -> Iterator[dict[str, An
         names = {
             person_id: people.get(person_id, {}).get("name") for person_id in _involved_ids(row)
         }
-        yield {**row, "names": names}
+        volunteer = {row["volunteer_id"]: people.get(row["volunteer_id"], {})}
+        yield {**row, "names": names, "people": volunteer}
 
 
 def _involved_ids(row: Document) -> Iterator[str]:

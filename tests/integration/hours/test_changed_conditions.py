@@ -64,7 +64,9 @@ def test_a_coordinator_can_only_reject_a_star_that_is_no_longer_earned(
     [(detail, blocks)] = unmet(shop.request("GET", url, by=shop.officer).json)
     assert (cause in detail, blocks) == (True, True)
     browser = visitor(shop.api.application, OTHER, [("coordinator", "/")], language="en")
-    assert cause in browser.get(f"/office/hours/stars/{key}").text
+    page = browser.get(f"/office/hours/stars/{key}").html
+    assert cause in page.select_one(".alert-danger").text
+    assert [control["value"] for control in page.select("[name=verdict]")] == ["declined"]
     refused = shop.request("POST", f"{url}/decide", {"verdict": "granted"}, by=shop.officer)
     assert (refused.json["detail"], shop.event_types("star_applications")) == (detail, [])
     rejection = {"verdict": "declined", "reason": "条件已变"}
@@ -85,13 +87,19 @@ def test_a_coordinator_cannot_accept_a_transfer_to_a_closed_organisation(shop):
 def test_a_back_entry_counts_only_up_to_the_day_of_a_death(office_site):
     key, service = office_site.file_with_proof(), office_site.service
     change(service, **DIED_EARLIER)
-    assert AFTER_DEATH in office_site.open().get(f"/office/back-entries/{key}").text
+    page = office_site.open().get(f"/office/back-entries/{key}").html
+    assert AFTER_DEATH in page.select_one(".alert-danger").text
+    assert "V1" in page.select_one(".facts dd").text.split()
+    assert [control["value"] for control in page.select("[name=form]")] == ["decline"]
     assert office_site.approve(key).json["detail"] == AFTER_DEATH
     other = office_site.file(check_out_at="2026-05-03T10:30:00+08:00")
     assert other.json["detail"] == AFTER_DEATH
     change(service, revision=10, **DIED_EARLIER | {"died_on": "2026-05-03"})
     shown = office_site.request("GET", f"back-entries/{key}", by=office_site.approver)
     assert unmet(shown.json) == [(DECEASED, False)]
+    page = office_site.open().get(f"/office/back-entries/{key}").html
+    assert DECEASED in page.select_one(".alert-warning").text
+    assert [control["value"] for control in page.select("[name=form]")] == ["approve", "decline"]
     assert (office_site.approve(key).status_code, service.minutes(VOLUNTEER)) == (200, 90)
 
 
@@ -126,6 +134,9 @@ def test_a_coordinator_sees_that_a_correction_concerns_hours_reversed_since(offi
         "reversed after this request" in office_site.open().get(f"/office/corrections/{key}").text
     )
     change(office_site.service, **DIED_EARLIER)
+    page = office_site.open().get(f"/office/corrections/{key}").html
+    assert "V1" in page.select_one(".facts dd").text.split()
+    assert [control["value"] for control in page.select("[name=decision]")] == ["decline"]
     assert decide(office_site, key).json["detail"] == AFTER_DEATH
     assert decide(office_site, key, "decline").json["status"] == "declined"
 
@@ -136,8 +147,11 @@ def test_a_coordinator_cannot_approve_extra_hours_after_a_death(office_site):
     change(office_site.service, **DIED_EARLIER)
     path, approver = f"approvals/{VOLUNTEER}/2026-05-03", office_site.approver
     [day] = office_site.request("GET", "approvals", by=approver).json["items"]
-    assert unmet(day) == [(AFTER_DEATH, True), (DECEASED, False)]
-    assert AFTER_DEATH in office_site.open().get(f"/office/{path}").text
+    assert unmet(day) == [(AFTER_DEATH, True)]
+    page = office_site.open().get(f"/office/{path}").html
+    assert AFTER_DEATH in page.select_one(".alert-danger").text
+    [choice] = page.select("[name=decision]")
+    assert (choice["value"], choice.has_attr("checked")) == ("decline", False)
     for decision, status in (("approve", 409), ("decline", 200)):
         body = {"decision": decision, "reason": "已核对"}
         assert office_site.request("POST", path, body, by=approver).status_code == status

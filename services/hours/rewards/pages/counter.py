@@ -15,6 +15,7 @@ from services.hours.rewards.views import (
 )
 from shared.pages import Form, Pages, done, show, t
 from shared.pages.form_data import load_query
+from shared.parsing.text import clean_code
 from shared.web import allow, current
 from shared.web.schemas import CursorArgs, Id
 
@@ -37,16 +38,7 @@ def pages(context: OfficeContext) -> Pages:
     @allow("organiser")
     def search_by_code() -> Response:
         """Find uncollected reservations by their collection code."""
-        code = request.args.get("code", "").strip().upper()[:10]
-        reservations = (
-            find_reservations_by_code(code, by=current(), store=context.store) if code else []
-        )
-        return show(
-            "rewards/counter.html",
-            title=t("凭码领取", "Reward collection"),
-            code=code,
-            reservations=with_conditions(reservations, context),
-        )
+        return _show_counter(request.args.get("code", ""), Form(), context)
 
     @routes.post("/reservations/<string:key>/hand-over")
     @allow("organiser")
@@ -61,14 +53,7 @@ def pages(context: OfficeContext) -> Pages:
         if form.attempt(act):
             title = form.result["title"]
             return done(HREF, f"已领取：{title}。", f"Collected: {title}.")
-        return show(
-            "rewards/counter.html",
-            title=t("凭码领取", "Reward collection"),
-            code="",
-            reservations=[],
-            status=form.status,
-            form=form,
-        )
+        return _show_counter(form.value("code"), form, context)
 
     @routes.get("/reservations")
     @allow("organiser")
@@ -111,6 +96,22 @@ def pages(context: OfficeContext) -> Pages:
         )
 
     return routes
+
+
+def _show_counter(typed_code: str, form: Form, context: OfficeContext) -> Response:
+    """Show the uncollected reservations with a code, and the errors of a hand-over ``form``."""
+    code = clean_code(typed_code)[:10]
+    reservations = (
+        find_reservations_by_code(code, by=current(), store=context.store) if code else []
+    )
+    return show(
+        "rewards/counter.html",
+        title=t("凭码领取", "Reward collection"),
+        code=code,
+        reservations=with_conditions(reservations, context),
+        status=form.status,
+        form=form,
+    )
 
 
 def _cancel_reservation(form: Form, key: str, context: OfficeContext) -> Any:

@@ -59,6 +59,28 @@ def test_goods_are_handed_over_by_their_code(counter: ShopCounter) -> None:
     )
 
 
+def test_an_organiser_may_type_a_code_in_full_width_with_spaces(counter: ShopCounter) -> None:
+    key, code = counter.code()
+    typed = " ".join(chr(ord(character) + 0xFEE0) for character in code.lower())  # "ｗ ｑ ａ …"
+    assert "洗衣液" in counter.open().get("/office/shop", {"code": typed}).text
+    path = f"reservations/{key}/hand-over"
+    assert counter.request("POST", path, {"code": typed}, by=counter.organiser).status_code == 200
+
+
+def test_a_coordinator_goes_from_a_refused_hand_over_to_the_refund(counter: ShopCounter) -> None:
+    _, code = counter.code()
+    page = counter.open(grants=COORDINATOR).get("/office/shop", {"code": code})
+    freeze = {"$set": {"frozen": {"reason": "核查中"}}}
+    counter.service.database["purses"].update_one({"_id": f"volunteer:{VOLUNTEER}"}, freeze)
+    page = submit(find_form(page, "code", "csrf"))
+    assert "洗衣液" in page.text
+    assert "Confirm collection" not in page.text
+    page = page.click("View or refund")
+    assert "cannot be handed over at present, but it can be refunded" in page.text
+    page = submit(find_form(page, "reason"), reason="无法领取")
+    assert "Time credits refunded" in flash_message(page)
+
+
 def test_wrong_code_and_own_reservation_are_refused(counter: ShopCounter) -> None:
     key, code = counter.code()
     assert (

@@ -201,10 +201,11 @@ def test_a_coordinator_can_only_reject_a_nominee_who_became_ineligible(
     store.database.people.update_one({"_id": id_from("volunteer")}, {"$set": change})
     [condition] = office.get(noticed)["unmet_conditions"]
     assert cause in condition["detail"]
-    assert (
-        cause
-        in visitor(office.app, id_from("chair"), GRANTS["chair"]).get(f"/desk/{noticed}/award").text
-    )
+    browser = visitor(office.app, id_from("chair"), GRANTS["chair"])
+    assert not browser.get(f"/desk/{noticed}").html.select("a[href$='/award']")
+    page = browser.get(f"/desk/{noticed}/award").html
+    assert cause in page.select_one(".alert-danger").text
+    assert not page.select("main [type=submit]")
     assert office.send("POST", f"{noticed}/award", {}).json["detail"] == condition["detail"]
     assert office.post(f"{noticed}/reject", REASON)["status"] == "rejected"
 
