@@ -25,7 +25,7 @@ Parts = dict[str, SignUp]
 _STATUS_ORDER = ("accepted", "no_show", "waitlisted", "applied", "declined")
 _ENDED_STATUSES = ("declined", "withdrawn", "cancelled")
 _DERIVED_FIELDS = ("merged_from", "attendance_origins", "originals", "first_in_at")
-_ORIGINAL_ONLY_FIELDS = ("origin", "ended_for", "shared_with")
+_ORIGINAL_ONLY_FIELDS = ("origin", "ended_for", "shared_with", "contact_dropped_by")
 
 
 def split(row: SignUp) -> Parts:

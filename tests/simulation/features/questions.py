@@ -49,7 +49,8 @@ def reword_question(county, turn):
     activity, question, prefix = _pick_question(county, turn)
     topic = topic_of(question)
     (text,) = set(WORDINGS[topic]) - {question["text"]}
-    _save(county, turn, activity, f"rewords the question on {topic}", {f"{prefix}.text": text})
+    fields = {f"{prefix}.text": text, f"{prefix}.reworded": "on"}
+    _save(county, turn, activity, f"rewords the question on {topic}", fields)
 
 
 @feature.action(weight=2)

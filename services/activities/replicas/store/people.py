@@ -14,14 +14,16 @@ from services.activities.programme.domain.records import Activity
 from services.activities.replicas.domain import BusyTime, VolunteerReplica
 from shared.contracts.volunteer_fields import MERGE_FIELDS, ON_ROSTER
 from shared.replicas.volunteers import TypedReplica
-from shared.storage.mongo import Db
+from shared.storage.mongo import Db, Document
 
 COLLECTION = "people"
+_IS_MERGED = {"merged_into": {"$type": "string"}}
 INDEXES = [
     IndexModel([("number", ASCENDING)]),
     IndexModel([("organisation_path", ASCENDING), ("name", ASCENDING)]),
     IndexModel([("phone", ASCENDING)]),
     IndexModel([("team_ids", ASCENDING)]),
+    IndexModel([("merged_into", ASCENDING)], partialFilterExpression=_IS_MERGED),
 ]
 _FIELDS = (
     "number",
@@ -61,6 +63,12 @@ class People(TypedReplica[VolunteerReplica]):
         if person is None:
             raise LookupError(f"no person {volunteer_id}")
         return person
+
+    def find_kept_ids(self, search: Document) -> list[str]:
+        """Return the profiles into which the duplicates that match ``search`` are merged."""
+        return sorted(
+            {row["merged_into"] for row in self.rows.find(search | _IS_MERGED, ["merged_into"])}
+        )
 
     def list_team_members(self, team_id: str, limit: int) -> list[VolunteerReplica]:
         """Return a team's active members with their qualifications and course results."""

@@ -11,7 +11,7 @@ it is separated:
 - an organiser's decision or a promotion applies to the best place.
 """
 
-from collections.abc import Iterable, Mapping, Sequence
+from collections.abc import Collection, Iterable, Mapping, Sequence
 from typing import cast
 
 from services.activities.programme.domain.records import required
@@ -25,7 +25,13 @@ Originals = dict[str, SignUp]
 
 _STATE_FIELDS = ("status", "queue", "reason", "ended", "marks", "role_id", "role", "gives")
 PLACE_FIELDS = (*_STATE_FIELDS, "signed_up_by", "left_course", "guardian_id")
-OWN_FIELDS = (*PLACE_FIELDS, *questions.FORM_FIELDS, "ended_for", "shared_with")
+OWN_FIELDS = (
+    *PLACE_FIELDS,
+    *questions.FORM_FIELDS,
+    "ended_for",
+    "shared_with",
+    "contact_dropped_by",
+)
 """The keys in which the originals of one row can differ."""
 
 
@@ -60,13 +66,40 @@ def combine_responses(rows: Iterable[SignUp]) -> SignUpChanges:
     return combined
 
 
-def list_contacts(row: SignUp) -> Sequence[EmergencyContact | None]:
-    """Return the emergency contact, or None; until it is replaced, the other profiles' too."""
-    shown, contacts = row.get("emergency_contact"), []
+def other_contacts(row: SignUp) -> dict[str, EmergencyContact]:
+    """Return the contacts that merged profiles brought besides the row's own, by origin."""
+    contacts: dict[str, EmergencyContact] = {}
     for original in row.get("originals", ()):
-        if (contact := original.get("emergency_contact")) and contact not in contacts:
-            contacts.append(contact)
-    return contacts if contacts[:1] == [shown] else [shown]
+        contact = original.get("emergency_contact")
+        is_listed = contact in (row.get("emergency_contact"), *contacts.values())
+        if contact and not is_listed and original.get("contact_dropped_by") != row["volunteer_id"]:
+            contacts[original["origin"]] = contact
+    return contacts
+
+
+def list_contacts(row: SignUp) -> Sequence[EmergencyContact | None]:
+    """Return every emergency contact of a sign-up, or one None."""
+    contacts = (row.get("emergency_contact"), *other_contacts(row).values())
+    return [contact for contact in contacts if contact] or [None]
+
+
+def drop_contacts(row: SignUp, edit: SignUpChanges, origins: Collection[str] = ()) -> SignUpChanges:
+    """Return the edit, also delisting the contact that it replaces and those of ``origins``.
+
+    The originals keep these contacts for an undo.
+    """
+    dropped = [contact for origin, contact in other_contacts(row).items() if origin in origins]
+    if (shown := row.get("emergency_contact")) and shown != edit["emergency_contact"]:
+        dropped.append(shown)
+    if not dropped or not row.get("originals"):
+        return edit
+    marked: list[SignUp] = [
+        {**original, "contact_dropped_by": row["volunteer_id"]}
+        if original.get("emergency_contact") in dropped
+        else original
+        for original in row["originals"]
+    ]
+    return {**edit, "originals": marked}
 
 
 def has_changed(row: SignUp) -> bool:

@@ -56,10 +56,16 @@ class DuplicateQuestion(Invalid):
 
 @dataclass(frozen=True, slots=True)
 class Responses:
-    """A volunteer's input to a sign-up form; ``answers`` is keyed by question id."""
+    """A volunteer's input to a sign-up form; ``answers`` is keyed by question id.
+
+    After a merge, ``settled_ids`` are the questions whose answer replaces all the stored ones, and
+    ``removed_contacts`` the merged profiles whose emergency contact is no longer wanted.
+    """
 
     answers: Mapping[str, str] = field(default_factory=dict)
     emergency_contact: EmergencyContact | None = None
+    settled_ids: Collection[str] = ()
+    removed_contacts: Collection[str] = ()
 
     def limited_to(self, form: SignUpForm) -> "Responses":
         """Return the part that ``form`` asks for, as the dates of a series may differ."""
@@ -101,6 +107,15 @@ def answers_to(question_id: str, row: SignUp) -> list[Answer]:
     return [answer for answer in row.get("answers", ()) if answer["question_id"] == question_id]
 
 
+def conflicting_answers(row: SignUp) -> dict[str, list[str]]:
+    """Return the answers, by question id, where merged profiles answered differently."""
+    texts: dict[str, list[str]] = {}
+    for answer in row.get("answers", ()):
+        if answer["answer"] not in texts.setdefault(answer["question_id"], []):
+            texts[answer["question_id"]].append(answer["answer"])
+    return {key: given for key, given in texts.items() if len(given) > 1}
+
+
 def validate_responses(form: SignUpForm, responses: Responses) -> SignUpChanges:
     """Return a new sign-up's fields. Raises AnswerMissing, UnknownOption, NotAsked."""
     if responses.limited_to(form) != responses:
@@ -117,7 +132,7 @@ def revise_responses(
     """
     answers, contact = row.get("answers", []), row.get("emergency_contact")
     if "answers" in parts:
-        answers = _revise_answers(form, row, responses.answers)
+        answers = _revise_answers(form, row, responses)
     if "emergency_contact" in parts:
         if form["emergency_contact"] == "off" and responses.emergency_contact not in (
             None,
@@ -130,12 +145,14 @@ def revise_responses(
     return {"answers": answers, "emergency_contact": contact}
 
 
-def _revise_answers(form: SignUpForm, row: SignUp, texts: Mapping[str, str]) -> list[Answer]:
+def _revise_answers(form: SignUpForm, row: SignUp, responses: Responses) -> list[Answer]:
     """Replace the answers. An unchanged one keeps its wording.
 
     An answer to a question that is no longer asked stays unless ``texts`` names it. Of several
-    answers from merged profiles, a new text replaces the first, and a blank clears them all.
+    answers from merged profiles, a new text replaces the first, or all if the question is settled,
+    and a blank clears them all.
     """
+    texts = responses.answers
     asked = {question["question_id"]: question for question in form["questions"]}
     keys = dict.fromkeys([*asked, *(answer["question_id"] for answer in row.get("answers", ()))])
     if texts.keys() - keys:
@@ -143,6 +160,11 @@ def _revise_answers(form: SignUpForm, row: SignUp, texts: Mapping[str, str]) -> 
     answers: list[Answer] = []
     for key in keys:
         question, stored, text = asked.get(key), answers_to(key, row), texts.get(key)
+        if key in responses.settled_ids:
+            chosen = [
+                old for old in stored if text in (old["answer"], current_wording(old, question))
+            ]
+            stored = (chosen or stored)[:1]
         others = [answer for answer in stored[1:] if answer["answer"] != text]
         is_unchanged = stored and text in (
             stored[0]["answer"],
@@ -176,7 +198,10 @@ def get_responses(row: SignUp) -> SignUpChanges:
 
 
 def apply_edit(row: SignUp, before: SignUp, after: SignUp) -> SignUpChanges:
-    """Return the responses of ``row`` with only what changed from ``before`` to ``after``."""
+    """Return the responses of ``row`` with only what changed from ``before`` to ``after``.
+
+    If the edit settled on an answer that only another profile gave, ``row`` keeps its own.
+    """
     old, new = before.get("answers", []), after.get("answers", [])
     added = [answer for answer in new if answer not in old]
     edited = {
@@ -187,6 +212,10 @@ def apply_edit(row: SignUp, before: SignUp, after: SignUp) -> SignUpChanges:
         for answer in row.get("answers", ())
         if answer["question_id"] not in edited or (answer in new and answer not in added)
     ]
+    lacking = {answer["question_id"] for answer in new} - {
+        answer["question_id"] for answer in (*kept, *added)
+    }
+    kept += [answer for answer in row.get("answers", ()) if answer["question_id"] in lacking]
     is_contact_edited = before.get("emergency_contact") != after.get("emergency_contact")
     return {
         "answers": [*kept, *added],

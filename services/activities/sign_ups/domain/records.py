@@ -154,6 +154,7 @@ class SignUp(TypedDict, total=False):
     # Only in ``originals``.
     origin: str  # the profile that brought it
     ended_for: str | None  # the profile it was merged into when that person's sign-up ended
+    contact_dropped_by: str  # the profile that replaced or removed this contact while merged
     shared_with: str  # a profile that may have edited the responses before format 6
 
 

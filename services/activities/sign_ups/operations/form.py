@@ -15,7 +15,7 @@ from services.activities.programme.operations.permissions import (
     can_manage_activity,
     require_managed_activity,
 )
-from services.activities.sign_ups.domain import questions, rules
+from services.activities.sign_ups.domain import originals, questions, rules
 from services.activities.sign_ups.domain.families import NotYourChild
 from services.activities.sign_ups.domain.records import SignUp
 from services.activities.sign_ups.store.sign_ups import Change
@@ -62,15 +62,18 @@ def save_form(
 def _build_questions(rows: Sequence[Mapping[str, Any]], form: SignUpForm) -> list[Question]:
     """Build the questions that replace those of ``form``; ``rows`` follow QuestionInput.
 
+    New wording that also changes between a written answer and a choice is a new question.
     Raises DuplicateQuestion, OptionIdsUnmatched.
     """
+    existing = {question["question_id"]: question for question in form["questions"]}
     claims: dict[str, str | None] = {}
     for row in rows:
         text = " ".join(row["text"].split())
         if text in claims:
             raise questions.DuplicateQuestion(question=text)
-        claims[text] = row["question_id"]
-    existing = {question["question_id"]: question for question in form["questions"]}
+        claimed = existing.get(row["question_id"])
+        is_same_kind = claimed and bool(claimed["options"]) == bool(row["options"])
+        claims[text] = row["question_id"] if is_same_kind else None
     ids = _assign_ids("question", claims, {old["text"]: key for key, old in existing.items()})
     built: list[Question] = []
     for row, text, key in zip(rows, claims, ids, strict=True):
@@ -139,12 +142,12 @@ def save_responses(
             raise rules.NotLive()
         form = questions.get_form(store.activities.require(row["activity_id"], session))
         fields = questions.revise_responses(form, row, responses, parts)
-        changes = [Change(row, fields)]
+        changes = [Change(row, originals.drop_contacts(row, fields, responses.removed_contacts))]
         for child in store.families.list_children(row, session):
             links = store.people.require(child["volunteer_id"], session).get("guardian_ids", ())
             if child.get("guardian_origin") and volunteer_id not in links:
                 continue  # the child came with a merged profile, and may be someone else's
-            edited = questions.apply_edit(child, row, fields)
+            edited = originals.drop_contacts(child, questions.apply_edit(child, row, fields))
             changes.append(Change(child, {**edited, "answered_by": volunteer_id}))
         if not all(store.sign_ups.save(change, session) for change in changes):
             raise Changed()

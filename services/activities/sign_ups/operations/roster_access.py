@@ -4,7 +4,7 @@ People in charge, team leaders and organisers may read the rosters in their scop
 """
 
 from collections.abc import Callable
-from dataclasses import asdict, dataclass
+from dataclasses import asdict, dataclass, replace
 from datetime import datetime
 
 from services.activities.context import Context
@@ -96,7 +96,10 @@ def authorise_roster(criteria: Criteria, identity: Identity, *, store: Store) ->
     filters |= {"organisation_ids": organisation_ids}
     if activity is not None:
         filters["activity_id"] = activity["_id"]
-    return AuthorisedRoster(RosterQuery(**filters), scope, whole_phone)
+    query = RosterQuery(**filters)
+    if search := query.person_filter():
+        query = replace(query, kept_ids=tuple(store.people.find_kept_ids(search)))
+    return AuthorisedRoster(query, scope, whole_phone)
 
 
 def _find_activity(criteria: Criteria, store: Store) -> Activity | None:

@@ -1,6 +1,7 @@
 """A volunteer's full sign-up form (dates, children, questions) and later changes to it."""
 
 from collections.abc import Sequence
+from dataclasses import replace
 from typing import Any
 
 from flask import Response, request
@@ -10,7 +11,7 @@ from services.activities.context import Context
 from services.activities.programme.domain.lifecycle import find_shift
 from services.activities.programme.domain.role_credits import TRAINING, get_credit_type
 from services.activities.sign_ups.api import schemas
-from services.activities.sign_ups.domain import eligibility, questions
+from services.activities.sign_ups.domain import eligibility, originals, questions
 from services.activities.sign_ups.operations import series
 from services.activities.sign_ups.operations.form import list_children, save_responses
 from services.activities.sign_ups.operations.sign_up import get_shift_activity, sign_up
@@ -83,21 +84,38 @@ def pages(context: Context) -> Pages:
         volunteer_id, url = current().volunteer_id, f"/my/shifts/{sign_up_id}"
         row = get_own_sign_up(sign_up_id, volunteer_id, store=context.store)
         activity = context.store.activities.require(row["activity_id"])
-        sign_up_form = questions.form_for_editing(questions.get_form(activity), row)
+        asked = questions.get_form(activity)
+        sign_up_form = questions.form_for_editing(asked, row)
         answers = {
             question["question_id"]: questions.current_wording(stored[0], question)
             for question in sign_up_form["questions"]
             if (stored := questions.answers_to(question["question_id"], row))
         }
-        values = {"answers": answers, "emergency_contact": row.get("emergency_contact")}
+        conflicts = {
+            key: t("；", "; ").join(texts)
+            for key, texts in questions.conflicting_answers(row).items()
+        }
+        values = {
+            "answers": {key: text for key, text in answers.items() if key not in conflicts},
+            "conflicts": conflicts,
+            "emergency_contact": row.get("emergency_contact"),
+        }
         form = EditForm(values, record=row)
 
         def submit() -> None:
             body = _load(form, schemas.ResponsesInput())
-            cleared = {key: "" for key in answers if f"answers.{key}" in form.submitted}
+            shown = {key for key in conflicts if form.value(f"conflicts.{key}") == conflicts[key]}
+            settled_ids = shown & body["answers"].keys()
+            cleared = {
+                key: "" for key in answers.keys() - conflicts if f"answers.{key}" in form.submitted
+            }
             body["answers"] = answers | cleared | body["answers"]
             parts = {name.partition(".")[0] for name in form.submitted}
-            responses = schemas.to_responses(body)
+            responses = replace(
+                schemas.to_responses(body),
+                settled_ids=settled_ids,
+                removed_contacts=form.list("removed_contacts"),
+            )
             save_responses(sign_up_id, responses, parts, volunteer_id, context=context)
 
         if form.sent and form.attempt(submit):
@@ -109,7 +127,10 @@ def pages(context: Context) -> Pages:
             back=(url, row["activity_title"]),
             form=form,
             sign_up_form=sign_up_form,
+            asked=asked["questions"],
             answered=row.get("answers", []),
+            conflicts=conflicts,
+            other_contacts=originals.other_contacts(row),
         )
 
     @routes.post("/my/shifts/<string:sign_up_id>/leave-series")
@@ -128,8 +149,23 @@ def _load(form: Form, schema: Schema) -> JsonDict:
         for name, text in form.submitted.items()
         if name.startswith("answers.") and text.strip()
     }
-    body: JsonDict = schema.load(form_to_json(schema, form.submitted) | {"answers": answers})
+    data = form_to_json(schema, form.submitted) | {"answers": answers}
+    if contact := data.get("emergency_contact"):
+        _require_whole_contact(contact)
+    body: JsonDict = schema.load(data)
     return body
+
+
+def _require_whole_contact(contact: JsonDict) -> None:
+    """Raise ValidationError, naming the field, if a contact lacks its name or phone number."""
+    messages = {
+        "name": t("填写紧急联系人时，联系人姓名不能为空。", "An emergency contact needs a name."),
+        "phone": t(
+            "填写紧急联系人时，联系人电话不能为空。", "An emergency contact needs a phone number."
+        ),
+    }
+    if missing := {name: [text] for name, text in messages.items() if not contact.get(name)}:
+        raise ValidationError({"emergency_contact": missing})
 
 
 def _show_outcomes(outcomes: Sequence[series.DateOutcome]) -> Response:

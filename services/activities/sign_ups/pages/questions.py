@@ -68,7 +68,8 @@ def _load(form: Form) -> JsonDict:
         options = [*filter(str.strip, data.get(f"{prefix}.options", "").splitlines())]
         if text or options:
             row: JsonDict = {"options": options, "required": f"{prefix}.required" in data}
-            row["question_id"] = data.get(f"{prefix}.question_id") or None
+            if f"{prefix}.reworded" in data:
+                row["question_id"] = data.get(f"{prefix}.question_id") or None
             rows[prefix] = row | ({"text": text} if text else {})
     schema = QuestionInput()
     if errors := {key: error for key, row in rows.items() if (error := schema.validate(row))}:

@@ -23,7 +23,7 @@ class RosterQuery:
     """Roster filters; None means no restriction.
 
     A shift matches if any part of it lies between ``since`` and ``until``, so an overnight shift
-    appears on both days.
+    appears on both days. ``kept_ids`` are volunteers whose merged duplicates match the search.
     """
 
     activity_id: str | None = None
@@ -36,6 +36,7 @@ class RosterQuery:
     presence: str | None = None
     text: str | None = None
     phone_tail: str | None = None
+    kept_ids: tuple[str, ...] = ()
 
     def index(self, sort: str) -> str | None:
         """Return the best index for these filters and the ``sort`` order.
@@ -68,6 +69,15 @@ class RosterQuery:
             query["status"] = {"$in": list(self.statuses)}
         if self.presence:
             query |= PRESENCE[self.presence]
+        if self.kept_ids:
+            return query | {
+                "$or": [self.person_filter(), {"volunteer_id": {"$in": list(self.kept_ids)}}]
+            }
+        return query | self.person_filter()
+
+    def person_filter(self) -> Document:
+        """Build the filter by name, number and phone, which fits sign-ups and volunteers alike."""
+        query: Document = {}
         if self.text:
             query["$and"] = [_name_or_number_filter(self.text)]
         if self.phone_tail:

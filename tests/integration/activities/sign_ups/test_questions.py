@@ -184,7 +184,7 @@ def test_question_keeps_its_id_when_the_organiser_rewords_it_on_the_page(service
     questions = service.request("GET", f"/activities/{key}/sign-up-form").json["questions"]
     assert [row["question_id"] for row in questions].index(NOTE) == 2
     editor = organiser_browser(service).get(f"/organise/{key}/questions").forms["questions"]
-    editor["questions.2.text"] = "附言"
+    editor["questions.2.text"], editor["questions.2.reworded"] = "附言", True
     editor.submit(status=303)
     questions = service.request("GET", f"/activities/{key}/sign-up-form").json["questions"]
     assert (questions[2]["question_id"], questions[2]["text"]) == (NOTE, "附言")
