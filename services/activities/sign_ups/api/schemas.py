@@ -67,9 +67,10 @@ class ResponsesInput(Input):
     answers = fields.Dict(
         keys=Id(),
         values=Prose(min=0, max=200),
+        load_default=dict,
         validate=validate.Length(max=questions.MAX_ANSWERS),
     )
-    emergency_contact = fields.Nested(EmergencyContactInput(), allow_none=True)
+    emergency_contact = fields.Nested(EmergencyContactInput(), load_default=None, allow_none=True)
 
 
 class SignUpInput(ResponsesInput):
@@ -121,7 +122,7 @@ class OwnResponses(Schema):
 
 
 def to_responses(body: JsonDict) -> questions.Responses:
-    return questions.Responses(body.get("answers", {}), body.get("emergency_contact"))
+    return questions.Responses(body["answers"], body["emergency_contact"])
 
 
 def to_request(body: JsonDict, shift_id: str, context: Context) -> SignUpRequest:

@@ -188,10 +188,9 @@ def form_blueprint(context: Context) -> Blueprint:
     @routes.response(200, schemas.OwnResponses())
     @if_match(load_responses)
     def put_own_answers(body: JsonDict, sign_up_id: str) -> Tagged:
-        """Replace your answers, your emergency contact or both, until the shift ends.
+        """Replace your answers and emergency contact, until the shift ends.
 
-        A part that you leave out stays. So does an answer to a removed question, unless you send
-        it as "".
+        An answer to a removed question stays, unless you send it as "".
         """
         given, volunteer_id = schemas.to_responses(body), current().volunteer_id
         row = save_responses(sign_up_id, given, body.keys(), volunteer_id, context=context)

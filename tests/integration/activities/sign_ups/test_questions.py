@@ -162,18 +162,27 @@ def test_new_contact_keeps_answers_in_the_wording_that_was_answered(service, act
     assert answers == [("尺码", "M"), ("备注", "=1+1")]
 
 
-def test_volunteer_changes_only_the_part_of_her_responses_that_she_sends(service, activity):
+def test_an_answer_to_a_removed_question_stays_until_the_volunteer_clears_it(service, activity):
     sign_up = join(service, activity).json
     save_form(service, activity, QUESTIONS[:1])
 
     def put(**body):
         path = f"/sign-ups/{sign_up['sign_up_id']}/answers"
+        body["emergency_contact"] = CONTACT
         saved = service.request("PUT", path, body, by=sign_up["volunteer_id"]).json
-        return [row["answer"] for row in saved["answers"]], saved["emergency_contact"]["name"]
+        return [row["answer"] for row in saved["answers"]]
 
-    assert put(emergency_contact=CONTACT | {"name": "王芳"}) == (["M", "=1+1"], "王芳")
-    assert put(answers={SIZE: "L"}) == (["L", "=1+1"], "王芳")
-    assert put(answers={SIZE: "L", NOTE: ""}) == (["L"], "王芳")
+    assert put(answers={SIZE: "L"}) == ["L", "=1+1"]
+    assert put(answers={SIZE: "L", NOTE: ""}) == ["L"]
+
+
+def test_the_api_deletes_an_optional_contact_that_is_left_out_as_release_0_3_did(service, activity):
+    sign_up = join(service, activity).json
+    path, form = f"/activities/{activity['activity_id']}/sign-up-form", {"questions": []}
+    service.request("PUT", path, form | {"emergency_contact": "optional"})
+    path = f"/sign-ups/{sign_up['sign_up_id']}/answers"
+    saved = service.request("PUT", path, {}, by=sign_up["volunteer_id"]).json
+    assert saved["emergency_contact"] is None
 
 
 def test_question_keeps_its_id_when_the_organiser_rewords_it_on_the_page(service, activity):
