@@ -179,7 +179,7 @@ def test_an_answer_to_a_removed_question_stays_until_the_volunteer_clears_it(ser
 def test_the_api_deletes_an_optional_contact_that_is_left_out_as_release_0_3_did(service, activity):
     sign_up = join(service, activity).json
     path, form = f"/activities/{activity['activity_id']}/sign-up-form", {"questions": []}
-    service.request("PUT", path, form | {"emergency_contact": "optional"})
+    service.request("PUT", path, form | {"emergency_contact": "optional"}, by=ORGANISER)
     path = f"/sign-ups/{sign_up['sign_up_id']}/answers"
     saved = service.request("PUT", path, {}, by=sign_up["volunteer_id"]).json
     assert saved["emergency_contact"] is None
