@@ -79,14 +79,16 @@ class OnSite:
     def search_volunteers(
         self, text: str, phones: Sequence[str], scopes: Sequence[str], limit: int
     ) -> list[Document]:
-        """Find active volunteers by volunteer number.
+        """Find active volunteers by their volunteer number, or that of a merged duplicate.
 
         Within the ``scopes`` paths, also match ``phones``, part of the name or its pinyin.
         """
         matchers: list[Document] = [name_search_filter(text)]
         matchers += [{"phone": {"$in": list(phones)}}] if phones else []
         inside = [{"organisation_path": {"$regex": f"^{re.escape(path)}"}} for path in scopes]
-        alternatives: list[Document] = [{"number": {"$in": number_variants(text)}}]
+        by_number: Document = {"number": {"$in": number_variants(text)}}
+        kept_ids = self._people.distinct("merged_into", by_number)
+        alternatives: list[Document] = [by_number, {"_id": {"$in": kept_ids}}]
         if inside:
             alternatives.append({"$and": [{"$or": inside}, {"$or": matchers}]})
         people = self._people.find({"$or": alternatives, "status": "active"}, limit=limit)

@@ -194,6 +194,15 @@ def test_roll_is_searched_by_name_pinyin_or_phone(
     assert "<script>" not in page.html.find("main").decode()
 
 
+def test_walk_in_is_found_by_the_number_of_her_merged_duplicate(service: ActivitiesService) -> None:
+    scenario = ShiftScenario(service, people=1, places=2)
+    kept = service.put_volunteer(name="赵来了", number="KHKEPT")
+    merge = {"merged_into": kept, "merge_chain": [kept], "merge_targets": [kept]}
+    service.put_volunteer(name="赵莱", number="KHOLD", status="left", **merge)
+    page = staff_browser(service).get(onsite_path(scenario, "/walk-in"), {"q": "KHOLD"})
+    assert ["赵来了" in row.text for row in page.html.find_all(class_="person")] == [True]
+
+
 def test_walk_in_is_found_signed_up_and_checked_in(service: ActivitiesService) -> None:
     scenario = ShiftScenario(service, people=1, places=2)
     volunteer_id = service.put_volunteer(name="赵来了", number="KHWALKIN", pinyin=["zhaolaile"])
