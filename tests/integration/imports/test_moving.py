@@ -34,6 +34,8 @@ from tests.moving import IMPORTS, MOVING_ROUTES
 from tests.unit.hours.attendances import attendance, attendance_event
 from tests.unit.volunteers.samples import registration_body
 
+pytestmark = pytest.mark.system
+
 TABLES = {
     "organisations": "名称,层级,上级\n"
     "东镇,镇,\n西镇（新）,镇,\n和平村,村,东镇\n和平村,村,西镇(新)\n",
@@ -141,7 +143,6 @@ def test_each_table_is_imported_once_and_reaches_the_registers(seeded):
     ("language", "options"),
     [("zh", {}), ("en", {"identity_numbers": "true", "reason": "迁往市级平台"})],
 )
-@pytest.mark.system
 def test_an_export_gives_an_empty_installation_the_same_balances(seeded, bearer, language, options):
     for kind, table in (TABLES | {"hours": HOURS}).items():
         seeded.load(kind, table)

@@ -80,7 +80,7 @@ class Dataset:
 
     def accept(self, row: dict[str, Any]) -> None:
         """Publish the accepted sign-up, and notify the volunteer."""
-        data = sign_up_data({**row, "address": "东湖南门"})
+        data = sign_up_data({**row, "address": "东湖南门", "status": "accepted"})
         entries = [outbox.outbox_entry(SignUpAccepted, row["_id"], data, at=START)]
         outbox.archive_messages(
             self.databases.activities, outbox.build_messages([{"outbox": entries}])
