@@ -134,7 +134,7 @@ class Dataset:
         profile = {"status": "active", "language": "zh", "email": None, "wants_email": False}
         for service in SERVICES:
             people = self.databases.of(service)["people"]
-            people.insert_many([{"_id": person, **profile} for person in PEOPLE])
+            people.insert_many([{"_id": person, "revision": 1, **profile} for person in PEOPLE])
 
 
 def _row(person: str, shift_id: str, start: datetime, hours: int) -> dict[str, Any]:
