@@ -149,11 +149,7 @@ def test_a_dead_letter_is_explained_and_then_set_aside(
         open_office_page(page, "/office/health")
         hours = page.locator("section[aria-labelledby=hours]")
         expect(hours).to_contain_text(profile.translate("部分消息处理失败", "Some messages failed"))
-        for name in ("volunteers", "activities", "notifications"):
-            well = page.locator(f"section[aria-labelledby={name}]")
-            expect(well).to_contain_text(
-                profile.translate("没有等待的消息", "No messages are waiting")
-            )
+        wait_for(lambda: are_other_services_idle(page, profile), "idle services", seconds=120)
         assert hours.locator("form").count() == 0
         assert page_checks.layout(page) == []
     with browsers.open_in_profile(profile, "administrator") as page:
@@ -164,6 +160,16 @@ def test_a_dead_letter_is_explained_and_then_set_aside(
         submit_form(letter.locator(".ask-once form"))
         expect_confirmation(page)
         wait_for(lambda: is_set_aside(page, dead_letters[profile]), "the watch")
+
+
+def are_other_services_idle(page: Page, profile: BrowserProfile) -> bool:
+    """Reload the page, whose last check of a service may have caught an event on its way."""
+    page.reload()
+    idle = profile.translate("没有等待的消息", "No messages are waiting")
+    return all(
+        idle in page.locator(f"section[aria-labelledby={name}]").inner_text()
+        for name in ("volunteers", "activities", "notifications")
+    )
 
 
 def is_set_aside(page: Page, key: str) -> bool:
