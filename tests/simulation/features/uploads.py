@@ -81,7 +81,10 @@ def upload_again(county: County, turn: Turn, *kinds: str) -> None:
     county.bus.settle()
     before = _records(county, first.kind)
     replace(first, organisation=home).send(county, actor)
-    if _records(county, first.kind) != before and not _is_edited(county, file):
+    added = _records(county, first.kind) - before
+    if first.kind == "activities":
+        added -= set(file.facts["created"])  # deleting a draft undoes its import
+    if added and not _is_edited(county, file):
         where = "" if home.id == first.organisation.id else " into a successor"
         kind = f"uploading {first.kind} again{where} adds a record"
         county.report(Violation("Reversible", kind))
