@@ -109,10 +109,11 @@ def _move_sign_up(key: str, origin: str, context: Context, session: ClientSessio
     has_moved_best = originals.best_origin(source) in parts
     if remaining:
         had_place = source["status"] == "accepted" and not has_moved_best
-        _announce(remaining, [source], activity, transaction, had_place=had_place)
+        _announce(remaining, [], activity, transaction, had_place=had_place)
     before = [source, target] if target else [source]
     had_place = any(row["status"] == "accepted" for row in before[not has_moved_best :])
-    _announce(moved, before, activity, transaction, had_place=had_place)
+    # A combined sign-up's messages reach only one of its people, so a separation notifies both.
+    _announce(moved, [] if remaining else before, activity, transaction, had_place=had_place)
     for child in restored_children:
         _announce(child, [], activity, transaction, had_place=False)
     for row in before:
