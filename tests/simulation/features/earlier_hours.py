@@ -84,7 +84,11 @@ def _submit(county, actor, organisation, rows, *, has_preview=False):
             county.report(Violation("Reversible", "a new row is skipped as imported", str(rows)))
         return None
     facts = {"rows": rows, "entries": entries, "new": _new_entries(county, entries)}
-    # A row may count for the account that it names or, if it was new, for that one's holder.
+    # A row counts for the account that it names, and so follows it when a merge is undone.
+    facts["named"] = {
+        (county.holder(county.person(label)).id, row): (county.person(label).id, row)
+        for label, row in rows
+    }
     facts["possible"] = {(county.person(label).id, row) for label, row in rows} | facts["new"]
     facts["is_impossible"] = not job["summary"]["warnings"] and any(
         _is_impossible(county, *entry) for entry in facts["new"]
@@ -185,7 +189,8 @@ def rows_count_once(county):
         ids, minutes = accounts_of(county, person.id), account_of(county, person.id)
         entries = [e for t in approved + partly for e in t.facts["possible"]]
         most = _minutes(entries, ids)
-        least = 0 if ids & staff else _minutes([e for t in approved for e in t.facts["new"]], ids)
+        certain = [t.facts["named"][e] for t in approved for e in t.facts["new"]]
+        least = 0 if ids & staff else _minutes(certain, ids)
         if not least <= (imported := minutes["imported_minutes"]) <= most:
             kind = "imported hours are lost" if imported < least else "imported hours are left over"
             detail = f"{person} has {imported} minutes, instead of {least} to {most}."
