@@ -157,6 +157,14 @@ class ShiftAlreadyCredited(Conflict):
     en = "You already have an entry for this shift. Select the entry to correct (journal_id)."
 
 
+class CorrectionOverlaps(Conflict):
+    zh = "更正后的时间与该志愿者在本场次的另一条记录重叠，请先更正或作废那条记录。"
+    en = (
+        "The corrected times overlap another of the volunteer's entries for this shift. "
+        "Correct or void that entry first."
+    )
+
+
 class NothingToCorrect(Conflict):
     """Raised when the entry already has the requested times."""
 

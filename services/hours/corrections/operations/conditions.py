@@ -7,6 +7,7 @@ from pymongo.client_session import ClientSession
 from services.hours.context import Context
 from services.hours.corrections.domain.refusals import (
     BackEntryOff,
+    CorrectionOverlaps,
     EntryCorrectedSince,
     EntryReversedSince,
     NotTakenPlace,
@@ -15,7 +16,9 @@ from services.hours.corrections.domain.refusals import (
     WitnessSuspended,
 )
 from services.hours.corrections.domain.submissions import must_be_second_person
+from services.hours.ledger.domain.journal_types import Journal
 from services.hours.ledger.domain.journals import entry_number, unreversed_claims
+from services.hours.ledger.domain.merges import origin_of
 from services.hours.ledger.domain.times import to_epoch_minute, to_local_time
 from services.hours.rules.domain.values import Rules
 from services.hours.store import Store
@@ -70,6 +73,27 @@ def correction_conditions(
     if last["at"] >= request["filed_at"] and last["_id"] != request["journal_id"]:
         is_reversed = last["kind"] != "credit" or last["void"]
         yield Unmet(EntryReversedSince() if is_reversed else EntryCorrectedSince(), blocks=False)
+    is_on_roster = last["kind"] == "credit" and "evidence" not in last
+    if is_on_roster and _overlaps_another(request, last, context.store, session):
+        yield Unmet(CorrectionOverlaps())
+
+
+def _overlaps_another(
+    request: Document, corrected: Journal, store: Store, session: ClientSession | None
+) -> bool:
+    """Check for times that the roster would refuse. Merged profiles' attendances may overlap."""
+    journals = store.journals.at_shift(
+        {**request, "volunteer_id": corrected["volunteer_id"]}, session
+    )
+    latest = {row["attendance_id"]: row for row in sorted(journals, key=entry_number)}
+    return any(
+        row["check_in_at"] < request["check_out_at"]
+        and request["check_in_at"] < row["check_out_at"]
+        for key, row in latest.items()
+        if key != corrected["attendance_id"]
+        and not row["void"]
+        and origin_of(row) == origin_of(corrected)
+    )
 
 
 def with_conditions(record: Document, by: Identity, context: Context) -> Document:
