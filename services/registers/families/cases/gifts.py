@@ -9,6 +9,7 @@ first giver is asked to stop it. Neither organisation learns which the other is.
 
 import secrets
 from collections.abc import Iterator
+from contextlib import suppress
 from dataclasses import replace
 from datetime import date
 from typing import TypedDict
@@ -55,7 +56,7 @@ from shared.cases.schemas import REASON
 from shared.conditions import Unmet
 from shared.contracts.registers import CaseAlert
 from shared.contracts.registers_care import GrantRepeated, GrantStopped
-from shared.refusal import Conflict, Invalid
+from shared.refusal import Conflict, Invalid, NotFound
 from shared.security.auth import Identity
 
 _MAX_YUAN = 1_000_000
@@ -153,8 +154,10 @@ def _gift_conditions(
     gift: Record, context: Context, session: ClientSession | None
 ) -> Iterator[Unmet]:
     """Require a family that is still supported. A missing recipient may only have been renamed."""
-    family = CaseRepository(FAMILIES, context, session).read_unmasked(gift["family_id"], by=SYSTEM)
-    if family["status"] != "open":
+    families, family = CaseRepository(FAMILIES, context, session), None
+    with suppress(NotFound):  # retention may have destroyed its record
+        family = families.read_unmasked(gift.get("family_id") or "", by=SYSTEM)
+    if family is None or family["status"] != "open":
         yield Unmet(CareEnded())
     elif not any(is_same_name(gift["recipient"], row["name"]) for _, row in people_of(family)):
         yield Unmet(RecipientNoLongerListed(), blocks=False)
