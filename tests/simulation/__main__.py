@@ -16,6 +16,7 @@ from shared.contracts.catalogue import SERVICES
 from tests.simulation.histories import STEPS, History, Simulator
 from tests.simulation.story_files import load_story, save_story
 from tests.simulation.system import open_system
+from tests.simulation.violations import crash
 
 _FOUND = Path("var/simulation")
 
@@ -41,7 +42,10 @@ def main(stories, minutes, seed, steps, only, shrink_seconds, show, details, upd
         first = secrets.randbelow(10**9) if seed is None else seed
         for current in count(first):
             started = time.monotonic()
-            history = simulator.explore(current, steps, only.split(",") if only else ())
+            try:
+                history = simulator.explore(current, steps, only.split(",") if only else ())
+            except Exception as error:  # a fault of the simulator must not end a long run
+                history = History([], {repr(error): (0, crash("the simulator", error))})
             playing += time.monotonic() - started
             if show:
                 click.echo(f"Seed {current}\n{history}")
@@ -83,7 +87,7 @@ def _replay(simulator: Simulator, path: Path, update: bool) -> bool:
 
 def _report_fault(simulator: Simulator, history: History, kind: str, seconds: float) -> None:
     path = _FOUND / f"{re.sub(r'[^a-z0-9]+', '_', kind.lower())[:90].strip('_')}.jsonl"
-    if seconds:
+    if seconds and history.steps:
         story = simulator.shrink(history, kind, seconds)
         click.echo(story)
     else:

@@ -7,6 +7,7 @@ from collections import Counter
 from io import BytesIO
 from zipfile import ZipFile
 
+from shared.tables.sheets import NotATable
 from shared.tables.simple import read_table
 from tests.simulation.feature import Feature
 from tests.simulation.features import earlier_hours
@@ -25,9 +26,16 @@ def _export(county, organisation):
         return archive.read(name)
 
 
+def _read_rows(workbook):
+    try:
+        return read_table("hours.xlsx", workbook).rows
+    except NotATable:  # an organisation without hours exports only the headings
+        return []
+
+
 def _check_balances(county, organisation, workbook):
     exported = Counter()
-    for row in read_table("hours.xlsx", workbook).rows:
+    for row in _read_rows(workbook):
         number, _, _, _, hours, honorary, *_ = row.cells.values()
         exported[number] += round(float(hours or honorary or 0) * 60)
     for person in members(county, organisation.id):
