@@ -51,7 +51,7 @@ def imports_with(county, *statuses):
 def _held_rows(county, person_id, imports):
     """Return the rows that these imports have for a person's accounts."""
     ids = accounts_of(county, person_id)
-    return {row for thing in imports for key, row in thing.facts["entries"] if key in ids}
+    return {row for thing in imports for key, row in thing.facts["named"].values() if key in ids}
 
 
 def _new_entries(county, entries, *statuses):
