@@ -105,7 +105,9 @@ def test_no_handler_subscribes_to_a_type_twice() -> None:
 
 def test_no_event_has_an_identity_number_or_password_field() -> None:
     # A guardian's name and phone stay private; the ids of linked accounts keep a child with them.
-    forbidden = re.compile(r"identity|id_card|document|cipher|blind|password|guardian(?!_ids$)")
+    forbidden = re.compile(r"identity|id_card|document|cipher|blind|password|guardian")
+    allowed = {f"volunteers.volunteer_{kind}.guardian_ids" for kind in ("registered", "changed")}
     for name, contract in CONTRACTS.items():
         for field in contract.fields:
-            assert not forbidden.search(field), f"{name}.{field}"
+            path = f"{name}.{field}"
+            assert path in allowed or not forbidden.search(field), path
