@@ -2,6 +2,7 @@
 
 from shared.pages.edit_forms import EditForm
 from shared.pages.forms import Form
+from shared.pages.notices import Undo
 from shared.pages.registration import put_up, register_pages
 from shared.pages.rendering import answer, done, fragment, show
 from shared.pages.routes import Pages
@@ -15,6 +16,7 @@ __all__ = [
     "EditForm",
     "Form",
     "Pages",
+    "Undo",
     "answer",
     "done",
     "fragment",

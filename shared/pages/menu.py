@@ -1,163 +1,320 @@
-"""The office menu. Add an entry here for each new office page."""
+"""The office menu: ten sections with their tabs. Add each new office page here."""
 
 from typing import NamedTuple
 
-from shared.security.auth import Identity
 
-OFFICE_PREFIXES = ("/office", "/organise", "/desk")
-"""URL prefixes of the pages that show the office menu."""
-
-
-class MenuEntry(NamedTuple):
-    """A menu entry. ``role`` is the lowest role that can open it."""
+class MenuPage(NamedTuple):
+    """An office page, with every address under ``href``. ``role`` is the lowest that opens it."""
 
     href: str
     zh: str
     en: str
     role: str = "coordinator"
+    is_listed: bool = True
+    """False for a page that is reached from its tab's pages, such as an import."""
     desk_only: bool = False
-    """Shown by the registers service, to desk members. Such entries share one section."""
+    """Listed only for the members of a rights desk."""
 
 
-class MenuSection(NamedTuple):
+class Tab(NamedTuple):
+    """A tab. If it has several listed pages, they appear as a switch under the tabs."""
+
     zh: str
     en: str
-    pages: tuple[MenuEntry, ...]
+    pages: tuple[MenuPage, ...]
 
 
-MENU = (
-    MenuSection(
-        "待办",
-        "To do",
-        (
-            MenuEntry("/office", "待办", "To do", "organiser"),
-            MenuEntry("/desk", "工作台", "My desk"),
-            MenuEntry("/office/hours", "法定期限", "Deadlines", "organiser"),
-            MenuEntry("/desk/requests", "求助登记", "Help requests", desk_only=True),
-            MenuEntry("/desk/incidents", "事件报告", "Incidents", desk_only=True),
-        ),
+class Section(NamedTuple):
+    """A menu entry. It opens ``home`` if given, and otherwise the user's first tab."""
+
+    key: str
+    icon: str
+    zh: str
+    en: str
+    tabs: tuple[Tab, ...]
+    home: str = ""
+    is_optional: bool = False
+    """An office may hide it."""
+
+
+def _tab(href: str, zh: str, en: str, role: str = "coordinator", *more: MenuPage) -> Tab:
+    return Tab(zh, en, (MenuPage(href, zh, en, role), *more))
+
+
+def _unlisted(href: str, zh: str, en: str, role: str = "coordinator") -> MenuPage:
+    return MenuPage(href, zh, en, role, is_listed=False)
+
+
+def _desk_tab(href: str, zh: str, en: str) -> Tab:
+    return Tab(zh, en, (MenuPage(href, zh, en, desk_only=True),))
+
+
+TODAY = Section("today", "house", "今日", "Today", (_tab("/office", "今日", "Today", "organiser"),))
+
+_SCHEDULE = Section(
+    "schedule",
+    "calendar-week",
+    "排班",
+    "Schedule",
+    (
+        _tab("/office/schedule/day", "日", "Day", "organiser"),
+        _tab("/office/schedule", "周", "Week", "organiser"),
+        _tab("/office/schedule/month", "月", "Month", "organiser"),
+        _tab("/office/rosters", "花名册", "Roster", "organiser"),
     ),
-    MenuSection(
-        "人员",
-        "People",
-        (
-            MenuEntry("/office/people", "志愿者", "Volunteers"),
-            MenuEntry("/office/people/import", "导入志愿者", "Import volunteers"),
-            MenuEntry("/office/people/duplicates", "重复资料", "Duplicates"),
-            MenuEntry("/office/teams", "服务队", "Teams"),
-            MenuEntry("/office/organisations", "组织机构", "Organisations"),
-            MenuEntry("/office/grants", "权限管理", "Roles and permissions"),
-            MenuEntry("/office/records", "荣誉与培训", "Honours and training", "organiser"),
-            MenuEntry("/desk/awards", "评选表彰", "Awards", "organiser"),
-            MenuEntry("/office/transfers", "转入申请", "Transfers"),
-            MenuEntry("/office/transfers/successions", "机构合并承接", "Mergers"),
+    home="/office/schedule",
+)
+
+_ACTIVITIES = Section(
+    "activities",
+    "flag",
+    "活动",
+    "Activities",
+    (
+        _tab(
+            "/organise",
+            "即将开展",
+            "Upcoming",
+            "organiser",
+            _unlisted("/office/activities/import", "导入活动", "Import activities"),
         ),
+        _tab("/organise/to-close", "待结项", "To close", "organiser"),
+        _tab("/organise/past", "往期", "Past", "organiser"),
+        _tab("/desk/places", "阵地", "Venues", "organiser"),
+        _tab("/office/front", "首页和新闻", "News"),
     ),
-    MenuSection(
-        "活动",
-        "Activities",
-        (
-            MenuEntry("/organise", "活动", "Activities", "organiser"),
-            MenuEntry("/office/rosters", "花名册", "Rosters", "organiser"),
-            MenuEntry("/desk/plan", "工作计划", "Work plan", "organiser"),
-            MenuEntry("/desk/projects", "项目", "Projects", "organiser"),
-            MenuEntry("/desk/calls", "项目征集", "Calls for projects", "organiser"),
-            MenuEntry("/desk/applications", "项目申报", "Applications", "organiser"),
-            MenuEntry("/desk/places", "阵地", "Venues", "organiser"),
-            MenuEntry("/office/activities/import", "导入活动", "Import activities"),
-            MenuEntry("/office/front", "首页和新闻", "Home page and news"),
+)
+
+_VOLUNTEERS = Section(
+    "volunteers",
+    "people",
+    "志愿者",
+    "Volunteers",
+    (
+        _tab(
+            "/office/people",
+            "人员",
+            "People",
+            "coordinator",
+            _unlisted("/office/people/import", "导入志愿者", "Import volunteers"),
+            _unlisted("/office/people/import-qualifications", "导入资格", "Import qualifications"),
         ),
-    ),
-    MenuSection(
-        "关爱",
-        "Care",
-        (
-            MenuEntry("/desk/visits/due", "走访", "Visit families"),
-            MenuEntry("/desk/families", "家庭档案", "Families"),
-            MenuEntry("/desk/pairings", "结对", "Pairings"),
-            MenuEntry("/desk/visits", "走访记录", "Visits"),
-            MenuEntry("/desk/visits/pending", "确认走访时长", "Confirm visit hours"),
-            MenuEntry("/desk/gifts", "慰问与救助", "Gifts and grants"),
-            MenuEntry("/desk/screenings", "违法犯罪记录查询", "Record checks"),
-            MenuEntry("/desk/visit-pauses", "暂停走访", "Paused volunteers"),
-        ),
-    ),
-    MenuSection(
-        "时长",
-        "Hours",
-        (
-            MenuEntry("/office/back-entries", "补录", "Back-entries", "organiser"),
-            MenuEntry("/office/corrections", "更正申请", "Corrections", "organiser"),
-            MenuEntry("/office/people/import-hours", "导入历史时长", "Import earlier hours"),
-            MenuEntry("/office/approvals", "超限时长", "Hours over the daily limit"),
-            MenuEntry("/office/objections", "公示异议", "Objections"),
-            MenuEntry("/office/findings", "异常线索", "Anomalies"),
-            MenuEntry("/office/hours/freezes", "时间币冻结", "Frozen wallets"),
-            MenuEntry("/office/hours/stars", "星级申请", "Star rating applications"),
-            MenuEntry("/office/shop", "凭码领取", "Reward collection", "organiser"),
-            MenuEntry("/office/shop/offers", "兑换物品", "Rewards", "organiser"),
-            MenuEntry("/office/shop/reservations", "兑换记录", "Reservations", "organiser"),
-        ),
-    ),
-    MenuSection(
-        "报告",
-        "Reports",
-        (
-            MenuEntry("/desk/registers", "台账", "Registers", "organiser"),
-            MenuEntry("/desk/report", "工作总结", "Work report"),
-            MenuEntry("/office/reports", "年度数据", "Annual statistics", "organiser"),
-            MenuEntry("/office/reports/export", "导出五类记录", "Export records"),
-            MenuEntry("/desk/archives", "年度归档", "Annual archives"),
-        ),
-    ),
-    MenuSection(
-        "设置",
-        "Settings",
-        (
-            MenuEntry("/office/hours/certificates", "服务证明", "Certificates"),
-            MenuEntry("/desk/members", "权益岗", "Rights desk"),
-            MenuEntry("/office/rules", "计时规则", "Hour rules", "organiser"),
-            MenuEntry("/office/rules/trials", "规则试算", "Rule simulations"),
-            MenuEntry("/office/hours/calendar", "工作日历", "Working days", "organiser"),
-            MenuEntry("/office/settings", "网站设置", "Site settings", "administrator"),
-            MenuEntry(
-                "/office/settings/sending",
-                "邮件、短信和企业微信",
-                "Email, SMS and WeCom",
-                "administrator",
+        _tab("/office/teams", "服务队", "Teams"),
+        _tab("/office/records/trainings", "培训", "Training", "organiser"),
+        Tab(
+            "荣誉与评选",
+            "Honours and awards",
+            (
+                MenuPage("/office/records", "已获荣誉", "Honours received", "organiser"),
+                MenuPage("/desk/awards", "评选表彰", "Award rounds", "organiser"),
+                MenuPage("/office/records/evaluations", "服务评价", "Evaluations", "organiser"),
+                _unlisted("/desk/nominations", "评选推荐", "Nominations", "organiser"),
+                _unlisted("/desk/award-objections", "评选异议", "Award objections"),
             ),
-            MenuEntry("/office/move-in", "数据迁入", "Move in"),
-            MenuEntry("/office/move-out", "数据迁出", "Move out"),
-            MenuEntry("/office/health", "系统状态", "System status"),
-            MenuEntry("/office/settings/looks", "界面样式", "Style guide", "administrator"),
+        ),
+        _tab("/office/people/duplicates", "重复资料", "Duplicates"),
+    ),
+)
+
+_HOURS = Section(
+    "hours",
+    "clock-history",
+    "时长",
+    "Hours",
+    (
+        _tab(
+            "/office/hours",
+            "待审核",
+            "To review",
+            "organiser",
+            _unlisted("/office/back-entries", "补录", "Back-entries", "organiser"),
+            _unlisted("/office/corrections", "更正申请", "Corrections", "organiser"),
+            _unlisted("/office/approvals", "超限时长", "Hours over the daily limit"),
+            _unlisted("/office/findings", "异常线索", "Anomalies"),
+            _unlisted("/office/hours/freezes", "时间币冻结", "Frozen wallets"),
+            _unlisted("/office/hours/stars", "星级申请", "Star rating requests"),
+            _unlisted("/office/transfers", "转入申请", "Transfers"),
+            _unlisted("/office/people/import-hours", "导入历史时长", "Import earlier hours"),
+        ),
+        _tab(
+            "/office/reports",
+            "时长统计",
+            "Totals",
+            "organiser",
+            _unlisted("/office/reports/export", "导出五类记录", "Export records"),
+        ),
+        _tab("/office/objections", "公示与异议", "Public notices"),
+        _tab("/office/hours/certificates", "服务证明", "Certificates"),
+        Tab(
+            "兑换",
+            "Rewards",
+            (
+                MenuPage("/office/shop", "凭码领取", "Collection", "organiser"),
+                MenuPage("/office/shop/offers", "兑换物品", "Items", "organiser"),
+                MenuPage("/office/shop/reservations", "兑换记录", "Reservations", "organiser"),
+            ),
         ),
     ),
 )
 
+_FAMILIES = Section(
+    "families",
+    "heart",
+    "关爱",
+    "Families",
+    (
+        _tab("/desk/visits/due", "待走访", "Due"),
+        _tab("/desk/families", "家庭档案", "Families"),
+        Tab(
+            "结对",
+            "Pairings",
+            (
+                MenuPage("/desk/pairings", "结对", "Pairings"),
+                MenuPage("/desk/screenings", "违法犯罪记录查询", "Record checks"),
+                MenuPage("/desk/visit-pauses", "暂停走访", "Paused volunteers"),
+            ),
+        ),
+        Tab(
+            "走访",
+            "Visits",
+            (
+                MenuPage("/desk/visits", "走访记录", "Visits"),
+                MenuPage("/desk/visits/pending", "确认走访时长", "Confirm visit hours"),
+            ),
+        ),
+        _tab("/desk/gifts", "慰问与救助", "Gifts"),
+    ),
+    is_optional=True,
+)
 
-class VisibleSection(NamedTuple):
-    """A menu section filtered for one user. ``here`` is True if it holds the current ``page``."""
+RIGHTS_DESK = Section(
+    "rights_desk",
+    "shield-lock",
+    "维权",
+    "Rights desk",
+    (
+        _desk_tab("/desk/requests", "求助登记", "Help requests"),
+        _desk_tab("/desk/incidents", "事件报告", "Incidents"),
+        _tab("/desk/members", "权益岗成员", "Members"),
+        _tab("/desk/statistics", "维权统计", "Statistics"),
+    ),
+    home="/desk/rights",
+    is_optional=True,
+)
 
-    part: MenuSection
-    pages: tuple[MenuEntry, ...]
-    here: bool
-    page: MenuEntry | None
+_PLANS = Section(
+    "plans",
+    "bullseye",
+    "计划",
+    "Plans",
+    (
+        _tab(
+            "/desk/plan",
+            "工作计划",
+            "Work plan",
+            "organiser",
+            _unlisted("/desk/tasks", "计划事项", "Plan items", "organiser"),
+        ),
+        Tab(
+            "项目",
+            "Projects",
+            (
+                MenuPage("/desk/projects", "项目", "Projects", "organiser"),
+                MenuPage("/desk/calls", "项目征集", "Calls for projects", "organiser"),
+                MenuPage("/desk/applications", "项目申报", "Project proposals", "organiser"),
+                _unlisted("/desk/expenses", "项目支出", "Expenses", "organiser"),
+            ),
+        ),
+    ),
+    is_optional=True,
+)
 
+_REPORTS = Section(
+    "reports",
+    "bar-chart",
+    "报告",
+    "Reports",
+    (
+        _tab("/office/overview", "概览", "Overview", "organiser"),
+        _tab(
+            "/desk/report",
+            "工作总结",
+            "Work report",
+            "coordinator",
+            _unlisted("/desk/reported", "填报数据", "Reported figures", "organiser"),
+        ),
+        _tab("/desk/registers", "台账", "Registers", "organiser"),
+        _tab("/desk/archives", "年度归档", "Archives"),
+    ),
+)
 
-def build_menu(path: str, user: Identity | None) -> list[VisibleSection]:
-    """Return the menu sections the user may open, or an empty list outside the office."""
-    if user is None or not user.has("organiser") or not path.startswith(OFFICE_PREFIXES):
-        return []
-    visible = [
-        (section, tuple(entry for entry in section.pages if user.has(entry.role)))
-        for section in MENU
-    ]
-    matching = [entry for _, pages in visible for entry in pages if _within(path, entry.href)]
-    page = max(matching, key=lambda entry: len(entry.href), default=None)
-    return [
-        VisibleSection(section, pages, page in pages, page) for section, pages in visible if pages
-    ]
+SETTINGS = Section(
+    "settings",
+    "gear",
+    "设置",
+    "Settings",
+    (
+        Tab(
+            "组织",
+            "Organisation",
+            (
+                MenuPage("/office/settings", "网站设置", "Site settings", "administrator"),
+                MenuPage("/office/organisations", "组织机构", "Organisations"),
+                MenuPage("/office/transfers/successions", "机构合并承接", "Organisation mergers"),
+            ),
+        ),
+        Tab("权限", "Access", (MenuPage("/office/grants", "权限管理", "Roles and permissions"),)),
+        Tab(
+            "计时",
+            "Hour rules",
+            (
+                MenuPage("/office/rules", "计时规则", "Hour rules", "organiser"),
+                MenuPage("/office/rules/trials", "规则试算", "Rule simulations"),
+                MenuPage("/office/hours/calendar", "工作日历", "Working days", "organiser"),
+            ),
+        ),
+        Tab(
+            "通知渠道",
+            "Channels",
+            (
+                MenuPage(
+                    "/office/settings/sending",
+                    "邮件、短信和企业微信",
+                    "Email, SMS and WeCom",
+                    "administrator",
+                ),
+            ),
+        ),
+        Tab(
+            "数据",
+            "Data",
+            (
+                MenuPage("/office/move-in", "数据迁入", "Move in"),
+                MenuPage("/office/move-out", "数据迁出", "Move out"),
+            ),
+        ),
+        Tab(
+            "系统",
+            "System",
+            (
+                MenuPage("/office/health", "系统状态", "System status"),
+                MenuPage("/office/settings/looks", "界面样式", "Style guide", "administrator"),
+            ),
+        ),
+    ),
+    home="/office/settings/all",
+)
+"""Its tabs are the groups of one index page, ``home``."""
 
-
-def _within(path: str, href: str) -> bool:
-    return path == href or (href != "/desk" and path.startswith(f"{href}/"))
+MENU = (
+    TODAY,
+    _SCHEDULE,
+    _ACTIVITIES,
+    _VOLUNTEERS,
+    _HOURS,
+    _FAMILIES,
+    RIGHTS_DESK,
+    _PLANS,
+    _REPORTS,
+    SETTINGS,
+)

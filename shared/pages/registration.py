@@ -8,13 +8,28 @@ from jinja2 import ChoiceLoader, FileSystemLoader, PrefixLoader
 from werkzeug.exceptions import HTTPException
 
 from shared.language.stored_texts import TRANSLATIONS, localise
-from shared.pages import assets, rendering
+from shared.pages import assets, charts, rendering, tables
 from shared.pages.figure_definitions import DEFINITIONS
+from shared.pages.gathering import gather
+from shared.pages.icons import icon
+from shared.pages.markup import attributes
 from shared.pages.routes import Pages, on_unrouted_error
 from shared.web.access import policy_of
 from shared.web.problems import language
 
 _HERE = Path(__file__).parent
+_TEMPLATE_HELPERS = {
+    "as_columns": tables.as_columns,
+    "attributes": attributes,
+    "cell_attributes": tables.cell_attributes,
+    "column": tables.Column,
+    "column_chart": charts.column_chart,
+    "figure_definitions": DEFINITIONS,
+    "gather": gather,
+    "icon": icon,
+    "series": charts.Series,
+    "trend_points": charts.trend_points,
+}
 
 
 def register_pages(
@@ -36,7 +51,7 @@ def register_pages(
     app.register_blueprint(common)
     app.register_blueprint(assets.blueprint(service, folder))
     app.context_processor(rendering.template_globals)
-    app.jinja_env.globals["figure_definitions"] = DEFINITIONS
+    app.jinja_env.globals.update(_TEMPLATE_HELPERS)
     app.jinja_env.trim_blocks = app.jinja_env.lstrip_blocks = True
     app.jinja_env.finalize = _localise_stored_text
     app.register_error_handler(HTTPException, on_unrouted_error)

@@ -2,7 +2,6 @@
 
 import json
 import secrets
-from base64 import urlsafe_b64decode, urlsafe_b64encode
 from typing import Any, cast
 from urllib.parse import urlencode
 
@@ -13,6 +12,7 @@ from shared.ids import new_id
 from shared.language.english import agree
 from shared.pages import cookies, navigation, words
 from shared.pages.assets import asset
+from shared.pages.notices import Undo, leave_notice, read_notice
 from shared.pages.return_urls import safe_local_url
 from shared.pages.tour import current_tour
 from shared.pages.words import Bilingual
@@ -38,7 +38,7 @@ def show(
     """
     lang = language()
     body = render_template(
-        template, title=title, heading=heading, back=back, notice=_read_flash_message(), **context
+        template, title=title, heading=heading, back=back, notice=read_notice(), **context
     )
     response = make_response(body, status)
     response.headers["Content-Language"] = "zh-CN" if lang == "zh" else "en"
@@ -70,11 +70,10 @@ def include_fragment(path: str) -> Markup:
     return Markup(f'<!--# include virtual="{path}" -->')  # noqa: S704 - letters checked above
 
 
-def done(href: str, zh: str, en: str) -> Response:
-    """Redirect to ``href``, or to ``?then=`` if given, and show a success message there."""
+def done(href: str, zh: str, en: str, *, undo: Undo | None = None) -> Response:
+    """Redirect to ``href``, or to ``?then=`` if given, and confirm the action there."""
     response = make_response(redirect(safe_local_url(request.args.get("then") or href), 303))
-    payload = urlsafe_b64encode(json.dumps([zh, en]).encode()).decode()
-    cookies.put(response, cookies.NOTICE, payload[:2000], seconds=60)
+    leave_notice(response, zh, en, undo)
     return response
 
 
@@ -110,7 +109,7 @@ def template_globals() -> dict[str, Any]:
         "dial": words.dial,
         "asset": asset,
         "site": current_site,
-        "office_menu": navigation.build_menu(request.path, g.get("identity")),
+        "office": _office_navigation(),
         "part": include_fragment,
         "tour": current_tour(),
         "is_example": current_app.extensions["kindhours"].settings.is_example,
@@ -132,10 +131,12 @@ def _url_with_query(**changes: str) -> str:
     return f"{request.path}?{urlencode({**unchanged, **changes})}"
 
 
-def _read_flash_message() -> str | None:
-    """Return the success message that the previous request stored in a cookie, if any."""
-    try:
-        payload = json.loads(urlsafe_b64decode(request.cookies[cookies.NOTICE]))
-        return words.t(str(payload[0]), str(payload[1]))
-    except (LookupError, ValueError, TypeError):
+def _office_navigation() -> navigation.Navigation | None:
+    """Return the navigation of an office page. Only the registers service knows desk members."""
+    user = g.get("identity")
+    if not navigation.is_office_page(request.path, user):
         return None
+    is_desk_member = current_app.extensions.get("is_desk_member", lambda _: False)
+    return navigation.build_navigation(
+        request.path, user, is_desk_member=lambda: is_desk_member(user)
+    )

@@ -105,6 +105,8 @@ const wrong = (one) => {
 # Open the menus first, so that their contents are checked too.
 _BEGIN = f"""() => {{ {_TOOLS}
   for (const one of document.querySelectorAll('details')) one.open = true;
+  /* A floating menu would close as the focus passes, so it is laid out in the page instead. */
+  for (const menu of document.querySelectorAll('.more-items')) menu.style.position = 'static';
   for (const link of document.querySelectorAll('[data-checked]')) link.inert = true;
   document.activeElement.blur();
   getSelection().removeAllRanges();

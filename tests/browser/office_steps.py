@@ -3,11 +3,13 @@
 import re
 from io import BytesIO
 from pathlib import Path
+from urllib.parse import urlsplit
 
 from playwright.sync_api import Locator, Page, expect
 from python_calamine import CalamineWorkbook
 
-from shared.pages.navigation import MENU
+from shared.pages.menu import SETTINGS
+from shared.pages.navigation import locate
 
 
 def open_office(page: Page) -> None:
@@ -16,15 +18,44 @@ def open_office(page: Page) -> None:
     expect(page.locator("#today")).to_be_visible()
 
 
+def open_section(page: Page, zh: str, en: str) -> None:
+    """Choose an entry of the office menu, which a phone may first have to unfold."""
+    entry = page.locator(".office-menu li a").filter(has_text=re.compile(f"^({zh}|{en})$"))
+    if not entry.is_visible():
+        page.locator(".office-menu .menu-open a").click()
+    entry.click()
+
+
 def open_office_page(page: Page, path: str) -> None:
-    """Go from the front page to an office page through the menu."""
+    """Go from the front page to a listed office page, through the menu and its tabs."""
     page.goto("/")
     open_office(page)
-    part = next(group for group in MENU if path in [link.href for link in group.pages])
-    name = re.compile(f"^({part.zh}|{part.en})$")
-    page.locator(".ways .part").filter(has_text=name).click()
-    page.locator(f".ways li li a[href='{path}']").click()
+    section, tab, _ = locate(path)
+    open_section(page, section.zh, section.en)
+    if section is not SETTINGS and urlsplit(page.url).path != path:
+        name = re.compile(f"^({tab.zh}|{tab.en})")
+        page.locator("nav.tabs a").filter(has_text=name).first.click()
+    if urlsplit(page.url).path != path:
+        page.locator(f"main a[href='{path}']").first.click()
     expect(page.locator("h1")).to_be_visible()
+
+
+def open_more(page: Page) -> Locator:
+    """Open the More menu in the page's header, and return its items."""
+    menu = page.locator(".page-actions .more").first
+    if menu.get_attribute("open") is None:
+        menu.locator("> summary").click()
+    return menu.locator(".more-items")
+
+
+def choose_filter(chip: Locator, **option: str) -> None:
+    """Select an option of a filter chip, and wait for the filtered page."""
+    button = chip.page.locator(".filters [data-apply]").first
+    needs_button = button.is_visible()  # without JavaScript
+    with chip.page.expect_navigation():
+        chip.select_option(**option)
+        if needs_button:
+            button.click()
 
 
 def downloaded(page: Page, link: Locator) -> bytes:

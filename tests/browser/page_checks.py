@@ -8,9 +8,12 @@ from axe_playwright_python.sync_playwright import Axe
 from playwright.sync_api import Page
 
 MIN_TARGET = 44  # CSS pixels; half of one is lost in rounding
-_CHECK_LAYOUT = """(least) => {
+MIN_MOUSE_TARGET = 32  # on a wide office page in normal text; WCAG 2.2 AA asks for 24
+_CHECK_LAYOUT = """([forTouch, forMouse]) => {
   const found = [];
   const root = document.documentElement;
+  const isDense = root.matches('.in-office:not(.large)') && root.clientWidth > 900;
+  const least = isDense ? forMouse : forTouch;
   if (root.scrollWidth > root.clientWidth) {
     const wide = [...document.querySelectorAll('body *')].filter(
       (one) => one.getBoundingClientRect().right > root.clientWidth + 1);
@@ -70,7 +73,7 @@ _RUN_AXE = """async (source) => {
 _MARK_CHECKED = """() => {
   const root = document.documentElement;
   const checked = new Set(JSON.parse(sessionStorage.links || '[]'));
-  for (const link of document.querySelectorAll('header.top a, footer.bottom a, nav a')) {
+  for (const link of document.querySelectorAll('.top a, .office-top a, .bottom a, nav a')) {
     const place = link.closest('header, footer, nav').cloneNode().outerHTML;
     const key = [innerWidth, root.className, place, link.checkVisibility(), link.outerHTML].join();
     link.toggleAttribute('data-checked', checked.has(key));
@@ -88,7 +91,7 @@ def is_chinese(text: str) -> bool:
 
 def layout(page: Page) -> list[str]:
     """Report sideways scrolling and touch targets that are too small."""
-    problems: list[str] = page.evaluate(_CHECK_LAYOUT, MIN_TARGET)
+    problems: list[str] = page.evaluate(_CHECK_LAYOUT, [MIN_TARGET, MIN_MOUSE_TARGET])
     return problems
 
 

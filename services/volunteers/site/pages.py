@@ -149,11 +149,6 @@ def settings_pages(context: Context) -> Pages:
             title=t("界面样式", "Style guide"),
             form=Form(),
             colours=labels.options(labels_pages.COLOURS),
-            pictures=[
-                ("elderly", t("助老", "Older people")),
-                ("children", t("关爱儿童", "Children")),
-                ("green", t("环境保护", "Environment")),
-            ],
         )
 
     @routes.route("/office/settings", methods=["GET", "POST"])

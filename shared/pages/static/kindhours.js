@@ -53,9 +53,6 @@
     /* Make the browser forget the form that led here, so that Back cannot send it again. */
     if (exit.hasAttribute("data-forget")) { window.history.replaceState(null, "", window.location.href); }
   }
-  /* Scroll the office menu to the current page. */
-  var link = document.querySelector(".ways li li [aria-current]");
-  if (link) { link.parentNode.parentNode.scrollLeft = link.parentNode.offsetLeft - 16; }
   /* Submit the form when a data-go field changes. */
   document.addEventListener("change", function (event) {
     var field = event.target;

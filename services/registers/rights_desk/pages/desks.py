@@ -2,7 +2,7 @@
 
 from typing import Any
 
-from flask import Response, request
+from flask import Response, redirect, request
 
 from services.registers.context import Context
 from services.registers.figures.views.confidential_types import REGISTERED
@@ -12,8 +12,9 @@ from services.registers.rights_desk.cases.upkeep import count_work, desk_types
 from shared.cases.pages import CasePages
 from shared.cases.views import CasePage
 from shared.pages import Pages, fragment
-from shared.pages.navigation import MENU
+from shared.pages.menu import RIGHTS_DESK
 from shared.pages.rendering import empty_fragment
+from shared.security.auth import Identity
 from shared.web import allow, current
 
 
@@ -40,7 +41,7 @@ def blueprints(context: Context) -> list[Pages]:
     def show_menu() -> Response:
         if not own_desks(current(), context):
             return empty_fragment()
-        entries = [entry for section in MENU for entry in section.pages if entry.desk_only]
+        entries = [page for tab in RIGHTS_DESK.tabs for page in tab.pages if page.desk_only]
         return fragment(
             "rights_desk/parts/desk_menu.html", entries=entries, page=request.args.get("page")
         )
@@ -60,4 +61,21 @@ def blueprints(context: Context) -> list[Pages]:
         ]
         return fragment("rights_desk/parts/desk_work.html", work=work)
 
-    return [DeskMemberPages(DESK_MEMBERS, context, URL).blueprint(), parts]
+    return [DeskMemberPages(DESK_MEMBERS, context, URL).blueprint(), parts, _entrance(context)]
+
+
+def _entrance(context: Context) -> Pages:
+    """Return the menu entry's route, and let the section's tabs find out who is a desk member."""
+    routes = Pages("desk_entrance", __name__)
+
+    def is_member(user: Identity) -> bool:
+        return bool(own_desks(user, context))
+
+    routes.record_once(lambda state: state.app.extensions.update(is_desk_member=is_member))
+
+    @routes.get(RIGHTS_DESK.home)
+    @allow("coordinator")
+    def open_first_tab() -> Any:
+        return redirect(RIGHTS_DESK.tabs[0].pages[0].href if is_member(current()) else URL)
+
+    return routes

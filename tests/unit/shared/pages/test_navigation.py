@@ -1,33 +1,75 @@
-"""The office's navigation menu."""
+"""The office's menu, tabs and breadcrumbs, as each role sees them."""
 
-from shared.pages.navigation import MENU, build_menu
+import pytest
+
+from shared.pages import navigation
+from shared.pages.menu import MENU
+from shared.pages.navigation import build_navigation, is_office_page, locate
 from shared.security.auth import Grant, Identity
 
 COORDINATOR = Identity("v", "1", (Grant("coordinator", "/a/"),))
 ORGANISER = Identity("v", "1", (Grant("organiser", "/a/"),))
 
 
-def test_the_best_matching_menu_entry_is_current() -> None:
-    for path, href in (
+@pytest.fixture(autouse=True)
+def in_english(monkeypatch):
+    monkeypatch.setattr(navigation, "t", lambda _, en: en)
+
+
+def labels(links):
+    return [link.label for link in links]
+
+
+def menu_of(user, hidden=()):
+    return labels(link for _, link in build_navigation("/office", user, hidden).sections())
+
+
+@pytest.mark.parametrize(
+    ("path", "href"),
+    [
         ("/office", "/office"),
         ("/office/people/1234", "/office/people"),
         ("/office/people/import/1", "/office/people/import"),
         ("/organise/new", "/organise"),
-    ):
-        [current] = [group for group in build_menu(path, COORDINATOR) if group.here]
-        assert current.page is not None
-        assert current.page.href == href
+    ],
+)
+def test_a_page_belongs_to_the_longest_address_that_contains_it(path, href):
+    assert locate(path).page.href == href
 
 
-def test_each_role_sees_only_its_own_pages() -> None:
-    visible = {link.href for group in build_menu("/office", ORGANISER) for link in group.pages}
-    assert "/office/rosters" in visible
-    assert "/office/people" not in visible
-    assert build_menu("/office", Identity("v", "1")) == []
-    assert build_menu("/office", None) == []
-    assert build_menu("/hours", COORDINATOR) == []
+def test_a_coordinator_has_ten_entries_and_an_organiser_only_those_she_may_open():
+    assert len(menu_of(COORDINATOR)) == 10
+    assert set(menu_of(COORDINATOR)) - set(menu_of(ORGANISER)) == {"Families", "Rights desk"}
+    assert "People" not in labels(build_navigation("/office/records", ORGANISER).tabs())
 
 
-def test_each_page_appears_once_in_the_menu() -> None:
-    pages = [link.href for part in MENU for link in part.pages]
-    assert len(pages) == len(set(pages))
+def test_a_hidden_area_leaves_the_menu():
+    assert "Plans" not in menu_of(COORDINATOR, hidden={"plans"})
+
+
+def test_only_staff_get_the_office_frame_and_only_on_office_pages():
+    assert is_office_page("/office", ORGANISER)
+    assert not is_office_page("/office", Identity("v", "1"))
+    assert not is_office_page("/office", None)
+    assert not is_office_page("/hours", COORDINATOR)
+
+
+def test_only_desk_members_see_the_tabs_of_confidential_cases():
+    member = build_navigation("/desk/members", COORDINATOR, is_desk_member=lambda: True)
+    other = build_navigation("/desk/members", COORDINATOR)
+    assert labels(member.tabs()) == ["Help requests", "Incidents", "Members", "Statistics"]
+    assert labels(other.tabs()) == ["Members", "Statistics"]
+
+
+def test_a_record_has_breadcrumbs_instead_of_the_sections_tabs():
+    page = build_navigation("/office/teams/1/edit", COORDINATOR)
+    assert page.tabs() == []
+    trail = page.breadcrumbs(("/office/teams/1", "River Guardians"))
+    assert labels(trail) == ["Volunteers", "Teams", "River Guardians"]
+
+
+def test_each_page_and_each_name_appears_once_in_the_menu():
+    pages = [page for section in MENU for tab in section.tabs for page in tab.pages]
+    for field in ("href", "zh", "en"):
+        values = [getattr(page, field) for page in pages]
+        assert len(values) == len(set(values)), field

@@ -1,0 +1,145 @@
+"""The menu, tabs and breadcrumbs that a user sees on an office page."""
+
+from collections.abc import Callable, Collection, Sequence
+from dataclasses import dataclass
+from functools import cache
+from typing import NamedTuple
+
+from shared.pages.menu import MENU, RIGHTS_DESK, SETTINGS, TODAY, MenuPage, Section, Tab
+from shared.pages.words import t
+from shared.security.auth import ROLES, Identity
+
+OFFICE_PREFIXES = ("/office", "/organise", "/desk", "/hours/people")
+"""URL prefixes of the pages that show the office menu."""
+
+
+class Link(NamedTuple):
+    """A link of a menu, a row of tabs or a breadcrumb trail."""
+
+    href: str
+    label: str
+    is_current: bool = False
+    number: int | str = 0
+    """A count to show beside the label."""
+
+
+class Location(NamedTuple):
+    section: Section
+    tab: Tab
+    page: MenuPage
+
+
+_LOCATIONS = sorted(
+    (
+        Location(section, tab, page)
+        for section in MENU
+        for tab in section.tabs
+        for page in tab.pages
+    ),
+    key=lambda location: -len(location.page.href),
+)
+
+
+def locate(path: str) -> Location | None:
+    """Return the menu page with the longest address that contains ``path``."""
+    if path == SETTINGS.home:
+        return None
+    return next((place for place in _LOCATIONS if _is_within(path, place.page)), None)
+
+
+def _is_within(path: str, page: MenuPage) -> bool:
+    return path == page.href or (page.href != "/office" and path.startswith(f"{page.href}/"))
+
+
+@dataclass(frozen=True)
+class Navigation:
+    """The navigation of the page at ``path`` for a user with ``roles``.
+
+    ``hidden`` are the keys of the sections that the office does not use; their pages still open.
+    """
+
+    path: str
+    roles: Collection[str]
+    location: Location | None
+    hidden: Collection[str] = ()
+    is_desk_member: Callable[[], bool] = bool
+
+    @property
+    def section(self) -> Section | None:
+        """The section of the current page."""
+        if self.location:
+            return self.location.section
+        return SETTINGS if self.path == SETTINGS.home else None
+
+    @property
+    def is_tab_page(self) -> bool:
+        """Whether the current page is listed in its section's tabs, unlike a record or form."""
+        if self.location is None or self.location.section in (TODAY, SETTINGS):
+            return False
+        return self.location.page.href == self.path and self._is_listed(self.location.page)
+
+    def sections(self) -> list[tuple[Section, Link]]:
+        """Return the user's menu."""
+        return [
+            (section, self._section_link(section))
+            for section in MENU
+            if section.key not in self.hidden and any(map(self.pages, section.tabs))
+        ]
+
+    def pages(self, tab: Tab) -> list[MenuPage]:
+        """Return the pages of a tab that are listed for the user."""
+        return [page for page in tab.pages if self._is_listed(page)]
+
+    def tabs(self) -> list[Link]:
+        """Return the current section's tabs, if this page is one of them."""
+        if not (self.location and self.is_tab_page):
+            return []
+        return [
+            Link(pages[0].href, t(tab.zh, tab.en), tab is self.location.tab)
+            for tab in self.location.section.tabs
+            if (pages := self.pages(tab))
+        ]
+
+    def views(self) -> list[Link]:
+        """Return the pages of the current tab, if it has several."""
+        pages = self.pages(self.location.tab) if self.location and self.is_tab_page else []
+        links = [Link(page.href, t(page.zh, page.en), page.href == self.path) for page in pages]
+        return links if len(links) > 1 else []
+
+    def breadcrumbs(self, back: Sequence[object] | None) -> list[Link]:
+        """Return the way from the section to the page that ``back`` names by URL and label."""
+        if self.is_tab_page:
+            return []
+        links = [self._section_link(self.section)] if self.section else []
+        if self.location and self._is_listed(page := self.location.page):
+            links.append(Link(page.href, t(page.zh, page.en)))
+        if back:
+            links.append(Link(str(back[0]), str(back[1])))
+        by_href: dict[str, Link] = {}
+        for link in links:
+            by_href.setdefault(link.href, link)
+        return [link for link in by_href.values() if link.href != self.path]
+
+    def _is_listed(self, page: MenuPage) -> bool:
+        if not page.is_listed or page.role not in self.roles:
+            return False
+        return not page.desk_only or (self.section is RIGHTS_DESK and self.is_desk_member())
+
+    def _section_link(self, section: Section) -> Link:
+        first = next((page.href for tab in section.tabs for page in self.pages(tab)), "/office")
+        return Link(section.home or first, t(section.zh, section.en), section is self.section)
+
+
+def is_office_page(path: str, user: Identity | None) -> bool:
+    return user is not None and path.startswith(OFFICE_PREFIXES) and user.has("organiser")
+
+
+def build_navigation(
+    path: str,
+    user: Identity,
+    hidden: Collection[str] = (),
+    *,
+    is_desk_member: Callable[[], bool] = bool,
+) -> Navigation:
+    roles = frozenset(filter(user.has, ROLES))
+    return Navigation(path, roles, locate(path), hidden, cache(is_desk_member))

@@ -1,0 +1,81 @@
+/* Progressive enhancements of templates/components/. Every component works without this script. */
+(function () {
+  "use strict";
+
+  function all(selector, root) {
+    return Array.prototype.slice.call((root || document).querySelectorAll(selector));
+  }
+
+  /* A filter chip applies itself. Arrow keys only browse its options; Enter or leaving applies. */
+  all("select.chip").forEach(function (chip) {
+    var initial = chip.value, isBrowsing = false;
+    function apply() {
+      if (chip.value !== initial) { chip.form.submit(); }
+    }
+    chip.addEventListener("pointerdown", function () { isBrowsing = false; });
+    chip.addEventListener("keydown", function (event) {
+      isBrowsing = event.key !== "Enter";
+      if (!isBrowsing) { apply(); }
+    });
+    chip.addEventListener("change", function () { if (!isBrowsing) { apply(); } });
+    chip.addEventListener("blur", apply);
+  });
+  all(".filters [data-apply]").forEach(function (button) { button.hidden = true; });
+
+  /* Show a table's bulk actions while rows are selected. */
+  all(".bulk").forEach(function (bar) {
+    var box = bar.closest(".box"), rows = all("tbody .select input", box);
+    var toggle = box.querySelector("thead .select input"), count = bar.querySelector(".bulk-count");
+    function update() {
+      var selected = rows.filter(function (row) { return row.checked; }).length;
+      bar.hidden = !selected && !bar.hasAttribute("data-always");
+      count.textContent = count.getAttribute("data-text").replace("{n}", selected).replace("{of}", rows.length);
+      if (toggle) {
+        toggle.checked = selected > 0 && selected === rows.length;
+        toggle.indeterminate = selected > 0 && selected < rows.length;
+      }
+    }
+    if (toggle) { toggle.hidden = false; }
+    box.addEventListener("change", function (event) {
+      if (event.target === toggle) {
+        rows.forEach(function (row) { row.checked = toggle.checked; });
+      }
+      update();
+    });
+    window.addEventListener("pageshow", update);
+    update();
+  });
+
+  /* A More menu closes on Escape, on a click elsewhere, and when the focus moves on. */
+  function closeOtherMenus(event) {
+    all(".more[open]").forEach(function (menu) {
+      var floats = window.getComputedStyle(menu.lastElementChild).position === "absolute";
+      if (floats && !menu.contains(event.target)) { menu.open = false; }
+    });
+  }
+  document.addEventListener("click", closeOtherMenus);
+  document.addEventListener("focusin", closeOtherMenus);
+
+  document.addEventListener("keydown", function (event) {
+    if (event.isComposing || !event.target.closest) { return; }
+    var menu = event.key === "Escape" && event.target.closest(".more[open]");
+    if (menu && !event.target.closest(".ask-once[open]")) {
+      menu.open = false;
+      menu.querySelector("summary").focus();
+    }
+    /* "/" and Ctrl+K go to the office's search box. */
+    var search = document.getElementById("everything");
+    var isTyping = event.target.closest("input, textarea, select, [contenteditable]");
+    var hasModifier = event.ctrlKey || event.metaKey;
+    if (search && (hasModifier ? event.key === "k" : event.key === "/" && !isTyping)) {
+      event.preventDefault();
+      search.focus();
+      search.select();
+    }
+  }, true);
+
+  all("[data-print]").forEach(function (button) {
+    button.hidden = false;
+    button.addEventListener("click", function () { window.print(); });
+  });
+})();
