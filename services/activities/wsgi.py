@@ -10,6 +10,7 @@ from services.activities.settings import ActivitySettings
 from services.activities.settings import read as read_own
 from services.activities.store import Store
 from services.activities.store.format import FORMAT
+from shared.office.routes import shared_blueprints
 from shared.pages import register_pages
 from shared.settings import Settings, read
 from shared.storage.mongo import connect
@@ -32,7 +33,8 @@ def create(
         database=context.store.database,
         clock=context.clock,
     )
-    register_pages(app, routes.page_blueprints(context), service="activities", folder=_FOLDER)
+    pages = [*routes.page_blueprints(context), *shared_blueprints()]
+    register_pages(app, pages, service="activities", folder=_FOLDER)
     return app
 
 

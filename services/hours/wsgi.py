@@ -10,6 +10,7 @@ from services.hours.settings import HoursSettings
 from services.hours.settings import read as read_own
 from services.hours.store import Store
 from services.hours.store.format import FORMAT
+from shared.office.routes import shared_blueprints
 from shared.pages import register_pages
 from shared.settings import Settings, read
 from shared.storage.mongo import connect
@@ -35,7 +36,8 @@ def create(
         database=context.store.database,
         clock=context.clock,
     )
-    register_pages(app, routes.page_blueprints(context), service="hours", folder=_FOLDER)
+    pages = [*routes.page_blueprints(context), *shared_blueprints()]
+    register_pages(app, pages, service="hours", folder=_FOLDER)
     return app
 
 

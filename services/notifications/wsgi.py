@@ -11,6 +11,7 @@ from services.notifications.settings import NotificationSettings
 from services.notifications.settings import read as read_own
 from services.notifications.store import Store
 from services.notifications.store.format import FORMAT
+from shared.office.routes import shared_blueprints
 from shared.pages import register_pages
 from shared.settings import Settings, read
 from shared.storage.mongo import connect
@@ -33,7 +34,8 @@ def create(
         database=context.store.database,
         clock=context.clock,
     )
-    register_pages(app, routes.blueprints(context), service="notifications", folder=_FOLDER)
+    pages = [*routes.blueprints(context), *shared_blueprints()]
+    register_pages(app, pages, service="notifications", folder=_FOLDER)
     return app
 
 

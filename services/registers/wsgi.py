@@ -10,6 +10,7 @@ from services.registers.settings import RegistersSettings
 from services.registers.settings import read as read_own
 from services.registers.store import Store
 from services.registers.store.format import FORMAT
+from shared.office.routes import shared_blueprints
 from shared.pages import register_pages
 from shared.settings import Settings, read
 from shared.storage.mongo import connect
@@ -32,7 +33,8 @@ def create(
         database=context.store.database,
         clock=context.clock,
     )
-    register_pages(app, routes.page_blueprints(context), service="registers", folder=_FOLDER)
+    pages = [*routes.page_blueprints(context), *shared_blueprints()]
+    register_pages(app, pages, service="registers", folder=_FOLDER)
     return app
 
 

@@ -10,6 +10,7 @@ from services.volunteers.settings import VolunteerSettings
 from services.volunteers.settings import read as read_own
 from services.volunteers.store import Store
 from services.volunteers.store.format import FORMAT
+from shared.office.routes import shared_blueprints
 from shared.pages import register_pages
 from shared.settings import Settings, read
 from shared.storage.mongo import connect
@@ -32,7 +33,8 @@ def create(
         database=context.store.database,
         clock=context.clock,
     )
-    register_pages(app, routes.page_blueprints(context), service="volunteers", folder=_FOLDER)
+    pages = [*routes.page_blueprints(context), *shared_blueprints()]
+    register_pages(app, pages, service="volunteers", folder=_FOLDER)
     return app
 
 
