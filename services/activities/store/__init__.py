@@ -28,6 +28,7 @@ from services.activities.replicas.store.organisations import Replicas
 from services.activities.replicas.store.people import People
 from services.activities.rosters.store.access_log import AccessLog
 from services.activities.rosters.store.rosters import Rosters
+from services.activities.schedule.store import Schedule
 from services.activities.sign_ups.store import sign_ups
 from services.activities.sign_ups.store.families import Families
 from services.activities.sign_ups.store.organiser_queries import OrganiserQueries
@@ -76,6 +77,7 @@ class Store:
         self.attendance = Attendance(database, self.batches)
         self.credits = Credits(database)
         self.rosters = Rosters(database, clock)
+        self.schedule = Schedule(database)
         self.access_log = AccessLog(database)
         self.overview = Overview(database)
         self.roster_views = SavedViews(database, "roster_views", "roster view")

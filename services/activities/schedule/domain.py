@@ -1,0 +1,114 @@
+"""A shift's staffing and its state on the schedule."""
+
+from collections.abc import Iterable
+from dataclasses import dataclass
+from datetime import datetime
+from typing import Literal
+
+from services.activities.programme.domain.records import Activity, RoleView, ShiftView
+from services.activities.programme.domain.role_credits import TRAINING, get_credit_type
+
+State = Literal["draft", "cancelled", "not_open", "short", "staffed", "running", "over"]
+
+
+@dataclass(frozen=True, slots=True)
+class Staffing:
+    """A shift's numbers. ``filled`` leaves out those ``accepted`` beyond their role's need."""
+
+    needed: int
+    filled: int
+    accepted: int
+    places: int
+    applied: int
+    waiting: int
+
+    @property
+    def missing(self) -> int:
+        return self.needed - self.filled
+
+    @property
+    def is_critical(self) -> bool:
+        """Whether at least half of the people needed are missing."""
+        return self.missing > 0 and self.missing >= self.filled
+
+
+@dataclass(frozen=True, slots=True)
+class ScheduledShift:
+    """A shift with its activity's details and its staffing."""
+
+    shift_id: str
+    activity_id: str
+    title: str
+    kind: str
+    address: str
+    organisation_id: str
+    organisation_path: str
+    person_in_charge_id: str
+    team_ids: list[str]
+    start: datetime
+    end: datetime
+    is_lesson: bool
+    state: State
+    staffing: Staffing
+
+    @property
+    def is_short(self) -> bool:
+        return self.state == "short"
+
+
+def count_needed(role: RoleView) -> int:
+    return role.get("minimum") or (0 if get_credit_type(role) == TRAINING else role["places"])
+
+
+def count_missing(role: RoleView) -> int:
+    return max(0, count_needed(role) - role["taken"])
+
+
+def count_staffing(roles: Iterable[RoleView]) -> Staffing:
+    rows = [
+        (
+            needed := count_needed(role),
+            min(needed, role["taken"]),
+            role["taken"],
+            role["places"],
+            role["applied"],
+            role["waiting"],
+        )
+        for role in roles
+    ]
+    return Staffing(*map(sum, zip((0, 0, 0, 0, 0, 0), *rows, strict=True)))
+
+
+def schedule_shift(activity: Activity, shift: ShiftView, now: datetime) -> ScheduledShift:
+    staffing = count_staffing(shift["roles"])
+    return ScheduledShift(
+        shift_id=shift["shift_id"],
+        activity_id=activity["_id"],
+        title=activity["title"],
+        kind=activity.get("kind") or "",
+        address=activity.get("address") or "",
+        organisation_id=activity["organisation_id"],
+        organisation_path=activity["organisation_path"],
+        person_in_charge_id=activity["person_in_charge_id"],
+        team_ids=activity.get("team_ids") or [],
+        start=shift["start"],
+        end=shift["end"],
+        is_lesson=any(get_credit_type(role) == TRAINING for role in shift["roles"]),
+        state=_get_state(activity, shift, staffing, now),
+        staffing=staffing,
+    )
+
+
+def _get_state(activity: Activity, shift: ShiftView, staffing: Staffing, now: datetime) -> State:
+    if activity["status"] == "cancelled" or shift["cancelled"] is not None:
+        return "cancelled"
+    if activity["status"] == "draft":
+        return "draft"
+    if shift["end"] <= now or activity["status"] != "published":
+        return "over"
+    if shift["start"] <= now:
+        return "running"
+    if not staffing.missing:
+        return "staffed"
+    opens_at = activity.get("opens_at")
+    return "not_open" if opens_at and now < opens_at else "short"
