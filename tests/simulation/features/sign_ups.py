@@ -175,5 +175,18 @@ def _note_edit(county, row, texts, overwritten=None) -> list:
                 del intention.texts[topic]
                 intention.hidden.pop(topic, None)
     if row.row.get("guardian_id") in (None, own.person_id):  # a guardian may replace her child's
-        own.texts |= texts
+        brought = _brought_by_other_profiles(row)
+        own.texts |= {
+            topic: text for topic, text in texts.items() if meaning_of(text) not in brought
+        }
     return intentions
+
+
+def _brought_by_other_profiles(row) -> set[str]:
+    """Return merged profiles' answers. Choosing one again does not make it the holder's own."""
+    return {
+        meaning_of(answer["answer"])
+        for original in row.row.get("originals", ())
+        if original["origin"] != row["volunteer_id"]
+        for answer in original.get("answers", ())
+    }
