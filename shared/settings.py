@@ -31,6 +31,8 @@ class Settings:
     tour_file: str | None = None
     is_example: bool = False
     guard_clock_file: bool = False
+    example_texts: str | None = None
+    example_language: str | None = None
 
 
 def environment() -> Env:
@@ -74,6 +76,8 @@ def read(service: str) -> Settings:
         batch_events=env.int("BATCH_EVENTS", 400),
         tour_file=env.str("KINDHOURS_TOUR_FILE", None),
         is_example=env.bool("KINDHOURS_IS_EXAMPLE", False),
+        example_texts=env.str("KINDHOURS_EXAMPLE_TEXTS", None),
+        example_language=env.str("KINDHOURS_EXAMPLE_STORED_IN", None),
         guard_clock_file=env.bool("KINDHOURS_GUARD_CLOCK_FILE", False),
     )
     env.seal()

@@ -74,4 +74,5 @@ class ExampleBuilder:
                 name: sorted({*after} - {*before[name]})
                 for name, after in list_record_ids(example.databases).items()
             }
-            return ExampleManifest(True, current_shift["end"], {**ids, "printed": before["people"]})
+            ids["printed"] = before["people"]
+            return ExampleManifest(True, current_shift["end"], ids, self.language)

@@ -1,5 +1,6 @@
 """The language of the example's content, which is written in Chinese and translated on request.
 
+It is stored in one language, and pages in the other translate it (shared/pages/example_texts.py).
 Names of people and organisations have no translation.
 """
 
@@ -12,6 +13,7 @@ from typing import Any, Literal
 import click
 
 Language = Literal["zh", "en"]
+CATALOGUE = Path(__file__).with_name("english.toml")
 _LOCALE_VARIABLES = ("LC_ALL", "LC_MESSAGES", "LANG")  # in POSIX order of precedence
 
 
@@ -39,4 +41,4 @@ def translate(content: Any, language: Language) -> Any:
 
 @cache
 def _english() -> dict[str, str]:
-    return tomllib.loads(Path(__file__).with_name("english.toml").read_text(encoding="utf-8"))
+    return tomllib.loads(CATALOGUE.read_text(encoding="utf-8"))

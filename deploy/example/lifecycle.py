@@ -9,7 +9,7 @@ from typing import TYPE_CHECKING
 
 from deploy.demo.rehearsal_clock import RehearsalClock
 from deploy.example import county, manifest_file, saved_records, tour
-from deploy.example.language import Language, choose_language, translate
+from deploy.example.language import CATALOGUE, Language, choose_language, translate
 from deploy.example.manifest_file import ExampleManifest
 from deploy.local.banner import SignIn
 from deploy.local.stack import Stack
@@ -53,7 +53,11 @@ class ExampleLifecycle:
             if not removed:
                 manifest_file.remove(self._folder)
         if removed or not self._wanted or (self._folder / _SERVERS[0]).exists():
-            return self._settings() if manifest and manifest.made and not removed else {}
+            return (
+                self._settings(manifest.language)
+                if manifest and manifest.made and not removed
+                else {}
+            )
         from deploy.example.builder import ExampleBuilder  # lazy: saves 10 MB on later starts
 
         manifest_file.write(self._folder, ExampleManifest())
@@ -61,10 +65,19 @@ class ExampleLifecycle:
         self._builder = ExampleBuilder(clock_file, self._language, self._at)
         # Once the example has caught up, the file stands for the machine's clock.
         guarded = {} if self._at else {"KINDHOURS_GUARD_CLOCK_FILE": "yes"}
-        return {"KINDHOURS_CLOCK_FILE": str(clock_file), **guarded, **self._settings()}
+        return {
+            "KINDHOURS_CLOCK_FILE": str(clock_file),
+            **guarded,
+            **self._settings(self._language),
+        }
 
-    def _settings(self) -> dict[str, str]:
-        return {"KINDHOURS_IS_EXAMPLE": "yes", **tour.settings(self._folder)}
+    def _settings(self, stored_in: str) -> dict[str, str]:
+        return {
+            "KINDHOURS_IS_EXAMPLE": "yes",
+            "KINDHOURS_EXAMPLE_TEXTS": str(CATALOGUE),
+            "KINDHOURS_EXAMPLE_STORED_IN": stored_in,
+            **tour.settings(self._folder),
+        }
 
     def restore(self, stack: Stack) -> None:
         """Restore the user's records after the example's removal, before accounts are created."""

@@ -17,11 +17,13 @@ class ExampleManifest:
     made      whether creation finished; the URL is printed only after that
     on_until  end of the shift that was in progress at creation, ISO 8601
     ids       the example's record IDs by collection; "printed" lists the initial accounts
+    language  the language in which the content is stored; earlier releases did not record it
     """
 
     made: bool = False
     on_until: str = ""
     ids: Mapping[str, Sequence[str]] = field(default_factory=dict)
+    language: str = ""
 
 
 def read(folder: Path) -> ExampleManifest | None:

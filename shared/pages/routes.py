@@ -13,6 +13,7 @@ from werkzeug.exceptions import HTTPException
 from shared.context import command_key
 from shared.ids import id_from
 from shared.pages import cookies, downloads, error_pages
+from shared.pages.example_texts import translate_response
 from shared.pages.return_urls import quote_local_url
 from shared.refusal import Forbidden, Refusal
 from shared.security.tokens import NotSignedIn
@@ -49,7 +50,7 @@ class Pages(Blueprint):
     ) -> None:
         super().__init__(f"{name}_pages", import_name, url_prefix=url_prefix)
         self.before_request(_before_anonymous_request if anonymous else _before_request)
-        self.after_request(_add_headers if anonymous else _after_request)
+        self.after_request(_finish_response if anonymous else _after_request)
         self.after_request(downloads.redirect_to_link)
         self.teardown_request(_reset_command_key)
         self.register_error_handler(NotSignedIn, error_pages.redirect_to_sign_in)
@@ -146,14 +147,14 @@ def _reset_command_key(_: BaseException | None = None) -> None:
         command_key.reset(token)
 
 
-def _add_headers(response: Response) -> Response:
+def _finish_response(response: Response) -> Response:
     for name, value in _HEADERS.items():
         response.headers.setdefault(name, value)
-    return response
+    return translate_response(response)
 
 
 def _after_request(response: Response) -> Response:
-    _add_headers(response)
+    _finish_response(response)
     if "/parts/" not in request.path:
         cookies.save_preferences(response)
     return response

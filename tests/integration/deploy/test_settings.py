@@ -21,9 +21,14 @@ READS = re.compile(
     r'(?:env\.\w+\(|keys_in\(env,)\s*"([A-Z_]+)"|os\.environ(?:\.get\(|\[)"([A-Z_]+)"'
 )
 COMPOSE = ROOT / "docker-compose.yml"
+EXAMPLE_SETTINGS = {
+    "KINDHOURS_IS_EXAMPLE",
+    "KINDHOURS_EXAMPLE_TEXTS",
+    "KINDHOURS_EXAMPLE_STORED_IN",
+}
 LOCAL_ONLY = {
     "KINDHOURS_TOUR_FILE",
-    "KINDHOURS_IS_EXAMPLE",
+    *EXAMPLE_SETTINGS,
     "KINDHOURS_CLOCK_FILE",
     "KINDHOURS_GUARD_CLOCK_FILE",
     "MONGO_DATABASE",
@@ -48,7 +53,7 @@ def test_env_example_names_every_setting_that_is_read() -> None:
     named = set(re.findall(r"^#? ?([A-Z_]+)=", ENV_EXAMPLE.read_text(), re.MULTILINE))
     read = read_in("shared/**/*.py", "services/**/*.py", "deploy/gunicorn.conf.py")
     internal = {"BIND", "KINDHOURS_TOUR_FILE", "WORKER_NAME", "PROMETHEUS_MULTIPROC_DIR"}
-    internal.add("KINDHOURS_IS_EXAMPLE")
+    internal |= EXAMPLE_SETTINGS
     assert read - internal <= named
     composed = set(re.findall(r"\$\{([A-Z_]+)", COMPOSE.read_text()))
     assert defaults().keys() - composed <= read | nginx.DEFAULTS.keys()
