@@ -260,7 +260,7 @@ class OrganisationChanged(Contract):
 
 
 class SiteChanged(Contract):
-    """The site settings (name, colour, logo or text) changed."""
+    """The site settings (name, colour, logo, text or menu) changed."""
 
     type = "volunteers.site_changed"
     site_id = text(metadata={"description": 'Always "site".'})
@@ -275,6 +275,9 @@ class SiteChanged(Contract):
         required=True, allow_none=True, metadata={"description": "PNG, base64, a few kilobytes"}
     )
     logo_version = fields.String(required=True)
+    hidden_areas = fields.List(
+        fields.String(), metadata={"description": "The areas left out of the office menu."}
+    )
     revision = integer()
 
 

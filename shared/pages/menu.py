@@ -14,6 +14,9 @@ class MenuPage(NamedTuple):
     """False for a page that is reached from its tab's pages, such as an import."""
     desk_only: bool = False
     """Listed only for the members of a rights desk."""
+    icon: str = "gear"
+    about: tuple[str, str] = ("", "")
+    """The page's purpose in Chinese and English, for the index of settings."""
 
 
 class Tab(NamedTuple):
@@ -22,6 +25,8 @@ class Tab(NamedTuple):
     zh: str
     en: str
     pages: tuple[MenuPage, ...]
+    key: str = ""
+    """The stored name of a tab that an office may hide."""
 
 
 class Section(NamedTuple):
@@ -80,7 +85,7 @@ _ACTIVITIES = Section(
         ),
         _tab("/organise/to-close", "待结项", "To close", "organiser"),
         _tab("/organise/past", "往期", "Past", "organiser"),
-        _tab("/desk/places", "阵地", "Venues", "organiser"),
+        _tab("/desk/places", "阵地", "Venues", "organiser")._replace(key="venues"),
         _tab("/office/front", "首页和新闻", "News"),
     ),
 )
@@ -100,7 +105,7 @@ _VOLUNTEERS = Section(
             _unlisted("/office/people/import-qualifications", "导入资格", "Import qualifications"),
         ),
         _tab("/office/teams", "服务队", "Teams"),
-        _tab("/office/records/trainings", "培训", "Training", "organiser"),
+        _tab("/office/records/trainings", "培训", "Training", "organiser")._replace(key="training"),
         Tab(
             "荣誉与评选",
             "Honours and awards",
@@ -111,6 +116,7 @@ _VOLUNTEERS = Section(
                 _unlisted("/desk/nominations", "评选推荐", "Nominations", "organiser"),
                 _unlisted("/desk/award-objections", "评选异议", "Award objections"),
             ),
+            key="honours",
         ),
         _tab("/office/people/duplicates", "重复资料", "Duplicates"),
     ),
@@ -153,6 +159,7 @@ _HOURS = Section(
                 MenuPage("/office/shop/offers", "兑换物品", "Items", "organiser"),
                 MenuPage("/office/shop/reservations", "兑换记录", "Reservations", "organiser"),
             ),
+            key="rewards",
         ),
     ),
 )
@@ -224,6 +231,7 @@ _PLANS = Section(
                 MenuPage("/desk/applications", "项目申报", "Project proposals", "organiser"),
                 _unlisted("/desk/expenses", "项目支出", "Expenses", "organiser"),
             ),
+            key="projects",
         ),
     ),
     is_optional=True,
@@ -258,19 +266,82 @@ SETTINGS = Section(
             "组织",
             "Organisation",
             (
-                MenuPage("/office/settings", "网站设置", "Site settings", "administrator"),
-                MenuPage("/office/organisations", "组织机构", "Organisations"),
-                MenuPage("/office/transfers/successions", "机构合并承接", "Organisation mergers"),
+                MenuPage(
+                    "/office/settings",
+                    "网站设置",
+                    "Site settings",
+                    "administrator",
+                    icon="palette",
+                    about=(
+                        "名称、标志、颜色，以及菜单中显示的功能",
+                        "Name, logo, colour and the areas shown in the menu",
+                    ),
+                ),
+                MenuPage(
+                    "/office/organisations",
+                    "组织机构",
+                    "Organisations",
+                    icon="diagram-3",
+                    about=("镇街、村社区和单位", "Towns, villages and units"),
+                ),
+                MenuPage(
+                    "/office/transfers/successions",
+                    "机构合并承接",
+                    "Organisation mergers",
+                    icon="sign-merge-left",
+                    about=(
+                        "村社区合并后，由承接组织接收人员和记录",
+                        "Hand a merged village's people and records to its successor",
+                    ),
+                ),
             ),
         ),
-        Tab("权限", "Access", (MenuPage("/office/grants", "权限管理", "Roles and permissions"),)),
+        Tab(
+            "权限",
+            "Access",
+            (
+                MenuPage(
+                    "/office/grants",
+                    "权限管理",
+                    "Roles and permissions",
+                    icon="person-lock",
+                    about=(
+                        "谁可以发布活动、管理志愿者和审核时长",
+                        "Who may run activities, manage volunteers and approve hours",
+                    ),
+                ),
+            ),
+        ),
         Tab(
             "计时",
             "Hour rules",
             (
-                MenuPage("/office/rules", "计时规则", "Hour rules", "organiser"),
-                MenuPage("/office/rules/trials", "规则试算", "Rule simulations"),
-                MenuPage("/office/hours/calendar", "工作日历", "Working days", "organiser"),
+                MenuPage(
+                    "/office/rules",
+                    "计时规则",
+                    "Hour rules",
+                    "organiser",
+                    icon="sliders",
+                    about=("时长和时间币如何计算", "How hours and time credits are calculated"),
+                ),
+                MenuPage(
+                    "/office/rules/trials",
+                    "规则试算",
+                    "Rule simulations",
+                    icon="calculator",
+                    about=("用已有记录试算新规则", "Try a new rule on past records"),
+                ),
+                MenuPage(
+                    "/office/hours/calendar",
+                    "工作日历",
+                    "Working days",
+                    "organiser",
+                    icon="calendar-check",
+                    about=(
+                        "计算办理期限所用的节假日和调休",
+                        "Holidays and make-up days for deadlines",
+                    ),
+                ),
             ),
         ),
         Tab(
@@ -282,6 +353,8 @@ SETTINGS = Section(
                     "邮件、短信和企业微信",
                     "Email, SMS and WeCom",
                     "administrator",
+                    icon="send",
+                    about=("消息如何发送到志愿者", "How messages reach volunteers"),
                 ),
             ),
         ),
@@ -289,16 +362,44 @@ SETTINGS = Section(
             "数据",
             "Data",
             (
-                MenuPage("/office/move-in", "数据迁入", "Move in"),
-                MenuPage("/office/move-out", "数据迁出", "Move out"),
+                MenuPage(
+                    "/office/move-in",
+                    "数据迁入",
+                    "Move in",
+                    icon="box-arrow-in-down",
+                    about=(
+                        "从现有表格导入人员、时长和活动",
+                        "Import people, hours and activities from spreadsheets",
+                    ),
+                ),
+                MenuPage(
+                    "/office/move-out",
+                    "数据迁出",
+                    "Move out",
+                    icon="box-arrow-up",
+                    about=("把历年记录导出为 Excel", "Export all years' records to Excel"),
+                ),
             ),
         ),
         Tab(
             "系统",
             "System",
             (
-                MenuPage("/office/health", "系统状态", "System status"),
-                MenuPage("/office/settings/looks", "界面样式", "Style guide", "administrator"),
+                MenuPage(
+                    "/office/health",
+                    "系统状态",
+                    "System status",
+                    icon="activity",
+                    about=("各项服务和备份是否正常", "Whether services and backups are working"),
+                ),
+                MenuPage(
+                    "/office/settings/looks",
+                    "界面样式",
+                    "Style guide",
+                    "administrator",
+                    icon="brush",
+                    about=("页面使用的界面组件", "The components that pages are built from"),
+                ),
             ),
         ),
     ),
@@ -318,3 +419,9 @@ MENU = (
     _REPORTS,
     SETTINGS,
 )
+
+OPTIONAL_AREAS: dict[str, Section | Tab] = {
+    **{section.key: section for section in MENU if section.is_optional},
+    **{tab.key: tab for section in MENU for tab in section.tabs if tab.key},
+}
+"""The sections and tabs that an office may hide, by their names in the site settings."""

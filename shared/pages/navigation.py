@@ -55,7 +55,8 @@ def _is_within(path: str, page: MenuPage) -> bool:
 class Navigation:
     """The navigation of the page at ``path`` for a user with ``roles``.
 
-    ``hidden`` are the keys of the sections that the office does not use; their pages still open.
+    ``hidden`` are the keys of the sections and tabs that the office does not use. Their pages still
+    open, and then show their own place in the menu.
     """
 
     path: str
@@ -83,11 +84,14 @@ class Navigation:
         return [
             (section, self._section_link(section))
             for section in MENU
-            if section.key not in self.hidden and any(map(self.pages, section.tabs))
+            if section.key not in self.hidden or section is self.section
+            if any(map(self.pages, section.tabs))
         ]
 
     def pages(self, tab: Tab) -> list[MenuPage]:
         """Return the pages of a tab that are listed for the user."""
+        if tab.key in self.hidden and not (self.location and self.location.tab is tab):
+            return []
         return [page for page in tab.pages if self._is_listed(page)]
 
     def tabs(self) -> list[Link]:

@@ -138,5 +138,5 @@ def _office_navigation() -> navigation.Navigation | None:
         return None
     is_desk_member = current_app.extensions.get("is_desk_member", lambda _: False)
     return navigation.build_navigation(
-        request.path, user, is_desk_member=lambda: is_desk_member(user)
+        request.path, user, current_site().hidden_areas, is_desk_member=lambda: is_desk_member(user)
     )

@@ -15,6 +15,7 @@ from shared.storage.mongo import Db
 COLLECTION = ID = "site"
 TEXT_FIELDS = ("name", "name_en", "colour", "welcome", "welcome_en", "contact", "filing")
 """The text fields of the ``site_changed`` event."""
+PUBLISHED_FIELDS = (*TEXT_FIELDS, "logo", "logo_version", "hidden_areas")
 
 
 @dataclass(frozen=True, slots=True)
@@ -29,17 +30,18 @@ class Site:
     contact: str = ""
     filing: str = ""  # the website's ICP registration number
     logo: str = ""
+    hidden_areas: tuple[str, ...] = ()  # keys of shared.pages.menu.OPTIONAL_AREAS
 
 
 def create_replica(database: Db) -> Replica:
     """Return the service's replica of the site settings."""
-    return Replica(database, COLLECTION, "site_id", (*TEXT_FIELDS, "logo", "logo_version"))
+    return Replica(database, COLLECTION, "site_id", PUBLISHED_FIELDS)
 
 
 def load_site(database: Db) -> Site:
     """Load the current site settings."""
     record = database[COLLECTION].find_one(
-        {"_id": ID}, {**dict.fromkeys(TEXT_FIELDS, 1), "logo_version": 1}
+        {"_id": ID}, {**dict.fromkeys(TEXT_FIELDS, 1), "logo_version": 1, "hidden_areas": 1}
     )
     return _read(record or {})
 
@@ -67,4 +69,8 @@ def letterhead(database: Db, language: str) -> Letterhead:
 
 def _read(record: Mapping[str, Any]) -> Site:
     values = {name: record[name] for name in TEXT_FIELDS if name in record}
-    return Site(**values, logo=record.get("logo_version") or "")
+    return Site(
+        **values,
+        logo=record.get("logo_version") or "",
+        hidden_areas=tuple(record.get("hidden_areas", ())),
+    )

@@ -125,6 +125,7 @@ EXAMPLES: dict[str, dict[str, Any]] = {
         "filing": "粤ICP备00000000号",
         "logo": None,
         "logo_version": "",
+        "hidden_areas": ["rewards"],
         "revision": 1,
     },
     "notifications.sending_changed": {

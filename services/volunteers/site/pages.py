@@ -1,5 +1,7 @@
 """The set-up page, the site settings, the style guide, and the public contact and privacy pages."""
 
+from dataclasses import replace
+
 from flask import Response, make_response, redirect, request
 from marshmallow import fields, validate
 
@@ -21,6 +23,8 @@ from services.volunteers.site.store import LINK_HOURS
 from shared.contracts.volunteers import COLOURS
 from shared.pages import EditForm, Form, Pages, done, show, t
 from shared.pages.error_pages import status_of
+from shared.pages.menu import OPTIONAL_AREAS, SETTINGS
+from shared.pages.navigation import build_navigation
 from shared.web import allow, current, current_or_none
 from shared.web.problems import language
 from shared.web.revisions import lock_for_edit
@@ -123,6 +127,7 @@ class SitePage(Input):
     contact = Text(load_default="", min=0, max=100)
     privacy = Prose(load_default="", min=0, max=5000)
     filing = Text(load_default="", min=0, max=60)  # the ICP registration number (备案号)
+    hidden_areas = fields.List(fields.String(validate=validate.OneOf(OPTIONAL_AREAS)))
 
 
 def settings_pages(context: Context) -> Pages:
@@ -138,6 +143,19 @@ def settings_pages(context: Context) -> Pages:
             title=t("联系与隐私", "Contact and privacy"),
             settings=context.settings,
             privacy=context.store.site.get()["privacy"],
+        )
+
+    @routes.get(SETTINGS.home)
+    @allow("organiser")
+    def list_settings() -> Response:
+        """List the caller's settings pages. Site-wide ones need the root's administrator."""
+        navigation = build_navigation(SETTINGS.home, current())
+        if not current().reaches("administrator", context.store.organisations.root()["path"]):
+            navigation = replace(navigation, roles=set(navigation.roles) - {"administrator"})
+        return show(
+            "site/index.html",
+            title=t(SETTINGS.zh, SETTINGS.en),
+            groups=[(tab, pages) for tab in SETTINGS.tabs if (pages := navigation.pages(tab))],
         )
 
     @routes.get("/office/settings/looks")
@@ -177,6 +195,7 @@ def settings_pages(context: Context) -> Pages:
             title=t("网站设置", "Site settings"),
             status=form.status,
             form=form,
+            areas=[(key, t(area.zh, area.en)) for key, area in OPTIONAL_AREAS.items()],
             colours=labels.options(labels_pages.COLOURS),
         )
 

@@ -4,6 +4,7 @@ _id           "site"
 name …        the published text fields defined in shared.replicas.site
 privacy       str, the organisation's own privacy text; may be empty
 logo          str, PNG in base64, or None; logo_version: str, a hash of the logo
+hidden_areas  the areas left out of the office menu; missing in earlier releases
 revision, outbox
 
 a link        _id: SHA-256 of its token; expires_at
@@ -21,7 +22,7 @@ from pymongo.errors import DuplicateKeyError
 from services.volunteers.organisations.store.queries import WITHOUT_OUTBOX, save
 from shared.contracts.volunteers import SiteChanged
 from shared.refusal import Changed
-from shared.replicas.site import COLLECTION, ID, TEXT_FIELDS
+from shared.replicas.site import COLLECTION, ID, PUBLISHED_FIELDS, TEXT_FIELDS
 from shared.storage.mongo import Db, Document
 from shared.storage.outbox import OutboxEntry, outbox_entry, outbox_index
 
@@ -33,6 +34,7 @@ DEFAULTS: Document = {
     "privacy": "",
     "logo": None,
     "logo_version": "",
+    "hidden_areas": [],
     "revision": 0,
 }
 
@@ -48,7 +50,7 @@ class SiteSettings:
         self._rows = database[COLLECTION]
 
     def get(self, session: ClientSession | None = None) -> Document:
-        return self._rows.find_one({"_id": ID}, WITHOUT_OUTBOX, session=session) or dict(DEFAULTS)
+        return DEFAULTS | (self._rows.find_one({"_id": ID}, WITHOUT_OUTBOX, session=session) or {})
 
     def change(
         self,
@@ -70,7 +72,7 @@ class SiteSettings:
 
 
 def _build_event(site: Document, at: datetime) -> OutboxEntry:
-    payload = {name: site[name] for name in (*TEXT_FIELDS, "logo", "logo_version", "revision")}
+    payload = {name: site[name] for name in (*PUBLISHED_FIELDS, "revision")}
     return outbox_entry(SiteChanged, ID, {"site_id": ID, **payload}, at=at)
 
 

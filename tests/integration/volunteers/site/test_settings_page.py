@@ -6,7 +6,7 @@ from typing import Any
 from PIL import Image
 from webtest import Upload
 
-from shared.replicas.site import load_logo, load_site
+from shared.replicas.site import create_replica, load_logo, load_site
 from tests.integration.volunteers.browsing import browser_as, field_errors, form_with
 from tests.integration.volunteers.conftest import VolunteersService
 
@@ -91,3 +91,45 @@ def test_logo_can_be_removed(service: VolunteersService) -> None:
 def test_only_the_root_administrator_can_open_the_settings(service: VolunteersService) -> None:
     for role in ("coordinator", "administrator"):  # of one county only
         assert browser_as(service, role).get("/office/settings", status=403)
+
+
+def menu_links(service: VolunteersService) -> list[str]:
+    page = browser_as(service, "coordinator").get("/office/teams")
+    return [link.text.strip() for link in page.html.select(".office-menu li a, .tabs a")]
+
+
+def test_an_administrator_hides_areas_and_shows_them_again(service: VolunteersService) -> None:
+    before = menu_links(service)
+    form = settings_form(service)
+    form["hidden_areas"] = ["families", "training"]
+    form.submit(status=303)
+    assert set(before) - set(menu_links(service)) == {"关爱", "培训"}
+    form = settings_form(service)
+    form["hidden_areas"] = []
+    form.submit(status=303)
+    assert menu_links(service) == before
+
+
+def test_hidden_areas_are_replicated_and_survive_an_older_form(service: VolunteersService) -> None:
+    form = settings_form(service)
+    form["hidden_areas"] = ["rewards"]
+    form.submit(status=303)
+    older = {"csrf": form["csrf"].value, "name": "东一县妇联", "colour": "blue"}
+    form.response.goto("/office/settings", "post", params=older, status=303)
+    unknown = older | {"hidden_areas": "today"}
+    form.response.goto("/office/settings", "post", params=unknown, status=422)
+    event = service.events("site")[-1]
+    service.store.database["site"].delete_many({})
+    create_replica(service.store.database).keep([event["data"]])
+    site = load_site(service.store.database)
+    assert (site.colour, site.hidden_areas) == ("blue", ("rewards",))
+
+
+def test_the_index_lists_only_settings_that_the_user_may_open(service: VolunteersService) -> None:
+    def links(role: str) -> set[str]:
+        page = browser_as(service, role).get("/office/settings/all")
+        return {link["href"] for link in page.html.select("main .item-title")}
+
+    assert "/office/rules" in links("organiser")
+    assert "/office/grants" in links("coordinator") - links("organiser")
+    assert "/office/settings" in links("root") - links("administrator")  # of one county only

@@ -73,3 +73,11 @@ def test_each_page_and_each_name_appears_once_in_the_menu():
     for field in ("href", "zh", "en"):
         values = [getattr(page, field) for page in pages]
         assert len(values) == len(set(values)), field
+
+
+def test_a_page_of_a_hidden_area_still_shows_its_place_in_the_menu():
+    hidden = ("plans", "projects")
+    assert labels(build_navigation("/desk/plan", COORDINATOR, hidden).tabs()) == ["Work plan"]
+    page = build_navigation("/desk/projects", COORDINATOR, hidden)
+    assert "Projects" in labels(page.tabs())
+    assert "Plans" in labels(link for _, link in page.sections())
