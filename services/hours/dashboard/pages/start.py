@@ -9,7 +9,6 @@ from flask import Response
 
 from services.hours.dashboard.cases import count_pending_decisions
 from services.hours.deadlines.views import list_deadlines
-from services.hours.page_helpers.pages.cache import TtlCache
 from services.hours.page_helpers.pages.display import format_month
 from services.hours.page_helpers.pages.office import OfficeContext
 from services.hours.replicas.views import with_organisations
@@ -19,6 +18,7 @@ from shared.pages import Bilingual, Form, Pages, fragment, show, t
 from shared.pages.form_data import load_query
 from shared.pages.rendering import empty_fragment
 from shared.pages.words import minutes
+from shared.time.cache import TtlCache
 from shared.web import allow, current
 from shared.web.problems import language
 

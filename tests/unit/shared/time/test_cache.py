@@ -8,7 +8,7 @@ from threading import Event
 
 import pytest
 
-from services.hours.page_helpers.pages.cache import TtlCache
+from shared.time.cache import TtlCache
 
 START, TTL = datetime(2026, 11, 22, tzinfo=UTC), timedelta(seconds=10)
 
