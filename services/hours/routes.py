@@ -35,7 +35,8 @@ from services.hours.rules.pages import rules
 from services.hours.simulations import api as simulations_api
 from services.hours.simulations import pages as simulations_pages
 from services.hours.statements import api as statements_api
-from services.hours.statements import pages as statements_pages
+from services.hours.statements.pages import record as record_pages
+from services.hours.statements.pages import statement as statements_pages
 from services.hours.statistics import pages as statistics_pages
 from services.hours.time_credits import api as time_credits_api
 from services.hours.time_credits import pages as time_credits_pages
@@ -108,6 +109,7 @@ def page_blueprints(context: Context) -> list[Pages]:
         extra_hours_pages.volunteer_pages(context.store),
         *moving_pages.blueprints(context),
         statements_pages.coordinator_pages(context),
+        record_pages.pages(context),
         *status_pages.routes(context.store),
         clock_pages.routes(context),
         *_office_blueprints(

@@ -117,6 +117,21 @@ def test_only_a_coordinator_in_scope_reads_a_volunteers_account(
     browser.get(f"/hours/people/{'9' * 24}", status=404)
 
 
+def test_each_tab_of_a_volunteers_record_gets_only_its_own_cards(honoured: VolunteerSite) -> None:
+    honoured.credit_attendance()
+    browser = honoured.open(OTHER, COORDINATOR)
+    overview, hours, honours = (
+        browser.get(f"/hours/parts/people/{VOLUNTEER}", {"tab": tab})
+        for tab in ("overview", "hours", "honours")
+    )
+    figures = [figure.text.strip() for figure in overview.html.select(".stat-value")]
+    assert figures == ["2小时28分", "2小时28分", "1"]  # in all, this year, attendances
+    assert "距 1 星级还差 97小时32分" in overview.text
+    assert len(overview.html.select(".chart rect")) == 1
+    assert ["敬老院陪伴" in page.text for page in (overview, hours)] == [False, True]
+    assert ["年度优秀志愿者" in page.text for page in (hours, honours)] == [False, True]
+
+
 def test_public_page_shows_totals_without_personal_data(honoured: VolunteerSite) -> None:
     honoured.credit_attendance()
     for path in ("/public", "/hours/parts/public"):

@@ -1,7 +1,7 @@
 """Pages that show a volunteer's balance, monthly chart and statement.
 
 "My hours" (/hours) also shows each entry's history. Coordinators see the statement at
-/hours/people/<volunteer>, and a summary fragment on the profile page.
+/hours/people/<volunteer>.
 """
 
 from typing import Any
@@ -9,20 +9,17 @@ from typing import Any
 from flask import Response, request
 
 from services.hours.access.views import authorise_read
-from services.hours.certificates.views.listing import list_own_certificates
 from services.hours.context import Context
 from services.hours.ledger.views.balance import Month, get_balance, monthly_hours
 from services.hours.page_helpers.pages.display import (
     PAGE_SIZE,
-    Bar,
     cursor,
     format_month,
     method_label,
     next_page_url,
     trim_leading_zeros,
 )
-from services.hours.recognition.cases import RECORDS
-from services.hours.recognition.cases.records import list_records
+from services.hours.statements.pages.record import entry_rows
 from services.hours.statements.views import get_attendance_history, imported_page, read_statement
 from services.hours.time_credits.views import read_wallet
 from shared.pages import Pages, fragment, show, t
@@ -31,8 +28,6 @@ from shared.web import allow, current
 from shared.web.problems import language
 
 _CHART_MONTHS = 12
-
-_SUMMARY_MONTHS, _PREVIEW_ROWS = 12, 5
 
 
 def volunteer_pages(context: Context) -> Pages:
@@ -117,7 +112,7 @@ def _month_bar(month: dict[str, Any]) -> tuple[str, int, str]:
 
 
 def coordinator_pages(context: Context) -> Pages:
-    """Build the statement page and the summary fragment."""
+    """Build the office's view of a volunteer's statement."""
     routes = Pages("account", __name__, url_prefix="/hours")
 
     @routes.get("/people/<string:volunteer_id>")
@@ -133,9 +128,9 @@ def coordinator_pages(context: Context) -> Pages:
         return show(
             "statements/account.html",
             title=t(f"时长明细：{name}", f"Statement: {name}"),
-            back=(f"/office/people/{volunteer_id}", t("志愿者资料", "Volunteer profile")),
-            of_another=volunteer_id != current().volunteer_id,
-            lines=statement["items"],
+            back=(f"/office/people/{volunteer_id}", name or t("志愿者资料", "Volunteer profile")),
+            name=name,
+            rows=entry_rows(statement["items"], volunteer_id),
             imported=imported_page(
                 statement.get("imported", ()), request.args.get("imported", 1, int)
             ),
@@ -143,44 +138,4 @@ def coordinator_pages(context: Context) -> Pages:
             first_href=path if cursor() else "",
         )
 
-    @routes.get("/parts/people/<string:volunteer_id>")
-    @allow("coordinator")
-    def summary_fragment(volunteer_id: str) -> Response:
-        """Render the volunteer's balances, honours and latest entries."""
-        authorise_read(volunteer_id, current(), context=context)
-        return fragment("statements/person_part.html", **_account_summary(volunteer_id, context))
-
     return routes
-
-
-def _account_summary(volunteer_id: str, context: Context) -> dict[str, Any]:
-    now, by = context.clock().astimezone(context.zone), current()
-    months = monthly_hours(volunteer_id, Month.from_datetime(now), _SUMMARY_MONTHS, context=context)
-    statement = read_statement(
-        volunteer_id, None, _PREVIEW_ROWS, context=context, language=language()
-    )
-    corrections = context.store.corrections.list_for_volunteer(volunteer_id, None, _PREVIEW_ROWS)
-    return {
-        "volunteer_id": volunteer_id,
-        "of_another": volunteer_id != by.volunteer_id,
-        "balance": get_balance(volunteer_id, now.date(), store=context.store),
-        "waiting_minutes": context.store.unidentified.minutes(volunteer_id),
-        "wallet": read_wallet(volunteer_id, now.date(), store=context.store),
-        "bars": trim_leading_zeros([_summary_bar(month) for month in months]),
-        "lines": statement["items"],
-        "corrections": corrections,
-        "certificates": list_own_certificates(volunteer_id, None, _PREVIEW_ROWS, context=context)[
-            "items"
-        ],
-        **{
-            name: list_records(
-                RECORDS[name], volunteer_id, None, _PREVIEW_ROWS, by=by, context=context
-            )["items"]
-            for name in ("honours", "trainings")
-        },
-    }
-
-
-def _summary_bar(month: dict[str, Any]) -> Bar:
-    total_minutes = month["minutes"]
-    return format_month(str(month["month"])), total_minutes, minutes(total_minutes)

@@ -1,0 +1,1 @@
+"""Statement pages, and the cards on a volunteer's record in the office."""

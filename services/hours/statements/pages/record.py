@@ -1,0 +1,136 @@
+"""The cards that the volunteers service includes in a volunteer's record, by tab."""
+
+from collections.abc import Sequence
+from datetime import date
+from typing import Any, NamedTuple
+
+from flask import Response, request
+
+from services.hours.access.views import authorise_read
+from services.hours.certificates.views.listing import list_own_certificates
+from services.hours.context import Context
+from services.hours.ledger.views.balance import Month, get_balance, monthly_hours
+from services.hours.ledger.views.entries import StatementEntry
+from services.hours.recognition.cases import RECORDS
+from services.hours.recognition.cases.records import list_records
+from services.hours.statements.views import read_statement
+from services.hours.time_credits.views import read_wallet
+from shared.pages import Pages, fragment, t
+from shared.pages.charts import Series
+from shared.pages.words import minutes
+from shared.web import allow, current
+from shared.web.problems import language
+
+_PREVIEW_ROWS, _RECORD_ROWS, _MONTHS = 5, 50, 12
+
+
+class EntryRow(NamedTuple):
+    href: str
+    entry: StatementEntry
+
+
+class YearComparison(NamedTuple):
+    """This year's hours against last year's up to the same month, with both years by month."""
+
+    minutes: int
+    change: int
+    note: str
+    months: list[str]
+    series: list[Series]
+
+
+def pages(context: Context) -> Pages:
+    """Build the fragment. Without a known ``?tab=`` it holds the cards of all tabs."""
+    routes = Pages("record_cards", __name__, url_prefix="/hours")
+    loaders = {"overview": _load_overview, "hours": _load_hours, "honours": _load_honours}
+
+    @routes.get("/parts/people/<string:volunteer_id>")
+    @allow("coordinator")
+    def show_cards(volunteer_id: str) -> Response:
+        authorise_read(volunteer_id, current(), context=context)
+        tab = request.args.get("tab", "")
+        tabs = [tab] if tab in loaders else list(loaders)
+        balance = get_balance(volunteer_id, context.today, store=context.store)
+        values: dict[str, Any] = {}
+        for name in tabs:
+            values |= loaders[name](volunteer_id, context)
+        return fragment(
+            "statements/person_part.html",
+            tabs=tabs,
+            volunteer_id=volunteer_id,
+            balance=balance,
+            next_star=_describe_next_star(balance),
+            **values,
+        )
+
+    return routes
+
+
+def entry_rows(entries: Sequence[StatementEntry], volunteer_id: str) -> list[EntryRow]:
+    """Link credits to their correction page, unless they are the caller's own."""
+    can_correct = volunteer_id != current().volunteer_id
+    rows = []
+    for entry in entries:
+        is_reversal = entry["kind"] == "reversal"
+        if entry["minutes"] or not is_reversal:
+            folder = "/office/hours/lines" if can_correct and not is_reversal else "/hours"
+            rows.append(EntryRow(f"{folder}/{entry['journal_id']}", entry))
+    return rows
+
+
+def _load_overview(volunteer_id: str, context: Context) -> dict[str, Any]:
+    return {
+        "year": _compare_years(volunteer_id, context),
+        "waiting_minutes": context.store.unidentified.minutes(volunteer_id),
+    }
+
+
+def _load_hours(volunteer_id: str, context: Context) -> dict[str, Any]:
+    page, store = (volunteer_id, None, _PREVIEW_ROWS), context.store
+    statement = read_statement(*page, context=context, language=language())
+    return {
+        "rows": entry_rows(statement["items"], volunteer_id),
+        "wallet": read_wallet(volunteer_id, context.today, store=store),
+        "corrections": store.corrections.list_for_volunteer(*page),
+        "certificates": list_own_certificates(*page, context=context)["items"],
+    }
+
+
+def _load_honours(volunteer_id: str, context: Context) -> dict[str, Any]:
+    return {
+        name: list_records(kind, volunteer_id, None, _RECORD_ROWS, by=current(), context=context)
+        for name, kind in RECORDS.items()
+    }
+
+
+def _describe_next_star(balance: dict[str, Any]) -> str:
+    if not balance["next_star"]:
+        return t("已达到最高星级标准", "Enough for the highest star rating")
+    star, missing = balance["next_star"]["star"], minutes(balance["next_star"]["minutes"])
+    return t(f"距 {star} 星级还差 {missing}", f"{missing} to a {star}-star rating")
+
+
+def _compare_years(volunteer_id: str, context: Context) -> YearComparison:
+    today = context.today
+    rows = monthly_hours(volunteer_id, Month(today.year, _MONTHS), 2 * _MONTHS, context=context)
+    totals = [row["minutes"] for row in rows]
+    before, now = sum(totals[: today.month]), sum(totals[_MONTHS:])
+    firsts = [date(today.year, number, 1) for number in range(1, _MONTHS + 1)]
+    return YearComparison(
+        now,
+        now - before,
+        t(
+            f"去年截至{today.month}月底 {minutes(before)}",
+            f"{minutes(before)} by the end of {today:%b} last year",
+        ),
+        [t(f"{first.month}月", f"{first:%b}") for first in firsts],
+        [
+            _series(today.year - 1, totals[:_MONTHS], _MONTHS),
+            _series(today.year, totals[_MONTHS:], today.month),
+        ],
+    )
+
+
+def _series(year: int, totals: Sequence[int], months_begun: int) -> Series:
+    hours = [total / 60 if index < months_begun else None for index, total in enumerate(totals)]
+    return Series(str(year), hours, [minutes(total) for total in totals])
