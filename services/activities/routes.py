@@ -29,6 +29,7 @@ from services.activities.past_activities import api as past_activities_api
 from services.activities.past_activities import pages as past_activities_pages
 from services.activities.publishing import api as publishing_api
 from services.activities.publishing.pages import (
+    actions,
     activity_lists,
     editing,
     plan_links,
@@ -97,6 +98,7 @@ def page_blueprints(context: Context) -> list[Pages]:
         rosters_pages.pages(context),
         past_activities_pages.pages(context),
         activity_lists.pages(context),
+        actions.pages(context),
         publish.pages(context),
         series.pages(context),
         rotas_pages.pages(context),

@@ -7,14 +7,14 @@ from flask import Response, request
 from marshmallow import fields, validate
 from werkzeug.datastructures import MultiDict
 
-from services.activities.applicants.views import find_double_bookings
+from services.activities.applicants.views import build_person_rows, build_shift_rows, sum_places
 from services.activities.context import Context
 from services.activities.messages.api import MessageInput
 from services.activities.messages.operations import SendMessage, send_message
 from services.activities.messages.views import list_sent_messages
 from services.activities.programme.domain.lifecycle import undo_deadline
 from services.activities.programme.domain.records import ActivityView
-from services.activities.programme.operations.series import list_later_weeks
+from services.activities.programme.pages import show_activity_tab
 from services.activities.programme.views import get_managed_activity, serialise_activity
 from services.activities.rosters.api import RosterArgs
 from services.activities.rosters.operations import RosterPage, read_roster_page
@@ -27,13 +27,15 @@ from services.activities.sign_ups.operations.decisions import (
 from services.activities.sign_ups.operations.roster_access import Criteria
 from services.activities.sign_ups.pages import organiser_labels as labels
 from shared.json_types import JsonDict
-from shared.pages import Bilingual, Form, Pages, done, show, t
+from shared.pages import Bilingual, Form, Pages, done, t
 from shared.pages.form_data import form_to_json
+from shared.pages.words import when
 from shared.web import allow, current
 from shared.web.problems import language
 from shared.web.schemas import Id, Input, Prose
 
 _PAGE_SIZE = 50
+_FILTERS = ("shift_id", "status", "q", "cursor")
 
 
 class ChosenInput(Input):
@@ -107,70 +109,89 @@ def pages(context: Context) -> Pages:
                 f"Sent to {people} people." if people != 1 else "Sent to one person.",
             )
         form.seconds = None  # no countdown: the error says to try again tomorrow
-        return show(
+        shifts = activity["shifts"]
+        roles = dict.fromkeys(role["name"] for shift in shifts for role in shift["roles"])
+        return show_activity_tab(
             "applicants/message.html",
-            title=t("给报名者发消息", "Message volunteers"),
+            activity,
+            "message",
+            context,
             status=form.status,
-            back=(f"/organise/{activity_id}", activity["title"]),
             form=form,
-            activity=activity,
+            can_send=activity["status"] not in ("draft", "cancelled"),
+            shifts=[(shift["shift_id"], when(shift["start"])) for shift in shifts],
+            roles=[(name, name) for name in roles],
             sent=list_sent_messages(activity_id, caller, store=store),
             daily_limit=settings.messages_a_day,
-            labels=labels,
         )
 
     return routes
 
 
 def render_page(activity_id: str, form: Form, context: Context) -> Response:
-    """Render the activity and its sign-ups, with any errors in ``form``."""
+    """Render the overview, or the people if the query asks for them, with ``form``'s errors."""
     store, caller, now = context.store, current(), context.clock()
     record = get_managed_activity(activity_id, caller, store=store)
     activity = serialise_activity(record, store)
+    filters: JsonDict = {key: request.args[key] for key in _FILTERS if request.args.get(key)}
+    wants_people = request.args.get("tab") == "people" or any(
+        key in request.args for key in _FILTERS
+    )
+    tab = "people" if wants_people and record["status"] != "draft" else "overview"
+    if tab == "overview":
+        filters = _pending_filters(activity)
     roster: RosterPage = {"items": [], "next_cursor": None, "counts": {}, "counted_all": None}
-    args: JsonDict = {}
-    if record["status"] != "draft":
-        args, filter_form = _read_filters(activity), Form()
-        if filter_form.attempt(lambda: _load_roster(activity_id, args, context)):
+    if tab == "people" or filters:
+        filter_form = Form()
+        if filter_form.attempt(lambda: _load_roster(activity_id, filters, context)):
             roster = filter_form.result
         elif form.status == 200:
             form = filter_form
-    return show(
-        "applicants/people.html",
-        title=activity["title"],
+    manages = caller.reaches("organiser", record["organisation_path"])
+    has_ended = bool(record["ends_at"] and record["ends_at"] <= now)
+    url = f"/organise/{activity_id}"
+    return show_activity_tab(
+        f"applicants/{tab}.html",
+        record,
+        tab,
+        context,
         status=form.status,
-        back=("/organise", t("活动", "Activities")),
         activity=activity,
         form=form,
-        roster=roster,
-        overlaps=find_double_bookings(roster["items"], store=store, now=now),
-        undo_deadline=undo_deadline(record, now),
-        later_weeks=list_later_weeks(record, store),
-        args=args,
-        next_href=_next_page_url(activity_id, roster["next_cursor"]),
+        filters=_build_filter_form(filters),
+        counts=roster["counts"],
+        people=build_person_rows(roster["items"], store=store, now=now),
+        can_decide=record["status"] in ("published", "ended"),
+        decide_url=f"{url}/decide?{request.query_string.decode()}".removesuffix("?"),
+        next_href=_page_url(url, filters, roster["next_cursor"]) if roster["next_cursor"] else "",
+        first_href=_page_url(url, filters, "") if "cursor" in filters else "",
+        shifts=build_shift_rows(activity, manages=manages, now=now),
+        shift_options=[(shift["shift_id"], when(shift["start"])) for shift in activity["shifts"]],
+        totals=sum_places(activity),
+        undo_deadline=undo_deadline(record, now) if manages else None,
+        can_take_over=activity["needs_somebody"] and manages and not has_ended,
         labels=labels,
-        now=now,
-        manages=caller.reaches("organiser", record["organisation_path"]),
-        has_ended=bool(record["ends_at"] and record["ends_at"] <= now),
     )
 
 
-def _read_filters(activity: ActivityView) -> JsonDict:
-    """Return the roster filters, defaulting to pending applications if there are any.
+def _build_filter_form(filters: JsonDict) -> Form:
+    """Show the filters in use, also when another form of the page was submitted."""
+    return Form(filters, name="filters")
 
-    For a course the default shows one lesson, because a decision applies to all lessons.
+
+def _pending_filters(activity: ActivityView) -> JsonDict:
+    """Return the filters that select the pending applications, or none if there are none.
+
+    For a course they show one lesson, because a decision applies to all lessons.
     """
-    query = request.args
-    pending_shift_ids = [
+    shift_ids = [
         shift["shift_id"]
         for shift in activity["shifts"]
         if any(role["applied"] for role in shift["roles"])
     ]
-    if not query and pending_shift_ids:
-        return {"status": "applied"} | (
-            {"shift_id": pending_shift_ids[0]} if activity["course"] else {}
-        )
-    return {key: query[key] for key in ("shift_id", "status", "q", "cursor") if query.get(key)}
+    if not shift_ids:
+        return {}
+    return {"status": "applied"} | ({"shift_id": shift_ids[0]} if activity["course"] else {})
 
 
 def _load_roster(activity_id: str, args: JsonDict, context: Context) -> RosterPage:
@@ -182,10 +203,5 @@ def _load_roster(activity_id: str, args: JsonDict, context: Context) -> RosterPa
     return read_roster_page(criteria, sort, cursor, _PAGE_SIZE, current(), context=context)
 
 
-def _next_page_url(activity_id: str, cursor: str | None) -> str:
-    if not cursor:
-        return ""
-    filters = {
-        key: value for key, value in request.args.items() if key in ("shift_id", "status", "q")
-    }
-    return f"/organise/{activity_id}?{urlencode({**filters, 'cursor': cursor})}#people"
+def _page_url(url: str, filters: JsonDict, cursor: str) -> str:
+    return f"{url}?{urlencode({**filters, 'cursor': cursor})}#people"

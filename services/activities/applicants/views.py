@@ -1,11 +1,95 @@
-"""Find volunteers on a roster who are double-booked after a shift was rescheduled."""
+"""The shifts and people on an activity's page, with the actions that each allows."""
 
 from collections.abc import Sequence
 from datetime import datetime
+from typing import NamedTuple
 
-from services.activities.sign_ups.domain.roster_rows import RosterRow
+from services.activities.programme.domain.records import ActivityView, RoleView, ShiftView
+from services.activities.sign_ups.domain.roster_rows import RosterAttendance, RosterRow
 from services.activities.sign_ups.domain.rules import find_clash
 from services.activities.store import Store
+
+_DECIDABLE = ("applied", "accepted", "waitlisted", "declined")
+
+
+class PersonRow(NamedTuple):
+    sign_up: RosterRow
+    is_selectable: bool
+    can_move: bool
+    correctable: list[RosterAttendance]
+    clash: str | None  # the title of an activity at the same time
+
+
+class RoleRow(NamedTuple):
+    role: RoleView
+    missing: int  # people still needed to reach its minimum
+    can_invite: bool
+
+
+class ShiftRow(NamedTuple):
+    shift: ShiftView
+    roles: list[RoleRow]
+    can_take_attendance: bool
+    can_add_people: bool
+    can_cancel: bool
+
+
+class PlaceTotals(NamedTuple):
+    places: int
+    taken: int
+    waiting: int
+    applied: int
+
+
+def sum_places(activity: ActivityView) -> PlaceTotals:
+    roles = [
+        role for shift in activity["shifts"] if not shift["cancelled"] for role in shift["roles"]
+    ]
+    return PlaceTotals(
+        places=sum(role["places"] for role in roles),
+        taken=sum(role["taken"] for role in roles),
+        waiting=sum(role["waiting"] for role in roles),
+        applied=sum(role["applied"] for role in roles),
+    )
+
+
+def build_shift_rows(activity: ActivityView, *, manages: bool, now: datetime) -> list[ShiftRow]:
+    rows = []
+    for shift in activity["shifts"]:
+        is_held = not shift["cancelled"] and activity["status"] in ("published", "ended")
+        is_open = is_held and activity["status"] == "published" and shift["end"] > now
+        is_recruiting = is_open and shift["start"] > now
+        roles = [
+            RoleRow(
+                role,
+                missing=max(0, (role.get("minimum") or 0) - role["taken"]) if is_recruiting else 0,
+                can_invite=manages and is_recruiting and role["free"] > 0,
+            )
+            for role in shift["roles"]
+        ]
+        rows.append(ShiftRow(shift, roles, is_held, is_open, manages and is_open))
+    return rows
+
+
+def build_person_rows(rows: Sequence[RosterRow], *, store: Store, now: datetime) -> list[PersonRow]:
+    clashes = find_double_bookings(rows, store=store, now=now)
+    return [
+        PersonRow(
+            sign_up=row,
+            is_selectable=row["status"] in _DECIDABLE
+            and not (row["present"] or row["attendances"]),
+            can_move=row["status"] == "accepted"
+            and row["end"] > now
+            and (row["present"] or not row["attendances"]),
+            correctable=[
+                attendance
+                for attendance in row["attendances"]
+                if attendance["check_out_at"] and attendance["checked_in_by"] != "back_entry"
+            ],
+            clash=clashes.get(row["sign_up_id"]),
+        )
+        for row in rows
+    ]
 
 
 def find_double_bookings(

@@ -31,8 +31,6 @@ from shared.security.auth import Identity, OutOfScope
 from shared.storage import paging
 from shared.storage.mongo import Document
 
-_MAX_PER_GROUP = 60
-_PAGE_SIZE = 30
 _MAX_RECENT = 3
 
 
@@ -204,32 +202,6 @@ class CountedActivity(ActivityView):
     numbers: ActivityCounts
 
 
-def my_activities(
-    identity: Identity, *, all_units: bool, context: Context, now: datetime
-) -> dict[str, list[CountedActivity]]:
-    """Return the organiser's activities by stage: drafts, running, coming, to_close and done."""
-    owner_filter = _owner_filter(identity, all_units, context.store)
-    find = context.store.organiser_queries.list_in_stage
-    drafts = find(owner_filter, "draft", now, _MAX_PER_GROUP)
-    upcoming = find(owner_filter, "upcoming", now, _MAX_PER_GROUP)
-    to_close = find(owner_filter, "to_close", now, _MAX_PER_GROUP)
-    done = find(owner_filter, "finished", now, _MAX_RECENT)
-    by_id = _with_counts([*drafts, *upcoming, *to_close, *done], context.store, now)
-    early = timedelta(minutes=context.settings.check_in_opens_minutes)
-    running = {row["_id"] for row in upcoming if find_current_shift(row, now, early) is not None}
-
-    def serialise(rows: Sequence[Activity]) -> list[CountedActivity]:
-        return [by_id[row["_id"]] for row in rows]
-
-    return {
-        "drafts": serialise(drafts),
-        "running": serialise([row for row in upcoming if row["_id"] in running]),
-        "coming": serialise([row for row in upcoming if row["_id"] not in running]),
-        "to_close": serialise(to_close),
-        "done": serialise(done),
-    }
-
-
 def list_running(
     identity: Identity, limit: int, *, context: Context, now: datetime
 ) -> list[CountedActivity]:
@@ -243,19 +215,7 @@ def list_running(
             _owner_filter(identity, all_units, store), now, starts_by, limit
         )
     }
-    return list(_with_counts(list(rows.values())[:limit], store, now).values())
-
-
-def list_finished(
-    identity: Identity, page: int, *, all_units: bool, store: Store, now: datetime
-) -> tuple[list[CountedActivity], bool]:
-    """Return a page (from 0) of closed or cancelled activities, latest first, and if more exist."""
-    owner_filter = _owner_filter(identity, all_units, store)
-    rows = store.organiser_queries.list_in_stage(
-        owner_filter, "finished", now, _PAGE_SIZE + 1, skip=page * _PAGE_SIZE
-    )
-    by_id = _with_counts(rows[:_PAGE_SIZE], store, now)
-    return list(by_id.values()), len(rows) > _PAGE_SIZE
+    return list(add_counts(list(rows.values())[:limit], store, now).values())
 
 
 def list_recent(identity: Identity, *, store: Store) -> list[Activity]:
@@ -275,9 +235,8 @@ def _owner_filter(identity: Identity, all_units: bool, store: Store) -> Document
     return store.organiser_queries.owner_filter(identity.volunteer_id, paths or None)
 
 
-def _with_counts(
-    rows: Sequence[Activity], store: Store, now: datetime
-) -> dict[str, CountedActivity]:
+def add_counts(rows: Sequence[Activity], store: Store, now: datetime) -> dict[str, CountedActivity]:
+    """Serialise activities with their totals, keyed by id."""
     ids = [row["_id"] for row in rows]
     ended_ids = [row["_id"] for row in rows if row["ends_at"] and row["ends_at"] <= now]
     still_in, forgotten = (

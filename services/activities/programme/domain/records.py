@@ -149,6 +149,7 @@ class ActivityBase(TypedDict, total=False):
 
     # Optional: absent until first set, or in documents from earlier releases.
     bring: str
+    picture_id: str | None  # its public picture; see news/store.py
     sign_up_form: SignUpForm
     place_id: str | None  # the venue
     belongs_to: list[str]  # plan items and projects

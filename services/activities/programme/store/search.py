@@ -44,7 +44,7 @@ class ActivityQuery:
         if self.place_id:
             match["place_id"] = self.place_id
         if self.text:
-            match["$and"] = [{"$or": _search_conditions(self.text)}]
+            match["$and"] = [text_filter(self.text)]
         if self.near:
             circle = [[self.near.longitude, self.near.latitude], self.radius / EARTH_RADIUS_METRES]
             match["point"] = {"$geoWithin": {"$centerSphere": circle}}
@@ -53,6 +53,11 @@ class ActivityQuery:
                 {"organisation_path": {"$regex": f"^{re.escape(path)}"}} for path in self.paths
             ]
         return match
+
+
+def text_filter(text: str) -> Document:
+    """Build the filter for activities whose title or address matches the text."""
+    return {"$or": _search_conditions(text)}
 
 
 def _search_conditions(text: str) -> list[Document]:

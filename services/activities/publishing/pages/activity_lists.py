@@ -1,189 +1,236 @@
-"""The organiser's activity lists, and actions to publish, delete, cancel, take over and undo."""
+"""The lists of upcoming, unclosed and past activities. A person in charge needs no role."""
 
-from datetime import datetime
-from typing import Any
+from datetime import datetime, timedelta
+from typing import NamedTuple
 
-from flask import request
+from flask import Response, request
 
-from services.activities.applicants import pages as applicants_pages
 from services.activities.context import Context
-from services.activities.programme import views as programme_views
-from services.activities.programme.api import Reason
-from services.activities.programme.domain.not_found import NoSuchActivity, NoSuchShift
-from services.activities.programme.views import get_managed_activity
-from services.activities.publishing.operations.cancellation import (
-    CancelActivity,
-    CancelShift,
-    cancel_activity,
-    cancel_shift,
-)
-from services.activities.publishing.operations.drafts import DiscardDraft, discard_draft
-from services.activities.publishing.operations.editing import (
-    ChangeActivity,
-    UndoLastEdit,
-    change_activity,
-    undo_last_edit,
-)
-from services.activities.publishing.operations.publication import PublishActivity, publish_activity
-from services.activities.settings import ActivitySettings
-from shared.json_types import JsonDict
-from shared.pages import Form, Pages, done, show, t
-from shared.security.auth import Identity, RoleMissing
+from services.activities.programme.domain.records import Activity
+from services.activities.programme.pages import STATUS_BADGES, Action, describe_period, stage_of
+from services.activities.programme.views import CountedActivity, add_counts
+from services.activities.sign_ups.store.organiser_queries import Stage, StageQuery
+from shared.language.english import agree
+from shared.pages import Bilingual, Form, Pages, show, t
+from shared.pages.navigation import Link
+from shared.pages.words import clock
+from shared.security.auth import RoleMissing
+from shared.storage.mongo import Document
 from shared.web import allow, current
+
+PAGE_SIZE = 30
+_MAX_DRAFTS = 5
+_STAGE_LABELS: dict[Stage, Bilingual] = {
+    "running": Bilingual("正在进行", "On now"),
+    "draft": Bilingual("草稿", "Drafts"),
+    "coming": Bilingual("即将开始", "Coming up"),
+    "closed": Bilingual("已结项", "Closed"),
+    "cancelled": Bilingual("已取消或作废", "Cancelled or voided"),
+}
+
+
+class _Tab(NamedTuple):
+    """A list. Its first page starts with a few activities of each stage in ``leading``."""
+
+    href: str
+    label: Bilingual
+    empty_text: Bilingual
+    stage: Stage
+    choices: tuple[Stage, ...] = ()
+    leading: tuple[tuple[Stage, int], ...] = ()
+
+
+_UPCOMING = _Tab(
+    "/organise",
+    Bilingual("即将开展", "Upcoming"),
+    Bilingual(
+        "没有即将开展的活动。发布后，志愿者就可以报名。",
+        "Nothing is planned. Publish an activity so that volunteers can sign up.",
+    ),
+    "coming",
+    ("running", "draft", "coming"),
+    (("running", PAGE_SIZE), ("draft", _MAX_DRAFTS)),
+)
+_TO_CLOSE = _Tab(
+    "/organise/to-close",
+    Bilingual("待结项", "To close"),
+    Bilingual(
+        "没有待结项的活动。活动结束后，在这里核对考勤、填写总结。",
+        "Nothing to close. When an activity ends, review its attendance and summary here.",
+    ),
+    "to_close",
+)
+_PAST = _Tab(
+    "/organise/past",
+    Bilingual("往期", "Past"),
+    Bilingual(
+        "还没有结项的活动。活动结项后，在这里能看到档案。",
+        "No activities have been closed yet. Their archives will appear here.",
+    ),
+    "finished",
+    ("closed", "cancelled"),
+)
+
+
+class Row(NamedTuple):
+    activity: CountedActivity
+    href: str
+    period: str
+    badges: list[tuple[object, str]]
+    actions: list[Action]
+
+
+class _Listing(NamedTuple):
+    rows: list[Activity]
+    has_next_page: bool
+    shortened: list[Stage]  # leading stages that have more activities
 
 
 def pages(context: Context) -> Pages:
-    routes = Pages("organise", __name__, url_prefix="/organise")
-    _add_list_routes(routes, context)
-    _add_cancellation_routes(routes, context)
-    _add_management_routes(routes, context)
-    return routes
-
-
-def _add_list_routes(routes: Pages, context: Context) -> None:
-    """Add the list pages, which a person in charge can open without a role."""
-    settings: ActivitySettings = context.settings
+    routes = Pages("activity_lists", __name__, url_prefix="/organise")
 
     @routes.get("")
     @allow("volunteer")
-    def show_current() -> Any:
-        caller, now = current(), context.clock()
-        all_units, groups = _load_activities(caller, request.args.get("all"), now, context)
-        if not caller.has("organiser") and not any(groups.values()):
-            raise RoleMissing(role="organiser")
-        return show(
-            "publishing/activities.html",
-            title=t("活动", "Activities"),
-            groups=groups,
-            all_units=all_units,
-            now=now,
-            early=settings.check_in_opens_minutes,
-        )
+    def show_upcoming() -> Response:
+        return _render(_UPCOMING, context)
 
-    @routes.get("/done")
+    @routes.get("/to-close")
     @allow("volunteer")
-    def show_finished() -> Any:
-        page, all_units = request.args.get("page", "0"), request.args.get("all") == "1"
-        number = int(page) if page.isdecimal() and len(page) < 5 else 0
-        rows, has_more = programme_views.list_finished(
-            current(), number, all_units=all_units, store=context.store, now=context.clock()
-        )
-        return show(
-            "publishing/finished.html",
-            title=t("已结项和已取消", "Closed and cancelled"),
-            back=("/organise", t("活动", "Activities")),
-            rows=rows,
-            page=number,
-            has_more=has_more,
-            all_units=all_units,
-        )
+    def show_unclosed() -> Response:
+        return _render(_TO_CLOSE, context)
+
+    @routes.get("/past")
+    @routes.get("/done")  # its address in earlier releases
+    @allow("volunteer")
+    def show_past() -> Response:
+        return _render(_PAST, context)
+
+    return routes
 
 
-def _load_activities(
-    caller: Identity, all_param: str | None, now: datetime, context: Context
-) -> tuple[bool, JsonDict]:
-    """Return whether the list covers all the caller's organisations, and its activities.
-
-    Defaults to the caller's own activities, falling back to all if an organiser has none.
-    """
-    for all_units in (all_param == "1", True):
-        groups = programme_views.my_activities(
-            caller, all_units=all_units, context=context, now=now
-        )
-        if any(groups.values()) or all_param is not None or not caller.has("organiser"):
-            break
-    return all_units, groups
-
-
-def _add_cancellation_routes(routes: Pages, context: Context) -> None:
-    @routes.post("/<string:activity_id>/cancel")
-    @allow("organiser")
-    def cancel(activity_id: str) -> Any:
-        """Cancel the whole activity."""
-        form = Form()
-
-        def submit() -> Any:
-            message = CancelActivity(activity_id, form.load(Reason())["reason"], current())
-            return cancel_activity(message, context=context)
-
-        if not form.attempt(submit):
-            return applicants_pages.render_page(activity_id, form, context)
-        return done(
-            f"/organise/{activity_id}",
-            "活动已取消，报名者会收到通知。",
-            "Activity cancelled. Everyone who signed up will be notified.",
-        )
-
-    @routes.post("/shifts/<string:shift_id>/cancel")
-    @allow("organiser")
-    def cancel_one_shift(shift_id: str) -> Any:
-        activity, form = context.store.activities.get_by_shift(shift_id), Form()
-        if activity is None:
-            raise NoSuchShift()
-
-        def submit() -> Any:
-            message = CancelShift(shift_id, form.load(Reason())["reason"], current())
-            return cancel_shift(message, context=context)
-
-        if not form.attempt(submit):
-            return applicants_pages.render_page(activity["_id"], form, context)
-        return done(
-            f"/organise/{activity['_id']}",
-            "场次已取消，报名者会收到通知。",
-            "Shift cancelled. Everyone who signed up will be notified.",
-        )
-
-    @routes.post("/<string:activity_id>/take-back")
-    @allow("organiser")
-    def undo_last_change(activity_id: str) -> Any:
-        form, message = Form(), UndoLastEdit(activity_id, current())
-        if not form.attempt(lambda: undo_last_edit(message, context=context)):
-            return applicants_pages.render_page(activity_id, form, context)
-        return done(
-            f"/organise/{activity_id}",
-            "已撤销，报名已恢复，报名者会收到通知。",
-            "Change undone. Sign-ups will be restored and volunteers notified.",
-        )
+def _render(tab: _Tab, context: Context) -> Response:
+    """Render the caller's own activities, or by default all if an organiser has none here."""
+    caller, queries, args = current(), context.store.organiser_queries, request.args
+    now, paths = context.clock(), caller.paths("organiser")
+    owner = queries.owner_filter(caller.volunteer_id, None)
+    if not paths and tab is not _PAST and not queries.has_any(owner):
+        raise RoleMissing(role="organiser")
+    number = args.get("page", "0")
+    page = int(number) if number.isdecimal() and len(number) < 5 else 0
+    chosen = next((stage for stage in tab.choices if stage == args.get("status")), None)
+    starts_by = now + timedelta(minutes=context.settings.check_in_opens_minutes)
+    text, kind = (args.get(name, "").strip()[:50] for name in ("q", "kind"))
+    query = StageQuery(chosen or tab.stage, now, starts_by, text, kind)
+    leading = () if chosen or page else tab.leading
+    shows_all = bool(paths) and args.get("all") == "1"
+    listing = _Listing([], False, []) if shows_all else _load(owner, query, leading, page, context)
+    if shows_all or (paths and not listing.rows and "all" not in args):
+        shows_all, owner = True, queries.owner_filter(caller.volunteer_id, paths)
+        listing = _load(owner, query, leading, page, context)
+    counted = add_counts(listing.rows, context.store, now).values()
+    unclosed = query._replace(stage="to_close")
+    return show(
+        "publishing/activities.html",
+        title=str(tab.label),
+        tab=tab,
+        tabs=[
+            Link(item.href, str(item.label), item is tab) for item in (_UPCOMING, _TO_CLOSE, _PAST)
+        ],
+        rows=[_build_row(activity, now, starts_by) for activity in counted],
+        form=Form({"q": text, "kind": kind, "status": chosen, "all": int(shows_all)}),
+        scope=str(int(shows_all)),
+        is_organiser=bool(paths),
+        is_filtered=bool(text or kind or chosen or page),
+        stages=[(stage, _STAGE_LABELS[stage]) for stage in tab.choices],
+        kinds=[
+            (name, name)
+            for name in dict.fromkeys([*(queries.kinds(paths) if paths else ()), kind])
+            if name
+        ],
+        shortened=[(stage, _STAGE_LABELS[stage]) for stage in listing.shortened],
+        to_close=queries.count_in_stage(owner, unclosed) if leading else 0,
+        page=page,
+        has_next_page=listing.has_next_page,
+    )
 
 
-def _add_management_routes(routes: Pages, context: Context) -> None:
-    @routes.post("/<string:activity_id>/publish")
-    @allow("organiser")
-    def publish(activity_id: str) -> Any:
-        form, message = Form(), PublishActivity(activity_id, current())
-        if not form.attempt(lambda: publish_activity(message, context=context)):
-            return applicants_pages.render_page(activity_id, form, context)
-        url = f"/organise/{activity_id}"
-        return done(url, "已发布，可以报名了。", "Published. Volunteers can now sign up.")
+def _load(
+    owner: Document,
+    query: StageQuery,
+    leading: tuple[tuple[Stage, int], ...],
+    page: int,
+    context: Context,
+) -> _Listing:
+    find = context.store.organiser_queries.list_in_stage
+    rows: list[Activity] = []
+    shortened = []
+    for stage, limit in leading:
+        first = find(owner, query._replace(stage=stage), limit + 1)
+        rows += first[:limit]
+        if len(first) > limit:
+            shortened.append(stage)
+    rest = find(owner, query, PAGE_SIZE + 1, skip=page * PAGE_SIZE)
+    return _Listing([*rows, *rest[:PAGE_SIZE]], len(rest) > PAGE_SIZE, shortened)
 
-    @routes.post("/<string:activity_id>/discard")
-    @allow("organiser")
-    def delete_draft(activity_id: str) -> Any:
-        form, message = Form(), DiscardDraft(activity_id, current())
 
-        def submit() -> str:
-            try:
-                return discard_draft(message, store=context.store)
-            except NoSuchActivity:  # the button was pressed twice
-                return ""
+def _build_row(activity: CountedActivity, now: datetime, starts_by: datetime) -> Row:
+    url, numbers = f"/organise/{activity['activity_id']}", activity["numbers"]
+    open_shifts = [
+        shift
+        for shift in activity["shifts"]
+        if shift["cancelled"] is None and shift["start"] <= starts_by and shift["end"] > now
+    ]
+    stage = stage_of(activity, now, is_voided=activity["voided"], is_running=bool(open_shifts))
+    badges: list[tuple[object, str]] = [STATUS_BADGES[stage]]
+    if stage in ("published", "running"):
+        if missing := numbers["missing"]:
+            badges.append((t(f"还差 {missing} 人", f"{missing} more needed"), "warning"))
+        if waiting := numbers["waiting"]:
+            badges.append((t(f"候补 {waiting} 人", f"{waiting} waiting"), "secondary"))
+    if activity["needs_somebody"]:
+        badges.append((t("需要负责人", "No person in charge"), "warning"))
+    actions = _pending_tasks(activity) if stage in ("published", "running", "ended") else []
+    if stage == "running":
+        label = t("现场签到", "Take attendance")
+        actions += [
+            Action(
+                f"/onsite/{shift['shift_id']}",
+                f"{label} {clock(shift['start'])}" if len(open_shifts) > 1 else label,
+            )
+            for shift in open_shifts
+        ]
+    elif stage == "draft":
+        actions.append(Action(f"{url}/edit", t("继续填写", "Continue editing")))
+    elif stage == "ended":
+        actions.append(Action(f"{url}/close", t("去结项", "Close activity")))
+    return Row(
+        activity=activity,
+        href=f"{url}/archive" if stage == "closed" else url,
+        period=describe_period(activity["starts_at"], activity["ends_at"]),
+        badges=badges,
+        actions=actions,
+    )
 
-        if not form.attempt(submit):
-            return applicants_pages.render_page(activity_id, form, context)
-        return done(
-            "/organise",
-            f"草稿{form.result and f'“{form.result}”'}已删除。",
-            f"The draft {form.result and f'“{form.result}” '}has been deleted.",
-        )
 
-    @routes.post("/<string:activity_id>/take-over")
-    @allow("organiser")
-    def take_over(activity_id: str) -> Any:
-        """Make the caller the activity's person in charge."""
-        form, caller = Form(), current()
-        revision = get_managed_activity(activity_id, caller, store=context.store)["revision"]
-        fields = {"person_in_charge_id": caller.volunteer_id}
-        message = ChangeActivity(activity_id, revision, fields, caller)
-        if not form.attempt(lambda: change_activity(message, context=context)):
-            return applicants_pages.render_page(activity_id, form, context)
-        url = f"/organise/{activity_id}"
-        return done(url, "现在由您负责。", "You are now the person in charge.")
+def _pending_tasks(activity: CountedActivity) -> list[Action]:
+    url, numbers = f"/organise/{activity['activity_id']}", activity["numbers"]
+    tasks = (
+        (
+            numbers["applied"],
+            "?status=applied#people",
+            "%d 份报名待审核",
+            "%d application[s] to review",
+        ),
+        (numbers["still_in"], "/close#still-in", "%d 人未签退", "%d not checked out"),
+        (
+            numbers["forgotten"],
+            "/close#forgotten",
+            "%d 人忘记签退，请核对",
+            "Review %d missed check-out[s]",
+        ),
+    )
+    return [
+        Action(url + path, t(zh, agree(en, count)) % count)
+        for count, path, zh, en in tasks
+        if count
+    ]

@@ -10,6 +10,7 @@ from services.activities.context import Context
 from services.activities.programme.api import Reason
 from services.activities.programme.domain.courses import get_course_terms
 from services.activities.programme.domain.weekly_series import MAX_WEEKS
+from services.activities.programme.pages import STATUS_BADGES
 from services.activities.programme.views import get_managed_activity
 from services.activities.publishing.api import RepeatInput
 from services.activities.publishing.operations.cancellation import CancelActivity
@@ -21,7 +22,6 @@ from services.activities.publishing.operations.series import (
     repeat_weekly,
     weeks_ahead,
 )
-from services.activities.sign_ups.pages.organiser_labels import STATUS
 from shared.pages import Bilingual, Form, Pages, done, show, t
 from shared.web import allow, current
 from shared.web.problems import language
@@ -116,7 +116,7 @@ def describe_week(one: WeekOutcome) -> dict[str, Any]:
     """Return the display values for ``one``, the result for one week of a weekly series."""
     label, kind = _WEEK_BADGES[one.status]
     if one.status == "done" and one.activity and one.activity["status"] == "published":
-        label = STATUS["published"][0]
+        label = STATUS_BADGES["published"][0]
     reason = one.refusal.text(language()) if one.refusal else ""
     if one.refusal and one.activity:
         reason += t("（已存为草稿）", " (saved as a draft)")

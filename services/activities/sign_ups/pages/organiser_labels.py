@@ -7,14 +7,6 @@ from services.activities.sign_ups.domain.roster_rows import FLAG_LABELS
 from shared.pages import Bilingual
 
 Row = Mapping[str, Any]
-STATUS: Mapping[str, tuple[Bilingual, str]] = {
-    "draft": (Bilingual("草稿", "Draft"), "secondary"),
-    "published": (Bilingual("已发布", "Published"), "success"),
-    "ended": (Bilingual("待结项", "Ready to close"), "warning"),
-    "closed": (Bilingual("已结项", "Closed"), "secondary"),
-    "voided": (Bilingual("已作废", "Voided"), "danger"),
-    "cancelled": (Bilingual("已取消", "Cancelled"), "danger"),
-}
 SIGN_UPS: Mapping[str, Bilingual] = {
     "applied": Bilingual("待审核", "Pending"),
     "accepted": Bilingual("已录取", "Accepted"),
@@ -23,6 +15,12 @@ SIGN_UPS: Mapping[str, Bilingual] = {
     "withdrawn": Bilingual("已取消报名", "Sign-up cancelled"),
     "cancelled": Bilingual("已取消", "Cancelled"),
     "no_show": Bilingual("缺席", "No-show"),
+}
+SIGN_UP_TONES: Mapping[str, str] = {
+    "applied": "warning",
+    "accepted": "success",
+    "waitlisted": "info",
+    "no_show": "danger",
 }
 MARKS: Mapping[str, Bilingual] = {mark: Bilingual(*label) for mark, label in FLAG_LABELS.items()}
 

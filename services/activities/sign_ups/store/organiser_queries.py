@@ -3,11 +3,12 @@
 import re
 from collections.abc import Iterable, Sequence
 from datetime import datetime
-from typing import Any, Literal, cast
+from typing import Any, Literal, NamedTuple, cast
 
 from pymongo import ASCENDING, DESCENDING, IndexModel
 
 from services.activities.programme.domain.records import Activity
+from services.activities.programme.store.search import text_filter
 from services.activities.sign_ups.domain.records import SignUp
 from services.activities.sign_ups.store.count_cache import TOTALS_TTL, CountCache, is_large
 from shared.storage.mongo import Db, Document
@@ -16,7 +17,7 @@ from shared.time.clock import Clock, system_clock
 FORGOTTEN = "forgotten_check_out"
 EXPECTED_STATUSES = ("accepted", "no_show")
 """Statuses of the volunteers who were expected to attend."""
-Stage = Literal["draft", "upcoming", "to_close", "finished"]
+Stage = Literal["running", "draft", "coming", "to_close", "finished", "closed", "cancelled"]
 INDEXES = {
     "activities": [
         IndexModel([("person_in_charge_id", ASCENDING), ("starts_at", ASCENDING)]),
@@ -47,6 +48,36 @@ _MINUTES: dict[str, Document] = {
 }
 
 
+class StageQuery(NamedTuple):
+    """Activities in a stage. A running one has an unfinished shift starting by ``starts_by``."""
+
+    stage: Stage
+    now: datetime
+    starts_by: datetime
+    text: str = ""
+    kind: str = ""
+
+    def filter(self) -> Document:
+        shift = {"cancelled": None, "start": {"$lte": self.starts_by}, "end": {"$gt": self.now}}
+        unfinished = {"status": "published", "ends_at": {"$gt": self.now}}
+        over = {"status": "published", "ends_at": {"$lte": self.now}}
+        stages: dict[Stage, Document] = {
+            "running": {**unfinished, "shifts": {"$elemMatch": shift}},
+            "draft": {"status": "draft"},
+            "coming": {**unfinished, "shifts": {"$not": {"$elemMatch": shift}}},
+            "to_close": {"$or": [{"status": "ended"}, over]},
+            "finished": {"status": {"$in": ["closed", "cancelled"]}},
+            "closed": {"status": "closed"},
+            "cancelled": {"status": "cancelled"},
+        }
+        conditions = [stages[self.stage]]
+        if self.text:
+            conditions.append(text_filter(self.text))
+        if self.kind:
+            conditions.append({"kind": self.kind})
+        return {"$and": conditions}
+
+
 class OrganiserQueries:
     """Read-only queries for the organiser pages."""
 
@@ -66,19 +97,17 @@ class OrganiserQueries:
         return {"$or": [{"person_in_charge_id": volunteer_id}, {"created_by": volunteer_id}]}
 
     def list_in_stage(
-        self, owner_filter: Document, stage: Stage, now: datetime, limit: int, *, skip: int = 0
+        self, owner_filter: Document, query: StageQuery, limit: int, *, skip: int = 0
     ) -> list[Activity]:
-        """Return the activities in a stage: upcoming ones soonest first, others latest first."""
-        over = {"status": "published", "ends_at": {"$lte": now}}
-        queries: dict[Stage, Document] = {
-            "draft": {"status": "draft"},
-            "upcoming": {"status": "published", "ends_at": {"$gt": now}},
-            "to_close": {"$or": [{"status": "ended"}, over]},
-            "finished": {"status": {"$in": ["closed", "cancelled"]}},
-        }
-        return self._find_activities(
-            owner_filter, queries[stage], limit, newest=stage != "upcoming", skip=skip
-        )
+        """Return the activities in a stage: coming ones soonest first, others latest first."""
+        newest = query.stage != "coming"
+        return self._find_activities(owner_filter, query.filter(), limit, newest=newest, skip=skip)
+
+    def count_in_stage(self, owner_filter: Document, query: StageQuery) -> int:
+        return self._activities.count_documents({"$and": [owner_filter, query.filter()]})
+
+    def has_any(self, owner_filter: Document) -> bool:
+        return self._activities.find_one(owner_filter, {"_id": 1}) is not None
 
     def list_recent(self, owner_filter: Document, limit: int) -> list[Activity]:
         """Return the latest activities other than drafts."""
@@ -130,9 +159,7 @@ class OrganiserQueries:
         self, owner_filter: Document, now: datetime, starts_by: datetime, limit: int
     ) -> list[Activity]:
         """Find published activities with a shift that starts by ``starts_by`` and is not over."""
-        shift = {"cancelled": None, "start": {"$lte": starts_by}, "end": {"$gt": now}}
-        query = {"status": "published", "ends_at": {"$gt": now}, "shifts": {"$elemMatch": shift}}
-        return self._find_activities(owner_filter, query, limit, newest=True)
+        return self.list_in_stage(owner_filter, StageQuery("running", now, starts_by), limit)
 
     def kinds(self, paths: Sequence[str]) -> list[str]:
         """Return the activity kinds most used in these subtrees."""

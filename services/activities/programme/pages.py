@@ -1,0 +1,311 @@
+"""The header, actions and tabs that the staff pages of one activity share (record.html)."""
+
+from dataclasses import dataclass
+from datetime import datetime, timedelta
+from typing import Any, NamedTuple
+
+from flask import Response
+
+from services.activities.context import Context
+from services.activities.programme.domain.courses import get_course_terms
+from services.activities.programme.domain.records import Activity, ActivityBase, ShiftView
+from services.activities.programme.operations.series import list_later_weeks
+from services.activities.programme.views import find_current_shift, shifts_with_counts
+from shared.pages import Bilingual, show, t
+from shared.pages.navigation import Link
+from shared.pages.words import clock, day, when
+from shared.web import current
+
+STATUS_BADGES = {
+    "draft": (Bilingual("草稿", "Draft"), "secondary"),
+    "published": (Bilingual("已发布", "Published"), "info"),
+    "running": (Bilingual("正在进行", "On now"), "success"),
+    "ended": (Bilingual("待结项", "Ready to close"), "warning"),
+    "closed": (Bilingual("已结项", "Closed"), "secondary"),
+    "voided": (Bilingual("已作废", "Voided"), "danger"),
+    "cancelled": (Bilingual("已取消", "Cancelled"), "danger"),
+}
+_TABS = {
+    "overview": ("", Bilingual("概览", "Overview")),
+    "people": ("?tab=people", Bilingual("报名名单", "People")),
+    "questions": ("/questions", Bilingual("报名表", "Sign-up form")),
+    "rota": ("/rota", Bilingual("排班表", "Rota")),
+    "lessons": ("/lessons", Bilingual("出勤簿", "Attendance sheet")),
+    "contacts": ("/emergency-contacts", Bilingual("紧急联系人", "Emergency contacts")),
+    "message": ("/message", Bilingual("消息", "Messages")),
+    "close": ("/close", Bilingual("照片和总结", "Photos and summary")),
+    "archive": ("/archive", Bilingual("活动档案", "Archive")),
+}
+
+
+class Action(NamedTuple):
+    """A link, or a button that posts to ``href``."""
+
+    href: str
+    label: str
+    symbol: str = ""
+    is_post: bool = False
+
+
+class Confirmation(NamedTuple):
+    """The arguments of ``ui.confirm_button``."""
+
+    action: str
+    label: str
+    question: str
+    yes: str
+    reason: str | None = None
+
+
+class ActivityHeader(NamedTuple):
+    url: str
+    title: str
+    picture_id: str | None
+    badge: tuple[Bilingual, str]
+    subtitle: str
+    primary: Action | None
+    edit_url: str
+    more: list[Action]
+    confirmations: list[Confirmation]
+    tabs: list[Link]
+
+
+@dataclass(frozen=True, slots=True)
+class _Situation:
+    activity: Activity
+    shifts: list[ShiftView]
+    stage: str  # a key of STATUS_BADGES
+    current_shift_id: str | None
+    later_weeks: int
+    manages: bool  # False for a person in charge without a role
+    now: datetime
+
+    @property
+    def url(self) -> str:
+        return f"/organise/{self.activity['_id']}"
+
+    @property
+    def is_open(self) -> bool:
+        return self.stage in ("published", "running")
+
+
+def show_activity_tab(
+    template: str, activity: Activity, tab: str, context: Context, /, **values: Any
+) -> Response:
+    """Render a template that extends programme/record.html. The caller has checked access."""
+    title = activity["title"]
+    return show(
+        template,
+        title=title if tab == "overview" else f"{_TABS[tab][1]} · {title}",
+        back=("/organise", t("活动", "Activities")),
+        header=_build_header(activity, tab, context),
+        **values,
+    )
+
+
+def stage_of(activity: ActivityBase, now: datetime, *, is_voided: bool, is_running: bool) -> str:
+    """Return the key of the activity's badge. The stored status lags behind its end time."""
+    if is_voided:
+        return "voided"
+    if activity["status"] != "published":
+        return activity["status"]
+    if activity["ends_at"] and activity["ends_at"] <= now:
+        return "ended"
+    return "running" if is_running else "published"
+
+
+def describe_period(start: datetime | None, end: datetime | None) -> str:
+    if start is None or end is None:
+        return t("还没有场次", "No shifts yet")
+    if day(start) == day(end):
+        return f"{when(start)}–{clock(end)}"
+    return f"{when(start)} – {when(end)}"
+
+
+def _build_header(activity: Activity, tab: str, context: Context) -> ActivityHeader:
+    store, now = context.store, context.clock()
+    counters = {row["_id"]: row for row in store.places.list_for_activities([activity["_id"]])}
+    early = timedelta(minutes=context.settings.check_in_opens_minutes)
+    shift = find_current_shift(activity, now, early)
+    state = _Situation(
+        activity=activity,
+        shifts=shifts_with_counts(activity, counters),
+        stage=stage_of(
+            activity, now, is_voided=bool(activity.get("voided")), is_running=shift is not None
+        ),
+        current_shift_id=shift["shift_id"] if shift else None,
+        later_weeks=len(list_later_weeks(activity, store)),
+        manages=current().reaches("organiser", activity["organisation_path"]),
+        now=now,
+    )
+    primary, tabs = _primary_action(state), _tabs(state, tab)
+    if primary and primary.href == state.url + _TABS[tab][0]:
+        primary = None
+    period = describe_period(activity["starts_at"], activity["ends_at"])
+    is_editable = state.manages and (state.is_open or state.stage == "draft")
+    return ActivityHeader(
+        url=state.url,
+        title=activity["title"],
+        picture_id=activity.get("picture_id"),
+        badge=STATUS_BADGES[state.stage],
+        subtitle=" · ".join(filter(None, (period, activity["address"]))),
+        primary=primary,
+        edit_url=f"{state.url}/edit" if is_editable else "",
+        more=[action for action in _more_actions(state) if action != primary],
+        confirmations=_confirmations(state) if state.manages else [],
+        tabs=tabs,
+    )
+
+
+def _primary_action(state: _Situation) -> Action | None:
+    if state.stage == "running":
+        href = f"/onsite/{state.current_shift_id}"
+        return Action(href, t("现场签到", "Take attendance"), "qr-code-scan")
+    if state.stage == "published":
+        message = Action(f"{state.url}/message", t("发消息", "Send message"), "chat-left-text")
+        return _invitation(state) or message
+    if not state.manages:
+        return None
+    if state.stage == "draft":
+        return Action(f"{state.url}/publish", t("发布", "Publish"), "send", is_post=True)
+    if state.stage == "ended":
+        return Action(f"{state.url}/close", t("结项", "Close activity"), "check2-circle")
+    return _copy(state)
+
+
+def _invitation(state: _Situation) -> Action | None:
+    """Return the action that invites people to the first role with a free place."""
+    urls = (
+        f"/organise/shifts/{shift['shift_id']}/invite?role_id={role['role_id']}"
+        for shift in state.shifts
+        if shift["cancelled"] is None and shift["start"] > state.now
+        for role in shift["roles"]
+        if role["free"]
+    )
+    url = next(urls, None) if state.manages else None
+    return Action(url, t("邀请志愿者", "Invite volunteers"), "person-plus") if url else None
+
+
+def _copy(state: _Situation) -> Action:
+    href = f"/organise/new?from={state.activity['_id']}"
+    return Action(href, t("复制活动", "Copy activity"), "files")
+
+
+def _more_actions(state: _Situation) -> list[Action]:
+    activity, stage, manages = state.activity, state.stage, state.manages
+    public_url = f"/activities/{activity['_id']}"
+    void = (
+        t("恢复活动", "Restore activity") if stage == "voided" else t("作废活动", "Void activity")
+    )
+    candidates = [
+        (
+            state.is_open or stage == "ended",
+            Action(public_url, t("查看公开页面", "View public page"), "box-arrow-up-right"),
+        ),
+        (
+            state.is_open,
+            Action(
+                f"{public_url}/poster.pdf", t("海报（带二维码）", "Poster with QR code"), "qr-code"
+            ),
+        ),
+        (
+            stage != "draft",
+            Action(
+                f"/office/rosters/export.xlsx?activity_id={activity['_id']}",
+                t("导出花名册（Excel）", "Export roster (Excel)"),
+                "download",
+            ),
+        ),
+        (manages, _copy(state)),
+        (
+            manages and activity["starts_at"] is not None and activity["status"] != "cancelled",
+            Action(f"{state.url}/repeat", t("每周重复", "Repeat weekly"), "arrow-repeat"),
+        ),
+        (
+            manages and stage != "draft" and not state.is_open,
+            Action(f"{state.url}/void", void, "slash-circle"),
+        ),
+    ]
+    return [action for is_offered, action in candidates if is_offered]
+
+
+def _confirmations(state: _Situation) -> list[Confirmation]:
+    url, reason = state.url, t("原因（将通知报名者）", "Reason (shared with volunteers)")
+    candidates = [
+        (
+            bool(state.activity.get("picture_id")),
+            Confirmation(
+                f"{url}/picture/remove",
+                t("删除封面图片", "Remove picture"),
+                t(
+                    "图片将从本活动删除，不能恢复。复制或重复出的活动各有一份，请分别删除。",
+                    "This cannot be undone. Copies and other dates keep their own picture.",
+                ),
+                t("确认删除图片", "Remove picture"),
+            ),
+        ),
+        (
+            state.stage == "draft",
+            Confirmation(
+                f"{url}/discard",
+                t("删除草稿", "Delete draft"),
+                t(
+                    "删除后不能恢复。没有人报过名，也不会通知任何人。",
+                    "This cannot be undone. No one has signed up, so no one will be notified.",
+                ),
+                t("确认删除草稿", "Delete draft"),
+            ),
+        ),
+        (
+            state.is_open,
+            Confirmation(
+                f"{url}/cancel",
+                t("取消活动", "Cancel the activity"),
+                t(
+                    "所有报名者会立即收到通知；已签到的人计时到此为止。一小时内可以撤销。",
+                    "Everyone signed up will be notified. Anyone checked in is credited up to "
+                    "now. You can undo this within an hour.",
+                ),
+                t("确认取消活动", "Cancel the activity"),
+                reason,
+            ),
+        ),
+        (
+            state.is_open and state.later_weeks > 0,
+            Confirmation(
+                f"{url}/series/cancel",
+                t("取消这一次和以后各次", "Cancel this and all later dates"),
+                t(
+                    f"本次和以后的 {state.later_weeks} 次都会取消，报名者会马上收到通知。",
+                    f"This date and {state.later_weeks} more will be cancelled. "
+                    "Everyone signed up will be notified.",
+                ),
+                t("确认全部取消", "Cancel all dates"),
+                reason,
+            ),
+        ),
+    ]
+    return [confirmation for is_offered, confirmation in candidates if is_offered]
+
+
+def _tabs(state: _Situation, current_tab: str) -> list[Link]:
+    activity, stage = state.activity, state.stage
+    has_people = stage != "draft"
+    is_repeated = bool(state.later_weeks or activity.get("series") or len(state.shifts) > 1)
+    is_shown = {
+        "overview": True,
+        "people": has_people,
+        "questions": state.is_open or stage == "draft",
+        "rota": has_people and is_repeated,
+        "lessons": has_people and bool(get_course_terms(activity)),
+        "contacts": has_people and "sign_up_form" in activity,
+        "message": has_people and activity["status"] != "cancelled",
+        "close": state.is_open or stage == "ended",
+        "archive": stage in ("closed", "voided"),
+    }
+    applied = sum(role["applied"] for shift in state.shifts for role in shift["roles"])
+    return [
+        Link(state.url + path, str(label), key == current_tab, applied if key == "people" else 0)
+        for key, (path, label) in _TABS.items()
+        if is_shown[key] or key == current_tab
+    ]

@@ -1,0 +1,126 @@
+"""The buttons of an activity's page: publish, delete, cancel, take over and undo."""
+
+from typing import Any
+
+from services.activities.applicants import pages as applicants_pages
+from services.activities.context import Context
+from services.activities.programme.api import Reason
+from services.activities.programme.domain.not_found import NoSuchActivity, NoSuchShift
+from services.activities.programme.views import get_managed_activity
+from services.activities.publishing.operations.cancellation import (
+    CancelActivity,
+    CancelShift,
+    cancel_activity,
+    cancel_shift,
+)
+from services.activities.publishing.operations.drafts import DiscardDraft, discard_draft
+from services.activities.publishing.operations.editing import (
+    ChangeActivity,
+    UndoLastEdit,
+    change_activity,
+    undo_last_edit,
+)
+from services.activities.publishing.operations.publication import PublishActivity, publish_activity
+from shared.pages import Form, Pages, done
+from shared.web import allow, current
+
+
+def pages(context: Context) -> Pages:
+    routes = Pages("organise", __name__, url_prefix="/organise")
+    _add_cancellation_routes(routes, context)
+    _add_management_routes(routes, context)
+    return routes
+
+
+def _add_cancellation_routes(routes: Pages, context: Context) -> None:
+    @routes.post("/<string:activity_id>/cancel")
+    @allow("organiser")
+    def cancel(activity_id: str) -> Any:
+        """Cancel the whole activity."""
+        form = Form()
+
+        def submit() -> Any:
+            message = CancelActivity(activity_id, form.load(Reason())["reason"], current())
+            return cancel_activity(message, context=context)
+
+        if not form.attempt(submit):
+            return applicants_pages.render_page(activity_id, form, context)
+        return done(
+            f"/organise/{activity_id}",
+            "活动已取消，报名者会收到通知。",
+            "Activity cancelled. Everyone who signed up will be notified.",
+        )
+
+    @routes.post("/shifts/<string:shift_id>/cancel")
+    @allow("organiser")
+    def cancel_one_shift(shift_id: str) -> Any:
+        activity, form = context.store.activities.get_by_shift(shift_id), Form()
+        if activity is None:
+            raise NoSuchShift()
+
+        def submit() -> Any:
+            message = CancelShift(shift_id, form.load(Reason())["reason"], current())
+            return cancel_shift(message, context=context)
+
+        if not form.attempt(submit):
+            return applicants_pages.render_page(activity["_id"], form, context)
+        return done(
+            f"/organise/{activity['_id']}",
+            "场次已取消，报名者会收到通知。",
+            "Shift cancelled. Everyone who signed up will be notified.",
+        )
+
+    @routes.post("/<string:activity_id>/take-back")
+    @allow("organiser")
+    def undo_last_change(activity_id: str) -> Any:
+        form, message = Form(), UndoLastEdit(activity_id, current())
+        if not form.attempt(lambda: undo_last_edit(message, context=context)):
+            return applicants_pages.render_page(activity_id, form, context)
+        return done(
+            f"/organise/{activity_id}",
+            "已撤销，报名已恢复，报名者会收到通知。",
+            "Change undone. Sign-ups will be restored and volunteers notified.",
+        )
+
+
+def _add_management_routes(routes: Pages, context: Context) -> None:
+    @routes.post("/<string:activity_id>/publish")
+    @allow("organiser")
+    def publish(activity_id: str) -> Any:
+        form, message = Form(), PublishActivity(activity_id, current())
+        if not form.attempt(lambda: publish_activity(message, context=context)):
+            return applicants_pages.render_page(activity_id, form, context)
+        url = f"/organise/{activity_id}"
+        return done(url, "已发布，可以报名了。", "Published. Volunteers can now sign up.")
+
+    @routes.post("/<string:activity_id>/discard")
+    @allow("organiser")
+    def delete_draft(activity_id: str) -> Any:
+        form, message = Form(), DiscardDraft(activity_id, current())
+
+        def submit() -> str:
+            try:
+                return discard_draft(message, store=context.store)
+            except NoSuchActivity:  # the button was pressed twice
+                return ""
+
+        if not form.attempt(submit):
+            return applicants_pages.render_page(activity_id, form, context)
+        return done(
+            "/organise",
+            f"草稿{form.result and f'“{form.result}”'}已删除。",
+            f"The draft {form.result and f'“{form.result}” '}has been deleted.",
+        )
+
+    @routes.post("/<string:activity_id>/take-over")
+    @allow("organiser")
+    def take_over(activity_id: str) -> Any:
+        """Make the caller the activity's person in charge."""
+        form, caller = Form(), current()
+        revision = get_managed_activity(activity_id, caller, store=context.store)["revision"]
+        fields = {"person_in_charge_id": caller.volunteer_id}
+        message = ChangeActivity(activity_id, revision, fields, caller)
+        if not form.attempt(lambda: change_activity(message, context=context)):
+            return applicants_pages.render_page(activity_id, form, context)
+        url = f"/organise/{activity_id}"
+        return done(url, "现在由您负责。", "You are now the person in charge.")
