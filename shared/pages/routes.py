@@ -26,6 +26,7 @@ _POLICY = (
     "connect-src 'self'; worker-src 'self'; manifest-src 'self'; form-action 'self'; "
     "base-uri 'none'; frame-ancestors 'none'"
 )
+_MAX_FORM_PARTS = 3000  # the largest activity form has about 2,600 fields
 _HEADERS = {
     "Content-Security-Policy": _POLICY,
     "Vary": "Cookie, Accept-Language",
@@ -62,6 +63,7 @@ class Pages(Blueprint):
 def _before_request() -> Any:
     if request.mimetype == "multipart/form-data" and cookies.get(cookies.SESSION):
         request.max_content_length = MAX_UPLOAD_BODY_BYTES
+        request.max_form_parts = _MAX_FORM_PARTS
     if renewal := _authenticate():
         return renewal
     if request.method == "POST":
