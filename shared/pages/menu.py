@@ -105,14 +105,25 @@ _VOLUNTEERS = Section(
             _unlisted("/office/people/import-qualifications", "导入资格", "Import qualifications"),
         ),
         _tab("/office/teams", "服务队", "Teams"),
-        _tab("/office/records/trainings", "培训", "Training", "organiser")._replace(key="training"),
+        _tab(
+            "/office/records/trainings",
+            "培训",
+            "Training",
+            "organiser",
+            _unlisted("/office/records/new/trainings", "登记培训", "Record training", "organiser"),
+            _unlisted(
+                "/office/records/import-trainings", "导入培训记录", "Import training records"
+            ),
+        )._replace(key="training"),
         Tab(
             "荣誉与评选",
             "Honours and awards",
             (
-                MenuPage("/office/records", "已获荣誉", "Honours received", "organiser"),
+                MenuPage("/office/records/honours", "已获荣誉", "Honours received", "organiser"),
                 MenuPage("/desk/awards", "评选表彰", "Award rounds", "organiser"),
                 MenuPage("/office/records/evaluations", "服务评价", "Evaluations", "organiser"),
+                _unlisted("/office/records", "已获荣誉", "Honours received", "organiser"),
+                _unlisted("/office/records/import-honours", "导入荣誉", "Import honours"),
                 _unlisted("/desk/nominations", "评选推荐", "Nominations", "organiser"),
                 _unlisted("/desk/award-objections", "评选异议", "Award objections"),
             ),
@@ -155,8 +166,8 @@ _HOURS = Section(
             "兑换",
             "Rewards",
             (
-                MenuPage("/office/shop", "凭码领取", "Collection", "organiser"),
-                MenuPage("/office/shop/offers", "兑换物品", "Items", "organiser"),
+                MenuPage("/office/shop", "凭码领取", "Reward collection", "organiser"),
+                MenuPage("/office/shop/offers", "兑换物品", "Reward items", "organiser"),
                 MenuPage("/office/shop/reservations", "兑换记录", "Reservations", "organiser"),
             ),
             key="rewards",
@@ -324,6 +335,7 @@ SETTINGS = Section(
                     icon="sliders",
                     about=("时长和时间币如何计算", "How hours and time credits are calculated"),
                 ),
+                _unlisted("/office/rules/waiting", "待确认的新规则", "Rules to confirm"),
                 MenuPage(
                     "/office/rules/trials",
                     "规则试算",

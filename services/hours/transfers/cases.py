@@ -225,7 +225,7 @@ def _must_reach_predecessor(record: Record, by: Identity, context: Any) -> None:
 
 SUCCESSIONS = CaseType(
     "succession",
-    ("机构合并承接", "Mergers"),
+    ("机构合并承接", "Organisation mergers"),
     "custody",
     noun=("机构合并承接", "merger"),
     fields=(

@@ -204,8 +204,9 @@ _REINSTATE = Transition(
 )
 HONOURS = CaseType(
     "honour",
-    ("荣誉", "Honours"),
+    ("已获荣誉", "Honours received"),
     "honours",
+    noun=("荣誉", "honour"),
     fields=(
         VOLUNTEER_FIELD,
         _TITLE,

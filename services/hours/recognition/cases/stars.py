@@ -32,7 +32,7 @@ class NoSuchApplication(NotFound):
     """Raised when no application has the given id."""
 
     zh = "没有这条星级申请。"
-    en = "Star application not found."
+    en = "Star rating request not found."
 
 
 class NotOnApplication(Conflict):
@@ -73,21 +73,21 @@ class ApplicationDecided(Conflict):
     """Raised when an application has already been decided."""
 
     zh = "这条星级申请已有处理结果。"
-    en = "This application has already been decided."
+    en = "This request has already been decided."
 
 
 class OwnApplication(Forbidden):
     """Raised when a coordinator reviews their own application."""
 
     zh = "不能审核自己的星级申请。"
-    en = "You cannot review your own application."
+    en = "You cannot review your own request."
 
 
 class WhyMissing(Invalid):
     """Raised when an application is declined without a reason."""
 
     zh = "驳回时请填写原因。"
-    en = "Enter a reason for rejecting the application."
+    en = "Enter a reason for rejecting the request."
 
 
 def _prepare_application(change: CaseChange) -> Record | None:
@@ -184,9 +184,9 @@ REASON = CaseField(
 _NOT_THE_APPLICANT = {"volunteer_id": OwnApplication}
 STARS: CaseType = CaseType(
     "application",
-    ("星级申请", "Star rating applications"),
+    ("星级申请", "Star rating requests"),
     "star_applications",
-    noun=("星级申请", "star application"),
+    noun=("星级申请", "star rating request"),
     fields=(
         CaseField(name="volunteer_id", zh="志愿者", en="volunteer", kind="person", computed=True),
         CaseField(name="star", zh="申请的星级", en="star rating", kind="number", computed=True),
@@ -234,7 +234,7 @@ STARS: CaseType = CaseType(
     on_create=_prepare_application,
     description=(
         "在此审核志愿者的星级申请（仅适用于星级须申请的单位）。",
-        "Review applications from organisations that do not award stars automatically.",
+        "Review requests from organisations that do not award stars automatically.",
     ),
     not_found_error=NoSuchApplication,
     wrong_state_error=ApplicationDecided,

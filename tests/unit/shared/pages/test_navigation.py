@@ -40,7 +40,9 @@ def test_a_page_belongs_to_the_longest_address_that_contains_it(path, href):
 def test_a_coordinator_has_ten_entries_and_an_organiser_only_those_she_may_open():
     assert len(menu_of(COORDINATOR)) == 10
     assert set(menu_of(COORDINATOR)) - set(menu_of(ORGANISER)) == {"Families", "Rights desk"}
-    assert "People" not in labels(build_navigation("/office/records", ORGANISER).tabs())
+    tabs = labels(build_navigation("/office/records/honours", ORGANISER).tabs())
+    assert "Training" in tabs
+    assert "People" not in tabs
 
 
 def test_a_hidden_area_leaves_the_menu():
