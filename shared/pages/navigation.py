@@ -1,6 +1,6 @@
 """The menu, tabs and breadcrumbs that a user sees on an office page."""
 
-from collections.abc import Callable, Collection, Sequence
+from collections.abc import Callable, Collection, Mapping, Sequence
 from dataclasses import dataclass
 from functools import cache
 from typing import NamedTuple
@@ -94,12 +94,18 @@ class Navigation:
             return []
         return [page for page in tab.pages if self._is_listed(page)]
 
-    def tabs(self) -> list[Link]:
-        """Return the current section's tabs, if this page is one of them."""
+    def tabs(self, queries: Mapping[str, str] | None = None) -> list[Link]:
+        """Return the current section's tabs, if this page is one of them.
+
+        ``queries`` holds query strings by a tab's path, to carry filters over to it.
+        """
         if not (self.location and self.is_tab_page):
             return []
+        urls = {path: f"{path}?{query}" for path, query in (queries or {}).items() if query}
         return [
-            Link(pages[0].href, t(tab.zh, tab.en), tab is self.location.tab)
+            Link(
+                urls.get(pages[0].href, pages[0].href), t(tab.zh, tab.en), tab is self.location.tab
+            )
             for tab in self.location.section.tabs
             if (pages := self.pages(tab))
         ]

@@ -62,12 +62,17 @@ def day(at: datetime) -> str:
 def on_day(local: date | str) -> str:
     """Format a date or a YYYY-MM-DD string in the same way as ``day``."""
     value = date.fromisoformat(local) if isinstance(local, str) else local
-    weekday = t(*_WEEKDAYS[value.weekday()])
+    weekday = weekday_name(value)
     is_other_year = value.year != now().astimezone(zone()).year
     year = t(f"{value.year}年", f" {value.year}") if is_other_year else ""
     return t(
         f"{year}{value.month}月{value.day}日 {weekday}", f"{weekday} {value.day} {value:%b}{year}"
     )
+
+
+def weekday_name(value: date) -> str:
+    """Return 周日 or Sun."""
+    return t(*_WEEKDAYS[value.weekday()])
 
 
 def clock(at: datetime) -> str:

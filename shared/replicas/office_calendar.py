@@ -43,6 +43,11 @@ class Calendar:
         return published["overrides"] if published else {}
 
 
+def official_calendar() -> WorkingDays:
+    """Return the State Council's schedule, without the office's overrides."""
+    return WorkingDays(*_official_schedule())
+
+
 @cache
 def _official_schedule() -> tuple[frozenset[date], frozenset[date], frozenset[int]]:
     """Return the holidays, the make-up working days and the years with a published schedule.
