@@ -48,7 +48,7 @@ compat       Kind, Step, Field, Case and the other names of earlier releases
 """
 
 from shared.cases.attachments import File
-from shared.cases.case_type import CaseLink, CaseType, DetailRow
+from shared.cases.case_type import CaseLink, CaseType, DetailRow, PageAction
 from shared.cases.changes import CaseChange
 from shared.cases.compat import HERSELF, Case, Field, Kind, Step, change, file, take
 from shared.cases.context import Record
@@ -89,6 +89,7 @@ __all__ = [
     "File",
     "Kind",
     "OrganisationFields",
+    "PageAction",
     "Policy",
     "Principal",
     "Record",

@@ -35,6 +35,18 @@ class DetailRow(NamedTuple):
     href: str = ""
 
 
+class PageAction(NamedTuple):
+    """An action in a page's header: a link, or a button that sends the fields ``post``."""
+
+    label: str
+    href: str
+    symbol: str = ""
+    is_primary: bool = False
+    """Whether it may be the page's primary action. The first such action is."""
+    is_destructive: bool = False
+    post: Mapping[str, str] | None = None
+
+
 class CaseLink(NamedTuple):
     """The type that a "case" field refers to, and the URL of that type's list page."""
 
@@ -84,6 +96,8 @@ class CaseType:
     """The fields of a list row; by default the first five that the caller gets in a list."""
     detail_rows: Callable[[Record, Any], Sequence[DetailRow]] | None = None
     """Returns extra rows for those who may read the content."""
+    detail_actions: Callable[[Record, Any], Sequence[PageAction]] | None = None
+    """Returns actions besides the transitions, for those who may read the content."""
     load_form_settings: Callable[[str, str, Any], FormSettings] | None = None
     """Returns the form settings for a collection name and an organisation path."""
     review_queue: bool = False

@@ -8,10 +8,11 @@ from shared.cases.case_type import CaseType, DetailRow
 from shared.cases.context import CaseContext, Record, is_empty, value_at
 from shared.cases.custom_fields import FormSettings
 from shared.cases.fields import CaseField, walk_values
+from shared.cases.header import state_tone
 from shared.cases.retention import STAGES, RetentionStatus
 from shared.cases.schemas import CORRECTION, REASON, RETENTION_INPUTS
 from shared.cases.transitions import merged_inputs
-from shared.cases.views import CaseView, HistoryEntry
+from shared.cases.views import AccessLogEntry, CaseView, HistoryEntry
 from shared.fields import Words
 from shared.pages import t, words
 from shared.parsing.phones import national_digits
@@ -30,6 +31,16 @@ _ACTIONS: dict[str, Words] = {
     "lock": ("封存", "Locked"),
     "unlock": ("解除封存", "Unlocked"),
     "destroy": ("销毁", "Destroyed"),
+}
+_ACCESSES: dict[str, Words] = {
+    "view": ("查看", "Viewed"),
+    "history": ("查看办理记录", "Viewed the history"),
+    "edit": ("打开修改页面", "Opened for editing"),
+    "write": ("登记或办理", "Saved a change"),
+    "reveal": ("显示完整信息", "Revealed"),
+    "download": ("下载附件", "Downloaded an attachment"),
+    "export": ("导出", "Exported"),
+    "match": ("重复登记", "Entered a duplicate"),
 }
 _FORMATTERS: dict[str, Callable[[Any], str]] = {
     "minutes": words.minutes,
@@ -98,7 +109,20 @@ class ListRow(NamedTuple):
     at: datetime
     due: datetime | None
     href: str
-    needs_review: bool
+    tone: str
+
+    def by_subject(self) -> "ListRow":
+        """Lead with the subject, such as a name, and move the case number into the summary."""
+        subject, _, rest = self.summary.partition(" · ")
+        summary = " · ".join(filter(None, [self.heading, rest]))
+        return self._replace(heading=subject, summary=summary) if subject else self
+
+
+class AccessRow(NamedTuple):
+    actor: str
+    action: str
+    at: datetime
+    reason: str
 
 
 class TimelineItem(NamedTuple):
@@ -107,6 +131,10 @@ class TimelineItem(NamedTuple):
     actor: str
     rows: list[FieldRow]
     corrected_by: list[int]
+
+    @property
+    def is_correctable(self) -> bool:
+        return self.entry.action == "transition" and bool(self.rows)
 
 
 def format_value(field: CaseField, value: Any, names: Names) -> str:
@@ -158,8 +186,24 @@ def list_row(case_type: CaseType, case: CaseView, names: Names, url: str) -> Lis
         at=case["at"],
         due=case.get("next_due") if case_type.deadlines else None,
         href=f"{url}/{case_type.id_of(case)}",
-        needs_review=case_type.review_queue and not case_type.is_final(case_type.state_of(case)),
+        tone=state_tone(case_type, case_type.state_of(case)),
     )
+
+
+def access_rows(
+    case_type: CaseType, entries: Sequence[AccessLogEntry], context: CaseContext
+) -> list[AccessRow]:
+    names = Names(case_type, (), context, (entry["by"] for entry in entries))
+    labels = {field.name: t(*field.words) for field in case_type.fields}
+    return [
+        AccessRow(
+            names.person(entry["by"]),
+            " · ".join(filter(None, [t(*_ACCESSES[entry["action"]]), labels.get(entry["field"])])),
+            entry["at"],
+            entry["reason"],
+        )
+        for entry in entries
+    ]
 
 
 def entry_label(case_type: CaseType, entry: HistoryEntry) -> str:
@@ -223,12 +267,27 @@ class CaseDisplay:
                 rows.append(FieldRow(t(*field.words), mask, reveals=field.name))
             elif field.name not in self._settings.hidden or case.get(field.stored_name):
                 rows += self._rows([field], case)
-        rows += [self._row(field, value) for field, value in self._settings.values_of(case)]
+        return rows + [self._row(field, value) for field, value in self._settings.values_of(case)]
+
+    def filing(self) -> list[FieldRow]:
+        """Return where and when the case was filed. A field may already name the organisation."""
+        case_type, case, rows = self._type, self._case, []
         if all(field.stored_name != case_type.organisation.id for field in case_type.fields):
             organisation = self.names.organisation(case_type.organisation.id_of(case))
             rows.append(FieldRow(t("组织", "Organisation"), organisation))
-        rows.append(FieldRow(t("提交时间", "Submitted"), words.when(case["at"])))
-        return [*rows, FieldRow(t("状态", "Status"), format_state(case_type, case))]
+        return [*rows, FieldRow(t("提交时间", "Submitted"), words.when(case["at"]))]
+
+    def attachments(self, entries: Iterable[HistoryEntry]) -> list[FieldRow]:
+        """Return the files of these history entries, each labelled with its time."""
+        return [
+            row._replace(label=words.when(entry.at))
+            for entry in entries
+            if entry.action == "transition"
+            for row in self._rows(
+                (field for field in entry_fields(self._type, entry) if field.kind == "file"),
+                entry.values,
+            )
+        ]
 
     def outcome(self) -> list[FieldRow]:
         """Return the inputs and time of each decision that is in force."""
@@ -257,7 +316,9 @@ class CaseDisplay:
         return [
             TimelineItem(
                 entry,
-                label=entry_label(self._type, entry),
+                label=t(f"更正第{entry.corrects}条记录", f"Correction of entry {entry.corrects}")
+                if entry.corrects
+                else entry_label(self._type, entry),
                 actor=self.names.person(entry.by) if entry.by else "",
                 rows=self._entry_rows(entry),
                 corrected_by=[

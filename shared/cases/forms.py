@@ -22,6 +22,10 @@ from shared.security.auth import Identity
 
 _ID = re.compile("[0-9a-f]{24}")
 _MAX_LINK_OPTIONS = 200
+_SHORT_KINDS = (
+    *("number", "minutes", "measure", "money", "date", "moment"),
+    *("text", "phone", "choice", "organisation", "person"),
+)
 
 
 class Control(NamedTuple):
@@ -30,6 +34,11 @@ class Control(NamedTuple):
     field: CaseField
     options: Options
     members: Sequence[Any]
+
+    @property
+    def is_short(self) -> bool:
+        """Whether the control can share a line with another."""
+        return self.field.kind in _SHORT_KINDS and not self.field.radios
 
 
 class CaseForms:

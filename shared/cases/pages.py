@@ -1,18 +1,19 @@
 """Generate a case type's pages: its list, its forms and the page of one case."""
 
-from collections.abc import Callable, Mapping, Sequence
+from collections.abc import Callable, Collection, Mapping, Sequence
 from functools import partial, reduce
 from typing import Any
 
 from flask import Response, request
 
 from shared.cases import schemas
-from shared.cases.case_type import CaseType
+from shared.cases.case_type import CaseType, PageAction
 from shared.cases.context import CaseContext
 from shared.cases.custom_fields import CUSTOM_VALUES, FormSettings
 from shared.cases.display import (
     CaseDisplay,
     Names,
+    access_rows,
     format_state,
     format_title,
     list_row,
@@ -20,6 +21,7 @@ from shared.cases.display import (
 )
 from shared.cases.fields import CaseField
 from shared.cases.forms import CaseForms
+from shared.cases.header import Header, arrange, state_tone, transition_action
 from shared.cases.policy import Access
 from shared.cases.refusals import ActionNotAllowed
 from shared.cases.repository import CaseRepository, Permissions
@@ -27,10 +29,11 @@ from shared.cases.retention import CHILD_BORN_ON, DECISIONS
 from shared.cases.routes import attachment_response
 from shared.cases.schemas import ALL_STATES, CORRECTION, REASON
 from shared.cases.transitions import Transition, by_verdict, merged_inputs
-from shared.cases.views import CasePage, CaseView
+from shared.cases.views import CasePage, CaseView, HistoryEntry, HistoryPage
 from shared.conditions import Unmet, distinct, is_blocked
 from shared.fields import Words
 from shared.pages import EditForm, Form, Pages, done, show, t
+from shared.pages.navigation import locate
 from shared.web import allow, current
 from shared.web.problems import language
 from shared.web.revisions import lock_for_edit
@@ -51,8 +54,8 @@ def pages(
 ) -> Pages:
     """Build the standard pages of a case type at ``/<under>/<path>``.
 
-    ``beside`` maps the paths of related pages to their titles. ``new`` is the URL of a custom
-    creation page.
+    ``beside`` maps the paths of related pages to their titles, for the list's More menu. ``new`` is
+    the URL of a custom creation page.
     """
     related = {f"/{under}/{other}": title for other, title in (beside or {}).items()}
     return CasePages(kind, context, f"/{under}/{path}", related=related, new_url=new).blueprint()
@@ -77,6 +80,11 @@ class CasePages:
         self.case_type, self.context, self.url = case_type, context, url
         self.cases = CaseRepository(case_type, context)
         self._policy, self._related = case_type.policy, related or {}
+        location = locate(url)
+        self._symbol = location.section.icon if location else "file-earmark-text"
+        self._title = case_type.title
+        if location and location.page.href == url:
+            self._title = (location.page.zh, location.page.en)
         self._has_new_page = bool(case_type.input_fields) and (
             case_type.has_timeline or self._policy.create_role != "volunteer"
         )
@@ -128,6 +136,19 @@ class CasePages:
     def detail_context(self, case: CaseView) -> dict[str, Any]:
         """Return variables for ``detail_template``. The case may have only its metadata."""
         return {}
+
+    def detail_actions(self, case: CaseView, permissions: Permissions) -> Sequence[PageAction]:
+        """Return the header's actions besides the transitions, which they precede."""
+        actions = self.case_type.detail_actions if case.has_content else None
+        return actions(case, self.context) if actions else ()
+
+    def rare_transitions(self, case: CaseView) -> Collection[str]:
+        """Name the transitions that are never the primary action."""
+        return ()
+
+    def prompted_transitions(self, case: CaseView) -> Collection[str]:
+        """Name the transitions that the template offers itself, outside the header."""
+        return ()
 
     def initial_values(self) -> dict[str, Any]:
         """Prefill the creation form from the URL, which must never carry encrypted values."""
@@ -181,8 +202,12 @@ class CasePages:
             page = search.result
         names = Names(case_type, page["items"], self.context)
         variables: dict[str, Any] = {
-            "title": t(*case_type.title),
+            "title": t(*self._title),
+            "symbol": self._symbol,
             "case_type": case_type,
+            "is_filtered": search.sent or bool(organisation_id) or state != next(iter(states)),
+            "shows_all": state == ALL_STATES,
+            "indexes": self._search_indexes(),
             "filters": Form({"state": state, "organisation_id": organisation_id}, "filters"),
             "search": search,
             "states": [(name, t(*label)) for name, label in states.items()],
@@ -190,7 +215,9 @@ class CasePages:
             "rows": [list_row(case_type, case, names, self.url) for case in page["items"]],
             "next_cursor": page["next_cursor"],
             "new_url": self._new_url if by.has(self._policy.create_role) else "",
-            "related": [(url, t(*title)) for url, title in self._related.items()],
+            "related": [
+                (url, t(*title)) for url, title in self._related.items() if url != self.url
+            ],
             "current_time": self.context.clock(),
         }
         return show(self.list_template, status=search.status, **variables | self.list_context(page))
@@ -212,17 +239,23 @@ class CasePages:
             return self._after_decision(key)
         history = self.cases.history(key, by=by, cursor=request.args.get("cursor") or None)
         inputs = [] if case_type.has_timeline else merged_inputs([*verdicts.values()])
+        has_decision_form = not case_type.has_timeline and bool(inputs or case_type.review_queue)
         extra_rows = case_type.detail_rows if case.has_content else None
         obstacle = None if allowed else permissions.obstacle
         url = self.case_url(case)
+        display = CaseDisplay(case_type, case, history["items"], url, self.context)
         variables: dict[str, Any] = {
             "title": format_title(case_type, case),
-            "back": (self.url, t(*case_type.title)),
+            "back": (self.url, t(*self._title)),
+            "symbol": self._symbol,
+            "header": self._header(case, permissions, {} if has_decision_form else verdicts),
             "case_type": case_type,
             "case": case,
             "url": url,
             "state": format_state(case_type, case),
-            "display": CaseDisplay(case_type, case, history["items"], url, self.context),
+            "tone": state_tone(case_type, case_type.state_of(case)),
+            "display": display,
+            "attachments": display.attachments(self._file_entries(key, case, history)),
             "next_cursor": history["next_cursor"],
             "extra_rows": extra_rows(case, self.context) if extra_rows else (),
             "permissions": permissions,
@@ -230,7 +263,9 @@ class CasePages:
             "author_id": by.volunteer_id if case.access is Access.CONTENT else "",
             "obstacle": obstacle.text(language()) if obstacle else "",
             "transitions": [*verdicts.values()],
-            "verdicts": [(name, t(item.zh, item.en)) for name, item in verdicts.items()],
+            "verdicts": [
+                (name, t(item.zh, item.en)) for name, item in verdicts.items() if has_decision_form
+            ],
             "form": form,
             "controls": self.forms.controls(inputs, self._policy.read_role),
             "current_time": self.context.clock(),
@@ -325,15 +360,12 @@ class CasePages:
 
     def access_log_page(self, key: str) -> Response:
         page = self.cases.access_log(key, by=current(), cursor=request.args.get("cursor") or None)
-        actors = (entry["by"] for entry in page["items"])
         return show(
             "cases/access_log.html",
             title=t("访问记录", "Access log"),
             back=self._back_link(key),
-            entries=page["items"],
+            rows=access_rows(self.case_type, page["items"], self.context),
             next_cursor=page["next_cursor"],
-            names=Names(self.case_type, (), self.context, actors),
-            labels={field.name: t(*field.words) for field in self.case_type.fields},
         )
 
     def retention_page(self, key: str) -> Response:
@@ -381,11 +413,55 @@ class CasePages:
         where = {self.case_type.url_field: key}
         if key and (case := self.cases.find_one(where, by=current())):
             return self.case_url(case), format_title(self.case_type, case)
-        return self.url, t(*self.case_type.title)
+        return self.url, t(*self._title)
+
+    def _header(
+        self, case: CaseView, permissions: Permissions, verdicts: Mapping[str, Transition]
+    ) -> Header:
+        case_type, url = self.case_type, self.case_url(case)
+        actions = [*self.detail_actions(case, permissions)]
+        rare, prompted = self.rare_transitions(case), self.prompted_transitions(case)
+        for verdict, transition in verdicts.items():
+            if case_type.has_timeline:
+                action = transition_action(transition, f"{url}/{transition.name}")
+            else:
+                action = transition_action(transition, url, verdict)
+            if transition.name in rare:
+                action = action._replace(is_primary=False)
+            if transition.name not in prompted:
+                actions.append(action)
+        if case_type.confidential and permissions.can_export:
+            actions.append(PageAction(t("访问记录", "Access log"), f"{url}/accesses"))
+        if permissions.can_decide_retention:
+            actions.append(PageAction(t("保管与销毁", "Retention"), f"{url}/retention"))
+        edit = PageAction(t("修改", "Edit"), f"{url}/change") if permissions.can_edit else None
+        return arrange(actions, edit)
+
+    def _file_entries(self, key: str, case: CaseView, shown: HistoryPage) -> list[HistoryEntry]:
+        """Return history entries that include the latest files, however long the history is."""
+        names = [
+            transition.name
+            for transition in self.case_type.transitions
+            if any(field.kind == "file" for field in transition.inputs)
+        ]
+        if not (names and case.has_content):
+            return []
+        if shown["next_cursor"] or request.args.get("cursor"):
+            return self.cases.history(key, by=current(), transitions=names)["items"]
+        return shown["items"]
+
+    def _search_indexes(self) -> list[tuple[str, str]]:
+        if not self.case_type.number_prefix:
+            return []
+        fields = self.case_type.blind_indexes.items()
+        return [
+            ("number", t("编号", "Number")),
+            *((name, t(*field.words)) for name, field in fields),
+        ]
 
     def _state_options(self) -> dict[str, Words]:
         """Return the options of the list's filter, starting with the default."""
-        general = {ALL_STATES: ("全部", "All")}
+        general = {ALL_STATES: ("全部状态", "Any status")}
         if self.case_type.deadlines:
             general[_BY_DEADLINE] = ("待办（按期限）", "To do, by deadline")
         states = dict(self.case_type.states)

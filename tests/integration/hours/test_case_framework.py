@@ -191,13 +191,14 @@ def test_generated_pages_file_show_and_decide_a_case(app: Flask, visitor: Any) -
     form["keeper_id"] = "v8"
     page = form.submit().follow()
     facts = page.html.select_one("dl").text
-    for value in ("<b>帐篷</b>", "湖镇", "8 V8", "Tue 1 Dec", "fetched", "Waiting"):
+    for value in ("<b>帐篷</b>", "湖镇", "8 V8", "Tue 1 Dec", "fetched"):
         assert value in facts
+    assert page.html.select_one(".page-header .badge").text == "Waiting"
     assert not page.html.select("main form"), "there is no step for an organiser"
     own = visitor(app, VOLUNTEER, [COORDINATOR], language="en").get(page.request.path)
     assert "You cannot make this decision" in own.text
     other = visitor(app, OTHER, [COORDINATOR], language="en")
-    page = other.get("/office/loans").click("Review")
+    page = other.get("/office/loans").click("帐篷")
     form = page.forms[0]
     form["verdict"] = "declined"
     form = form.submit(status=422).forms[0]

@@ -68,7 +68,7 @@ def test_training_is_recorded_for_several_volunteers(office_site: OfficeSite) ->
     assert find_form(page, "numbers")["numbers"].value.split() == ["Vaaa", "V999"]
     page = submit(find_form(page, "numbers"), numbers="Vaaa\nV333")
     assert flash_message(page) == "Training recorded."
-    assert len(page.html.select("ul.rows > li")) == 2
+    assert len(page.html.select("main .item")) == 2
 
 
 def test_participants_pasted_by_name_are_previewed(office_site: OfficeSite) -> None:
@@ -108,6 +108,6 @@ def test_beneficiarys_evaluation_requires_the_beneficiarys_name(office_site: Off
 
 def test_coordinator_cannot_revoke_own_record(office_site: OfficeSite) -> None:
     honour(office_site)
-    page = office_site.open(VOLUNTEER).get(f"{RECORDS}/honours").click("View")
+    page = office_site.open(VOLUNTEER).get(f"{RECORDS}/honours").click(href="/honours/[0-9a-f]{24}$")
     assert "You cannot make this decision" in page.text
     office_site.open().get("/office/records/fame/x", status=404)

@@ -21,7 +21,7 @@ def test_a_star_is_granted_on_application(office_site: OfficeSite, fresh_rules: 
         office_site.request("POST", "stars/applications", by=office_site.volunteer).status_code
         == 201
     )
-    page = office_site.open().get("/office/hours/stars").click("Review")
+    page = office_site.open().get("/office/hours/stars").click(href="/office/hours/stars/.")
     assert "2 h 28 min" in page.text
     page = submit(find_form(page, "verdict"), verdict="declined")
     assert page.html.select_one("#e-reason"), "declined only with a reason"

@@ -588,7 +588,8 @@ def test_the_pages_take_a_case_from_intake_to_answer(context, cases, site):
         assert text in details
     assert "/office/people/" not in str(page.html.main)
     assert page.click("letter.txt").body == b"evidence"
-    revealed = page.forms[1].submit().text
+    [reveal] = (form for form in page.forms.values() if form.html.select("[value=phone]"))
+    revealed = reveal.submit().text
     assert (PHONE in revealed, "李梅" in revealed) == (True, False)
     form = page.click("Edit").forms[0]
     form["aid"] = "0.5"
@@ -647,8 +648,8 @@ def test_a_record_of_an_earlier_release_keeps_its_decision_in_the_history(contex
     record = {"_id": case_id, "organisation_path": PATHS[TOWN], "closed": decision, **decision}
     context.store.database.legacy_loans.insert_one(record)
     loans.apply(case_id, "reopen", by=MEMBER)
-    form = site.browser(MEMBER).get(f"/desk/loans/{case_id}").forms[0]
-    form["verdict"] = "extend"
+    forms = site.browser(MEMBER).get(f"/desk/loans/{case_id}").forms.values()
+    [form] = (form for form in forms if form.html.select("[value=extend]"))
     form.submit(status=303)
     history = loans.history(case_id, by=MEMBER)["items"]
     assert [entry.transition for entry in history] == ["extend", "reopen", "close"]

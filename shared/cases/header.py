@@ -1,0 +1,49 @@
+"""The header of a case's page: its status badge, one primary action and the More menu."""
+
+from collections.abc import Iterable
+from typing import NamedTuple
+
+from shared.cases.case_type import CaseType, PageAction
+from shared.cases.transitions import Transition
+from shared.pages import t
+
+_REFUSED = ("rejected", "refused", "declined", "revoked")
+_CANCELLED = ("void", "spam", "withdrawn")
+_GRANTED = ("active", "awarded", "confirmed", "given", "granted", "judged", "signed")
+_WAITING = ("triage", "applied", "asked", "planned", "frozen")
+
+
+class Header(NamedTuple):
+    primary: PageAction | None
+    edit: PageAction | None
+    more: list[PageAction]
+
+
+def state_tone(case_type: CaseType, state: str) -> str:
+    """Return the tone of a state's badge. The label carries the meaning; colour only adds to it."""
+    if state in _REFUSED:
+        return "danger"
+    if state in _GRANTED:
+        return "success"
+    if case_type.is_final(state):
+        return "secondary"
+    return "warning" if state in _WAITING or case_type.review_queue else "info"
+
+
+def transition_action(transition: Transition, href: str, verdict: str = "") -> PageAction:
+    """Return a link to the transition's form or, if it has no inputs, a button that applies it."""
+    is_destructive = transition.target in (*_REFUSED, *_CANCELLED)
+    return PageAction(
+        t(transition.zh, transition.en),
+        href,
+        is_primary=not (is_destructive or transition.reopens),
+        is_destructive=is_destructive,
+        post=None if transition.inputs else {"verdict": verdict} if verdict else {},
+    )
+
+
+def arrange(actions: Iterable[PageAction], edit: PageAction | None) -> Header:
+    """Choose the first action that may be primary, and list the rest, destructive ones last."""
+    ordered = sorted(actions, key=lambda action: action.is_destructive)
+    primary = next((action for action in ordered if action.is_primary), None)
+    return Header(primary, edit, [action for action in ordered if action is not primary])
