@@ -16,6 +16,8 @@ COPY shared shared
 COPY services services
 COPY deploy deploy
 COPY docs/examples docs/examples
+COPY docs/guide docs/guide
+COPY docs/pictures docs/pictures
 COPY .env.example ./
 # COPY keeps the modes of the clone, which may have been made with a strict umask.
 RUN chmod -R a+rX shared services deploy docs .env.example \

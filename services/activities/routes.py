@@ -1,5 +1,7 @@
 """The API and page blueprints of the activities service, and its part of the status page."""
 
+from functools import partial
+
 from flask_smorest import Blueprint
 
 from services.activities.add_people import api as add_people_api
@@ -40,6 +42,7 @@ from services.activities.rosters import api as rosters_api
 from services.activities.rosters import pages as rosters_pages
 from services.activities.rotas import api as rotas_api
 from services.activities.rotas import pages as rotas_pages
+from services.activities.search import views as search_views
 from services.activities.sign_in_sheets import api as sign_in_sheets_api
 from services.activities.sign_in_sheets import pages as sign_in_sheets_pages
 from services.activities.sign_ups.api import sign_ups
@@ -52,12 +55,14 @@ from shared.archives import routes as archives
 from shared.archives.service import Archives
 from shared.exports import routes as exports
 from shared.health.pages import pages as health_pages
+from shared.office import search_routes
 from shared.pages import Bilingual, Pages
 
 
 def api_blueprints(context: Context) -> list[Blueprint]:
     """Return the service's API blueprints."""
     return [
+        search_routes.blueprint("activities", partial(search_views.find, context=context)),
         import_export_api.blueprint(context),
         exports.blueprint(build_exporter(context)),
         archives.blueprint(Archives("activities", context), "/api/v1/archives/activities"),
@@ -83,6 +88,7 @@ def api_blueprints(context: Context) -> list[Blueprint]:
 def page_blueprints(context: Context) -> list[Pages]:
     """Return the service's page blueprints."""
     return [
+        search_routes.pages("activities", partial(search_views.find, context=context)),
         browsing_pages.home_pages(context),
         news_pages.public_pages(context),
         news_pages.office_pages(context),

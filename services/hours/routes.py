@@ -1,5 +1,7 @@
 """The service's API and page blueprints, in the order in which they are registered."""
 
+from functools import partial
+
 from flask_smorest import Blueprint
 
 from services.hours.anomalies import api as anomalies_api
@@ -10,7 +12,7 @@ from services.hours.context import Context
 from services.hours.corrections.api import back_entries, requests, reversals
 from services.hours.corrections.pages import back_entries as back_entries_pages
 from services.hours.corrections.pages import entries, my_requests, office_requests
-from services.hours.dashboard.pages import search, start
+from services.hours.dashboard.pages import start
 from services.hours.deadlines import api as deadlines_api
 from services.hours.extra_hours import api as extra_hours_api
 from services.hours.extra_hours import pages as extra_hours_pages
@@ -32,6 +34,7 @@ from services.hours.rewards import api as rewards_api
 from services.hours.rewards.pages import counter, offers, shop
 from services.hours.rules import api as rules_api
 from services.hours.rules.pages import rules
+from services.hours.search import views as search_views
 from services.hours.simulations import api as simulations_api
 from services.hours.simulations import pages as simulations_pages
 from services.hours.statements import api as statements_api
@@ -48,6 +51,7 @@ from services.hours.working_days import api as working_days_api
 from services.hours.working_days import pages as working_days_pages
 from shared.cases.pages import pages
 from shared.cases.routes import routes
+from shared.office import search_routes
 from shared.pages import Pages
 
 _CASE_ROUTES = {"stars/applications": STARS}
@@ -65,6 +69,7 @@ _CASE_PAGES = {
 def api_blueprints(context: Context) -> list[Blueprint]:
     """Return all API blueprints of this service."""
     return [
+        search_routes.blueprint("hours", partial(search_views.find, context=context)),
         statements_api.blueprint(context),
         reversals.blueprint(context),
         rules_api.blueprint(context),
@@ -95,6 +100,7 @@ def api_blueprints(context: Context) -> list[Blueprint]:
 def page_blueprints(context: Context) -> list[Pages]:
     """Return all page blueprints of this service."""
     return [
+        search_routes.pages("hours", partial(search_views.find, context=context)),
         certificates_pages.verification_pages(context),
         statements_pages.volunteer_pages(context),
         my_requests.pages(context),
@@ -125,7 +131,6 @@ def _office_blueprints(context: OfficeContext) -> list[Pages]:
         *kinds,
         *recognition_pages.office_pages(context),
         start.pages(context),
-        search.pages(context),
         extra_hours_pages.office_pages(context),
         back_entries_pages.pages(context),
         office_requests.pages(context),

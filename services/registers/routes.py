@@ -1,5 +1,7 @@
 """The API and page blueprints of the registers service, and its section of the status page."""
 
+from functools import partial
+
 from flask_smorest import Blueprint
 
 from services.registers.archives import pages as archives_pages
@@ -22,6 +24,7 @@ from services.registers.reports import api as reports_api
 from services.registers.reports import pages as reports_pages
 from services.registers.rights_desk import api as rights_desk_api
 from services.registers.rights_desk.pages import desks, help_requests, incidents, public_help
+from services.registers.search import cases as search_cases
 from services.registers.store import Store
 from services.registers.tables import pages as tables_pages
 from services.registers.tables.api import catalogue
@@ -31,6 +34,7 @@ from shared.archives.service import Archives
 from shared.cases.pages import pages
 from shared.cases.routes import routes
 from shared.health.pages import pages as health_pages
+from shared.office import search_routes
 from shared.pages import Bilingual, Pages
 
 
@@ -38,6 +42,7 @@ def api_blueprints(context: Context) -> list[Blueprint]:
     """Build the service's API blueprints."""
     case_routes = (routes(kind, context, path) for path, kind in KINDS.items())
     return [
+        search_routes.blueprint("registers", partial(search_cases.find, context=context)),
         forms_api.blueprint(context, KINDS),
         figures_api.figures_blueprint(context),
         plans_api.blueprint(context),
@@ -69,6 +74,7 @@ def page_blueprints(context: Context) -> list[Pages]:
         for path, kind in KINDS.items()
     ]
     return [
+        search_routes.pages("registers", partial(search_cases.find, context=context)),
         _status_pages(context.store),
         reports_pages.pages(context),
         rows.pages(context),

@@ -1,5 +1,7 @@
 """The API and page blueprints of the volunteers service, and its section of the status page."""
 
+from functools import partial
+
 from flask_smorest import Blueprint
 
 from services.volunteers.accounts import api as accounts_api
@@ -24,11 +26,13 @@ from services.volunteers.registration import api as registration_api
 from services.volunteers.registration import pages as registration_pages
 from services.volunteers.roles import api as roles_api
 from services.volunteers.roles import pages as roles_pages
+from services.volunteers.search import views as search_views
 from services.volunteers.site import pages as site_pages
 from services.volunteers.store import Store
 from services.volunteers.teams import api as teams_api
 from services.volunteers.teams import pages as teams_pages
 from shared.health.pages import pages as health_pages
+from shared.office import search_routes
 from shared.pages import Bilingual, Pages
 
 _HANDLER_LABELS = {
@@ -51,6 +55,7 @@ _HANDLER_LABELS = {
 def api_blueprints(context: Context) -> list[Blueprint]:
     """Return the service's API blueprints."""
     return [
+        search_routes.blueprint("volunteers", partial(search_views.find, context=context)),
         registration_api.blueprint(context),
         profiles_api.me_blueprint(context),
         directory_api.blueprint(context),
@@ -72,6 +77,7 @@ def api_blueprints(context: Context) -> list[Blueprint]:
 def page_blueprints(context: Context) -> list[Pages]:
     """Return the service's page blueprints."""
     return [
+        search_routes.pages("volunteers", partial(search_views.find, context=context)),
         site_pages.setup_pages(context),
         sign_in.sign_in_pages(context),
         sign_in.password_reset_pages(context),

@@ -2,9 +2,15 @@
 
 from flask import Blueprint
 
+from shared.office import search_page
+from shared.office.guide import pages as guide_pages
+
 
 def shared_blueprints() -> list[Blueprint]:
     """Return the blueprints. ``templates/today/page.html`` is named ``today/page.html``."""
     return [
         Blueprint("office_templates", __name__, template_folder="templates"),
+        search_page.pages(),
+        guide_pages.pages(),
+        guide_pages.pictures(),
     ]

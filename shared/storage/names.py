@@ -6,7 +6,7 @@ For example, núñez matches nunez, and 王 芳 matches 王芳.
 import re
 import unicodedata
 from collections import defaultdict
-from collections.abc import Mapping
+from collections.abc import Iterable, Mapping
 from functools import cache
 from itertools import chain
 
@@ -19,6 +19,11 @@ def normalise_name(text: str) -> str:
     """Reduce text to its letters and digits, in lower case and without accents."""
     decomposed = unicodedata.normalize("NFKD", text.casefold())
     return "".join(char for char in decomposed if unicodedata.category(char)[0] in "LN")
+
+
+def contains_any(field: str, texts: Iterable[str]) -> dict[str, list[dict[str, dict[str, str]]]]:
+    """Build a MongoDB filter for documents whose ``field`` contains one of the texts."""
+    return {"$or": [{field: contains_condition(text)} for text in texts]}
 
 
 def contains_condition(text: str) -> dict[str, str]:

@@ -97,6 +97,7 @@ _CASES = {
 _PARTS |= {case + page: {"key": key} for case, (key, pages) in _CASES.items() for page in pages}
 
 _QUERIES = {
+    "/office/search": "?word=1",
     "/desk/visits/new": "?family_id={family_id}",
     "/certificates/<string:number>": "?c={certificate_code}",
     "/my/corrections/new": "?journal_id={journal_id}",
@@ -165,6 +166,8 @@ def _filled(rule: str, office: SampleOffice) -> str:
 
     def fill(part: re.Match[str]) -> str:
         name = names.get(part[1], part[1])
+        if name == "guide_page":
+            return "volunteers"
         if name == "token":
             return str(office.code(office.known["shift_id"])["url"]).rpartition("/")[2]
         if name not in office.known:

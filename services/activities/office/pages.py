@@ -1,13 +1,10 @@
-"""HTML fragments for the office's to-do, search, organisation, volunteer and team pages."""
+"""HTML fragments for the office's to-do, organisation, volunteer and team pages."""
 
 from flask import Response, request
 
 from services.activities.attendance import views as attendance_views
 from services.activities.context import Context
 from services.activities.office.views import count_pending_tasks, get_team_overview
-from services.activities.programme import views as programme_views
-from services.activities.programme.api import ActivitiesArgs
-from services.activities.programme.domain.records import ActivityView
 from services.activities.programme.views import list_running
 from services.activities.publishing.domain.organisation_closure import is_recruiting
 from services.activities.replicas.domain import VolunteerReplica
@@ -57,21 +54,6 @@ def overview_pages(context: Context) -> Pages:
         subtree = [unit["_id"] for unit in store.copies.within([organisation["path"]])]
         rows = [row for row in store.activities.unfinished(now, subtree) if is_recruiting(row, now)]
         return fragment("office/closure.html", rows=rows[:_MAX_ROWS], total=len(rows))
-
-    @routes.get("/search")
-    @allow("organiser")
-    def show_search_results() -> Response:
-        """Render the activities that match ``?q=``, upcoming ones first."""
-        query, caller, now = request.args.get("q", "").strip()[:50], current(), context.clock()
-        matches: list[ActivityView] = []
-        for status in ("published", "ended", "closed"):
-            args = ActivitiesArgs().load({"q": query, "status": status}) if query else None
-            if args and len(matches) < _MAX_ROWS:
-                args["limit"] = _MAX_ROWS - len(matches)
-                matches += programme_views.search_activities(
-                    args, caller, store=context.store, now=now
-                )["items"]
-        return fragment("office/search.html", matches=matches)
 
     return routes
 

@@ -38,6 +38,7 @@ INDEXES: Indexes = {
             IndexModel(name, name=name)
             for name in ("award_id", "host_id", "nominee_ids", "name_key", "by", "status")
         ),
+        IndexModel("number", name="number"),
     ],
     OBJECTIONS: case_indexes("organisation_id"),
 }

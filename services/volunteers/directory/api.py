@@ -62,7 +62,9 @@ class DirectoryArgs(VolunteersArgs):
     """Directory filters. A person must match all of them."""
 
     volunteer_ids = fields.List(Id(), validate=validate.Length(max=200))
-    skill = Text(max=100, metadata=_about("Part of a skill. Separate several with commas."))
+    skill = Text(
+        max=100, metadata=_about("Part of a skill or valid qualification. Commas separate several.")
+    )
     qualification = Text(max=100, metadata=_about("The exact name; attested or earned."))
     validity = fields.String(
         validate=validate.OneOf(search.VALIDITIES),

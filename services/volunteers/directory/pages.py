@@ -1,6 +1,5 @@
 """The directory page with its filters and saved searches, and the actions on a result."""
 
-import unicodedata
 from urllib.parse import urlencode
 
 from flask import Response, request
@@ -18,13 +17,12 @@ from services.volunteers.directory.operations import (
     search_directory,
     send_office_message,
 )
-from services.volunteers.directory.views import build_search
+from services.volunteers.directory.views import build_search, parse_search_term
 from services.volunteers.organisations.pages import picker
 from services.volunteers.people import views as people_views
 from services.volunteers.people.domain.search import EXPIRING_DAYS, MESSAGES_PER_DAY
 from services.volunteers.people.pages import labels
 from services.volunteers.people.store.search import Search
-from services.volunteers.records.domain.formats import is_volunteer_number
 from services.volunteers.records.pages import labels as labels_pages
 from services.volunteers.records.pages.queries import AddressUnreadable
 from services.volunteers.store import Store
@@ -39,8 +37,6 @@ from shared.parsing.identity_numbers import redact
 from shared.web import allow, current
 from shared.web.problems import language
 
-_MIN_PHONE_DIGITS = 3
-_MAX_PHONE_DIGITS = 15
 _MAX_TEAM_OPTIONS = 300
 _SCHEMA = DirectoryArgs(exclude=("limit",))
 _FILTERS = tuple(name for name in _SCHEMA.fields if name not in (*PAGING, "volunteer_ids"))
@@ -112,21 +108,6 @@ def read_search(context: Context, *, field_errors: bool = False) -> Search:
             raise
         raise AddressUnreadable() from None
     return build_search(args, current(), context)
-
-
-def parse_search_term(text: str) -> dict[str, str]:
-    """Interpret search text as a volunteer number, a phone suffix, or a name or pinyin."""
-    normalised = unicodedata.normalize("NFKC", text).strip()
-    digits = "".join(normalised.split()).replace("-", "")
-    if is_volunteer_number(digits):
-        return {"number": digits}
-    if (
-        digits.isascii()
-        and digits.isdigit()
-        and _MIN_PHONE_DIGITS <= len(digits) <= _MAX_PHONE_DIGITS
-    ):
-        return {"phone_tail": digits}
-    return {"q": normalised}
 
 
 def filter_options(store: Store) -> dict[str, dict[str, str]]:

@@ -1,5 +1,6 @@
 """Turn the directory's query parameters into a search."""
 
+import unicodedata
 from collections.abc import Mapping
 from datetime import datetime, time
 from typing import Any
@@ -7,10 +8,14 @@ from typing import Any
 from services.volunteers.context import Context
 from services.volunteers.people.domain.search import RangeReversed, resolve_period
 from services.volunteers.people.store.search import QualificationFilter, Search
+from services.volunteers.records.domain.formats import is_volunteer_number
 from shared.parsing.cells import split_list
+from shared.parsing.text import clean_code
 from shared.security.auth import Identity
 from shared.time.dates import add_months
 
+_MIN_PHONE_DIGITS = 3
+_MAX_PHONE_DIGITS = 15
 _VERBATIM_FILTERS = (
     "q",
     "phone_tail",
@@ -33,6 +38,21 @@ _RANGES = (
     ("period_from", "period_to"),
     ("last_service_from", "last_service_before"),
 )
+
+
+def parse_search_term(text: str) -> dict[str, str]:
+    """Interpret search text as a volunteer number, a phone suffix, or a name or pinyin."""
+    normalised = unicodedata.normalize("NFKC", text).strip()
+    digits = clean_code(normalised).removeprefix("+86")
+    if is_volunteer_number(digits):
+        return {"number": digits}
+    if (
+        digits.isascii()
+        and digits.isdigit()
+        and _MIN_PHONE_DIGITS <= len(digits) <= _MAX_PHONE_DIGITS
+    ):
+        return {"phone_tail": digits}
+    return {"q": normalised}
 
 
 def build_search(args: Mapping[str, Any], actor: Identity, context: Context) -> Search:
@@ -63,6 +83,7 @@ def build_search(args: Mapping[str, Any], actor: Identity, context: Context) -> 
     return Search(
         paths=actor.paths("coordinator"),
         skills=split_list(given.get("skill", "")),
+        abilities_on=today,
         period=resolve_period(given.get("period"), *dates, today),
         min_minutes=max(given.get("min_hours", 0), 1 if given.get("served") else 0),
         max_minutes=0 if given.get("served") is False else given.get("max_hours"),

@@ -110,11 +110,6 @@ class Teams:
         results = self.collection.find({"$and": conditions}, WITHOUT_OUTBOX)
         return fetch_page(results.sort([("name", 1), ("_id", 1)]), limit, "name", "_id")
 
-    def search(self, term: str, paths: Sequence[str], limit: int) -> list[Team]:
-        """Find the active teams within ``paths`` by name prefix."""
-        query = {**within(paths), "name": starts_with(term), "status": "active"}
-        return list(self.collection.find(query, WITHOUT_OUTBOX).sort("name", 1).limit(limit))
-
     def names(self, ids: Iterable[str]) -> dict[str, str]:
         """Map team IDs to names, skipping dissolved teams."""
         query = {"_id": {"$in": list(ids)}, "status": "active"}

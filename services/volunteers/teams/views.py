@@ -50,8 +50,3 @@ def list_teams(
         paths, under=under, status=status, cursor=cursor, limit=limit
     )
     return {"items": [serialise_team(row) for row in rows], "next_cursor": next_cursor}
-
-
-def search_teams(store: Store, term: str, paths: Sequence[str], *, limit: int) -> list[TeamView]:
-    """Search the active teams within ``paths`` by name prefix."""
-    return [serialise_team(team) for team in store.teams.search(term, paths, limit)]

@@ -94,6 +94,7 @@ TABLE = {
     "GET /activities/{published}/photos": "-xxxooo",
     "GET /activities/{published}/photos/{photo}": "-xxxooo",
     "DELETE /activities/{published}/photos/{photo}": "-xxxooo",
+    "GET /search/activities": "-xxoooo",
     "GET /rosters": "-xxxooo",
     "GET /rosters/export": "-xxxooo",
     "GET /rosters/looks": "-xxoxoo",  # limited to the caller's subtree
@@ -107,6 +108,7 @@ TABLE = {
     "POST /imports/activities/{job}/decision": "-xxxxoo",
 }
 QUERIES = {
+    "/search/activities": "?word=a",
     "/rosters": "?activity_id={published}",
     "/rosters/export": "?activity_id={published}&format=csv",
 }

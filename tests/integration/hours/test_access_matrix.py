@@ -35,6 +35,9 @@ FEATURES: tuple[ModuleType, ...] = (certificates, findings, late, ledger, reward
 MONTHS = "from=2026-05&to=2026-05"
 SECRETS = "/api/v1/health/secrets-confirmation"
 OTHER_ROUTES = {
+    "search": Route(
+        "GET", "/api/v1/search/hours?word=1", [401, 403, 403, 200, 200, 200, 200, 200, 200]
+    ),
     "system status": Route("GET", "/api/v1/health", [401, 403, 403, 403, 403, 200, 200, 200, 200]),
     "secrets status": Route("GET", SECRETS, [401, 403, 403, 403, 403, 403, 403, 200, 403]),
     "confirming unchecked secrets": Route(

@@ -57,10 +57,10 @@ class ActivityQuery:
 
 def text_filter(text: str) -> Document:
     """Build the filter for activities whose title or address matches the text."""
-    return {"$or": _search_conditions(text)}
+    return {"$or": text_conditions(text)}
 
 
-def _search_conditions(text: str) -> list[Document]:
+def text_conditions(text: str) -> list[Document]:
     """Build the conditions that match the title (characters, pinyin, initials) or address."""
     spellings = filter(None, dict.fromkeys((normalise_name(text), normalise_title(text))))
     return [

@@ -1,1 +1,1 @@
-"""The office dashboard and search pages."""
+"""The office dashboard."""

@@ -1,7 +1,7 @@
 """Directory filters and sort orders, and their translation into queries on ``people``."""
 
 import re
-from collections.abc import Iterator, Sequence
+from collections.abc import Callable, Iterator, Sequence
 from dataclasses import dataclass, replace
 from datetime import date, datetime, timedelta
 
@@ -15,9 +15,11 @@ from services.volunteers.people.domain.documents import UNVERIFIED
 from services.volunteers.people.domain.search import EXPIRING_DAYS, Period
 from services.volunteers.records.domain.formats import is_han, normalise_query
 from shared.contracts.volunteer_fields import WEEKLY_SLOTS
+from shared.parsing.identity_numbers import redact
+from shared.parsing.keywords import Keywords
 from shared.storage import paging
 from shared.storage.mongo import Document
-from shared.storage.names import normalise_name
+from shared.storage.names import contains_condition, normalise_name
 
 PROVISIONAL = {"provisional_by": {"$type": "string"}}
 UNLISTED = {"$or": [{"merged_into": {"$type": "string"}}, {"erased_at": {"$type": "date"}}]}
@@ -90,6 +92,8 @@ class Search:
     limit: int = 50
     volunteer_ids: Sequence[str] = ()
     skills: Sequence[str] = ()  # each must be part of a skill
+    abilities_on: date | None = None
+    """With a day, ``skills`` also match the qualifications valid then, and ``q`` matches both."""
     qualification: QualificationFilter | None = None
     available: str | None = None  # a weekly slot, or a weekday for any of its slots
     born_after: date | None = None
@@ -191,12 +195,35 @@ def build_query(
         *_identity_conditions(people, filters),
         *_profile_conditions(filters),
         *_service_conditions(filters),
+        *(_skill_condition(people, term, filters.abilities_on) for term in filters.skills),
     ]
-    known_skills = people.distinct("skills") if filters.skills else []
-    for term in filters.skills:
-        names = [name for name in known_skills if name and term.casefold() in name.casefold()]
-        conditions.append({"skills": {"$in": names}})
     return {"$and": conditions}
+
+
+def _skill_condition(people: Collection[Document], term: str, day: date | None) -> Document:
+    matches = _ability_conditions(
+        people, term, lambda name: term.casefold() in name.casefold(), day
+    )
+    return {"$or": matches} if matches[1:] else next(iter(matches), {"skills": {"$in": []}})
+
+
+def _ability_conditions(
+    people: Collection[Document], term: str, is_match: Callable[[str], bool], day: date | None
+) -> list[Document]:
+    """Return a condition for the matching skills, and one for each qualification valid on ``day``.
+
+    ``term`` narrows the earned qualifications beforehand, as no index can list their names.
+    """
+    skills = [name for name in people.distinct("skills") if name and is_match(name)]
+    conditions: list[Document] = [{"skills": {"$in": skills}}] if skills else []
+    if day:
+        earned = people.distinct("earned.name", {"earned.name": contains_condition(term)})
+        names = {name for name in (*people.distinct("qualifications"), *earned) if name}
+        conditions += [
+            _qualification_condition(QualificationFilter(name, "valid", day))
+            for name in sorted(filter(is_match, names))
+        ]
+    return conditions
 
 
 def _scope_conditions(filters: Search, *, by_path: bool) -> Iterator[Document]:
@@ -213,7 +240,9 @@ def _scope_conditions(filters: Search, *, by_path: bool) -> Iterator[Document]:
 
 def _identity_conditions(people: Collection[Document], filters: Search) -> Iterator[Document]:
     if filters.q:
-        yield _or_merged_from(people, _name_condition(filters.q))
+        by_name = _or_merged_from(people, _name_condition(filters.q))
+        by_ability = _abilities_named(people, filters.q, filters.abilities_on)
+        yield {"$or": [by_name, *by_ability]} if by_ability else by_name
     if filters.phone_tail:
         yield _or_merged_from(people, {"phone_reversed": starts_with(filters.phone_tail[::-1])})
     if filters.number is not None:
@@ -226,6 +255,14 @@ def _identity_conditions(people: Collection[Document], filters: Search) -> Itera
         yield {"_id": {"$in": list(filters.volunteer_ids)}}
     exact = {"status": filters.status, "team_ids": filters.team_id}
     yield from ({key: value} for key, value in exact.items() if value is not None)
+
+
+def _abilities_named(people: Collection[Document], q: str, day: date | None) -> list[Document]:
+    """Match only from the start of a word, so that the surname "lin" does not find "cycling"."""
+    keywords = Keywords(q)
+    if day is None or not keywords.is_specific:
+        return []
+    return _ability_conditions(people, redact(q), keywords.is_phrase_in, day)
 
 
 def _or_merged_from(people: Collection[Document], condition: Document) -> Document:

@@ -11,11 +11,13 @@ import re
 import sys
 from dataclasses import replace
 from functools import cache
+from urllib.parse import quote
 
 import pytest
 
 from services.registers.figures.views.confidential_types import REGISTERED
 from services.registers.rights_desk.cases.policy import DeskPolicy
+from services.registers.search.cases import NUMBERED
 from services.registers.settings import RegistersSettings
 from services.registers.store import Store
 from shared.cases import SYSTEM, CaseRepository, CaseType, schemas
@@ -86,6 +88,13 @@ def requests_of(app, entry, now):
                     url,
                     body_for(entry.case_type, "/search" if url == entry.url else rule.rule, now),
                 )
+
+
+def searches_for(case_type, now):
+    """Return the office searches for the first case by number, and for its text and phone."""
+    words = (f"{case_type.number_prefix}{now.year}-0001", "1", TEXT[:20], PHONE)
+    routes = ("/api/v1/search/registers?word=", "/registers/parts/search?q=")
+    return [("GET", route + quote(word), None) for route in routes for word in words]
 
 
 def store_case(case_type, context):
@@ -159,6 +168,8 @@ def test_an_unreadable_case_looks_missing(name, store, shared_app, clock, token_
     assert member("GET", f"{entry.api}/{CASE_ID}", None)[0] == 404
     monkeypatch.setattr(revocation_cache, "RELOAD_SECONDS", 3600.0)  # no token is revoked here
     missing = {role: [send(*request) for request in requests] for role, send in senders.items()}
+    searches, searchers = searches_for(case_type, clock.now), {**senders, supervisor: sees_progress}
+    no_hits = {role: [send(*search) for search in searches] for role, send in searchers.items()}
     store_case(case_type, context)
     stored = database[case_type.collection].find_one()
 
@@ -175,6 +186,11 @@ def test_an_unreadable_case_looks_missing(name, store, shared_app, clock, token_
             is_echo = body and not url.startswith("/api/")
             assert status < 500, (method, url)
             assert is_echo or not re.search(f"{TEXT[:3]}|[*]{PHONE[-4:]}|{PHONE}", text), url
+    for role, send in searchers.items():
+        assert [send(*search) for search in searches] == no_hits[role], role
+    results = [member(*search)[2] for search in searches]
+    assert [CASE_ID in result for result in results] == [True, True, False, False] * 2
+    assert not re.search(f"{TEXT[:3]}|{PHONE[-4:]}", "".join(results).replace(CASE_ID, ""))
     assert database[case_type.collection].find_one() == stored
     assert not database.case_accesses.find_one()
     assert '"access":"content"' in member("GET", f"{entry.api}/{CASE_ID}", None)[2]
@@ -182,12 +198,20 @@ def test_an_unreadable_case_looks_missing(name, store, shared_app, clock, token_
     assert member("POST", f"{entry.url}/{CASE_ID}/retention", hold)[0] == 303
 
 
-def test_every_confidential_type_is_registered():
-    declared = {
-        value.name
+def declared_types():
+    return [
+        value
         for name, module in list(sys.modules.items())
         if name.startswith("services.")
         for value in vars(module).values()
-        if type(value) is CaseType and value.confidential
-    }
-    assert declared == REGISTERED.keys()
+        if type(value) is CaseType
+    ]
+
+
+def test_every_confidential_type_is_registered():
+    assert {kind.name for kind in declared_types() if kind.confidential} == REGISTERED.keys()
+
+
+def test_the_search_knows_every_numbered_type():
+    numbered = {kind.name for kind in declared_types() if kind.number_prefix}
+    assert numbered == {link.case_type.name for link in NUMBERED}

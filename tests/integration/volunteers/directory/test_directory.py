@@ -190,6 +190,10 @@ def test_totals_follow_the_ledger(county):
         ("skill=SIGN", "organiser volunteer"),
         ("skill=sign，language", "volunteer"),
         ("skill=.*", ""),
+        ("skill=急救", "coordinator volunteer"),  # attested, and earned; the organiser's expired
+        ("q=急救", "coordinator volunteer"),
+        ("q=sign lang", "volunteer"),
+        ("q=ang", ""),  # pinyin, not the middle of "language"
         ("available=sat", "organiser volunteer"),
         ("available=sat_morning", "volunteer"),
         ("min_age=18&max_age=18", "volunteer"),

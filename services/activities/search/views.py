@@ -1,0 +1,43 @@
+"""Describe the activities that match a search."""
+
+from services.activities.context import Context
+from services.activities.programme.domain.records import Activity
+from services.activities.search.store import find_activities
+from shared.office.search import Group, Hit, Query, hit
+from shared.pages import Bilingual
+from shared.pages.words import when
+from shared.security.auth import Identity
+
+_STATUSES = {
+    "draft": Bilingual("草稿", "Draft"),
+    "cancelled": Bilingual("已取消", "Cancelled"),
+    "ended": Bilingual("待结项", "To close"),
+    "closed": Bilingual("已结项", "Closed"),
+}
+
+
+def find(query: Query, user: Identity, *, context: Context) -> list[Group]:
+    if not query.includes("activities"):
+        return []
+    activities = find_activities(
+        context.store.database,
+        query.spellings(),
+        volunteer_id=user.volunteer_id,
+        paths=user.paths("organiser"),
+        now=context.clock(),
+        limit=query.limit + 1,
+    )
+    return query.group("activities", [_activity_hit(activity, user) for activity in activities])
+
+
+def _activity_hit(activity: Activity, user: Identity) -> Hit:
+    """Link to the organiser's page, or to the public one if others manage the activity."""
+    is_in_charge = activity["person_in_charge_id"] == user.volunteer_id
+    is_managed = is_in_charge or user.reaches("organiser", activity["organisation_path"])
+    return hit(
+        activity["title"],
+        f"/{'organise' if is_managed else 'activities'}/{activity['_id']}",
+        when(start) if (start := activity.get("starts_at")) else "",
+        activity.get("address") or "",
+        status=str(_STATUSES.get(activity["status"], "")),
+    )

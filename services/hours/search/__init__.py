@@ -1,0 +1,1 @@
+"""The office search for certificates."""

@@ -1,0 +1,81 @@
+"""Find cases through their policies: by number, and ordinary records also by title."""
+
+from collections.abc import Iterator
+from itertools import islice
+
+from services.registers.awards.cases.nominations import NOMINATIONS
+from services.registers.awards.cases.rounds import ROUNDS
+from services.registers.context import Context
+from services.registers.figures.views.confidential_types import REGISTERED
+from services.registers.office.cases.catalogue import KINDS
+from services.registers.search.domain import CaseNumber, parse_case_number
+from shared.cases import CaseRepository
+from shared.cases.case_type import CaseLink
+from shared.cases.views import CaseView
+from shared.office.search import LONG_LIMIT, Group, Hit, Query, hit
+from shared.pages import t
+from shared.security.auth import Identity
+from shared.storage.names import contains_any
+
+NUMBERED = (
+    *(CaseLink(entry.case_type, entry.url) for entry in REGISTERED.values()),
+    CaseLink(NOMINATIONS, "/desk/nominations"),
+)
+_LINKS = {path: CaseLink(case_type, f"/desk/{path}") for path, case_type in KINDS.items()}
+_TITLED = {
+    "venues": (_LINKS["places"],),
+    "plan_items": (_LINKS["tasks"],),
+    "projects": (_LINKS["projects"], _LINKS["calls"], _LINKS["applications"]),
+    "awards": (CaseLink(ROUNDS, "/desk/awards"),),
+}
+
+
+def find(query: Query, user: Identity, *, context: Context) -> list[Group]:
+    groups: list[Group] = []
+    if query.includes("cases") and (number := parse_case_number(query.word)):
+        hits = islice(_find_by_number(number, user, context), query.limit + 1)
+        groups += query.group("cases", [*hits])
+    where = contains_any("title", query.spellings())
+    matches = {
+        kind: [
+            (link, case)
+            for link in links
+            for case in CaseRepository(link.case_type, context).find(
+                where, by=user, limit=query.limit + 1
+            )
+        ]
+        for kind, links in _TITLED.items()
+        if query.includes(kind)
+    }
+    ids = {case["organisation_id"] for pairs in matches.values() for _, case in pairs}
+    names = {key: row["name"] for key, row in context.store.copies.organisations(ids).items()}
+    for kind, pairs in matches.items():
+        titled = [
+            hit(
+                case["title"],
+                f"{link.url}/{case['_id']}",
+                t(*link.case_type.label()) if len(_TITLED[kind]) > 1 else "",
+                names.get(case["organisation_id"], ""),
+                str(case.get("year") or ""),
+                status=_state(link, case),
+            )
+            for link, case in pairs
+        ]
+        groups += query.group(kind, titled)
+    return groups
+
+
+def _find_by_number(number: CaseNumber, user: Identity, context: Context) -> Iterator[Hit]:
+    """Yield only number, type and state. A confidential case needs access to its content."""
+    for link in NUMBERED:
+        case_type, prefix = link.case_type, link.case_type.number_prefix
+        if prefix and number.prefix in ("", prefix) and user.has(case_type.policy.read_role):
+            where = {"number": {"$regex": number.pattern(prefix)}}
+            for case in CaseRepository(case_type, context).find(where, by=user, limit=LONG_LIMIT):
+                if case.has_content or not case_type.confidential:
+                    href, label = f"{link.url}/{case['_id']}", t(*case_type.label())
+                    yield hit(case["number"], href, label, status=_state(link, case), is_exact=True)
+
+
+def _state(link: CaseLink, case: CaseView) -> str:
+    return t(*link.case_type.states[link.case_type.state_of(case)])

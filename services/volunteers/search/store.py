@@ -1,0 +1,28 @@
+"""Find teams and organisations by any part of their names."""
+
+from collections.abc import Sequence
+
+from services.volunteers.organisations.store.queries import starts_with, within
+from shared.storage.mongo import Db, Document
+from shared.storage.names import contains_any
+
+
+def find_teams(
+    database: Db, words: Sequence[str], paths: Sequence[str], limit: int
+) -> list[Document]:
+    query = {**within(paths), "status": "active", **contains_any("name", words)}
+    return list(
+        database["teams"].find(query, ["name", "organisation_id"]).sort("name").limit(limit)
+    )
+
+
+def find_organisations(
+    database: Db, words: Sequence[str], paths: Sequence[str], limit: int
+) -> list[Document]:
+    """Return active organisations by name or area code, in tree order."""
+    in_scope = {"$or": [{"path": starts_with(path)} for path in paths]}
+    matching = {"$or": [contains_any("name", words), {"code": words[0].replace(" ", "")}]}
+    rows = database["organisations"].find(
+        {"status": "active", "$and": [in_scope, matching]}, ["name", "code", "parent_id"]
+    )
+    return list(rows.sort("path").limit(limit))

@@ -1,0 +1,92 @@
+"""Describe the people, teams and organisations that match a search."""
+
+from collections.abc import Mapping
+from datetime import date
+
+from services.volunteers.context import Context
+from services.volunteers.directory.views import parse_search_term
+from services.volunteers.organisations.views import get_by_ids
+from services.volunteers.people.domain.volunteers import STATUS_LABELS
+from services.volunteers.people.store.search import Search
+from services.volunteers.records.domain.types import Volunteer
+from services.volunteers.search.store import find_organisations, find_teams
+from shared.office.search import Group, Hit, Query, hit
+from shared.pages import t
+from shared.parsing.identity_numbers import redact
+from shared.parsing.keywords import Keywords
+from shared.security.auth import Identity
+
+
+def find(query: Query, user: Identity, *, context: Context) -> list[Group]:
+    """Search within the organisations that the user coordinates, and log the people shown."""
+    store, paths = context.store, user.paths("coordinator")
+    if not paths:
+        return []
+    words = [redact(word) for word in query.spellings()]
+    term = parse_search_term(words[0])
+    people, teams, units = list[Volunteer](), [], []
+    if query.includes("people"):
+        filters = Search(
+            paths=paths,
+            q=term.get("q"),
+            number=term.get("number"),
+            phone_tail=term.get("phone_tail"),
+            abilities_on=context.today,
+            limit=query.limit + 1,
+        )
+        people, _ = store.people.search(filters)
+    if shown := [person["_id"] for person in people[: query.limit]]:
+        store.accesses.record(user.volunteer_id, shown, "list", context.clock())
+    if query.includes("teams"):
+        teams = find_teams(store.database, words, paths, query.limit + 1)
+    if query.includes("organisations"):
+        units = find_organisations(store.database, words, paths, query.limit + 1)
+
+    home_ids = [person["organisation_id"] for person in people]
+    home_ids += [team["organisation_id"] for team in teams]
+    home_ids += [unit["parent_id"] for unit in units if unit["parent_id"]]
+    names = {key: unit["name"] for key, unit in get_by_ids(store, home_ids).items()}
+    person_hits = [_person_hit(person, term, names, context.today) for person in people]
+    team_hits = [
+        hit(team["name"], f"/office/teams/{team['_id']}", names.get(team["organisation_id"], ""))
+        for team in teams
+    ]
+    unit_hits = [
+        hit(
+            unit["name"],
+            f"/office/organisations/{unit['_id']}",
+            names.get(unit["parent_id"], ""),
+            is_exact=unit["code"] == query.word.replace(" ", ""),
+        )
+        for unit in units
+    ]
+    return [
+        *query.group("people", person_hits),
+        *query.group("teams", team_hits),
+        *query.group("organisations", unit_hits),
+    ]
+
+
+def _person_hit(
+    person: Volunteer, term: Mapping[str, str], names: Mapping[str, str], today: date
+) -> Hit:
+    """Describe a person by number and organisation, and by the abilities that matched."""
+    keywords = Keywords(term.get("q", ""))
+    abilities = _abilities(person, today.isoformat()) if keywords.is_specific else []
+    return hit(
+        person["name"],
+        f"/office/people/{person['_id']}",
+        person["number"],
+        names.get(person["organisation_id"], ""),
+        *filter(keywords.is_phrase_in, abilities),
+        status="" if person["status"] == "active" else t(*STATUS_LABELS[person["status"]]),
+        is_exact="number" in term,
+    )
+
+
+def _abilities(person: Volunteer, today: str) -> list[str]:
+    """Return a person's skills and valid qualifications."""
+    expiry = {entry["name"]: entry["until"] for entry in person.get("qualification_expiry", ())}
+    held = [(name, expiry.get(name)) for name in person.get("qualifications", ())]
+    held += [(entry["name"], entry["until"]) for entry in person.get("earned", ())]
+    return [*person.get("skills", ()), *(name for name, until in held if (until or today) >= today)]

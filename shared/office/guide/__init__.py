@@ -1,0 +1,5 @@
+"""The user guide inside the product, rendered on demand from the Markdown files of docs/guide.
+
+A *page* is named like its English file, without ``.md``. Its Chinese twin has the same headings in
+the same order, so a section is found in either language by its position.
+"""

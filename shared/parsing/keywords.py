@@ -1,0 +1,47 @@
+"""Match typed search words against names and prose, ignoring case, width and punctuation."""
+
+import re
+import unicodedata
+
+_SEPARATORS = re.compile(r"[\W_]+")
+
+
+class Keywords:
+    """The words of a search. A Latin word matches the start of a word; Chinese matches anywhere."""
+
+    def __init__(self, text: str) -> None:
+        words = [word for word in _SEPARATORS.split(_fold(text)) if word]
+        self._letters = "".join(words)
+        self._phrase = _pattern(self._letters)
+        self._words = [_pattern(word) for word in words]
+
+    @property
+    def is_specific(self) -> bool:
+        """Whether the words can mean a subject: two Chinese characters or three Latin letters."""
+        return sum(1 if char.isascii() else 2 for char in self._letters if char.isalpha()) >= 3
+
+    def equal(self, text: str) -> bool:
+        return bool(self._letters) and _SEPARATORS.sub("", _fold(text)) == self._letters
+
+    def occur_in(self, text: str) -> bool:
+        """Return whether the text has the words as a phrase, or each of them somewhere."""
+        folded = _fold(text)
+        has_each = bool(self._words) and all(word.search(folded) for word in self._words)
+        return has_each or self.is_phrase_in(text)
+
+    def is_phrase_in(self, text: str) -> bool:
+        return self.position_in(text) is not None
+
+    def position_in(self, text: str) -> int | None:
+        """Return roughly where the words stand in the text as a phrase, however it is spaced."""
+        match = self._phrase.search(_fold(text)) if self._letters else None
+        return match.start() if match else None
+
+
+def _fold(text: str) -> str:
+    return unicodedata.normalize("NFKC", text).casefold()
+
+
+def _pattern(letters: str) -> re.Pattern[str]:
+    start = "(?<![a-z0-9])" if letters[:1].isascii() else ""
+    return re.compile(start + "[ -]?".join(map(re.escape, letters)))
