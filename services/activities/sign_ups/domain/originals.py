@@ -116,7 +116,7 @@ def separate(row: SignUp) -> Originals:
     if best not in originals:
         return {holder: current}
     parts = {
-        origin: _follow(original, current, originals[best])
+        origin: _follow(original, current, originals[best], originals)
         for origin, original in originals.items()
     }
     own = _holders_responses(row, originals)
@@ -144,11 +144,12 @@ def _holders_responses(row: SignUp, originals: Originals) -> SignUpChanges:
     return own
 
 
-def _follow(original: SignUp, current: SignUp, best: SignUp) -> SignUp:
+def _follow(original: SignUp, current: SignUp, best: SignUp, origins: Collection[str]) -> SignUp:
     """Apply to one original what has happened to the row since it showed ``best``."""
     part, origin, holder = original.copy(), original["origin"], current["origin"]
     if original is best:
-        if part.get("guardian_id") not in (None, origin):  # a child, who may have a new guardian
+        # A child may have a new guardian, unless she was merged with her guardian's profile.
+        if part.get("guardian_id") not in (None, *origins):
             part["guardian_id"] = current.get("guardian_id")
         part |= pick(current, (*_STATE_FIELDS, "signed_up_by"))
         if current["status"] in ACTIVE_STATUSES:
