@@ -18,6 +18,8 @@ class Refusal(Exception):
     zh: ClassVar[str] = "无法完成。"
     en: ClassVar[str] = "This action could not be completed."
     problem_type: ClassVar[str] = "refusal"
+    note = ("", "")
+    """A Chinese and an English addition to the message. It is left out of logs."""
 
     def __init_subclass__(cls) -> None:
         if "problem_type" not in vars(cls):
@@ -30,7 +32,8 @@ class Refusal(Exception):
 
     def text(self, language: str) -> str:
         """Return the message in ``language`` ("zh" or "en")."""
-        return (self.zh if language == "zh" else self.en).format(**self.facts)
+        template, note = (self.zh, self.note[0]) if language == "zh" else (self.en, self.note[1])
+        return template.format(**self.facts) + note
 
 
 class Invalid(Refusal):

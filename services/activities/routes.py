@@ -48,6 +48,8 @@ from services.activities.sign_in_sheets import pages as sign_in_sheets_pages
 from services.activities.sign_ups.api import sign_ups
 from services.activities.sign_ups.pages import form, move, questions
 from services.activities.store import Store
+from services.activities.today import pages as today_pages
+from services.activities.today.views import list_tasks
 from services.activities.tour import pages as tour_pages
 from services.activities.voiding import api as voiding_api
 from services.activities.voiding import pages as voiding_pages
@@ -56,6 +58,7 @@ from shared.archives.service import Archives
 from shared.exports import routes as exports
 from shared.health.pages import pages as health_pages
 from shared.office import search_routes
+from shared.office.task_routes import task_api, task_pages
 from shared.pages import Bilingual, Pages
 
 
@@ -63,6 +66,7 @@ def api_blueprints(context: Context) -> list[Blueprint]:
     """Return the service's API blueprints."""
     return [
         search_routes.blueprint("activities", partial(search_views.find, context=context)),
+        task_api("activities", partial(list_tasks, context=context)),
         import_export_api.blueprint(context),
         exports.blueprint(build_exporter(context)),
         archives.blueprint(Archives("activities", context), "/api/v1/archives/activities"),
@@ -89,6 +93,8 @@ def page_blueprints(context: Context) -> list[Pages]:
     """Return the service's page blueprints."""
     return [
         search_routes.pages("activities", partial(search_views.find, context=context)),
+        task_pages("activities", partial(list_tasks, context=context)),
+        today_pages.pages(context),
         browsing_pages.home_pages(context),
         news_pages.public_pages(context),
         news_pages.office_pages(context),

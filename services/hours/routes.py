@@ -12,7 +12,6 @@ from services.hours.context import Context
 from services.hours.corrections.api import back_entries, requests, reversals
 from services.hours.corrections.pages import back_entries as back_entries_pages
 from services.hours.corrections.pages import entries, my_requests, office_requests
-from services.hours.dashboard.pages import start
 from services.hours.deadlines import api as deadlines_api
 from services.hours.extra_hours import api as extra_hours_api
 from services.hours.extra_hours import pages as extra_hours_pages
@@ -44,6 +43,8 @@ from services.hours.statistics import pages as statistics_pages
 from services.hours.time_credits import api as time_credits_api
 from services.hours.time_credits import pages as time_credits_pages
 from services.hours.time_credits.cases import FREEZES
+from services.hours.today.pages import first_day, review
+from services.hours.today.pages.tasks import list_tasks
 from services.hours.transfers import api as transfers_api
 from services.hours.transfers import pages as transfers_pages
 from services.hours.transfers.cases import SUCCESSIONS, TRANSFERS
@@ -52,6 +53,7 @@ from services.hours.working_days import pages as working_days_pages
 from shared.cases.pages import pages
 from shared.cases.routes import routes
 from shared.office import search_routes
+from shared.office.task_routes import task_api, task_pages
 from shared.pages import Pages
 
 _CASE_ROUTES = {"stars/applications": STARS}
@@ -70,6 +72,7 @@ def api_blueprints(context: Context) -> list[Blueprint]:
     """Return all API blueprints of this service."""
     return [
         search_routes.blueprint("hours", partial(search_views.find, context=context)),
+        task_api("hours", partial(list_tasks, context=context)),
         statements_api.blueprint(context),
         reversals.blueprint(context),
         rules_api.blueprint(context),
@@ -101,6 +104,9 @@ def page_blueprints(context: Context) -> list[Pages]:
     """Return all page blueprints of this service."""
     return [
         search_routes.pages("hours", partial(search_views.find, context=context)),
+        task_pages("hours", partial(list_tasks, context=context)),
+        review.pages(context),
+        first_day.pages(context),
         certificates_pages.verification_pages(context),
         statements_pages.volunteer_pages(context),
         my_requests.pages(context),
@@ -130,7 +136,6 @@ def _office_blueprints(context: OfficeContext) -> list[Pages]:
     return [
         *kinds,
         *recognition_pages.office_pages(context),
-        start.pages(context),
         extra_hours_pages.office_pages(context),
         back_entries_pages.pages(context),
         office_requests.pages(context),

@@ -28,6 +28,8 @@ from services.registers.search import cases as search_cases
 from services.registers.store import Store
 from services.registers.tables import pages as tables_pages
 from services.registers.tables.api import catalogue
+from services.registers.today import pages as today_pages
+from services.registers.today.pages import list_tasks
 from services.registers.venues import pages as venues_pages
 from shared.archives import routes as archives
 from shared.archives.service import Archives
@@ -35,6 +37,7 @@ from shared.cases.pages import pages
 from shared.cases.routes import routes
 from shared.health.pages import pages as health_pages
 from shared.office import search_routes
+from shared.office.task_routes import task_api, task_pages
 from shared.pages import Bilingual, Pages
 
 
@@ -43,6 +46,7 @@ def api_blueprints(context: Context) -> list[Blueprint]:
     case_routes = (routes(kind, context, path) for path, kind in KINDS.items())
     return [
         search_routes.blueprint("registers", partial(search_cases.find, context=context)),
+        task_api("registers", partial(list_tasks, context=context)),
         forms_api.blueprint(context, KINDS),
         figures_api.figures_blueprint(context),
         plans_api.blueprint(context),
@@ -75,6 +79,8 @@ def page_blueprints(context: Context) -> list[Pages]:
     ]
     return [
         search_routes.pages("registers", partial(search_cases.find, context=context)),
+        task_pages("registers", partial(list_tasks, context=context)),
+        today_pages.pages(context),
         _status_pages(context.store),
         reports_pages.pages(context),
         rows.pages(context),
@@ -87,7 +93,6 @@ def page_blueprints(context: Context) -> list[Pages]:
         venues_pages.public_pages(context),
         venues_pages.sign_pages(context),
         *visits.blueprints(context),
-        home.desk_pages(context),
         *office.blueprints(context),
         *records.import_blueprints(context),
         *desks.blueprints(context),
@@ -96,7 +101,6 @@ def page_blueprints(context: Context) -> list[Pages]:
         public_help.pages(context),
         public_help.link_fragment(context),
         home.team_fragment(context),
-        home.office_fragment(context),
         *kinds,
         *(forms_pages.pages(path, kind, context) for path, kind in KINDS.items()),
     ]

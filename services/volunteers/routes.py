@@ -15,7 +15,6 @@ from services.volunteers.earlier_hours import api as earlier_hours_api
 from services.volunteers.earlier_hours import pages as earlier_hours_pages
 from services.volunteers.moving import api as moving_api
 from services.volunteers.moving import pages as moving_pages
-from services.volunteers.office import pages as office_pages
 from services.volunteers.organisations import api as organisations_api
 from services.volunteers.organisations.pages import tree
 from services.volunteers.privacy import api as privacy_api
@@ -31,8 +30,11 @@ from services.volunteers.site import pages as site_pages
 from services.volunteers.store import Store
 from services.volunteers.teams import api as teams_api
 from services.volunteers.teams import pages as teams_pages
+from services.volunteers.today import pages as today_pages
+from services.volunteers.today.views import list_tasks
 from shared.health.pages import pages as health_pages
 from shared.office import search_routes
+from shared.office.task_routes import task_api, task_pages
 from shared.pages import Bilingual, Pages
 
 _HANDLER_LABELS = {
@@ -56,6 +58,7 @@ def api_blueprints(context: Context) -> list[Blueprint]:
     """Return the service's API blueprints."""
     return [
         search_routes.blueprint("volunteers", partial(search_views.find, context=context)),
+        task_api("volunteers", partial(list_tasks, context=context)),
         registration_api.blueprint(context),
         profiles_api.me_blueprint(context),
         directory_api.blueprint(context),
@@ -78,6 +81,8 @@ def page_blueprints(context: Context) -> list[Pages]:
     """Return the service's page blueprints."""
     return [
         search_routes.pages("volunteers", partial(search_views.find, context=context)),
+        task_pages("volunteers", partial(list_tasks, context=context)),
+        today_pages.pages(context),
         site_pages.setup_pages(context),
         sign_in.sign_in_pages(context),
         sign_in.password_reset_pages(context),
@@ -104,7 +109,6 @@ def page_blueprints(context: Context) -> list[Pages]:
         earlier_hours_pages.pages(context),
         *moving_pages.pages(context),
         site_pages.settings_pages(context),
-        office_pages.pages(context),
         _status_pages(context.store),
     ]
 

@@ -32,9 +32,10 @@ from shared.cases.transitions import Transition
 from shared.cases.views import Action, HistoryEntry, mask_values
 from shared.conditions import require
 from shared.context import command_key
+from shared.decisions import with_decision
 from shared.ids import id_from
 from shared.parsing.phones import parse_phone
-from shared.refusal import Forbidden, NotFound
+from shared.refusal import Conflict, Forbidden, NotFound
 from shared.storage.mongo import Document
 from shared.storage.repeats import is_retry
 
@@ -107,7 +108,7 @@ class CaseWriter:
         if self._is_repeat(document, command):
             return document
         if case_type.is_final(case_type.state_of(document)):
-            raise case_type.wrong_state_error
+            raise self._already_decided(match)
         self._check_declared(case_type.editable_fields, values)
         change = self._begin(document, case_type.fields, self._without_masks(document, values))
         self._check_people(case_type.editable_fields, change)
@@ -128,7 +129,7 @@ class CaseWriter:
         if self._is_repeat(document, command):
             return document
         if not self._type.is_applicable(transition, document):
-            raise self._type.wrong_state_error
+            raise self._already_decided(match, transition)
         for field in transition.inputs:
             if field.required and values.get(field.stored_name) in (None, ""):
                 raise field.missing_error(field=field.name)
@@ -255,6 +256,26 @@ class CaseWriter:
         return saved
 
     # The phases of a write.
+
+    def _already_decided(self, match: Match, attempt: Transition | None = None) -> Conflict:
+        """Return the wrong-state error. For staff who read the case, it names who was first."""
+        case_type, document = self._type, match.document
+        error, state = case_type.wrong_state_error(), case_type.state_of(document)
+        identity = self.authoriser.caller.identity
+        is_staff = identity and identity.has("organiser") and not (attempt and attempt.owner_only)
+        if not is_staff or match.access < Access.READ_ONLY:
+            return error
+        steps = [
+            (summary, case_type.states[state] if step.target else (step.zh, step.en))
+            for step in case_type.transitions
+            if step.target == state or (step is attempt and not step.target)
+            if (summary := document.get(step.stored_name)) and summary.get("by")
+        ]
+        if not steps:
+            return error
+        summary, outcome = max(steps, key=lambda step: step[0]["at"])
+        person = self._context.store.copies.person(summary["by"])
+        return with_decision(error, person, outcome, summary["at"], self._context.zone)
 
     def _load_as_system(self, case_id: str) -> Match:
         self.authoriser.check_system()

@@ -266,10 +266,13 @@ def list_recent(
     return list(cursor.sort("created_at", DESCENDING))
 
 
-def count_pending_previews(database: Db, name: str, scopes: Sequence[str], now: datetime) -> int:
-    """Count the previews in these subtrees that await confirmation."""
+def list_pending_previews(
+    database: Db, name: str, scopes: Sequence[str], now: datetime, limit: int
+) -> list[Document]:
+    """List the previews in these subtrees that await confirmation, the first to expire first."""
     query = {"kept_until": {"$gt": now}, "name": name, "$or": _subtree_conditions(scopes)}
-    return database[COLLECTION].count_documents(query) if scopes else 0
+    rows = database[COLLECTION].find(query, ["file_name", "total", "kept_until"], limit=limit)
+    return list(rows.sort("kept_until")) if scopes else []
 
 
 def _subtree_conditions(scopes: Sequence[str]) -> list[Document]:

@@ -2,7 +2,7 @@
 
 from flask import Blueprint
 
-from shared.office import search_page
+from shared.office import search_page, today
 from shared.office.guide import pages as guide_pages
 
 
@@ -10,6 +10,7 @@ def shared_blueprints() -> list[Blueprint]:
     """Return the blueprints. ``templates/today/page.html`` is named ``today/page.html``."""
     return [
         Blueprint("office_templates", __name__, template_folder="templates"),
+        today.pages(),
         search_page.pages(),
         guide_pages.pages(),
         guide_pages.pictures(),

@@ -23,10 +23,13 @@ class Undo(NamedTuple):
 class Notice(NamedTuple):
     text: str
     undo: Undo | None
+    is_refusal: bool = False
 
 
-def leave_notice(response: Response, zh: str, en: str, undo: Undo | None) -> None:
-    payload = urlsafe_b64encode(json.dumps([zh, en, undo]).encode()).decode()
+def leave_notice(
+    response: Response, zh: str, en: str, undo: Undo | None, *, is_refusal: bool = False
+) -> None:
+    payload = urlsafe_b64encode(json.dumps([zh, en, undo, is_refusal]).encode()).decode()
     cookies.put(response, cookies.NOTICE, payload[:_MAX_COOKIE_LENGTH], seconds=60)
 
 
@@ -38,6 +41,7 @@ def read_notice() -> Notice | None:
         return Notice(
             words.t(str(zh), str(en)),
             Undo(safe_local_url(str(undo[0])), dict(undo[1])) if undo else None,
+            is_refusal=rest[1:] == [True],
         )
     except (LookupError, ValueError, TypeError):
         return None

@@ -70,10 +70,12 @@ def include_fragment(path: str) -> Markup:
     return Markup(f'<!--# include virtual="{path}" -->')  # noqa: S704 - letters checked above
 
 
-def done(href: str, zh: str, en: str, *, undo: Undo | None = None) -> Response:
-    """Redirect to ``href``, or to ``?then=`` if given, and confirm the action there."""
+def done(
+    href: str, zh: str, en: str, *, undo: Undo | None = None, is_refusal: bool = False
+) -> Response:
+    """Redirect to ``href``, or to ``?then=`` if given, and report the action's result there."""
     response = make_response(redirect(safe_local_url(request.args.get("then") or href), 303))
-    leave_notice(response, zh, en, undo)
+    leave_notice(response, zh, en, undo, is_refusal=is_refusal)
     return response
 
 

@@ -80,7 +80,6 @@ def run(uri, count):
         pages = {
             "due list": "/desk/visits/due",
             "later page": f"/desk/visits/due?cursor={cursor}",
-            "start page": "/desk",
             "all families": "/desk/families",
         }
         for name, url in pages.items():
@@ -88,6 +87,7 @@ def run(uri, count):
             elapsed = measure(database, f"{level}: {name}", partial(browser.get, url))
             if name == "due list":
                 yield row(f"A {level}'s due list", elapsed, "ms", 100)
+        measure(database, f"{level}: Today", partial(browser.get, "/registers/parts/tasks"))
         family = {"organisation_id": office, "name": "王兰"}
         check = partial(find_duplicate, CaseRepository(FAMILIES, context), family)
         measure(database, f"{level}: duplicates", check)

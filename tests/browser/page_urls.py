@@ -114,6 +114,7 @@ _FILES = re.compile(
 _REDIRECTS = re.compile(r"/(sign-up|withdraw|renew|decide|read-all)$|<any\('in','out'\):way>$")
 # Pages that need months of data; tests/integration/hours opens them.
 _EXCLUDED = {
+    "/desk": "leads to Today",
     "/office/organisations/import/<string:job_id>": "as an import of volunteers",
     "/office/teams/import/<string:job_id>": "as an import of volunteers",
     "/office/people/import-qualifications/<string:job_id>": "as an import of volunteers",

@@ -29,6 +29,13 @@ def test_the_directors_week(browsers, profile):
             assert page_checks.layout(page) == []
             main.get_by_role(role, name=profile.translate(zh, en), exact=True).click()
 
+        def record(zh, en):
+            """Start from Today: by a large button on a phone, otherwise by the Record menu."""
+            page.goto("/desk")
+            if page.locator(".record-menu").is_visible():
+                page.locator(".record-menu summary").click()
+            tap(zh, en)
+
         open_office_page(page, "/desk/families")
         tap("导入家庭", "Import families")
         page.set_input_files("#f-file", {"name": "a.csv", "mimeType": "text/csv", "buffer": table})
@@ -38,8 +45,7 @@ def test_the_directors_week(browsers, profile):
         tap("导入这 2 行", "Import 2 rows", "button")
         reload_until(page, "/desk/visits/due", second)
 
-        page.goto("/desk")
-        tap("走访", "Visit")
+        record("走访", "Visit")
         tap(f"记走访 {first}", f"Record visit {first}")
         tap("见到了", "Seen", "button")
         expect(page.get_by_role("status")).to_contain_text(
@@ -78,6 +84,5 @@ def test_the_directors_week(browsers, profile):
             ("有人求助", "Help request"),
             ("出事了", "Incident"),
         ):
-            page.goto("/desk")
-            tap(*label)
+            record(*label)
             expect(main.locator("form[method=post]").first).to_be_visible()

@@ -214,7 +214,7 @@ def test_an_administrator_sets_up_a_new_installation(
     expect(page.get_by_role("status")).to_contain_text("已发布")
 
     def is_checklist_gone() -> bool:  # the hours service shows it, and learns of the activity later
-        return page.goto("/office").ok and page.locator("main ol.rows").count() == 0
+        return page.goto("/office").ok and page.locator("#first-day").count() == 0
 
     wait_for(is_checklist_gone, "the end of the checklist")
     move_in(page, url, chromium)
@@ -225,8 +225,8 @@ def test_an_administrator_sets_up_a_new_installation(
 
 def _open_next_step(user: Effort) -> None:
     """Open the first unfinished step of the set-up checklist."""
-    expect(user.page.locator("#first")).to_be_visible()
-    user.press("main ol.rows a.btn")
+    expect(user.page.locator("#first-day")).to_be_visible()
+    user.press("#first-day a.btn")
 
 
 def _submit_step(user: Effort, page: Page) -> None:

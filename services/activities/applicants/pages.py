@@ -30,6 +30,7 @@ from shared.json_types import JsonDict
 from shared.pages import Bilingual, Form, Pages, done, t
 from shared.pages.form_data import form_to_json
 from shared.pages.words import when
+from shared.refusal import Refusal
 from shared.web import allow, current
 from shared.web.problems import language
 from shared.web.schemas import Id, Input, Prose
@@ -39,9 +40,13 @@ _FILTERS = ("shift_id", "status", "q", "cursor")
 
 
 class ChosenInput(Input):
-    """The selected sign-ups and the decision to apply to them."""
+    """The selected sign-ups and the decision to apply to them.
+
+    ``pending`` are the sign-ups that the page showed as open applications.
+    """
 
     people = fields.List(Id(), required=True, validate=validate.Length(min=1, max=200))
+    pending = fields.List(Id(), load_default=list, validate=validate.Length(max=200))
     verdict = fields.String(required=True, validate=validate.OneOf(VERDICTS))
     reason = Prose(load_default=None, allow_none=True, max=500)
 
@@ -63,7 +68,12 @@ def pages(context: Context) -> Pages:
         def apply_decision() -> Any:
             chosen = form.load(ChosenInput())
             message = DecideSeveral(
-                activity_id, chosen["people"], chosen["verdict"], current(), chosen["reason"]
+                activity_id,
+                chosen["people"],
+                chosen["verdict"],
+                current(),
+                chosen["reason"],
+                pending_ids=chosen["pending"],
             )
             return chosen["verdict"], decide_several(message, context=context)
 
@@ -72,14 +82,7 @@ def pages(context: Context) -> Pages:
                 form.errors["people"] = [t("请先勾选人员。", "Select at least one person.")]
             return render_page(activity_id, form, context)
         verdict, (count, refused) = form.result
-        verb = {
-            "accept": Bilingual("已录取", "accepted"),
-            "decline": Bilingual("未录取或已移出名单", "declined or removed"),
-            "withdraw": Bilingual("已代为取消报名", "cancelled on their behalf"),
-        }[verdict]
-        errors = [f"{name}：{error.text(language())}" for name, error in refused]
-        zh, en = labels.summarise_bulk_action(verb, count, errors)
-        return done(f"/organise/{activity_id}?{request.query_string.decode()}#people", zh, en)
+        return _report_decision(activity_id, verdict, count, refused)
 
     @routes.get("/<string:activity_id>/decide")
     @allow("volunteer")
@@ -126,6 +129,22 @@ def pages(context: Context) -> Pages:
         )
 
     return routes
+
+
+def _report_decision(
+    activity_id: str, verdict: str, count: int, refused: list[tuple[str, Refusal]]
+) -> Response:
+    verb = {
+        "accept": Bilingual("已录取", "accepted"),
+        "decline": Bilingual("未录取或已移出名单", "declined or removed"),
+        "withdraw": Bilingual("已代为取消报名", "cancelled on their behalf"),
+    }[verdict]
+    errors = [f"{name}{t('：', ': ')}{error.text(language())}" for name, error in refused]
+    zh, en = labels.summarise_bulk_action(verb, count, errors)
+    if not count and len(errors) == 1:
+        zh = en = errors[0]
+    href = f"/organise/{activity_id}?{request.query_string.decode()}#people"
+    return done(href, zh, en, is_refusal=bool(refused))
 
 
 def render_page(activity_id: str, form: Form, context: Context) -> Response:

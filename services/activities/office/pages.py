@@ -1,11 +1,10 @@
-"""HTML fragments for the office's to-do, organisation, volunteer and team pages."""
+"""HTML fragments for the office's organisation, volunteer and team pages."""
 
 from flask import Response, request
 
 from services.activities.attendance import views as attendance_views
 from services.activities.context import Context
-from services.activities.office.views import count_pending_tasks, get_team_overview
-from services.activities.programme.views import list_running
+from services.activities.office.views import get_team_overview
 from services.activities.publishing.domain.organisation_closure import is_recruiting
 from services.activities.replicas.domain import VolunteerReplica
 from services.activities.sign_ups.domain.enrolment import valid_passes
@@ -17,31 +16,10 @@ from shared.storage.mongo import Document
 from shared.web import allow, current
 
 _MAX_ROWS = 8
-_MAX_RUNNING = 3
 
 
 def overview_pages(context: Context) -> Pages:
     routes = Pages("office_part", __name__, url_prefix="/activities/parts")
-
-    @routes.get("/office")
-    @allow("organiser")
-    def show_pending_tasks() -> Response:
-        pending = count_pending_tasks(current(), store=context.store, now=context.clock())
-        return fragment("office/to_do.html", pending=pending)
-
-    @routes.get("/on-now")
-    @allow("organiser")
-    def show_running_activities() -> Response:
-        """Render the activities that are open for check-in."""
-        now = context.clock()
-        rows = list_running(current(), _MAX_RUNNING + 1, context=context, now=now)
-        return fragment(
-            "office/on_now.html",
-            rows=rows[:_MAX_RUNNING],
-            has_more=len(rows) > _MAX_RUNNING,
-            now=now,
-            early=context.settings.check_in_opens_minutes,
-        )
 
     @routes.get("/closure")
     @allow("administrator")

@@ -1,4 +1,4 @@
-"""Queries for the office overview: activities in its subtrees and those that need attention.
+"""Queries for the office overview: the activities in its subtrees, and what awaits an organiser.
 
 A subtree is an organisation with all those below it, identified by its path.
 """
@@ -11,7 +11,14 @@ from pymongo import ASCENDING, DESCENDING
 
 from services.activities.programme.domain.records import Activity
 from services.activities.programme.store.activities import COLLECTION
+from services.activities.sign_ups.domain.records import SignUp
+from services.activities.sign_ups.store import sign_ups
 from shared.storage.mongo import Db, Document
+
+_APPLICATION_FIELDS = (
+    *("activity_id", "activity_title", "shift_id", "role", "start", "gives"),
+    *("volunteer_id", "name", "guardian_id", "unmet"),
+)
 
 
 class Overview:
@@ -19,6 +26,7 @@ class Overview:
 
     def __init__(self, database: Db) -> None:
         self._rows = database[COLLECTION]
+        self._sign_ups = database[sign_ups.COLLECTION]
 
     def list_around_now(
         self, paths: Iterable[str], now: datetime, back: timedelta, ahead: timedelta, limit: int
@@ -39,24 +47,21 @@ class Overview:
         started = fetch({"$gte": now - back, "$lt": now}, DESCENDING, limit - len(upcoming))
         return [*reversed(upcoming), *started]
 
-    def ids_requiring_approval(self, paths: Iterable[str]) -> list[str]:
-        """Return the ids of published activities whose organiser selects the applicants."""
-        query = {
-            "status": "published",
-            "mode": "organiser_chooses",
-            "$or": _subtree_conditions(paths),
-        }
-        return [row["_id"] for row in self._rows.find(query, {"_id": 1})] if query["$or"] else []
+    def list_applications(self, paths: Iterable[str], now: datetime, limit: int) -> list[SignUp]:
+        """Return the applications that can still be accepted, the earliest shift first."""
+        if not (inside := _subtree_conditions(paths)):
+            return []
+        query = {"status": "applied", "start": {"$gt": now}, "$or": inside}
+        rows = self._sign_ups.find(query, _APPLICATION_FIELDS, limit=limit, batch_size=limit)
+        return cast(list[SignUp], list(rows.sort("start")))
 
-    def count_without_person_in_charge(self, paths: Iterable[str]) -> int:
-        """Count published activities whose person in charge has left or is suspended."""
-        query = {"in_charge_gone": True, "status": "published", "$or": _subtree_conditions(paths)}
-        return self._rows.count_documents(query) if query["$or"] else 0
-
-    def count_ended(self, paths: Iterable[str]) -> int:
-        """Count activities that have ended but are not closed."""
-        inside = _subtree_conditions(paths)
-        return self._rows.count_documents({"status": "ended", "$or": inside}) if inside else 0
+    def list_without_person_in_charge(self, paths: Iterable[str], limit: int) -> list[Activity]:
+        """Return published activities whose person in charge has left or is suspended."""
+        if not (inside := _subtree_conditions(paths)):
+            return []
+        query = {"in_charge_gone": True, "status": "published", "$or": inside}
+        rows = self._rows.find(query, ["title", "shifts"], limit=limit)
+        return cast(list[Activity], list(rows.sort("starts_at")))
 
 
 def _subtree_conditions(paths: Iterable[str]) -> list[Document]:

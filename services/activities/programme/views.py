@@ -7,7 +7,6 @@ from collections.abc import Mapping, Sequence
 from datetime import datetime, timedelta
 from typing import Any, TypedDict
 
-from services.activities.context import Context
 from services.activities.programme.domain import courses
 from services.activities.programme.domain.case_links import to_coordinates
 from services.activities.programme.domain.location import Point
@@ -200,22 +199,6 @@ class ActivityCounts(TypedDict):
 
 class CountedActivity(ActivityView):
     numbers: ActivityCounts
-
-
-def list_running(
-    identity: Identity, limit: int, *, context: Context, now: datetime
-) -> list[CountedActivity]:
-    """List activities open for check-in: the caller's own first, then their organisations'."""
-    store = context.store
-    starts_by = now + timedelta(minutes=context.settings.check_in_opens_minutes)
-    rows = {
-        row["_id"]: row
-        for all_units in (False, True)
-        for row in store.organiser_queries.list_running(
-            _owner_filter(identity, all_units, store), now, starts_by, limit
-        )
-    }
-    return list(add_counts(list(rows.values())[:limit], store, now).values())
 
 
 def list_recent(identity: Identity, *, store: Store) -> list[Activity]:

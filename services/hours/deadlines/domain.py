@@ -6,7 +6,7 @@ automatic, so only manual steps can be late.
 """
 
 from collections.abc import Mapping
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from datetime import date, datetime, tzinfo
 from typing import Any, Self
 
@@ -46,6 +46,7 @@ class Duty:
     due: date
     left: int
     late: bool
+    record: Mapping[str, Any] = field(default_factory=dict, compare=False, repr=False)
 
     @property
     def stage(self) -> str | None:
@@ -92,4 +93,5 @@ def build_duty(
         due,
         calendar.days.between(calendar.today, due),
         calendar.today > due,
+        row,
     )

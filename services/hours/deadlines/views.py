@@ -29,22 +29,34 @@ def list_deadlines(
         organisation = context.store.copies.known_organisation(organisation_id)
         by.must_reach("organiser", organisation["path"])
         paths = [organisation["path"]]
-    calendar = DeadlineCalendar.at(
-        now, context.store.rules.book(), context.store.calendar.days(), context.zone
-    )
-    tasks = sorted(
-        pending_duties(paths, context.store, now, calendar), key=lambda task: (task.due, task.about)
-    )
+    tasks, calendar = load_duties(paths, context, now)
     people = context.store.copies.people({task.person_id for task in tasks if task.person_id})
     kinds = [task.kind for task in tasks]
-    last = max((task.due for task in tasks), default=calendar.today)
-    unscheduled = calendar.days.unscheduled_years(calendar.today, last)
     return {
         "items": [_serialise_duty(task, people) for task in tasks],
         "late": sum(task.late for task in tasks),
         "more": any(kinds.count(kind) >= MAX_PER_KIND for kind in set(kinds)),
-        "warning": missing_schedule_warning(unscheduled, language) if unscheduled else None,
+        "warning": calendar_warning(tasks, calendar, language),
     }
+
+
+def load_duties(
+    paths: Sequence[str], context: Context, now: datetime
+) -> tuple[list[Duty], DeadlineCalendar]:
+    """Return the pending tasks under ``paths``, earliest deadline first, and the calendar used."""
+    store = context.store
+    calendar = DeadlineCalendar.at(now, store.rules.book(), store.calendar.days(), context.zone)
+    duties = pending_duties(paths, store, now, calendar)
+    return sorted(duties, key=lambda duty: (duty.due, duty.about)), calendar
+
+
+def calendar_warning(
+    duties: Sequence[Duty], calendar: DeadlineCalendar, language: str
+) -> str | None:
+    """Return a warning if a deadline was counted in a year without a holiday schedule."""
+    last = max((duty.due for duty in duties), default=calendar.today)
+    unscheduled = calendar.days.unscheduled_years(calendar.today, last)
+    return missing_schedule_warning(unscheduled, language) if unscheduled else None
 
 
 def pending_duties(
@@ -78,8 +90,7 @@ def _long_day_row(row: Mapping[str, Any]) -> dict[str, Any]:
     path: str = row["path"]
     title = next((claim["activity_title"] for claim in row["claims"]), "")
     organisation_id = path.strip("/").split("/")[-1]
-    summary = {"_id": row["_id"], "title": title, "organisation_id": organisation_id}
-    return {**summary, "organisation_path": path}
+    return {**row, "title": title, "organisation_id": organisation_id, "organisation_path": path}
 
 
 def _end_of_day(day: str, zone: tzinfo) -> datetime:

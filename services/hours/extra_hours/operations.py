@@ -23,21 +23,27 @@ from services.hours.rules.domain.refusals import SamePersonTwice
 from services.hours.store import Store
 from shared.conditions import hours_conditions, require
 from shared.context import request_id
+from shared.decisions import with_decision
 from shared.replicas.conditions import kept_profile
 from shared.security.auth import Identity
 from shared.storage.mongo import Document
 from shared.storage.repeats import is_retry
 
 APPROVED, DECLINED = "approved", "declined"
+_OUTCOMES = {APPROVED: ("已批准", "Approved"), DECLINED: ("已驳回", "Rejected")}
 
 
 @dataclass(frozen=True, slots=True)
 class Decision:
-    """An approver's decision. ``minutes`` is the approved daily total; None means the maximum."""
+    """An approver's decision. ``minutes`` is the approved daily total; None means the maximum.
+
+    ``decisions_seen`` is the number of the day's decisions that the approver's page showed.
+    """
 
     approve: bool
     reason: str
     minutes: int | None = None
+    decisions_seen: int | None = None
 
 
 def decide_long_day(
@@ -58,6 +64,7 @@ def decide_long_day(
         authorise_decision(row, by, context.store)
         if is_retry(row):
             return row
+        _must_be_undecided(row, decision, context)
         limit = _approved_limit(row, by, decision)
         at = context.clock()
         decision_record = _decision_fields(decision, row["stage"], limit) | {
@@ -78,6 +85,17 @@ def decide_long_day(
         )
 
     return context.store.transaction(write)
+
+
+def _must_be_undecided(row: Document, decision: Decision, context: Context) -> None:
+    """Raise NothingWaits if no minutes are held, or a colleague has decided in the meantime."""
+    if row["held"] and decision.decisions_seen in (None, len(row["decisions"])):
+        return
+    if not row["decisions"]:
+        raise NothingWaits
+    last = row["decisions"][-1]
+    approver, outcome = context.store.copies.person(last["by"]), _OUTCOMES[last["decision"]]
+    raise with_decision(NothingWaits(), approver, outcome, last["at"], context.zone)
 
 
 def _decision_fields(decision: Decision, stage: int, limit: int) -> Document:
@@ -109,8 +127,6 @@ def must_not_have_approved(row: Document, by: Identity) -> None:
 
 def _approved_limit(row: Document, by: Identity, decision: Decision) -> int:
     """Validate the decision and return the resulting daily limit in minutes."""
-    if not row["held"]:
-        raise NothingWaits
     if not decision.approve:
         return int(row["limit"])
     must_not_have_approved(row, by)

@@ -30,6 +30,8 @@ from shared.web.caller import client_network
 
 TEMPLATE = nginx.TEMPLATE.read_text()
 TABLE = re.search(r"map \$uri \$service \{\n(.*?)\n\}", TEMPLATE, re.DOTALL)
+_SHARED_PAGES = re.search(r"location ~ (\S+) \{[^}]*http://any_service;", TEMPLATE)[1]
+ANY_SERVICE = re.compile(f"{_SHARED_PAGES}|^/parts/gathered/")
 
 
 def service_for(path: str) -> str | None:
@@ -58,6 +60,7 @@ def test_the_routing_table_sends_every_route_to_its_service(
     app = import_module(f"services.{service}.wsgi").create(make_settings(service))
     paths = [re.sub(r"<[^>]+>", "x", rule.rule) for rule in app.url_map.iter_rules()]
     paths = [path for path in paths if not path.startswith("/assets/")]  # all have the same
+    paths = [path for path in paths if not ANY_SERVICE.search(path)]
     assert len(paths) > 5
     assert {path: service_for(path) for path in paths} == dict.fromkeys(paths, service)
 

@@ -275,6 +275,7 @@ ROUTES: dict[str, Entry] = {
     ),
     "GET /volunteers": Entry(ANY_COORDINATOR, get("/volunteers?limit=200"), hides=True),
     "GET /volunteers/export": Entry(ANY_COORDINATOR, get("/volunteers/export?format=csv")),
+    "GET /today/volunteers": Entry(SIGNED_IN - {"volunteer"}, get("/today/volunteers")),
     "GET /search/volunteers": Entry(SIGNED_IN - {"volunteer"}, get("/search/volunteers?word=wang")),
     "GET /volunteers/searches": Entry(ANY_COORDINATOR, get("/volunteers/searches")),
     "POST /volunteers/searches": Entry(

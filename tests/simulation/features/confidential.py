@@ -64,7 +64,7 @@ class Confidential(Workflow):
         url = f"{self.path}/{record['_id']}"
         ways = {
             "opens": [url, f"{url}/history", f"{url}/accesses"],
-            "searches her lists and messages for": [self.path, "messages", "/desk"],
+            "searches her lists and messages for": [self.path, "messages", "today/registers"],
             "opens the pages of": [self.page, f"{self.page}/{record['_id']}"],
         }
         way = turn.pick("way", ways)

@@ -143,11 +143,6 @@ class Places:
         if writes:
             self.rows.bulk_write(writes, session=session)
 
-    def count_applications(self, activity_ids: list[str]) -> int:
-        """Count the pending applications to these activities."""
-        query = {"activity_id": {"$in": activity_ids}, "applied": {"$gt": 0}}
-        return sum(row["applied"] for row in self.rows.find(query, {"applied": 1}))
-
     def mark_started(self, place_id: str, session: ClientSession) -> None:
         """Exclude a counter from ``list_promotable``, as nobody is promoted after the start."""
         self.rows.update_one({"_id": place_id}, {"$set": {"started": True}}, session=session)

@@ -67,6 +67,14 @@ class TerminationDetails(TypedDict):
     queue: int | None  # previous waitlist number
 
 
+class Decision(TypedDict):
+    """An organiser's latest acceptance or refusal of a sign-up."""
+
+    by: str
+    at: datetime
+    status: str  # the decision applies while the sign-up has this status
+
+
 class FailedAttempts(TypedDict):
     """The number of wrong check-in codes entered since a given time."""
 
@@ -140,6 +148,7 @@ class SignUp(TypedDict, total=False):
     bound_at: datetime  # when the place was given, or a change was last notified
     remind_at: datetime | None  # None once the reminder is sent
     ended: TerminationDetails | None
+    decision: Decision
     first_in_at: datetime  # first check-in
     pairs: dict[str, int]  # check-ins per local date
     tries: FailedAttempts  # recent incorrect check-in codes

@@ -1,6 +1,7 @@
 """Let an organiser accept, decline or withdraw sign-ups, one or several at a time."""
 
-from collections.abc import Collection, Sequence
+from collections.abc import Collection, Iterator, Sequence
+from contextlib import contextmanager
 from dataclasses import dataclass
 from datetime import tzinfo
 from typing import Any
@@ -18,7 +19,7 @@ from services.activities.programme.operations.permissions import (
     require_activity_manager,
 )
 from services.activities.sign_ups.domain import eligibility, enrolment, families, rules
-from services.activities.sign_ups.domain.records import SignUp, SignUpChanges
+from services.activities.sign_ups.domain.records import Decision, SignUp, SignUpChanges
 from services.activities.sign_ups.domain.rules import has_attendance
 from services.activities.sign_ups.domain.terminations import Termination, is_restorable, was_removed
 from services.activities.sign_ups.operations.guardians import require_guardian
@@ -30,6 +31,7 @@ from services.activities.sign_ups.store.bookings import Bookings
 from services.activities.sign_ups.store.sign_ups import Change
 from services.activities.store import Store
 from shared.contracts.activities_sign_ups import SignUpAccepted
+from shared.decisions import with_decision
 from shared.ids import id_from
 from shared.refusal import Changed, Refusal
 from shared.security.auth import Identity
@@ -37,14 +39,20 @@ from shared.storage.outbox import outbox_entry
 from shared.storage.repeats import is_retry
 
 VERDICTS = ("accept", "decline", "withdraw")
+_OUTCOMES = {"accepted": ("已录取", "Accepted"), "declined": ("未录取", "Declined")}
 
 
 @dataclass(frozen=True, slots=True)
 class Accept:
-    """An organiser's request to accept a sign-up."""
+    """An organiser's request to accept a sign-up.
+
+    ``is_pending`` means that the organiser saw an open application, so the request is refused if
+    a colleague has decided it since.
+    """
 
     sign_up_id: str
     by: Identity
+    is_pending: bool = False
 
 
 @dataclass(frozen=True, slots=True)
@@ -52,13 +60,14 @@ class Decline:
     """A request to decline a sign-up. The optional ``reason`` is shown to the volunteer.
 
     ``again`` is whether they may sign up again. It defaults to False for a pending application and
-    True otherwise.
+    True otherwise. ``is_pending`` is as for ``Accept``.
     """
 
     sign_up_id: str
     by: Identity
     reason: str | None = None
     again: bool | None = None
+    is_pending: bool = False
 
 
 def accept(message: Accept, *, context: Context) -> SignUp:
@@ -74,14 +83,21 @@ def accept(message: Accept, *, context: Context) -> SignUp:
     def work(session: ClientSession) -> SignUp:
         transaction = TransactionContext(context.store, context.settings, context.clock(), session)
         row, activity = _get_managed_sign_up(message, context.store, session)
-        if is_retry(row) or _is_decided(row, "accepted"):
+        if is_retry(row):
             return row
-        rules.check_application(row)
+        with _naming_earlier_decision(row, context):
+            _check_still_pending(row, message, "accepted")
+            if _is_decided(row, "accepted"):
+                return row
+            rules.check_application(row)
         family = context.store.sign_ups.list_family(row, session)
         together = {member["volunteer_id"] for member in family}
         _accept_relatives(family[1:], together, activity, transaction, context.zone)
-        lessons = 1 + _accept_other_lessons(row, activity, transaction, context.zone)
-        return _accept(row, activity, lessons, transaction, context.zone, together)
+        others = _other_lessons(row, activity, transaction)
+        lessons = 1 + _accept_other_lessons(row, others, activity, transaction, context.zone)
+        accepted = _accept(row, activity, lessons, transaction, context.zone, together)
+        _record_decision([*family, *others], "accepted", message.by, transaction)
+        return accepted
 
     return context.store.transaction(work)
 
@@ -105,10 +121,14 @@ def _accept_relatives(
 
 
 def _accept_other_lessons(
-    row: SignUp, activity: Activity, transaction: TransactionContext, zone: tzinfo
+    row: SignUp,
+    others: Sequence[SignUp],
+    activity: Activity,
+    transaction: TransactionContext,
+    zone: tzinfo,
 ) -> int:
     """Return how many were accepted. Raise a lesson's refusal if too few are left to pass."""
-    others, refusals = _other_lessons(row, activity, transaction), []
+    refusals = []
     for other in others:
         try:
             _accept(other, activity, 0, transaction, zone)
@@ -175,17 +195,58 @@ def decline(message: Decline, *, context: Context) -> SignUp:
     def work(session: ClientSession) -> SignUp:
         transaction = TransactionContext(context.store, context.settings, context.clock(), session)
         row, activity = _get_managed_sign_up(message, context.store, session)
-        if is_retry(row) or _is_decided(row, "declined"):
+        if is_retry(row):
             return row
-        rules.check_releasable(row)
+        with _naming_earlier_decision(row, context):
+            _check_still_pending(row, message, "declined")
+            if _is_decided(row, "declined"):
+                return row
+            rules.check_releasable(row)
         may_reapply = row["status"] != "applied" if message.again is None else message.again
         name = organiser_attribution(message.by.volunteer_id, context.store).get("done_by_name")
         termination = Termination("declined", "organiser", message.reason, name, may_reapply)
-        return release(
-            [row, *_other_lessons(row, activity, transaction)], termination, transaction
-        )[0]
+        family = context.store.sign_ups.list_family(row, session)
+        others = _other_lessons(row, activity, transaction)
+        declined = release([row, *others], termination, transaction)[0]
+        _record_decision([*family, *others], "declined", message.by, transaction)
+        return declined
 
     return context.store.transaction(work)
+
+
+def _record_decision(
+    rows: Sequence[SignUp], status: str, by: Identity, transaction: TransactionContext
+) -> None:
+    decision = Decision(by=by.volunteer_id, at=transaction.now, status=status)
+    transaction.store.sign_ups.record_decision(rows, decision, transaction.session)
+
+
+def _current_decision(row: SignUp) -> Decision | None:
+    """Return the decision that gave the sign-up its status, unless something else did."""
+    decision = row.get("decision")
+    if decision and decision["status"] == row["status"] and decision["at"] >= row["signed_up_at"]:
+        return decision
+    return None
+
+
+def _check_still_pending(row: SignUp, message: Accept | Decline, status: str) -> None:
+    """Raise NotAnApplication, unless the caller decided it with another lesson or relative."""
+    if message.is_pending and row["status"] != "applied":
+        decision = _current_decision(row)
+        is_own = decision and decision["by"] == message.by.volunteer_id
+        if not (is_own and _is_decided(row, status)):
+            raise rules.NotAnApplication()
+
+
+@contextmanager
+def _naming_earlier_decision(row: SignUp, context: Context) -> Iterator[None]:
+    try:
+        yield
+    except (rules.NotAnApplication, rules.NotLive) as error:
+        if decision := _current_decision(row):
+            person = context.store.people.get(decision["by"])
+            with_decision(error, person, _OUTCOMES[row["status"]], decision["at"], context.zone)
+        raise
 
 
 def _is_decided(row: SignUp, status: str) -> bool:
@@ -233,7 +294,7 @@ class DecideSeveral:
     """A bulk decision; ``verdict`` is one of VERDICTS.
 
     "withdraw" cancels on the volunteers' behalf. ``reason`` is shown to those declined or
-    withdrawn.
+    withdrawn. ``pending_ids`` are the sign-ups that the organiser saw as open applications.
     """
 
     activity_id: str
@@ -241,6 +302,7 @@ class DecideSeveral:
     verdict: str
     by: Identity
     reason: str | None = None
+    pending_ids: Collection[str] = ()
 
 
 def decide_several(
@@ -258,16 +320,18 @@ def decide_several(
     failures = []
     withdrawn_families = set()
     for row in sorted(rows, key=lambda row: (row["signed_up_at"], row["name"])):
+        is_pending = row["_id"] in message.pending_ids
         try:
             if message.verdict == "accept":
-                accept(Accept(row["_id"], message.by), context=context)
+                accept(Accept(row["_id"], message.by, is_pending), context=context)
             elif message.verdict == "withdraw":
                 family = (row["shift_id"], row["status"], row.get("guardian_id") or row["_id"])
                 if family not in withdrawn_families or has_attendance(row):
                     withdraw(Withdraw(row["_id"], message.by, message.reason), context=context)
                 withdrawn_families.add(family)
             else:
-                decline(Decline(row["_id"], message.by, message.reason), context=context)
+                request = Decline(row["_id"], message.by, message.reason, is_pending=is_pending)
+                decline(request, context=context)
         except Refusal as error:
             failures.append((str(row["name"]), error))
     return len(rows) - len(failures), failures

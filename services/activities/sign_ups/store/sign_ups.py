@@ -13,7 +13,7 @@ from typing import Any, cast
 from pymongo import ASCENDING, DESCENDING, IndexModel, InsertOne, UpdateOne
 from pymongo.client_session import ClientSession
 
-from services.activities.sign_ups.domain.records import Interval, SignUp, SignUpChanges
+from services.activities.sign_ups.domain.records import Decision, Interval, SignUp, SignUpChanges
 from shared.context import command_key
 from shared.contracts.activities import AttendanceRecorded
 from shared.ids import id_from
@@ -43,6 +43,7 @@ INDEXES = [
         name="waitlist",
         partialFilterExpression={"status": "waitlisted"},
     ),
+    IndexModel("start", name="applications", partialFilterExpression={"status": "applied"}),
     IndexModel([("end", ASCENDING)], name="flagged", partialFilterExpression=FLAGGED),
     IndexModel(
         [("guardian_id", ASCENDING), ("shift_id", ASCENDING)],
@@ -127,6 +128,13 @@ class SignUps:
     def list_by_ids(self, sign_up_ids: Iterable[str], session: ClientSession) -> list[SignUp]:
         """Return the sign-ups with these ids, by start time."""
         return sorted(self.get_many(sign_up_ids, session).values(), key=itemgetter("start"))
+
+    def record_decision(
+        self, rows: Iterable[SignUp], decision: Decision, session: ClientSession
+    ) -> None:
+        """Note the decision on those of the sign-ups that it has just given its status."""
+        query = {"_id": {"$in": [row["_id"] for row in rows]}, "status": decision["status"]}
+        self.rows.update_many(query, {"$set": {"decision": decision}}, session=session)
 
     def list_family(self, row: SignUp, session: ClientSession | None = None) -> list[SignUp]:
         """Return the sign-up, followed by those of its family that have the same status."""

@@ -101,8 +101,8 @@ class NotTheSubmitter(Forbidden):
 class Settled(Conflict):
     """Raised when the request has already been decided or withdrawn."""
 
-    zh = "这条记录已有结果（{status}），不能再更改。"
-    en = "This request has already been processed ({status}) and cannot be changed."
+    zh = "这条记录已处理或已撤回，不能再更改。"
+    en = "This request has already been processed or withdrawn, and cannot be changed."
 
 
 class ProofMissing(Conflict):

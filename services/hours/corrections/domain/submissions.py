@@ -56,7 +56,7 @@ def must_be_submitter(caller_id: str, record: Submission) -> None:
 def must_be_open(record: Submission, *states: str) -> None:
     """Raise Settled unless the record's status is one of ``states``."""
     if record["status"] not in states:
-        raise Settled(status=record["status"])
+        raise Settled
 
 
 class Upload(NamedTuple):

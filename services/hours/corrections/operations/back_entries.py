@@ -22,9 +22,10 @@ from services.hours.corrections.domain.refusals import (
     NotTakenPlace,
     ProofMissing,
 )
-from services.hours.corrections.domain.submissions import must_be_open, must_be_second_person
+from services.hours.corrections.domain.submissions import must_be_second_person
 from services.hours.corrections.operations.conditions import (
     back_entry_conditions,
+    must_await_review,
     must_be_uninvolved,
     rules_for_shift,
     volunteer_conditions,
@@ -112,7 +113,7 @@ def approve_back_entry(
         must_be_uninvolved(by.volunteer_id, entry, entry["filed_by"], context.store)
         if is_retry(entry):
             return entry
-        must_be_open(entry, "filed")
+        must_await_review(entry, "filed", context)
         require(back_entry_conditions(entry, context, session))
         _must_have_reviewed_proof(entry, proof_sha256)
         at = context.clock()
@@ -168,7 +169,7 @@ def decline_back_entry(key: str, reason: str, *, by: Identity, context: Context)
         must_be_second_person(by.volunteer_id, entry, entry["filed_by"])
         if is_retry(entry):
             return entry
-        must_be_open(entry, "filed")
+        must_await_review(entry, "filed", context)
         at = context.clock()
         decision = {"by": by.volunteer_id, "number": by.number, "reason": reason, "at": at}
         changes = {"status": "declined", "decision": decision}

@@ -11,6 +11,7 @@ from services.hours.corrections.domain.refusals import (
     EntryCorrectedSince,
     EntryReversedSince,
     NotTakenPlace,
+    Settled,
     ShiftAlreadyCredited,
     WitnessIsVolunteer,
     WitnessSuspended,
@@ -23,9 +24,28 @@ from services.hours.ledger.domain.times import to_epoch_minute, to_local_time
 from services.hours.rules.domain.values import Rules
 from services.hours.store import Store
 from shared.conditions import Unmet, hours_conditions
+from shared.decisions import with_decision
 from shared.replicas.conditions import kept_profile
 from shared.security.auth import Identity
 from shared.storage.mongo import Document
+
+_OUTCOMES = {
+    "checked": ("已核查", "Checked"),
+    "approved": ("已通过", "Approved"),
+    "accepted": ("已通过", "Approved"),
+    "declined": ("已驳回", "Rejected"),
+}
+
+
+def must_await_review(record: Document, status: str, context: Context) -> None:
+    """Raise Settled, naming the reviewer who was first, unless the request has this status."""
+    if record["status"] == status:
+        return
+    step = record.get("decision") or record.get("check")
+    if step and (outcome := _OUTCOMES.get(record["status"])):
+        reviewer = context.store.copies.person(step["by"])
+        raise with_decision(Settled(), reviewer, outcome, step["at"], context.zone)
+    raise Settled
 
 
 def rules_for_shift(record: Document, context: Context) -> Rules:

@@ -39,7 +39,6 @@ from services.hours.corrections.domain.requests import (
 )
 from services.hours.corrections.domain.submissions import (
     STATEMENT,
-    must_be_open,
     must_be_second_person,
 )
 from services.hours.corrections.operations.back_entries import (
@@ -48,6 +47,7 @@ from services.hours.corrections.operations.back_entries import (
 )
 from services.hours.corrections.operations.conditions import (
     correction_conditions,
+    must_await_review,
     must_be_uninvolved,
     rules_for_shift,
     volunteer_conditions,
@@ -206,7 +206,7 @@ def check_correction(key: str, finding: str, *, by: Identity, context: Context) 
         must_be_second_person(by.volunteer_id, request)
         if is_retry(request):
             return request
-        must_be_open(request, "filed")
+        must_await_review(request, "filed", context)
         at = context.clock()
         check = {"by": by.volunteer_id, "number": by.number, "finding": finding, "at": at}
         data = correction_event_data(request, request["volunteer_id"]) | {"finding": finding}
@@ -243,7 +243,7 @@ def decide_correction(key: str, verdict: Verdict, *, by: Identity, context: Cont
             return request
         if request["status"] == "filed":
             raise NotCheckedYet
-        must_be_open(request, "checked")
+        must_await_review(request, "checked", context)
         transaction = DecisionTransaction(context, context.clock(), session)
         return _decide(request, verdict, by, transaction)
 

@@ -4,7 +4,7 @@ The public sees nothing else of a nomination.
 """
 
 from datetime import date
-from typing import NamedTuple, TypedDict
+from typing import TypedDict
 
 from pymongo.client_session import ClientSession
 
@@ -185,24 +185,15 @@ OBJECTIONS = CaseType(
 )
 
 
-class AwardWork(NamedTuple):
-    nominations: int
-    objections: int
-
-
-def count_award_work(by: Identity, context: Context) -> AwardWork:
-    """Count the nominations now with the caller's organisations, and the open objections."""
+def awaiting_coordinator(by: Identity, context: Context) -> Record:
+    """Match other people's nominations that are now with the caller's organisations."""
     scope = {"$in": [row["_id"] for row in context.store.copies.within(by.paths("coordinator"))]}
-    waiting = {
+    return {
         "status": {"$in": PENDING},
         "by": {"$ne": by.volunteer_id},
         "_id": {"$nin": [notice["nomination_id"] for notice in list_notices(context)]},
         "$or": [{"pending_levels.0": scope}, {"host_id": scope}],
     }
-    return AwardWork(
-        CaseRepository(NOMINATIONS, context).count(waiting, by=by),
-        CaseRepository(OBJECTIONS, context).count({"status": "open"}, by=by),
-    )
 
 
 def count_open_objections(nomination_id: str, by: Identity, context: Context) -> int:

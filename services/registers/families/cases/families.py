@@ -372,9 +372,3 @@ def families_to_visit(
         cursor=cursor,
         limit=limit,
     )
-
-
-def count_overdue_families(by: Identity, context: Context) -> int:
-    local = {"organisation_id": {"$in": local_organisations(by, context)}}
-    where = {**local, "next_due": {"$lt": context.clock()}}
-    return CaseRepository(FAMILIES, context).count(where, by=by)

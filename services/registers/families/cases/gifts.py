@@ -46,7 +46,6 @@ from shared.cases import (
     CaseField,
     CaseRepository,
     CaseType,
-    CaseView,
     Record,
     Sensitivity,
     Transition,
@@ -57,7 +56,6 @@ from shared.conditions import Unmet
 from shared.contracts.registers import CaseAlert
 from shared.contracts.registers_care import GrantRepeated, GrantStopped
 from shared.refusal import Conflict, Invalid, NotFound
-from shared.security.auth import Identity
 
 _MAX_YUAN = 1_000_000
 _NOT_VOID = ("planned", "given")
@@ -404,8 +402,3 @@ def _notify(change: CaseChange, contract: type[CaseAlert], volunteer_ids: list[s
     number, url = change.record["number"], f"/desk/gifts/{change.record['_id']}"
     for volunteer_id in volunteer_ids:
         change.publish(contract, volunteer_id=volunteer_id, number=number, case_url=url)
-
-
-def list_pending_repeats(by: Identity, context: Context, limit: int) -> list[CaseView]:
-    """List the once-only grants that were recorded again and await a decision."""
-    return CaseRepository(GIFTS, context).find({"repeat": "pending"}, by=by, limit=limit)

@@ -32,6 +32,7 @@ from services.volunteers.earlier_hours.operations.importer import HoursImporter
 from services.volunteers.earlier_hours.store import EarlierHours
 from shared.conditions import Unmet, lifetime_conditions
 from shared.contracts.volunteers_imports import EarlierHoursDecided
+from shared.decisions import with_decision
 from shared.imports import jobs
 from shared.imports.processing import run_next
 from shared.parsing.identity_numbers import redact
@@ -42,6 +43,11 @@ from shared.storage.outbox import outbox_entry
 from shared.storage.repeats import is_retry
 
 PEOPLE_PER_BATCH, _ROWS_PER_BATCH = 50, 2_000
+_OUTCOMES = {
+    "approve": ("已通过", "Approved"),
+    "reject": ("已驳回", "Rejected"),
+    "reverse": ("已撤销", "Reversed"),
+}
 _MAX_LISTED_PEOPLE = 20
 
 
@@ -75,8 +81,16 @@ def approval_obstacle(record: HoursImport, by: Identity, context: Context) -> Re
     if set(own) & set(record["submitters"]):
         return OwnImport()
     if record["status"] != "pending":
-        return ImportDecided()
+        return _already_decided(record, context)
     return None if repository.with_status(record["_id"], "pending", own, 1) else OwnImportedHours()
+
+
+def _already_decided(record: HoursImport, context: Context) -> ImportDecided:
+    if not record["decisions"]:
+        return ImportDecided()
+    last = record["decisions"][-1]
+    person, outcome = context.store.people.get(last["by"]), _OUTCOMES[last["action"]]
+    return with_decision(ImportDecided(), person, outcome, last["at"], context.zone)
 
 
 def import_conditions(record: HoursImport, context: Context) -> list[Unmet]:
@@ -128,7 +142,7 @@ def reject_import(import_id: str, reason: str, by: Identity, *, context: Context
 
     def check(record: HoursImport) -> Status:
         if record["status"] != "pending":
-            raise ImportDecided
+            raise _already_decided(record, context)
         return "approved" if record["credited_people"] else "rejected"
 
     decision = Decision(

@@ -152,24 +152,19 @@ def test_only_coordinators_in_scope_can_access_an_import(
 
 def test_office_to_do_list_shows_pending_work(service: ActivitiesService, browser: Any) -> None:
     part = "/activities/parts/office"
-    assert "名单待确认导入" not in browser.get(part).text
+    assert "活动导入：" not in browser.get(part).text
     page = upload(browser, GOOD)
     run_import_job(service)
-    assert "份活动名单待确认导入" in browser.get(part).text
+    assert "活动导入：" in browser.get(part).text
     activity = service.publish_activity(
         mode="organiser_chooses", shifts=[shift_fields(service, places=3)]
     )
     for person in service.put_volunteers(2):
         service.sign_up(activity["shifts"][0]["shift_id"], person)
     result_page = browser.get(part)
-    assert "份报名待审核" in result_page.text
-    assert result_page.click(href="status=applied").html.select("tbody strong")
+    assert "李000" in result_page.click("李001 申请参加").text
     form_posting_to(browser.get(page.request.path), "/decide").submit()
     service.clock.advance(hours=100)
-    service.store.activities.rows.update_one(
-        {"_id": activity["activity_id"]}, {"$set": {"status": "ended"}}
-    )
     later = browser_for(service, ORGANISER, [("coordinator", PATHS[COUNTY])]).get(part).text
-    assert ">1</strong><span>个活动已结束" in later
-    assert "名单待确认导入" not in later
+    assert later == ""
     assert browser_for(service, "0d" * 12).get(part).body == b""

@@ -55,9 +55,9 @@ def test_confirmed_change_takes_effect_and_is_inherited(
     assert "A second person must approve it" in page.html.select_one("[role=note]").text
     path = page.request.path
     assert "Confirm" not in [element.text for element in page.html.select("main button")]
-    assert "/office/rules/waiting" not in office_site.open().get("/office").text
+    assert path not in office_site.open().get("/office/hours").text
     other = office_site.open(SECOND)
-    assert "/office/rules/waiting" in other.get("/office").text
+    assert path in other.get("/office/hours").text
     page = other.get("/office/rules/waiting").click(href=path)
     page = submit(next(f for f in page.forms.values() if f["form"].value == "confirm"))
     assert flash_message(page) == "Rule change confirmed. There is nothing else to review."

@@ -32,6 +32,7 @@ from tests.integration.registers.desks import CITY, COUNTY, OTHER_TOWN, TOWN, VI
 from tests.suites import quick_first
 
 CASE_ID, CSRF = id_from("case"), "c" * 32
+TODAY = ("GET", "/api/v1/today/registers", None)
 _VARYING = re.compile(r'name="command" value="[^"]*"')
 
 
@@ -169,8 +170,10 @@ def test_an_unreadable_case_looks_missing(name, store, shared_app, clock, token_
     monkeypatch.setattr(revocation_cache, "RELOAD_SECONDS", 3600.0)  # no token is revoked here
     missing = {role: [send(*request) for request in requests] for role, send in senders.items()}
     searches, searchers = searches_for(case_type, clock.now), {**senders, supervisor: sees_progress}
+    no_tasks = {role: send(*TODAY) for role, send in senders.items()}
     no_hits = {role: [send(*search) for search in searches] for role, send in searchers.items()}
     store_case(case_type, context)
+    database[case_type.collection].update_one({}, {"$set": {"next_due": clock.now}})
     stored = database[case_type.collection].find_one()
 
     for role, send in senders.items():
@@ -188,6 +191,11 @@ def test_an_unreadable_case_looks_missing(name, store, shared_app, clock, token_
             assert is_echo or not re.search(f"{TEXT[:3]}|[*]{PHONE[-4:]}|{PHONE}", text), url
     for role, send in searchers.items():
         assert [send(*search) for search in searches] == no_hits[role], role
+    assert {role: send(*TODAY) for role, send in senders.items()} == no_tasks
+    assert CASE_ID not in sees_progress(*TODAY)[2]
+    status, _, tasks = member(*TODAY)
+    assert status == 200
+    assert not re.search(f"{TEXT[:3]}|{PHONE[-4:]}", tasks.replace(CASE_ID, ""))
     results = [member(*search)[2] for search in searches]
     assert [CASE_ID in result for result in results] == [True, True, False, False] * 2
     assert not re.search(f"{TEXT[:3]}|{PHONE[-4:]}", "".join(results).replace(CASE_ID, ""))

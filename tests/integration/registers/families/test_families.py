@@ -121,8 +121,10 @@ def test_only_a_visit_in_person_postpones_the_next_due_visit(village):
     family_id = village.add_family("甲", seen_before="2026-06-01", every_days=180)
     village.add_family("丙")
     village.post("visits", family_id=family_id, outcome="phoned")
-    # "1 family" is overdue: 乙.
-    assert "1户家庭" in village.browser().get("/registers/parts/office").html.text
+    tasks = village.get("today/registers")["items"]
+    assert [task["title"] for task in tasks if task["urgency"] == "overdue"] == [
+        "走访家庭 家2026-0001"  # 乙
+    ]
     assert due_names(village) == ["丙", "甲", "乙"]
     visit = village.post("visits", family_id=family_id, outcome="seen")
     village.post("visits", family_id=family_id, outcome="seen", day="2026-07-01")
@@ -133,15 +135,17 @@ def test_only_a_visit_in_person_postpones_the_next_due_visit(village):
     assert (family["last_seen"], family["next_due"][:10]) == ("2026-07-01", "2026-12-28")
 
 
-def test_the_start_page_lists_five_tasks_with_urgent_cases_first(village):
+def test_today_lists_cases_before_visits_and_names_nobody(village):
     by = village.county
     village.post("help-requests", by, channel="visit", story="不急")
     village.post("incidents", by, what="出事了")
     for day in range(5, 0, -1):
         village.add_family(f"户{day}", by=by, organisation_id=COUNTY, seen_before=f"2026-01-0{day}")
     village.add_family("村里的", seen_before="2020-01-01")
-    rows = village.browser(by).get("/desk").html.select("main .rows div > strong")
-    assert [row.text for row in rows] == ["事件 事2026-0001", "户1", "户2", "户3", "户4"]
+    page = village.browser(by).get("/registers/parts/office")
+    numbers = [title.text.split()[-1] for title in page.html.select(".item-title")]
+    assert numbers == ["事2026-0001", "求2026-0001", *(f"家2026-000{n}" for n in (5, 4, 3, 2, 1))]
+    page.mustcontain(no=["户1", "不急", "出事了"])
 
 
 def test_a_retried_visit_is_recorded_once(village):

@@ -243,7 +243,7 @@ def test_a_visit_never_ended_earns_nothing_until_corrected(pairing, village, clo
     assert count_overdue(village.director, village.context) == 0
     clock.advance(days=3)  # 1 October: unconfirmed visits of an earlier month are overdue
     assert count_overdue(village.county, village.context) == 1
-    assert "已逾期" in village.browser().get("/desk").text
+    assert "逾期 1 天" in village.browser().get("/registers/parts/office").text
     pairing.confirm()
     assert pairing.minutes() == 40
 

@@ -283,8 +283,8 @@ def test_start_page_lists_applications_that_await_judging(
 ) -> None:
     part = "/registers/parts/office"
     assert not visitor(app, OTHER_USER_ID, COORDINATOR).get(part).text.strip()
-    assert "份项目申报待评审" in (page := visitor(app, USER_ID, COORDINATOR).get(part)).text
-    assert APPLICATION["title"] in page.click("处理").text
+    assert "项目申报：" in (page := visitor(app, USER_ID, COORDINATOR).get(part)).text
+    assert APPLICATION["title"] in page.click("审核").text
     api("POST", f"applications/{application_id}/judge", {"verdict": "judged"}, COORDINATOR)
     assert not visitor(app, USER_ID, COORDINATOR).get(part).text.strip()
 

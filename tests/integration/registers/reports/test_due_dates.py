@@ -50,7 +50,7 @@ def test_start_page_lists_the_report_until_it_is_submitted(
     clock.now = datetime(2026, 7, 1, 4, tzinfo=UTC)
     part = browser.get(PART)
     assert "2026年上半年工作总结待报送" in part.text
-    page = part.click("处理")
+    page = part.click("办理")
     send = next(
         form
         for form in page.forms.values()

@@ -70,7 +70,7 @@ def test_an_excluded_village_notices_nothing(office):
     director = add_member(office.database, "Zheng", VILLAGE)
 
     def observe():
-        work = office.browser(director).get("/registers/parts/desk-work").text
+        work = office.browser(director).get("/registers/parts/office").text
         return (
             office.ok(director, "help-requests"),
             office.messages(director),

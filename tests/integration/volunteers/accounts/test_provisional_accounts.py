@@ -173,7 +173,7 @@ def test_pages_explain_the_provisional_state_and_let_staff_vouch(
     issuer, second = browser_as(service, "coordinator"), browser_as(service, "administrator")
     refused = form_posting_to(issuer.get(url), f"{url}/vouch").submit(expect_errors=True)
     assert "须由另一位管理员当面确认" in refused.text
-    assert ">1</strong><span>人用登录码设置了密码" in second.get("/volunteers/parts/office").text
+    assert "当面确认王小芳的密码重设" in second.get("/volunteers/parts/office").text
     assert "王小芳" in second.get("/office/people?provisional=true").text
     done = form_posting_to(second.get(url), f"{url}/vouch").submit().follow()
     assert "已确认" in done.text

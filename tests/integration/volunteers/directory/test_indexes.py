@@ -5,7 +5,6 @@ from typing import Any
 
 import pytest
 
-from services.volunteers.office.views import count_pending
 from services.volunteers.people.store.search import Search
 from services.volunteers.people.views import search
 from services.volunteers.settings import VolunteerSettings
@@ -57,9 +56,10 @@ def examined(database: Db, work: Any) -> int:
 
 
 def test_start_page_examines_only_pending_volunteers(store: Store) -> None:
-    counts: dict[str, int] = {}
-    read = examined(store.database, lambda: counts.update(count_pending(store, ["/a/"], AT)))
-    assert (counts["suspended"], counts["unverified"]) == (3, 4)
+    query = Search(paths=["/a/"], status="active", unverified=True, limit=4)
+    rows: list[Any] = []
+    read = examined(store.database, lambda: rows.extend(store.people.search(query)[0]))
+    assert len(rows) == 4
     assert read <= 10
 
 

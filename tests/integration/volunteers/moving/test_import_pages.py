@@ -97,7 +97,7 @@ def test_import_of_another_county_is_forbidden(service: VolunteersService) -> No
     assert other.get(url, expect_errors=True).status_int == 403
 
 
-def test_start_page_fragment_counts_pending_work(service: VolunteersService) -> None:
+def test_start_page_fragment_lists_a_pending_import(service: VolunteersService) -> None:
     browser = browser_as(service, "coordinator")
     fragment = "/volunteers/parts/office"
     assert browser.get(fragment).text.strip() == ""
@@ -110,8 +110,8 @@ def test_start_page_fragment_counts_pending_work(service: VolunteersService) -> 
         json={"reason": "查实"},
     )
     html = browser.get(fragment).text
-    assert ">1</strong><span>份志愿者名单待确认导入" in html
-    assert ">1</strong><span>人已停用" in html
+    assert html.count('class="item"') == 1  # a suspension is no task
+    assert "志愿者导入：" in html
     assert "<html" not in html
 
 

@@ -1,0 +1,116 @@
+"""The cards beside Today's list: On now and Short of people."""
+
+from collections.abc import Iterable
+from datetime import datetime, time, timedelta
+from typing import NamedTuple
+
+from flask import Response
+
+from services.activities.context import Context
+from services.activities.programme.operations.permissions import can_manage_activity
+from services.activities.schedule.views import list_short_shifts
+from shared.pages import Pages, fragment
+from shared.pages.rendering import empty_fragment
+from shared.pages.words import clock, when
+from shared.security.auth import Identity
+from shared.web import allow, current
+
+_MAX_RUNNING, _MAX_SHORT = 3, 4
+
+
+class ShiftRow(NamedTuple):
+    """A shift with a meter: ``done`` of ``whole`` people."""
+
+    title: str
+    activity_id: str
+    detail: list[str]
+    href: str
+    done: int
+    whole: int
+    tone: str
+
+
+def pages(context: Context) -> Pages:
+    routes = Pages("today_cards", __name__, url_prefix="/activities/parts")
+
+    @routes.get("/on-now")
+    @allow("organiser")
+    def show_running_shifts() -> Response:
+        rows, has_more = _list_running(current(), context)
+        if not rows:
+            return empty_fragment()
+        return fragment("today/on_now.html", rows=rows, has_more=has_more)
+
+    @routes.get("/short-shifts")
+    @allow("organiser")
+    def show_short_shifts() -> Response:
+        rows, rest = _list_short(current(), context)
+        if not rows:
+            return empty_fragment()
+        return fragment("today/short_shifts.html", rows=rows, rest=rest)
+
+    return routes
+
+
+def _list_running(by: Identity, context: Context) -> tuple[list[ShiftRow], bool]:
+    """Return the shifts open for check-in, the caller's own first, and whether there are more."""
+    queries, now = context.store.organiser_queries, context.clock()
+    starts_by = now + timedelta(minutes=context.settings.check_in_opens_minutes)
+    activities = {
+        activity["_id"]: activity
+        for paths in (None, by.paths("organiser"))
+        for activity in queries.list_running(
+            queries.owner_filter(by.volunteer_id, paths), now, starts_by, _MAX_RUNNING + 1
+        )
+        if can_manage_activity(by, activity)
+    }
+    running = [
+        (activity, shift)
+        for activity in activities.values()
+        for shift in activity["shifts"]
+        if shift["cancelled"] is None and shift["start"] <= starts_by and shift["end"] > now
+    ]
+    names = _organisation_names((row["organisation_id"] for row in activities.values()), context)
+    rows = []
+    for activity, shift in running[:_MAX_RUNNING]:
+        counts = context.store.on_site.counts(shift["shift_id"])  # cached for a large shift
+        hours = f"{clock(shift['start'])}–{clock(shift['end'])}"
+        rows.append(
+            ShiftRow(
+                activity["title"],
+                activity["_id"],
+                detail=[hours, names.get(activity["organisation_id"], "")],
+                href=f"/onsite/{shift['shift_id']}",
+                done=counts["there"] + counts["left"],
+                whole=counts["expected"],
+                tone="success",
+            )
+        )
+    return rows, len(running) > _MAX_RUNNING
+
+
+def _list_short(by: Identity, context: Context) -> tuple[list[ShiftRow], int]:
+    """Return the next short shifts up to the end of next week, and the number left out."""
+    monday_after_next = context.today + timedelta(days=14 - context.today.weekday())
+    until = datetime.combine(monday_after_next, time(), context.zone)
+    shifts = list_short_shifts(by, context.clock(), until, context=context)
+    listed = shifts[:_MAX_SHORT]
+    names = _organisation_names((shift.organisation_id for shift in listed), context)
+    rows = [
+        ShiftRow(
+            shift.title,
+            shift.activity_id,
+            detail=[when(shift.start), names.get(shift.organisation_id, "")],
+            href=f"/office/schedule?date={shift.start.astimezone(context.zone):%Y-%m-%d}"
+            f"&shift={shift.shift_id}#shift",
+            done=shift.staffing.filled,
+            whole=shift.staffing.needed,
+            tone="danger" if shift.staffing.is_critical else "warning",
+        )
+        for shift in listed
+    ]
+    return rows, len(shifts) - len(listed)
+
+
+def _organisation_names(ids: Iterable[str], context: Context) -> dict[str, str]:
+    return {key: row["name"] for key, row in context.store.copies.organisations({*ids}).items()}

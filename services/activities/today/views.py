@@ -1,0 +1,123 @@
+"""The tasks of the activities service. Closing an activity is listed by the hours service,
+which knows its legal deadline.
+"""
+
+from collections.abc import Iterable, Sequence
+
+from services.activities.context import Context
+from services.activities.programme.domain.records import Activity
+from services.activities.programme.domain.role_credits import TRAINING, get_credit_type
+from services.activities.sign_ups.domain.records import SignUp
+from services.activities.sign_ups.store.propagation import FlaggedActivity
+from shared.language.english import agree
+from shared.office.import_tasks import list_import_tasks
+from shared.office.tasks import Action, Task, TaskKind
+from shared.pages import Bilingual, now, t
+from shared.pages.words import when
+from shared.security.auth import Identity
+
+_MAX_COUNT = 200
+APPLICATION = TaskKind(
+    "application",
+    Bilingual("报名申请", "Applications"),
+    "/office/rosters?status=applied&show=1",
+    "person-check",
+    is_decision=True,
+)
+INELIGIBLE = TaskKind(
+    "ineligible",
+    Bilingual("有人不再符合报名条件的活动", "Activities with ineligible people"),
+    "/organise?all=1",
+    "person-exclamation",
+)
+LEADERLESS = TaskKind(
+    "person_in_charge",
+    Bilingual("需要新负责人的活动", "Activities without a person in charge"),
+    "/organise?all=1",
+    "flag",
+)
+IMPORT = TaskKind(
+    "activity_import",
+    Bilingual("活动导入", "Activity import"),
+    "/office/activities/import",
+    "upload",
+)
+
+
+def list_tasks(by: Identity, *, context: Context) -> list[Task]:
+    """List the tasks of the organisations where the caller is at least an organiser."""
+    store, paths = context.store, by.paths("organiser")
+    applications = store.overview.list_applications(paths, now(), _MAX_COUNT)
+    flagged = store.sign_up_sync.list_flagged_activities(paths, now(), _MAX_COUNT)
+    leaderless = store.overview.list_without_person_in_charge(paths, _MAX_COUNT)
+    return [
+        *APPLICATION.shorten(
+            map(_application_task, _group_by_decision(applications)),
+            is_capped=len(applications) == _MAX_COUNT,
+        ),
+        *INELIGIBLE.shorten(map(_ineligible_task, flagged), is_capped=len(flagged) == _MAX_COUNT),
+        *LEADERLESS.shorten(
+            map(_leaderless_task, leaderless), is_capped=len(leaderless) == _MAX_COUNT
+        ),
+        *list_import_tasks(IMPORT, "activities", by, store.database),
+    ]
+
+
+def _group_by_decision(rows: Iterable[SignUp]) -> Iterable[list[SignUp]]:
+    """Group the sign-ups that one decision covers: a course's lessons, or a family."""
+    groups: dict[tuple[str, str], list[SignUp]] = {}
+    for row in rows:
+        if get_credit_type(row) == TRAINING:
+            key = row["activity_id"], row["volunteer_id"]
+        else:
+            key = row["shift_id"], row.get("guardian_id") or row["volunteer_id"]
+        groups.setdefault(key, []).append(row)
+    return groups.values()
+
+
+def _application_task(group: Sequence[SignUp]) -> Task:
+    row, page = group[0], f"/organise/{group[0]['activity_id']}"
+    names = t("、", ", ").join(dict.fromkeys(member["name"] for member in group))
+    title, chosen = row["activity_title"], {"people": row["_id"], "pending": row["_id"]}
+    accept = Action(t("录取", "Accept"), f"{page}/decide", {**chosen, "verdict": "accept"})
+    decline = Action(
+        t("不录取", "Decline"),
+        f"{page}/decide",
+        {**chosen, "verdict": "decline"},
+        t(f"确定不录取{names}？系统会通知本人。", f"Decline {names}? They will be notified."),
+    )
+    is_eligible = not any(member.get("unmet") for member in group)
+    return APPLICATION.task(
+        row["_id"],
+        t(f"{names} 申请参加“{title}”", f"{names} applied for {title}"),
+        when(row["start"]),
+        row["role"],
+        None if is_eligible else t("不再符合报名条件", "no longer eligible"),
+        href=f"{page}?status=applied#people",
+        actions=[accept, decline] if is_eligible else None,
+        due=row["start"],
+    )
+
+
+def _ineligible_task(activity: FlaggedActivity) -> Task:
+    title, count = activity.title, activity.people
+    people = agree(f"{count} [person is|people are] no longer eligible", count)
+    return INELIGIBLE.task(
+        activity.activity_id,
+        t(f"“{title}”有 {count} 人不再符合报名条件", f"{title}: {people}"),
+        when(activity.start),
+        href=f"/organise/{activity.activity_id}",
+        due=activity.start,
+    )
+
+
+def _leaderless_task(activity: Activity) -> Task:
+    shifts = (row for row in activity["shifts"] if row["cancelled"] is None and row["end"] > now())
+    start, title = min((shift["start"] for shift in shifts), default=None), activity["title"]
+    return LEADERLESS.task(
+        activity["_id"],
+        t(f"“{title}”需要新的负责人", f"{title} needs a new person in charge"),
+        when(start) if start else None,
+        href=f"/organise/{activity['_id']}",
+        due=start,
+    )

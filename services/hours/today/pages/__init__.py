@@ -1,0 +1,1 @@
+"""The tasks of the hours queues, and the pages that list them."""

@@ -1,0 +1,95 @@
+"""The tasks that have a legal deadline."""
+
+from collections.abc import Iterator, Sequence
+
+from services.hours.context import Context
+from services.hours.deadlines.domain import APPROVE, CHECK, CLOSE, DECIDE, LONG_DAY, OBJECTION, Duty
+from services.hours.today.pages import kinds
+from shared.language.english import agree
+from shared.office.tasks import Action, Task
+from shared.pages import Bilingual, t
+from shared.pages.words import day, minutes, on_day
+from shared.security.auth import Identity
+
+_KINDS = {
+    CLOSE: (kinds.CLOSING, Bilingual("活动结项", "Close the activity")),
+    APPROVE: (kinds.BACK_ENTRY, Bilingual("审核补录", "Approve the back-entry")),
+    CHECK: (kinds.CORRECTION, Bilingual("核查更正申请", "Check the correction")),
+    DECIDE: (kinds.CORRECTION, Bilingual("审核更正申请", "Review the correction")),
+    LONG_DAY: (kinds.EXTRA_HOURS, Bilingual("审核超限时长", "Review extra hours")),
+    OBJECTION: (kinds.OBJECTION, Bilingual("处理异议", "Review the objection")),
+}
+
+
+def build_duty_tasks(duties: Sequence[Duty], by: Identity, context: Context) -> Iterator[Task]:
+    """Yield a task for each duty. One that awaits somebody else has no button, and no names."""
+    copies = context.store.copies
+    ids = {key for duty in duties for key in (duty.person_id, duty.record.get("volunteer_id"))}
+    people = copies.people(filter(None, ids)) if duties else {}
+    units = copies.organisations({duty.organisation_id for duty in duties}) if duties else {}
+    names = {key: row.get("name") or row["number"] for key, row in people.items()}
+    for duty in duties:
+        (kind, label), unit = _KINDS[duty.kind], units.get(duty.organisation_id, {}).get("name")
+        title = f"{label}{t('：', ': ')}{duty.title}"
+        is_coordinator = by.reaches("coordinator", duty.organisation_path)
+        href = _href(duty) if is_coordinator or kind in kinds.ORGANISERS_QUEUES else ""
+        actions: Sequence[Action] | None = None
+        if duty.kind == CLOSE:
+            name = names.get(duty.person_id or "")
+            details = [name and t(f"负责人 {name}", f"led by {name}")]
+            actions = [Action(t("结项", "Close"), f"{href}/close")]
+        elif _can_decide(duty, by):
+            name = names.get(duty.record.get("volunteer_id", ""))
+            title, details = (_subject(duty, name), [duty.title]) if name else (title, [])
+            actions = [Action(t("核查", "Check"), href)] if duty.kind == CHECK else None
+        else:
+            details, actions = [t("等待其他同事办理", "waiting for a colleague")], ()
+        details += [unit, _time_left(duty)]
+        yield kind.task(duty.about, title, *details, href=href, actions=actions, due=duty.due)
+
+
+def _can_decide(duty: Duty, by: Identity) -> bool:
+    """Check the caller's role, and that the record is not about or from the caller."""
+    record = duty.record
+    earlier_stages = (
+        decision["by"]
+        for decision in record.get("decisions", ())
+        if decision["decision"] == "approved" and decision["stage"] != record["stage"]
+    )
+    involved = {
+        *(record.get(name) for name in ("volunteer_id", "filed_by", "by")),
+        (record.get("check") or {}).get("by"),
+        *(record["recorded_by"] if duty.kind == LONG_DAY else ()),
+        *earlier_stages,
+    }
+    if duty.kind == CHECK:
+        involved = {record["volunteer_id"]}
+    return by.reaches(duty.turn, duty.organisation_path) and by.volunteer_id not in involved
+
+
+def _subject(duty: Duty, name: str) -> str:
+    record = duty.record
+    if duty.kind == APPROVE:
+        date = day(record["shift_start"])
+        return t(f"补录{name} {date} 的时长", f"Back-entry for {name} on {date}")
+    if duty.kind == LONG_DAY:
+        held, date = minutes(record["held"]), on_day(record["date"])
+        return t(f"{name} {date} 超出上限 {held}", f"{name} is {held} over the limit on {date}")
+    if duty.kind == OBJECTION:
+        return t(f"{name}的时长被提出异议", f"Objection to {name}'s hours")
+    return t(f"{name}申请更正时长", f"{name} asks for a correction")
+
+
+def _time_left(duty: Duty) -> str:
+    days = abs(duty.left)
+    if duty.late and not days:
+        return t("已超过法定期限", "past the legal deadline")
+    if duty.late:
+        return t(f"已超期 {days} 个工作日", agree(f"{days} working day[s] overdue", days))
+    return t(f"还有 {days} 个工作日", agree(f"{days} working day[s] left", days))
+
+
+def _href(duty: Duty) -> str:
+    if duty.kind == CLOSE:
+        return f"/organise/{duty.about}"
+    return f"{_KINDS[duty.kind][0].href}/{duty.about.replace(':', '/')}"

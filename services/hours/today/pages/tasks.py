@@ -1,0 +1,144 @@
+"""Everything that waits in the hours queues, as tasks."""
+
+from collections.abc import Callable, Iterable, Iterator
+from datetime import date, timedelta
+from typing import NamedTuple
+
+from services.hours.anomalies.pages import ANOMALY_LABELS
+from services.hours.anomalies.store import FindingFilter
+from services.hours.context import Context
+from services.hours.deadlines.views import MAX_PER_KIND, calendar_warning, load_duties
+from services.hours.recognition.cases.stars import STARS
+from services.hours.rules.views import rules_to_confirm
+from services.hours.time_credits.cases import FREEZES
+from services.hours.today.pages import kinds
+from services.hours.today.pages.duties import build_duty_tasks
+from services.hours.transfers.cases import TRANSFERS
+from shared.cases import CaseRepository, CaseType, CaseView
+from shared.office import tasks as shared_tasks
+from shared.office.task_lists import is_overdue
+from shared.office.tasks import Task, TaskKind
+from shared.pages import now, t
+from shared.pages.words import day, on_day
+from shared.security.auth import Identity
+from shared.web.problems import language
+
+
+class Queues(NamedTuple):
+    """The first 200 tasks of each queue. ``warning`` reports a missing holiday schedule."""
+
+    tasks: list[Task]
+    warning: str | None
+
+
+def list_tasks(by: Identity, *, context: Context) -> list[Task]:
+    """List the caller's tasks for Today. A colleague's appears once it is overdue."""
+    tasks, warning = load_queues(by, context)
+    own = [task for task in tasks if task.actions or is_overdue(task)]
+    listed = shorten_queues(own, tasks, shared_tasks.MAX_PER_KIND)
+    if warning:
+        title = t("节假日安排尚未录入", "The holiday schedule is missing")
+        calendar = kinds.CALENDAR
+        listed.append(calendar.task("", title, warning, href=calendar.href, urgency="advice"))
+    return listed
+
+
+def load_queues(by: Identity, context: Context) -> Queues:
+    duties, calendar = load_duties(by.paths("organiser"), context, now())
+    tasks = [*build_duty_tasks(duties, by, context)]
+    if by.has("coordinator"):
+        tasks += _anomaly_tasks(by, context)
+        tasks += _case_tasks(kinds.STAR, STARS, _star_title, by, context)
+        tasks += _case_tasks(kinds.TRANSFER, TRANSFERS, _transfer_title, by, context)
+        tasks += _rule_tasks(by, context)
+    return Queues(tasks, calendar_warning(duties, calendar, language()))
+
+
+def list_frozen_wallets(by: Identity, context: Context) -> Iterable[Task]:
+    """List the frozen wallets. They may stay so, which makes them no task for Today."""
+    if not by.has("coordinator"):
+        return []
+    return _case_tasks(kinds.FREEZE, FREEZES, _freeze_title, by, context)
+
+
+def shorten_queues(chosen: list[Task], loaded: list[Task], limit: int) -> list[Task]:
+    """Limit each queue's share of ``chosen``, which is a selection of the ``loaded`` tasks."""
+    return [
+        line
+        for kind in kinds.QUEUES
+        for line in kind.shorten(
+            (task for task in chosen if task.kind == kind.name),
+            limit,
+            is_capped=sum(task.kind == kind.name for task in loaded) >= MAX_PER_KIND,
+        )
+    ]
+
+
+def _anomaly_tasks(by: Identity, context: Context) -> Iterator[Task]:
+    query = FindingFilter(by.paths("coordinator"), None, "open")
+    findings = context.store.findings.list(query, None, MAX_PER_KIND)
+    ids = {finding["organisation_id"] for finding in findings}
+    units = context.store.copies.organisations(ids) if ids else {}
+    for finding in reversed(findings):
+        is_involved = by.volunteer_id in (*finding["people"], *finding["recorders"])
+        yield kinds.ANOMALY.task(
+            finding["_id"],
+            t("异常线索：", "Anomaly: ") + str(ANOMALY_LABELS[finding["kind"]]),
+            units.get(finding["organisation_id"], {}).get("name"),
+            day(finding["found_at"]),
+            t("等待其他同事办理", "waiting for a colleague") if is_involved else None,
+            href=f"{kinds.ANOMALY.href}/{finding['_id']}",
+            actions=() if is_involved else None,
+        )
+
+
+def _case_tasks(
+    kind: TaskKind,
+    case_type: CaseType,
+    title: Callable[[CaseView, str], str],
+    by: Identity,
+    context: Context,
+) -> Iterator[Task]:
+    repository = CaseRepository(case_type, context)
+    cases = repository.page(by=by, state=case_type.initial_state, limit=MAX_PER_KIND)["items"]
+    people = context.store.copies.people({case["volunteer_id"] for case in cases}) if cases else {}
+    for case in reversed(cases):
+        person, is_own = (
+            people.get(case["volunteer_id"], {}),
+            case["volunteer_id"] == by.volunteer_id,
+        )
+        yield kind.task(
+            case["_id"],
+            title(case, person.get("name") or t("（未知）", "(unknown)")),
+            person.get("number"),
+            day(case["at"]),
+            t("等待其他同事办理", "waiting for a colleague") if is_own else None,
+            href=f"{kind.href}/{case_type.id_of(case)}",
+            actions=() if is_own else None,
+        )
+
+
+def _star_title(case: CaseView, name: str) -> str:
+    return t(f"{name}申请{case['star']}星级", f"{name} asks for a {case['star']}-star rating")
+
+
+def _transfer_title(_: CaseView, name: str) -> str:
+    return t(f"{name}申请转入", f"{name} asks to transfer in")
+
+
+def _freeze_title(_: CaseView, name: str) -> str:
+    return t(f"{name}的时间币已冻结", f"{name}'s wallet is frozen")
+
+
+def _rule_tasks(by: Identity, context: Context) -> Iterator[Task]:
+    """Yield the rule changes to confirm. Each lapses when its first day begins."""
+    for row in rules_to_confirm(by, context.today, MAX_PER_KIND, store=context.store):
+        unit, start = row["units"].get(row["organisation_id"], ""), on_day(row["from"])
+        yield kinds.RULE_CHANGE.task(
+            row["_id"],
+            t(f"确认{unit}的计时规则变更", f"Confirm the rule change of {unit}"),
+            row["people"].get(row["by"], {}).get("name"),
+            t(f"{start} 起生效", f"from {start}"),
+            href=f"/office/rules/rows/{row['_id']}",
+            due=date.fromisoformat(row["from"]) - timedelta(days=1),
+        )

@@ -1,0 +1,102 @@
+"""A coordinator's care tasks: visits that are due, repeated grants and unconfirmed visit hours."""
+
+from collections.abc import Iterator
+from datetime import timedelta
+
+from services.registers.context import Context
+from services.registers.families.cases.confirmation import count_overdue
+from services.registers.families.cases.families import FAMILIES, PAIRINGS
+from services.registers.families.cases.gifts import GIFTS
+from services.registers.families.cases.policy import local_organisations
+from services.registers.today.cases.listing import list_case_tasks
+from shared.cases import CaseRepository, CaseView
+from shared.cases.context import Filter
+from shared.cases.display import format_title
+from shared.language.english import agree
+from shared.office.tasks import SOON, Action, Task, TaskKind
+from shared.pages import Bilingual, t
+from shared.pages.words import on_day
+from shared.security.auth import Identity
+
+VISIT = TaskKind(
+    "visit", Bilingual("待走访的家庭", "Families to visit"), "/desk/visits/due", "heart"
+)
+PAIRING = TaskKind(
+    "pairing_visit",
+    Bilingual("走访逾期的结对", "Pairings with an overdue visit"),
+    "/desk/pairings?state=by-deadline",
+    "heart",
+)
+REPEATED_GRANT = TaskKind(
+    "repeated_grant",
+    Bilingual("重复登记的一次性救助", "Grants recorded again"),
+    "/desk/gifts",
+    "gift",
+    is_decision=True,
+)
+VISIT_HOURS = TaskKind(
+    "visit_hours",
+    Bilingual("确认走访时长", "Confirm visit hours"),
+    "/desk/visits/pending",
+    "clock-history",
+    is_decision=True,
+)
+
+
+def list_care_tasks(by: Identity, *, context: Context) -> Iterator[Task]:
+    now = context.clock()
+    if own := local_organisations(by, context):
+        local: Filter = {"organisation_id": {"$in": own}}
+        families, pairings = CaseRepository(FAMILIES, context), CaseRepository(PAIRINGS, context)
+        due = {**local, "next_due": {"$lte": now + SOON}}
+        yield from list_case_tasks(VISIT, families, due, _visit_task, by=by, order="due")
+        # A pairing is its helper's task, and the coordinator's only once it is overdue.
+        overdue = {**local, "next_due": {"$lte": now}}
+        yield from list_case_tasks(PAIRING, pairings, overdue, _pairing_task, by=by, order="due")
+    gifts = CaseRepository(GIFTS, context)
+    yield from list_case_tasks(REPEATED_GRANT, gifts, {"repeat": "pending"}, _grant_task, by=by)
+    if count := count_overdue(by, context):
+        yield VISIT_HOURS.task(
+            "",
+            str(VISIT_HOURS.label),
+            t(f"以前月份的 {count} 次走访", agree(f"{count} visit[s] of earlier months", count)),
+            href=VISIT_HOURS.href,
+            due=context.today.replace(day=1) - timedelta(days=1),
+        )
+
+
+def _visit_task(family: CaseView) -> Task:
+    key, number = family["_id"], family["number"]
+    return VISIT.task(
+        key,
+        t(f"走访家庭 {number}", f"Visit family {number}"),
+        _last_seen(family),
+        href=f"/desk/families/{key}",
+        actions=[Action(t("记走访", "Record visit"), f"/desk/visits/new?family_id={key}")],
+        due=family["next_due"],
+    )
+
+
+def _pairing_task(pairing: CaseView) -> Task:
+    return PAIRING.task(
+        pairing["_id"],
+        format_title(PAIRINGS, pairing),
+        t("结对人的走访已逾期", "The helper's visit is overdue"),
+        _last_seen(pairing),
+        href=f"/desk/pairings/{pairing['_id']}",
+        due=pairing["next_due"],
+    )
+
+
+def _grant_task(gift: CaseView) -> Task:
+    return REPEATED_GRANT.task(
+        gift["_id"],
+        t("一次性救助重复登记 ", "Grant recorded again: ") + gift["number"],
+        href=f"/desk/gifts/{gift['_id']}",
+        urgency="soon",
+    )
+
+
+def _last_seen(case: CaseView) -> str | None:
+    day = case.get("last_seen") and on_day(case["last_seen"])
+    return t(f"最近见面：{day}", f"Last seen {day}") if day else None

@@ -1,0 +1,71 @@
+"""A desk member's tasks: new cases, hand-overs and deadlines."""
+
+from functools import partial
+
+from services.registers.context import Context
+from services.registers.figures.views.confidential_types import REGISTERED
+from services.registers.rights_desk.cases.policy import own_desks
+from services.registers.rights_desk.cases.upkeep import desk_types
+from services.registers.today.cases.listing import list_case_tasks
+from shared.cases import CaseRepository, CaseType, CaseView
+from shared.cases.context import Filter
+from shared.cases.display import format_state, format_title
+from shared.office.tasks import MAX_PER_KIND, Task, TaskKind
+from shared.pages import Bilingual, t
+from shared.security.auth import Identity
+
+_MAX_CASES = 50
+
+
+def list_desk_tasks(by: Identity, *, context: Context) -> list[Task]:
+    own = [desk.id for desk in own_desks(by, context)]
+    case_types = desk_types() if own else []
+    return [task for case_type in case_types for task in _type_tasks(case_type, own, by, context)]
+
+
+def _type_tasks(case_type: CaseType, own: list[str], by: Identity, context: Context) -> list[Task]:
+    cases, url = CaseRepository(case_type, context), REGISTERED[case_type.name].url
+    (zh, en), now = case_type.title, context.clock()
+    kind = TaskKind(case_type.name, Bilingual(zh, en), f"{url}?state=by-deadline", "shield-lock")
+    new_states = [case_type.initial_state, "triage"]
+
+    def build(kind: TaskKind, case: CaseView) -> Task:
+        due, is_own = case.get("next_due"), case.get("organisation_id") in own
+        is_offered = case.get("offered_to") in own
+        is_due = due and due.astimezone(context.zone).date() <= context.today
+        is_urgent = is_offered or (is_own and (is_due or case["status"] in new_states))
+        return kind.task(
+            case["_id"],
+            format_title(case_type, case),
+            t("移交待接收", "Handed over to your desk") if is_offered else None,
+            format_state(case_type, case),
+            href=f"{url}/{case['_id']}",
+            due=due,
+            urgency="urgent" if is_urgent else None,
+        )
+
+    at_desk: Filter = {"organisation_id": {"$in": own}}
+    pages = (
+        cases.page(by=by, where={**at_desk, "status": {"$in": new_states}}, limit=_MAX_CASES),
+        cases.page(by=by, where={"offered_to": {"$in": own}}, limit=_MAX_CASES),
+        cases.page(by=by, where=at_desk, order="due", limit=_MAX_CASES),
+    )
+    tasks = {
+        case["_id"]: build(kind, case)
+        for page in pages
+        for case in page["items"]
+        if not case.get("locked_at")
+    }
+    urgent = sum(task.urgency == "urgent" for task in tasks.values())
+    is_capped = any(page["next_cursor"] for page in pages)
+    label = Bilingual(f"其他单位逾期的{zh}", f"{en} overdue at other desks")
+    elsewhere = TaskKind(f"{case_type.name}_elsewhere", label, kind.href, kind.symbol)
+    overdue: Filter = {
+        "organisation_id": {"$nin": own},
+        "offered_to": {"$nin": own},
+        "next_due": {"$lte": now},
+    }
+    return [
+        *kind.shorten(tasks.values(), max(urgent, MAX_PER_KIND), is_capped=is_capped),
+        *list_case_tasks(elsewhere, cases, overdue, partial(build, elsewhere), by=by, order="due"),
+    ]

@@ -1,0 +1,58 @@
+"""All tasks of the registers service, and the desk's own as the fragment of earlier releases."""
+
+from collections.abc import Iterator
+from functools import partial
+
+from flask import Response
+
+from services.registers.context import Context
+from services.registers.replicas.domain import NoOrganisation
+from services.registers.replicas.views import resolve_organisation
+from services.registers.reports.domain.outline import due_on
+from services.registers.reports.pages import report_url
+from services.registers.today.cases.families import list_care_tasks
+from services.registers.today.cases.reviews import list_review_tasks
+from services.registers.today.cases.rights_desk import list_desk_tasks
+from shared.office.task_routes import task_fragment
+from shared.office.tasks import Task, TaskKind
+from shared.pages import Bilingual, Pages, t
+from shared.security.auth import Identity
+from shared.web import allow
+
+REPORT = TaskKind("work_report", Bilingual("工作总结", "Work report"), "/desk/report", "file-text")
+
+
+def list_tasks(by: Identity, *, context: Context) -> Iterator[Task]:
+    """Yield a coordinator's tasks. An organiser has none here."""
+    if by.has("coordinator"):
+        for source in (list_desk_tasks, list_care_tasks, list_review_tasks, _list_report_tasks):
+            yield from source(by, context=context)
+
+
+def pages(context: Context) -> Pages:
+    routes = Pages("desk_work", __name__, url_prefix="/registers/parts")
+
+    @routes.get("/desk-work")
+    @allow("coordinator")
+    def show_desk_tasks() -> Response:
+        return task_fragment(partial(list_desk_tasks, context=context))
+
+    return routes
+
+
+def _list_report_tasks(by: Identity, *, context: Context) -> Iterator[Task]:
+    if not (due := due_on(context.today, context.settings.report_days)):
+        return
+    try:
+        home = resolve_organisation(None, by, context=context)
+    except NoOrganisation:  # not replicated yet, which must not hide the other tasks
+        return
+    if not context.store.reports.get(home, due.year, due.half)["sent"]:
+        zh, en = ("上半年", "the first half of ") if due.half else ("", "")
+        yield REPORT.task(
+            "",
+            t(f"{due.year}年{zh}工作总结待报送", f"Submit the work report for {en}{due.year}"),
+            t("草稿已生成", "The draft is ready"),
+            href=report_url(home["_id"], due.year, due.half),
+            due=due.day,
+        )

@@ -1,1 +1,0 @@
-"""This service's parts of the office's start page and search."""

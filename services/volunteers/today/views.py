@@ -1,0 +1,132 @@
+"""The tasks of the volunteers service. They give names only, so listing them is not logged."""
+
+from collections.abc import Iterator
+from dataclasses import replace
+
+from services.volunteers.context import Context
+from services.volunteers.earlier_hours.views import list_imports
+from services.volunteers.people.domain.documents import UNVERIFIED
+from services.volunteers.people.domain.roles import is_second_factor_overdue
+from services.volunteers.people.store.search import Search
+from shared.office.import_tasks import list_import_tasks
+from shared.office.tasks import MAX_PER_KIND, Action, Task, TaskKind, Urgency
+from shared.pages import Bilingual, now, t
+from shared.pages.words import when
+from shared.security.auth import Identity
+
+_MAX_COUNT = 1000
+_MAX_UNVERIFIED = 3
+IMPORT = TaskKind(
+    "volunteer_import",
+    Bilingual("志愿者导入", "Volunteer import"),
+    "/office/people/import",
+    "upload",
+)
+EARLIER_HOURS = TaskKind(
+    "earlier_hours",
+    Bilingual("历史时长", "Earlier hours"),
+    "/office/people/import-hours/records",
+    "clock-history",
+    is_decision=True,
+)
+PROVISIONAL = TaskKind(
+    "password_reset",
+    Bilingual("待当面确认的密码重设", "Password resets to confirm"),
+    "/office/people?provisional=true",
+    "key",
+)
+ID_CHECK = TaskKind(
+    "id_check",
+    Bilingual("待核验的证件", "ID documents to check"),
+    "/office/people?unverified=true",
+    "person-vcard",
+)
+SETUP = TaskKind("setup", Bilingual("设置", "Settings"), "/office/settings/all", "gear")
+
+
+def list_tasks(by: Identity, *, context: Context) -> list[Task]:
+    """List a coordinator's tasks. An organiser has none here."""
+    if not (paths := by.paths("coordinator")):
+        return []
+    active = Search(paths=paths, status="active")
+    resets = replace(active, provisional=True, limit=MAX_PER_KIND)
+    unverified = replace(active, unverified=True, limit=_MAX_UNVERIFIED)
+    reset_title = Bilingual("当面确认{}的密码重设", "Confirm {}'s password reset in person")
+    check_title = Bilingual("核验{}的证件", "Check {}'s ID document")
+    return [
+        *list_import_tasks(IMPORT, "volunteers", by, context.store.database),
+        *EARLIER_HOURS.shorten(_earlier_hours_tasks(by, context)),
+        *_person_tasks(PROVISIONAL, resets, reset_title, "normal", by, context),
+        *_setup_tasks(by, context),
+        *_person_tasks(ID_CHECK, unverified, check_title, "advice", by, context),
+    ]
+
+
+def _earlier_hours_tasks(by: Identity, context: Context) -> Iterator[Task]:
+    for record in reversed(list_imports(context.store, by.paths("coordinator"), "pending")):
+        if by.volunteer_id not in record["submitters"]:
+            yield EARLIER_HOURS.task(
+                record["_id"],
+                f"{EARLIER_HOURS.label}{t('：', ': ')}{record['file_name']}",
+                record["source"],
+                when(record["submitted_at"]),
+                href=f"{EARLIER_HOURS.href}/{record['_id']}",
+            )
+
+
+def _person_tasks(
+    kind: TaskKind,
+    search: Search,
+    title: Bilingual,
+    urgency: Urgency,
+    by: Identity,
+    context: Context,
+) -> list[Task]:
+    """List a task for each match but the caller, who cannot check herself."""
+    people, has_more = context.store.people.search(replace(search, limit=search.limit + 1))
+    tasks = [
+        kind.task(
+            person["_id"],
+            str(title).format(person["name"]),
+            person["number"],
+            href=f"/office/people/{person['_id']}",
+            urgency=urgency,
+        )
+        for person in people
+        if person["_id"] != by.volunteer_id
+    ]
+    total = context.store.people.count(search, _MAX_COUNT) if has_more else len(tasks)
+    return kind.shorten(tasks, search.limit, total=total, is_capped=total == _MAX_COUNT)
+
+
+def _setup_tasks(by: Identity, context: Context) -> Iterator[Task]:
+    """Yield what the caller's own account and the top organisation still lack."""
+    person, root = context.store.people.get(by.volunteer_id), context.store.organisations.root()
+    is_top = root["path"] in by.paths("administrator")
+    if is_second_factor_overdue(person, now()):
+        yield _advice(
+            t("建议开启两步验证", "Your account is protected only by a password"),
+            t("您可以查看和管理个人信息", "You manage personal data"),
+            Action(t("开启两步验证", "Set up two-step verification"), "/me/second-factor"),
+        )
+    if is_top and root["code"] is None and root["level"] != "unit":
+        href = f"/office/organisations/{root['_id']}/rename?then=/office"
+        yield _advice(
+            t("本单位还没有区划代码", "Your organisation has no area code yet"),
+            t(
+                "补填前，志愿者注册时须自己填写。",
+                "Until you add it, volunteers must enter their own when they register.",
+            ),
+            Action(t("补填区划代码", "Add the area code"), href),
+        )
+    if is_top and person["identity"]["kind"] == UNVERIFIED:
+        href = f"/office/people/{person['_id']}/document?then=/office"
+        yield _advice(
+            t("您还没有填写证件号码", "Your profile has no ID number yet"),
+            "",
+            Action(t("补填证件号码", "Add ID number"), href),
+        )
+
+
+def _advice(title: str, detail: str, action: Action) -> Task:
+    return SETUP.task("", title, detail, href=action.href, actions=[action], urgency="advice")

@@ -1,0 +1,87 @@
+"""View models of a task list: its rows with their due badges, and its chips."""
+
+from collections.abc import Iterable, Sequence
+from dataclasses import replace
+from typing import NamedTuple
+
+from shared.language.english import agree
+from shared.office.tasks import SOON, Action, Task
+from shared.pages import now, t, zone
+from shared.pages.return_urls import quote_local_url
+
+_TONES = {"urgent": "danger", "overdue": "danger", "soon": "warning", "normal": "info"}
+
+
+class Badge(NamedTuple):
+    text: str
+    tone: str
+
+
+class TaskRow(NamedTuple):
+    task: Task
+    tone: str
+    badge: Badge | None
+    actions: list[Action]
+
+
+class Chip(NamedTuple):
+    href: str
+    label: str
+    is_on: bool
+    number: str
+
+
+def present_tasks(tasks: Iterable[Task], return_url: str) -> list[TaskRow]:
+    """Return a row for each task. Its forms lead back to ``return_url``."""
+    then = f"?then={quote_local_url(return_url)}"
+    return [
+        TaskRow(
+            task,
+            tone=_TONES.get(task.urgency, "secondary"),
+            badge=None if task.more else _due_badge(task),
+            actions=[
+                replace(action, href=action.href + then) if action.values else action
+                for action in task.actions
+            ],
+        )
+        for task in tasks
+    ]
+
+
+def is_overdue(task: Task) -> bool:
+    """Check the deadline. A line for unlisted tasks follows the last listed one in this."""
+    return task.due is not None and task.due < now()
+
+
+def count_tasks(tasks: Sequence[Task]) -> str:
+    """Count the tasks, including the unlisted ones."""
+    total = sum(task.more or 1 for task in tasks)
+    return f"{total:,}{'+' if any(task.is_capped for task in tasks) else ''}"
+
+
+def count_overdue(tasks: Sequence[Task]) -> str:
+    """Count the listed overdue tasks, with "+" if unlisted ones may be overdue too."""
+    overdue = [task for task in tasks if is_overdue(task)]
+    listed = sum(not task.more for task in overdue)
+    return f"{listed}{'+' if listed < len(overdue) else ''}"
+
+
+def _due_badge(task: Task) -> Badge | None:
+    today = now().astimezone(zone()).date()
+    day = task.due and task.due.astimezone(zone()).date()
+    if day and is_overdue(task):
+        days = (today - day).days
+        late = t(f"逾期 {days} 天", agree(f"{days} day[s] late", days))
+        return Badge(late if days else t("已逾期", "Overdue"), "danger")
+    if day == today:
+        return Badge(t("今天", "Today"), "danger")
+    if task.urgency == "urgent":
+        return Badge(t("优先", "Priority"), "danger")
+    if day is None:
+        return None
+    days = (day - today).days
+    if days == 1:
+        return Badge(t("明天", "Tomorrow"), "warning")
+    if days <= SOON.days:
+        return Badge(t(f"还有 {days} 天", f"In {days} days"), "warning")
+    return Badge(t(f"{day.month}月{day.day}日", f"{day.day} {day:%b}"), "secondary")

@@ -1,0 +1,149 @@
+"""Today, the office's start page: one list of the tasks that all services have for the user."""
+
+from collections.abc import Callable, Collection
+from typing import Any, NamedTuple
+from urllib.parse import urlencode
+
+from flask import Response, redirect, request
+
+from shared.office.services import SERVICE_NAMES
+from shared.office.task_lists import Chip, count_overdue, count_tasks, is_overdue, present_tasks
+from shared.office.task_routes import TASKS
+from shared.office.tasks import Task, sort_tasks
+from shared.pages import Bilingual, Pages, fragment, now, show, t, zone
+from shared.pages.gathering import gather, gathered
+from shared.pages.rendering import current_site
+from shared.security.auth import Identity
+from shared.web import allow, current
+
+URL = "/office"
+_SOURCES = ("registers", "activities", "hours", "volunteers")
+_FIRST_ROWS = 8
+_WEEKDAYS = "一二三四五六日"
+
+
+class Filter(NamedTuple):
+    label: Bilingual
+    matches: Callable[[Task], bool]
+    empty_text: Bilingual
+
+
+_FILTERS = {
+    "": Filter(
+        Bilingual("全部", "All"),
+        lambda _: True,
+        Bilingual(
+            "暂无待办事项。新的申请和到期事项将在此显示。",
+            "You have no tasks. New requests and deadlines will appear here.",
+        ),
+    ),
+    "overdue": Filter(
+        Bilingual("逾期", "Overdue"), is_overdue, Bilingual("没有逾期事项。", "Nothing is overdue.")
+    ),
+    "decisions": Filter(
+        Bilingual("待审核", "Decisions"),
+        lambda task: task.is_decision,
+        Bilingual("没有待您审核的事项。", "Nothing awaits your decision."),
+    ),
+}
+
+
+class Shortcut(NamedTuple):
+    """An entry of the Record menu, which a coordinator's phone shows as a large button."""
+
+    href: str
+    label: Bilingual
+    symbol: str
+    role: str = "coordinator"
+    area: str = ""
+    style: str = "outline-primary"
+
+
+_SHORTCUTS = (
+    Shortcut("/organise/held", Bilingual("记活动", "Log an activity"), "flag", "organiser"),
+    Shortcut("/desk/visits/due", Bilingual("走访", "Visit"), "heart", area="families"),
+    Shortcut(
+        "/desk/requests/new",
+        Bilingual("有人求助", "Help request"),
+        "shield-lock",
+        area="rights_desk",
+    ),
+    Shortcut(
+        "/desk/incidents/new",
+        Bilingual("出事了", "Incident"),
+        "exclamation-triangle",
+        area="rights_desk",
+        style="danger",
+    ),
+)
+
+
+def pages() -> Pages:
+    """Build the page, its gathered list, and the address of the former My desk."""
+    routes = Pages("today", __name__)
+
+    @routes.get(URL)
+    @allow("organiser")
+    def show_today() -> Response:
+        chosen = request.args.get("show", "")
+        view = {"show": chosen if chosen in _FILTERS else ""}
+        view["all"] = "1" if request.args.get("all") else ""
+        shortcuts = _list_shortcuts(current(), current_site().hidden_areas)
+        return show(
+            "today/page.html",
+            title=t("今日", "Today"),
+            date=_format_today(),
+            shortcuts=shortcuts,
+            has_large_buttons=len(shortcuts) > 1,
+            tasks=gather("tasks", _SOURCES, **view),
+        )
+
+    @routes.get("/parts/gathered/tasks")
+    @allow("organiser")
+    def show_gathered_tasks() -> Response:
+        contributions, missing, view = gathered()
+        tasks = sort_tasks(task for data in contributions.values() for task in TASKS.load(data))
+        chosen = _FILTERS[view["show"]]
+        matches = [task for task in tasks if chosen.matches(task)]
+        listed = matches if view["all"] else matches[:_FIRST_ROWS]
+        return fragment(
+            "today/tasks.html",
+            rows=present_tasks(listed, _url(**view)),
+            chips=_build_chips(tasks, view["show"]),
+            rest=len(matches) - len(listed),
+            rest_href=f"{_url(show=view['show'], all='1')}#task-{len(listed) + 1}",
+            missing=[SERVICE_NAMES[service] for service in missing],
+            empty_text=chosen.empty_text,
+        )
+
+    @routes.get("/desk")
+    @allow("organiser")
+    def redirect_to_today() -> Any:
+        return redirect(URL)
+
+    return routes
+
+
+def _url(**query: str) -> str:
+    given = {name: value for name, value in query.items() if value}
+    return f"{URL}?{urlencode(given)}" if given else URL
+
+
+def _build_chips(tasks: list[Task], chosen: str) -> list[Chip]:
+    chips = []
+    for name, choice in _FILTERS.items():
+        count = count_overdue if name == "overdue" else count_tasks
+        number = count([task for task in tasks if choice.matches(task)])
+        chips.append(Chip(_url(show=name), str(choice.label), name == chosen, number))
+    return chips if tasks or chosen else []
+
+
+def _list_shortcuts(user: Identity, hidden: Collection[str]) -> list[Shortcut]:
+    return [link for link in _SHORTCUTS if user.has(link.role) and link.area not in hidden]
+
+
+def _format_today() -> str:
+    day = now().astimezone(zone())
+    return t(
+        f"{day.month}月{day.day}日 星期{_WEEKDAYS[day.weekday()]}", f"{day:%A} {day.day} {day:%B}"
+    )

@@ -1,0 +1,87 @@
+"""Applications as tasks that are decided in place, and the cards beside Today's list.
+
+``/activities/parts/office`` renders the tasks that the service contributes to Today.
+"""
+
+import re
+from zoneinfo import ZoneInfo
+
+import pytest
+
+from tests.integration.activities.browsers import browser_for, organiser_browser
+from tests.integration.activities.samples import COUNTY, PATHS, shift_fields, shift_id_of
+
+TASKS = "/activities/parts/office"
+
+
+def publish_with_applicants(service, people, **fields):
+    shifts = [shift_fields(service, places=20)]
+    activity = service.publish_activity(mode="organiser_chooses", shifts=shifts, **fields)
+    for person in service.put_volunteers(people):
+        assert service.sign_up(shift_id_of(activity), person).status_code == 201
+    return activity
+
+
+def open_forms(browser):
+    """Return the first task's forms by verdict."""
+    browser.get("/office")  # sets the CSRF cookie
+    forms = browser.get(TASKS).forms
+    return {forms[index]["verdict"].value: forms[index] for index in (0, 1)}
+
+
+def colleague(service):
+    person = service.put_volunteer(name="周敏")
+    return browser_for(service, person, [("organiser", PATHS[COUNTY])])
+
+
+@pytest.mark.parametrize(
+    ("first", "second", "status", "outcome"),
+    [("accept", "decline", "accepted", "已录取"), ("decline", "accept", "declined", "未录取")],
+)
+def test_the_second_organiser_changes_nothing_and_learns_who_decided(
+    service, first, second, status, outcome
+):
+    publish_with_applicants(service, 1)
+    early, late = open_forms(colleague(service)), open_forms(organiser_browser(service))
+    assert early[first].submit().location == "/office"
+    page = late[second].submit().follow()
+    time = f"{service.clock().astimezone(ZoneInfo('Asia/Shanghai')):%Y-%m-%d %H:%M}"
+    assert f"周敏已于 {time} 处理，结果：{outcome}" in page.html.select_one(".alert-warning").text
+    assert [row["status"] for row in service.sign_ups()] == [status]
+    assert organiser_browser(service).get(TASKS).text == ""
+
+
+def test_a_long_queue_ends_in_one_line_for_the_rest(service):
+    publish_with_applicants(service, 12, title="义诊")
+    items = service.request("GET", "/today/activities", by=service.organiser_headers()).json[
+        "items"
+    ]
+    assert [task["more"] for task in items] == [0] * 10 + [2]
+    assert all("申请参加“义诊”" in task["title"] for task in items[:10])
+    assert items[-1]["title"] == "报名申请：另有 2 项"
+
+
+def test_a_short_shift_offers_to_invite_on_the_schedule(service):
+    activity = publish_with_applicants(service, 0)
+    card = organiser_browser(service).get("/activities/parts/short-shifts").html
+    assert card.select_one(".meter").text.strip() == "0 / 20"
+    assert card.select_one("a.btn")["href"].endswith(f"&shift={shift_id_of(activity)}#shift")
+
+
+def test_more_applications_and_shifts_cost_no_more_queries(service):
+    def count_queries():
+        database, browser = service.store.database, organiser_browser(service)
+        browser.get(TASKS)  # loads the revoked tokens
+        database.command("profile", 2)
+        for part in ("tasks", "on-now", "short-shifts"):
+            browser.get(f"/activities/parts/{part}")
+        database.command("profile", 0)
+        count = database["system.profile"].count_documents({"ns": {"$not": re.compile("ending")}})
+        database.drop_collection("system.profile")
+        return count
+
+    publish_with_applicants(service, 1)
+    few = count_queries()
+    for _ in range(4):
+        publish_with_applicants(service, 3)
+    assert count_queries() <= few <= 16

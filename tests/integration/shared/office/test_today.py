@@ -1,0 +1,76 @@
+"""Today's list. ``open_list`` plays nginx's part, which tests/browser/test_today.py covers."""
+
+import re
+from datetime import timedelta
+from urllib.parse import urlencode
+
+from shared.office.task_routes import TASKS
+from shared.office.tasks import Task
+from shared.pages.gathering import contribute
+from tests.moments import START
+
+NO_TASKS = {"registers": [], "activities": [], "hours": [], "volunteers": []}
+
+
+def task(title, urgency="normal", days=None, *, is_decision=False, more=0):
+    due = None if days is None else START + timedelta(days=days)
+    return Task("kind", title, title, "", "/", "flag", due, urgency, is_decision, (), more)
+
+
+def open_list(browser, tasks, url="/office"):
+    """Return the list as parsed HTML, given the tasks of each service that responds."""
+    page = browser.get(url)
+    [path, query] = re.search(r'"(/parts/gathered/tasks)\?([^&]*&[^&]*)', page.text).groups()
+    parts = {
+        name: contribute(TASKS.dump(rows)).get_data(as_text=True) for name, rows in tasks.items()
+    }
+    body, form = f"{query}&{urlencode(parts)}".encode(), "application/x-www-form-urlencoded"
+    url = f"http://kindhours.test{path}"
+    return browser.request(url, method="GET", body=body, content_type=form).html
+
+
+def texts(html, selector):
+    return [" ".join(element.text.split()) for element in html.select(selector)]
+
+
+def test_tasks_of_all_services_are_merged_by_urgency_and_deadline(browser_as):
+    tasks = {
+        "volunteers": [task("advice", "advice"), task("undated")],
+        "hours": [task("late", "overdue", -2, is_decision=True), task("next month", days=30)],
+        "activities": [task("soon", "soon", 4, is_decision=True)],
+        "registers": [task("very late", "overdue", -17), task("help", "urgent", 60)],
+    }
+    browser = browser_as("coordinator")
+    html = open_list(browser, tasks)
+    order = ["help", "very late", "late", "soon", "next month", "undated", "advice"]
+    assert texts(html, ".item-title") == order
+    assert texts(html, ".badge")[:4] == ["Priority", "17 days late", "2 days late", "In 4 days"]
+    assert texts(html, ".chip") == ["All 7", "Overdue 2", "Decisions 2"]
+    decisions = open_list(browser, tasks, "/office?show=decisions")
+    assert texts(decisions, ".item-title") == ["late", "soon"]
+
+
+def test_a_long_list_is_folded_and_its_chips_count_unlisted_tasks(browser_as):
+    late = [task(f"visit {number}", "overdue", -1) for number in range(10)]
+    tasks = NO_TASKS | {"registers": [*late, task("30 more", "overdue", -1, more=30)]}
+    browser = browser_as("coordinator")
+    html = open_list(browser, tasks)
+    assert texts(html, ".chip") == ["All 40", "Overdue 10+", "Decisions 0"]
+    [link] = html.select(".box-footer a")
+    assert link.text == "Show 3 more"
+    assert len(open_list(browser, tasks, link["href"].partition("#")[0]).select(".item")) == 11
+
+
+def test_a_stopped_service_is_named_and_is_not_taken_for_an_empty_list(browser_as):
+    browser = browser_as("organiser")
+    assert "You have no tasks" in open_list(browser, NO_TASKS).text
+    gap = open_list(browser, {"registers": [], "activities": [], "volunteers": []}).text
+    assert "Hours: not responding" in gap
+    assert "You have no tasks" not in gap
+
+
+def test_only_a_coordinator_gets_the_four_large_buttons(browser_as):
+    page = browser_as("coordinator").get("/desk").follow()
+    buttons = texts(page.html, ".large-buttons a")
+    assert buttons == ["Log an activity", "Visit", "Help request", "Incident"]
+    assert "/desk/requests/new" not in browser_as("organiser").get("/office").text
