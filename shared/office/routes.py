@@ -4,6 +4,7 @@ from flask import Blueprint
 
 from shared.office import search_page, today
 from shared.office.guide import pages as guide_pages
+from shared.office.overview import pages as overview_pages
 
 
 def shared_blueprints() -> list[Blueprint]:
@@ -14,4 +15,5 @@ def shared_blueprints() -> list[Blueprint]:
         search_page.pages(),
         guide_pages.pages(),
         guide_pages.pictures(),
+        overview_pages.pages(),
     ]

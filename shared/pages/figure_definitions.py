@@ -42,7 +42,7 @@ DEFINITIONS = {
         ),
     ),
     "volunteers": Definition(
-        ("参与志愿者", "Volunteers who served"),
+        ("参与志愿者", "Active volunteers"),
         (
             "期间内有服务人次或导入时长的志愿者，每人只算一次。",
             "People with an attendance or imported hours in the period, each counted once.",
@@ -82,6 +82,45 @@ DEFINITIONS = {
             (
                 "Hours credited, after corrections and reversals. Includes back-entries and "
                 "imported hours dated within the period, but not training."
+            ),
+        ),
+    ),
+    "fill_rate": Definition(
+        ("满员率", "Fill rate"),
+        (
+            (
+                "已结束场次所需人数中已录取的比例。岗位所需人数为最少人数，未设则为名额；超出部分"
+                "、已取消的场次和补录的活动不计。"
+            ),
+            (
+                "The share of the people needed who were accepted, in shifts that have ended. A "
+                "role needs its minimum, or else all its places. Extra people, cancelled shifts "
+                "and logged past activities do not count."
+            ),
+        ),
+    ),
+    "no_shows": Definition(
+        ("缺席率", "No-shows"),
+        (
+            "已结束场次的录取人次中没有签到记录的比例。已退出的报名和课程的课次不计。",
+            (
+                "The share of accepted sign-ups without a check-in, in shifts that have ended. "
+                "Withdrawn sign-ups and lessons of a course do not count."
+            ),
+        ),
+    ),
+    "retention": Definition(
+        ("新人留存率", "Newcomer retention"),
+        (
+            (
+                "首次服务后90天内，另一天再次参加服务（不限组织）的比例，按首次服务的月份和组织"
+                "统计。此前有导入时长的不算新人。某月的新人全部满90天后才统计。"
+            ),
+            (
+                "The share of newcomers who served again, anywhere, on another day within 90 "
+                "days. They count in the month and organisation of their first attendance, "
+                "unless they have earlier imported hours. A month is judged 90 days after its "
+                "end."
             ),
         ),
     ),

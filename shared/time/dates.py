@@ -18,6 +18,11 @@ def add_months(day: date, months: int) -> date:
     return date(year, month + 1, min(day.day, monthrange(year, month + 1)[1]))
 
 
+def years_to_review(today: date, chosen: int) -> list[int]:
+    """Return the years that a report offers, latest first: the last eight and the chosen one."""
+    return sorted({chosen, *range(today.year - 7, today.year + 1)}, reverse=True)
+
+
 def year_in_review(today: date) -> int:
     """Return the year on which annual reports open: the one just ended until February's end."""
     return today.year - (today.month <= _LAST_REVIEW_MONTH)

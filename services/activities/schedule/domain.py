@@ -5,7 +5,7 @@ from dataclasses import dataclass
 from datetime import datetime
 from typing import Literal
 
-from services.activities.programme.domain.records import Activity, RoleView, ShiftView
+from services.activities.programme.domain.records import Activity, RoleView, ShiftBase, ShiftView
 from services.activities.programme.domain.role_credits import TRAINING, get_credit_type
 
 State = Literal["draft", "cancelled", "not_open", "short", "staffed", "running", "over"]
@@ -94,12 +94,12 @@ def schedule_shift(activity: Activity, shift: ShiftView, now: datetime) -> Sched
         start=shift["start"],
         end=shift["end"],
         is_lesson=any(get_credit_type(role) == TRAINING for role in shift["roles"]),
-        state=_get_state(activity, shift, staffing, now),
+        state=get_state(activity, shift, staffing, now),
         staffing=staffing,
     )
 
 
-def _get_state(activity: Activity, shift: ShiftView, staffing: Staffing, now: datetime) -> State:
+def get_state(activity: Activity, shift: ShiftBase, staffing: Staffing, now: datetime) -> State:
     if activity["status"] == "cancelled" or shift["cancelled"] is not None:
         return "cancelled"
     if activity["status"] == "draft":

@@ -37,6 +37,7 @@ from services.activities.sign_ups.store.reminders import Reminders
 from services.activities.sign_ups.store.sign_ups import OwnSignUps, SignUps
 from services.activities.store.format import FORMAT
 from services.activities.store.inventory import INVENTORY
+from services.activities.turnout.store import Turnout
 from services.activities.voiding.store import Voiding
 from shared.replicas.merges import Merges
 from shared.storage.batching import Batcher
@@ -91,6 +92,7 @@ class Store:
         self.messages = Messages(database)
         self.reminders = Reminders(database)
         self.photos = Photos(database)
+        self.turnout = Turnout(database)
         self.voiding = Voiding(database)
         self.news = News(database)
 

@@ -19,6 +19,7 @@ from services.registers.forms.store import collections
 from services.registers.forms.store.settings import Forms
 from services.registers.office import store as office_store
 from services.registers.office.store import Cases
+from services.registers.overview.store import Participation
 from services.registers.replicas.store import Replicas
 from services.registers.reports.store import Items, Reports
 from services.registers.rights_desk.store.alert_deliveries import AlertDeliveries
@@ -60,6 +61,7 @@ class Store:
         self.forms = Forms(database)
         self.activities = Activities(database)
         self.lines = Lines(database)
+        self.participation = Participation(database)
         self.moves = Moves(database)
         self.throttles = Throttles(database)
         self.items = Items(database)

@@ -1,4 +1,4 @@
-"""The ledger, annual statistics, public page, report, plan and registers give the same figures.
+"""The ledger, hour totals, public page, report, overview, plan and registers all agree.
 
 ``office`` drives both services. The towns EAST and WEST are under COUNTY; the villages HILL and
 LAKE start under EAST and WEST, and move between them. A session is a two-hour activity that
@@ -31,6 +31,7 @@ from services.registers import consumers as registers_consumers
 from services.registers.figures.domain.figures import Figure, Period, period_of
 from services.registers.figures.views.figures import FigureScope
 from services.registers.office.operations import follow_moves
+from services.registers.overview.views import OverviewFigures
 from services.registers.plans.views import progress_of
 from services.registers.reports.views.report import Report
 from services.registers.settings import RegistersSettings
@@ -185,6 +186,8 @@ class Office:
             totals_by_kind([self.path(key)], year, store=store),
         ):
             assert totals(rows) == totals([annual])
+        if year <= self.registers.today.year:
+            self.check_overview(key, year, reported)
         register = REGISTERS["activities"].rows(scope)
         assert totals(register, "sessions", "volunteers") == [sessions, annual["attendances"]]
         item = {"_id": ITEM, "organisation_id": key, "year": year, "status": "done"}
@@ -193,6 +196,22 @@ class Office:
         )
         assert [target.reached for target in targets] == [sessions, annual["active"]]
         return [*totals([annual]), sessions, annual["registered"], annual["new"]]
+
+    def check_overview(self, key, year, reported):
+        """Compare with the hour totals and the report's [volunteers, attendances, hours]."""
+        hours, people, _ = OverviewFigures(self.registers).overview(key, year, STAFF)["measures"]
+        assert [row["total"]["current"]["value"] for row in (people, hours)] == reported[::2]
+        ledger = annual_totals(key, year, by=STAFF, store=self.hours.store)
+        assert {
+            f"{year}-{row['month']:02}": value
+            for row in hours["months"]
+            if (value := row["current"]["value"])
+        } == hours_by(ledger["by_month"], "month")
+        assert {
+            row["organisation_id"]: value
+            for row in hours["organisations"]
+            if (value := row["current"]["value"])
+        } == hours_by(ledger["by_organisation"], "organisation_id")
 
     def findings(self):
         return [
@@ -216,6 +235,10 @@ class Office:
 
 def totals(rows, *names):
     return [sum(row[name] for row in rows) for name in names or ("minutes", "attendances")]
+
+
+def hours_by(rows, name):
+    return {row[name]: round(row["minutes"] / 60, 1) for row in rows if row["minutes"]}
 
 
 def deliver(handlers, events):
@@ -262,6 +285,16 @@ def test_all_views_agree_after_changes_in_random_order(office, seed):
     for step in (office.move_village, *[office.move_or_leave] * 4, office.deliver_backlog):
         step()
     assert [office.figures(key, 2026) for key in (EAST, WEST, HILL)] == last_year
+
+
+def test_overview_agrees_with_the_work_report_and_the_hour_totals(office):
+    """HILL moves in the new year, so the two years have different trees."""
+    for step in (office.serve, office.wait, office.serve, office.correct, office.new_year):
+        step()
+    office.move_village(HILL)
+    office.wait()
+    office.serve()
+    office.compare()
 
 
 def test_shift_over_new_year_counts_each_day_for_that_years_parent_organisation(office):

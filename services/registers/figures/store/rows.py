@@ -15,6 +15,7 @@ from typing import Any
 
 from pymongo import ASCENDING, DESCENDING, DeleteOne, IndexModel, InsertOne, ReplaceOne, UpdateOne
 from pymongo.client_session import ClientSession
+from pymongo.collection import Collection
 from pymongo.errors import OperationFailure
 
 from services.registers.figures.domain.figures import (
@@ -85,6 +86,21 @@ def only_readable(match: Document, own_paths: list[str]) -> Document:
     """Restrict a query to public rows and the confidential rows of exactly these organisations."""
     confidential = {"what": "reported", "kind": {"$in": sorted(CONFIDENTIAL)}}
     return {**match, "$nor": [{**confidential, "path": {"$nin": own_paths}}]}
+
+
+def aggregate_in_memory(
+    collection: Collection[Document], pipeline: list[Document], **options: Any
+) -> list[Document]:
+    """Aggregate in memory where possible.
+
+    Otherwise MongoDB 8 spills groups of a few thousand rows to disk, which is eight times slower.
+    """
+    try:
+        return list(collection.aggregate(pipeline, allowDiskUse=False, **options))
+    except OperationFailure as error:
+        if error.code != _MEMORY_LIMIT_EXCEEDED:
+            raise
+        return list(collection.aggregate(pipeline, allowDiskUse=True, **options))
 
 
 class Lines:
@@ -236,17 +252,7 @@ class Lines:
         return results
 
     def _aggregate(self, name: str, pipeline: list[Document]) -> list[Document]:
-        """Aggregate in memory where possible.
-
-        Otherwise MongoDB 8 spills groups of a few thousand rows to disk, which is eight times
-        slower.
-        """
-        try:
-            return list(self._collections[name].aggregate(pipeline, allowDiskUse=False))
-        except OperationFailure as error:
-            if error.code != _MEMORY_LIMIT_EXCEEDED:
-                raise
-            return list(self._collections[name].aggregate(pipeline, allowDiskUse=True))
+        return aggregate_in_memory(self._collections[name], pipeline)
 
     def last_days(self, keys: Iterable[str]) -> dict[str, str]:
         """Return the latest session or course date for each linked id that has one."""

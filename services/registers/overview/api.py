@@ -1,0 +1,25 @@
+"""API for the overview's hours, active volunteers and retention."""
+
+from flask_smorest import Blueprint
+
+from services.registers.context import Context
+from services.registers.overview.views import OverviewFigures
+from shared.json_types import JsonDict
+from shared.office.overview.api import OverviewAnswer, OverviewArgs
+from shared.office.overview.measures import Overview
+from shared.web import allow, current
+
+
+def blueprint(context: Context) -> Blueprint:
+    routes = Blueprint("overview", __name__, url_prefix="/api/v1/overview")
+    figures = OverviewFigures(context)
+
+    @routes.get("/volunteering")
+    @allow("organiser")
+    @routes.arguments(OverviewArgs(), location="query")
+    @routes.response(200, OverviewAnswer())
+    def get_volunteering(args: JsonDict) -> Overview:
+        """Compare a year's hours, active volunteers and retention with the year before."""
+        return figures.overview(args["organisation_id"], args["year"], current())
+
+    return routes

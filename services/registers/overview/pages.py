@@ -1,0 +1,116 @@
+"""The overview page (/office/overview), and the strip of figures at the top of Today."""
+
+from datetime import date
+from urllib.parse import urlencode
+
+from flask import Response, request
+
+from services.registers.context import Context
+from services.registers.overview.views import MonthFigure, OverviewFigures, PlanProgress
+from services.registers.replicas.views import resolve_organisation
+from shared.language.english import agree
+from shared.office.overview.api import OverviewArgs
+from shared.office.overview.display import Stat, compare, format_reading, month_label
+from shared.office.overview.measures import MEASURES, Overview, YearNotBegun
+from shared.office.overview.pages import GAPS, HREF
+from shared.office.overview.workbook import download_overview
+from shared.pages import Form, Pages, fragment, show, t
+from shared.pages.form_data import load_query
+from shared.pages.gathering import contribute, gather
+from shared.pages.rendering import current_site, empty_fragment
+from shared.time.dates import year_in_review, years_to_review
+from shared.web import allow, current
+
+
+def pages(context: Context) -> Pages:
+    routes, figures = Pages("overview", __name__), OverviewFigures(context)
+
+    def requested_overview() -> Overview:
+        args = load_query(OverviewArgs())
+        return figures.overview(args["organisation_id"], args["year"], current())
+
+    @routes.get(HREF)
+    @allow("organiser")
+    def show_overview() -> Response:
+        args, by, today = load_query(OverviewArgs()), current(), context.today
+        home = resolve_organisation(args["organisation_id"], by, context=context, role="organiser")
+        year = args["year"] or year_in_review(today)
+        if year > today.year:
+            raise YearNotBegun(field="year")
+        query = {"organisation_id": home["_id"], "year": str(year)}
+        role = "coordinator" if by.reaches("coordinator", home["path"]) else "organiser"
+        measure = next((name for name in MEASURES if name == request.args.get("measure")), "")
+        return show(
+            "overview/overview.html",
+            title=t("概览", "Overview"),
+            scope=f"{home['name']} · {_describe_period(year, today)}",
+            form=Form(query),
+            organisations=context.store.copies.choices(by.paths("organiser")),
+            years=[(choice, str(choice)) for choice in years_to_review(today, year)],
+            query=urlencode(query),
+            measures=gather("overview", [*GAPS], **query, role=role, measure=measure),
+        )
+
+    @routes.get("/registers/parts/overview")
+    @allow("organiser")
+    def contribute_measures() -> Response:
+        return contribute(requested_overview())
+
+    @routes.get(f"{HREF}/volunteering.xlsx")
+    @allow("organiser")
+    def download_measures() -> Response:
+        return download_overview(requested_overview(), "overview-volunteering")
+
+    @routes.get("/registers/parts/today-figures")
+    @allow("organiser")
+    def show_today_figures() -> Response:
+        """Render the strip, or nothing for an office without recent hours or a plan."""
+        by, requested = current(), load_query(OverviewArgs())["organisation_id"]
+        home = resolve_organisation(requested, by, context=context, role="organiser")
+        numbers, year = figures.today(home, by), context.today.year
+        if "plans" in current_site().hidden_areas:
+            numbers = numbers._replace(plan=PlanProgress(0, 0, 0))
+        if numbers.is_empty:
+            return empty_fragment()
+        href = f"{HREF}?organisation_id={home['_id']}&year={year}"
+        is_whole_scope = all(path.startswith(home["path"]) for path in by.paths("organiser"))
+        return fragment(
+            "overview/today_figures.html",
+            organisation=home,
+            is_whole_scope=is_whole_scope,
+            stats=[
+                _month_stat("hours", t("本月时长", "Hours this month"), numbers.hours, href),
+                _month_stat(
+                    "volunteers", t("本月参与志愿者", "Active volunteers"), numbers.volunteers, href
+                ),
+            ],
+            plan=numbers.plan.items and _plan_stat(numbers.plan, home["_id"], year),
+        )
+
+    return routes
+
+
+def _describe_period(year: int, today: date) -> str:
+    if year < today.year:
+        return t(f"{year}年全年，与{year - 1}年对比", f"{year} against {year - 1}")
+    month = month_label(today.month)
+    return t(
+        f"{year}年1月1日至{month}{today.day}日，与上年同期对比",
+        f"1 Jan – {today.day} {month} {year} against the same days of {year - 1}",
+    )
+
+
+def _month_stat(name: str, label: str, figure: MonthFigure, href: str) -> Stat:
+    note, change = compare(name, figure.comparison, t("上年同期", "last year"))
+    value = format_reading(figure.comparison["current"])
+    return Stat(label, value, note, f"{href}#{name}", change, figure.trend)
+
+
+def _plan_stat(plan: PlanProgress, organisation_id: str, year: int) -> Stat:
+    note = t("没有落后序时进度的事项", "Nothing behind schedule")
+    if plan.behind:
+        english = agree(f"{plan.behind} item[s] behind schedule", plan.behind)
+        note = t(f"{plan.behind}项落后序时进度", english)
+    value = t(f"{plan.done} / {plan.items}", f"{plan.done} of {plan.items}")
+    href = f"/desk/plan/{year}?organisation_id={organisation_id}"
+    return Stat(t("工作计划", "Work plan"), value, note, href)

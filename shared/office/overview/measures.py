@@ -1,0 +1,189 @@
+"""The shape in which each service gives its measures, and the periods and units that they cover."""
+
+from calendar import monthrange
+from collections.abc import Callable, Mapping
+from dataclasses import dataclass
+from datetime import date
+from typing import NamedTuple, TypedDict
+
+from shared.refusal import Invalid
+from shared.replicas.volunteers import Replicas
+from shared.storage.mongo import Document
+
+MEASURES = ("hours", "volunteers", "fill_rate", "no_shows", "retention")
+"""In display order. Each is a key of shared.pages.figure_definitions.DEFINITIONS."""
+RATES = ("fill_rate", "no_shows", "retention")
+MONTHS = range(1, 13)
+
+
+class YearNotBegun(Invalid):
+    """Raised when an overview is requested for a future year."""
+
+    zh = "该年度尚未开始。"
+    en = "That year has not begun."
+
+
+class Reading(TypedDict):
+    """A value, or None for no figure. A rate is the percentage ``count`` of ``out_of``."""
+
+    value: float | None
+    count: int | None
+    out_of: int | None
+    too_early: bool
+
+
+class Comparison(TypedDict):
+    current: Reading
+    previous: Reading
+
+
+class MonthComparison(Comparison):
+    month: int
+
+
+class UnitComparison(Comparison):
+    organisation_id: str
+    name: str
+
+
+class Measure(TypedDict):
+    """``total`` and ``organisations`` cover 1 January to ``last_day``, and the same a year earlier.
+
+    ``months`` are whole months.
+    """
+
+    name: str
+    last_day: str | None
+    total: Comparison
+    months: list[MonthComparison]
+    organisations: list[UnitComparison]
+
+
+class Overview(TypedDict):
+    organisation_id: str
+    year: int
+    measures: list[Measure]
+
+
+NO_FIGURE: Reading = {"value": None, "count": None, "out_of": None, "too_early": False}
+TOO_EARLY: Reading = {**NO_FIGURE, "too_early": True}
+
+
+def amount(value: float) -> Reading:
+    return {**NO_FIGURE, "value": value}
+
+
+def rate(count: int, out_of: int) -> Reading:
+    """Return a percentage, or no figure if there is no denominator."""
+    if not out_of:
+        return NO_FIGURE
+    value = round(100 * count / out_of, 1)
+    return {"value": value, "count": count, "out_of": out_of, "too_early": False}
+
+
+def month_end(year: int, month: int) -> date:
+    return date(year, month, monthrange(year, month)[1])
+
+
+def year_before(day: date) -> date:
+    """Return the same day a year earlier. The end of February is the end of February."""
+    is_month_end = day == month_end(day.year, day.month)
+    return month_end(day.year - 1, day.month) if is_month_end else day.replace(year=day.year - 1)
+
+
+class YearReadings(NamedTuple):
+    """One measure in one year. Each function gives the reading of a month or a unit."""
+
+    total: Reading
+    of_month: Callable[[int], Reading]
+    of_unit: Callable[[str], Reading]
+
+
+@dataclass(frozen=True)
+class YearScope:
+    """An organisation's tree as it was in one year, and the part of that year to compare."""
+
+    last_day: date
+    members: list[Document]
+    unit_ids: Mapping[str, str]
+    """The id of each member's unit, by the member's id."""
+
+    @property
+    def year(self) -> int:
+        return self.last_day.year
+
+
+@dataclass(frozen=True)
+class OverviewScope:
+    """The organisation and the two years of an overview."""
+
+    organisation: Document
+    today: date
+    current: YearScope
+    previous: YearScope
+
+    def measure(
+        self, name: str, current: YearReadings, previous: YearReadings, last_day: date | None
+    ) -> Measure:
+        """Pair the two years' readings. Months that have not begun have no figure."""
+        months: list[MonthComparison] = [
+            {
+                "month": month,
+                "current": NO_FIGURE
+                if date(self.current.year, month, 1) > self.today
+                else current.of_month(month),
+                "previous": previous.of_month(month),
+            }
+            for month in MONTHS
+        ]
+        units: list[UnitComparison] = [
+            {
+                "organisation_id": key,
+                "name": unit_name,
+                "current": current.of_unit(key) if key in self.current.unit_ids else NO_FIGURE,
+                "previous": previous.of_unit(key) if key in self.previous.unit_ids else NO_FIGURE,
+            }
+            for key, unit_name in self._unit_names().items()
+        ]
+        return {
+            "name": name,
+            "last_day": last_day.isoformat() if last_day else None,
+            "total": {"current": current.total, "previous": previous.total},
+            "months": months,
+            "organisations": units,
+        }
+
+    def overview(self, *measures: Measure) -> Overview:
+        key = self.organisation["_id"]
+        return {"organisation_id": key, "year": self.current.year, "measures": [*measures]}
+
+    def _unit_names(self) -> dict[str, str]:
+        """Return the units of both years in tree order."""
+        return {
+            row["_id"]: row["name"]
+            for scope in (self.current, self.previous)
+            for row in scope.members
+            if scope.unit_ids[row["_id"]] == row["_id"]
+        }
+
+
+def overview_scope(
+    organisation: Document, year: int, today: date, copies: Replicas
+) -> OverviewScope:
+    """Return the scope for ``year`` up to today. Raises YearNotBegun."""
+    if year > today.year:
+        raise YearNotBegun(field="year")
+    last_day = min(today, date(year, 12, 31))
+    current, previous = (
+        _year_scope(organisation, day, copies) for day in (last_day, year_before(last_day))
+    )
+    return OverviewScope(organisation, today, current, previous)
+
+
+def _year_scope(organisation: Document, last_day: date, copies: Replicas) -> YearScope:
+    members, root = copies.within_year([organisation["path"]], last_day.year), organisation["_id"]
+    unit_ids = {
+        row["_id"]: row["year_path"].partition(f"/{root}/")[2].partition("/")[0] or root
+        for row in members
+    }
+    return YearScope(last_day, members, unit_ids)

@@ -1,0 +1,196 @@
+"""Lay out the measures that the services contributed to /office/overview."""
+
+from collections.abc import Mapping, Sequence
+from datetime import date
+from typing import NamedTuple
+from urllib.parse import urlencode
+
+from flask import Response
+
+from shared.office.overview.display import (
+    Stat,
+    compare,
+    format_reading,
+    measure_label,
+    month_label,
+)
+from shared.office.overview.measures import MEASURES, MONTHS, Comparison, Measure, Reading
+from shared.pages import Bilingual, Pages, fragment, t
+from shared.pages.charts import Series
+from shared.pages.gathering import gathered
+from shared.web import allow
+
+HREF = "/office/overview"
+GAPS = {
+    "registers": Bilingual(
+        "统计服务暂时没有响应，服务时长、参与志愿者和新人留存率未能显示。",
+        "The statistics service is not responding, so hours, volunteers and retention are missing.",
+    ),
+    "activities": Bilingual(
+        "活动服务暂时没有响应，满员率和缺席率未能显示。",
+        "The activities service is not responding, so fill rate and no-shows are missing.",
+    ),
+}
+"""The contributing services, each with the message that replaces its measures."""
+
+
+class Chart(NamedTuple):
+    name: str
+    title: str
+    series: list[Series]
+    note: str
+
+
+class Cell(NamedTuple):
+    current: str
+    previous: str
+
+
+class UnitRow(NamedTuple):
+    name: str
+    href: str
+    cells: list[Cell]
+
+
+class UnitBars(NamedTuple):
+    """One measure by unit, and the (href, label, is chosen) chips that choose it."""
+
+    title: str
+    chips: list[tuple[str, str, bool]]
+    rows: list[tuple[str, float, str]]
+
+
+def pages() -> Pages:
+    routes = Pages("gathered_overview", __name__)
+
+    @routes.get("/parts/gathered/overview")
+    @allow("organiser")
+    def show_measures() -> Response:
+        contributions, missing, query = gathered()
+        by_name = {row["name"]: row for part in contributions.values() for row in part["measures"]}
+        measures: list[Measure] = [by_name[name] for name in MEASURES if name in by_name]
+        year, units = int(query["year"]), _units(measures, query["organisation_id"])
+        return fragment(
+            "overview/measures.html",
+            gaps=[GAPS[service] for service in missing],
+            has_figures=any(map(_has_figures, measures)),
+            year=year,
+            names=[measure["name"] for measure in measures],
+            labels=[measure_label(measure["name"]) for measure in measures],
+            stats=[_stat(measure, query) for measure in measures],
+            months=[month_label(month) for month in MONTHS],
+            charts=[_chart(measure, year) for measure in measures],
+            bars=units and _bars(measures, units, query),
+            rows=[_row(key, name, measures, query) for key, name in units.items()],
+        )
+
+    return routes
+
+
+def _is_blank(comparison: Comparison) -> bool:
+    return not any(
+        reading["value"] or reading["out_of"]
+        for reading in (comparison["current"], comparison["previous"])
+    )
+
+
+def _has_figures(measure: Measure) -> bool:
+    return not all(map(_is_blank, [measure["total"], *measure["months"]]))
+
+
+def _stat(measure: Measure, query: Mapping[str, str]) -> Stat:
+    name, year, last_day = measure["name"], int(query["year"]), measure["last_day"]
+    is_whole_year = last_day == f"{year}-12-31"
+    period = t("上年" if is_whole_year else "上年同期", str(year - 1))
+    note, change = compare(name, measure["total"], period)
+    if name == "retention" and not last_day:
+        note = t("新人首次服务满90天后统计", "Newcomers have 90 days to return")
+    elif name == "retention" and last_day and not is_whole_year:
+        month = month_label(date.fromisoformat(last_day).month)
+        if measure["total"]["current"]["value"] is None:
+            note = t(f"截至{month}没有新人", f"No newcomers up to {month}")
+        else:
+            note += t(f"；截至{month}", f", up to {month}")
+    value = format_reading(measure["total"]["current"])
+    return Stat(measure_label(name), value, note, _records_url(measure, query), change)
+
+
+def _records_url(measure: Measure, query: Mapping[str, str]) -> str:
+    """Return the list behind a headline figure that the user may open, if there is one."""
+    year, place = query["year"], {"organisation_id": query["organisation_id"]}
+    if aggregate := {"hours": "sum:minutes", "volunteers": "different:who"}.get(measure["name"]):
+        if query["role"] != "coordinator":
+            return "/office/reports?" + urlencode({**place, "year": year})
+        rows = {"what": "presence", "take": aggregate, "first": f"{year}-01-01"}
+        return "/desk/figures?" + urlencode({**rows, "last": f"{year}-12-31", **place})
+    if measure["name"] == "fill_rate":
+        return "/office/schedule/month?" + urlencode({**place, "date": measure["last_day"]})
+    if measure["name"] == "no_shows":
+        days = {"from": f"{year}-01-01", "to": measure["last_day"]}
+        return "/office/rosters?" + urlencode({**place, **days, "status": "no_show"})
+    return ""
+
+
+def _chart(measure: Measure, year: int) -> Chart:
+    def series(series_year: int, readings: list[Reading]) -> Series:
+        texts = [format_reading(reading, with_counts=True) for reading in readings]
+        return Series(str(series_year), [reading["value"] for reading in readings], texts)
+
+    name, months = measure["name"], measure["months"]
+    unit = {"hours": t("（小时）", ""), "volunteers": t("（人）", "")}.get(name, t("（%）", " (%)"))
+    both_years = [
+        series(year - 1, [row["previous"] for row in months]),
+        series(year, [row["current"] for row in months]),
+    ]
+    note = ""
+    if young := [month_label(row["month"]) for row in months if row["current"]["too_early"]]:
+        note = t(
+            f"{young[0]}起的新人观察期未满。", f"Too early to judge newcomers from {young[0]} on."
+        )
+    return Chart(name, measure_label(name) + unit, both_years, note)
+
+
+def _units(measures: Sequence[Measure], own_id: str) -> dict[str, str]:
+    """Return the names of the units to list, or none for an organisation without children."""
+    units = [unit for measure in measures for unit in measure["organisations"]]
+    names = {
+        unit["organisation_id"]: unit["name"] for unit in units if unit["organisation_id"] != own_id
+    }
+    own = [unit for unit in units if unit["organisation_id"] == own_id and not _is_blank(unit)]
+    if names and own:
+        return {own_id: own[0]["name"] + t("（本级）", " (own)"), **names}
+    return names
+
+
+def _row(key: str, name: str, measures: Sequence[Measure], query: Mapping[str, str]) -> UnitRow:
+    cells = []
+    for measure in measures:
+        unit = next(
+            (row for row in measure["organisations"] if row["organisation_id"] == key), None
+        )
+        readings = (unit["current"], unit["previous"]) if unit else ()
+        cells.append(Cell(*map(format_reading, readings)) if unit else Cell("–", "–"))
+    is_open = key != query["organisation_id"]
+    href = f"{HREF}?{urlencode({'organisation_id': key, 'year': query['year']})}"
+    return UnitRow(name, href if is_open else "", cells)
+
+
+def _bars(
+    measures: Sequence[Measure], units: Mapping[str, str], query: Mapping[str, str]
+) -> UnitBars:
+    chosen = next((row for row in measures if row["name"] == query["measure"]), measures[0])
+    page = {name: query[name] for name in ("organisation_id", "year")}
+    chips = [
+        (
+            f"{HREF}?{urlencode({**page, 'measure': measure['name']})}#by-organisation",
+            measure_label(measure["name"]),
+            measure is chosen,
+        )
+        for measure in measures
+    ]
+    rows = [
+        (units[key], unit["current"]["value"] or 0, format_reading(unit["current"]))
+        for unit in chosen["organisations"]
+        if (key := unit["organisation_id"]) in units
+    ]
+    return UnitBars(measure_label(chosen["name"]), chips, rows)

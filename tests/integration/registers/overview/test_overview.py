@@ -1,0 +1,140 @@
+"""The overview's hours, volunteers and retention, and Today's figures.
+
+It is 10 June 2026. VILLAGE lies under TOWN. ``served(name, day)`` credits a volunteer with an hour
+in the village. ``values`` gives a comparison as [this year, last year].
+"""
+
+from datetime import UTC, datetime
+from io import BytesIO
+
+import pytest
+from python_calamine import CalamineWorkbook
+
+from shared.contracts.hours_imports import EarlierHoursCredited
+from shared.ids import id_from, new_id
+from shared.pages.gathering import _encode
+from tests.unit.registers import sample_events
+from tests.unit.registers.sample_events import TOWN, TOWN_PATH, VILLAGE, VILLAGE_PATH, credit, event
+
+API = "/api/v1/overview/volunteering"
+ORGANISER = ("0" * 24, [("organiser", TOWN_PATH)])
+
+
+@pytest.fixture(autouse=True)
+def organisations(deliver, clock):
+    clock.now = datetime(2026, 6, 10, 4, tzinfo=UTC)
+    for key, path, level in ((TOWN, TOWN_PATH, "town"), (VILLAGE, VILLAGE_PATH, "village")):
+        data = {"organisation_id": key, "path": path, "level": level, "name": level}
+        deliver([event(sample_events.volunteers.OrganisationChanged, **data, status="active")])
+
+
+@pytest.fixture
+def measures(client, bearer):
+    def read(**query):
+        response = client.get(API, query_string=query, headers=bearer(*ORGANISER))
+        return {measure["name"]: measure for measure in response.json["measures"]}
+
+    return read
+
+
+def served(name, day):
+    return credit(day, datetime.fromisoformat(f"{day}T01:00Z"), name, 60)
+
+
+def values(comparison):
+    return [comparison["current"]["value"], comparison["previous"]["value"]]
+
+
+@pytest.mark.usefixtures("check_openapi")
+def test_totals_compare_the_same_days_and_future_months_have_no_figure(deliver, measures):
+    deliver([served("li", day) for day in ("2025-02-01", "2025-06-10", "2026-03-01")])
+    deliver([served("wang", day) for day in ("2025-06-11", "2025-09-01")])
+    hours, volunteers = measures()["hours"], measures()["volunteers"]
+    assert (values(hours["total"]), values(volunteers["total"])) == ([1, 2], [1, 1])
+    assert [values(hours["months"][index]) for index in (2, 5, 8)] == [[1, 0], [0, 2], [None, 1]]
+    by_name = {unit["name"]: values(unit) for unit in hours["organisations"]}
+    assert by_name == {"town": [0, 0], "village": [1, 2]}
+    assert values(measures(year=2025)["hours"]["total"]) == [4, 0]
+
+
+def test_retention_judges_only_newcomers_who_have_had_ninety_days(deliver, measures):
+    days = {
+        "returns on day 90": ("2026-01-01", "2026-04-01"),
+        "returns on day 91": ("2026-01-01", "2026-04-02"),
+        "has earlier hours": ("2026-01-05", "2026-01-06"),
+        "too recent": ("2026-03-01", "2026-03-02"),
+        "last February": ("2025-02-01", "2025-02-02", "2026-01-01"),
+        "last March": ("2025-03-01",),
+    }
+    deliver([served(name, day) for name in days for day in days[name]])
+    entry = {"journal_id": f"{new_id()}-000", "date": "2019", "title": None, "minutes": 60}
+    deliver(
+        [event(EarlierHoursCredited, entries=[entry], volunteer_id=id_from("has earlier hours"))]
+    )
+    retention = measures()["retention"]
+    assert (retention["last_day"], values(retention["total"])) == ("2026-02-28", [50, 100])
+    january, february, march = (row["current"] for row in retention["months"][:3])
+    assert (january["count"], january["out_of"]) == (1, 2)
+    assert (february["value"], february["too_early"]) == (None, False)
+    assert (march["value"], march["too_early"]) == (None, True)
+
+
+def test_leap_day_is_compared_with_the_end_of_february(deliver, measures, clock):
+    clock.now = datetime(2028, 2, 29, 4, tzinfo=UTC)
+    deliver([served("li", "2027-02-28"), served("li", "2027-03-01")])
+    assert values(measures(year=2028)["hours"]["total"]) == [0, 1]
+
+
+def test_village_organiser_cannot_read_the_town_or_a_future_year(app, visitor):
+    browser = visitor(app, "0" * 24, [("organiser", VILLAGE_PATH)])
+    assert TOWN not in browser.get("/office/overview").text
+    for path in ("/office/overview", "/office/overview/volunteering.xlsx"):
+        browser.get(path, {"organisation_id": TOWN}, status=403)
+        browser.get(path, {"year": 2027}, status=422)
+    for path in ("/registers/parts/overview", "/registers/parts/today-figures"):
+        assert browser.get(path, {"organisation_id": TOWN}).text == ""
+
+
+def test_page_names_a_stopped_service_and_shows_the_rest(app, visitor, deliver):
+    """The last request is the one that nginx makes with the services' contributions."""
+    deliver([served("li", "2025-02-01"), served("li", "2026-03-01"), served("li", "2026-03-02")])
+    browser = visitor(app, *ORGANISER)
+    query = {"organisation_id": TOWN, "year": "2026", "role": "organiser", "measure": ""}
+    page = _encode({"services": ["registers", "activities"], "query": query, "csrf": ""})
+    body = f"page={page}&registers={browser.get('/registers/parts/overview').text}&activities="
+    html = browser.request(
+        "http://kindhours.test/parts/gathered/overview?lang=en",
+        body=body.encode(),
+        content_type="application/x-www-form-urlencoded",
+    ).html
+    assert "fill rate and no-shows are missing" in html.select_one(".alert").text
+    assert html.select_one(".stat").text.split() == [
+        "Hours",
+        "2",
+        "up",
+        "100%",
+        "on",
+        "2025",
+        "(1)",
+    ]
+    assert html.select_one(".stat a")["href"].startswith("/office/reports?")
+    assert [row.text.strip() for row in html.select("#organisations tbody th")] == ["village"]
+    assert "Too early" in html.select_one("#retention").text
+
+
+def test_download_leaves_months_without_a_figure_empty(app, visitor, deliver):
+    deliver([served("li", "2026-03-01")])
+    body = visitor(app, *ORGANISER).get("/office/overview/volunteering.xlsx").body
+    rows = CalamineWorkbook.from_filelike(BytesIO(body)).get_sheet_by_index(0).to_python()
+    assert [rows[month][1:3] for month in (3, 7)] == [[0, 1], [0, ""]]
+
+
+def test_todays_figures_appear_once_there_are_hours(app, visitor, deliver):
+    browser, path = visitor(app, *ORGANISER), "/registers/parts/today-figures?lang=en"
+    assert browser.get(path).text == ""
+    deliver([served("li", day) for day in ("2025-06-10", "2025-06-11", "2026-06-01")])
+    deliver([served("wang", "2026-06-01")])
+    assert [" ".join(stat.text.split()) for stat in browser.get(path).html.select(".stat")] == [
+        "Hours this month 2 up 100% on last year (1)",
+        "Active volunteers 2 up 1 on last year (1)",
+    ]
