@@ -28,7 +28,7 @@ from services.hours.recognition import api as recognition_api
 from services.hours.recognition import pages as recognition_pages
 from services.hours.recognition.cases.stars import STARS
 from services.hours.reports import api as reports_api
-from services.hours.reports import pages as reports_pages
+from services.hours.reports.pages import export, totals
 from services.hours.rewards import api as rewards_api
 from services.hours.rewards.pages import counter, offers, shop
 from services.hours.rules import api as rules_api
@@ -143,7 +143,8 @@ def _office_blueprints(context: OfficeContext) -> list[Pages]:
         entries.pages(context),
         rules.pages(context),
         simulations_pages.pages(context),
-        reports_pages.pages(context),
+        totals.pages(context),
+        export.pages(context),
         counter.pages(context),
         offers.pages(context),
         certificates_pages.office_pages(context),

@@ -12,13 +12,14 @@ from services.hours.deadlines.views import list_deadlines
 from services.hours.page_helpers.pages.display import format_month
 from services.hours.page_helpers.pages.office import OfficeContext
 from services.hours.replicas.views import with_organisations
-from services.hours.reports.pages import YearArgs, year_choices
 from services.hours.statistics.views import annual_totals, paths_in_scope, totals_by_kind
+from shared.office.overview.api import OverviewArgs
 from shared.pages import Bilingual, Form, Pages, fragment, show, t
 from shared.pages.form_data import load_query
 from shared.pages.rendering import empty_fragment
 from shared.pages.words import minutes
 from shared.time.cache import TtlCache
+from shared.time.dates import years_to_review
 from shared.web import allow, current
 from shared.web.problems import language
 
@@ -76,7 +77,7 @@ def pages(context: OfficeContext) -> Pages:
     @routes.get("/office")
     @allow("organiser")
     def show_dashboard() -> Response:
-        args, duties = load_query(YearArgs()), _load_deadlines(context)
+        args, duties = load_query(OverviewArgs()), _load_deadlines(context)
         organisation_id = args["organisation_id"]
         year = args["year"] or _opening_year(organisation_id, context)
         return show(
@@ -88,7 +89,7 @@ def pages(context: OfficeContext) -> Pages:
             warning=duties["warning"],
             first_day=_setup_checklist(context),
             figures=_year_charts(organisation_id, year, cache, context),
-            years=year_choices(context.today.year),
+            years=[(choice, str(choice)) for choice in years_to_review(context.today, year)],
             units=context.organisation_choices(current(), "organiser"),
             form=Form({"organisation_id": organisation_id, "year": year}),
         )

@@ -11,7 +11,7 @@ from services.registers.figures.views.case_statistics import SCOPES, CaseTable, 
 from services.registers.figures.views.confidential_types import counted_types
 from shared.pages import Form, Pages, t
 from shared.pages.form_data import load_query
-from shared.time.dates import year_in_review
+from shared.time.dates import year_in_review, years_to_review
 from shared.web import allow, current
 from shared.web.problems import language
 
@@ -53,6 +53,7 @@ def pages(context: Context) -> Pages:
             f"statistics-{year}",
             BackLink("/desk/report", t("工作总结", "Work report")),
             "figures/case_statistics.html",
+            years=[(choice, str(choice)) for choice in years_to_review(context.today, int(year))],
             form=Form(args | chosen),
             types=[(key, t(*entry.case_type.title)) for key, entry in counted_types().items()],
             organisations=context.store.copies.choices(current().paths("coordinator")),

@@ -1,6 +1,6 @@
 """The drill-down page that lists the rows behind a figure (/desk/figures)."""
 
-from typing import Any
+from typing import Any, NamedTuple
 
 from flask import Response, request
 from marshmallow import ValidationError
@@ -14,9 +14,12 @@ from services.registers.figures.domain.indicators import (
     recorded_part,
     session_aggregate,
 )
+from services.registers.figures.domain.service_rows import IMPORTED
+from shared.language.english import agree
 from shared.pages import Bilingual, Pages, show, t
-from shared.pages.figure_definitions import DEFINITIONS
+from shared.pages.figure_definitions import DEFINITIONS, Definition
 from shared.pages.form_data import form_to_json
+from shared.pages.words import minutes
 from shared.web import allow, current
 
 ROW_TYPE_LABELS = {
@@ -44,6 +47,7 @@ _DEFINITIONS = {
     ("presence", "sum:people"): DEFINITIONS["attendances"],
     ("presence", "sum:minutes"): DEFINITIONS["hours"],
 }
+_TOTAL = Definition(("合计", "Total"), ("", ""))
 _RECORD_URLS = {
     "honour": "/office/records/honours/{id}",
     "award": "/desk/nominations/{id}",
@@ -57,6 +61,24 @@ _RECORD_URLS = {
     "organisation": "/office/organisations/{id}",
 }
 """The URL of each row type's source record. Other types link to their activity."""
+_WITHHELD = {
+    "rows": Bilingual(
+        "为保护求助人，下级组织填报的求助数据只计入合计，不显示明细。",
+        "To protect help seekers, help requests reported by lower organisations are included in "
+        "the total but not listed.",
+    ),
+    "rows_and_value": Bilingual(
+        "为保护求助人，此处不含下级组织的求助数据。如需合计，请按半年或全年查看。",
+        "To protect help seekers, help requests of lower organisations are left out. Choose a "
+        "half-year or a year for the full total.",
+    ),
+}
+
+
+class ListedRow(NamedTuple):
+    title: str
+    href: str
+    details: list[str]
 
 
 def pages(context: Context) -> Pages:
@@ -73,17 +95,18 @@ def pages(context: Context) -> Pages:
             raise NoSuchFigure from None
         definition, scope = parse_figure_query(args, current(), context)
         page = scope.page(definition, args["cursor"], args["limit"])
+        label, meaning = _DEFINITIONS.get((args["what"], args["take"]), _TOTAL)
         return show(
             "figures/figure.html",
             title=_title(definition),
             value=format_number(page["value"]),
-            definition=_DEFINITIONS.get((args["what"], args["take"])),
+            label=t(*label),
+            meaning=t(*meaning),
             first=args["first"],
             last=args["last"],
             organisation=scope.organisation["name"],
-            items=[{**row, "href": _href(row)} for row in page["items"]],
-            from_cases=page["from_cases"] and format_number(page["from_cases"]),
-            withheld=page["withheld"],
+            rows=[_list_row(row) for row in page["items"]],
+            notes=_privacy_notes(page),
             next_cursor=page["next_cursor"],
             back=("/desk/report", t("工作总结", "Work report")),
         )
@@ -97,6 +120,33 @@ def _title(figure: Figure) -> str:
         indicator = INDICATORS[figure.filters["kind"]]
         return t(indicator.zh, indicator.en.capitalize())
     return str(ROW_TYPE_LABELS[(recorded_part(figure) or figure).filters["what"]])
+
+
+def _privacy_notes(page: dict[str, Any]) -> list[str]:
+    notes = []
+    if page["from_cases"]:
+        text = t(
+            "由保密记录自动统计，不显示明细：",
+            "Counted from confidential records, which are not listed: ",
+        )
+        notes.append(text + format_number(page["from_cases"]))
+    if page["withheld"] in _WITHHELD:
+        notes.append(str(_WITHHELD[page["withheld"]]))
+    return notes
+
+
+def _list_row(row: dict[str, Any]) -> ListedRow:
+    details = [row["day"], row["organisation"]]
+    if people := row.get("people"):
+        details.append(t(f"{people} 人次", agree(f"{people} [person|people]", people)))
+    elif row.get("kind") == IMPORTED:
+        details.append(t("导入的时长", "Imported hours"))
+    if row.get("minutes"):
+        details.append(minutes(row["minutes"]))
+    if row.get("fen"):
+        details.append(t("{:,.2f} 元", "{:,.2f} yuan").format(row["fen"] / 100))
+    details += [f"{name} {quantity}" for name, quantity in row.get("goods", {}).items()]
+    return ListedRow(row.get("title") or row["organisation"], _href(row), details)
 
 
 def _href(line: dict[str, Any]) -> str:

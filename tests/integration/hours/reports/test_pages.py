@@ -27,13 +27,24 @@ def test_annual_report_shows_totals_and_tables(office_site: OfficeSite) -> None:
     office_site.credit_attendance()
     office_site.credit_attendance(day=31, name="june")
     page = office_site.open().get("/office/reports", {"organisation_id": COUNTY, "year": "2026"})
-    figures = {element.dt.text: element.dd.text for element in page.html.select(".figures > div")}
-    assert (figures["Hours volunteered"], figures["Attendances"]) == ("4 h 56 min", "2")
-    assert (figures["Volunteers who served"], figures["Registered volunteers"]) == ("1", "4")
-    tables = {table.caption.text: table for table in page.html.select("table")}
-    months = tables["By month"].select("tbody tr")
-    assert [row.td.text for row in months] == ["2026-05", "2026-06"]
-    assert "镇" in tables["By organisation"].text
+    figures = {
+        stat.select_one(".stat-label").text: stat.select_one(".stat-value").text.strip()
+        for stat in page.html.select(".stat")
+    }
+    figures |= {row.dt.text: row.dd.text.strip() for row in page.html.select(".panel dl > div")}
+    assert (figures["Hours"], figures["Attendances"]) == ("4 h 56 min", "2")
+    assert (figures["Active volunteers"], figures["Registered volunteers"]) == ("1", "4")
+    rows = {
+        name: [
+            [cell.text.strip() for cell in row.select("th, td")]
+            for row in page.html.select(f"#{name} tbody tr")
+        ]
+        for name in ("months", "kinds", "units")
+    }
+    # Hours, back-entries and attendances.
+    assert rows["months"] == [[month, "2 h 28 min", "0 min", "1"] for month in ("May", "Jun")]
+    assert [row[1:4] for row in rows["kinds"]] == [["4 h 56 min", "0 min", "2"]]
+    assert ["镇", "4 h 56 min", "0 min", "2"] in rows["units"]
     assert (
         "No hours or activities for this year yet"
         in office_site.open().get("/office/reports?year=2025").text
@@ -57,7 +68,7 @@ def test_export_has_five_record_types_and_is_logged(office_site: OfficeSite) -> 
     assert len(ZipFile(BytesIO(response.body)).namelist()) == 5
     form["format"] = "xlsx"
     assert form.submit().body.startswith(b"PK")
-    noted = browser.get(EXPORT).html.select("main ul li")
+    noted = browser.get(EXPORT).html.select("#export-log li")
     assert len(noted) == 2
     assert "陈书记" in noted[0].text
     assert "Fri 1 May – Sun 31 May" in noted[0].text
@@ -100,7 +111,7 @@ def test_invalid_export_period_is_refused(office_site: OfficeSite) -> None:
 def test_annual_statistics_open_on_the_year_just_ended_until_march(office_site, clock):
     def heading(*day):
         clock.now = datetime(*day, tzinfo=ZoneInfo("Asia/Shanghai"))
-        return office_site.open().get("/office/reports").html.main.h2.text
+        return office_site.open().get("/office/reports").html.select_one("#scope").text
 
     assert heading(2027, 1, 1).endswith("2026")
     assert heading(2028, 2, 29).endswith("2027")

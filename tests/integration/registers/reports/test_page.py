@@ -68,7 +68,7 @@ def test_each_number_links_to_its_records(browser: Any) -> None:
     assert "2026年工作总结" in page.html.h1.text
     assert "来自系统记录：开展活动1场" in page.text
     guests = page.click("^120$", index=0)
-    assert "120" in guests.html.find(class_="lead").text
+    assert "120" in guests.html.find(class_="stat-value").text
     assert guests.html.find("a", href=lambda url: url.startswith("/organise/"))
 
 
@@ -91,7 +91,7 @@ def test_an_edited_sentence_keeps_its_live_figures(
     form = sentence_form(browser.get(PAGE), "名志愿者")
     form["text"] = "全镇有{{志愿服务·参与志愿者}}名志愿者参加了服务，共2.5小时。"
     page = form.submit().follow()
-    assert page.click("^2$").html.find(class_="lead").strong.text == "2"
+    assert page.click("^2$").html.find(class_="stat-value").span.text == "2"
     deliver([credit("talk", JULY, "qian", 0)])
     assert "全镇有3名志愿者参加了服务，共2.5小时。" in texts()
     form = sentence_form(browser.get(PAGE), "全镇有")

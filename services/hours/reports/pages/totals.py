@@ -1,0 +1,171 @@
+"""Hours › Totals (/office/reports): a year's statistics by month, type and organisation."""
+
+from collections.abc import Mapping
+from datetime import timedelta
+from typing import Any, NamedTuple
+
+from flask import Response
+
+from services.hours.page_helpers.pages.display import format_month
+from services.hours.page_helpers.pages.office import OfficeContext
+from services.hours.statistics.domain import Period
+from services.hours.statistics.views import (
+    annual_statistics,
+    paths_in_scope,
+    totals_by_kind,
+    totals_by_organisation,
+)
+from services.hours.time_credits.views import organisation_wallets
+from shared.office.overview.api import OverviewArgs
+from shared.office.overview.display import Stat, measure_label
+from shared.pages import Form, Pages, show, t
+from shared.pages.form_data import load_query
+from shared.pages.words import clock, minutes
+from shared.time.cache import CacheEntry, TtlCache
+from shared.time.dates import year_in_review, years_to_review
+from shared.web import allow, current
+
+_CACHE_TTL = timedelta(minutes=5)
+Statistics = Mapping[str, Any]
+
+
+class Row(NamedTuple):
+    label: str
+    minutes: int
+    numbers: list[str]
+
+
+class Breakdown(NamedTuple):
+    """A table of hours. ``number_headings`` name each row's further ``numbers``."""
+
+    id: str
+    title: str
+    heading: str
+    number_headings: list[str]
+    rows: list[Row]
+    note: str = ""
+
+    @property
+    def bars(self) -> list[tuple[str, int, str]]:
+        return [(row.label, row.minutes, minutes(row.minutes)) for row in self.rows]
+
+
+class Totals(NamedTuple):
+    """The page's content. ``details`` are headings with their labelled values."""
+
+    scope: str
+    stats: list[Stat]
+    breakdowns: list[Breakdown]
+    details: list[tuple[str, list[tuple[str, str]]]]
+
+
+def pages(context: OfficeContext) -> Pages:
+    routes, cache = Pages("office_totals", __name__), TtlCache(context.clock, _CACHE_TTL)
+
+    @routes.get("/office/reports")
+    @allow("organiser")
+    def show_totals() -> Response:
+        by, args = current(), load_query(OverviewArgs())
+        units, key = context.select_organisation(by, "organiser", args["organisation_id"])
+        year = args["year"] or year_in_review(context.today)
+        return show(
+            "reports/reports.html",
+            title=t("时长统计", "Totals"),
+            totals=key and _load_totals(key, year, cache, context),
+            can_export=by.has("coordinator"),
+            units=units,
+            form=Form({"organisation_id": key, "year": year}),
+            years=[(choice, str(choice)) for choice in years_to_review(context.today, year)],
+        )
+
+    return routes
+
+
+def _load_totals(key: str, year: int, cache: TtlCache, context: OfficeContext) -> Totals:
+    by, store = current(), context.store
+    statistics = annual_statistics(key, year, by, context=context)
+    breakdowns = []
+    if statistics["by_month"] or statistics["by_kind"]:
+        paths = paths_in_scope(key, by=by, store=store)
+        kinds = cache.get_or_compute(
+            (year, *paths), lambda: totals_by_kind(paths, year, store=store)
+        )
+        units = totals_by_organisation(key, Period(f"{year}-01", f"{year}-12"), by, store=store)
+        numbers = [t("其中补录", "Back-entries"), t("人次", "Attendances")]
+        months = [_row(format_month(row["month"]), row) for row in statistics["by_month"]]
+        below = [_row(row["name"] or "?", row) for row in units["items"]]
+        breakdowns = [
+            Breakdown("months", t("按月", "By month"), t("月份", "Month"), numbers, months),
+            _by_kind(statistics, kinds, numbers),
+            Breakdown(
+                "units", t("按组织", "By organisation"), t("组织", "Organisation"), numbers, below
+            ),
+        ]
+    wallets = organisation_wallets(key, by, store=store)
+    time_credits = [
+        (t("公益池（受捐）", "Donated to the pool"), minutes(wallets["pool"])),
+        (t("兑换收入", "Spent on rewards"), minutes(wallets["shop"])),
+        (t("过期未用", "Expired"), minutes(wallets["expired"])),
+    ]
+    return Totals(
+        f"{statistics['name']} · {year}",
+        _stats(statistics, f"/office/overview?organisation_id={key}&year={year}"),
+        [breakdown for breakdown in breakdowns if breakdown.rows],
+        [
+            (t("志愿者情况", "Volunteers"), _volunteer_details(statistics)),
+            (t("本组织的时间币", "This organisation's time credits"), time_credits),
+        ],
+    )
+
+
+def _row(label: str, sums: Statistics) -> Row:
+    return Row(label, sums["minutes"], [minutes(sums["back_minutes"]), f"{sums['attendances']:,}"])
+
+
+def _by_kind(statistics: Statistics, cached: CacheEntry, headings: list[str]) -> Breakdown:
+    """Add the attendances, which take a second pass over the journals and so are cached."""
+    attendances = {row["kind"]: f"{row['attendances']:,}" for row in cached.value}
+    rows = [
+        Row(
+            row["kind"],
+            row["minutes"],
+            [
+                minutes(row["back_minutes"]),
+                attendances.get(row["kind"], "–"),
+                f"{row['activities']:,}",
+            ],
+        )
+        for row in statistics["by_kind"]
+    ]
+    note = t(f"人次更新于{clock(cached.at)}。", f"Attendances updated at {clock(cached.at)}.")
+    if "imported_minutes" in statistics:
+        note += t("不含导入的时长。", " Imported hours have no type and are left out.")
+    title, numbers = t("按活动类别", "By activity type"), [*headings, t("活动", "Activities")]
+    return Breakdown("kinds", title, t("类别", "Type"), numbers, rows, note)
+
+
+def _stats(statistics: Statistics, overview_url: str) -> list[Stat]:
+    back_entered = minutes(statistics["back_minutes"])
+    note = t(f"其中补录{back_entered}", f"Of which back-entries {back_entered}")
+    if "imported_minutes" in statistics:
+        imported = minutes(statistics["imported_minutes"])
+        note += t(f"，导入{imported}", f", imported {imported}")
+    return [
+        Stat(measure_label("hours"), minutes(statistics["minutes"]), note, overview_url),
+        Stat(measure_label("attendances"), f"{statistics['attendances']:,}"),
+        Stat(measure_label("volunteers"), f"{statistics['active']:,}", href=overview_url),
+        Stat(measure_label("activities"), f"{statistics['activities']:,}"),
+    ]
+
+
+def _volunteer_details(statistics: Statistics) -> list[tuple[str, str]]:
+    evaluations, average = statistics["evaluations"]["count"], statistics["evaluations"]["average"]
+    score = t(f" · 平均 {average:.1f}", f" · average {average:.1f}") if average else ""
+    return [
+        (measure_label("registered"), f"{statistics['registered']:,}"),
+        (t("本年新注册", "New this year"), f"{statistics['new']:,}"),
+        (t("有记录的培训", "Trainings on record"), f"{statistics['trainings']['count']:,}"),
+        (measure_label("trainings"), f"{statistics['trainings']['participants']:,}"),
+        (t("荣誉", "Honours"), f"{statistics['honours']:,}"),
+        (t("服务评价", "Evaluations"), f"{evaluations:,}{score}"),
+    ]
