@@ -108,6 +108,8 @@ def test_beneficiarys_evaluation_requires_the_beneficiarys_name(office_site: Off
 
 def test_coordinator_cannot_revoke_own_record(office_site: OfficeSite) -> None:
     honour(office_site)
-    page = office_site.open(VOLUNTEER).get(f"{RECORDS}/honours").click(href="/honours/[0-9a-f]{24}$")
+    page = (
+        office_site.open(VOLUNTEER).get(f"{RECORDS}/honours").click(href="/honours/[0-9a-f]{24}$")
+    )
     assert "You cannot make this decision" in page.text
     office_site.open().get("/office/records/fame/x", status=404)
