@@ -21,6 +21,7 @@ from shared.messaging.batch import Batch, Handler
 from shared.refusal import NotFound
 from shared.replicas.organisation_history import former_parent, former_path
 from shared.storage.mongo import Db, Document
+from shared.storage.read_cache import cacheable
 
 State = Mapping[str, Any]
 """The data of an event that carries a record's current state."""
@@ -131,6 +132,7 @@ class Replicas:
                 database, "people", "volunteer_id", (*people, *MERGE_FIELDS)
             )
 
+    @cacheable
     def person(self, volunteer_id: str) -> Document | None:
         return self.kept["people"].get(volunteer_id)
 
@@ -156,6 +158,7 @@ class Replicas:
         query = {"name": typed, "$or": subtree_conditions("organisation_path", paths)}
         return list(self.kept["people"].rows.find(query, limit=5)) if query["$or"] else []
 
+    @cacheable
     def organisation(self, organisation_id: str) -> Document | None:
         return self.kept["organisations"].get(organisation_id)
 
@@ -184,6 +187,7 @@ class Replicas:
     def teams(self, team_ids: Iterable[str]) -> dict[str, Document]:
         return self.kept["teams"].get_many(team_ids)
 
+    @cacheable
     def within(self, paths: Iterable[str]) -> list[Document]:
         """Return the organisations in the subtrees at ``paths``, in tree order."""
         if not (conditions := subtree_conditions("path", paths)):
@@ -235,6 +239,7 @@ class Replicas:
         successor = self.final_successor(record["organisation_id"]) or {}
         return str(successor.get("path", record["organisation_path"]))
 
+    @cacheable
     def with_predecessors(self, organisation_ids: Sequence[str]) -> list[str]:
         """Add the organisations that were merged into these, directly or not."""
         ids, rows = [*organisation_ids], self.kept["organisations"].rows

@@ -29,7 +29,7 @@ def pages(context: Context) -> Pages:
         importer=ImportActivities(context),
         href="/office/activities/import",
         title=Bilingual("导入活动", "Import activities"),
-        back=("/office", Bilingual("待办", "To do")),
+        back=("/organise", Bilingual("活动", "Activities")),
         scope_of=scope_of,
         organisations=organisations,
         database=context.store.database,

@@ -18,6 +18,7 @@ from shared.contracts.envelope import Event
 from shared.contracts.volunteer_fields import PAST_FIELDS
 from shared.replicas import volunteers
 from shared.storage.mongo import Db, Document
+from shared.storage.read_cache import cacheable
 
 _PERSON_FIELDS = (
     *("number", "name", "organisation_id", "organisation_path", "status", "roles"),
@@ -66,6 +67,7 @@ class Replicas(volunteers.Replicas):
             ids.append(key)
         return ids
 
+    @cacheable
     def closed_children(self, parent_ids: Sequence[str]) -> list[str]:
         """Return the organisations directly below these that were closed without a successor."""
         query = {"parent_id": {"$in": parent_ids}, "status": "closed", "successor_id": None}

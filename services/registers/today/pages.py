@@ -17,16 +17,19 @@ from shared.office.task_routes import task_fragment
 from shared.office.tasks import Task, TaskKind
 from shared.pages import Bilingual, Pages, t
 from shared.security.auth import Identity
+from shared.storage.read_cache import cached_reads
 from shared.web import allow
 
 REPORT = TaskKind("work_report", Bilingual("工作总结", "Work report"), "/desk/report", "file-text")
 
 
-def list_tasks(by: Identity, *, context: Context) -> Iterator[Task]:
-    """Yield a coordinator's tasks. An organiser has none here."""
-    if by.has("coordinator"):
-        for source in (list_desk_tasks, list_care_tasks, list_review_tasks, _list_report_tasks):
-            yield from source(by, context=context)
+def list_tasks(by: Identity, *, context: Context) -> list[Task]:
+    """List a coordinator's tasks. An organiser has none here."""
+    if not by.has("coordinator"):
+        return []
+    sources = (list_desk_tasks, list_care_tasks, list_review_tasks, _list_report_tasks)
+    with cached_reads():
+        return [task for source in sources for task in source(by, context=context)]
 
 
 def pages(context: Context) -> Pages:

@@ -12,7 +12,7 @@ class Topic(NamedTuple):
 
 
 TOPICS = {
-    "/office": Topic("coordinators"),
+    "/office": Topic("today"),
     "/office/search": Topic("search"),
     "/office/schedule": Topic("coordinators", "Rosters and reports"),
     "/office/rosters": Topic("coordinators", "Rosters and reports"),
@@ -35,7 +35,7 @@ TOPICS = {
     "/desk/nominations": Topic("awards", "From nomination to certificate"),
     "/desk/award-objections": Topic("awards", "Objections"),
     "/hours/people": Topic("hours"),
-    "/office/hours": Topic("hours", "What people decide"),
+    "/office/hours": Topic("today", "Hours to review"),
     "/office/back-entries": Topic("hours", "What people decide"),
     "/office/corrections": Topic("hours", "What people decide"),
     "/office/approvals": Topic("hours", "What people decide"),

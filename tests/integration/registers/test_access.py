@@ -26,6 +26,7 @@ _CASES = tuple(f"/api/v1/{path}" for path in KINDS)
 """forms/test_office_records.py tests access to these."""
 _AWARDS = ("/api/v1/award", "/api/v1/nominations")  # see awards/
 ROUTES = {
+    "GET /api/v1/today/registers": "/api/v1/today/registers",
     "GET /api/v1/search/registers": "/api/v1/search/registers?word=1",
     "POST /api/v1/registers/<string:name>/export": "/api/v1/registers/families/export",
     "GET /api/v1/figures": f"/api/v1/figures?what=session&{_DAYS}",
@@ -47,7 +48,13 @@ ROUTES = {
     "POST /api/v1/reports/<string:year>/send": "/api/v1/reports/2026/send",
     "POST /api/v1/reports/<string:year>/take-back": "/api/v1/reports/2026/take-back",
 }
-FOR_ORGANISERS = ("/api/v1/forms/", "/api/v1/plans/", "/api/v1/registers/", "/api/v1/search/")
+FOR_ORGANISERS = (
+    "/api/v1/forms/",
+    "/api/v1/plans/",
+    "/api/v1/registers/",
+    "/api/v1/search/",
+    "/api/v1/today/",
+)
 """The other routes need a coordinator."""
 
 

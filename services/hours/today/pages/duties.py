@@ -36,14 +36,14 @@ def build_duty_tasks(duties: Sequence[Duty], by: Identity, context: Context) -> 
         actions: Sequence[Action] | None = None
         if duty.kind == CLOSE:
             name = names.get(duty.person_id or "")
-            details = [name and t(f"负责人 {name}", f"led by {name}")]
+            details = [name and t(f"负责人 {name}", f"Led by {name}")]
             actions = [Action(t("结项", "Close"), f"{href}/close")]
         elif _can_decide(duty, by):
             name = names.get(duty.record.get("volunteer_id", ""))
             title, details = (_subject(duty, name), [duty.title]) if name else (title, [])
             actions = [Action(t("核查", "Check"), href)] if duty.kind == CHECK else None
         else:
-            details, actions = [t("等待其他同事办理", "waiting for a colleague")], ()
+            details, actions = [t("等待其他同事办理", "Waiting for a colleague")], ()
         details += [unit, _time_left(duty)]
         yield kind.task(duty.about, title, *details, href=href, actions=actions, due=duty.due)
 

@@ -86,7 +86,7 @@ def _anomaly_tasks(by: Identity, context: Context) -> Iterator[Task]:
             t("异常线索：", "Anomaly: ") + str(ANOMALY_LABELS[finding["kind"]]),
             units.get(finding["organisation_id"], {}).get("name"),
             day(finding["found_at"]),
-            t("等待其他同事办理", "waiting for a colleague") if is_involved else None,
+            t("等待其他同事办理", "Waiting for a colleague") if is_involved else None,
             href=f"{kinds.ANOMALY.href}/{finding['_id']}",
             actions=() if is_involved else None,
         )
@@ -112,7 +112,7 @@ def _case_tasks(
             title(case, person.get("name") or t("（未知）", "(unknown)")),
             person.get("number"),
             day(case["at"]),
-            t("等待其他同事办理", "waiting for a colleague") if is_own else None,
+            t("等待其他同事办理", "Waiting for a colleague") if is_own else None,
             href=f"{kind.href}/{case_type.id_of(case)}",
             actions=() if is_own else None,
         )

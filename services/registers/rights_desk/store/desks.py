@@ -30,6 +30,7 @@ from services.registers.rights_desk.domain.desks import (
 from shared.replicas.volunteers import Replicas
 from shared.storage.mongo import Db, Document
 from shared.storage.outbox import FIELD, OutboxEntry
+from shared.storage.read_cache import cacheable
 
 _SEAT_FIELDS = ("volunteer_id", "organisation_id", "status", "set_contact", "active", "ended")
 _PROPOSED_OR_CONFIRMED = {"$in": ["open", "active"]}
@@ -67,6 +68,7 @@ class Desks:
     def __init__(self, database: Db, replicas: Replicas) -> None:
         self._appointments, self._replicas = database[DESK_MEMBERS], replicas
 
+    @cacheable
     def tree(self) -> DeskTree:
         confirmed = self._appointments.find(
             {"active": {"$ne": None}}, _SEAT_FIELDS, sort=_HEAD_FIRST
@@ -89,6 +91,7 @@ class Desks:
             for key, row in organisations.items()
         )
 
+    @cacheable
     def person(self, person_id: str) -> Person:
         """Return a person. An unknown one is inactive."""
         return self._people([person_id], Accounts(self._replicas, [person_id]))[person_id]

@@ -22,6 +22,7 @@ def list_case_tasks(
 
     Like any list of cases, this is not a logged read. Opening one is.
     """
+    if not (total := cases.count(where, by=by)):  # one query, where a page takes one per rule
+        return []
     page = cases.page(by=by, where=where, order=order, limit=MAX_PER_KIND)
-    total = cases.count(where, by=by) if page["next_cursor"] else len(page["items"])
     return kind.shorten((build(case) for case in page["items"] if case.has_content), total=total)

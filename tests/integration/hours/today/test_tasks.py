@@ -54,7 +54,7 @@ def test_an_organiser_gets_only_her_own_tasks_and_no_names_of_others(office_site
     tasks = list_tasks(office_site, office_site.headers_for(FILER, *ORGANISERS))
     assert sorted(task["kind"] for task in tasks) == ["close_activity", "correction"]
     page = office_site.open(FILER, ORGANISERS).get("/office/hours")
-    assert page.text.count("waiting for a colleague") == 2  # the back-entry and the objection
+    assert page.text.count("Waiting for a colleague") == 2  # the back-entry and the objection
     assert sum("王秀英" in title for title in titles(page)) == 1
     page.mustcontain(no=["/office/approvals", "/office/objections/"])
 
