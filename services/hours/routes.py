@@ -22,7 +22,6 @@ from services.hours.moving import api as moving_api
 from services.hours.moving import pages as moving_pages
 from services.hours.notices import api as notices_api
 from services.hours.notices import pages as notices_pages
-from services.hours.notices.cases import OBJECTIONS
 from services.hours.page_helpers.pages.office import OfficeContext
 from services.hours.recognition import api as recognition_api
 from services.hours.recognition import pages as recognition_pages
@@ -59,7 +58,6 @@ from shared.pages import Pages
 _CASE_ROUTES = {"stars/applications": STARS}
 """Case kinds by path under /api/v1/."""
 _CASE_PAGES = {
-    "objections": OBJECTIONS,
     "hours/stars": STARS,
     "transfers": TRANSFERS,
     "transfers/successions": SUCCESSIONS,
@@ -135,6 +133,7 @@ def _office_blueprints(context: OfficeContext) -> list[Pages]:
     kinds = [pages(kind, context, path) for path, kind in _CASE_PAGES.items()]
     return [
         *kinds,
+        notices_pages.ObjectionPages(context).blueprint(),
         *recognition_pages.office_pages(context),
         extra_hours_pages.office_pages(context),
         back_entries_pages.pages(context),

@@ -11,9 +11,10 @@ from flask import Response, request
 from shared.health import bus_store, stored_secrets
 from shared.health.states import explain_reason, state_of
 from shared.health.store import SERVICE as HEALTH_SERVICE
-from shared.pages import Bilingual, Pages, done, fragment
+from shared.pages import Bilingual, Pages, done, fragment, t
 from shared.pages.rendering import empty_fragment
 from shared.refusal import Invalid
+from shared.replicas.volunteers import Replicas
 from shared.security.auth import Identity, OutOfScope
 from shared.storage import kernel
 from shared.storage.mongo import Db, Document
@@ -103,11 +104,20 @@ def _add_secrets_reminder(routes: Pages, database: Db) -> None:
     @routes.get("/parts/secrets")
     @allow("administrator")
     def show_secrets_reminder() -> Response:
-        """Render the confirmation button, or with ``banner`` a link to it, until it is pressed."""
-        is_pending = stored_secrets.load(database)["confirmed"] is False
-        if not is_pending or not is_root_administrator(current()):
+        """Render the confirmation button, and afterwards who pressed it and when.
+
+        With ``banner``, render a link to the button until it is pressed.
+        """
+        confirmation, is_banner = stored_secrets.load(database), "banner" in request.args
+        is_settled = confirmation["confirmed"] is None or (is_banner and confirmation["confirmed"])
+        if is_settled or not is_root_administrator(current()):
             return empty_fragment()
-        return fragment("watch/secrets_reminder.html", is_banner="banner" in request.args)
+        return fragment(
+            "watch/secrets_reminder.html",
+            is_banner=is_banner,
+            confirmed_at=confirmation["at"],
+            confirmer=confirmation["by"] and _name_of(confirmation["by"], database),
+        )
 
     @routes.post("/secrets-confirmation")
     @allow("administrator")
@@ -116,6 +126,13 @@ def _add_secrets_reminder(routes: Pages, database: Db) -> None:
             raise OutOfScope
         stored_secrets.confirm(database, current().volunteer_id, system_clock())
         return done(HEALTH, "已确认密钥另有保存。", "Confirmed: the secrets are stored.")
+
+
+def _name_of(confirmer: str, database: Db) -> str:
+    if confirmer == stored_secrets.OPERATOR:
+        return t("运维人员（服务器命令）", "the operator on the server")
+    person = Replicas(database, people=("name",)).person(confirmer) or {}
+    return str(person.get("name") or t("系统管理员", "an administrator"))
 
 
 def _handlers_in_state(heartbeats: Iterable[Document], state: str) -> set[str]:

@@ -23,8 +23,9 @@ from shared.messaging.dead_letters import publish_dead_letters
 from tests.browser import page_checks
 from tests.browser.browser_sessions import Browsers
 from tests.browser.office_steps import (
+    choose_filter,
     expect_confirmation,
-    open_office,
+    open_more,
     open_office_page,
     submit_form,
 )
@@ -58,23 +59,22 @@ def test_rules_are_tried_proposed_confirmed_and_withdrawn(
         assert page.locator("main .btn-success").count() == 0
         row = page.url.rpartition("/")[2]
     with browsers.open_in_profile(profile, "administrator") as page:
-        page.goto("/")
-        open_office(page)
-        page.locator(f"main a.btn[href='{RULES}/waiting']").click()
+        open_office_page(page, RULES)
+        open_more(page).locator(f"a[href='{RULES}/waiting']").click()
         page.locator(f"main a[href$='{row}']").click()
         page.locator("main .btn-success").click()
         expect_confirmation(page)
     with browsers.open_in_profile(profile, "coordinator") as page:
         open_office_page(page, RULES)
         page.locator(f"main a[href$='{row}']").click()
-        page.locator("main details.ask-once summary").click()
+        open_more(page).locator("details.ask-once summary").click()
         submit_form(page.locator("main details.ask-once form"))
         expect(page.locator("main .alert-warning")).to_be_visible()
 
 
 def run_trial(page: Page, office: SampleOffice) -> None:
     """Try a rounding step of 60 minutes on the records of the last three days."""
-    page.locator(f"main a[href^='{RULES}/trials'].btn").click()
+    open_more(page).locator(f"a[href^='{RULES}/trials']").click()
     page.locator(f"main a[href^='{RULES}/trials/new']").click()
     today = office.clock.now() + timedelta(hours=8)
     page.locator("#f-organisation_id").select_option(office.coordinator.organisation_id)
@@ -112,8 +112,9 @@ def test_the_office_sets_a_working_day_and_certificate_signer(
         expect(page.locator("main li", has_text="市政府通知")).to_have_count(0)
     with browsers.open_in_profile(profile, "coordinator") as page:
         open_office_page(page, "/office/hours/certificates")
-        page.locator("#f-organisation_id").select_option(office.people["volunteer"].organisation_id)
-        submit_form(page.locator("main form[method=get]"))
+        village = office.people["volunteer"].organisation_id
+        if page.locator("#f-organisation_id").input_value() != village:
+            choose_filter(page.locator("#f-organisation_id"), value=village)
         expect(
             page.locator("main [role=note]").or_(page.locator("#f-responsible"))
         ).not_to_have_count(0)
@@ -147,14 +148,14 @@ def test_a_dead_letter_is_explained_and_then_set_aside(
     """A coordinator sees that a decision is needed; a top-level administrator makes it."""
     with browsers.open_in_profile(profile, "coordinator") as page:
         open_office_page(page, "/office/health")
-        hours = page.locator("section[aria-labelledby=hours]")
+        hours = page.locator("section#hours")
         expect(hours).to_contain_text(profile.translate("部分消息处理失败", "Some messages failed"))
         wait_for(lambda: are_other_services_idle(page, profile), "idle services", seconds=120)
         assert hours.locator("form").count() == 0
         assert page_checks.layout(page) == []
     with browsers.open_in_profile(profile, "administrator") as page:
         open_office_page(page, "/office/health")
-        letter = page.locator("section[aria-labelledby=hours] li", has_text=dead_letters[profile])
+        letter = page.locator("section#hours li", has_text=dead_letters[profile])
         expect(letter).to_contain_text(profile.translate("消息格式不符", "invalid message format"))
         letter.locator(".ask-once summary").click()
         submit_form(letter.locator(".ask-once form"))
@@ -167,13 +168,13 @@ def are_other_services_idle(page: Page, profile: BrowserProfile) -> bool:
     page.reload()
     idle = profile.translate("没有等待的消息", "No messages are waiting")
     return all(
-        idle in page.locator(f"section[aria-labelledby={name}]").inner_text()
+        idle in page.locator(f"section#{name}").inner_text()
         for name in ("volunteers", "activities", "notifications")
     )
 
 
 def is_set_aside(page: Page, key: str) -> bool:
     """Return whether the page lists the letter as set aside and not as waiting."""
-    page.locator("main a[href='/office/health']").last.click()
-    listed = page.locator("section[aria-labelledby=hours] li", has_text=key)
+    page.locator(".page-actions a[href='/office/health']").click()
+    listed = page.locator("section#hours li", has_text=key)
     return listed.count() > 0 and listed.locator(".ask-once").count() == 0

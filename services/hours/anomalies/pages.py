@@ -11,9 +11,14 @@ from services.hours.anomalies.domain.refusals import ReviewerInvolved
 from services.hours.anomalies.operations import request_scan
 from services.hours.anomalies.store import FindingFilter
 from services.hours.anomalies.views import findings_in_scope, read_finding
-from services.hours.page_helpers.pages.office import STATES, OfficeContext, redirect_to_next
+from services.hours.page_helpers.pages.office import OfficeContext, redirect_to_next
+from services.hours.page_helpers.pages.statuses import (
+    BADGES,
+    status_options,
+)
 from shared.cases import CaseRepository
 from shared.cases.schemas import transition_schema
+from shared.language.english import agree
 from shared.pages import Bilingual, Form, Pages, done, show, t
 from shared.pages.form_data import load_query
 from shared.security.auth import Identity
@@ -51,9 +56,10 @@ def pages(context: OfficeContext) -> Pages:
             title=t("异常线索", "Anomalies"),
             form=Form({**args, "status": query.status}),
             units=context.organisation_choices(by, "coordinator"),
-            kinds=list(ANOMALY_LABELS.items()),
-            words=STATES,
-            states=[(state, STATES[state]) for state in _STATES],
+            kinds=ANOMALY_LABELS,
+            badges=BADGES,
+            states=status_options(_STATES),
+            can_scan=by.has("administrator"),
             **page,
         )
 
@@ -85,7 +91,8 @@ def pages(context: OfficeContext) -> Pages:
             status=max(form.status for form in forms.values()),
             forms=forms,
             people=people,
-            words=STATES,
+            badge=BADGES[finding["status"]],
+            evidence_note=_count_evidence(finding["size"], len(finding["journals"])),
             denial_reason=_denial_reason(finding, by),
             back=(HREF, t("异常线索", "Anomalies")),
         )
@@ -120,6 +127,11 @@ def _denial_reason(finding: Any, by: Identity) -> str | None:
         person["volunteer_id"] for person in (*finding["people"], *finding["recorders"])
     }
     return ReviewerInvolved().text(language()) if by.volunteer_id in involved_ids else None
+
+
+def _count_evidence(total: int, listed: int) -> str:
+    note = t(f"，列出前 {listed} 条", f", showing the first {listed}") if total > listed else ""
+    return t(f"共 {total} 条记录", agree(f"{total} record[s]", total)) + note
 
 
 def _person_label(person: Any) -> str:

@@ -28,6 +28,7 @@ from services.hours.certificates.operations.issuers import set_signatories
 from services.hours.certificates.operations.issuing import issue_certificates
 from services.hours.certificates.operations.revocation import revoke_certificate
 from services.hours.certificates.operations.verification import check_certificate, prepare_download
+from services.hours.certificates.views.issued import list_issued
 from services.hours.certificates.views.listing import (
     activities_to_certify,
     list_own_certificates,
@@ -249,28 +250,35 @@ class RevocationForm(RevokeBody):
 
 
 def office_pages(context: OfficeContext) -> Pages:
-    """Build the page with the signatory and revocation forms."""
+    """Build the page that finds and revokes certificates and sets the signatories."""
     routes = Pages("office_papers", __name__, url_prefix=OFFICE_HREF)
 
     @routes.route("", methods=["GET", "POST"])
     @allow("coordinator")
     def manage_certificates() -> Response:
-        """Show and process the signatory and revocation forms."""
+        """List the issued certificates. A refused revocation lists only its own."""
         requested_id = request.args.get("organisation_id")
         units, organisation_id = context.select_organisation(current(), "coordinator", requested_id)
         lock_for_edit(organisation_id)
         issuer, inherited_from = _load_signatories(organisation_id, context)
         forms = {
             "issuer": EditForm({**issuer, "organisation_id": organisation_id}, name="issuer"),
-            "revoke": Form({"number": request.args.get("number", "")[:40]}, name="revoke"),
+            "revoke": Form(name="revoke"),
         }
+        term = request.values.get("number", "").strip()[:40]
         if _submit_forms(forms, context):
+            if forms["revoke"].sent:
+                revoked = f"{OFFICE_HREF}?number={forms['revoke'].result['_id']}"
+                return done(revoked, "证明已撤销。", "Certificate revoked.")
             return done(f"{OFFICE_HREF}?organisation_id={organisation_id}", "已保存。", "Saved.")
         return show(
             "certificates/office.html",
             title=t("服务证明", "Certificates"),
             forms=forms,
+            filters=Form({"number": term, "organisation_id": organisation_id}, name="filters"),
             units=units,
+            organisation=dict(units).get(organisation_id, "").strip(),
+            **list_issued(organisation_id, term, cursor(), by=current(), context=context),
             inherited=inherited_from,
             where=organisation_id,
             status=max(form.status for form in forms.values()),

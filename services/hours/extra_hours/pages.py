@@ -3,7 +3,7 @@
 from datetime import date
 from typing import Any
 
-from flask import Response
+from flask import Response, request
 
 from services.hours.extra_hours.api import LongDayBody
 from services.hours.extra_hours.domain import NoSuchLongDay
@@ -14,6 +14,7 @@ from services.hours.extra_hours.operations import (
     must_not_have_approved,
 )
 from services.hours.extra_hours.views import (
+    list_decided_approvals,
     list_pending_approvals,
     list_volunteer_long_days,
     read_long_day,
@@ -24,6 +25,11 @@ from services.hours.page_helpers.pages.office import (
     get_denial_message,
     redirect_to_next,
 )
+from services.hours.page_helpers.pages.statuses import (
+    BADGES,
+    WAITING_LABEL,
+    Badge,
+)
 from services.hours.store import Store
 from shared.pages import Bilingual, Form, Pages, show, t
 from shared.pages.form_data import load_query
@@ -33,6 +39,7 @@ from shared.web.schemas import CursorArgs
 VOLUNTEER_HREF = "/hours/long-days"
 
 OFFICE_HREF = "/office/approvals"
+_WITHIN_LIMIT = Badge(Bilingual("未超上限", "Within the limit"))
 
 
 def volunteer_pages(store: Store) -> Pages:
@@ -62,10 +69,21 @@ def office_pages(context: OfficeContext) -> Pages:
     @routes.get("")
     @allow("coordinator")
     def list_pending_days() -> Response:
-        """List the days that the caller can approve."""
-        page = list_pending_approvals(current(), **load_query(CursorArgs()), store=context.store)
-        title = t("超限时长", "Hours over the daily limit")
-        return show("extra_hours/approvals.html", title=title, **page)
+        """List the days that the caller can approve, or with ``?state=decided`` the history."""
+        is_history = request.args.get("state") == "decided"
+        list_days = list_decided_approvals if is_history else list_pending_approvals
+        page = list_days(current(), **load_query(CursorArgs()), store=context.store)
+        return show(
+            "extra_hours/approvals.html",
+            title=t("超限时长", "Hours over the daily limit"),
+            state="decided" if is_history else "waiting",
+            states=[("waiting", WAITING_LABEL), ("decided", t("已处理", "Decided"))],
+            rows=[(href(row), row, _badge(row)) for row in page["items"]],
+            next_cursor=page["next_cursor"],
+            nothing=t("还没有处理过超限时长。", "No decisions yet.")
+            if is_history
+            else t("没有待审核的超限时长。", "No hours to approve."),
+        )
 
     @routes.route("/<string:volunteer_id>/<string:day>", methods=["GET", "POST"])
     @allow("coordinator")
@@ -84,6 +102,8 @@ def office_pages(context: OfficeContext) -> Pages:
             title=t("审核超限时长", "Review extra hours"),
             status=form.status,
             row=row,
+            badge=_badge(row),
+            needs_next_level=row["minutes"] + row["held"] > (row["ceiling"] or 0),
             form=form,
             denial_reason=_denial_reason(row, context),
             high=min(row["minutes"] + row["held"], row["ceiling"] or 0),
@@ -96,6 +116,14 @@ def office_pages(context: OfficeContext) -> Pages:
 def href(row: Any) -> str:
     """Return the URL of a day's review page."""
     return f"{OFFICE_HREF}/{row['volunteer_id']}/{row['date']}"
+
+
+def _badge(row: Any) -> Badge:
+    if row["waiting"]:
+        return BADGES["open"]
+    if not row["decisions"]:
+        return _WITHIN_LIMIT
+    return BADGES["approved" if row["decisions"][-1]["decision"] == "approved" else "declined"]
 
 
 def _decide(form: Form, volunteer_id: str, day: date, context: OfficeContext) -> Any:

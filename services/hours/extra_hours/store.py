@@ -32,6 +32,7 @@ INDEXES = [
         partialFilterExpression={"waiting": True},
     ),
     IndexModel([("volunteer_id", ASCENDING), ("date", ASCENDING)], name="volunteer"),
+    IndexModel([("claims.organisation_id", ASCENDING), ("date", ASCENDING)], name="organisation"),
 ]
 
 
@@ -149,6 +150,19 @@ class Approvals:
         return list(
             self._rows.find(query, limit=limit).sort([("date", ASCENDING), ("_id", ASCENDING)])
         )
+
+    def list_decided(
+        self, organisation_ids: Sequence[str], after: Sequence[str] | None, limit: int
+    ) -> list[Document]:
+        """List the days with a decision and hours at these organisations, newest first."""
+        query: Document = {
+            "claims.organisation_id": {"$in": organisation_ids},
+            "decisions": {"$ne": []},
+        }
+        if after:
+            day, key = after
+            query["$or"] = [{"date": {"$lt": day}}, {"date": day, "_id": {"$lt": key}}]
+        return list(self._rows.find(query, limit=limit).sort([("date", -1), ("_id", -1)]))
 
     def list_for_volunteer(
         self, volunteer_id: str, after: Sequence[str] | None, limit: int

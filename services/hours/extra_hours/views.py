@@ -41,6 +41,26 @@ def list_pending_approvals(
     return {"items": items, "next_cursor": next_cursor}
 
 
+def list_decided_approvals(
+    by: Identity, cursor: str | None, limit: int, *, store: Store
+) -> dict[str, Any]:
+    """Return a page of decided days that the caller may open, newest first.
+
+    Raises CursorInvalid.
+    """
+    organisation_ids = [row["_id"] for row in store.copies.within(by.paths(COORDINATOR))]
+    rows = store.approvals.list_decided(organisation_ids, _decode_cursor(cursor, 2), limit + 1)
+    page = rows[:limit]
+    next_cursor = paging.encode([page[-1]["date"], page[-1]["_id"]]) if len(rows) > limit else None
+    people = store.copies.people({row["volunteer_id"] for row in page})
+    items = [
+        row | {"name": people.get(row["volunteer_id"], {}).get("name")}
+        for row, path in zip(page, approver_paths(page, store.copies), strict=True)
+        if by.reaches(COORDINATOR, path)
+    ]
+    return {"items": items, "next_cursor": next_cursor}
+
+
 def list_volunteer_long_days(
     volunteer_id: str, cursor: str | None, limit: int, *, store: Store
 ) -> dict[str, Any]:

@@ -1,21 +1,47 @@
-"""Pages under /notice: hours on public notice, and objections to them."""
+"""Hours on public notice and objections to them: under /notice, and in the office."""
+
+from typing import Any
 
 from flask import Response, request
 
 from services.hours.context import Context
 from services.hours.notices.cases import OBJECTIONS
-from services.hours.notices.views import line_in_notice, public_notice
+from services.hours.notices.views import line_in_notice, public_notice, summarise_notice
 from services.hours.page_helpers.pages.display import PAGE_SIZE, cursor, next_page_url
 from services.hours.store import Store
 from shared.cases import (
     CaseRepository,
 )
+from shared.cases.pages import CasePages
 from shared.cases.schemas import create_schema
+from shared.cases.views import CasePage
 from shared.pages import Form, Pages, done, show, t
 from shared.storage.mongo import Document
 from shared.web import allow, current
 
 HREF = "/notice"
+
+
+class ObjectionPages(CasePages):
+    """The office's objections, below a summary of the current public notice."""
+
+    list_template = "notices/office_objections.html"
+
+    def __init__(self, context: Context) -> None:
+        super().__init__(OBJECTIONS, context, "/office/objections")
+        self._service = context
+
+    def list_context(self, page: CasePage) -> dict[str, Any]:
+        paths = current().paths("coordinator")
+        organisations = self._service.store.copies.within(paths)
+        chosen = [row for row in organisations if row["_id"] == request.args.get("organisation_id")]
+        first = next(iter(chosen or organisations), None)
+        summarised = [row["path"] for row in chosen] or paths
+        return {
+            "title": t("公示与异议", "Public notices"),
+            "summary": summarise_notice(summarised, context=self._service),
+            "notice_href": f"{HREF}?organisation_id={first['_id']}" if first else "",
+        }
 
 
 def pages(context: Context) -> Pages:

@@ -23,6 +23,7 @@ from services.hours.ledger.domain.blocks import BLOCK, Block, block_id, block_jo
 from services.hours.ledger.domain.journal_types import Journal
 from services.hours.ledger.store.journals import journal_collection
 from services.hours.notices.domain import Batch, Deadline
+from shared.replicas.volunteers import subtree_conditions
 from shared.storage.mongo import Db, Document
 from shared.storage.rows import indexes_by
 from shared.storage.writes import insert_new
@@ -133,6 +134,25 @@ class Notices:
         if first:
             query["_id"] = {"$lte": first}
         return list(self._rows.find(query | LISTED, limit=limit).sort("_id", DESCENDING))
+
+    def summarise(self, paths: Sequence[str], now: datetime) -> Document | None:
+        """Count the listed lines under ``paths``: entries, held, volunteers, and next_end."""
+        within = subtree_conditions("organisation_path", paths)
+        group = {
+            "_id": None,
+            "entries": {"$sum": 1},
+            "held": {"$sum": {"$min": ["$lines.held", 1]}},
+            "volunteers": {"$addToSet": "$lines.volunteer_id"},
+            "next_end": {"$min": {"$cond": [{"$gt": ["$due", now]}, "$due", None]}},
+        }
+        stages: list[Document] = [
+            {"$match": {"$or": within, **LISTED}},
+            {"$unwind": "$lines"},
+            {"$group": group},
+            {"$set": {"volunteers": {"$size": "$volunteers"}}},
+            {"$unset": "_id"},
+        ]
+        return next(self._rows.aggregate(stages), None) if within else None
 
     def batches_containing(self, journal_ids: Sequence[str]) -> list[Batch]:
         """Return the batches that contain these journals."""

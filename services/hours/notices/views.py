@@ -2,7 +2,7 @@
 
 from collections.abc import Mapping, Sequence
 from datetime import date, datetime, tzinfo
-from typing import Any, TypedDict
+from typing import Any, NamedTuple, TypedDict
 
 from services.hours.context import Context
 from services.hours.ledger.domain.journal_types import Journal
@@ -29,6 +29,19 @@ class NoticeEntry(TypedDict):
     back_entered: bool
     until: datetime  # end of the notice period
     held: bool  # an objection is open
+
+
+class NoticeSummary(NamedTuple):
+    """The entries on public notice. ``held`` of them have an open objection."""
+
+    entries: int = 0
+    volunteers: int = 0
+    held: int = 0
+    next_end: datetime | None = None
+
+
+def summarise_notice(paths: Sequence[str], *, context: Context) -> NoticeSummary:
+    return NoticeSummary(**context.store.notices.summarise(paths, context.clock()) or {})
 
 
 def public_notice(

@@ -18,9 +18,10 @@ from services.hours.recognition.cases import RECORDS
 from services.hours.recognition.cases.records import record_training
 from services.hours.recognition.cases.stars import STARS
 from shared.cases import CaseRepository
-from shared.cases.pages import pages as pages_of
+from shared.cases.pages import CasePages
+from shared.cases.views import CasePage
 from shared.ids import id_from
-from shared.pages import Form, Pages, done, show, t
+from shared.pages import Bilingual, Form, Pages, done, show, t
 from shared.parsing.identity_numbers import redact
 from shared.people.lists import EmptyList, split_people
 from shared.refusal import Invalid
@@ -30,6 +31,10 @@ from shared.web.problems import language
 
 OFFICE_HREF = "/office/records"
 _MAX_PARTICIPANTS = 500
+_IMPORTS = {
+    "honours": Bilingual("导入荣誉", "Import honours"),
+    "trainings": Bilingual("导入培训记录", "Import training records"),
+}
 
 
 def star_pages(context: Context) -> Pages:
@@ -51,7 +56,7 @@ def star_pages(context: Context) -> Pages:
             return done(
                 "/stars",
                 "申请已提交，审核结果会通知您。",
-                "Application submitted. We will notify you of the decision.",
+                "Request submitted. We will notify you of the decision.",
             )
         return _render_stars(form, context)
 
@@ -121,12 +126,21 @@ class Preview:
     digest: str = ""
 
 
+class RecordPages(CasePages):
+    """The pages of one kind of record. Coordinators also get a link to its import."""
+
+    def list_context(self, page: CasePage) -> dict[str, Any]:
+        name = self.url.rpartition("/")[2]
+        if name not in _IMPORTS or not current().has("coordinator"):
+            return {}
+        return {"related": [(f"{OFFICE_HREF}/import-{name}", _IMPORTS[name])]}
+
+
 def office_pages(context: OfficeContext) -> list[Pages]:
     """Build the pages of each record kind and their shared routes."""
-    tabs = {f"records/{name}": kind.title for name, kind in RECORDS.items()}
     new = {"trainings": f"{OFFICE_HREF}/new/trainings"}
     kind_pages = [
-        pages_of(kind, context, f"records/{name}", beside=tabs, new=new.get(name, ""))
+        RecordPages(kind, context, f"{OFFICE_HREF}/{name}", new_url=new.get(name, "")).blueprint()
         for name, kind in RECORDS.items()
     ]
     return [_shared_pages(context), *kind_pages]

@@ -12,9 +12,15 @@ from services.hours.page_helpers.pages.office import (
     download,
     get_denial_message,
 )
+from services.hours.page_helpers.pages.statuses import Badge
 from services.hours.replicas.views import with_organisations, with_people
+from services.hours.rules.pages.display import (
+    describe_period,
+    describe_values,
+    rule_inputs,
+)
 from services.hours.rules.pages.form import parse_rule_form
-from services.hours.rules.pages.labels import RULES, format_rule_value
+from services.hours.rules.pages.labels import RULES
 from services.hours.rules.pages.rules import HREF as ALL_RULES
 from services.hours.rules.pages.rules import RuleChangeForm, chosen_keys, load_rule_form_options
 from services.hours.simulations.api import ApplyBody
@@ -39,11 +45,11 @@ from shared.web import allow, current
 from shared.web.problems import language
 from shared.web.schemas import CursorArgs
 
-SIMULATION_STATES = {
-    "counting": Bilingual("正在试算", "Running"),
-    "counted": Bilingual("试算完成", "Complete"),
-    "applying": Bilingual("正在应用", "Applying"),
-    "applied": Bilingual("已应用", "Applied"),
+_BADGES = {
+    "counting": Badge(Bilingual("正在试算", "Running"), "info"),
+    "counted": Badge(Bilingual("试算完成", "Complete"), "warning"),
+    "applying": Badge(Bilingual("正在应用", "Applying"), "info"),
+    "applied": Badge(Bilingual("已应用", "Applied"), "success"),
 }
 
 HREF = f"{ALL_RULES}/trials"
@@ -77,12 +83,11 @@ def pages(context: OfficeContext) -> Pages:
             units=units,
             form=Form({"organisation_id": organisation_id}),
             where=organisation_id,
-            words=RULES,
-            format_value=format_rule_value,
-            states=SIMULATION_STATES,
+            describe_period=describe_period,
+            describe_values=describe_values,
+            badges=_BADGES,
             items=items,
             next_cursor=trials["next_cursor"],
-            back=(f"{ALL_RULES}?organisation_id={organisation_id}", t("计时规则", "Hour rules")),
         )
 
     @routes.route("/new", methods=["GET", "POST"])
@@ -99,10 +104,7 @@ def pages(context: OfficeContext) -> Pages:
             form=form,
             status=form.status,
             units=units,
-            words=RULES,
-            format_value=format_rule_value,
-            now=current_values,
-            keys=chosen_keys(_SIMULATED_RULES),
+            inputs=rule_inputs(chosen_keys(_SIMULATED_RULES), current_values),
             today=context.today.isoformat(),
             back=(HREF, t("规则试算", "Rule simulations")),
         )
@@ -141,9 +143,9 @@ def _add_result_routes(routes: Pages, context: OfficeContext) -> None:
             form=form,
             trial=with_organisations(with_names, "organisation_id", store=context.store)[0],
             status=form.status,
-            words=RULES,
-            format_value=format_rule_value,
-            states=SIMULATION_STATES,
+            period=describe_period(trial),
+            values=describe_values(trial["values"]),
+            badge=_BADGES[trial["state"]],
             working=running,
             lines=lines["items"],
             next_cursor=lines["next_cursor"],
@@ -168,7 +170,8 @@ def _add_result_routes(routes: Pages, context: OfficeContext) -> None:
 
 def _with_sums(trial: dict[str, Any]) -> dict[str, Any]:
     """Copy the totals into ``sums``, because ``people`` is later overwritten with names."""
-    sums = {name: trial[name] for name in ("people", "gained", "lost")}
+    totals = trial["applied"] or trial
+    sums = {name: totals[name] for name in ("people", "gained", "lost")}
     return {**trial, "sums": sums, "applied_by": (trial["applied"] or {}).get("by")}
 
 

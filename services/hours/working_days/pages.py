@@ -1,7 +1,6 @@
 """Office page for the working-day calendar: official holidays and local exceptions."""
 
 from datetime import date
-from typing import Any
 
 from flask import Response
 from marshmallow import fields
@@ -11,6 +10,7 @@ from services.hours.working_days.api import DayArgs, DayBody, require_root_admin
 from services.hours.working_days.views import calendar_for_year
 from shared.pages import Form, Pages, done, show, t
 from shared.pages.form_data import load_query
+from shared.pages.notices import Undo
 from shared.web import allow, current
 from shared.web.problems import language
 from shared.web.schemas import Input, QueryNumber
@@ -57,7 +57,8 @@ def pages(context: OfficeContext) -> Pages:
     def remove_exception() -> Response:
         form = Form()
         if form.attempt(lambda: _delete_exception(form, context)):
-            return done(f"{HREF}?year={form.result.year}", "已恢复。", "Default restored.")
+            day, undo = form.result
+            return done(f"{HREF}?year={day.year}", "已恢复。", "Default restored.", undo=undo)
         return done(HREF, "没有改动。", "Nothing was changed.")
 
     return routes
@@ -70,8 +71,13 @@ def _save_exception(form: Form, context: OfficeContext) -> date:
     return day
 
 
-def _delete_exception(form: Form, context: OfficeContext) -> Any:
+def _delete_exception(form: Form, context: OfficeContext) -> tuple[date, Undo | None]:
+    """Delete a day's exception, and return the day with the form that would enter it again."""
     require_root_administrator(context.store)
     day = form.load(DayArgs())["day"]
+    overrides = {row["_id"]: row for row in context.store.calendar.overrides(day.year)}
     context.store.calendar.delete_override(day)
-    return day
+    if (row := overrides.get(day.isoformat())) is None:
+        return day, None
+    working = "yes" if row["working"] else "no"
+    return day, Undo(HREF, {"day": row["_id"], "working": working, "reason": row["reason"]})

@@ -6,7 +6,7 @@ A channel is a way of sending notifications. Its stored record holds the non-sec
 
 import re
 from email.headerregistry import Address
-from typing import Any
+from typing import Any, NamedTuple
 
 from flask import Response, request
 from marshmallow import ValidationError, fields, validate
@@ -117,6 +117,21 @@ class GroupPage(Input):
 _SCHEMAS = {EMAIL.name: MailPage(), SMS.name: SmsPage(), GROUP.name: GroupPage()}
 
 
+class ChannelView(NamedTuple):
+    """A channel's card.
+
+    ``env_config`` holds read-only settings from the environment. ``has_secrets`` means that secrets
+    are stored, so their fields may be left empty.
+    """
+
+    form: Form
+    env_config: object
+    is_on: bool
+    can_turn_off: bool
+    has_code_template: bool
+    has_secrets: bool
+
+
 def pages(context: Context) -> Pages:
     """Build the routes, for root administrators only. Secrets are never displayed."""
     routes = Pages("sending", __name__)
@@ -187,7 +202,6 @@ def _render_page(submitted: Form, context: Context) -> Response:
         "channels/sending.html",
         title=t("邮件、短信和企业微信", "Email, SMS and WeCom"),
         status=submitted.status,
-        back=("/office/settings", t("网站设置", "Site settings")),
         form=submitted,
         email=_channel_view(EMAIL, submitted, context),
         sms=_channel_view(SMS, submitted, context),
@@ -195,22 +209,16 @@ def _render_page(submitted: Form, context: Context) -> Response:
     )
 
 
-def _channel_view(channel: Channel, submitted: Form, context: Context) -> dict[str, Any]:
-    """Build a channel's view model.
-
-    ``env_config`` holds read-only settings from the environment. ``has_secrets`` means that secrets
-    are stored, so their fields may be left empty.
-    """
+def _channel_view(channel: Channel, submitted: Form, context: Context) -> ChannelView:
     env_config = context.store.sending.from_environment(channel)
     config = context.store.sending.get_record(channel).get("said")
-    form = submitted if submitted.name == channel.name else _form(channel, context)
-    return {
-        "env_config": env_config,
-        "on": bool(env_config or config),
-        "has_code_template": bool(
+    return ChannelView(
+        form=submitted if submitted.name == channel.name else _form(channel, context),
+        env_config=env_config,
+        is_on=bool(env_config or config),
+        can_turn_off=bool(config and not env_config),
+        has_code_template=bool(
             getattr(env_config, "code_template", config and config.get("code_template"))
         ),
-        "is_configured": bool(config),
-        "has_secrets": bool(config and config.get("user", True)),
-        "form": form,
-    }
+        has_secrets=bool(config and config.get("user", True)),
+    )

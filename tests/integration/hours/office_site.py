@@ -60,7 +60,7 @@ def submit(form: Any, **values: str) -> Any:
 
 def flash_message(page: Any) -> str:
     """Return the page's confirmation message."""
-    element = page.html.select_one(".notice")
+    element = page.html.select_one(".notice > span")
     return str(element.text) if element else ""
 
 

@@ -37,7 +37,8 @@ def test_a_page_opens_for_its_role_in_both_languages(office_site: OfficeSite, pa
         ids = [element["id"] for element in page.html.find_all(id=True)]
         assert len(ids) == len(set(ids)), "duplicate element id"
         for field in page.html.select("main input:not([type=hidden]), main select, main textarea"):
-            assert page.html.select(f"label[for='{field['id']}']"), field
+            label = field.get("aria-label") or field.find_parent("label")
+            assert label or page.html.select(f"label[for='{field['id']}']"), field
     organiser = office_site.open(FILER, ORGANISERS).get(path, status="*")
     assert organiser.status_int == (403 if path in FOR_COORDINATORS else 200)
     assert office_site.visitor(office_site.api.application, VOLUNTEER).get(path, status=403)

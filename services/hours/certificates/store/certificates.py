@@ -32,6 +32,7 @@ INDEXES = [
     IndexModel(
         [("volunteer_id", ASCENDING), ("at", DESCENDING), ("_id", DESCENDING)], name="holders"
     ),
+    IndexModel([("issuer_id", ASCENDING), ("at", DESCENDING), ("_id", DESCENDING)], name="issuers"),
     IndexModel([("attendances", ASCENDING)], name="attendances"),
     outbox_index(),
 ]
@@ -72,6 +73,21 @@ class IssuedCertificates:
             query["$or"] = [{"at": {"$lt": at}}, {"at": at, "_id": {"$lt": number}}]
         order = [("at", DESCENDING), ("_id", DESCENDING)]
         return list(self._rows.find(query, _SUMMARY_PROJECTION, limit=limit).sort(order))
+
+    def list_for_issuers(
+        self,
+        issuer_ids: Sequence[str],
+        where: Document,
+        after: tuple[datetime, str] | None,
+        limit: int,
+    ) -> list[Certificate]:
+        """List these organisations' certificates without service lines, newest first."""
+        conditions: list[Document] = [{"issuer_id": {"$in": issuer_ids}}, where]
+        if after:
+            at, number = after
+            conditions.append({"$or": [{"at": {"$lt": at}}, {"at": at, "_id": {"$lt": number}}]})
+        rows = self._rows.find({"$and": conditions}, _SUMMARY_PROJECTION, limit=limit)
+        return list(rows.sort([("at", DESCENDING), ("_id", DESCENDING)]))
 
     def list_for_attendances(self, attendances: Iterable[str]) -> list[Certificate]:
         """Return the certificates, not yet superseded, that cover any of these attendances."""

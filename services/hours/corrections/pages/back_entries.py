@@ -18,11 +18,16 @@ from services.hours.corrections.operations.submissions import withdraw_submissio
 from services.hours.corrections.pages.proofs import add_proof_pages
 from services.hours.corrections.views import SubmissionFilter, list_submissions, read_submission
 from services.hours.page_helpers.pages.office import (
-    STATES,
     OfficeContext,
     get_denial_message,
     redirect_to_next,
     rename_error_fields,
+)
+from services.hours.page_helpers.pages.statuses import (
+    ALL_LABEL,
+    BADGES,
+    WAITING_LABEL,
+    status_options,
 )
 from shared.pages import Bilingual, Form, Pages, done, show, t
 from shared.pages.form_data import load_query
@@ -69,15 +74,15 @@ def pages(context: OfficeContext) -> Pages:
         results = list_submissions(
             query, *page, by=by, repository=context.store.back_entries, store=context.store
         )
-        states = [(state, str(STATES[state])) for state in _STATES]
+        own_queue = [(WAITING, WAITING_LABEL)] if by.has("coordinator") else []
         return show(
             "corrections/back_entries.html",
             title=t("补录", "Back-entries"),
             form=Form(args),
             units=context.organisation_choices(by, "organiser"),
             state=args["state"],
-            states=states,
-            words=STATES,
+            states=[*own_queue, *status_options(_STATES), (ALL, ALL_LABEL)],
+            badges=BADGES,
             **results,
         )
 
@@ -104,9 +109,9 @@ def pages(context: OfficeContext) -> Pages:
             entry=with_conditions(entry, current(), context),
             status=max(form.status for form in forms.values()),
             forms=forms,
-            words=STATES,
+            badge=BADGES[entry["status"]],
             denial_reason=_denial_reason(entry, context),
-            is_submitter=entry["filed_by"] == by.volunteer_id,
+            can_amend=entry["status"] == "filed" and entry["filed_by"] == by.volunteer_id,
             back=(HREF, t("补录", "Back-entries")),
             upload=Form(name="proof"),
         )

@@ -18,10 +18,14 @@ from services.hours.corrections.views import (
     read_submission,
 )
 from services.hours.page_helpers.pages.office import (
-    STATES,
     OfficeContext,
     get_denial_message,
     redirect_to_next,
+)
+from services.hours.page_helpers.pages.statuses import (
+    ALL_LABEL,
+    BADGES,
+    status_options,
 )
 from shared.pages import Bilingual, Form, Pages, show, t
 from shared.pages.form_data import load_query
@@ -31,6 +35,7 @@ from shared.web.schemas import CursorArgs, Id
 
 HREF = "/office/corrections"
 _STATES = ("filed", "checked", "accepted", "declined", "withdrawn")
+_NEXT_ROLES = {"filed": "organiser", "checked": "coordinator"}
 
 
 class ListArgs(CursorArgs):
@@ -59,9 +64,9 @@ def pages(context: OfficeContext) -> Pages:
             title=t("更正申请", "Corrections"),
             form=Form({**args, "state": state}),
             state=state,
-            words=STATES,
+            badges=BADGES,
             units=context.organisation_choices(by, "organiser"),
-            states=[(status, str(STATES[status])) for status in _STATES],
+            states=[*status_options(_STATES), (ALL, ALL_LABEL)],
             **results,
         )
 
@@ -85,12 +90,11 @@ def pages(context: OfficeContext) -> Pages:
             "corrections/office_request.html",
             title=t("更正申请详情", "Correction request"),
             status=max(form.status for form in forms.values()),
-            request=with_conditions(correction, by, context),
+            entry=with_conditions(correction, by, context),
             forms=forms,
             line=line,
-            words=STATES,
-            may_not_check=_denial_reason(correction, "organiser", context),
-            may_not_decide=_denial_reason(correction, "coordinator", context),
+            badge=BADGES[correction["status"]],
+            denial_reason=_denial_reason(correction, context),
             back=(HREF, t("更正申请", "Corrections")),
         )
 
@@ -123,8 +127,11 @@ def _submit_review(forms: dict[str, Form], key: str, context: OfficeContext) -> 
     return "checked" if decide.sent and decide.attempt(act) else ""
 
 
-def _denial_reason(request: Any, role: str, context: OfficeContext) -> str | None:
-    """Return the reason the caller cannot act in ``role``, or None if they can."""
+def _denial_reason(request: Any, context: OfficeContext) -> str | None:
+    """Return the reason the caller cannot take the request's next step, if it has one."""
+    role = _NEXT_ROLES.get(request["status"])
+    if role is None:
+        return None
     checked_by = (request["check"] or {}).get("by") if role == "coordinator" else None
 
     def check() -> None:

@@ -2,6 +2,7 @@
 
 import time
 from functools import lru_cache
+from typing import NamedTuple
 
 from flask import Response, request
 
@@ -10,6 +11,7 @@ from shared.health.checks import BADGES, CONTACT, WATCH
 from shared.health.pages import is_root_administrator
 from shared.health.pages import pages as health_pages
 from shared.health.store import Report, load_report
+from shared.language.english import agree
 from shared.pages import Bilingual, Pages, show, t
 from shared.pages.rendering import fragment
 from shared.time.clock import system_clock
@@ -45,6 +47,23 @@ SERVICES = {
 }
 
 
+class Verdict(NamedTuple):
+    tone: str
+    text: str
+
+
+def _verdict(report: Report, problems: int) -> Verdict:
+    if faults := sum(check.is_fault for check in report.checks):
+        english = agree(f"{faults} fault[s] [needs|need] attention", faults)
+        return Verdict("danger", t(f"有 {faults} 项故障需要处理", english))
+    if not report.checked_at:
+        return Verdict("warning", t("尚未全面检查", "Not everything has been checked"))
+    if problems:
+        english = agree(f"No faults found, but {problems} warning[s]", problems)
+        return Verdict("warning", t(f"未发现故障，有 {problems} 项提醒", english))
+    return Verdict("success", t("未发现故障", "No faults found"))
+
+
 def routes(store: Store) -> list[Pages]:
     """Build the status page and this service's fragment of it."""
     routes = Pages("whole_health", __name__)
@@ -57,11 +76,17 @@ def routes(store: Store) -> list[Pages]:
     @allow("coordinator")
     def show_system_status() -> Response:
         load_for_period.cache_clear()
+        report = load_report(store.database, system_clock())
+        problems = [check for check in report.checks if check.status != "ok"]
         return show(
             "health/status.html",
             title=t("系统状态", "System status"),
             services=SERVICES,
-            report=load_report(store.database, system_clock()),
+            report=report,
+            verdict=_verdict(report, len(problems)),
+            problems=problems,
+            passed=[check for check in report.checks if check.status == "ok"],
+            shows_services=not report.checked_at or any(row.name in SERVICES for row in problems),
             decides=is_root_administrator(current()),
             badges=BADGES,
             version=VERSION,

@@ -1,4 +1,4 @@
-"""The context, status labels, redirects and downloads that the office pages share."""
+"""The context, redirects and downloads that the office pages share."""
 
 from collections.abc import Callable, Iterator, Mapping, Sequence
 from contextlib import contextmanager
@@ -84,22 +84,6 @@ def download(data: bytes, name: str) -> Response:
     response.headers["Content-Disposition"] = f'attachment; filename="{name}"'
     response.headers["Cache-Control"] = "no-store"
     return response
-
-
-STATES = {
-    "filed": Bilingual("待处理", "Pending"),
-    "checked": Bilingual("已核查，待审核", "Checked, awaiting decision"),
-    "approved": Bilingual("已通过", "Approved"),
-    "accepted": Bilingual("已通过", "Approved"),
-    "declined": Bilingual("已驳回", "Rejected"),
-    "withdrawn": Bilingual("已撤回", "Withdrawn"),
-    "open": Bilingual("待处理", "Pending"),
-    "dismissed": Bilingual("已排除", "Dismissed"),
-    "frozen": Bilingual("已冻结", "Frozen"),
-    "reserved": Bilingual("待领取", "Ready to collect"),
-    "handed_over": Bilingual("已领取", "Collected"),
-    "given_back": Bilingual("已退回", "Refunded"),
-}
 
 
 class OrganisationArgs(CursorArgs):

@@ -5,7 +5,12 @@ from typing import Any
 from flask import Response, request
 from marshmallow import fields, validate
 
-from services.hours.page_helpers.pages.office import STATES, OfficeContext
+from services.hours.page_helpers.pages.office import OfficeContext
+from services.hours.page_helpers.pages.statuses import (
+    ALL_LABEL,
+    BADGES,
+    status_options,
+)
 from services.hours.rewards.api import GiveBackBody, HandOverBody
 from services.hours.rewards.operations import hand_over, refund_reservation, with_conditions
 from services.hours.rewards.views import (
@@ -71,9 +76,8 @@ def pages(context: OfficeContext) -> Pages:
             title=t("兑换记录", "Reservations"),
             units=units,
             form=Form({**args, "organisation_id": organisation_id}),
-            words=STATES,
-            states=[(state, str(STATES[state])) for state in _STATES],
-            back=(HREF, t("凭码领取", "Reward collection")),
+            badges=BADGES,
+            states=[("", ALL_LABEL), *status_options(_STATES)],
             **reservations,
         )
 
@@ -91,7 +95,8 @@ def pages(context: OfficeContext) -> Pages:
             row=with_conditions([row], context)[0],
             form=form,
             status=form.status,
-            words=STATES,
+            badge=BADGES[row["status"]],
+            can_refund=row["status"] != "given_back" and current().has("coordinator"),
             back=(f"{HREF}/reservations", t("兑换记录", "Reservations")),
         )
 
@@ -108,6 +113,7 @@ def _show_counter(typed_code: str, form: Form, context: OfficeContext) -> Respon
         "rewards/counter.html",
         title=t("凭码领取", "Reward collection"),
         code=code,
+        can_refund=current().has("coordinator"),
         reservations=with_conditions(reservations, context),
         status=form.status,
         form=form,

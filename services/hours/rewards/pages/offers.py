@@ -42,11 +42,10 @@ def pages(context: OfficeContext) -> Pages:
         )
         return show(
             "rewards/offers.html",
-            title=t("兑换物品", "Rewards"),
+            title=t("兑换物品", "Reward items"),
             units=units,
-            where=organisation_id,
+            new_href=by.has("coordinator") and f"{HREF}/new?organisation_id={organisation_id}",
             form=Form({"organisation_id": organisation_id}),
-            back=(SHOP, t("凭码领取", "Reward collection")),
             **page,
         )
 
@@ -63,7 +62,7 @@ def pages(context: OfficeContext) -> Pages:
             form=form,
             status=form.status,
             units=context.organisation_choices(current(), "coordinator"),
-            back=(HREF, t("兑换物品", "Rewards")),
+            back=(HREF, t("兑换物品", "Reward items")),
         )
 
     @routes.route("/<string:key>", methods=["GET", "POST"])
@@ -81,7 +80,10 @@ def pages(context: OfficeContext) -> Pages:
             form=form,
             status=form.status,
             may=current().reaches("coordinator", context.store.copies.path_of(offer)),
-            back=(f"{HREF}?organisation_id={offer['organisation_id']}", t("兑换物品", "Rewards")),
+            back=(
+                f"{HREF}?organisation_id={offer['organisation_id']}",
+                t("兑换物品", "Reward items"),
+            ),
         )
 
     return routes

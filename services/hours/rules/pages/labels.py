@@ -22,7 +22,7 @@ _UNITS = {
     DAYS: Bilingual("个工作日", "working day[s]"),
     MONTHS: Bilingual("个月", "month[s]"),
 }
-_ROUNDING = {
+ROUNDING_LABELS = {
     "down": Bilingual("向下取整", "Round down"),
     "nearest": Bilingual("就近取整", "Round to nearest"),
 }
@@ -177,7 +177,7 @@ RULES: dict[str, RuleLabel] = {
     ),
     "stars_on_application": RuleLabel(
         YES,
-        Bilingual("星级须申请", "Stars need an application"),
+        Bilingual("星级须申请", "Stars need a request"),
         Bilingual(
             "达到标准后由本人申请、组织审核；否则自动授予。",
             "If yes, eligible volunteers must apply. If no, stars are awarded automatically.",
@@ -187,12 +187,14 @@ RULES: dict[str, RuleLabel] = {
 
 
 def format_rule_value(key: str, value: Any) -> str:
-    """Format a rule value for display."""
+    """Format a rule value for display. None resets the rule."""
+    if value is None:
+        return t("恢复沿用", "Reset to inherited value")
     unit = RULES[key].unit
     if unit == YES:
         return t("是", "Yes") if value else t("否", "No")
     if unit == ROUNDING:
-        return str(_ROUNDING[value])
+        return str(ROUNDING_LABELS[value])
     if unit == STARS:
         return t("、", ", ").join(f"{threshold // 60:,}" for threshold in value) + t(" 小时", " h")
     if unit == WEIGHTS:

@@ -14,6 +14,13 @@ from services.hours.page_helpers.pages.office import (
 from services.hours.replicas.views import with_people
 from services.hours.rules.domain.refusals import RuleInForce, SamePersonTwice
 from services.hours.rules.operations import confirm_rules, set_rules, withdraw_rules
+from services.hours.rules.pages.display import (
+    change_status,
+    describe_period,
+    describe_values,
+    rule_inputs,
+    rule_row,
+)
 from services.hours.rules.pages.form import parse_rule_form
 from services.hours.rules.pages.labels import RULES, format_rule_value
 from services.hours.rules.views import (
@@ -52,6 +59,7 @@ def pages(context: OfficeContext) -> Pages:
             by, "organiser", args["organisation_id"]
         )
         day = args["date"] or context.today
+        can_change = by.has("coordinator") and organisation_id
         in_force = (
             rules_in_force(organisation_id, day, store=context.store)
             if organisation_id
@@ -62,12 +70,14 @@ def pages(context: OfficeContext) -> Pages:
             title=t("计时规则", "Hour rules"),
             form=Form({"organisation_id": organisation_id, "date": day.isoformat()}),
             units=units,
-            words=RULES,
-            format_value=format_rule_value,
+            date=day,
+            is_other_day=day != context.today,
             where=organisation_id,
-            rules=in_force["items"],
+            change_href=f"{HREF}/change?organisation_id={organisation_id}" if can_change else "",
+            rules=[rule_row(rule) for rule in in_force["items"]],
             history=_history(organisation_id, args, by, context),
-            today=context.today.isoformat(),
+            describe_period=describe_period,
+            describe_values=describe_values,
         )
 
     @routes.get("/waiting")
@@ -80,8 +90,8 @@ def pages(context: OfficeContext) -> Pages:
             "rules/pending_changes.html",
             title=title,
             items=items,
-            words=RULES,
-            format_value=format_rule_value,
+            describe_period=describe_period,
+            describe_values=describe_values,
             back=(HREF, t("计时规则", "Hour rules")),
         )
 
@@ -97,17 +107,16 @@ def pages(context: OfficeContext) -> Pages:
             )
             return done(f"{HREF}/rows/{form.result['_id']}", *message)
         units, selected_id, current_values = load_rule_form_options(form, context)
+        keys = chosen_keys(tuple(RULES))
         return show(
             "rules/new_change.html",
             title=t("修改规则", "Change rules"),
             form=form,
             status=form.status,
             units=units,
-            words=RULES,
-            format_value=format_rule_value,
-            now=current_values,
+            inputs=rule_inputs(keys, current_values),
             tomorrow=_tomorrow(context.today),
-            keys=chosen_keys(tuple(RULES)),
+            is_partial=len(keys) < len(RULES),
             back=(f"{HREF}?organisation_id={selected_id}", t("计时规则", "Hour rules")),
         )
 
@@ -149,7 +158,9 @@ def _history(
     if organisation is None or not by.reaches("coordinator", organisation["path"]):
         return None
     page = rules_history(organisation_id, args["cursor"], 20, by=by, store=context.store)
-    return {**page, "items": with_people(page["items"], "by", store=context.store)}
+    rows = with_people(page["items"], "by", store=context.store)
+    items = [row | {"badge": change_status(row, context.today).badge} for row in rows]
+    return {**page, "items": items}
 
 
 def _tomorrow(today: date) -> str:
@@ -180,6 +191,8 @@ def _add_review_routes(routes: Pages, context: OfficeContext) -> None:
             "rules/change.html",
             title=t("规则变更详情", "Rule change"),
             row=row,
+            period=describe_period(row),
+            **change_status(row, context.today)._asdict(),
             forms=forms,
             status=max(form.status for form in forms.values()),
             words=RULES,

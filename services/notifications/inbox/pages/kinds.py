@@ -105,7 +105,7 @@ CATEGORIES: Mapping[str, tuple[Bilingual, Mapping[str, Kind]]] = {
         Bilingual("星级、荣誉、证明和兑换", "Star ratings, honours, certificates and rewards"),
         {
             "star_reached": _kind("达到星级", "Star rating earned", _STARS),
-            "star_declined": _kind("星级申请未通过", "Star application rejected", _STARS),
+            "star_declined": _kind("星级申请未通过", "Star rating request rejected", _STARS),
             "honour_awarded": _kind("获得荣誉", "Honour awarded", _HONOURS),
             "volunteer_nominated": _kind("被推荐参评", "Nominated for an award", _NOMINATIONS),
             "honour_revoked": _kind("荣誉撤销", "Honour revoked", _HONOURS),

@@ -258,8 +258,8 @@ REWARD_TEMPLATES: dict[str, dict[str, MessageTemplate]] = {
             "{star}星级申请未通过", "您申请的{star}星级志愿者未通过审核。{because}"
         ),
         "en": MessageTemplate(
-            "{star}-star application rejected",
-            "Your application for a {star}-star rating was rejected.{because}",
+            "{star}-star rating request rejected",
+            "Your request for a {star}-star rating was rejected.{because}",
         ),
     },
 }

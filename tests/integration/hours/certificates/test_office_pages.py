@@ -32,9 +32,10 @@ def test_signatories_are_inherited_from_the_parent_organisation(office_site: Off
 
 
 def test_revoking_an_unknown_certificate_returns_404(office_site: OfficeSite) -> None:
-    page = office_site.open().get(SETTINGS_PAGE)
-    page = submit(find_form(page, "number"), number="X-1", reason="误发")
-    assert page.status_int == 404
+    browser = office_site.open()
+    browser.get(SETTINGS_PAGE)
+    fields = {"csrf": browser.cookies["csrf"], "form": "revoke", "number": "X-1", "reason": "误发"}
+    page = browser.post(SETTINGS_PAGE, fields, status=404)
     assert find_form(page, "number")["number"].value == "X-1"
 
 

@@ -13,7 +13,7 @@ import pytest
 from pypdf import PdfReader
 
 from shared.ids import id_from
-from tests.integration.hours.access_matrix.callers import COUNTY, OTHER, TOWN
+from tests.integration.hours.access_matrix.callers import COUNTY, ELSEWHERE, OTHER, TOWN
 from tests.integration.hours.volunteer_site import VolunteerSite
 
 SIGNATORIES = {"responsible": "陈月华", "handler": "李敏", "contact": "人民路 12 号，0571-88001234"}
@@ -32,6 +32,30 @@ def signed(site: VolunteerSite, api: Any, bearer: Any) -> VolunteerSite:
         activity_id=id_from("activity", "b"), activity_title="社区清洁",
     )  # fmt: skip
     return site
+
+
+def test_only_the_issuers_coordinator_finds_and_revokes_a_certificate(
+    signed: VolunteerSite,
+) -> None:
+    signed.open().get(MAY).forms[1].submit()
+    office, county = (
+        "/office/hours/certificates",
+        signed.open(OTHER, [("coordinator", f"/{COUNTY}/")]),
+    )
+    stranger = signed.open(OTHER, [("coordinator", f"/{ELSEWHERE}/")])
+    [row] = county.get(office).html.select("#issued .item")
+    number = row.select_one("[name=number]")["value"]
+    for term in (number.lower(), "王秀英"):
+        assert len(county.get(office, {"number": term}).html.select("#issued .item")) == 1
+        assert not stranger.get(office, {"number": term}).html.select("#issued .item")
+    assert not county.get(office, {"number": "无此人"}).html.select("#issued .item")
+
+    form = next(form for form in county.get(office).forms.values() if "reason" in form.fields)
+    form["reason"] = "单位名称有误"
+    [row] = form.submit().follow().html.select("#issued .item")
+    assert row.select_one(".badge").text == "已撤销"
+    assert "单位名称有误" in row.text
+    assert not row.select("form")
 
 
 def test_pages_say_when_there_are_no_certificates_or_hours(site: VolunteerSite) -> None:

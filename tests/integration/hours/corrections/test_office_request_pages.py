@@ -37,14 +37,14 @@ def test_organiser_checks_and_coordinator_decides(office_site: OfficeSite) -> No
     path = file_request(office_site)
     page = office_site.open(CHECKER, ORGANISERS).get("/office/corrections").click(href=path)
     assert "No hours are recorded for this shift" in page.text
-    assert "View volunteer profile" not in page.text, "an organiser may not open it"
+    assert "/office/people/" not in page.text, "an organiser may not open it"
     page = submit(find_form(page, "finding"), finding="名单上有她的签名")
     assert flash_message(page) == "Saved. There is nothing else to review."
     page = office_site.open(CHECKER).get(path)
     assert "You cannot make this decision" in page.text, "the checker cannot decide"
     page = office_site.open().get("/office/corrections").click(href=path)
     assert "名单上有她的签名" in page.text
-    assert "View volunteer profile" in page.text
+    assert page.html.select_one(f".panel a[href='/office/people/{VOLUNTEER}']")
     page = submit(
         find_form(page, "decision"),
         decision="accept",

@@ -39,6 +39,12 @@ def test_decision_is_applied_and_the_next_day_is_shown(
     page = submit(find_form(page, "decision"), decision="decline", reason="没有必要")
     assert flash_message(page) == "Decision saved. There is nothing else to review."
     assert office_site.service.minutes(VOLUNTEER) == 540 + 480
+    history = office_site.open().get("/office/approvals").click("Decided")
+    assert [badge.text for badge in history.html.select(".item .badge")] == ["Rejected", "Approved"]
+    town = office_site.open(grants=[("coordinator", PATH)])
+    assert not town.get("/office/approvals?state=decided").html.select(".item"), (
+        "the county decides"
+    )
 
 
 def test_errors_appear_beside_their_fields_and_input_is_kept(long_day: Any) -> None:

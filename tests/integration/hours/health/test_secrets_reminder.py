@@ -6,6 +6,7 @@ fragment with the reminder. ``site.open(grants=...)`` returns a browser signed i
 VOLUNTEER with those roles; "/a/" is the top organisation and "/a/b/" a branch.
 """
 
+import re
 from typing import Any
 
 import pytest
@@ -45,6 +46,9 @@ def test_the_reminder_stays_until_confirmed_and_returns_after_a_rotation(
     administrator.get(PART).form.submit(status=303)
     assert get_check(site).status == run_watch(site).status == "ok"
     assert administrator.get(f"{PART}?banner=1").text.strip() == ""
+    confirmation = administrator.get(PART)
+    assert re.search(r"确认人：王秀英，.*\d+月\d+日 周. \d\d:\d\d", confirmation.text)
+    assert not confirmation.forms
 
     monkeypatch.setenv("BACKUP_KEYS", f"1:{key},2:{new_key()}")
     assert "The keys have changed" in run_watch(site).text.en

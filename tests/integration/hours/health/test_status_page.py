@@ -74,14 +74,14 @@ def test_the_verdict_and_the_failing_checks_come_first(site: Any) -> None:
     store_check_results(site, make_check("holidays", "warning"), make_check("disk", "failing"))
     page = open_status_page(site)
     assert "1 fault needs attention" in page.select_one("#verdict").text
-    assert [row["id"] for row in page.select("#problems > li")] == ["check-disk", "check-holidays"]
+    assert [row["id"] for row in page.select("#problems .item")] == ["check-disk", "check-holidays"]
     assert not page.select_one("#technical").has_attr("open"), "the details are collapsed"
 
 
 def test_the_page_reports_that_monitoring_never_ran_or_has_stopped(site: Any) -> None:
     assert "never run" in open_status_page(site).select_one("#check-watch").text
     store_check_results(site, make_check("disk", "ok"), minutes_ago=6)  # past RESULT_LIFETIME
-    [problem] = open_status_page(site).select("#problems > li")
+    [problem] = open_status_page(site).select("#problems .item")
     assert "They have stopped" in problem.text
 
 

@@ -8,7 +8,7 @@ coordinator. ``#e-<field>`` selects a field's error message.
 
 import pytest
 
-from tests.integration.hours.access_matrix.callers import VOLUNTEER
+from tests.integration.hours.access_matrix.callers import ELSEWHERE, VOLUNTEER
 from tests.integration.hours.office_api import CHECKER, FILER
 from tests.integration.hours.office_site import OfficeSite, find_form, flash_message, submit
 
@@ -22,6 +22,18 @@ def objection(office_site: OfficeSite) -> str:
     }
     response = office_site.request("POST", "objections", body, by=office_site.headers_for(CHECKER))
     return f"/office/objections/{response.json['objection_id']}"
+
+
+def test_a_coordinator_sees_the_current_notice_of_her_organisations_only(
+    office_site: OfficeSite, objection: str
+) -> None:
+    office_site.credit_attendance(day=1, name="next")
+    page = office_site.open().get("/office/objections")
+    entries, held, _ = (figure.text for figure in page.html.select("#on-notice .stat-value > span"))
+    assert (entries, held) == ("2", "1")
+    assert len(page.click("View public notice").html.select("tbody tr")) == 2
+    stranger = office_site.open(grants=[("coordinator", f"/{ELSEWHERE}/")])
+    assert "No hours are on public notice" in stranger.get("/office/objections").text
 
 
 def test_upheld_objection_reverses_the_hours(office_site: OfficeSite, objection: str) -> None:

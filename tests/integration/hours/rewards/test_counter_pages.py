@@ -113,7 +113,10 @@ def test_coordinator_creates_edits_and_restocks_an_offer(counter: ShopCounter) -
     assert flash_message(page) == "Reward added."
     page = submit(find_form(page, "more"), minutes="45", more="2")
     assert flash_message(page) == "Saved."
-    assert [element.text for element in page.html.select(".figures dd")] == ["5", "45 min"]
+    assert [element.text.strip() for element in page.html.select(".panel dd")[:2]] == [
+        "5",
+        "45 min",
+    ]
     page = submit(find_form(page, "more"), more="-9")
     assert page.status_int == 409
     reader = counter.open().get(page.request.path)
@@ -123,7 +126,7 @@ def test_coordinator_creates_edits_and_restocks_an_offer(counter: ShopCounter) -
 def test_coordinator_refunds_a_reservation_with_a_reason(counter: ShopCounter) -> None:
     key, _ = counter.code()
     before = counter.wallet()
-    page = counter.open().get("/office/shop/reservations?state=reserved").click("View")
+    page = counter.open().get("/office/shop/reservations?state=reserved").click(href=key)
     assert not page.html.select("textarea"), "an organiser cannot refund"
     page = counter.open(grants=COORDINATOR).get(f"/office/shop/reservations/{key}")
     page = submit(find_form(page, "reason"), reason="")

@@ -40,10 +40,10 @@ def test_simulation_shows_progress_and_then_each_volunteers_change(office_site: 
     work(office_site)
     page = office_site.open().get(page.request.path)
     assert "Refresh" not in page.headers
-    [row] = page.html.select("table.table tbody tr")
+    [row] = page.html.select("table tbody tr")
     assert "王秀英" in row.text
     assert "-10 min" in row.text
-    assert [element.text for element in page.html.select(".figures dd")] == [
+    assert [element.text for element in page.html.select(".stat-value > span")] == [
         "1",
         "+0 min",
         "−10 min",

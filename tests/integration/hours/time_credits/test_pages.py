@@ -31,7 +31,8 @@ def test_wallet_page_shows_the_balance_and_statement(site: VolunteerSite) -> Non
     fill(site.service, **{f"volunteer__{VOLUNTEER}": 100})
     page = site.open().get("/hours/currency")
     assert page.html.select_one(".big").text == "1小时40分"
-    assert len(page.html.select("ul.stack > li")) == 2, "one team and one statement entry"
+    assert len(page.html.select("ul.stack > li")) == 1, "one team"
+    assert len(page.html.select(".item")) == 1, "one statement entry"
     assert "还没有明细" in site.open(OTHER).get("/hours/currency").text
 
 

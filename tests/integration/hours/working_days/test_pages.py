@@ -31,5 +31,6 @@ def test_only_the_top_administrator_adds_and_removes_a_calendar_override(
     assert "县政府停工通知" in page.text
     page = submit(next(f for f in page.forms.values() if f.action.endswith("/forget")))
     assert flash_message(page) == "Default restored."
-    assert "县政府停工通知" not in page.text
+    assert "县政府停工通知" not in page.html.select_one("main").text
+    assert "县政府停工通知" in submit(page.forms["undo"]).html.select_one("main").text
     assert "has no schedule for 2035" in office_site.open().get(f"{path}?year=2035").text

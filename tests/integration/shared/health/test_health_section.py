@@ -195,9 +195,10 @@ def test_a_letter_set_aside_is_listed_and_its_retry_is_shown(
     page.forms[0].submit()
     [request] = bus_store.pending_requests(database)
     bus_store.finish_request(database, request, "done", 1, system_clock())
-    assert "retried: Notifying volunteers" in administrator.get(
-        f"{SECTION_URL}?lang=en"
-    ).text.replace("\n", "")
+    action = administrator.get(f"{SECTION_URL}?lang=en").html.select(".item")[-1]
+    assert action.select_one(".item-title").text == "Notifying volunteers"
+    assert "retried" in action.text
+    assert "1 completed" in action.text
 
 
 def test_coordinator_is_warned_of_an_event_that_stays_unsent(

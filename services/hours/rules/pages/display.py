@@ -1,0 +1,135 @@
+"""The rules, their changes and their form inputs as the pages show them."""
+
+from collections.abc import Iterable, Mapping, Sequence
+from datetime import date
+from typing import Any, NamedTuple
+
+from services.hours.page_helpers.pages.statuses import BADGES, Badge
+from services.hours.rules.pages import labels
+from services.hours.rules.pages.labels import RULES, RuleLabel, format_rule_value
+from shared.pages import Bilingual, t
+from shared.pages.words import on_day
+
+_UNIT_NOTES = {
+    labels.MINUTES: Bilingual("（分钟）", " (minutes)"),
+    labels.HOURS: Bilingual("（小时）", " (hours)"),
+    labels.PERCENT: Bilingual("（%）", " (%)"),
+    labels.DAYS: Bilingual("（工作日）", " (working days)"),
+    labels.MONTHS: Bilingual("（月）", " (months)"),
+    labels.STARS: Bilingual(
+        "（小时，从低到高，用逗号隔开）", " (hours, lowest first, separated by commas)"
+    ),
+    labels.WEIGHTS: Bilingual(
+        "（每行一类，如 elderly = 150）", " (one per line, such as elderly = 150)"
+    ),
+}
+_OPTIONS = {
+    labels.YES: {"yes": Bilingual("是", "Yes"), "no": Bilingual("否", "No")},
+    labels.ROUNDING: labels.ROUNDING_LABELS,
+}
+
+
+class RuleRow(NamedTuple):
+    """A rule in force. ``period`` is empty for a default."""
+
+    key: str
+    label: RuleLabel
+    value: str
+    source: str
+    period: str
+
+
+class RuleInput(NamedTuple):
+    key: str
+    name: Bilingual
+    label: str
+    hint: str
+    options: Sequence[tuple[str, Bilingual]]
+    is_multiline: bool
+    inputmode: str
+
+
+class ChangeStatus(NamedTuple):
+    """A rule change's badge, and the sentence that replaces its form once it is settled."""
+
+    badge: Badge
+    outcome: Bilingual | None = None
+
+
+_WITHDRAWN = ChangeStatus(
+    BADGES["withdrawn"],
+    Bilingual("已撤回，不会生效。", "This change was withdrawn and will not take effect."),
+)
+_APPLIED = ChangeStatus(
+    Badge(Bilingual("试算后应用", "Applied after a simulation"), "success"),
+    Bilingual(
+        "该变更经试算并由第二人应用，已经生效。",
+        "This change is in force. A second approver applied it after a simulation.",
+    ),
+)
+_CONFIRMED = ChangeStatus(
+    Badge(Bilingual("已确认", "Confirmed"), "success"),
+    Bilingual(
+        "已确认，自生效日期起执行。", "This change is confirmed and applies from its start date."
+    ),
+)
+_PENDING = ChangeStatus(Badge(Bilingual("待第二人确认", "Awaiting second approver"), "warning"))
+_EXPIRED = ChangeStatus(Badge(Bilingual("未确认，已失效", "Expired unconfirmed")))
+
+
+def change_status(change: Mapping[str, Any], today: date) -> ChangeStatus:
+    """Return the status. A change without the key ``confirmed`` needs no confirmation."""
+    if change.get("taken_back"):
+        return _WITHDRAWN
+    if change.get("to"):
+        return _APPLIED
+    if change.get("confirmed", True):
+        return _CONFIRMED
+    return _PENDING if change["from"] > today.isoformat() else _EXPIRED
+
+
+def describe_period(change: Mapping[str, Any]) -> str:
+    return _format_period(change["from"], change.get("to"))
+
+
+def describe_values(values: Mapping[str, Any]) -> str:
+    """Name each changed rule with its new value."""
+    return t("；", "; ").join(
+        f"{RULES[key].name}{t('：', ': ')}{format_rule_value(key, value)}"
+        for key, value in values.items()
+    )
+
+
+def rule_row(rule: Mapping[str, Any]) -> RuleRow:
+    key, source = rule["key"], rule["source"]
+    origin, period = t("系统默认", "Default"), ""
+    if source:
+        parent = source["name"] or "?"
+        inherited = t(f"沿用 {parent}", f"Inherited from {parent}")
+        origin = inherited if source["inherited"] else t("本组织设定", "Set by this organisation")
+        period = _format_period(source["since"], source["until"])
+    return RuleRow(key, RULES[key], format_rule_value(key, rule["value"]), origin, period)
+
+
+def rule_inputs(keys: Iterable[str], current_values: Mapping[str, Any]) -> list[RuleInput]:
+    return [_rule_input(key, current_values) for key in keys]
+
+
+def _rule_input(key: str, current_values: Mapping[str, Any]) -> RuleInput:
+    unit, name, meaning = RULES[key]
+    value = format_rule_value(key, current_values[key]) if key in current_values else "—"
+    return RuleInput(
+        key,
+        name,
+        label=f"{name}{_UNIT_NOTES.get(unit, '')}",
+        hint=f"{meaning} {t('当前：', 'Current value: ')}{value}",
+        options=list(_OPTIONS.get(unit, {}).items()),
+        is_multiline=unit == labels.WEIGHTS,
+        inputmode="" if unit == labels.STARS else "numeric",
+    )
+
+
+def _format_period(first: date | str, last: date | str | None) -> str:
+    if last:
+        return f"{on_day(first)} – {on_day(last)}"
+    return t(f"自 {on_day(first)} 起", f"from {on_day(first)}")
