@@ -40,6 +40,9 @@ from shared.office import search_routes
 from shared.office.task_routes import task_api, task_pages
 from shared.pages import Bilingual, Pages
 
+_RELATED = {"projects": {"expenses": ("项目支出", "Project expenses")}}
+"""The unlisted pages under a list's More menu."""
+
 
 def api_blueprints(context: Context) -> list[Blueprint]:
     """Build the service's API blueprints."""
@@ -73,7 +76,10 @@ def page_blueprints(context: Context) -> list[Pages]:
             context,
             path,
             under="desk",
-            beside={f"{path}/asked": (forms_pages.TITLE.zh, forms_pages.TITLE.en)},
+            beside={
+                **_RELATED.get(path, {}),
+                f"{path}/asked": (forms_pages.TITLE.zh, forms_pages.TITLE.en),
+            },
         )
         for path, kind in KINDS.items()
     ]

@@ -1,12 +1,13 @@
-"""One service's part of the Annual archives page: its list of packages, and their downloads."""
+"""One service's part of the Archives page: its list of packages, and their downloads."""
 
 from collections.abc import Callable, Mapping
+from typing import NamedTuple
 
 from flask import Response, request
 
 from shared.archives.routes import form_response, package_response
 from shared.archives.service import Archives
-from shared.pages import Pages, done, fragment
+from shared.pages import Bilingual, Pages, done, fragment
 from shared.pages.downloads import is_wechat
 from shared.refusal import TooLarge
 from shared.web import allow, current
@@ -14,6 +15,49 @@ from shared.web import allow, current
 URL = "/desk/archives"
 _PAGE_SIZE = 5
 _MAX_WECHAT_BYTES = 30_000_000  # a download link is made in memory
+
+
+class PackageStatus(NamedTuple):
+    """The badge of a package's state and, if it cannot be downloaded, the reason."""
+
+    label: Bilingual
+    tone: str = "secondary"
+    reason: Bilingual | None = None
+
+
+_STATUSES = {
+    "building": PackageStatus(Bilingual("生成中", "In progress"), "info"),
+    "ready": PackageStatus(Bilingual("已生成", "Ready"), "success"),
+    "failed": PackageStatus(
+        Bilingual("生成失败", "Failed"),
+        "danger",
+        Bilingual(
+            "多次尝试后仍未生成。请重新生成，或联系系统管理员。",
+            "The package failed after several attempts. "
+            "Create it again or contact an administrator.",
+        ),
+    ),
+    "expired": PackageStatus(
+        Bilingual("已过期", "Expired"),
+        reason=Bilingual(
+            "已过下载期限。可重新生成，档号不变。",
+            "The download has expired. You can create it again with the same file numbers.",
+        ),
+    ),
+    "replaced": PackageStatus(
+        Bilingual("已取代", "Replaced"),
+        reason=Bilingual("已由新生成的档案包取代。", "Replaced by a newer package."),
+    ),
+    "erased": PackageStatus(
+        Bilingual("已删除", "Deleted"),
+        reason=Bilingual(
+            "因有人的个人信息被删除，服务器上的档案包已一并删除。可重新生成，档号不变。",
+            "Deleted because someone’s personal data was erased. "
+            "You can create it again with the same file numbers.",
+        ),
+    ),
+    "deleted": PackageStatus(Bilingual("已删除", "Deleted")),
+}
 
 
 class TooLargeForWechat(TooLarge):
@@ -35,6 +79,7 @@ def package_pages(
             page=page,
             people={package["by"]: find_person(package["by"]) or {} for package in page["items"]},
             service=service,
+            statuses=_STATUSES,
             watch=request.args.get("watch") == "1",
         )
 

@@ -14,6 +14,8 @@ class MenuPage(NamedTuple):
     """False for a page that is reached from its tab's pages, such as an import."""
     desk_only: bool = False
     """Listed only for the members of a rights desk."""
+    has_years: bool = False
+    """The page also stands at ``href/<year>``."""
     icon: str = "gear"
     about: tuple[str, str] = ("", "")
     """The page's purpose in Chinese and English, for the index of settings."""
@@ -85,7 +87,13 @@ _ACTIVITIES = Section(
         ),
         _tab("/organise/to-close", "待结项", "To close", "organiser"),
         _tab("/organise/past", "往期", "Past", "organiser"),
-        _tab("/desk/places", "阵地", "Venues", "organiser")._replace(key="venues"),
+        _tab(
+            "/desk/places",
+            "阵地",
+            "Venues",
+            "organiser",
+            _unlisted("/desk/places/import", "导入阵地", "Import venues"),
+        )._replace(key="venues"),
         _tab("/office/front", "首页和新闻", "News"),
     ),
 )
@@ -182,7 +190,13 @@ _FAMILIES = Section(
     "Families",
     (
         _tab("/desk/visits/due", "待走访", "Due"),
-        _tab("/desk/families", "家庭档案", "Families"),
+        _tab(
+            "/desk/families",
+            "家庭档案",
+            "Families",
+            "coordinator",
+            _unlisted("/desk/families/import", "导入家庭", "Import families"),
+        ),
         Tab(
             "结对",
             "Pairings",
@@ -226,12 +240,13 @@ _PLANS = Section(
     "计划",
     "Plans",
     (
-        _tab(
-            "/desk/plan",
+        Tab(
             "工作计划",
             "Work plan",
-            "organiser",
-            _unlisted("/desk/tasks", "计划事项", "Plan items", "organiser"),
+            (
+                MenuPage("/desk/plan", "工作计划", "Work plan", "organiser", has_years=True),
+                _unlisted("/desk/tasks", "工作事项", "Plan items", "organiser"),
+            ),
         ),
         Tab(
             "项目",
@@ -240,7 +255,7 @@ _PLANS = Section(
                 MenuPage("/desk/projects", "项目", "Projects", "organiser"),
                 MenuPage("/desk/calls", "项目征集", "Calls for projects", "organiser"),
                 MenuPage("/desk/applications", "项目申报", "Project proposals", "organiser"),
-                _unlisted("/desk/expenses", "项目支出", "Expenses", "organiser"),
+                _unlisted("/desk/expenses", "项目支出", "Project expenses", "organiser"),
             ),
             key="projects",
         ),
@@ -254,15 +269,28 @@ _REPORTS = Section(
     "报告",
     "Reports",
     (
-        _tab("/office/overview", "概览", "Overview", "organiser"),
         _tab(
-            "/desk/report",
+            "/office/overview",
+            "概览",
+            "Overview",
+            "organiser",
+            _unlisted("/desk/figures", "数字明细", "Records behind a figure"),
+        ),
+        Tab(
             "工作总结",
             "Work report",
-            "coordinator",
-            _unlisted("/desk/reported", "填报数据", "Reported figures", "organiser"),
+            (
+                MenuPage("/desk/report", "工作总结", "Work report", has_years=True),
+                _unlisted("/desk/reported", "填报数据", "Reported figures"),
+            ),
         ),
-        _tab("/desk/registers", "台账", "Registers", "organiser"),
+        _tab(
+            "/desk/registers",
+            "台账",
+            "Registers",
+            "organiser",
+            _unlisted("/desk/retention", "保管与销毁", "Retention"),
+        ),
         _tab("/desk/archives", "年度归档", "Archives"),
     ),
 )

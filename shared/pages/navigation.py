@@ -1,5 +1,6 @@
 """The menu, tabs and breadcrumbs that a user sees on an office page."""
 
+import re
 from collections.abc import Callable, Collection, Mapping, Sequence
 from dataclasses import dataclass
 from functools import cache
@@ -11,6 +12,8 @@ from shared.security.auth import ROLES, Identity
 
 OFFICE_PREFIXES = ("/office", "/organise", "/desk", "/hours/people")
 """URL prefixes of the pages that show the office menu."""
+
+_YEAR = re.compile(r"/\d{4}$")
 
 
 class Link(NamedTuple):
@@ -77,7 +80,9 @@ class Navigation:
         """Whether the current page is listed in its section's tabs, unlike a record or form."""
         if self.location is None or self.location.section in (TODAY, SETTINGS):
             return False
-        return self.location.page.href == self.path and self._is_listed(self.location.page)
+        page = self.location.page
+        path = _YEAR.sub("", self.path) if page.has_years else self.path
+        return page.href == path and self._is_listed(page)
 
     def sections(self) -> list[tuple[Section, Link]]:
         """Return the user's menu."""
@@ -121,10 +126,14 @@ class Navigation:
         if self.is_tab_page:
             return []
         links = [self._section_link(self.section)] if self.section else []
-        if self.location and self._is_listed(page := self.location.page):
-            links.append(Link(page.href, t(page.zh, page.en)))
+        if self.location:
+            page, siblings = self.location.page, self.pages(self.location.tab)
+            parents = [page] if page.is_listed else siblings[:1] if len(siblings) == 1 else []
+            links += [Link(row.href, t(row.zh, row.en)) for row in parents if self._is_listed(row)]
         if back:
             links.append(Link(str(back[0]), str(back[1])))
+        if len(links) > 1 and links[0].label == links[1].label:  # Families, and its tab Families
+            del links[0]
         by_href: dict[str, Link] = {}
         for link in links:
             by_href.setdefault(link.href, link)

@@ -15,6 +15,7 @@ from playwright.sync_api import expect
 from deploy.county.waiting import wait_for
 from tests.browser import page_checks
 from tests.browser.effort import Effort
+from tests.browser.office_steps import open_more, open_office_page
 from tests.chromium import launch_options
 
 STORY = "He locks me in at night"
@@ -128,15 +129,14 @@ def test_director_reports_in_four_taps_and_sees_the_acknowledgement(browsers, pr
         assert sum(effort.sum) == 4
         assert page_checks.layout(page) == []
 
-        desk.goto("/office")
-        desk.locator("nav a[href='/desk/incidents']").click()
+        open_office_page(desk, "/desk/incidents")
         desk.locator(".alert-danger a").first.click()
         expect(desk.locator("main")).to_contain_text("A child was beaten")
         assert page_checks.layout(desk) == []
         desk.get_by_role(
             "button", name=profile.translate("已知悉", "Acknowledge"), exact=True
         ).click()
-        desk.locator("main a[href$='/report']").click()
+        open_more(desk).locator("a[href$='/report']").click()
         desk.locator("[name=reason]").fill("For the city")
         with desk.expect_download() as download:
             desk.get_by_role("button", name="Word").click()

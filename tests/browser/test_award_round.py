@@ -13,14 +13,18 @@ language and JavaScript setting. ``profile.translate(zh, en)`` picks the text in
 from playwright.sync_api import expect
 
 from deploy.county.waiting import wait_for
-from tests.browser.office_steps import downloaded, open_office_page, sheet_text
+from tests.browser.office_steps import downloaded, open_more, open_office_page, sheet_text
 from tests.browser.profiles import ALL_PROFILES
 from tests.browser.sample_awards import end_notice
 
 
 def follow(page, ending):
-    """Click the first link whose URL ends with ``ending``."""
-    page.locator(f"main a[href$='{ending}']").first.click()
+    """Click the first link whose URL ends with ``ending``, which may be under More."""
+    link = page.locator(f"main a[href$='{ending}']").first
+    link.wait_for(state="attached")
+    if not link.is_visible():
+        open_more(page)
+    link.click()
 
 
 def submit(page, **values):
@@ -98,7 +102,7 @@ def test_an_award_round(browsers, office, profile):
         )
         follow(office_page, key)
         follow(office_page, "objections?state=open")
-        office_page.locator("main .rows a").first.click()
+        office_page.locator("main .item a").first.click()
         take(office_page, "dismiss", finding="经核实无误")
         follow(office_page, key)
         take(office_page, "award", decision="县妇字8号")

@@ -15,7 +15,7 @@ from playwright.sync_api import expect
 
 from tests.browser import page_checks
 from tests.browser.browser_sessions import reload_until
-from tests.browser.office_steps import downloaded, open_office_page, sheet_text
+from tests.browser.office_steps import downloaded, open_more, open_office_page, sheet_text
 
 
 def test_the_directors_week(browsers, profile):
@@ -37,6 +37,7 @@ def test_the_directors_week(browsers, profile):
             tap(zh, en)
 
         open_office_page(page, "/desk/families")
+        open_more(page)
         tap("导入家庭", "Import families")
         page.set_input_files("#f-file", {"name": "a.csv", "mimeType": "text/csv", "buffer": table})
         main.locator("form [type=submit]").click()
@@ -46,25 +47,26 @@ def test_the_directors_week(browsers, profile):
         reload_until(page, "/desk/visits/due", second)
 
         record("走访", "Visit")
-        tap(f"记走访 {first}", f"Record visit {first}")
+        tap(f"记走访: {first}", f"Record visit: {first}")
         tap("见到了", "Seen", "button")
         expect(page.get_by_role("status")).to_contain_text(
             profile.translate("已记录", "Visit recorded")
         )
         assert main.inner_text().index(second) < main.inner_text().index(first)
 
-        tap(f"记走访 {second}", f"Record visit {second}")
+        tap(f"记走访: {second}", f"Record visit: {second}")
         main.locator("summary").click()
         page.fill("#f-note", "Her wages are unpaid.")
         page.select_option("#f-concern", "help")
         tap("见到了", "Seen", "button")
         expect(page.get_by_role("status")).to_contain_text(profile.translate("权益岗", "passed on"))
         page.goto("/desk/requests?state=all")
-        main.locator(".rows a").first.click()
+        main.locator(".item a").first.click()
         expect(main).to_contain_text("Her wages are unpaid.")
 
         page.goto("/desk/families")
         main.locator("li", has_text=second).get_by_role("link").click()
+        open_more(page)
         tap("新增慰问", "Add gift")
         page.check("[name=kind][value=gift]")
         page.fill("#f-cash", "500元")
@@ -72,6 +74,7 @@ def test_the_directors_week(browsers, profile):
         tap("保存", "Save", "button")
         expect(page.get_by_role("status")).to_be_visible()
         page.goto("/desk/gifts")
+        open_more(page)
         tap("发放表", "Distribution sheet")
         expect(main).not_to_contain_text(second)
         page.fill("#f-reason", "Signatures")

@@ -1,8 +1,8 @@
-"""The office prints a register in four taps and downloads the annual plan as a Word file.
+"""The office prints a register and downloads the annual plan as a Word file.
 
 A register is a printable table of the office's records. Further tests edit the work report
 (``/desk/report``), in which each sentence has a form of its own, and the fields that a call for
-applications asks for (``/desk/calls/asked``).
+projects asks for (``/desk/calls/asked``).
 
 ``browsers.open_in_profile(profile, user)`` opens a page signed in as that user, with the profile's
 screen width, language and JavaScript setting. ``profile.translate(zh, en)`` picks the text in that
@@ -17,25 +17,23 @@ from playwright.sync_api import expect
 
 from tests.browser import page_checks
 from tests.browser.browser_sessions import Browsers
-from tests.browser.office_steps import downloaded, open_office, open_office_page
+from tests.browser.office_steps import downloaded, open_more, open_office_page
 from tests.browser.profiles import BrowserProfile
 
 
 @pytest.mark.needs_script
 def test_a_village_director_prints_a_register(browsers: Browsers, profile: BrowserProfile) -> None:
-    """The organiser account plays the director. Four taps from the front page, and no typing."""
+    """The organiser account plays the director. From the front page, with no typing."""
     with browsers.open_in_profile(profile, "organiser") as page:
-        page.goto("/")
-        open_office(page)
-        page.locator(".ways .part[href='/desk/registers']").click()
+        open_office_page(page, "/desk/registers")
         page.locator("main a[href='/desk/registers/activities']").click()
         expect(page.locator("main tbody")).to_contain_text("敬老院陪伴")
         assert page_checks.layout(page) == []
         page.evaluate("window.print = () => { document.title = 'on paper' }")
-        page.locator("#print").click()
+        page.locator("[data-print]").click()
         expect(page).to_have_title("on paper")
         page.emulate_media(media="print")
-        expect(page.locator("header")).to_be_hidden()
+        expect(page.locator(".office-top")).to_be_hidden()
         expect(page.locator("main tbody")).to_be_visible()
 
 
@@ -46,9 +44,10 @@ def test_a_coordinator_downloads_the_plan_as_the_word_file(
     with browsers.open_in_profile(profile, "organiser") as page:
         open_office_page(page, "/desk/plan")
         item = page.locator("main li", has_text="家教巡回报告")
-        expect(item.locator("progress").first).to_be_visible()
+        expect(item.locator(".meter").first).to_be_visible()
         assert page_checks.layout(page) == []
-        page.get_by_role("link", name=profile.translate("工作计划表", "View as table")).click()
+        table = profile.translate("工作计划表", "View as table")
+        open_more(page).get_by_role("link", name=table).click()
         paper = Document(BytesIO(downloaded(page, page.get_by_role("link", name="Word"))))
         cells = [cell.text for cell in paper.tables[0].rows[1].cells]
         assert "家教巡回报告" in cells

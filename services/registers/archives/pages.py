@@ -49,14 +49,14 @@ def blueprints(context: Context) -> list[Pages]:
         watch = "watch" in request.args and not form.sent
         return show(
             "archives/archives.html",
-            title=t("年度归档", "Annual archives"),
+            title=t("年度归档", "Archives"),
             form=form,
             status=form.status,
             organisation=organisation,
             organisations=context.store.copies.choices(by.paths("coordinator")),
             has_fonds=bool(fonds),
             series=SERIES,
-            classes=[(code, t(*label)) for code, label in RETENTION_CLASSES.items()],
+            retention_classes=[(code, t(*label)) for code, label in RETENTION_CLASSES.items()],
             watch=watch,
             lists={
                 service: _package_list_url(service, watch)

@@ -1,12 +1,12 @@
 """Serve a table as a printable page, an Excel file or a Word file."""
 
-from collections.abc import Callable
+from collections.abc import Callable, Sequence
 from typing import Any, NamedTuple
 
 from flask import Response, request
 
 from services.registers.documents.views.downloads import download, sheet_as_docx, sheet_as_xlsx
-from services.registers.documents.views.tables import Table
+from services.registers.documents.views.tables import Cell, Table
 from shared.pages import show, t
 
 _WRITERS: dict[str, Callable[[Table], bytes]] = {"docx": sheet_as_docx, "xlsx": sheet_as_xlsx}
@@ -17,6 +17,30 @@ class BackLink(NamedTuple):
 
     href: str
     label: str
+
+
+class SheetCell(NamedTuple):
+    """A cell of the page. ``label`` precedes it on a phone, and ``style`` is a CSS class."""
+
+    text: str
+    label: str
+    style: str
+
+
+def sheet_cells(table: Table, row: Sequence[Cell], *, is_total: bool = False) -> list[SheetCell]:
+    """Format a row. A total row labels only its sums."""
+    cells = []
+    for position, (head, value) in enumerate(zip(table.heads, row, strict=False)):
+        text, style = "" if value is None else str(value), ""
+        if isinstance(value, int | float):
+            text, style = f"{value:,.2f}" if "元" in head or "yuan" in head else text, "number"
+        elif text[4:5] == "-":  # a date
+            style = "text-nowrap"
+        elif text[:1].isdigit() and "人次" in text:
+            style = "quantities"
+        is_labelled = not is_total or (text and (style == "number" or position))
+        cells.append(SheetCell(text, head if is_labelled else "", style))
+    return cells
 
 
 def is_download() -> bool:
@@ -34,6 +58,7 @@ def table_response(
 ) -> Response:
     """Render the table, or download it as ``name`` if the ``format`` parameter is set."""
     if not is_download():
-        return show(template, title=table.title, table=table, back=back, **extra)
+        extra = {"title": table.title, "sheet_cells": sheet_cells, **extra}
+        return show(template, table=table, back=back, **extra)
     kind = request.args["format"]
     return download(_WRITERS[kind](table), name, kind)

@@ -31,6 +31,7 @@ from shared.cases import (
     CaseType,
     CaseView,
     DetailRow,
+    PageAction,
     Record,
     Transition,
 )
@@ -50,9 +51,17 @@ def _on_save(change: CaseChange) -> None:
     publish_change(change, TASKS, year=record["year"])
 
 
+def _detail_actions(record: Record, context: Context) -> list[PageAction]:
+    may_assign = current().reaches("coordinator", record["organisation_path"])
+    assign = PageAction(
+        t("下达给下级", "Assign item"), f"/desk/plan/items/{record['_id']}/hand-down"
+    )
+    return [assign] if may_assign and record["status"] == "open" else []
+
+
 def _detail_rows(record: Record, context: Context) -> list[DetailRow]:
     """Return detail rows for the item's progress and related links."""
-    by, key = current(), record["_id"]
+    by = current()
     results = progress_of(dict(record), by=by, context=context)
     details = [
         DetailRow(
@@ -81,13 +90,6 @@ def _detail_rows(record: Record, context: Context) -> list[DetailRow]:
     plan = f"/desk/plan/{record['year']}?organisation_id={record['organisation_id']}"
     details.append(DetailRow(t("计划", "Plan"), str(record["year"]), plan))
     details += _assignee_rows(record, context)
-    if by.reaches("coordinator", record["organisation_path"]) and record["status"] == "open":
-        assign_url = f"/desk/plan/items/{key}/hand-down"
-        details.append(
-            DetailRow(
-                t("下级组织", "Sub-organisations"), t("下达给下级", "Assign item"), assign_url
-            )
-        )
     return details
 
 
@@ -212,6 +214,7 @@ TASKS = CaseType(
     ),
     on_save=_on_save,
     detail_rows=_detail_rows,
+    detail_actions=_detail_actions,
     **OFFICE_RECORD,
 )
 

@@ -37,6 +37,35 @@ class PlanRow(NamedTuple):
     unit: str  # the name of the responsible organisation
     months: str
 
+    @property
+    def meters(self) -> list["TargetMeter"]:
+        return [_meter(progress, self.item["year"]) for progress in self.progress]
+
+
+class TargetMeter(NamedTuple):
+    """One target of a plan item: its figures as text, and the badge of a shortfall."""
+
+    progress: Progress
+    text: str
+    behind: str
+
+
+def _meter(progress: Progress, year: int) -> TargetMeter:
+    target, reached, wanted = TARGETS[progress.name], progress.reached, progress.wanted
+    unit, name = target.unit, target.en.capitalize()
+    parts = [
+        t(f"{target.zh} {reached} / {wanted}{unit}", f"{name}: {reached} of {wanted}"),
+    ]
+    if remaining := progress.remaining:
+        parts.append(t(f"尚差{remaining}{unit}", f"{remaining} to go"))
+    if (arranged := progress.arranged) > reached:
+        parts.append(t(f"含已安排共{arranged}{unit}", f"{arranged} including scheduled"))
+    text = t("，", ", ").join(parts)
+    if (earlier := progress.last_year) is not None:
+        text += t(f" · {year - 1}年完成{earlier}{unit}", f" · Achieved in {year - 1}: {earlier}")
+    behind = t(f"落后序时进度{progress.behind}{unit}", f"{progress.behind} behind schedule")
+    return TargetMeter(progress, text, behind if progress.behind else "")
+
 
 def pages(context: Context) -> Pages:
     """Build the work plan routes."""
@@ -118,12 +147,12 @@ def _plan_page(context: Context, year: int) -> Response:
         )
     return show(
         "plans/plan.html",
-        title=t(f"{year}年工作计划", f"Work plan {year}"),
+        title=t("工作计划", "Work plan"),
         year=year,
         form=form,
         status=form.status,
         where=organisation_id,
-        targets=TARGETS,
+        home_name=home["name"],
         units=context.store.copies.choices(by.paths("organiser")),
         chapters=_chapters(_plan_rows(context, year)),
         may_copy=by.reaches("coordinator", home["path"]),

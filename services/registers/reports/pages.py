@@ -225,6 +225,7 @@ def render_report_page(report: Report, form: Form, context: Context) -> Response
         sections=[
             {
                 **section,
+                "is_shown": bool(section["paragraphs"]) or section["name"].startswith("own-"),
                 "paragraphs": [
                     _sentence_view(row, report, clauses) for row in section["paragraphs"]
                 ],
@@ -253,9 +254,9 @@ def _layout_form(report: Report) -> EditForm:
 
 
 def _placeholders(report: Report) -> list[tuple[str, str]]:
-    """List the label and current text of each figure that is not zero."""
+    """List the placeholder and current text of each figure that is not zero."""
     return [
-        (label, report.text_of([{"figure": name, "about": False}], language()))
+        ("{{" + label + "}}", report.text_of([{"figure": name, "about": False}], language()))
         for name, label in report.labels[language()].items()
         if report.facts[name].number.value
     ]

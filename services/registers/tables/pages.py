@@ -55,14 +55,14 @@ def pages(context: Context) -> Pages:
     def list_registers() -> Response:
         """List the registers and the saved layouts."""
         layouts = _layouts(context, selected_organisation(context))
+        care = _titles(confidential=True) if current().has("coordinator") else []
         return show(
             "tables/registers.html",
             title=t("台账", "Registers"),
             own=layouts,
-            registers=[
-                (name, t(*definition.title))
-                for name, definition in REGISTERS.items()
-                if current().has("coordinator") or not definition.unmasked_rows
+            groups=[
+                (t("日常工作", "Everyday work"), "table", _titles(confidential=False)),
+                (t("关爱（保密）", "Families (confidential)"), "shield-lock", care),
             ],
         )
 
@@ -85,6 +85,14 @@ def pages(context: Context) -> Pages:
         return done(HREF, "已删除。", "Layout deleted.")
 
     return routes
+
+
+def _titles(*, confidential: bool) -> list[tuple[str, str]]:
+    return [
+        (name, t(*definition.title))
+        for name, definition in REGISTERS.items()
+        if bool(definition.unmasked_rows) == confidential
+    ]
 
 
 def _layouts(context: Context, home: Document) -> list[Document]:
@@ -141,12 +149,18 @@ def _register_page(context: Context, name: str) -> Response:
         if year_in_review(context.today) == year - 1 != context.today.year
         else None,
         status=unmask.status,
+        years=_year_options(year, context.today.year),
         unmask=unmask if definition.unmasked_rows else None,
         layouts=[(layout["_id"], layout["name"]) for layout in layouts],
         units=context.store.copies.choices(current().paths("organiser")),
         form=Form({**args, "year": year, "organisation_id": home["_id"]}, name="period"),
         about=_notice(heads, definition.is_truncated(rows)),
     )
+
+
+def _year_options(selected: int, this_year: int) -> list[tuple[int, int]]:
+    """Offer next year and every year back to the first that a register accepts."""
+    return [(year, year) for year in range(max(selected, this_year + 1), 1999, -1)]
 
 
 def _source_note(definition: Register, heads: list[dict[str, str]]) -> str:

@@ -146,7 +146,7 @@ OFFICE_TEMPLATES: dict[str, dict[str, MessageTemplate]] = {
         ),
         "en": MessageTemplate(
             "Call for projects deadline approaching: {titles}",
-            "{titles}: the next deadline (application, review or signing) is "
+            "{titles}: the next deadline (proposals, review or signing) is "
             "{last_day}. You get one reminder for each deadline.",
         ),
     },

@@ -1,6 +1,6 @@
 """Pages for award rounds, nominations and objections, with their documents."""
 
-from collections.abc import Sequence
+from collections.abc import Collection, Sequence
 from dataclasses import replace
 from typing import Any
 
@@ -24,31 +24,43 @@ from services.registers.context import Context
 from services.registers.documents.pages import BackLink, is_download, table_response
 from services.registers.documents.views.downloads import download
 from services.registers.documents.views.tables import format_full_date
-from shared.cases import SYSTEM, CaseField, CasePage, CaseRepository, CaseView, DetailRow
+from shared.cases import (
+    SYSTEM,
+    CaseField,
+    CasePage,
+    CaseRepository,
+    CaseView,
+    DetailRow,
+    PageAction,
+)
 from shared.cases.display import Names, list_row
 from shared.cases.pages import CasePages
+from shared.cases.repository import Permissions
 from shared.pages import Form, Pages, done, show, t
 from shared.pages.words import on_day
 from shared.web import allow, current
 from shared.web.problems import language
 
-_TABS = {
-    "/desk/awards": ROUNDS,
-    "/desk/nominations": NOMINATIONS,
-    "/desk/award-objections": OBJECTIONS,
-}
+_LISTS = {"/desk/nominations": NOMINATIONS, "/desk/award-objections": OBJECTIONS}
 
 
 class _AwardPages(CasePages):
     context: Context
 
     def list_context(self, page: CasePage) -> dict[str, Any]:
-        tabs = [
-            (url, t(*tab.title))
-            for url, tab in _TABS.items()
-            if current().has(tab.policy.read_role)
+        lists = [
+            (url, t(*case_type.title))
+            for url, case_type in _LISTS.items()
+            if url != self.url and current().has(case_type.policy.read_role)
         ]
-        return {"related": [*tabs, ("/awards", t("评选公示", "Award notices"))]}
+        return {
+            "related": [*lists, ("/awards", t("评选公示", "Award notices"))],
+            "back": _rounds_link(),
+        }
+
+
+def _rounds_link() -> tuple[str, str] | None:
+    return ("/desk/awards", t("评选表彰", "Award rounds")) if current().has("organiser") else None
 
 
 class RoundPages(_AwardPages):
@@ -76,17 +88,24 @@ class RoundPages(_AwardPages):
         names = Names(NOMINATIONS, page["items"], self.context)
         return {
             "rows": [
-                list_row(NOMINATIONS, row, names, "/desk/nominations") for row in page["items"]
+                list_row(NOMINATIONS, row, names, "/desk/nominations").by_subject()
+                for row in page["items"]
             ],
             "after": page["next_cursor"],
             "awarded": count_awarded(case["_id"], self.context),
-            "is_accepting": accepts_nominations(case, self.context.today.isoformat()),
         }
+
+    def detail_actions(self, case: CaseView, permissions: Permissions) -> Sequence[PageAction]:
+        key, actions = case["_id"], []
+        if accepts_nominations(case, self.context.today.isoformat()):
+            href = f"/desk/nominations/new?award_id={key}"
+            actions.append(PageAction(t("推荐", "Nominate"), href, "plus-lg", is_primary=True))
+        if current().has("coordinator"):
+            actions.append(PageAction(t("汇总表", "Summary table"), f"{self.url}/{key}/summary"))
+        return [*actions, PageAction(t("查看公开页面", "View public page"), f"/awards/{key}")]
 
 
 class NominationPages(_AwardPages):
-    detail_template = "awards/nomination.html"
-
     def blueprint(self) -> Pages:
         routes = super().blueprint()
 
@@ -169,8 +188,24 @@ class NominationPages(_AwardPages):
             ),
             "back": (f"/desk/awards/{award['_id']}", award["title"]),
             "extra_rows": rows,
-            "objections": count_open_objections(case["_id"], current(), context),
         }
+
+    def detail_actions(self, case: CaseView, permissions: Permissions) -> Sequence[PageAction]:
+        url, actions = self.case_url(case), []
+        if case.has_content and (
+            count := count_open_objections(case["_id"], current(), self.context)
+        ):
+            label = t(f"处理异议（{count}条）", f"Review objections ({count})")
+            actions.append(PageAction(label, "/desk/award-objections?state=open", is_primary=True))
+        if case["status"] == "awarded":
+            label = t("荣誉证书", "Certificate of honour")
+            actions.append(PageAction(label, f"{url}/certificate", "award", is_primary=True))
+        if case.has_content:
+            actions.append(PageAction(t("推荐表", "Nomination form"), f"{url}/form"))
+        return actions
+
+    def rare_transitions(self, case: CaseView) -> Collection[str]:
+        return ("attach", "refresh", "withdraw_consent", "erase")
 
 
 class ObjectionPages(_AwardPages):

@@ -1,7 +1,7 @@
 """The lists, forms and detail pages of care records."""
 
-from collections.abc import Sequence
-from typing import Any
+from collections.abc import Collection, Sequence
+from typing import Any, NamedTuple
 
 from flask import Response, request
 
@@ -12,7 +12,7 @@ from services.registers.families.cases.families import FAMILIES, VISITOR_FIELDS
 from services.registers.families.cases.fields import FURTHER_DETAILS
 from services.registers.families.cases.policy import local_organisations
 from services.registers.families.cases.safeguards import Visitor, VisitorsNotNamed, named_visitors
-from services.registers.families.domain import children_of, is_age_given
+from services.registers.families.domain import FAMILY_TYPES, children_of, is_age_given
 from shared.cases import (
     SYSTEM,
     Access,
@@ -22,31 +22,59 @@ from shared.cases import (
     CaseType,
     CaseView,
     DetailRow,
+    PageAction,
 )
 from shared.cases.display import ListRow, Names, list_row
 from shared.cases.pages import CasePages
+from shared.cases.repository import Permissions
 from shared.pages import Form, t
+from shared.pages.navigation import Link
 from shared.web import current
 from shared.web.problems import language
 
 _SECTION_SIZE = 10
 _RELATED = {
-    "families": {
-        "/desk/visits/due": ("走访", "Visit families"),
-        "/desk/families/import": ("导入家庭", "Import families"),
-    },
-    "pairings": {
-        f"/desk/{path}": CARE_TYPES[path].title for path in ("screenings", "visit-pauses")
-    },
+    "families": {"/desk/families/import": ("导入家庭", "Import families")},
     "gifts": {"/desk/registers/distribution": ("发放表", "Distribution sheet")},
+}
+_ADD_LINKED = {
+    "visits": ("记走访", "Record visit"),
+    "gifts": ("新增慰问", "Add gift"),
+    "pairings": ("新增结对", "Add pairing"),
+}
+_FAMILY_TABS = {
+    "overview": ("概况", "Overview"),
+    "visits": ("走访", "Visits"),
+    "pairings": ("结对", "Pairings"),
+    "gifts": ("慰问与救助", "Gifts"),
+    "history": ("办理记录", "History"),
 }
 
 
+class LinkedRecords(NamedTuple):
+    """One page of the visits, pairings or gifts that belong to a record."""
+
+    name: str
+    title: str
+    rows: list[ListRow]
+    next_cursor: str | None
+    add: PageAction | None
+
+
+def type_labels(family: CaseView) -> list[str]:
+    return [t(*FAMILY_TYPES[name]) for name in family.get("types") or ()]
+
+
 def care_rows(
-    case_type: CaseType, cases: Sequence[CaseView], url: str, context: Context
+    case_type: CaseType,
+    cases: Sequence[CaseView],
+    url: str,
+    context: Context,
+    *,
+    name_family: bool = True,
 ) -> list[ListRow]:
     """Build list rows that start with the names of the family and the team, where readable."""
-    family_ids = [*{case["family_id"] for case in cases if case.get("family_id")}]
+    family_ids = [*{case["family_id"] for case in cases if name_family and case.get("family_id")}]
     families = CaseRepository(FAMILIES, context).find_by_ids(family_ids, by=current())
     teams = context.store.copies.teams(case["team_id"] for case in cases if case.get("team_id"))
     labels = {record["_id"]: record.get("name") for record in (*families, *teams.values())}
@@ -75,20 +103,27 @@ class CarePages(CasePages):
     def list_context(self, page: CasePage) -> dict[str, Any]:
         is_staff = current().has("coordinator")
         related = _RELATED.get(self.case_type.collection, {}) if is_staff else {}
+        rows = care_rows(self.case_type, page["items"], self.url, self.context)
         return {
-            "rows": care_rows(self.case_type, page["items"], self.url, self.context),
+            "rows": [
+                row.by_subject() if case.has_content else row
+                for row, case in zip(rows, page["items"], strict=True)
+            ],
             "related": [(url, t(*title)) for url, title in related.items()],
         }
 
     def detail_context(self, case: CaseView) -> dict[str, Any]:
-        paths = self.sections if case.has_content else ()
-        is_local = case.access is Access.CONTENT
         return {
             "family": self._family(case.get("family_id")),
-            "sections": [
-                self._section(path, case) for path in paths if is_local or path == "visits"
-            ],
+            "sections": [self._section(path, case) for path in self._shown_sections(case)],
         }
+
+    def detail_actions(self, case: CaseView, permissions: Permissions) -> Sequence[PageAction]:
+        actions = (self._add_action(path, case) for path in self._readable_sections(case))
+        return [*filter(None, actions)]
+
+    def rare_transitions(self, case: CaseView) -> Collection[str]:
+        return ("close",)
 
     def initial_values(self) -> dict[str, Any]:
         values, local = super().initial_values(), local_organisations(current(), self.context)
@@ -113,39 +148,76 @@ class CarePages(CasePages):
         family = CaseRepository(FAMILIES, self.context).find_by_id(family_id, by=current())
         return family if family and family.has_content else None
 
-    def _section(self, path: str, case: CaseView) -> dict[str, Any]:
-        case_type, url, link = CARE_TYPES[path], f"/desk/{path}", f"{self.case_type.name}_id"
+    def _readable_sections(self, case: CaseView) -> list[str]:
+        paths = self.sections if case.has_content else ()
+        return [path for path in paths if case.access is Access.CONTENT or path == "visits"]
+
+    def _shown_sections(self, case: CaseView) -> list[str]:
+        return self._readable_sections(case)
+
+    def _add_action(self, path: str, case: CaseView) -> PageAction | None:
+        href = f"/desk/{path}/new?{self.case_type.name}_id={case['_id']}"
+        action = PageAction(t(*_ADD_LINKED[path]), href, "plus-lg", is_primary=True)
+        return action if case["status"] == "open" else None
+
+    def _section(self, path: str, case: CaseView) -> LinkedRecords:
+        case_type = CARE_TYPES[path]
         page = CaseRepository(case_type, self.context).linked_page(
-            link,
+            f"{self.case_type.name}_id",
             case["_id"],
             by=current(),
             cursor=request.args.get(path) or None,
             limit=_SECTION_SIZE,
         )
-        return {
-            "name": path,
-            "case_type": case_type,
-            "rows": care_rows(case_type, page["items"], url, self.context),
-            "next_cursor": page["next_cursor"],
-            "new_url": f"{url}/new?{link}={case['_id']}" if case["status"] == "open" else "",
-        }
+        rows = care_rows(case_type, page["items"], f"/desk/{path}", self.context, name_family=False)
+        return LinkedRecords(
+            path,
+            t(*case_type.title),
+            [row.by_subject() for row in rows],
+            page["next_cursor"],
+            self._add_action(path, case),
+        )
 
 
 class FamilyPages(CarePages):
     folded = tuple(field.name for field in FURTHER_DETAILS)
     sections = ("visits", "gifts", "pairings")
     list_template = "families/families.html"
+    detail_template = "families/family.html"
 
     def list_context(self, page: CasePage) -> dict[str, Any]:
         return super().list_context(page) | {"duplicates": self._duplicates()}
 
     def detail_context(self, case: CaseView) -> dict[str, Any]:
         withheld = () if case.access is Access.CONTENT else {*case.masked} - {*VISITOR_FIELDS}
+        selected = self._selected_tab(case)
         return super().detail_context(case) | {
+            "tab": selected,
+            "tabs": [
+                Link(f"{self.case_url(case)}?tab={name}", t(*_FAMILY_TABS[name]), name == selected)
+                for name in self._tabs(case)
+            ],
+            "types": type_labels(case),
             "withheld": withheld,
             "duplicates": self._duplicates(case["_id"]),
             "unknown_ages": self._unknown_ages(case),
         }
+
+    def _tabs(self, case: CaseView) -> list[str]:
+        names = ("overview", *self._readable_sections(case), "history")
+        return [name for name in _FAMILY_TABS if name in names]
+
+    def _selected_tab(self, case: CaseView) -> str:
+        """Return the requested tab, or the one whose list an address with a cursor continues."""
+        continued = [path for path in self.sections if request.args.get(path)]
+        continued += ["history"] if request.args.get("cursor") else []
+        requested = [request.args.get("tab", ""), *continued]
+        return next((name for name in requested if name in self._tabs(case)), "overview")
+
+    def _shown_sections(self, case: CaseView) -> list[str]:
+        tab = self._selected_tab(case)
+        shown = "visits" if tab == "overview" else tab
+        return [path for path in self._readable_sections(case) if path == shown]
 
     def _duplicates(self, family_id: str | None = None) -> list[DuplicatePair]:
         families = CaseRepository(FAMILIES, self.context)
@@ -177,4 +249,5 @@ class PairingPages(CarePages):
                 rows.append(DetailRow(visitor.person.get("name", ""), text))
             if case["has_children"] and not ids:
                 rows.append(DetailRow(t("队员", "Members"), VisitorsNotNamed().text(language())))
-        return super().detail_context(case) | {"extra_rows": rows}
+        extra = {"extra_rows": rows, "extra_title": t("走访人员", "Visitors")}
+        return super().detail_context(case) | extra

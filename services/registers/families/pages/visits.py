@@ -2,7 +2,7 @@
 
 from collections.abc import Sequence
 from copy import copy
-from typing import Any
+from typing import Any, NamedTuple
 
 from flask import Response, make_response, redirect, request
 
@@ -10,20 +10,26 @@ from services.registers.context import Context
 from services.registers.families.api import START, VisitConfirmation
 from services.registers.families.cases.catalogue import CARE_TYPES
 from services.registers.families.cases.concerns import concern_of
-from services.registers.families.cases.confirmation import confirm_visits, pending_visits
+from services.registers.families.cases.confirmation import (
+    PendingVisit,
+    confirm_visits,
+    pending_visits,
+)
 from services.registers.families.cases.families import PAIRINGS, families_to_visit
 from services.registers.families.cases.safeguards import Visitor
 from services.registers.families.cases.visit_hours import CONFIRM, CORRECT, END, OUTCOME
 from services.registers.families.cases.visits import VISITS, list_own_visits, start_visit
-from services.registers.families.domain import FAMILY_TYPES, VisitNeverEnded, is_never_ended
+from services.registers.families.domain import VisitNeverEnded, is_never_ended
 from services.registers.families.pages.records import (
     CarePages,
     FamilyPages,
     PairingPages,
     care_rows,
+    type_labels,
 )
 from services.registers.rights_desk.cases import incidents
 from shared.cases import CaseField, CaseView, Transition
+from shared.conditions import is_blocked
 from shared.language.english import agree
 from shared.pages import Form, Pages, done, show, t
 from shared.refusal import Invalid
@@ -36,6 +42,17 @@ MY_PAIRINGS, PENDING = "/pairings", "/desk/visits/pending"
 class NoVisitSelected(Invalid):
     zh = "请至少勾选一次走访。"
     en = "Select at least one visit."
+
+
+class PendingRow(NamedTuple):
+    """A visit to confirm. Without a ``value`` it cannot be selected, and ``notes`` say why."""
+
+    visit: PendingVisit
+    organisation: str
+    outcome: str
+    value: str
+    is_selected: bool
+    notes: list[str]
 
 
 def visit_hours_pages(context: Context) -> Pages:
@@ -70,15 +87,48 @@ def visit_hours_pages(context: Context) -> Pages:
             title=t("确认走访时长", "Confirm visit hours"),
             status=form.status,
             form=form,
-            visits=[{**visit, "month": visit["day"][:7]} for visit in page["items"]],
+            months=_pending_by_month(page["items"], form, context),
             next_cursor=page["next_cursor"],
-            organisations=context.store.copies.organisations(
-                visit["organisation_id"] for visit in page["items"]
-            ),
-            outcomes=OUTCOME.choices,
         )
 
     return routes
+
+
+def _pending_by_month(
+    visits: Sequence[PendingVisit], form: Form, context: Context
+) -> dict[str, list[PendingRow]]:
+    organisations = context.store.copies.organisations(row["organisation_id"] for row in visits)
+    months: dict[str, list[PendingRow]] = {}
+    for visit in sorted(
+        visits, key=lambda row: (row["day"][:7], row["volunteer_name"], row["started_at"])
+    ):
+        name = organisations.get(visit["organisation_id"], {}).get("name", "")
+        months.setdefault(visit["day"][:7], []).append(_pending_row(visit, name, form))
+    return months
+
+
+def _pending_row(visit: PendingVisit, organisation: str, form: Form) -> PendingRow:
+    unmet, ended_at, value = visit["unmet_conditions"], visit["ended_at"], ""
+    notes = [condition.reason.text(language()) for condition in unmet]
+    if not ended_at:
+        notes.append(
+            t(
+                "未结束，更正时间前不计时长。",
+                "Never ended. It earns no hours until its times are corrected.",
+            )
+        )
+    elif visit["is_own"]:
+        notes.append(
+            t(
+                "本人的走访，须由其他管理员确认。",
+                "Your own visit. Another coordinator must confirm it.",
+            )
+        )
+    elif not is_blocked(unmet):
+        value = f"{visit['visit_id']},{visit['started_at'].isoformat()},{ended_at.isoformat()}"
+    is_selected = value in form.list("visits") if form.sent else not unmet
+    outcome = t(*OUTCOME.choices[visit["outcome"]]) if visit["outcome"] else ""
+    return PendingRow(visit, organisation, outcome, value, is_selected, notes)
 
 
 def _confirm_selected(form: Form, context: Context) -> int:
@@ -139,10 +189,10 @@ class VisitPages(CarePages):
         page = families_to_visit(current(), self.context, request.args.get("cursor") or None)
         return show(
             "families/due.html",
-            title=t("走访", "Visit families"),
+            title=t("待走访", "Due"),
             families=page["items"],
             next_cursor=page["next_cursor"],
-            types=FAMILY_TYPES,
+            type_labels=type_labels,
             current_time=self.context.clock(),
         )
 

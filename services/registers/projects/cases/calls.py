@@ -40,6 +40,7 @@ from shared.cases import (
     CaseRepository,
     CaseType,
     DetailRow,
+    PageAction,
     Record,
     RolePolicy,
     Transition,
@@ -71,11 +72,11 @@ _REJECTION_REASON = CaseField(
     zh="未入选原因",
     en="reason for rejection",
     maximum=500,
-    hint=("未入选时必填。", "Required if you reject the application."),
+    hint=("未入选时必填。", "Required if you reject the proposal."),
 )
 
 _DEADLINE_LABELS = {
-    "apply_by": ("申报截止日期", "application deadline"),
+    "apply_by": ("申报截止日期", "proposal deadline"),
     "judge_by": ("评审截止日期", "review deadline"),
     "sign_by": ("签约截止日期", "signing deadline"),
 }
@@ -217,7 +218,7 @@ _REVIEW_OPTIONS: dict[str, Any] = {
 }
 APPLICATIONS = CaseType(
     "application",
-    ("项目申报", "Applications"),
+    ("项目申报", "Project proposals"),
     "applications",
     fields=(
         CaseField(name="call_id", zh="项目征集", en="call", kind="id", options=_open_calls),
@@ -277,6 +278,7 @@ APPLICATIONS = CaseType(
         reopen_transition(sources=("void",), target="applied"),
     ),
     on_save=_validate,
+    noun=("项目申报", "project proposal"),
     detail_rows=_application_details,
     **OFFICE_RECORD | {"policy": ApplicationPolicy(create_role="organiser", read_role="organiser")},
 )
@@ -287,8 +289,15 @@ def _fill_deadlines(change: CaseChange) -> None:
     change.record |= resolve_deadlines(change.record)
 
 
+def _call_actions(record: Record, context: Context) -> list[PageAction]:
+    query = f"call_id={record['_id']}&organisation_id={record['organisation_id']}"
+    label = t(*APPLICATIONS.label("新增", "Add"))
+    add = PageAction(label, f"/desk/applications/new?{query}", "plus-lg", is_primary=True)
+    return [add] if accepts_applications(record, context.today.isoformat()) else []
+
+
 def _call_details(record: Record, context: Context) -> list[DetailRow]:
-    """Return detail rows for the granted total, each application and the link to add one."""
+    """Return detail rows for the granted total and each proposal."""
     key = record["_id"]
     rows = CaseRepository(APPLICATIONS, context).find({"call_id": key}, by=SYSTEM, limit=MAX_LISTED)
     granted = f"{record.get('granted', 0):,} / {record['yuan']:,}"
@@ -303,13 +312,6 @@ def _call_details(record: Record, context: Context) -> list[DetailRow]:
         text = " · ".join(filter(None, parts))
         details.append(
             DetailRow(application["title"], text, f"/desk/applications/{application['_id']}")
-        )
-    if accepts_applications(record, context.today.isoformat()):
-        new_url = (
-            f"/desk/applications/new?call_id={key}&organisation_id={record['organisation_id']}"
-        )
-        details.append(
-            DetailRow(t("申报", "Applications"), t("新增申报", "Add application"), new_url)
         )
     return details
 
@@ -384,6 +386,7 @@ CALLS = CaseType(
     ),
     on_save=_fill_deadlines,
     detail_rows=_call_details,
+    detail_actions=_call_actions,
     **OFFICE_RECORD | {"policy": RolePolicy(read_role="organiser")},
 )
 

@@ -30,6 +30,7 @@ from shared.cases import (
     CaseRepository,
     CaseType,
     DetailRow,
+    PageAction,
     Record,
     Transition,
 )
@@ -73,15 +74,22 @@ def _detail_rows(record: Record, context: Context) -> list[DetailRow]:
             f"预算{share.planned:,}元，已用{used}元", f"{share.planned:,} yuan planned, {used} used"
         )
         details.append(DetailRow(share.name or t("其他", "Other"), text))
-    key = record["_id"]
-    spend, closing = f"/desk/expenses/new?project_id={key}", f"/desk/projects/{key}/closing.docx"
-    details.append(DetailRow(t("结项报告", "Closing report"), "Word", closing))
-    if record["status"] in ("open", "midway"):
-        details.append(DetailRow(t("支出", "Expenses"), t("登记支出", "Record an expense"), spend))
     if key := record.get("application_id"):
         href = f"/desk/applications/{key}"
-        details.append(DetailRow(t("申报", "Application"), t("查看申报", "View application"), href))
+        details.append(DetailRow(t("项目申报", "Project proposal"), t("查看", "View"), href))
     return details
+
+
+def _detail_actions(record: Record, context: Context) -> list[PageAction]:
+    key, label = record["_id"], t("结项报告（Word）", "Closing report (Word)")
+    report = PageAction(label, f"/desk/projects/{key}/closing.docx", "download", is_primary=True)
+    if record["status"] not in ("open", "midway"):
+        return [report]
+    spend = f"/desk/expenses/new?project_id={key}"
+    return [
+        PageAction(t("登记支出", "Record an expense"), spend, "plus-lg", is_primary=True),
+        report,
+    ]
 
 
 PROJECTS: CaseType = CaseType(
@@ -160,6 +168,7 @@ PROJECTS: CaseType = CaseType(
     ),
     on_save=_on_save,
     detail_rows=_detail_rows,
+    detail_actions=_detail_actions,
     **OFFICE_RECORD,
 )
 PROJECT_FIELDS = {field.name: field for field in PROJECTS.fields}

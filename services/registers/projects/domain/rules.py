@@ -64,7 +64,7 @@ class CallTurned(Invalid):
     """Raised when a call's dates are out of order."""
 
     zh = "日期顺序有误：应依次为开始、申报截止、评审截止、签约截止。"
-    en = "The dates must be in this order: start, application, review and signing deadlines."
+    en = "The dates must be in this order: start, proposal, review and signing deadlines."
 
 
 class OutsideCall(Invalid):
@@ -81,7 +81,7 @@ class CallOver(Conflict):
     """Raised when applying to a call that has ended or was cancelled."""
 
     zh = "这次征集已经结束，不再接受申报。"
-    en = "This call has ended and is no longer accepting applications."
+    en = "This call has ended and is no longer accepting project proposals."
 
 
 class CallCancelled(Conflict):
@@ -101,7 +101,7 @@ class Judged(Forbidden):
     """Raised when an applicant edits an application after its review."""
 
     zh = "评审通过后，只有征集单位可以修改申报内容。"
-    en = "Only the issuing organisation can edit an approved application."
+    en = "Only the issuing organisation can edit an approved project proposal."
 
 
 class MoreThanGiven(Conflict):

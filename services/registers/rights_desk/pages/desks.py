@@ -1,5 +1,6 @@
 """The pages for appointing desk members, and the menu entries and reminders that only they see."""
 
+from collections.abc import Collection
 from typing import Any
 
 from flask import Response, redirect, request
@@ -10,7 +11,7 @@ from services.registers.rights_desk.cases.members import DESK_MEMBERS, URL
 from services.registers.rights_desk.cases.policy import own_desks
 from services.registers.rights_desk.cases.upkeep import count_work, desk_types
 from shared.cases.pages import CasePages
-from shared.cases.views import CasePage
+from shared.cases.views import CasePage, CaseView
 from shared.pages import Pages, fragment
 from shared.pages.menu import RIGHTS_DESK
 from shared.pages.rendering import empty_fragment
@@ -31,6 +32,9 @@ class DeskMemberPages(CasePages):
             "desks": [desk for desk in desks if user.reaches("coordinator", desk.path)],
             "has_key": store.data_keys.available,
         }
+
+    def rare_transitions(self, case: CaseView) -> Collection[str]:
+        return ("make_head", "end")
 
 
 def blueprints(context: Context) -> list[Pages]:

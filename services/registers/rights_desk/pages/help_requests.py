@@ -1,6 +1,6 @@
 """The desk's pages for help requests."""
 
-from collections.abc import Callable, Sequence
+from collections.abc import Callable, Collection, Sequence
 from dataclasses import replace
 from typing import Any
 
@@ -28,9 +28,11 @@ from services.registers.rights_desk.domain.help_requests import (
     needs_police_report,
     needs_safety_plan,
 )
-from shared.cases import Access, CaseField, CaseView
+from services.registers.rights_desk.pages.transitions import rare_transitions
+from shared.cases import Access, CaseField, CaseView, PageAction
 from shared.cases.display import Names
 from shared.cases.pages import CasePages
+from shared.cases.repository import Permissions
 from shared.cases.schemas import input_schema
 from shared.cases.views import CasePage, HistoryEntry
 from shared.pages import Form, Pages, done, show, t
@@ -38,6 +40,10 @@ from shared.web import allow, current
 
 _MAX_EARLIER_REQUESTS = 10
 _REPORTED_URL, _REPORTED_TITLE = f"{URL}/reported", ("我转交的求助", "Requests I passed on")
+_MEMBER_PAGES = {
+    f"{URL}/register": ("来访登记表", "Export register"),
+    "/desk/retention": ("保管与销毁", "Retention"),
+}
 _WITHOUT_MEDIATION = {name: label for name, label in OUTCOMES.items() if name != "mediation"}
 _REGISTER_FORM = input_schema("help_register_form", exports.REGISTER_INPUTS)
 _RECORD_FORM = input_schema("help_record_form", exports.RECORD_INPUTS)
@@ -67,7 +73,12 @@ class HelpRequestPages(CasePages):
         return blueprint
 
     def list_context(self, page: CasePage) -> dict[str, Any]:
-        return self._desk_context() | {
+        desk = self._desk_context()
+        related = _MEMBER_PAGES if desk["is_member"] else {_REPORTED_URL: _REPORTED_TITLE}
+        return desk | {
+            "new_url": f"{URL}/new" if desk["has_desk"] else "",
+            "new_label": t("有人求助", "Record a request"),
+            "related": [(url, t(*title)) for url, title in related.items() if desk["has_desk"]],
             "organisations": [],
             "waiting": awaiting_user(self.cases, current(), self.context),
             "triage_count": count_in_triage(current(), self.context),
@@ -76,12 +87,12 @@ class HelpRequestPages(CasePages):
     def detail_context(self, case: CaseView) -> dict[str, Any]:
         if not case.has_content:
             return {}
-        own_ids = {desk.id for desk in own_desks(current(), self.context)}
         today = self.context.today.isoformat()
         advisers = [row for row in case.get("advisers", ()) if row["until"] >= today]
         names = Names(HELP_REQUESTS, (), self.context, (row["id"] for row in advisers))
         return {
-            "awaits_user": is_urgent(case) and bool(own_ids & waiting_desk_ids(case)),
+            "awaits_user": self._awaits_user(case),
+            "extra_title": t("提醒情况", "Alerts"),
             "is_dangerous": is_dangerous(case),
             "needs_police_report": needs_police_report(case),
             "needs_safety_plan": needs_safety_plan(case),
@@ -90,6 +101,22 @@ class HelpRequestPages(CasePages):
             "advisers": [(names.person(row["id"]), row["until"]) for row in advisers],
             "same_phone": self._with_same_phone(case) if case.get("phone") else [],
         }
+
+    def detail_actions(self, case: CaseView, permissions: Permissions) -> Sequence[PageAction]:
+        record = PageAction(
+            t("出具求助记录", "Issue dated record"), f"{self.case_url(case)}/record"
+        )
+        return [record] if permissions.can_export else []
+
+    def rare_transitions(self, case: CaseView) -> Collection[str]:
+        return rare_transitions(case)
+
+    def prompted_transitions(self, case: CaseView) -> Collection[str]:
+        return ["acknowledge"] if case.has_content and self._awaits_user(case) else []
+
+    def _awaits_user(self, case: CaseView) -> bool:
+        own_ids = {desk.id for desk in own_desks(current(), self.context)}
+        return is_urgent(case) and bool(own_ids & waiting_desk_ids(case))
 
     def _latest_additions(self, case: CaseView) -> list[HistoryEntry]:
         """Return the sender's messages that are unread, or were last marked as read."""

@@ -1,5 +1,6 @@
 """The pages for reporting and handling incidents."""
 
+from collections.abc import Collection, Sequence
 from typing import Any
 
 from flask import Response, request
@@ -12,8 +13,10 @@ from services.registers.rights_desk.cases.incidents import INCIDENTS, URL, repor
 from services.registers.rights_desk.cases.policy import own_desks
 from services.registers.rights_desk.domain.desks import up_to_county, waiting_desk_ids
 from services.registers.rights_desk.domain.help_requests import needs_police_report
-from shared.cases import CaseView, schemas
+from services.registers.rights_desk.pages.transitions import rare_transitions
+from shared.cases import CaseView, PageAction, schemas
 from shared.cases.pages import CasePages
+from shared.cases.repository import Permissions
 from shared.cases.views import CasePage
 from shared.pages import Form, Pages, done, show, t
 from shared.web import allow, current
@@ -29,13 +32,30 @@ class IncidentPages(CasePages):
     detail_template = "rights_desk/incidents/detail.html"
 
     def list_context(self, page: CasePage) -> dict[str, Any]:
-        return {"waiting": awaiting_user(self.cases, current(), self.context), "organisations": []}
+        return {
+            "waiting": awaiting_user(self.cases, current(), self.context),
+            "organisations": [],
+            "new_label": t("报告事件", "Report an incident"),
+        }
 
     def detail_context(self, case: CaseView) -> dict[str, Any]:
         return {
             "awaits_user": bool(self._own_desk_ids() & waiting_desk_ids(case)),
             "needs_police_report": needs_police_report(case),
+            "extra_title": t("提醒情况", "Alerts"),
         }
+
+    def detail_actions(self, case: CaseView, permissions: Permissions) -> Sequence[PageAction]:
+        label = t("书面报告（Word）", "Written report (Word)")
+        return (
+            [PageAction(label, f"{self.case_url(case)}/report")] if permissions.can_export else []
+        )
+
+    def rare_transitions(self, case: CaseView) -> Collection[str]:
+        return rare_transitions(case)
+
+    def prompted_transitions(self, case: CaseView) -> Collection[str]:
+        return ["acknowledge"]
 
     def new_page(self) -> Response:
         form, fields = Form(self.initial_values()), INCIDENTS.input_fields

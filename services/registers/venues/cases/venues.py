@@ -20,6 +20,7 @@ from shared.cases import (
     CaseType,
     CaseView,
     DetailRow,
+    PageAction,
     Record,
     Transition,
 )
@@ -72,7 +73,7 @@ def _update_dates(change: CaseChange) -> None:
 
 
 def _detail_rows(record: Record, context: Context) -> list[DetailRow]:
-    """Return detail rows for this year's usage, the last activity, the public page and QR sign."""
+    """Return detail rows for this year's usage and the last activity."""
     key, year = record["_id"], context.today.year
     last = context.store.lines.last_days([key]).get(key)
     usage = venue_usage([key], period_of(year), context=context)[key]
@@ -89,10 +90,14 @@ def _detail_rows(record: Record, context: Context) -> list[DetailRow]:
             else t("最近一次活动", "Last activity"),
             on_day(last) if last else t("暂无", "None yet"),
         ),
-        DetailRow(t("公开页面", "Public page"), t("查看", "View page"), f"/places/{key}"),
-        DetailRow(
-            t("门口二维码", "Entrance QR code"), t("打印", "Print"), f"/desk/places/{key}/door"
-        ),
+    ]
+
+
+def _detail_actions(record: Record, context: Context) -> list[PageAction]:
+    key, sign = record["_id"], t("打印门口二维码", "Print entrance sign")
+    return [
+        PageAction(t("查看公开页面", "View public page"), f"/places/{key}"),
+        PageAction(sign, f"/desk/places/{key}/door", "qr-code", is_primary=True),
     ]
 
 
@@ -198,6 +203,7 @@ PLACES = CaseType(
     ),
     on_save=_on_save,
     detail_rows=_detail_rows,
+    detail_actions=_detail_actions,
     **OFFICE_RECORD,
 )
 

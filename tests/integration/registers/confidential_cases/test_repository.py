@@ -648,8 +648,8 @@ def test_a_record_of_an_earlier_release_keeps_its_decision_in_the_history(contex
     record = {"_id": case_id, "organisation_path": PATHS[TOWN], "closed": decision, **decision}
     context.store.database.legacy_loans.insert_one(record)
     loans.apply(case_id, "reopen", by=MEMBER)
-    forms = site.browser(MEMBER).get(f"/desk/loans/{case_id}").forms.values()
-    [form] = (form for form in forms if form.html.select("[value=extend]"))
+    form = site.browser(MEMBER).get(f"/desk/loans/{case_id}").forms[0]
+    form["verdict"] = "extend"
     form.submit(status=303)
     history = loans.history(case_id, by=MEMBER)["items"]
     assert [entry.transition for entry in history] == ["extend", "reopen", "close"]

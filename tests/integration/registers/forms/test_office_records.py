@@ -193,3 +193,16 @@ def test_organiser_adds_and_edits_a_record_on_its_pages(
     page = form.submit().follow()
     assert "Changes saved." in page.text
     assert "新名称" in page.html.select_one("dl").text
+
+
+def test_a_plan_item_has_one_primary_action_and_asks_before_it_is_cancelled(
+    app: Flask, visitor: Any, api: Api
+) -> None:
+    url = f"/desk/tasks/{api('POST', 'tasks', SAMPLES['tasks'][0]).json['task_id']}"
+    page = visitor(app, USER_ID, [("organiser", VILLAGE_PATH)], language="en").get(url)
+    [primary] = page.html.select("main .btn-primary")
+    assert primary.text == "Mark as completed"
+    assert page.html.select_one(".more-items > :last-child summary").text == "Mark as cancelled"
+    cancelled = page.forms[0].submit().follow().html
+    assert cancelled.select_one(".page-header .badge").text == "Cancelled"
+    assert not cancelled.select("main .btn-primary"), "restoring is rare"

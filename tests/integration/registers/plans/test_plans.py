@@ -73,11 +73,11 @@ def test_progress_includes_the_activities_of_assigned_items(
     page = visitor(app, USER_ID, COORDINATOR, language="en").get(
         f"/desk/plan/2026?organisation_id={TOWN}"
     )
-    assert (
-        "Sessions held: 2 of 40, 5% complete, 38 to go, 3 including scheduled, 11 behind schedule"
-        in page.text
-    )
-    assert "People reached: 250 of 10000, 2.5% complete, 9750 to go, 3095 behind" in page.text
+    rows = [" ".join(row.text.split()) for row in page.html.select(".item .columns > div")]
+    assert rows[:2] == [
+        "Sessions held: 2 of 40, 38 to go, 3 including scheduled 11 behind schedule 5% complete",
+        "People reached: 250 of 10000, 9750 to go 3095 behind schedule 2.5% complete",
+    ]
     details = page.click("家教巡回报告").html.select("dl")[1].text
     assert "2 / 40" in details
 
@@ -176,7 +176,7 @@ def test_coordinator_copies_assigns_and_exports_the_plan_on_its_pages(
 ) -> None:
     deliver([talk("one", MARCH, item, guests=250)])
     browser = visitor(app, USER_ID, COORDINATOR, language="en")
-    page = browser.get(f"/desk/plan/2027?organisation_id={TOWN}").forms[1].submit().follow()
+    page = browser.get(f"/desk/plan/2027?organisation_id={TOWN}").forms[0].submit().follow()
     assert "1 item copied." in page.text
     assert TASK["title"] in page.text
     form = browser.get(f"/desk/tasks/{item}").click("Assign item").forms[0]

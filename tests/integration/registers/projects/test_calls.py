@@ -241,7 +241,7 @@ def test_coordinator_adds_judges_and_signs_applications_on_the_pages(
     text = page.html.text
     assert "春风社工中心 · 申请40,000元 · 自筹20%，符合优先条件 · 已申报" in text
     assert "0 / 100,000" in text
-    form = page.click("新增申报").forms[0]
+    form = page.click("新增项目申报").forms[0]
     assert (form["call_id"].value, form["organisation_id"].value) == (call, TOWN)
     for name, value in {"title": "第二个", "starts": "2026-04-01", "ends": "2026-10-01"}.items():
         form[name] = value
@@ -262,13 +262,13 @@ def test_coordinator_adds_judges_and_signs_applications_on_the_pages(
     assert page.request.path.startswith("/desk/projects/")
     assert "40,000 / 100,000" in browser.get(f"/desk/calls/{call}").text
     clock.now = datetime(2026, 3, 6, 4, tzinfo=UTC)
-    assert "新增申报" not in browser.get(f"/desk/calls/{call}").text
+    assert "新增项目申报" not in browser.get(f"/desk/calls/{call}").text
 
 
 def test_a_village_applies_to_the_town(app: Flask, visitor: Any, call: str) -> None:
     """The village chooses the call from a list, but cannot open the call's page."""
     browser = visitor(app, USER_ID, VILLAGER, language="en")
-    form = browser.get("/desk/applications").click("Add application").forms[0]
+    form = browser.get("/desk/applications").click("Add project proposal").forms[0]
     assert "公益创投 (closes Thu 5 Mar)" in form.text
     for name, value in {**APPLICATION, "call_id": call}.items():
         form[name] = str(value)

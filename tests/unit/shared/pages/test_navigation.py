@@ -70,6 +70,16 @@ def test_a_record_has_breadcrumbs_instead_of_the_sections_tabs():
     assert labels(trail) == ["Volunteers", "Teams", "River Guardians"]
 
 
+def test_another_years_plan_keeps_the_tabs_but_its_table_does_not():
+    assert labels(build_navigation("/desk/plan/2027", ORGANISER).tabs())[0] == "Work plan"
+    assert build_navigation("/desk/plan/2027/table", ORGANISER).tabs() == []
+
+
+def test_an_unlisted_page_leads_back_to_its_tab():
+    trail = build_navigation("/desk/retention", COORDINATOR).breadcrumbs(None)
+    assert labels(trail) == ["Reports", "Registers"]
+
+
 def test_each_page_and_each_name_appears_once_in_the_menu():
     pages = [page for section in MENU for tab in section.tabs for page in tab.pages]
     for field in ("href", "zh", "en"):
