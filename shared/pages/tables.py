@@ -37,11 +37,11 @@ def as_columns(columns: Iterable[object]) -> list[Column]:
     return [item if isinstance(item, Column) else Column(item) for item in columns if item]
 
 
-def cell_attributes(columns: Sequence[Column]) -> Callable[[], Markup]:
+def cell_attributes(columns: Sequence[Column], is_stacked: bool = True) -> Callable[[], Markup]:
     """Return a function that gives the attributes of the next cell, row after row."""
     return cycle(
         attributes(
-            data_label=not column.is_hidden and column.label,
+            data_label=is_stacked and not column.is_hidden and column.label,
             **{"class": column.is_number and "number"},
         )
         for column in columns

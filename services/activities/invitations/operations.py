@@ -134,8 +134,17 @@ class SentInvitation(TypedDict):
     status: str  # pending | declined | signed_up | sign_up_ended
 
 
-def suggest_people(vacancy: Vacancy, context: Context) -> list[Suggestion]:
-    """Return the most suitable people in the caller's scope. Raises the errors of check_open."""
+def suggest_people(
+    vacancy: Vacancy,
+    context: Context,
+    *,
+    limit: int = MAX_SUGGESTIONS,
+    max_ranked: int = _MAX_RANKED,
+) -> list[Suggestion]:
+    """Return the most suitable of the first ``max_ranked`` people in the caller's scope.
+
+    Raises the errors of check_open.
+    """
     check_open(vacancy, context)
     screening, paths = load_screening(vacancy, context), vacancy.caller.paths("organiser")
     staff = {vacancy.caller.volunteer_id, vacancy.activity["person_in_charge_id"]}
@@ -143,7 +152,7 @@ def suggest_people(vacancy: Vacancy, context: Context) -> list[Suggestion]:
     suitable = (
         row for row in candidates if row["_id"] not in staff and not screening.obstacle(row)
     )
-    ranked = _rank(list(islice(suitable, _MAX_RANKED)), vacancy.activity, context)[:MAX_SUGGESTIONS]
+    ranked = _rank(list(islice(suitable, max_ranked)), vacancy.activity, context)[:limit]
     _log_access(vacancy.caller, vacancy.activity, len(ranked), context)
     return ranked
 

@@ -1,5 +1,8 @@
 """Pages for inviting volunteers to a shift, and for replying to an invitation."""
 
+from collections.abc import Iterable, Mapping
+from typing import NamedTuple
+
 from flask import Response, request
 
 from services.activities.context import Context
@@ -20,13 +23,11 @@ from services.activities.programme.operations.permissions import get_managed_act
 from shared.pages import Bilingual, Form, Pages, done, fragment, show, t
 from shared.web import allow, current
 
-_REASONS = {
+REASONS = {
     "qualified": Bilingual("具备所需资格", "Has the required qualifications"),
     "team_member": Bilingual("指定服务队队员", "In a selected team"),
     "available": Bilingual("该时段通常有空", "Usually available at this time"),
-    "similar_activity": Bilingual(
-        "近一年参加过同类活动", "Attended a similar activity in the past year"
-    ),
+    "similar_activity": Bilingual("近一年参加过同类活动", "Similar activity in the past year"),
     "recently_active": Bilingual("近一年参加过活动", "Active in the past year"),
     "same_organisation": Bilingual("属于主办单位", "Belongs to the host organisation"),
     "no_clash": Bilingual("无时间冲突", "No other shift at this time"),
@@ -121,6 +122,24 @@ def _confirmation(result: InvitationResult) -> tuple[str, str]:
     return zh, en
 
 
+class _Choice(NamedTuple):
+    """A person who can be invited."""
+
+    volunteer_id: str
+    name: str
+    number: str
+    reasons: str
+    is_ticked: bool
+
+
+class _Group(NamedTuple):
+    """People who share a reply or an obstacle. ``names`` leaves out those the user may not see."""
+
+    label: Bilingual
+    size: int
+    names: str
+
+
 def _render_invite_page(vacancy: Vacancy, form: Form, context: Context) -> Response:
     listing, is_preview = Form(), "volunteer_ids" in request.form
 
@@ -131,6 +150,10 @@ def _render_invite_page(vacancy: Vacancy, form: Form, context: Context) -> Respo
         return invitations_operations.preview_invitations(vacancy, ids, context)
 
     people, skipped = listing.result if listing.attempt(list_people) else ([], [])
+    ticked = len(people) if is_preview else 0 if form.sent else vacancy.free
+    sent = invitations_operations.list_sent_invitations(
+        vacancy.shift["shift_id"], current(), context
+    )
     return show(
         "invitations/invite.html",
         title=t("邀请志愿者", "Invite volunteers"),
@@ -139,13 +162,34 @@ def _render_invite_page(vacancy: Vacancy, form: Form, context: Context) -> Respo
         vacancy=vacancy,
         form=form,
         listing=listing,
-        is_preview=is_preview,
-        people=people,
-        skipped=skipped,
-        sent=invitations_operations.list_sent_invitations(
-            vacancy.shift["shift_id"], current(), context
-        ),
-        reasons=_REASONS,
-        obstacles=_OBSTACLES,
-        replies=_REPLIES,
+        heading_text=t(f"可以邀请：{len(people)}人", f"Can be invited: {len(people)}")
+        if is_preview
+        else t("推荐人选", "Suggested volunteers"),
+        roles=[] if is_preview or len(vacancy.shift["roles"]) == 1 else vacancy.shift["roles"],
+        people=[
+            _Choice(
+                row["volunteer_id"],
+                row["name"],
+                row["number"],
+                " · ".join(str(REASONS[reason]) for reason in row["reasons"]),
+                index < ticked,
+            )
+            for index, row in enumerate(people)
+        ],
+        skipped=_group_names(((row["reason"], row["name"]) for row in skipped), _OBSTACLES),
+        sent=_group_names(((row["status"], row["name"]) for row in sent), _REPLIES),
+        has_directory=current().has("coordinator"),
     )
+
+
+def _group_names(
+    people: Iterable[tuple[str, str | None]], labels: Mapping[str, Bilingual]
+) -> list[_Group]:
+    """Group (key, name) pairs under the key's label."""
+    by_key: dict[str, list[str | None]] = {}
+    for key, name in people:
+        by_key.setdefault(key, []).append(name)
+    return [
+        _Group(labels[key], len(names), t("、", ", ").join(filter(None, names)))
+        for key, names in sorted(by_key.items())
+    ]

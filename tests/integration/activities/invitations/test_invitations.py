@@ -96,7 +96,7 @@ def test_invitations_are_sent_and_answered_on_pages(service):
     activity = service.publish_activity(shifts=[shift_fields(service, places=1)])
     people = first, second, third = service.put_volunteers(3)
     page = browser(service, service.organiser_headers()).get(f"/organise/{activity['activity_id']}")
-    page = page.click("Invite volunteers")
+    page = page.click("Invite volunteers", index=0)
     form = next(form for form in page.forms.values() if "note" in form.fields)
     form["volunteer_ids"] = []
     assert "Select at least one person" in form.submit(status=422)
