@@ -6,6 +6,7 @@ the organiser's roll call. ``browsers.open_in_profile(profile, user)`` opens a p
 that user, with the profile's screen width, language and JavaScript setting.
 """
 
+import re
 from datetime import timedelta
 
 from playwright.sync_api import Page, expect
@@ -13,6 +14,7 @@ from playwright.sync_api import Page, expect
 from tests.browser import page_checks
 from tests.browser.browser_sessions import Browsers
 from tests.browser.office_steps import (
+    choose_filter,
     downloaded,
     expect_confirmation,
     open_office_page,
@@ -28,14 +30,14 @@ ROSTERS_URL = "/office/rosters"
 def test_a_coordinator_filters_saves_and_exports_a_roster(
     browsers: Browsers, office: SampleOffice, profile: BrowserProfile
 ) -> None:
-    """Nobody is listed before a search. Deleting a saved view asks for confirmation."""
+    """The roster opens on this week, which the coordinator narrows to one person."""
     name, (activity, present, other) = (
         f"在现场的人 {profile}",
         check_in_one_of_two(office, f"有名单 {profile}"),
     )
     with browsers.open_in_profile(profile, "coordinator") as page:
         open_office_page(page, ROSTERS_URL)
-        assert page.locator("main table").count() == 0
+        expect(page.locator("main .chip[aria-current]")).to_have_text(re.compile("本周|This week"))
         filter_by_presence(page, office, activity, present)
         assert page_checks.layout(page) == []
         [row] = page.locator("main tbody tr").all()
@@ -53,9 +55,7 @@ def test_a_coordinator_filters_saves_and_exports_a_roster(
         expect(page.locator("main tbody tr")).to_have_count(1)
         expect(page.locator("#f-presence")).to_have_value("in")
         open_office_page(page, ROSTERS_URL)
-        saved_view = page.locator("main li", has=page.get_by_role("link", name=name))
-        saved_view.locator("summary").click()
-        submit_form(saved_view)
+        submit_form(page.locator("#views li", has_text=name))
         expect_confirmation(page)
         assert page.get_by_role("link", name=name).count() == 0
 
@@ -71,11 +71,13 @@ def check_in_one_of_two(office: SampleOffice, title: str) -> tuple[Plain, Person
 def filter_by_presence(page: Page, office: SampleOffice, activity: Plain, present: Person) -> None:
     """Filter by organisation, activity, name and presence. Shifts are offered after that."""
     search = page.locator(f"form[action='{ROSTERS_URL}']")
-    search.locator("[name=organisation_id]").select_option(office.organiser.organisation_id)
+    search.locator("summary").last.click()
     search.locator("[name=activity_id]").select_option(activity["activity_id"])
     search.locator("[name=q]").fill(present.name)
-    search.locator("summary").click()
+    search.locator("[name=to]").fill("")
     search.locator("[name=presence]").select_option("in")
-    submit_form(search)
-    page.locator("#filters > summary").click()
+    with page.expect_navigation():
+        submit_form(search.locator("details[open]"))
+    choose_filter(search.locator("[name=organisation_id]"), value=office.organiser.organisation_id)
+    search.locator("summary").last.click()
     expect(page.locator("#f-shift_id")).to_be_visible()

@@ -1,7 +1,7 @@
 """Office pages to search and export rosters, save views and read the access log."""
 
 from datetime import date, datetime, time, timedelta
-from typing import Any
+from typing import Any, NamedTuple
 from urllib.parse import urlencode
 
 from flask import Response, request
@@ -22,9 +22,12 @@ from services.activities.settings import ActivitySettings
 from services.activities.sign_ups.domain.roster_rows import EXTRA_FIELDS, FLAG_LABELS, STATUS_LABELS
 from services.activities.sign_ups.operations.roster_access import Criteria
 from services.activities.store import Store
-from shared.pages import Bilingual, Form, Pages, done, show, t
-from shared.pages.words import day, when
+from shared.language.english import agree
+from shared.pages import Bilingual, Form, Pages, Undo, done, show, t
+from shared.pages.navigation import Link
+from shared.pages.words import day, on_day, when
 from shared.refusal import Invalid
+from shared.security.auth import Identity
 from shared.web import allow, current
 from shared.web.problems import language
 
@@ -47,6 +50,21 @@ SORTS = {
     "status": Bilingual("按状态", "By status"),
     "check_in": Bilingual("按签到时间，先早后晚", "By check-in, earliest first"),
     "-check_in": Bilingual("按签到时间，先晚后早", "By check-in, latest first"),
+}
+_STATUS_TONES = {
+    "accepted": "success",
+    "applied": "info",
+    "waitlisted": "warning",
+    "no_show": "danger",
+}
+_LOGGED_ACTIONS = {
+    "page": Bilingual("在线查看", "Viewed"),
+    "csv": Bilingual("导出 CSV", "Exported as CSV"),
+    "xlsx": Bilingual("导出 XLSX", "Exported as XLSX"),
+    "paper": Bilingual("打印", "Opened for printing"),
+    "offline": Bilingual("下载用于离线点名", "Downloaded for an offline roll call"),
+    "walk_in": Bilingual("现场登记时查找", "Searched for a walk-in"),
+    "emergency": Bilingual("查看紧急联系人", "Viewed emergency contacts"),
 }
 
 
@@ -85,7 +103,7 @@ def to_api_params(filters: dict[str, Any], settings: ActivitySettings) -> dict[s
 
     Raises NotADay.
     """
-    params = {name: ",".join(v) if isinstance(v, list) else v for name, v in filters.items()}
+    params = _join_statuses(filters)
     for name, offset in (("from", 0), ("to", 1)):
         if name in params:
             params[name] = _midnight(params[name], offset, settings, name)
@@ -105,20 +123,7 @@ def _add_search_route(routes: Pages, context: Context) -> None:
     @allow("volunteer")
     def search_rosters() -> Response:
         filters, caller = read_filters(request.args), current()
-        form = Form(filters)
-
-        def search() -> RosterPage:
-            cursor = request.args.get("cursor")
-            params = to_api_params(filters, context.settings) | (
-                {"cursor": cursor} if cursor else {}
-            )
-            args = RosterArgs().load(params | {"limit": str(_PAGE_SIZE)})
-            sort, cursor, limit = args.pop("sort"), args.pop("cursor"), args.pop("limit")
-            return read_roster_page(Criteria(**args), sort, cursor, limit, caller, context=context)
-
-        # Every read goes into the access log, so load nothing until the user searches.
-        searched = bool(filters or "show" in request.args) and form.attempt(search)
-        page = form.result if searched else None
+        cursor = request.args.get("cursor", "")
         choices = roster_choices(
             caller,
             filters.get("organisation_id"),
@@ -126,23 +131,135 @@ def _add_search_route(routes: Pages, context: Context) -> None:
             store=context.store,
             now=context.clock(),
         )
+        if not filters and "show" not in request.args:
+            filters = _default_filters(caller, choices, context.today)
+        form, options = Form(filters), _filter_options(choices, filters)
+
+        def search() -> RosterPage:
+            params = to_api_params(filters, context.settings) | (
+                {"cursor": cursor} if cursor else {}
+            )
+            args = RosterArgs().load(params | {"limit": str(_PAGE_SIZE)})
+            sort, after, limit = args.pop("sort"), args.pop("cursor"), args.pop("limit")
+            return read_roster_page(Criteria(**args), sort, after, limit, caller, context=context)
+
+        page = form.result if (filters or "show" in request.args) and form.attempt(search) else None
         return show(
             "rosters/rosters.html",
-            title=t("花名册", "Rosters"),
+            title=t("花名册", "Roster"),
             status=form.status,
             form=form,
             roster=page,
-            choices=_filter_options(choices),
-            active_filters=filters,
+            summary=_summarise(page) if page else "",
+            choices=options,
+            chips=_build_chips(filters, form, options, context.today),
+            active_filters=_join_statuses(filters),
             views=_saved_views(context.store),
-            teams=team_names(page["items"], store=context.store) if page else {},
+            teams=_join_team_names(page, context.store) if page else {},
             quick=_quick_filters(context.today),
             query=urlencode(filters, doseq=True),
-            first=not request.args.get("cursor"),
+            tab_queries=_schedule_queries(filters, form),
+            # Links keep the filters, also the default ones, which the URL does not state.
+            there=lambda **changes: _roster_url(filters | {"cursor": cursor} | changes),
+            is_first=not cursor,
+            has_log=caller.has("coordinator"),
             statuses=STATUS_LABELS,
+            status_tones=_STATUS_TONES,
             flag_labels=FLAG_LABELS,
             extra_fields=EXTRA_FIELDS,
         )
+
+
+def _default_filters(caller: Identity, choices: Choices, today: date) -> dict[str, Any]:
+    """Return this week in the caller's organisations or first team, if they have either."""
+    week, paths = _week_filters(today) | {"sort": "start"}, caller.paths("organiser")
+    if "/" in paths and choices.organisations:
+        return week | {"organisation_id": choices.organisations[0]["_id"]}
+    if paths:
+        return week
+    return week | {"team_id": choices.teams[0]["_id"]} if choices.teams else {}
+
+
+def _week_filters(day: date) -> dict[str, str]:
+    monday = day - timedelta(days=day.weekday())
+    return {"from": str(monday), "to": str(monday + timedelta(days=6))}
+
+
+def _roster_url(filters: dict[str, Any]) -> str:
+    params = {name: value for name, value in filters.items() if value}
+    return f"{BASE_PATH}?{urlencode({'show': '1', **params}, doseq=True)}"
+
+
+def _join_statuses(filters: dict[str, Any]) -> dict[str, str]:
+    return {name: ",".join(v) if isinstance(v, list) else v for name, v in filters.items()}
+
+
+class _Chips(NamedTuple):
+    periods: list[Link]
+    removable: list[Link]  # the filters in use that have no chip of their own
+    has_hidden_error: bool
+
+
+def _build_chips(
+    filters: dict[str, Any], form: Form, options: dict[str, Options], today: date
+) -> _Chips:
+    no_period = {"from": "", "to": ""}
+    periods = {
+        t("本周", "This week"): _week_filters(today),
+        t("今天", "Today"): {"from": str(today), "to": str(today)},
+        t("下周", "Next week"): _week_filters(today + timedelta(days=7)),
+    }
+    chosen = {name: filters.get(name, "") for name in no_period}
+    links = [
+        Link(_roster_url(filters | (no_period if days == chosen else days)), label, days == chosen)
+        for label, days in periods.items()
+    ]
+    removable = []
+    if chosen != no_period and chosen not in periods.values() and form.status == 200:
+        label = " – ".join(on_day(text) if text else "…" for text in chosen.values())
+        removable.append(Link(_roster_url(filters | no_period), label))
+    labels = {
+        "activity_id": dict(options["activities"]).get(filters.get("activity_id", "")),
+        "shift_id": dict(options["shifts"]).get(filters.get("shift_id", "")),
+        "presence": dict(options["presences"]).get(filters.get("presence", "")),
+        "phone_tail": t("电话尾号 ", "Phone ending in ") + filters.get("phone_tail", ""),
+    }
+    for name, text in labels.items():
+        if name in filters and text:
+            dependent = {"shift_id": ""} if name == "activity_id" else {}
+            removable.append(Link(_roster_url(filters | dependent | {name: ""}), text))
+    return _Chips(links, removable, bool(form.errors.keys() & {*labels, *no_period, "sort"}))
+
+
+def _schedule_queries(filters: dict[str, Any], form: Form) -> dict[str, str]:
+    """Return the query strings with which the schedule's tabs keep the date and the filters."""
+    params = {
+        name: text for name, text in filters.items() if name in ("organisation_id", "team_id")
+    }
+    params |= {"date": filters["from"]} if "from" in request.args and "from" in filters else {}
+    schedule = urlencode(params) if form.status == 200 else ""
+    tabs = dict.fromkeys((f"/office/schedule{end}" for end in ("", "/day", "/month")), schedule)
+    return tabs | {BASE_PATH: urlencode(filters, doseq=True)}
+
+
+def _summarise(page: RosterPage) -> str:
+    """Return the total and the counts by status, which only the first page has."""
+    if not (counts := page["counts"]):
+        return ""
+    total = sum(counts.values())
+    text = t(f"共 {total} 人次", agree(f"{total} sign-up[s]", total))
+    text += "" if page["counted_all"] else t("以上", " or more")
+    parts = [f"{t(*STATUS_LABELS[status])} {count}" for status, count in sorted(counts.items())]
+    return text + t("：", ": ") + t("、", ", ").join(parts)
+
+
+def _join_team_names(page: RosterPage, store: Store) -> dict[str, str]:
+    """Return each row's teams as one text, by sign-up id."""
+    names, comma = team_names(page["items"], store=store), t("、", ", ")
+    return {
+        row["sign_up_id"]: comma.join(names[key] for key in row["team_ids"] if key in names)
+        for row in page["items"]
+    }
 
 
 def _saved_views(store: Store) -> list[dict[str, Any]]:
@@ -186,10 +303,7 @@ def _add_saved_view_routes(routes: Pages, store: Store) -> None:
     @routes.post("/views")
     @allow("volunteer")
     def save_view() -> Response:
-        filters, form = read_filters(request.form), Form()
-        saved_filters = {
-            name: ",".join(v) if isinstance(v, list) else v for name, v in filters.items()
-        }
+        saved_filters, form = _join_statuses(read_filters(request.form)), Form()
 
         def work() -> None:
             view = ViewInput().load({"name": request.form.get("name", ""), "words": saved_filters})
@@ -210,8 +324,10 @@ def _add_saved_view_routes(routes: Pages, store: Store) -> None:
     @routes.post("/views/<string:view_id>/delete")
     @allow("volunteer")
     def delete_view(view_id: str) -> Response:
+        view = next((row for row in _saved_views(store) if row["_id"] == view_id), None)
         store.roster_views.delete(current().volunteer_id, view_id)
-        return done(BASE_PATH, "查询已删除。", "View deleted.")
+        undo = Undo(f"{BASE_PATH}/views", view["words"] | {"name": view["name"]}) if view else None
+        return done(BASE_PATH, "查询已删除。", "View deleted.", undo=undo)
 
 
 def _add_access_log_route(routes: Pages, store: Store) -> None:
@@ -224,15 +340,17 @@ def _add_access_log_route(routes: Pages, store: Store) -> None:
             "rosters/access_log.html",
             title=t("花名册访问记录", "Roster access log"),
             entries=list_access_log(current(), store=store, **args),
-            statuses=STATUS_LABELS,
-            back=(BASE_PATH, t("花名册", "Rosters")),
+            actions=_LOGGED_ACTIONS,
         )
 
 
-def _filter_options(choices: Choices) -> dict[str, Options]:
-    """Return (value, label) options for each filter, indenting organisations by depth."""
+def _filter_options(choices: Choices, filters: dict[str, Any]) -> dict[str, Options]:
+    """Return (value, label) options for each filter, indenting organisations by depth.
+
+    A chosen id that is not on offer is added, so that changing one chip keeps the other filters.
+    """
     min_depth = min((unit["path"].count("/") for unit in choices.organisations), default=0)
-    return {
+    options = {
         "organisations": [
             (unit["_id"], "　" * (unit["path"].count("/") - min_depth) + unit["name"])
             for unit in choices.organisations
@@ -247,6 +365,15 @@ def _filter_options(choices: Choices) -> dict[str, Options]:
         "statuses": [(value, t(*texts)) for value, texts in STATUS_LABELS.items()],
         "sorts": [(value, str(text)) for value, text in SORTS.items()],
     }
+    for key, name, label in (
+        ("organisations", "organisation_id", t("所选组织", "Chosen organisation")),
+        ("teams", "team_id", t("所选服务队", "Chosen team")),
+        ("activities", "activity_id", t("所选活动", "Chosen activity")),
+        ("shifts", "shift_id", t("所选场次", "Chosen shift")),
+    ):
+        if name in filters and filters[name] not in dict(options[key]):
+            options[key].append((filters[name], label))
+    return options
 
 
 def _quick_filters(today: date) -> list[tuple[str, str]]:
@@ -254,7 +381,6 @@ def _quick_filters(today: date) -> list[tuple[str, str]]:
     month_start = today.replace(day=1)
     last_month_end = month_start - timedelta(days=1)
     return [
-        (t("今天的名单", "Today"), f"from={today}&to={today}"),
         (t("本月到场", "Attended this month"), f"from={month_start}&to={today}&presence=came"),
         (
             t("上月到场", "Attended last month"),

@@ -6,6 +6,7 @@ from datetime import datetime, timedelta
 from typing import Any
 
 from services.activities.programme.domain.records import Activity, Shift
+from services.activities.sign_ups.domain.roster_rows import RosterRow
 from services.activities.store import Store
 from shared.security.auth import Identity
 from shared.storage.mongo import Document
@@ -57,7 +58,7 @@ def roster_choices(
     )
 
 
-def team_names(rows: Iterable[Document], *, store: Store) -> dict[str, str]:
+def team_names(rows: Iterable[RosterRow], *, store: Store) -> dict[str, str]:
     """Return the names of the teams in these roster rows, keyed by team id."""
     ids = {team_id for row in rows for team_id in row["team_ids"]}
     return {key: team["name"] for key, team in store.copies.teams(ids).items()}

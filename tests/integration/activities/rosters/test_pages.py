@@ -36,22 +36,29 @@ def browser(service: ActivitiesService, full_activity: Document) -> Any:
 
 
 def names(page: Any) -> list[str]:
-    return [cell.text for cell in page.html.select("tbody strong")]
+    return [cell.text.strip() for cell in page.html.select("tbody .person")]
 
 
-def test_page_shows_no_personal_data_before_a_search(
+def test_page_opens_on_this_weeks_people_and_sorting_keeps_the_week(
     service: ActivitiesService, browser: Any
 ) -> None:
+    later = service.publish_activity(shifts=[shift_fields(service, hours=49 + 7 * 24)])
+    service.sign_up(shift_id_of(later), service.put_volunteer(name="周下周"))
+    service.clock.advance(hours=48)
+    browser = browser_for(service, ORGANISER, COORDINATOR)
     page = browser.get("/office/rosters")
-    assert "李0" not in page.text
-    assert "请选择条件后点击" in page.text
-    assert service.store.database["looks"].count_documents({}) == 0
+    assert len(names(page)) == 10
+    [log_entry] = service.store.database["looks"].find()
+    assert log_entry["rows"] == 10
+    assert len(names(page.click("姓名"))) == 10
+    assert names(page.click("下周")) == ["周下周"]
+    assert len(names(browser.get("/office/rosters?show=1"))) == 11
 
 
 def test_search_shows_all_rows_with_counts_and_is_logged(
     service: ActivitiesService, browser: Any
 ) -> None:
-    page = browser.get("/office/rosters").forms[0].submit()
+    page = browser.get("/office/rosters?show=1")
     assert len(names(page)) == 10
     assert "共 10 人次：已录取 8、候补 2" in main_text(page)
     assert "13800138000" in page.text
@@ -60,7 +67,7 @@ def test_search_shows_all_rows_with_counts_and_is_logged(
 
 
 def test_filters_apply_and_stay_in_the_form(browser: Any, full_activity: Document) -> None:
-    form = browser.get("/office/rosters").forms[0]
+    form = browser.get("/office/rosters?show=1").forms[0]
     form["activity_id"] = full_activity["activity_id"]
     form.set("status", True, index=2)
     form["sort"] = "-start"
@@ -149,17 +156,18 @@ def test_coordinator_saves_opens_and_deletes_a_private_view(
 ) -> None:
     page = browser.get("/office/rosters?status=accepted&status=waitlisted&sort=-start")
     save = form_posting_to(page, "/office/rosters/views")
-    save["name"] = "<b>本周</b>"
+    save["name"] = "<b>常用</b>"
     page = save.submit().follow()
     assert "查询已保存。" in page.text
-    assert "&lt;b&gt;本周&lt;/b&gt;" in page.text
-    opened = page.click("本周")
+    assert "&lt;b&gt;常用&lt;/b&gt;" in page.text
+    opened = page.click("常用")
     assert len(names(opened)) == 10
-    assert opened.forms[1]["sort"].value == "-start"
+    assert opened.forms[0]["sort"].value == "-start"
     other = browser_for(service, "0b" * 12, COORDINATOR).get("/office/rosters")
-    assert "本周" not in other.text
+    assert "常用" not in other.text
     page = form_posting_to(opened, "/delete").submit().follow()
     assert "我保存的查询" not in page.text
+    assert len(names(page.forms["undo"].submit().follow().click("常用"))) == 10
 
 
 def test_saved_views_need_a_name_and_are_limited_in_number(
@@ -195,6 +203,7 @@ def test_access_and_masking_depend_on_the_users_role(
     assert names(page) == ["李某"]
     assert "138****8000" in page.text
     assert "13800138000" not in page.text
+    assert browser_for(service, leader).get("/office/rosters").forms[0]["team_id"].value == team
     elsewhere = browser_for(service, "0e" * 12, [("coordinator", PATHS[OTHER])])
     wrong = elsewhere.get(f"/office/rosters?organisation_id={TOWN}", status=403)
     assert "李" not in main_text(wrong)
@@ -207,10 +216,11 @@ def test_root_administrator_must_choose_an_organisation(
 ) -> None:
     everywhere = browser_for(service, "0f" * 12, [("administrator", "/")])
     page = everywhere.get("/office/rosters?show=1", status=422)
-    assert page.html.find(id="e-organisation_id")
+    assert page.html.select("#trouble a[href='#f-organisation_id']")
     form = page.forms[0]
     form["organisation_id"] = COUNTY
     assert len(names(form.submit())) == 10
+    assert everywhere.get("/office/rosters").forms[0]["organisation_id"].value == COUNTY
 
 
 def test_page_is_available_in_english(service: ActivitiesService, full_activity: Document) -> None:
