@@ -17,6 +17,8 @@ from services.registers.forms import pages as forms_pages
 from services.registers.office import api as office_api
 from services.registers.office.cases.catalogue import KINDS
 from services.registers.office.pages import home, records
+from services.registers.overview import api as overview_api
+from services.registers.overview import pages as overview_pages
 from services.registers.plans import api as plans_api
 from services.registers.plans import pages as plans_pages
 from services.registers.projects import pages as projects_pages
@@ -52,6 +54,7 @@ def api_blueprints(context: Context) -> list[Blueprint]:
         task_api("registers", partial(list_tasks, context=context)),
         forms_api.blueprint(context, KINDS),
         figures_api.figures_blueprint(context),
+        overview_api.blueprint(context),
         plans_api.blueprint(context),
         catalogue.registers_blueprint(context),
         catalogue.layouts_blueprint(context),
@@ -89,6 +92,7 @@ def page_blueprints(context: Context) -> list[Pages]:
         today_pages.pages(context),
         _status_pages(context.store),
         reports_pages.pages(context),
+        overview_pages.pages(context),
         rows.pages(context),
         case_statistics.pages(context),
         records.retention_pages(context),

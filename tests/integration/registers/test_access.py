@@ -31,6 +31,7 @@ ROUTES = {
     "POST /api/v1/registers/<string:name>/export": "/api/v1/registers/families/export",
     "GET /api/v1/figures": f"/api/v1/figures?what=session&{_DAYS}",
     "GET /api/v1/figures/cases": "/api/v1/figures/cases?type=unknown",
+    "GET /api/v1/overview/volunteering": "/api/v1/overview/volunteering",
     "GET /api/v1/reports/<string:year>": "/api/v1/reports/2026",
     "GET /api/v1/plans/<int(min=2000, max=2100):year>": "/api/v1/plans/2026",
     "GET /api/v1/forms/<string:name>": "/api/v1/forms/places",
@@ -50,6 +51,7 @@ ROUTES = {
 }
 FOR_ORGANISERS = (
     "/api/v1/forms/",
+    "/api/v1/overview/",
     "/api/v1/plans/",
     "/api/v1/registers/",
     "/api/v1/search/",

@@ -20,11 +20,12 @@ from deploy.verify.readers import open_databases
 from services.hours import consumers as hours_consumers
 from services.hours.ledger.operations.reversal import reverse_journal
 from services.hours.settings import HoursSettings
+from services.hours.statistics.domain import Period as Months
 from services.hours.statistics.views import (
     annual_statistics,
-    annual_totals,
     public_figures,
     totals_by_kind,
+    totals_by_organisation,
 )
 from services.hours.store import Store as HoursStore
 from services.registers import consumers as registers_consumers
@@ -182,7 +183,7 @@ class Office:
         ]
         sessions = numbers["held.sessions"].value
         for rows in (
-            annual_totals(key, year, by=STAFF, store=store)["by_organisation"],
+            self.by_organisation(key, year),
             totals_by_kind([self.path(key)], year, store=store),
         ):
             assert totals(rows) == totals([annual])
@@ -197,11 +198,15 @@ class Office:
         assert [target.reached for target in targets] == [sessions, annual["active"]]
         return [*totals([annual]), sessions, annual["registered"], annual["new"]]
 
+    def by_organisation(self, key, year):
+        months = Months(f"{year}-01", f"{year}-12")
+        return totals_by_organisation(key, months, STAFF, store=self.hours.store)["items"]
+
     def check_overview(self, key, year, reported):
         """Compare with the hour totals and the report's [volunteers, attendances, hours]."""
         hours, people, _ = OverviewFigures(self.registers).overview(key, year, STAFF)["measures"]
         assert [row["total"]["current"]["value"] for row in (people, hours)] == reported[::2]
-        ledger = annual_totals(key, year, by=STAFF, store=self.hours.store)
+        ledger = annual_statistics(key, year, STAFF, context=self.hours)
         assert {
             f"{year}-{row['month']:02}": value
             for row in hours["months"]
@@ -211,7 +216,7 @@ class Office:
             row["organisation_id"]: value
             for row in hours["organisations"]
             if (value := row["current"]["value"])
-        } == hours_by(ledger["by_organisation"], "organisation_id")
+        } == hours_by(self.by_organisation(key, year), "organisation_id")
 
     def findings(self):
         return [

@@ -11,7 +11,6 @@ from services.hours.page_helpers.pages.office import OfficeContext
 from services.hours.statistics.domain import Period
 from services.hours.statistics.views import (
     annual_statistics,
-    paths_in_scope,
     totals_by_kind,
     totals_by_organisation,
 )
@@ -86,7 +85,7 @@ def _load_totals(key: str, year: int, cache: TtlCache, context: OfficeContext) -
     statistics = annual_statistics(key, year, by, context=context)
     breakdowns = []
     if statistics["by_month"] or statistics["by_kind"]:
-        paths = paths_in_scope(key, by=by, store=store)
+        paths = [store.copies.known_organisation(key)["path"]]
         kinds = cache.get_or_compute(
             (year, *paths), lambda: totals_by_kind(paths, year, store=store)
         )

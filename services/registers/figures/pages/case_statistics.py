@@ -53,6 +53,7 @@ def pages(context: Context) -> Pages:
             f"statistics-{year}",
             BackLink("/desk/report", t("工作总结", "Work report")),
             "figures/case_statistics.html",
+            title=t("维权统计", "Statistics"),
             years=[(choice, str(choice)) for choice in years_to_review(context.today, int(year))],
             form=Form(args | chosen),
             types=[(key, t(*entry.case_type.title)) for key, entry in counted_types().items()],
