@@ -8,7 +8,7 @@ from services.volunteers.accounts import api as accounts_api
 from services.volunteers.accounts.pages import consent, security, sign_in, tour
 from services.volunteers.context import Context
 from services.volunteers.directory import api as directory_api
-from services.volunteers.directory import pages as directory_pages
+from services.volunteers.directory.pages import people as directory_pages
 from services.volunteers.duplicates import api as duplicates_api
 from services.volunteers.duplicates import pages as duplicates_pages
 from services.volunteers.earlier_hours import api as earlier_hours_api

@@ -6,7 +6,7 @@ from typing import Any
 
 from flask import Response, make_response, redirect, request
 
-from shared.imports import column_choices, jobs, sheets
+from shared.imports import column_choices, display, jobs, sheets
 from shared.imports.extraction import list_file_columns
 from shared.imports.http import file_response, raise_upload_limit
 from shared.imports.importer import Importer, is_confidential, row_limit
@@ -22,14 +22,8 @@ from shared.web.problems import language
 from shared.web.schemas import Id, Input
 
 _FORMATS = ("xlsx", "csv")
+_COMPLETED = Bilingual("已完成", "Completed")
 MOVE_IN = ("/office/move-in", Bilingual("数据迁入", "Move in"))
-STATES = {
-    "waiting": Bilingual("正在检查", "Checking"),
-    "writing": Bilingual("正在导入", "Importing"),
-    "done": Bilingual("已完成", "Completed"),
-    "refused": Bilingual("有错误，未导入", "Errors found, nothing imported"),
-    "failed": Bilingual("未能完成", "Failed"),
-}
 
 
 class Begin(Input):
@@ -58,6 +52,14 @@ class ImportPageConfig:
     form_schema: type[Begin] = Begin
     templates: str = "imports"
     """The folder of begin.html and job.html, which may extend the shared ones."""
+    done_label: Bilingual = _COMPLETED
+
+    def is_undecided(self, job: Document) -> bool:
+        """Return whether the job is a preview that can still be confirmed."""
+        return "kept_until" in job and job["kept_until"] > self.clock()
+
+    def status(self, job: Document) -> display.JobStatus:
+        return display.describe_status(job, self.is_undecided(job), self.done_label)
 
     def job(self, job_id: str) -> Document:
         return jobs.get_authorised(self.database, self.importer, job_id, current())
@@ -107,9 +109,8 @@ def pages(config: ImportPageConfig) -> Pages:
             status=form.status,
             form=form,
             units=organisations,
-            jobs=latest,
+            jobs=[(job, config.status(job), display.count_imported(job)) for job in latest],
             href=config.href,
-            states=STATES,
             about=config.about,
             back=_back_link(config.back),
         )
@@ -126,14 +127,17 @@ def pages(config: ImportPageConfig) -> Pages:
     def one(job_id: str) -> Response:
         job = config.job(job_id)
         running = job["state"] in ("waiting", "writing")
-        undecided = bool(job.get("kept_until", config.clock()) > config.clock())
+        undecided = config.is_undecided(job)
         if replacement := job.get("replaced_by"):
             return make_response(redirect(f"{config.href}/{replacement}", 303))
         wants_columns = job.get("unmapped") or "columns" in request.args
         if request.method == "POST" or (undecided and wants_columns):
             return _match_columns(config, job)
-        view: dict[str, Any] = {"running": running, "undecided": undecided, "states": STATES}
-        view |= {
+        view: dict[str, Any] = {
+            "progress": display.count_progress(job) if running else None,
+            "undecided": undecided,
+            "badge": config.status(job),
+            "imported": display.count_imported(job),
             "mistakes": sheets.group_problems(job["problems"]),
             "job": job,
             "href": config.href,

@@ -36,7 +36,10 @@ def open_office_page(page: Page, path: str) -> None:
         name = re.compile(f"^({tab.zh}|{tab.en})")
         page.locator("nav.tabs a").filter(has_text=name).first.click()
     if urlsplit(page.url).path != path:
-        page.locator(f"main a[href='{path}']").first.click()
+        link = page.locator(f"main a[href='{path}']").first
+        if not link.is_visible():
+            open_more(page)
+        link.click()
     expect(page.locator("h1")).to_be_visible()
 
 

@@ -14,6 +14,7 @@ from playwright.sync_api import expect
 
 from tests.browser import page_checks
 from tests.browser.browser_sessions import reload_until
+from tests.browser.office_steps import open_more
 
 
 def test_a_directory_result_is_messaged_and_invited(browsers, office):
@@ -24,12 +25,12 @@ def test_a_directory_result_is_messaged_and_invited(browsers, office):
     with browsers.open_as("coordinator") as page:
         page.goto(f"/office/people?q={number}&period=this_year")
         assert page_checks.layout(page) == []
-        page.get_by_role("button", name="发消息").click()
+        open_more(page).get_by_role("link", name="给全部1人发消息").click()
         page.get_by_label("标题").fill("Welcome")
         page.get_by_label("内容").fill("An invitation will follow.")
         page.get_by_role("button", name="发送").click()
         expect(page.get_by_role("status").first).to_contain_text("消息已发给1人")
-        page.get_by_role("checkbox").check()
+        page.locator("main tbody").get_by_role("checkbox").check()
         page.get_by_role("button", name="邀请参加活动").click()
         page.get_by_role("button", name="河道巡护").click()
         assert page_checks.layout(page) == []

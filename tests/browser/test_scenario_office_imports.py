@@ -53,7 +53,8 @@ def test_the_coordinator_imports_a_list_of_volunteers(
         import_rows(page, PEOPLE, [right, wrong], profile, office)
         open_office_page(page, "/office/people")
         page.locator("#f-q").fill(phone)
-        submit_form(page.locator("main .search-row:has(#f-q)"))
+        with page.expect_navigation():
+            page.locator("#f-q").press("Enter")
         page.locator("main tbody a").click()
         expect(page.locator("h1")).to_have_text("俞杏娟")
 
@@ -101,7 +102,7 @@ def import_rows(
     expect_confirmation(page)
     wait_for_preview(page)
     expect(page.locator("main .alert-success").last).to_be_visible()
-    expect(page.locator("main dl.facts dd").first).to_have_text(profile.translate("1 行", "1"))
+    expect(page.locator("main .stat-value").first).to_have_text(profile.translate("1 行", "1"))
     office.settle()
 
 
@@ -137,6 +138,6 @@ def wait_for_preview(page: Page) -> None:
     def through() -> bool:
         if page.locator("main progress").count():
             page.goto(page.url)
-        return page.locator("main dl.facts").count() > 0
+        return page.locator("main .stats").count() > 0
 
     wait_for(through, "the list")

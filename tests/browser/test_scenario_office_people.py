@@ -11,7 +11,7 @@ from playwright.sync_api import Page, expect
 
 from tests.browser import page_checks
 from tests.browser.browser_sessions import Browsers
-from tests.browser.office_steps import expect_confirmation, open_office_page, submit_form
+from tests.browser.office_steps import expect_confirmation, open_more, open_office_page, submit_form
 from tests.browser.profiles import BrowserProfile
 from tests.browser.sample_office import SampleOffice
 
@@ -19,28 +19,38 @@ from tests.browser.sample_office import SampleOffice
 def test_a_coordinator_finds_a_volunteer_and_opens_full_record(
     browsers: Browsers, office: SampleOffice, profile: BrowserProfile
 ) -> None:
-    """Searches by pinyin, last phone digits and number. Nobody is listed before a search."""
+    """Searches by pinyin, last phone digits and number."""
     helper = office.people["helper"]
     with browsers.open_in_profile(profile, "coordinator") as page:
         open_office_page(page, "/office/people")
-        assert page.locator("main table a[href^='/office/people/']").count() == 0
+        expect(page.locator("main table a[href^='/office/people/']").first).to_be_visible()
         for query in ("lixiulan", helper.phone[-4:], helper.number):
             search(page, query)
             expect(page.locator("main tbody tr", has_text=helper.number)).to_be_visible()
         page.get_by_role("link", name=helper.name).first.click()
         expect(page.locator("h1")).to_have_text(helper.name)
         record = page.locator("main")
-        for about in (helper.number, "文明劝导", "敬老院陪伴", "优秀志愿者"):
-            expect(record).to_contain_text(about)
-        assert page.locator("table.bars").count() == 1
-        assert page_checks.layout(page) == []
+        expect(record.locator(".chart")).to_be_visible()
+        for tab, text in (
+            ("overview", helper.number),
+            ("shifts", "文明劝导"),
+            ("honours", "优秀志愿者"),
+            ("account", helper.number),
+            ("history", helper.number),
+            ("hours", "敬老院陪伴"),
+        ):
+            page.locator(f"nav.tabs a[href$='tab={tab}']").click()
+            expect(page.locator(f"nav.tabs [aria-current][href$='tab={tab}']")).to_be_visible()
+            expect(record).to_contain_text(text)
+            assert page_checks.layout(page) == []
         page.locator(f"main a[href='/hours/people/{helper.volunteer_id}']").click()
         expect(page.locator("main")).to_contain_text("敬老院陪伴")
 
 
 def search(page: Page, query: str) -> None:
     page.locator("#f-q").fill(query)
-    submit_form(page.locator("main .search-row:has(#f-q)"))
+    with page.expect_navigation():
+        page.locator("#f-q").press("Enter")
 
 
 def test_coordinator_creates_the_team_sets_its_leader_and_dissolves_it(
@@ -60,11 +70,11 @@ def test_coordinator_creates_the_team_sets_its_leader_and_dissolves_it(
         submit_form(page.locator("main form[action$='/leaders']"))
         expect(page.locator("main tbody .badge")).to_be_visible()
         assert page_checks.layout(page) == []
-        page.locator("main a[href$='/rename']").click()
+        open_more(page).locator("a[href$='/rename']").click()
         page.locator("#f-name").fill(f"{name} 2")
         submit_form(page.locator("main form[method=post]"))
         expect(page.locator("h1")).to_have_text(f"{name} 2")
-        page.locator("main details.ask-once summary").click()
+        open_more(page).locator(".ask-once summary").click()
         submit_form(page.locator("main details.ask-once form"))
         expect_confirmation(page)
         expect(page.get_by_role("link", name=f"{name} 2")).to_have_count(0)
@@ -85,21 +95,16 @@ def test_an_administrator_adds_closes_and_reopens_organisation(
         assert page_checks.layout(page) == []
     with browsers.open_in_profile(profile, "administrator") as page:
         open_office_page(page, "/office/organisations")
-        search_tree(page, "青禾镇")
-        page.locator(f"main a[href$='{office.organiser.organisation_id}']").click()
+        search(page, "青禾镇")
+        page.locator(f"main tbody a[href$='{office.organiser.organisation_id}']").click()
         page.locator("main a[href$='/add']").click()
         page.locator("#f-name").fill(name)
         page.locator("#f-level").select_option("unit")
         submit_form(page.locator("main form[method=post]"))
         expect_confirmation(page)
         page.get_by_role("link", name=name).click()
-        page.locator("main details.ask-once summary").click()
+        open_more(page).locator(".ask-once summary").click()
         submit_form(page.locator("main details.ask-once form"))
         expect(page.locator("main .badge-warning")).to_be_visible()
         submit_form(page.locator("main form[action$='/open']"))
         expect(page.locator("main .badge-warning")).to_have_count(0)
-
-
-def search_tree(page: Page, query: str) -> None:
-    page.locator("#f-q").fill(query)
-    submit_form(page.locator("main form[role=search]"))

@@ -1,6 +1,7 @@
 """Pages for finding, comparing, merging and separating duplicate volunteer records."""
 
 from functools import partial
+from typing import NamedTuple
 
 from flask import Response, request
 
@@ -16,16 +17,33 @@ from services.volunteers.duplicates.operations import (
 from services.volunteers.duplicates.views import list_duplicates, listed_ids
 from services.volunteers.organisations import views as organisations_views
 from services.volunteers.people.operations import log_list_access, view_volunteer
+from services.volunteers.people.pages.labels import SEXES, document_label
 from services.volunteers.people.pages.lookup import SeveralFound, find_volunteer_id
-from services.volunteers.people.pages.profile import profile_context
+from services.volunteers.people.pages.profile import describe_birth_date, profile_context
 from services.volunteers.people.views import VolunteerSummary, serialise_profile
 from services.volunteers.records.domain.types import Volunteer
-from shared.pages import Form, Pages, done, show, t
+from shared.pages import Bilingual, Form, Pages, done, show, t
+from shared.pages.words import when
 from shared.parsing.identity_numbers import redact
 from shared.web import allow, current
 
 _PAGE_SIZE = 20
 _LIST = "/office/people/duplicates"
+_REASONS = {
+    "name": Bilingual("同名", "Same name"),
+    "pinyin": Bilingual("姓名同音", "Names sound alike"),
+    "phone": Bilingual("电话相同", "Same phone"),
+    "birth_date": Bilingual("出生日期相同", "Same date of birth"),
+    "no_document": Bilingual("缺少证件", "ID missing"),
+}
+
+
+class Comparison(NamedTuple):
+    """A detail of the profile to keep and of the duplicate."""
+
+    label: str
+    values: tuple[str, str]
+    differs: bool
 
 
 def pages(context: Context) -> Pages:
@@ -43,8 +61,8 @@ def pages(context: Context) -> Pages:
         return show(
             "duplicates/duplicates.html",
             title=t("重复资料", "Duplicates"),
-            back=("/office/people", t("志愿者", "Volunteers")),
             results=page,
+            reasons=_REASONS,
             first=_LIST if cursor else "",
             offices=organisations_views.get_by_ids(
                 context.store, [row["organisation_id"] for row in people]
@@ -138,21 +156,60 @@ def _render_comparison(duplicate: Volunteer, into: str, form: Form, context: Con
     survivor = view_volunteer(into, actor=current(), context=context)
     check = Form()
     check.attempt(partial(check_merge, duplicate, survivor, current(), context.store))
-    sides = []
-    for person in (survivor, duplicate):
-        profile = serialise_profile(person, context.settings, context.clock())
-        labels = profile_context(profile, context.store)
-        sides.append({**profile, **labels, "estimated": person.get("by_name_only", False)})
+    kept, merged = (
+        serialise_profile(person, context.settings, context.clock())
+        for person in (survivor, duplicate)
+    )
     return show(
         "duplicates/merge.html",
         title=t("合并资料", "Merge profiles"),
         status=form.status,
         back=(_LIST, t("重复资料", "Duplicates")),
         form=form,
-        sides=sides,
+        survivor=kept,
+        duplicate=merged,
+        rows=_compare(survivor, duplicate, context),
         obstacle=check.trouble,
         documents_differ=has_document(duplicate),
     )
+
+
+def _compare(survivor: Volunteer, duplicate: Volunteer, context: Context) -> list[Comparison]:
+    """Compare the profiles. Only identifying details that both have can differ."""
+    identifying, others = zip(
+        *(_describe(person, context) for person in (survivor, duplicate)), strict=True
+    )
+    rows = []
+    for label, kept in identifying[0].items():
+        values = kept, identifying[1][label]
+        rows.append(Comparison(label, values, all(values) and values[0] != values[1]))
+    documents = (
+        document_label(survivor["identity"]["kind"]),
+        document_label(duplicate["identity"]["kind"]),
+    )
+    rows.append(Comparison(t("证件", "ID document"), documents, has_document(duplicate)))
+    return rows + [
+        Comparison(label, (kept, others[1][label]), False) for label, kept in others[0].items()
+    ]
+
+
+def _describe(person: Volunteer, context: Context) -> tuple[dict[str, str], dict[str, str]]:
+    """Return the identifying details and the others, by label."""
+    profile = serialise_profile(person, context.settings, context.clock())
+    names, join = profile_context(profile, context.store), t("、", ", ").join
+    identifying = {
+        t("姓名", "Name"): profile["name"],
+        t("性别", "Gender"): str(SEXES[profile["sex"]]),
+        t("出生日期", "Date of birth"): describe_birth_date(person),
+        t("电话", "Phone"): profile["phone"] or "",
+        t("组织", "Organisation"): names["organisation"],
+    }
+    return identifying, {
+        t("服务队", "Teams"): join(names["teams"]),
+        t("资格", "Qualifications"): join(profile["qualifications"]),
+        t("登录密码", "Password"): t("已设置", "Set") if profile["can_sign_in"] else "",
+        t("注册时间", "Registered"): when(profile["created_at"]),
+    }
 
 
 def _render_refusal(volunteer_id: str, form: Form, title: str) -> Response:

@@ -4,6 +4,7 @@ from flask import Response, request
 
 from services.volunteers.context import Context
 from services.volunteers.earlier_hours.api import HoursImportReason, HoursImportTerms, HoursSource
+from services.volunteers.earlier_hours.domain import HoursImport
 from services.volunteers.earlier_hours.operations import decisions
 from services.volunteers.earlier_hours.views import (
     list_imports,
@@ -11,6 +12,7 @@ from services.volunteers.earlier_hours.views import (
     read_rows,
     rows_as_csv,
 )
+from services.volunteers.people.pages.badges import Badge
 from shared.imports.http import file_response
 from shared.imports.pages import Begin
 from shared.pages import Bilingual, Form, Pages, done, show, t
@@ -24,6 +26,19 @@ TEMPLATES = "earlier_hours"
 _URL = f"{UPLOAD_URL}/records"
 _TITLE = Bilingual("历史时长审核", "Review earlier hours")
 _PAGE_SIZE = 50
+_STATUSES = {
+    "pending": (Bilingual("待审核", "Pending"), "warning"),
+    "approving": (Bilingual("正在计入", "Crediting"), "info"),
+    "approved": (Bilingual("已通过", "Approved"), "success"),
+    "rejected": (Bilingual("已驳回", "Rejected"), "danger"),
+    "reversing": (Bilingual("正在冲销", "Reversing"), "info"),
+    "reversed": (Bilingual("已冲销", "Reversed"), "danger"),
+}
+_DECISIONS = {
+    "approve": Bilingual("通过", "Approved"),
+    "reject": Bilingual("驳回", "Rejected"),
+    "reverse": Bilingual("冲销", "Reversed"),
+}
 
 
 class HoursUpload(Begin, HoursSource):
@@ -38,11 +53,12 @@ def pages(context: Context) -> Pages:
     @allow("coordinator")
     def list_submitted() -> Response:
         records = list_imports(context.store, current().paths("coordinator"))
+        records.sort(key=lambda record: record["status"] != "pending")
         return show(
             f"{TEMPLATES}/list.html",
             title=str(_TITLE),
             back=(UPLOAD_URL, str(UPLOAD_TITLE)),
-            records=sorted(records, key=lambda record: record["status"] != "pending"),
+            records=[(record, _status_badge(record)) for record in records],
             href=_URL,
         )
 
@@ -72,7 +88,9 @@ def pages(context: Context) -> Pages:
             back=(_URL, str(_TITLE)),
             form=form,
             record=record,
-            running=running,
+            badge=_status_badge(record),
+            progress=_count_progress(record) if running else None,
+            decision_labels=_DECISIONS,
             organisation=context.store.organisations.get(record["organisation_id"])["name"],
             names=context.store.people.names(staff),
             obstacle=decisions.approval_obstacle(record, by, context),
@@ -86,6 +104,19 @@ def pages(context: Context) -> Pages:
         )
 
     return routes
+
+
+def _status_badge(record: HoursImport) -> Badge:
+    if record["status"] == "pending" and record["credited_people"]:
+        return Badge(t("部分待审核", "Partly approved"), "warning")
+    label, tone = _STATUSES[record["status"]]
+    return Badge(str(label), tone)
+
+
+def _count_progress(record: HoursImport) -> tuple[int, int]:
+    """Return the volunteers processed and those in all, while crediting or reversing."""
+    credited, total = record["credited_people"], record["summary"]["people"]
+    return credited if record["status"] == "approving" else total - credited, total
 
 
 def _decide(import_id: str, form: Form, context: Context) -> object:

@@ -95,6 +95,20 @@ STEPS = (
         ),
     ),
 )
+_OTHER_EXPORTS = (
+    (
+        "hours",
+        Bilingual("时长、培训和荣誉", "Hours, training and honours"),
+        Bilingual("下载时长数据", "Download hours"),
+    ),
+    (
+        "activities",
+        Bilingual("活动及其成果", "Activities and their results"),
+        Bilingual("下载活动数据", "Download activities"),
+    ),
+    ("registers", Bilingual("阵地", "Venues"), Bilingual("下载阵地数据", "Download venues")),
+)
+"""The other services that export, with each one's heading and button."""
 
 
 def overview_pages(
@@ -124,6 +138,7 @@ def overview_pages(
             status=form.status,
             form=form,
             options=options,
+            exports=_OTHER_EXPORTS,
             chosen=chosen,
             is_administrator=current().has("administrator"),
         )
@@ -162,8 +177,10 @@ def pages(context: Context) -> list[Pages]:
         importer=HoursImporter(context),
         href=earlier_hours_pages.UPLOAD_URL,
         title=earlier_hours_pages.UPLOAD_TITLE,
+        back=imports.MOVE_IN,
         form_schema=earlier_hours_pages.HoursUpload,
         templates=earlier_hours_pages.TEMPLATES,
+        done_label=Bilingual("表格已读取", "File read"),
     )
     others: list[tuple[Importer, str, Bilingual]] = [
         (

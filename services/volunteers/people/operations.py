@@ -23,6 +23,7 @@ from shared.contracts.envelope import Event
 from shared.security.auth import Identity
 from shared.storage.repeats import is_retry
 
+_VISIT = timedelta(minutes=10)  # one log entry covers the tabs opened within this time
 BATCH_SIZE = 20
 _MAX_BATCHES = 50  # then the job releases its lease and the next run continues
 
@@ -63,6 +64,16 @@ def view_volunteer(volunteer_id: str, *, actor: Identity, context: Context) -> V
         context.store.accesses.record(
             actor.volunteer_id, [volunteer_id], "details", context.clock()
         )
+    return person
+
+
+def view_volunteer_again(volunteer_id: str, *, actor: Identity, context: Context) -> Volunteer:
+    """Return a volunteer as ``view_volunteer`` does, unless this visit is in the log already."""
+    since = context.clock() - _VISIT
+    if not context.store.accesses.has_viewed(actor.volunteer_id, volunteer_id, since):
+        return view_volunteer(volunteer_id, actor=actor, context=context)
+    person = context.store.people.get(volunteer_id)
+    actor.must_reach("coordinator", person["organisation_path"])
     return person
 
 

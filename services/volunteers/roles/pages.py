@@ -1,5 +1,6 @@
 """Pages for listing, assigning and removing roles."""
 
+from typing import NamedTuple
 from urllib.parse import urlencode
 
 from flask import Response, request
@@ -14,7 +15,7 @@ from services.volunteers.people.operations import authorise_access_audit, log_li
 from services.volunteers.people.pages import labels
 from services.volunteers.people.pages.lookup import find_volunteer_id
 from services.volunteers.people.views import VolunteerSummary
-from services.volunteers.records.domain.types import Volunteer
+from services.volunteers.records.domain.types import Role, Volunteer
 from services.volunteers.records.pages import labels as labels_pages
 from services.volunteers.records.pages.queries import parse_query
 from services.volunteers.roles import views as roles_views
@@ -32,6 +33,18 @@ class GivingPage(Input):
     number = Text(required=True, max=60)
     role = fields.String(required=True, validate=validate.OneOf(roles.ROLES))
     organisation_id = Id(required=True)
+
+
+class GrantRow(NamedTuple):
+    """A row of the list: one role of one person."""
+
+    volunteer_id: str
+    name: str
+    number: str
+    grant: Role
+    role: str
+    organisation: str
+    can_remove: bool
 
 
 def pages(context: Context) -> Pages:
@@ -55,18 +68,29 @@ def pages(context: Context) -> Pages:
         organisation_ids = [
             grant["organisation_id"] for item in results["items"] for grant in item["roles"]
         ]
+        places = organisations_views.get_by_ids(context.store, organisation_ids)
+        rows = [
+            GrantRow(
+                holder["volunteer_id"],
+                holder["name"],
+                holder["number"],
+                grant,
+                str(labels.ROLES[grant["role"]]),
+                place["name"] if (place := places.get(grant["organisation_id"])) else "",
+                can_remove=grant["role"] in _grantable_roles(current())
+                and holder["volunteer_id"] != current().volunteer_id,
+            )
+            for holder in results["items"]
+            for grant in holder["roles"]
+        ]
         next_params = {"organisation_id": organisation_id or "", "cursor": results["next_cursor"]}
         form = Form(request.args.to_dict())
         return show(
             "roles/grants.html",
             title=t("权限管理", "Roles and permissions"),
-            back=("/office/people", t("志愿者", "Volunteers")),
             form=form,
-            results=results,
-            places=organisations_views.get_by_ids(context.store, organisation_ids),
-            names=labels.ROLES,
-            revocable_roles=_grantable_roles(current()),
-            choice=picker.build_picker(context.store, form, current().paths("coordinator")),
+            rows=rows,
+            choice=picker.build_filter(context.store, form, current().paths("coordinator")),
             next_url="?" + urlencode(next_params) if results["next_cursor"] else "",
         )
 
@@ -82,7 +106,7 @@ def pages(context: Context) -> Pages:
         return show(
             "roles/uses.html",
             title=t(f"{person['name']}的访问记录", f"Data accessed by {person['name']}"),
-            back=(f"/office/people/{volunteer_id}", person["name"]),
+            back=(f"/office/people/{volunteer_id}?tab=account", person["name"]),
             results=results,
             actions=labels.AUDIT_ACTIONS,
             retention_days=context.settings.accesses_days,

@@ -29,7 +29,8 @@ from services.volunteers.teams.operations import (
     join_team_as_duplicate,
     leave_team,
 )
-from shared.pages import EditForm, Form, Pages, done, show, t
+from shared.pages import EditForm, Form, Pages, Undo, done, show, t
+from shared.pages.navigation import Link
 from shared.storage.paging import CountedPage
 from shared.web import allow, current
 from shared.web.revisions import lock_for_edit
@@ -56,23 +57,31 @@ def team_pages(context: Context) -> Pages:
     def render_page(
         team_id: str, form: Form, candidates: Sequence[VolunteerSummary] = ()
     ) -> Response:
-        team = get_managed_team(team_id, context.store)
-        members = _search(context.store, team_id=team_id)
-        listed_people = [*members["items"], *candidates]
-        ids = [person["volunteer_id"] for person in listed_people]
-        log_list_access(ids, actor=current(), context=context)
+        team, href = get_managed_team(team_id, context.store), f"/office/teams/{team_id}"
+        members = None
+        if form.sent or request.args.get("tab") != "activities":
+            members = _search(context.store, team_id=team_id)
+            ids = [person["volunteer_id"] for person in (*members["items"], *candidates)]
+            log_list_access(ids, actor=current(), context=context)
         nodes = organisations_views.get_by_ids(context.store, [team["organisation_id"]])
+        trails = organisations_views.build_breadcrumbs(context.store, list(nodes.values()))
+        cursor = members["next_cursor"] if members else None
         return show(
             "teams/team.html",
             title=team["name"],
             status=form.status,
-            back=("/office/teams", t("服务队", "Teams")),
             team=team,
+            href=href,
+            is_active=team["status"] == "active",
+            tabs=[
+                Link(href, t("成员", "Members"), members is not None),
+                Link(f"{href}?tab=activities", t("活动", "Activities"), members is None),
+            ],
             form=form,
             members=members,
             candidates=candidates,
-            organisation=organisations_views.build_breadcrumbs(context.store, list(nodes.values())),
-            next_url=f"?cursor={members['next_cursor']}" if members["next_cursor"] else "",
+            organisation=trails.get(team["organisation_id"], ""),
+            next_url=f"{href}?cursor={cursor}" if cursor else "",
         )
 
     @routes.get("/<string:team_id>")
@@ -99,10 +108,18 @@ class TeamActions:
         """Return the actor and context arguments for an operation."""
         return {"actor": current(), "context": self.context}
 
-    def run(self, team_id: str, form: Form, action: Callable[[], Any]) -> Response:
-        """Run an action, then redirect on success or render the page with its errors."""
+    def run(
+        self, team_id: str, form: Form, action: Callable[[], Any], inverse: str = ""
+    ) -> Response:
+        """Run an action on a member, then redirect, or render the page with its errors.
+
+        ``inverse`` is the route that undoes it.
+        """
+        href = f"/office/teams/{team_id}"
         if form.attempt(action):
-            return done(f"/office/teams/{team_id}", "服务队已修改。", "The team has been updated.")
+            member = {"volunteer_id": form.value("volunteer_id")}
+            undo = Undo(f"{href}/{inverse}", member) if inverse else None
+            return done(href, "服务队已修改。", "The team has been updated.", undo=undo)
         return self.render_page(team_id, form)
 
 
@@ -148,7 +165,7 @@ def _add_remove_route(routes: Pages, actions: TeamActions) -> None:
             volunteer_id = form.load(MemberPage())["volunteer_id"]
             return leave_team(team_id, volunteer_id, **actions.operation_kwargs())
 
-        return actions.run(team_id, form, leave)
+        return actions.run(team_id, form, leave, inverse="add")
 
 
 def _add_leaders_route(routes: Pages, actions: TeamActions) -> None:
@@ -215,12 +232,12 @@ def _add_list_route(routes: Pages, store: Store) -> None:
         return show(
             "teams/teams.html",
             title=t("服务队", "Teams"),
-            back=("/office/people", t("志愿者", "Volunteers")),
             form=form,
             results=results,
             names=names,
+            sizes=store.people.count_by_team([team["team_id"] for team in results["items"]], paths),
             dissolved=args["status"] == "dissolved",
-            choice=picker.build_picker(store, form, paths),
+            choice=picker.build_filter(store, form, paths),
             next_url="?" + urlencode(next_params) if results["next_cursor"] else "",
         )
 

@@ -220,9 +220,10 @@ def test_the_approver_is_told_that_rows_after_a_newly_recorded_death_are_left_ou
     assert services.apply(job)["impossible_minutes"] == 150
     approver = browse(services.imports.client.application, services.coordinator())
     page = approver.get(f"/office/people/import-hours/records/{job['id']}")
-    [link] = page.html.select(".facts a")
+    [left_out] = page.html.select("main .item:has(a)")
+    link = left_out.a
     assert link["href"] == f"/office/people/{services.people[0]['_id']}"
-    assert link.text.split() == [services.people[0]["name"], services.people[0]["number"]]
+    assert left_out.text.split()[:2] == [services.people[0]["name"], services.people[0]["number"]]
     assert (services.balances(), services.faults()) == ([7800, 180], set())
 
 

@@ -188,7 +188,7 @@ def _add_reset_route(routes: Pages, context: Context) -> None:
     def reset_for_volunteer(volunteer_id: str) -> Response:
         """Reset two-step verification for a volunteer who has lost their device."""
         reset_second_factor(volunteer_id, **_operation_kwargs(context))
-        url = f"/office/people/{volunteer_id}"
+        url = f"/office/people/{volunteer_id}?tab=account"
         return done(
             url,
             "该志愿者的两步验证已关闭。",

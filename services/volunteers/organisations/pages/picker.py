@@ -1,7 +1,7 @@
 """An organisation picker that needs no JavaScript: a full list for small trees, else a search."""
 
 from collections.abc import Callable, Iterable, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from typing import Any
 
 from flask import request
@@ -45,6 +45,16 @@ def build_picker(
         matches = [*organisations_views.get_by_ids(store, [selected_id]).values(), *matches]
     names = organisations_views.build_breadcrumbs(store, matches)
     return OrganisationPicker([(key, names[key]) for key in names], searched=True, query=query)
+
+
+def build_filter(store: Store, form: Form, paths: Sequence[str]) -> OrganisationPicker:
+    """Build the picker of a list's filter, which also shows a selection that it would not offer."""
+    choice, selected_id = build_picker(store, form, paths), form.value("organisation_id")
+    if not selected_id or selected_id in dict(choice.options):
+        return choice
+    selected = organisations_views.get_by_ids(store, [selected_id])
+    options = [(key, node["name"]) for key, node in selected.items()]
+    return replace(choice, options=[*options, *choice.options])
 
 
 def submit_unless_search(form: Form, action: Callable[[], Any]) -> bool:

@@ -1,7 +1,7 @@
 """Pages to browse, add, rename, move, close and reopen organisations."""
 
 from collections.abc import Callable, Sequence
-from typing import Any
+from typing import Any, NamedTuple
 
 from flask import Response, request
 from marshmallow import fields
@@ -29,6 +29,14 @@ from shared.web.schemas import Id, Input, PastedText, Text
 
 _MAX_TREE_ROWS = 300
 Change = Callable[[str, dict[str, Any]], Organisation]
+
+
+class TreeRow(NamedTuple):
+    """A row of a list of organisations, indented by ``depth``."""
+
+    node: OrganisationView
+    label: str
+    depth: int
 
 
 class NamePage(Input):
@@ -77,14 +85,20 @@ def _add_read_routes(routes: Pages, store: Store) -> None:
             if query
             else _tree_rows(store, paths)
         )
+        trails = organisations_views.build_breadcrumbs(store, rows) if query else {}
+        top = min((row["path"].count("/") for row in rows), default=0)
+        editable = (row for row in rows if current().reaches("administrator", row["path"]))
         return show(
             "organisations/organisations.html",
             title=t("组织机构", "Organisations"),
-            back=("/office/people", t("志愿者", "Volunteers")),
-            query=query,
-            rows=rows,
-            trails=organisations_views.build_breadcrumbs(store, rows) if query else {},
-            top=min((row["path"].count("/") for row in rows), default=0),
+            form=Form({"q": query}),
+            rows=[
+                TreeRow(row, trails[row["organisation_id"]], 0)
+                if query
+                else TreeRow(row, row["name"], row["path"].count("/") - top)
+                for row in rows
+            ],
+            parent=None if query else next(editable, None),
             levels=labels.LEVELS,
         )
 
@@ -103,7 +117,7 @@ def _add_read_routes(routes: Pages, store: Store) -> None:
             title=node["name"],
             back=("/office/organisations", t("组织机构", "Organisations")),
             node=node,
-            below=children,
+            below=[TreeRow(child, child["name"], 0) for child in children],
             trail=organisations_views.list_ancestors(store, node),
             levels=labels.LEVELS,
             can_edit=current().reaches("administrator", node["path"]),

@@ -5,8 +5,18 @@ from typing import Any
 from services.volunteers.organisations import views as organisations_views
 from services.volunteers.people.pages import labels
 from services.volunteers.people.views import Profile
+from services.volunteers.records.domain.types import Volunteer
 from services.volunteers.store import Store
 from shared.contracts.volunteer_fields import FIELDS
+from shared.pages import t
+
+
+def describe_birth_date(person: Volunteer) -> str:
+    """Return the date of birth, or the year that was estimated for someone entered by name."""
+    born = person["birth_date"]
+    if person.get("by_name_only") and born.endswith("-01"):
+        return t(f"约{born[:4]}年（估计）", f"About {born[:4]} (estimated)")
+    return born
 
 
 def profile_context(person: Profile, store: Store) -> dict[str, Any]:

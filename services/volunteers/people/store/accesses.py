@@ -17,6 +17,7 @@ from shared.storage.expiry import ExpiryIndex
 from shared.storage.mongo import Db, Document
 
 COLLECTION = "accesses"
+_LATEST_ENTRIES = 20
 
 
 def indexes(days: int) -> list[IndexModel]:
@@ -60,6 +61,14 @@ class AccessLog(AuditLog):
             "at": {"$gte": after},
         }
         return list(self.collection.find(query, {"about": 0}).sort("_id", DESCENDING).limit(limit))
+
+    def has_viewed(self, by: str, volunteer_id: str, since: datetime) -> bool:
+        """Return whether the volunteer's latest entries include a recent profile view by ``by``."""
+        entries = self.collection.find({"about": volunteer_id}, {"about": 0})
+        return any(
+            entry["by"] == by and entry["what"] == "details" and entry["at"] >= since
+            for entry in entries.sort("_id", DESCENDING).limit(_LATEST_ENTRIES)
+        )
 
     def record_once(self, key: str, by: str, about: Sequence[str], what: str, at: datetime) -> None:
         """Store an entry that another service reported, unless ``key`` is stored already."""

@@ -9,15 +9,19 @@ from marshmallow import fields, validate
 from services.volunteers.accounts.api import Phone
 from services.volunteers.accounts.operations.passwords import issue_sign_in_code, vouch_for_password
 from services.volunteers.context import Context
-from services.volunteers.duplicates.views import merge_history
 from services.volunteers.organisations.pages import picker
 from services.volunteers.people import views as people_views
 from services.volunteers.people.domain import volunteers
-from services.volunteers.people.domain.attributes import attest, is_minor, list_qualifications
-from services.volunteers.people.operations import change_status, log_list_access, view_volunteer
+from services.volunteers.people.domain.attributes import attest, list_qualifications
+from services.volunteers.people.operations import (
+    change_status,
+    log_list_access,
+    view_volunteer,
+    view_volunteer_again,
+)
 from services.volunteers.people.pages import labels as labels_pages
+from services.volunteers.people.pages.badges import qualification_badge
 from services.volunteers.people.pages.lookup import find_volunteer_id
-from services.volunteers.people.pages.profile import profile_context
 from services.volunteers.people.views import Profile, VolunteerSummary, serialise_summary
 from services.volunteers.profiles.api import (
     AllFields,
@@ -28,6 +32,7 @@ from services.volunteers.profiles.api import (
 )
 from services.volunteers.profiles.operations import change_details, link_guardian, unlink_guardian
 from services.volunteers.profiles.pages.own import to_form_values
+from services.volunteers.profiles.pages.record import build_record
 from services.volunteers.profiles.views import list_guardians
 from services.volunteers.records.domain.types import Volunteer
 from services.volunteers.records.pages import labels
@@ -37,46 +42,41 @@ from shared.web import allow, current
 from shared.web.revisions import lock_for_edit
 from shared.web.schemas import Id, Input, Text
 
-ProfileRenderer = Callable[[str, Form], Response]
+RefusalRenderer = Callable[[str, Form], Response]
 
 
 def person_pages(context: Context) -> Pages:
     """Build the blueprint for /office/people/{id} and its actions."""
     routes = Pages("person", __name__, url_prefix="/office/people")
 
-    def render_profile(volunteer_id: str, form: Form) -> Response:
-        """Render the profile and log the access. ``form`` carries errors from a failed action."""
-        document = view_volunteer(volunteer_id, actor=current(), context=context)
-        person = people_views.serialise_profile(document, context.settings, context.clock())
+    def render(volunteer: Volunteer, tab: str, form: Form) -> Response:
         return show(
-            "profiles/person_deleted.html" if "erased_at" in document else "profiles/person.html",
-            title=person["name"],
+            "profiles/person.html",
+            title=volunteer["name"],
             status=form.status,
-            back=("/office/people", t("志愿者", "Volunteers")),
-            person=person,
-            merge_history=merge_history(document, context.store),
-            closed=document.get("closed"),
-            died_on=document.get("died_on"),
-            by_name_only=document.get("by_name_only", False),
-            is_minor=is_minor(document, context.today),
-            guardian_count=len(document.get("guardian_links", ())),
+            record=build_record(volunteer, tab, current().volunteer_id, context),
             form=form,
-            myself=volunteer_id == current().volunteer_id,
-            **profile_context(person, context.store),
         )
+
+    def render_refusal(volunteer_id: str, form: Form) -> Response:
+        """Return to the tab with the account's actions, showing the errors of ``form``."""
+        volunteer = view_volunteer_again(volunteer_id, actor=current(), context=context)
+        return render(volunteer, "account", form)
 
     @routes.get("/<string:volunteer_id>")
     @allow("coordinator")
     def show_volunteer(volunteer_id: str) -> Response:
-        """Show a volunteer. Activities and hours are embedded from other services."""
-        return render_profile(volunteer_id, Form())
+        """Show a tab of the record. Shifts, hours and honours come from other services."""
+        tab = request.args.get("tab", "")
+        view = view_volunteer_again if tab else view_volunteer
+        return render(view(volunteer_id, actor=current(), context=context), tab, Form())
 
-    _add_status_routes(routes, render_profile, context)
-    _add_sign_in_code_routes(routes, render_profile, context)
+    _add_status_routes(routes, render_refusal, context)
+    _add_sign_in_code_routes(routes, render_refusal, context)
     return routes
 
 
-def _add_status_routes(routes: Pages, render_profile: ProfileRenderer, context: Context) -> None:
+def _add_status_routes(routes: Pages, render_refusal: RefusalRenderer, context: Context) -> None:
     def apply_transition(volunteer_id: str, name: str, schema: Any, zh: str, en: str) -> Response:
         form = Form()
 
@@ -87,8 +87,8 @@ def _add_status_routes(routes: Pages, render_profile: ProfileRenderer, context: 
             )
 
         if form.attempt(submit):
-            return done(f"/office/people/{volunteer_id}", zh, en)
-        return render_profile(volunteer_id, form)
+            return done(f"/office/people/{volunteer_id}?tab=account", zh, en)
+        return render_refusal(volunteer_id, form)
 
     @routes.post("/<string:volunteer_id>/suspend")
     @allow("coordinator")
@@ -116,7 +116,7 @@ def _add_status_routes(routes: Pages, render_profile: ProfileRenderer, context: 
 
 
 def _add_sign_in_code_routes(
-    routes: Pages, render_profile: ProfileRenderer, context: Context
+    routes: Pages, render_refusal: RefusalRenderer, context: Context
 ) -> None:
     @routes.post("/<string:volunteer_id>/sign-in-code")
     @allow("coordinator", secret=True)
@@ -128,7 +128,7 @@ def _add_sign_in_code_routes(
             return issue_sign_in_code(volunteer_id, actor=current(), context=context)
 
         if not form.attempt(issue):
-            return render_profile(volunteer_id, form)
+            return render_refusal(volunteer_id, form)
         code, until = form.result
         person = context.store.people.get(volunteer_id)
         return show(
@@ -151,11 +151,11 @@ def _add_sign_in_code_routes(
 
         if form.attempt(submit):
             return done(
-                f"/office/people/{volunteer_id}",
+                f"/office/people/{volunteer_id}?tab=account",
                 "已确认。志愿者重新登录后即可生效。",
                 "Confirmed. Ask the volunteer to sign in again.",
             )
-        return render_profile(volunteer_id, form)
+        return render_refusal(volunteer_id, form)
 
 
 class PersonPage(AllFields):
@@ -271,7 +271,7 @@ def guardians_pages(context: Context) -> Pages:
             "profiles/guardians.html",
             title=t(f"监护人账号：{child['name']}", f"Guardian accounts: {child['name']}"),
             status=form.status,
-            back=(f"/office/people/{volunteer_id}", child["name"]),
+            back=(f"/office/people/{volunteer_id}?tab=account", child["name"]),
             form=form,
             guardians=list_guardians(child, context.store),
             candidates=candidates,
@@ -305,11 +305,13 @@ def qualifications_pages(context: Context) -> Pages:
             "profiles/qualifications.html",
             title=t(f"资格：{person['name']}", f"Qualifications: {person['name']}"),
             status=form.status,
-            back=(f"/office/people/{volunteer_id}", person["name"]),
+            back=(f"/office/people/{volunteer_id}?tab=honours", person["name"]),
             form=form,
-            qualifications=list_qualifications(person),
+            qualifications=[
+                (entry, qualification_badge(entry, context.today, dated=True))
+                for entry in list_qualifications(person)
+            ],
             known_names=context.store.people.qualification_names(),
-            today=context.today.isoformat(),
         )
 
     return routes

@@ -171,11 +171,13 @@ def test_pages_explain_the_provisional_state_and_let_staff_vouch(
     assert "请另一位管理员当面确认是您本人" in form.submit(expect_errors=True).text
     url = f"/office/people/{service.person('volunteer')['_id']}"
     issuer, second = browser_as(service, "coordinator"), browser_as(service, "administrator")
-    refused = form_posting_to(issuer.get(url), f"{url}/vouch").submit(expect_errors=True)
+    refused = form_posting_to(issuer.get(f"{url}?tab=account"), f"{url}/vouch").submit(
+        expect_errors=True
+    )
     assert "须由另一位管理员当面确认" in refused.text
     assert "当面确认王小芳的密码重设" in second.get("/volunteers/parts/office").text
     assert "王小芳" in second.get("/office/people?provisional=true").text
-    done = form_posting_to(second.get(url), f"{url}/vouch").submit().follow()
+    done = form_posting_to(second.get(f"{url}?tab=account"), f"{url}/vouch").submit().follow()
     assert "已确认" in done.text
     assert f"{url}/vouch" not in done.text
     assert "当面确认了密码是您本人的" in browser.get("/me").text

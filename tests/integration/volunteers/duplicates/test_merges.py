@@ -259,6 +259,6 @@ def test_compare_merge_and_undo_in_the_pages(service):
     assert service.person("volunteer")["number"] in search.text
     page = browser.get("/office/people/duplicates").click("Compare")
     assert "Keep that profile instead" in page.click("Keep the other profile").text
-    page = submit(page, "/merge").click(duplicate["number"])
+    page = submit(page, "/merge").click("History").click(duplicate["number"])
     assert "This profile was merged" in page.text
-    assert "Separated from" in submit(page, "/unmerge").text
+    assert "Separated from" in submit(page, "/unmerge").click("History").text

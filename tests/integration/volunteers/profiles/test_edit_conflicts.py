@@ -30,7 +30,10 @@ def patch(service, headers=None, as_="administrator", **fields):
 
 
 def conflict_rows(page):
-    return [[cell.text for cell in row] for row in page.html.select(".conflict tbody tr")]
+    return [
+        [cell.text for cell in row.select("th, td")]
+        for row in page.html.select(".conflict tbody tr")
+    ]
 
 
 def test_a_stale_form_keeps_both_the_new_phone_and_what_was_typed(service):

@@ -6,6 +6,8 @@ of the town 东一镇), "volunteer" (王小芳, in the town 东一镇, phone 139
 (赵倩, a volunteer in another county).
 """
 
+from datetime import timedelta
+
 import pytest
 
 from tests.integration.volunteers.accounts.test_sign_in_pages import submit_sign_in
@@ -29,10 +31,21 @@ def test_the_office_is_closed_to_volunteers(shared_service: VolunteersService, u
     assert browser_as(shared_service, None).get(url).status_int == 303
 
 
-def test_directory_lists_no_names_before_a_search(shared_service: VolunteersService) -> None:
-    page = browser_as(shared_service, "coordinator").get("/office/people")
-    assert "各组织志愿者人数" in page.text
-    assert "王小芳" not in page.text
+def test_directory_opens_with_people_and_logs_the_list(service: VolunteersService) -> None:
+    imported = {"$set": {"service": {"minutes": 60, "last": "2024"}}}  # dated by year only
+    service.store.people.collection.update_one({"name": "王小芳"}, imported)
+    page = browser_as(service, "coordinator").get("/office/people")
+    [row] = [row for row in page.html.select("tbody tr") if "王小芳" in row.text]
+    assert row.select("td")[-1].text == "2024"
+    assert "查看了包含您的名单" in browser_as(service, "volunteer").get("/me/accesses").text
+    counts = page.click("各组织志愿者人数")
+    assert "共4人" in counts.click("东区", href="organisation_id=[0-9a-f]+$").text
+
+
+def test_a_chip_removes_only_its_own_filter(shared_service: VolunteersService) -> None:
+    page = browser_as(shared_service, "coordinator").get("/office/people?q=wxf&status=left")
+    assert "没有找到符合条件的志愿者" in page.text
+    assert "共1人" in page.click("状态：").text
 
 
 @pytest.mark.parametrize(
@@ -89,9 +102,14 @@ def test_profile_page_shows_details_fragments_and_actions(
     page = browser_as(shared_service, "coordinator").get(f"/office/people/{person['_id']}")
     for text in ("王小芳", person["number"], "试点市 › 东区 › 东一镇", "居民身份证"):
         assert text in page.text
-    for service in ("activities", "hours"):
-        fragment = f"/{service}/parts/people/{person['_id']}"
-        assert f'<!--# include virtual="{fragment}" -->' in page.text
+    for tab, fragment in (
+        ("overview", "/hours/parts/people/%s?tab=overview"),
+        ("shifts", "/activities/parts/people/%s"),
+        ("hours", "/hours/parts/people/%s?tab=hours"),
+        ("honours", "/hours/parts/people/%s?tab=honours"),
+    ):
+        directive = f'<!--# include virtual="{fragment % person["_id"]}" -->'
+        assert directive in page.click(href=f"tab={tab}").text
     assert shared_service.identity_numbers["volunteer"] not in page.text
     number = person["number"]
     for link in (f"back-entries/new?number={number}", f"records/honours/new?volunteer_id={number}",
@@ -99,10 +117,27 @@ def test_profile_page_shows_details_fragments_and_actions(
         assert page.html.find("a", href=f"/office/{link}"), link
 
 
+def test_opening_the_tabs_of_a_record_is_logged_as_one_visit(service: VolunteersService) -> None:
+    url = f"/office/people/{service.person('volunteer')['_id']}"
+    browser = browser_as(service, "coordinator")
+
+    def visits() -> int:
+        return service.store.accesses.collection.count_documents({"what": "details"})
+
+    for tab in ("history", "account", "unknown"):
+        browser.get(f"{url}?tab={tab}")
+    assert visits() == 1
+    browser_as(service, "administrator").get(f"{url}?tab=history")
+    assert visits() == 2
+    service.clock.now += timedelta(minutes=11)
+    browser.get(f"{url}?tab=history")
+    assert visits() == 3
+
+
 def test_profile_in_another_county_is_forbidden(shared_service: VolunteersService) -> None:
     stranger = shared_service.person("stranger")["_id"]
     browser = browser_as(shared_service, "coordinator")
-    for suffix in ("", "/change", "/document"):
+    for suffix in ("", "?tab=history", "/change", "/document"):
         response = browser.get(f"/office/people/{stranger}{suffix}", expect_errors=True)
         assert response.status_int == 403
         assert "赵倩" not in response.text
@@ -145,7 +180,7 @@ def test_coordinator_suspends_reinstates_and_removes_a_volunteer(
     person = service.person("volunteer")["_id"]
     browser = browser_as(service, "coordinator")
     url = f"/office/people/{person}"
-    form = form_posting_to(browser.get(url), f"{url}/suspend")
+    form = form_posting_to(browser.get(f"{url}?tab=account"), f"{url}/suspend")
     form["reason"] = ""
     invalid = form.submit(expect_errors=True)
     assert invalid.status_int == 422
@@ -169,10 +204,10 @@ def test_sign_in_code_is_shown_once_and_works(service: VolunteersService) -> Non
     person = service.person("volunteer")
     url = f"/office/people/{person['_id']}"
     browser = browser_as(service, "coordinator")
-    page = form_posting_to(browser.get(url), f"{url}/sign-in-code").submit()
+    page = form_posting_to(browser.get(f"{url}?tab=account"), f"{url}/sign-in-code").submit()
     code = page.text.split("<code>")[1][:10]
     assert page.headers["Cache-Control"] == "no-store"
-    assert code not in browser.get(url).text
+    assert code not in browser.get(f"{url}?tab=account").text
     new = "另一把好伞 for sunshine"
     body = {"number": person["number"], "code": code, "new_password": new}
     assert service.call("PUT", "/volunteers/password", json=body).status_code == 204
@@ -185,7 +220,9 @@ def test_issuing_a_code_for_a_higher_rank_is_refused_with_the_reason(
     person = service.person("administrator")["_id"]
     browser = browser_as(service, "coordinator")
     url = f"/office/people/{person}"
-    refused = form_posting_to(browser.get(url), f"{url}/sign-in-code").submit(expect_errors=True)
+    refused = form_posting_to(browser.get(f"{url}?tab=account"), f"{url}/sign-in-code").submit(
+        expect_errors=True
+    )
     assert refused.status_int == 403
     assert "对方的权限不低于您" in refused.text
     assert "<code>" not in refused.text

@@ -114,7 +114,7 @@ def test_child_needs_a_guardian_and_that_section_opens(service: VolunteersServic
         expect_errors=True
     )
     assert "未满14周岁须经监护人同意" in invalid.text
-    assert '<details class="section" open' in invalid.text
+    assert invalid.html.select("details[open] #f-guardian")
     form = filled_form(
         service,
         browser,

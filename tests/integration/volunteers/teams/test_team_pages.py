@@ -36,7 +36,9 @@ def test_coordinator_creates_a_team_and_manages_its_members(service: VolunteersS
     page = form_posting_to(page, f"{url}/leaders").submit().follow()
     page = form_posting_to(page, f"{url}/remove").submit().follow()
     assert "还没有成员" in page.text
-    assert "法律援助队" in browser.get("/office/teams").text
+    assert "王小芳" in page.forms["undo"].submit().follow().text
+    cells = browser.get("/office/teams").html.select("tbody th, tbody td")
+    assert [cell.text.strip() for cell in cells] == ["法律援助队", "东一镇", "暂无队长", "1"]
 
 
 def test_namesakes_are_offered_in_a_list(service: VolunteersService) -> None:

@@ -1,0 +1,187 @@
+"""Read the directory's filters from the request, and describe them for its form."""
+
+from typing import NamedTuple
+from urllib.parse import urlencode
+
+from flask import request
+from marshmallow import ValidationError
+from werkzeug.datastructures import MultiDict
+
+from services.volunteers.context import Context
+from services.volunteers.directory.api import PAGING, DirectoryArgs
+from services.volunteers.directory.views import build_search, parse_search_term
+from services.volunteers.people.domain.search import EXPIRING_DAYS
+from services.volunteers.people.pages import labels
+from services.volunteers.people.store.search import Search
+from services.volunteers.records.pages import labels as labels_pages
+from services.volunteers.records.pages.queries import AddressUnreadable
+from services.volunteers.store import Store
+from shared.contracts.volunteer_fields import DAY_PARTS, WEEKDAYS
+from shared.json_types import JsonDict
+from shared.pages import Bilingual, t
+from shared.pages.form_data import form_to_json
+from shared.pages.navigation import Link
+from shared.parsing.identity_numbers import redact
+from shared.web import current
+
+_MAX_TEAM_OPTIONS = 300
+_SCHEMA = DirectoryArgs(exclude=("limit",))
+_FILTERS = tuple(name for name in _SCHEMA.fields if name not in (*PAGING, "volunteer_ids"))
+_NUMBERS = DirectoryArgs(only=("min_age", "max_age", "min_hours", "max_hours", "inactive_months"))
+_DATES = ("period_from", "period_to", "last_service_from", "last_service_before")
+
+_CHOICES = {
+    "status": labels.STATUSES,
+    "validity": {
+        "valid": Bilingual("有效", "Valid"),
+        "expiring": Bilingual(f"{EXPIRING_DAYS}天内到期", f"Expires within {EXPIRING_DAYS} days"),
+        "expired": Bilingual("已过期", "Expired"),
+    },
+    "period": {
+        "this_month": Bilingual("本月", "This month"),
+        "last_month": Bilingual("上月", "Last month"),
+        "this_year": Bilingual("今年", "This year"),
+        "last_year": Bilingual("去年", "Last year"),
+    },
+    "served": {"true": Bilingual("是", "Yes"), "false": Bilingual("否", "No")},
+    "sort": {
+        "name": Bilingual("按姓名", "By name"),
+        "newest": Bilingual("最新注册在前", "Newest first"),
+        "most_hours": Bilingual("时长从多到少", "Most hours"),
+        "fewest_hours": Bilingual("时长从少到多", "Fewest hours"),
+        "recent_service": Bilingual("最近服务在前", "Most recently active"),
+        "oldest_service": Bilingual("最久未服务在前", "Longest inactive"),
+    },
+}
+_CHIP_LABELS = {
+    "team_id": Bilingual("服务队", "Team"),
+    "qualification": Bilingual("资格", "Qualification"),
+}
+_FIELD_LABELS = {
+    "status": Bilingual("状态", "Status"),
+    "skill": Bilingual("特长", "Skill"),
+    "validity": Bilingual("资格有效期", "Qualification status"),
+    "available": Bilingual("空闲时间", "Available on"),
+    "min_age": Bilingual("最小年龄", "Minimum age"),
+    "max_age": Bilingual("最大年龄", "Maximum age"),
+    "period": Bilingual("统计期间", "Period"),
+    "period_from": Bilingual("或：开始日期", "Or from date"),
+    "period_to": Bilingual("结束日期", "To date"),
+    "served": Bilingual("期间内参加服务", "Volunteered in the period"),
+    "min_hours": Bilingual("至少（小时）", "Minimum hours"),
+    "max_hours": Bilingual("至多（小时）", "Maximum hours"),
+    "inactive_months": Bilingual("未服务月数", "Months inactive"),
+    "last_service_from": Bilingual("最近服务不早于", "Last service on or after"),
+    "last_service_before": Bilingual("最近服务早于", "Last service before"),
+}
+_FLAG_LABELS = {
+    "unverified": labels.UNVERIFIED,
+    "provisional": Bilingual("密码待当面确认", "Password to be confirmed"),
+}
+
+
+class FilterField(NamedTuple):
+    """A filter's control: a select list if it has ``options``, otherwise an input of ``type``."""
+
+    name: str
+    label: Bilingual
+    options: dict[str, str] | None
+    type: str
+
+
+class FilterBar(NamedTuple):
+    """The row of filters. ``fields`` stand under All filters, and ``applied`` removes each one."""
+
+    chips: list[FilterField]
+    fields: list[FilterField]
+    applied: list[Link]
+    flags: dict[str, str]  # the filters in use that have no control
+    sorts: dict[str, str]
+
+
+def active_filters() -> dict[str, str]:
+    """Return the filters that the request sets, as entered."""
+    return {name: value for name in _FILTERS if (value := request.args.get(name, "").strip())}
+
+
+def api_filters() -> dict[str, str]:
+    """Return the request's filters as the API takes them, with any ID number removed."""
+    values = active_filters()
+    numbers = form_to_json(_NUMBERS, MultiDict(values))
+    values |= {name: str(number) for name, number in numbers.items()}
+    if term := values.pop("q", ""):
+        values |= parse_search_term(redact(term))
+    return values
+
+
+def read_search(context: Context, *, field_errors: bool = False) -> Search:
+    """Parse the request's filters. None is ever dropped, as that would widen a message's audience.
+
+    Raises AddressUnreadable, or with ``field_errors`` ValidationError for a mistyped value.
+    """
+    values: JsonDict = {
+        **api_filters(),
+        "volunteer_ids": request.args.getlist("volunteer_ids"),
+        "cursor": request.args.get("cursor") or None,
+    }
+    try:
+        args = _SCHEMA.load(values)
+    except ValidationError as error:
+        if field_errors and set(error.messages) <= {*_NUMBERS.fields, *_DATES, "skill"}:
+            raise
+        raise AddressUnreadable() from None
+    return build_search(args, current(), context)
+
+
+def _list_options(store: Store) -> dict[str, dict[str, str]]:
+    """Return each select field's labels by value. The current selection is always included."""
+    options = {name: dict(labels_pages.options(choices)) for name, choices in _CHOICES.items()}
+    selected = active_filters()
+    teams, _ = store.teams.list_page(
+        current().paths("coordinator"),
+        under=None,
+        status="active",
+        cursor=None,
+        limit=_MAX_TEAM_OPTIONS,
+    )
+    if "team_id" in selected and (team := store.teams.find(selected["team_id"])):
+        teams.append(team)
+    options["team_id"] = {team["_id"]: team["name"] for team in teams}
+    names = [*store.people.qualification_names(), selected.get("qualification")]
+    options["qualification"] = {name: name for name in names if name}
+    options["available"] = {}
+    for day, day_names in WEEKDAYS.items():
+        slots = (f"{day}_{part}" for part in DAY_PARTS)
+        options["available"][day] = t(*day_names)
+        options["available"] |= {slot: str(labels.SLOTS[slot]) for slot in slots}
+    return options
+
+
+def build_filter_bar(store: Store) -> FilterBar:
+    """Describe the filters' controls and the values in use."""
+    options, active = _list_options(store), active_filters()
+
+    def field(name: str, label: Bilingual) -> FilterField:
+        kind = "date" if name in _DATES else "number" if name in _NUMBERS.fields else "text"
+        return FilterField(name, label, options.get(name), kind)
+
+    texts = {
+        name: f"{label}{t('：', ': ')}{options.get(name, {}).get(active[name], active[name])}"
+        for name, label in _FIELD_LABELS.items()
+        if name in active
+    }
+    flags = {name: active[name] for name in _FLAG_LABELS if name in active}
+    texts |= {name: str(_FLAG_LABELS[name]) for name in flags}
+    return FilterBar(
+        chips=[field(name, label) for name, label in _CHIP_LABELS.items() if options[name]],
+        fields=[field(name, label) for name, label in _FIELD_LABELS.items()],
+        applied=[Link(results_url(**{name: ""}), text) for name, text in texts.items()],
+        flags=flags,
+        sorts=options["sort"],
+    )
+
+
+def results_url(**changes: str) -> str:
+    """Return the directory's URL with the request's filters. An empty change removes a filter."""
+    query = {name: value for name, value in (active_filters() | changes).items() if value}
+    return f"/office/people?{urlencode(query)}".removesuffix("?")

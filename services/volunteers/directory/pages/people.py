@@ -1,0 +1,201 @@
+"""The routes of the directory, its saved searches and the actions on a result."""
+
+from datetime import date
+from typing import NamedTuple
+
+from flask import Response, request
+
+from services.volunteers.context import Context
+from services.volunteers.directory import api as directory_api
+from services.volunteers.directory.api import SavedSearchInput
+from services.volunteers.directory.operations import (
+    DirectoryRow,
+    MessageDraft,
+    export_directory,
+    find_audience,
+    list_all_results,
+    search_directory,
+    send_office_message,
+)
+from services.volunteers.directory.pages.filters import (
+    active_filters,
+    api_filters,
+    build_filter_bar,
+    read_search,
+    results_url,
+)
+from services.volunteers.organisations.pages import picker
+from services.volunteers.people import views as people_views
+from services.volunteers.people.domain.search import MESSAGES_PER_DAY
+from services.volunteers.people.pages.badges import Badge, qualification_badge, status_badge
+from shared.contracts.activities_invitations import MAX_INVITEES
+from shared.imports.http import file_response
+from shared.language.english import agree
+from shared.pages import Bilingual, Form, Pages, done, show, t
+from shared.web import allow, current
+from shared.web.problems import language
+
+_DIRECTORY = Bilingual("查询结果", "Search results")
+_SKIP_REASONS = {
+    "not_active": Bilingual("已停用或退出", "Suspended or left"),
+    "opted_out": Bilingual("本人不接收群发通知", "Opted out of group messages"),
+    "limit_reached": Bilingual(
+        f"今天已收到{MESSAGES_PER_DAY}条", f"Already received {MESSAGES_PER_DAY} today"
+    ),
+}
+_PRESETS = {
+    "period=last_month&served=true&sort=most_hours": Bilingual("上月参加服务", "Active last month"),
+    "status=active&inactive_months=6": Bilingual("半年未服务", "Inactive for six months"),
+    "status=active&validity=expiring": Bilingual("资格即将到期", "Qualifications expiring"),
+}
+
+
+class Row(NamedTuple):
+    """A row of the directory. An active volunteer has no ``status`` badge."""
+
+    person: DirectoryRow
+    status: Badge | None
+    qualifications: list[Badge]
+    last_served: str
+
+
+def directory_pages(context: Context) -> Pages:
+    """Build the /office/people blueprint."""
+    routes = Pages("people", __name__, url_prefix="/office/people")
+
+    @routes.get("")
+    @allow("coordinator")
+    def search() -> Response:
+        return _render_directory(Form(), context)
+
+    @routes.get("/by-organisation")
+    @allow("coordinator")
+    def count_by_organisation() -> Response:
+        paths = current().paths("coordinator")
+        return show(
+            "directory/by_organisation.html",
+            title=t("各组织志愿者人数", "Volunteers by organisation"),
+            units=people_views.list_with_volunteer_counts(context.store, paths),
+            presets=_PRESETS,
+        )
+
+    @routes.post("")
+    @allow("coordinator")
+    def save_search() -> Response:
+        form = Form()
+
+        def submit() -> None:
+            read_search(context)
+            name, query = form.load(SavedSearchInput())["name"], api_filters()
+            context.store.saved_searches.save(current().volunteer_id, name, query)
+
+        if form.attempt(submit):
+            return done(results_url(), "已保存为常用查询。", "The search has been saved.")
+        return _render_directory(form, context)
+
+    @routes.post("/searches/<string:search_id>/delete")
+    @allow("coordinator")
+    def delete_search(search_id: str) -> Response:
+        context.store.saved_searches.delete(current().volunteer_id, search_id)
+        return done("/office/people", "常用查询已删除。", "The saved search has been deleted.")
+
+    return routes
+
+
+def _render_directory(save_form: Form, context: Context) -> Response:
+    """Show a page of the results, which is logged as data access."""
+    actor, store, filters = current(), context.store, active_filters()
+    term = filters.get("q") or filters.get("number") or filters.get("phone_tail")
+    form, results = Form({**request.args.to_dict(), "q": term}, name="filters"), None
+    if form.attempt(lambda: read_search(context, field_errors=True)):
+        results = search_directory(form.result, actor=actor, context=context)
+    cursor = results["next_cursor"] if results else None
+    return show(
+        "directory/people.html",
+        title=t("人员", "People"),
+        status=max(form.status, save_form.status),
+        form=form,
+        save_form=save_form,
+        filters=filters,
+        is_filtered=bool(filters.keys() - {"sort"}),
+        bar=build_filter_bar(store),
+        choice=picker.build_filter(store, form, actor.paths("coordinator")),
+        presets=_PRESETS,
+        saved=store.saved_searches.list_for_owner(actor.volunteer_id),
+        total=results["total"] if results else None,
+        rows=[_build_row(row, context.today) for row in results["items"]] if results else [],
+        period=form.result and form.result.period,
+        url=results_url(),
+        next_url=results_url(cursor=cursor) if cursor else "",
+    )
+
+
+def _build_row(person: DirectoryRow, today: date) -> Row:
+    return Row(
+        person,
+        None if person["status"] == "active" else status_badge(person["status"]),
+        [qualification_badge(entry, today) for entry in person["all_qualifications"]],
+        _describe_last_service(person["last_service"], today),
+    )
+
+
+def _describe_last_service(last: str | None, today: date) -> str:
+    """Shorten a day of this year. Imported hours may be dated only by year or month."""
+    if last is None or len(last) < len("YYYY-MM-DD") or not last.startswith(str(today.year)):
+        return last or "–"
+    day = date.fromisoformat(last)
+    return t(f"{day.month}月{day.day}日", f"{day.day} {day:%b}")
+
+
+def action_pages(context: Context) -> Pages:
+    """Build the blueprint. Each page takes the directory's filters in its query string."""
+    routes = Pages("people_actions", __name__, url_prefix="/office/people")
+
+    @routes.get("/export.xlsx")
+    @allow("coordinator")
+    def export() -> Response:
+        filters = read_search(context)
+        data = export_directory(filters, "xlsx", language(), actor=current(), context=context)
+        return file_response(data, f"volunteers-{context.today}", "xlsx")
+
+    @routes.route("/message", methods=["GET", "POST"])
+    @allow("coordinator")
+    def write_message() -> Response:
+        form, filters = Form(), read_search(context)
+
+        def submit() -> int:
+            draft = MessageDraft(**form.load(directory_api.OfficeMessageInput()))
+            message = send_office_message(filters, draft, actor=current(), context=context)
+            return message["recipients"]
+
+        if form.sent and form.attempt(submit):
+            count = form.result
+            english = agree(f"Message sent to {count} volunteer[s].", count)
+            return done(results_url(), f"消息已发给{count}人。", english)
+        return show(
+            "directory/people_message.html",
+            title=t("群发通知", "Send a group message"),
+            status=form.status,
+            back=(results_url(), _DIRECTORY),
+            form=form,
+            audience=find_audience(filters, context),
+            reasons=_SKIP_REASONS,
+            max_title=directory_api.MAX_TITLE_LENGTH,
+            sent=context.store.office_messages.list_sent_by(current().volunteer_id),
+        )
+
+    @routes.get("/invite")
+    @allow("coordinator")
+    def choose_shift() -> Response:
+        """Hand the result to the activities service, which lists the shifts and invites."""
+        filters = read_search(context)
+        return show(
+            "directory/people_invite.html",
+            title=t("邀请参加活动", "Invite to a shift"),
+            back=(results_url(), _DIRECTORY),
+            people=list_all_results(
+                filters, MAX_INVITEES, "list", actor=current(), context=context
+            ),
+        )
+
+    return routes

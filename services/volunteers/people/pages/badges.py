@@ -1,0 +1,33 @@
+"""The badges of a volunteer's status and qualifications."""
+
+from datetime import date, timedelta
+from typing import NamedTuple
+
+from services.volunteers.people.domain.attributes import Qualification
+from services.volunteers.people.domain.search import EXPIRING_DAYS
+from services.volunteers.people.pages import labels
+from shared.pages import t
+
+_STATUS_TONES = {"active": "success", "suspended": "warning", "left": "secondary"}
+
+
+class Badge(NamedTuple):
+    text: str
+    tone: str
+
+
+def status_badge(status: str) -> Badge:
+    return Badge(str(labels.STATUSES[status]), _STATUS_TONES[status])
+
+
+def qualification_badge(entry: Qualification, today: date, *, dated: bool = False) -> Badge:
+    """Return the badge, which gives the last day of validity if that is near or ``dated``."""
+    name, until = entry["name"], entry["until"]
+    if not until:
+        return Badge(name, "success")
+    if until < today.isoformat():
+        return Badge(t(f"{name} 已过期（{until}）", f"{name} expired {until}"), "danger")
+    text = t(f"{name} 有效期至{until}", f"{name} until {until}")
+    if until <= (today + timedelta(days=EXPIRING_DAYS)).isoformat():
+        return Badge(text, "warning")
+    return Badge(text if dated else name, "success")

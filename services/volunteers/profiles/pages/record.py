@@ -1,0 +1,236 @@
+"""The view model of a volunteer's record in the office: its header, tabs and details."""
+
+from dataclasses import dataclass
+from datetime import datetime
+from typing import NamedTuple
+
+from services.volunteers.context import Context
+from services.volunteers.duplicates.views import merge_history
+from services.volunteers.people.domain.attributes import is_minor
+from services.volunteers.people.domain.documents import UNVERIFIED
+from services.volunteers.people.pages import labels
+from services.volunteers.people.pages.badges import Badge, qualification_badge, status_badge
+from services.volunteers.people.pages.profile import describe_birth_date, profile_context
+from services.volunteers.people.views import Profile, serialise_profile
+from services.volunteers.records.domain.types import Volunteer
+from shared.contracts.volunteer_fields import FIELDS
+from shared.fields import field_values
+from shared.pages import Bilingual, t
+from shared.pages.navigation import Link
+
+_TABS = {
+    "overview": Bilingual("概览", "Overview"),
+    "shifts": Bilingual("场次", "Shifts"),
+    "hours": Bilingual("时长", "Hours"),
+    "honours": Bilingual("培训与荣誉", "Training and honours"),
+    "account": Bilingual("账号与角色", "Account and roles"),
+    "history": Bilingual("变更记录", "History"),
+}
+_MERGE_STEPS = {
+    "merged": Bilingual("并入", "Merged into"),
+    "absorbed": Bilingual("合并了重复资料", "Merged with duplicate"),
+    "undone": Bilingual("撤销合并", "Separated from"),
+}
+
+
+class Detail(NamedTuple):
+    label: str
+    value: str
+
+
+class HistoryEntry(NamedTuple):
+    at: datetime
+    symbol: str
+    title: str
+    notes: tuple[str | None, ...] = ()
+    href: str = ""
+
+
+class Offers(NamedTuple):
+    """The actions that the page offers. Their operations make the full checks."""
+
+    edit: bool
+    manage: bool  # hours, honours, merging, death and deletion
+    invite: bool
+    attest: bool
+    link_guardians: bool
+    assign_role: bool
+    audit: bool
+    issue_code: bool
+    reset_second_factor: bool
+    vouch: bool
+    suspend: bool
+    reinstate: bool
+    leave: bool
+
+
+@dataclass(frozen=True, slots=True)
+class Record:
+    href: str
+    person: Profile
+    tab: str
+    tabs: list[Link]
+    badges: list[Badge]
+    subtitle: str
+    can: Offers
+    is_deleted: bool
+    is_deceased: bool
+    has_absorbed: bool  # the latest merge step took in a duplicate
+    guardian_count: int
+    status_reason: str | None
+    document: str
+    password: str
+    qualifications: list[Badge]
+    volunteering: list[Detail]
+    personal: list[Detail]
+    roles: list[Detail]
+    history: list[HistoryEntry]
+
+
+def build_record(volunteer: Volunteer, tab: str, reader_id: str, context: Context) -> Record:
+    """Describe the record with ``tab`` open; an unknown tab opens the overview."""
+    person = serialise_profile(volunteer, context.settings, context.clock())
+    names, href = profile_context(person, context.store), f"/office/people/{volunteer['_id']}"
+    is_deleted = "erased_at" in volunteer
+    keys = [key for key in _TABS if not (is_deleted and key == "account")]
+    tab = tab if tab in keys else "overview"
+    history = [
+        HistoryEntry(at, "person-lock", f"{step}{t('：', ': ')}{role}", (where, _handled_by(by)))
+        for step, role, where, by, at in names["role_steps"]
+    ]
+    if tab == "history" and not is_deleted:
+        history = _list_changes(person) + history + _list_merges(volunteer, context)
+    merges, number = volunteer.get("merge_history"), person["number"]
+    return Record(
+        href=href,
+        person=person,
+        tab=tab,
+        tabs=[Link(f"{href}?tab={key}", str(_TABS[key]), key == tab) for key in keys],
+        badges=_list_badges(volunteer, person),
+        subtitle=f"{names['organisation']} · {t('编号', 'no.')} {number}",
+        can=_list_offers(volunteer, person, reader_id, context),
+        is_deleted=is_deleted,
+        is_deceased=bool(volunteer.get("closed")),
+        has_absorbed=bool(merges and merges[-1]["step"] == "absorbed"),
+        guardian_count=len(volunteer.get("guardian_links", ())),
+        status_reason=person["standings"][-1]["reason"] if person["standings"] else None,
+        document=names["document"],
+        password=_describe_password(person),
+        qualifications=[
+            qualification_badge(entry, context.today, dated=True)
+            for entry in person["all_qualifications"]
+        ],
+        volunteering=_list_volunteering_details(person, names["teams"]),
+        personal=_list_personal_details(volunteer, person),
+        roles=[Detail(str(role), where) for role, where, _ in names["roles"]],
+        history=sorted(history, key=lambda entry: entry.at)[::-1],
+    )
+
+
+def _handled_by(name: str | None) -> str:
+    return t("经办：", "by ") + (name or t("系统", "the system"))
+
+
+def _list_badges(volunteer: Volunteer, person: Profile) -> list[Badge]:
+    if "erased_at" in volunteer:
+        return [Badge(t("已注销", "Deleted"), "secondary")]
+    if person["merged_into"]:
+        return [Badge(t("已合并", "Merged"), "secondary")]
+    if volunteer.get("closed"):
+        text = f"{t('已去世', 'Deceased')} {volunteer.get('died_on') or ''}"
+        return [Badge(text.strip(), "secondary")]
+    badges = [status_badge(person["status"])]
+    if person["identity_kind"] == UNVERIFIED:
+        badges.append(Badge(str(labels.UNVERIFIED), "warning"))
+    if person["provisional"]:
+        badges.append(Badge(t("密码待当面确认", "Password to be confirmed"), "warning"))
+    if person["must_be_accompanied"]:
+        badges.append(Badge(t("须有成年人陪同", "Must be accompanied"), "info"))
+    return badges
+
+
+def _list_offers(volunteer: Volunteer, person: Profile, reader_id: str, context: Context) -> Offers:
+    is_other = volunteer["_id"] != reader_id
+    is_editable = not person["merged_into"] and "erased_at" not in volunteer
+    manage = is_other and is_editable
+    is_active, has_left = person["status"] == "active", person["status"] == "left"
+    return Offers(
+        edit=is_editable,
+        manage=manage,
+        invite=manage and is_active,
+        attest=manage and not has_left,
+        link_guardians=is_minor(volunteer, context.today) or bool(volunteer.get("guardian_links")),
+        assign_role=manage and is_active,
+        audit=is_other and bool(person["role_history"]),
+        issue_code=manage and not has_left,
+        reset_second_factor=manage and person["second_factor"],
+        vouch=manage and is_active and person["provisional"],
+        suspend=manage and is_active,
+        reinstate=manage and not is_active and not volunteer.get("closed"),
+        leave=manage and not has_left,
+    )
+
+
+def _list_volunteering_details(person: Profile, teams: list[str]) -> list[Detail]:
+    join = t("、", ", ").join
+    details = [
+        Detail(t("服务队", "Teams"), join(teams)),
+        Detail(
+            t("空闲时间", "Usually free"),
+            join(str(labels.SLOTS[slot]) for slot in person["availability"]),
+        ),
+    ]
+    values = field_values(FIELDS, person)
+    for field in FIELDS:
+        value = values[field.name]
+        text = join(value) if isinstance(value, list) else str(value or "")
+        details.append(Detail(t(*field.words), text))
+    return details
+
+
+def _describe_password(person: Profile) -> str:
+    if person["can_sign_in"]:
+        return t("已设密码", "Password set")
+    return t("未设密码，需开具登录码", "No password (needs a sign-in code)")
+
+
+def _list_personal_details(volunteer: Volunteer, person: Profile) -> list[Detail]:
+    details = [
+        Detail(t("性别", "Gender"), str(labels.SEXES[person["sex"]])),
+        Detail(t("出生日期", "Date of birth"), describe_birth_date(volunteer)),
+        Detail(t("证件", "ID document"), labels.document_label(person["identity_kind"])),
+        Detail(t("语言", "Language"), str(labels.LANGUAGES[person["language"]])),
+        Detail(t("登录", "Sign-in"), _describe_password(person)),
+    ]
+    if guardian := person["guardian"]:
+        parts = guardian["name"], labels.RELATIONS[guardian["relation"]], guardian["phone"]
+        details.append(Detail(t("监护人", "Guardian"), " · ".join(map(str, parts))))
+    return details
+
+
+def _list_changes(person: Profile) -> list[HistoryEntry]:
+    entries = [HistoryEntry(person["created_at"], "person-plus", t("注册", "Registered"))]
+    for consent in person["consents"]:
+        version = consent["version"]
+        title = t(
+            f"同意个人信息处理说明第{version}版", f"Accepted the privacy notice, version {version}"
+        )
+        note = t("由管理员代为登记", "entered by a coordinator") if consent["entered_by"] else None
+        entries.append(HistoryEntry(consent["at"], "shield-check", title, (note,)))
+    for change in person["standings"]:
+        title = str(labels.STATUS_CHANGES[change["step"]])
+        entries.append(HistoryEntry(change["at"], "toggles", title, (change["reason"],)))
+    return entries
+
+
+def _list_merges(volunteer: Volunteer, context: Context) -> list[HistoryEntry]:
+    return [
+        HistoryEntry(
+            step["at"],
+            "intersect",
+            f"{_MERGE_STEPS[step['step']]} {step['other_number']}",
+            (_handled_by(step["by_name"]), step["reason"]),
+            f"/office/people/{step['other_id']}",
+        )
+        for step in merge_history(volunteer, context.store)
+    ]
