@@ -89,7 +89,7 @@ def _already_decided(record: HoursImport, context: Context) -> ImportDecided:
     if not record["decisions"]:
         return ImportDecided()
     last = record["decisions"][-1]
-    person, outcome = context.store.people.get(last["by"]), _OUTCOMES[last["action"]]
+    person, outcome = context.store.people.find(last["by"]), _OUTCOMES[last["action"]]
     return with_decision(ImportDecided(), person, outcome, last["at"], context.zone)
 
 
