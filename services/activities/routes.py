@@ -84,6 +84,7 @@ def api_blueprints(context: Context) -> list[Blueprint]:
         sign_in_sheets_api.blueprint(context),
         closing_api.blueprint(context),
         publishing_api.series_blueprint(context),
+        publishing_api.picture_blueprint(context),
         rotas_api.blueprint(context),
         sign_ups.form_blueprint(context),
     ]
@@ -105,7 +106,7 @@ def page_blueprints(context: Context) -> list[Pages]:
         courses_pages.pages(context),
         feed.pages(context),
         check_in.pages(context),
-        office_pages.person_pages(context.store),
+        office_pages.person_pages(context),
         office_pages.team_pages(context),
         rosters_pages.pages(context),
         past_activities_pages.pages(context),

@@ -7,6 +7,7 @@ from typing import Any
 from playwright.sync_api import Locator, Page, expect
 
 from tests.browser import page_checks
+from tests.browser.office_steps import open_office_page
 from tests.browser.sample_office import Person, Plain, SampleOffice
 
 
@@ -24,15 +25,13 @@ def publish_starting_soon(
 
 def open_own_activities(page: Page) -> None:
     """Go from the front page to the organiser's activities."""
-    page.goto("/")
-    page.locator("nav a[href='/office']").first.click()
-    page.locator(".ways a.part[href='/organise']").click()
+    open_office_page(page, "/organise")
     expect(page).to_have_url(re.compile("/organise$"))
 
 
 def activity_row(page: Page, title: str) -> Locator:
     """Return the activity's row in the organiser's list."""
-    rows = page.locator("main ul.rows > li")
+    rows = page.locator("main tbody > tr")
     return rows.filter(has=page.get_by_role("link", name=title, exact=True))
 
 

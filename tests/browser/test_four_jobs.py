@@ -99,7 +99,7 @@ def test_an_organiser_plans_eight_weeks_with_two_roles(browsers: Browsers) -> No
         user.press(page.get_by_role("button", name="发布", exact=True))
         user.press(page.get_by_role("button", name="确认创建"))
         expect(page.get_by_role("status").first).to_contain_text("已创建：7次")
-        expect(page.locator("main ul.rows .badge-success")).to_have_count(7)
+        expect(page.locator("main .item .badge-success")).to_have_count(7)
     assert user.sum == (5, 9)
 
 

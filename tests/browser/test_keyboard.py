@@ -191,7 +191,9 @@ def test_an_organiser_closes_a_shift_and_sees_refused_photos(
         page.keyboard.press("Space")
         page.keyboard.press("Space")  # it starts ticked, so this ticks it again
         expect(page.locator("#still-in [name=people]")).to_be_checked()
-        enter_and_navigate(page, "#still-in button")
+        tab_to(page, "#still-in button", back=True)
+        with page.expect_navigation():
+            page.keyboard.press("Enter")
         expect(page.locator("#still-in [name=people]")).to_have_count(0)
         page.reload()  # from the top, not from the redirect's anchor
         skip_navigation(page)
@@ -250,10 +252,11 @@ def test_enter_in_the_rejection_reason_accepts_nobody(
         skip_navigation(page)
         tab_to(page, "[name=people]")
         page.keyboard.press("Space")
-        enter(page, "#people .ask-once > summary")
+        tab_to(page, "#people .ask-once > summary", back=True)
+        page.keyboard.press("Enter")
         write(page, "#f-reason", "名额已满")
         page.keyboard.press("Enter")
-        enter_and_navigate(page, "#people button[value=decline]")
+        enter_and_navigate(page, "#decide button[value=decline]")
         sign_up = office.get(f"sign-ups/{row['sign_up_id']}", office.organiser)
         assert sign_up["status"] == "declined"
         page.goto(f"/organise/{chosen['activity_id']}/edit")

@@ -14,7 +14,8 @@ from playwright.sync_api import expect
 
 from shared.ids import id_from
 from tests.browser.browser_sessions import Browsers, reload_until
-from tests.browser.organiser_steps import activity_row, assert_layout, open_own_activities
+from tests.browser.office_steps import open_office_page
+from tests.browser.organiser_steps import activity_row, assert_layout
 from tests.browser.profiles import BrowserProfile
 from tests.browser.sample_office import Person, Plain, SampleOffice
 
@@ -70,7 +71,7 @@ def test_the_learner_signs_up_once_and_earns_the_qualification(
         reload_until(page, "/my/courses", profile.translate("已通过", "Passed"))
         assert_layout(page)
     with browsers.open_in_profile(profile, "organiser") as page:
-        open_own_activities(page)
+        open_office_page(page, "/organise/to-close")
         activity_row(page, title).get_by_role("link", name=title, exact=True).click()
         page.get_by_role("link", name=profile.translate("出勤簿", "Attendance sheet")).click()
         line = page.locator("tbody tr").filter(has_text=learner.name)

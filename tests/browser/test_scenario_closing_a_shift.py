@@ -13,10 +13,10 @@ from PIL import Image
 from playwright.sync_api import Page, expect
 
 from tests.browser.browser_sessions import Browsers
+from tests.browser.office_steps import open_office_page
 from tests.browser.organiser_steps import (
     activity_row,
     assert_layout,
-    open_own_activities,
     publish_starting_soon,
 )
 from tests.browser.profiles import BrowserProfile
@@ -32,7 +32,7 @@ def test_the_organiser_closes_activity_with_photos_and_the_summary(
     office.call(activity, "in", rows[:1])
     office.advance_clock(hours=2, minutes=20)
     with browsers.open_in_profile(profile, "organiser") as page:
-        open_own_activities(page)
+        open_office_page(page, "/organise/to-close")
         activity_row(page, title).locator("a[href$='/close']").click()
         expect(page.locator("#absent")).to_contain_text(absent.name)
         assert_layout(page)
@@ -48,14 +48,14 @@ def test_the_organiser_closes_activity_with_photos_and_the_summary(
         expect(page.locator("main")).to_contain_text("清理垃圾三十袋。")
         expect(page.locator("main img")).to_have_count(3)
         assert_layout(page)
-        open_own_activities(page)
+        open_office_page(page, "/organise/past")
         expect(activity_row(page, title).locator("a[href$='/archive']")).to_be_visible()
     now = office.get(f"activities/{activity['activity_id']}", office.organiser)
     assert now["status"] == "closed"
 
 
 def _check_out_remaining(page: Page, profile: BrowserProfile) -> None:
-    waiting = page.locator("#still-in label.pick")
+    waiting = page.locator("#still-in [name=people]")
     expect(waiting).to_have_count(1)
     page.get_by_role(
         "button", name=profile.translate("为所选人员签退", "Check out selected")

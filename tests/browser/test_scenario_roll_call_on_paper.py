@@ -89,7 +89,7 @@ def _print(page: Page, shift_id: str, names: list[str]) -> None:
     page.goto(f"/onsite/{shift_id}/sheet")
     assert_layout(page)
     for name in names:
-        expect(page.locator("table.signing").first).to_contain_text(name)
+        expect(page.locator(".signing table").first).to_contain_text(name)
     pdf = page.request.get(str(page.locator("main a[href$='.pdf']").get_attribute("href")))
     assert pdf.headers["content-type"] == "application/pdf", (pdf.status, pdf.text()[:2000])
     text = "".join(pdf_page.extract_text() for pdf_page in PdfReader(BytesIO(pdf.body())).pages)

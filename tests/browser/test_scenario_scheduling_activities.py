@@ -14,6 +14,7 @@ from zoneinfo import ZoneInfo
 from playwright.sync_api import Page, expect
 
 from tests.browser.browser_sessions import Browsers, reload_until
+from tests.browser.office_steps import open_more
 from tests.browser.organiser_steps import activity_row, assert_layout, open_own_activities
 from tests.browser.profiles import BrowserProfile
 from tests.browser.sample_office import Person, SampleOffice
@@ -44,10 +45,12 @@ def test_an_organiser_plans_the_activity_and_repeats_copy_weekly(
         last.fill("物资")
         publish(page, profile)
         expect(page.locator("h1")).to_have_text(title)
-        expect(page.locator("ul.roles > li")).to_have_count(4)
+        expect(page.locator(".role-fill")).to_have_count(4)
         assert_layout(page)
         _copy_and_repeat(page, profile, title)
-        page.get_by_role("link", name=profile.translate("查看公开页面", "View public page")).click()
+        open_more(page).get_by_role(
+            "link", name=profile.translate("查看公开页面", "View public page")
+        ).click()
         expect(page.locator("h1")).to_have_text(title)
         expect(page.locator("main")).to_contain_text("物资")
     visible_activities = office.get(f"activities?q={title}&limit=50", office.people["volunteer"])[
@@ -88,9 +91,9 @@ def publish(page: Page, profile: BrowserProfile) -> None:
 
 def _copy_and_repeat(page: Page, profile: BrowserProfile, title: str) -> None:
     """Copy the last activity to a week later, publish it and repeat it twice."""
-    page.get_by_role("navigation").locator("a[href='/organise']").first.click()
+    page.locator(".breadcrumbs a[href='/organise']").click()
     page.locator("main a[href='/organise/new']").first.click()
-    page.get_by_role("link", name=title).click()
+    open_more(page).get_by_role("link", name=title).click()
     expect(page.get_by_label(profile.translate("活动名称", "Title")).first).to_have_value(title)
     expect(page.locator("fieldset.shift")).to_have_count(2)
     page.locator("#f-weeks").select_option("2")
@@ -98,9 +101,9 @@ def _copy_and_repeat(page: Page, profile: BrowserProfile, title: str) -> None:
     expect(page.locator("#f-times")).to_have_value("2")
     expect(page.locator("#f-publish")).to_be_checked()
     page.get_by_role("button", name=profile.translate("确认创建", "Add dates")).click()
-    expect(page.locator("main ul.rows > li")).to_have_count(2)
+    expect(page.locator("main .item")).to_have_count(2)
     assert_layout(page)
-    page.locator("main ul.rows a").last.click()
+    page.locator("main a.item-title").last.click()
     expect(page.locator("h1")).to_have_text(title)
 
 
@@ -121,17 +124,17 @@ def test_the_organiser_accepts_one_applicant_and_declines_another(
     with browsers.open_in_profile(profile, "organiser") as page:
         open_own_activities(page)
         activity_row(page, title).locator("a[href*='status=applied']").click()
-        _accept(page, profile)
-        expect(page.locator("main")).to_contain_text(
-            profile.translate("请先勾选人员", "Select at least one person")
-        )
+        if not profile.script:  # with JavaScript, the button appears with the first selected row
+            page.locator("#decide button[value=accept]").click()
+            expect(page.locator("main")).to_contain_text(
+                profile.translate("请先勾选人员", "Select at least one person")
+            )
         assert_layout(page)
-        page.locator("label.pick", has_text=chosen.name).click()
-        _accept(page, profile)
+        page.locator("tr", has_text=chosen.number).locator("button[value=accept]").click()
         expect(page.get_by_role("status").first).to_contain_text(
             profile.translate("已录取", "accepted")
         )
-        page.locator("label.pick", has_text=other.name).click()
+        page.locator("tr", has_text=other.number).get_by_role("checkbox").check()
         page.locator("summary").filter(
             has=page.get_by_text(profile.translate("不录取", "Decline"))
         ).click()
@@ -140,7 +143,7 @@ def test_the_organiser_accepts_one_applicant_and_declines_another(
         expect(page.get_by_role("status").first).to_contain_text(
             profile.translate("未录取", "declined")
         )
-        page.get_by_role("link", name=profile.translate("发消息", "Send message")).click()
+        page.locator("nav.tabs a[href$='/message']").click()
         page.locator("#f-text").fill(text)
         page.get_by_role("button", name=profile.translate("发送", "Send")).click()
         confirmation = profile.translate("消息已发给1人", "Sent to one person")
@@ -151,11 +154,6 @@ def test_the_organiser_accepts_one_applicant_and_declines_another(
     messages = office.get("messages", other)["items"]
     assert not [message for message in messages if text in message["body"]]
     assert [message for message in messages if "名额已满" in message["body"]]
-
-
-def _accept(page: Page, profile: BrowserProfile) -> None:
-    name = profile.translate("录取所选人员", "Accept selected")
-    page.get_by_role("button", name=name).click()
 
 
 def _read_message(

@@ -200,8 +200,9 @@ def pages(context: Context) -> Pages:
     @allow("volunteer")
     def submit_list(shift_id: str) -> Response:
         """Show the form, preview the pasted list or add the people on it."""
-        form = Form()
         shift = get_shift_overview(shift_id, current(), context=context)
+        state = check_in_phase(shift, context.clock())
+        form = Form({"word": "here" if state == "open" else "phone", "here": state == "open"})
         is_preview, pasted = "preview" in request.args, PeopleList()
 
         def submit() -> list[LineOutcome]:
@@ -213,7 +214,6 @@ def pages(context: Context) -> Pages:
 
         succeeded = form.sent and form.attempt(submit)
         rows = build_rows(pasted.people, form.result or [], context)
-        state = check_in_phase(shift, context.clock())
         return show(
             "add_people/add_people.html",
             title=t("登记人员", "Add people"),
@@ -227,8 +227,8 @@ def pages(context: Context) -> Pages:
             ignored=pasted.ignored,
             is_preview=is_preview,
             consent_labels=_CONSENT_LABELS,
-            arrived=form.ticked("here") if form.sent else state == "open",
-            fresh=not form.sent or succeeded,
+            roles=[(role["role_id"], role["name"]) for role in shift["roles"]],
+            list_form=Form(name="next list") if succeeded else form,
         )
 
     return routes

@@ -32,6 +32,7 @@ class ActivityCard(TypedDict):
     title: str
     kind: str
     address: str
+    picture_id: str | None
     mode: str
     organisation_id: str
     organisation: str  # its name
@@ -205,6 +206,7 @@ def build_card(
         "title": item["title"],
         "kind": item["kind"],
         "address": item["address"],
+        "picture_id": item.get("picture_id"),
         "mode": item["mode"],
         "organisation_id": item["organisation_id"],
         "opens_at": opens_at if opens_at is not None and opens_at > now else None,
@@ -291,7 +293,7 @@ def _organisation_name(organisations: Mapping[str, Document], organisation_id: s
 
 
 class Illustration(TypedDict):
-    picture: str | None  # id of the picture uploaded for its category
+    picture: str | None  # id of its own picture, or of its category's
     drawing: str  # the default illustration
 
 
@@ -305,7 +307,7 @@ def get_illustrations(
     uploaded = store.news.picture_ids({f"kind/{activity['kind']}" for activity in activities})
     return [
         {
-            "picture": uploaded.get(f"kind/{activity['kind']}"),
+            "picture": activity.get("picture_id") or uploaded.get(f"kind/{activity['kind']}"),
             "drawing": choose_illustration(activity["title"], activity["kind"]),
         }
         for activity in activities

@@ -9,6 +9,7 @@ from services.activities.context import Context
 from services.activities.courses import views as courses_views
 from services.activities.courses.operations.learner_export import export_learners
 from services.activities.courses.operations.lessons import excuse_absence, mark_learner_present
+from services.activities.programme.pages import show_activity_tab
 from services.activities.programme.views import get_managed_activity
 from services.activities.rosters.api import download_response
 from services.activities.sign_ups.operations.withdrawal import leave_course
@@ -66,13 +67,15 @@ def pages(context: Context) -> Pages:
 def _add_attendance_routes(routes: Pages, context: Context) -> None:
     def render_page(activity_id: str, form: Form) -> Response:
         activity = get_managed_activity(activity_id, current(), store=context.store)
-        return show(
+        sheet = courses_views.attendance_sheet(activity, context=context, now=context.clock())
+        return show_activity_tab(
             "courses/lessons.html",
-            title=t("出勤簿", "Attendance sheet"),
+            activity,
+            "lessons",
+            context,
             status=form.status,
-            back=(f"/organise/{activity_id}", activity["title"]),
-            activity=activity,
-            sheet=courses_views.attendance_sheet(activity, context=context, now=context.clock()),
+            sheet=sheet,
+            days=[day(lesson["start"]) for lesson in sheet["lessons"]],
             form=form,
             attendance_badges=ATTENDANCE_BADGES,
         )

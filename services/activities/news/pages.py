@@ -1,6 +1,7 @@
 """The public news pages and images, and the office pages that manage them."""
 
-from typing import Any
+from datetime import datetime
+from typing import Any, NamedTuple
 
 from flask import Response, abort, request
 from marshmallow import fields, validate
@@ -14,7 +15,8 @@ from services.activities.news.operations import (
     write_news,
 )
 from services.activities.news.store import FRONT
-from shared.pages import EditForm, Form, Pages, done, show, t
+from shared.json_types import JsonDict
+from shared.pages import EditForm, Form, Pages, Undo, done, show, t
 from shared.web import allow, current
 from shared.web.revisions import lock_for_edit
 from shared.web.schemas import Input, Instant, Prose, Text
@@ -94,15 +96,33 @@ def _render_overview(form: Form, context: Context) -> Response:
     places = [(FRONT, t("首页大图", "Home page banner"))]
     return show(
         "news/office.html",
-        title=t("首页和新闻", "Home page and news"),
+        title=t("首页和新闻", "News"),
         status=form.status,
         form=form,
-        news=news_views.list_all_news(store=store, limit=_MAX_OFFICE_NEWS),
+        news=[
+            _build_row(item, context.clock())
+            for item in news_views.list_all_news(store=store, limit=_MAX_OFFICE_NEWS)
+        ],
         picture_slots=[*places, *((f"kind/{kind}", kind) for kind in kinds)],
         custom_pictures=store.news.picture_ids([FRONT, *(f"kind/{kind}" for kind in kinds)]),
         manages_site=root is not None and current().reaches("coordinator", root["path"]),
-        now=context.clock(),
     )
+
+
+class NewsRow(NamedTuple):
+    item: JsonDict
+    badge: tuple[str, str]
+    can_edit: bool
+
+
+def _build_row(item: JsonDict, now: datetime) -> NewsRow:
+    if item["taken_back"]:
+        badge = t("已撤回", "Withdrawn"), "secondary"
+    elif item["shown_from"] > now:
+        badge = t("定时发布", "Scheduled"), "warning"
+    else:
+        badge = t("显示中", "Published"), "success"
+    return NewsRow(item, badge, current().reaches("coordinator", item["organisation_path"]))
 
 
 def _add_news_routes(routes: Pages, context: Context) -> None:
@@ -131,7 +151,7 @@ def _add_news_routes(routes: Pages, context: Context) -> None:
             if news_item is None
             else t("修改新闻", "Edit news item"),
             status=form.status,
-            back=(BASE_PATH, t("首页和新闻", "Home page and news")),
+            back=(BASE_PATH, t("首页和新闻", "News")),
             form=form,
         )
 
@@ -140,7 +160,8 @@ def _add_news_routes(routes: Pages, context: Context) -> None:
     def withdraw_or_restore(news_id: str, way: str) -> Response:
         set_news_withdrawn(news_id, way == "back", by=current(), context=context)
         if way == "back":
-            return done(BASE_PATH, "已撤回，首页不再显示。", "News item withdrawn.")
+            undo = Undo(f"{BASE_PATH}/news/{news_id}/again")
+            return done(BASE_PATH, "已撤回，首页不再显示。", "News item withdrawn.", undo=undo)
         return done(BASE_PATH, "已恢复显示。", "News item restored.")
 
 

@@ -3,13 +3,15 @@
 news      _id, title, text, about (the picture's alt text), shown_from, taken_back (withdrawn),
           organisation_id, organisation_path, by, at
 pictures  _id, derived from place and data so that a URL always serves the same picture;
-          place = "front" | "kind/<kind>" | "news/<id>", unique; data: resized JPEG
+          place = "front" | "kind/<kind>" | "news/<id>" | "activity/<id>", unique;
+          data: resized JPEG
 """
 
 from collections.abc import Iterable
 from datetime import datetime
 
 from pymongo import ASCENDING, DESCENDING, IndexModel
+from pymongo.client_session import ClientSession
 
 from shared.ids import id_from
 from shared.storage.mongo import Db, Document
@@ -47,8 +49,8 @@ class News:
     def set_withdrawn(self, news_id: str, withdrawn: bool) -> None:
         self._news.update_one({"_id": news_id}, {"$set": {"taken_back": withdrawn}})
 
-    def picture(self, picture_id: str) -> bytes | None:
-        picture = self._pictures.find_one({"_id": picture_id}, {"data": 1})
+    def picture(self, picture_id: str, session: ClientSession | None = None) -> bytes | None:
+        picture = self._pictures.find_one({"_id": picture_id}, {"data": 1}, session=session)
         return bytes(picture["data"]) if picture else None
 
     def picture_ids(self, places: Iterable[str]) -> dict[str, str]:
@@ -58,9 +60,13 @@ class News:
         query = {"place": {"$in": positions}}
         return {row["place"]: row["_id"] for row in self._pictures.find(query, {"place": 1})}
 
-    def set_picture(self, place: str, data: bytes | None) -> None:
-        """Replace the picture at a page position. None restores the default."""
-        self._pictures.delete_many({"place": place})
-        if data is not None:
-            key = id_from(place, data.hex())
-            self._pictures.insert_one({"_id": key, "place": place, "data": data})
+    def set_picture(
+        self, place: str, data: bytes | None, session: ClientSession | None = None
+    ) -> str | None:
+        """Replace the picture at a page position and return its id. None restores the default."""
+        self._pictures.delete_many({"place": place}, session=session)
+        if data is None:
+            return None
+        key = id_from(place, data.hex())
+        self._pictures.insert_one({"_id": key, "place": place, "data": data}, session=session)
+        return key

@@ -41,9 +41,9 @@ def _earned_qualifications(person: VolunteerReplica) -> list[Document]:
     return [course_pass for course_pass in valid_passes(person) if course_pass["qualification"]]
 
 
-def person_pages(store: Store) -> Pages:
+def person_pages(context: Context) -> Pages:
     """Build the fragment, which the volunteers service embeds in the profile page."""
-    routes = Pages("person_part", __name__, url_prefix="/activities/parts")
+    routes, store = Pages("person_part", __name__, url_prefix="/activities/parts"), context.store
 
     @routes.get("/people/<string:volunteer_id>")
     @allow("coordinator")
@@ -57,6 +57,7 @@ def person_pages(store: Store) -> Pages:
         return fragment(
             "office/person.html",
             rows=rows,
+            totals=store.organiser_queries.count_shifts(volunteer_id, context.clock()),
             state=state,
             earned=_earned_qualifications(volunteer),
         )

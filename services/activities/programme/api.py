@@ -275,6 +275,12 @@ class ActivityAnswer(Schema):
     voided = fields.Boolean(
         required=True, metadata={"description": "Cancelled, including its past shifts."}
     )
+    picture_id = fields.String(
+        required=True,
+        allow_none=True,
+        dump_default=None,
+        metadata={"description": "The picture is served at /news/pictures/{picture_id}.jpg."},
+    )
     copied_from = fields.String(required=True, allow_none=True)
     published_at = Instant(required=True, allow_none=True)
     take_back_until = Instant(

@@ -114,7 +114,7 @@ def stage_of(activity: ActivityBase, now: datetime, *, is_voided: bool, is_runni
     return "running" if is_running else "published"
 
 
-def describe_period(start: datetime | None, end: datetime | None) -> str:
+def _describe_period(start: datetime | None, end: datetime | None) -> str:
     if start is None or end is None:
         return t("还没有场次", "No shifts yet")
     if day(start) == day(end):
@@ -141,7 +141,7 @@ def _build_header(activity: Activity, tab: str, context: Context) -> ActivityHea
     primary, tabs = _primary_action(state), _tabs(state, tab)
     if primary and primary.href == state.url + _TABS[tab][0]:
         primary = None
-    period = describe_period(activity["starts_at"], activity["ends_at"])
+    period = _describe_period(activity["starts_at"], activity["ends_at"])
     is_editable = state.manages and (state.is_open or state.stage == "draft")
     return ActivityHeader(
         url=state.url,

@@ -3,9 +3,11 @@
 from collections.abc import Sequence
 from typing import Any
 
+from flask import request
 from flask_smorest import Blueprint
 from marshmallow import Schema, fields, validate
 from marshmallow.fields import Boolean
+from werkzeug.datastructures import FileStorage
 
 from services.activities.closing.operations.closing import (
     CloseActivity,
@@ -27,6 +29,7 @@ from services.activities.programme.api import (
 )
 from services.activities.programme.domain.records import Activity, ActivityView
 from services.activities.programme.domain.weekly_series import MAX_WEEKS
+from services.activities.programme.operations.permissions import get_activity_in_scope
 from services.activities.programme.views import get_managed_activity
 from services.activities.publishing.operations.cancellation import (
     CancelActivity,
@@ -47,6 +50,11 @@ from services.activities.publishing.operations.editing import (
     change_activity,
     undo_last_edit,
 )
+from services.activities.publishing.operations.pictures import (
+    ChangePicture,
+    change_picture,
+    prepare_picture,
+)
 from services.activities.publishing.operations.plan_links import AssignActivity, assign_activity
 from services.activities.publishing.operations.publication import PublishActivity, publish_activity
 from services.activities.publishing.operations.series import (
@@ -57,7 +65,9 @@ from services.activities.publishing.operations.series import (
     repeat_weekly,
 )
 from services.activities.store import Store
+from shared.imports.http import File, Routes
 from shared.json_types import JsonDict
+from shared.pictures import MAX_BYTES
 from shared.storage.paging import CursorPage
 from shared.web import allow, current, current_or_none
 from shared.web.openapi import documents_if_match
@@ -233,6 +243,42 @@ def _activity_response(activity: Activity, store: Store) -> Any:
     """Build the 200 response with the activity and its ETag."""
     body = programme_views.serialise_activity(activity, store)
     return body, 200, etag(body)
+
+
+class PictureForm(Input):
+    """An activity's picture."""
+
+    picture = File(required=True)
+
+
+def picture_blueprint(context: Context) -> Blueprint:
+    routes = Routes("activity_pictures", __name__, url_prefix="/api/v1/activities")
+
+    @routes.before_request
+    def raise_upload_limit() -> None:
+        request.max_content_length = MAX_BYTES + 64 * 1024
+
+    @routes.post("/<string:activity_id>/picture")
+    @allow("organiser")
+    @routes.arguments(PictureForm(), location="files", unknown=None)
+    @routes.response(200, ActivityAnswer())
+    def set_picture(form: dict[str, FileStorage], activity_id: str) -> Any:
+        """Add or replace an activity's public picture.
+
+        Accepts JPEG, PNG, HEIC or WebP up to 30 MB. It is resized and its metadata removed.
+        """
+        get_activity_in_scope(activity_id, current(), context.store)  # before the costly decoding
+        message = ChangePicture(activity_id, prepare_picture(form["picture"].read()), current())
+        return _activity_response(change_picture(message, context=context), context.store)
+
+    @routes.delete("/<string:activity_id>/picture")
+    @allow("organiser")
+    @routes.response(204)
+    def remove_picture(activity_id: str) -> None:
+        """Delete an activity's picture, whatever its status."""
+        change_picture(ChangePicture(activity_id, b"", current()), context=context)
+
+    return routes
 
 
 class RepeatInput(Input):

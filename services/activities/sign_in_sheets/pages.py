@@ -102,7 +102,10 @@ def pages(context: Context) -> Pages:
             status=form.status,
             back=(f"/onsite/{shift_id}", t("现场", "On site")),
             sheet=sheet,
-            roles=_find_shift(shift_id, store).get("roles", ()),
+            roles=[
+                (role["role_id"], role["name"])
+                for role in _find_shift(shift_id, store).get("roles", ())
+            ],
             form=form,
             number=sum(entry.status in ("done", "repeated") for entry in entries),
             errors=[

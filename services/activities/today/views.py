@@ -106,7 +106,7 @@ def _ineligible_task(activity: FlaggedActivity) -> Task:
         activity.activity_id,
         t(f"“{title}”有 {count} 人不再符合报名条件", f"{title}: {people}"),
         when(activity.start),
-        href=f"/organise/{activity.activity_id}",
+        href=f"/organise/{activity.activity_id}?tab=people",
         due=activity.start,
     )
 

@@ -179,6 +179,15 @@ def add_photo(service: ActivitiesService) -> Call:
     )
 
 
+def set_picture(service: ActivitiesService) -> Call:
+    path = f"/activities/{service.create_draft()['activity_id']}/picture"
+    return Call(path, None, service.organiser_headers())
+
+
+def remove_picture(service: ActivitiesService) -> Call:
+    return set_picture(service)
+
+
 def remove_photo(service: ActivitiesService) -> Call:
     scenario = ShiftScenario(service)
     file = {"_id": "9f" * 12, "activity_id": scenario.activity_id, "place": 0, "data": b"x"}

@@ -30,6 +30,8 @@ USERS: dict[str, Callable[[ActivitiesService], Any]] = {
 }
 PAGES = {
     "/organise": "-xoooo",
+    "/organise/to-close": "-xoooo",
+    "/organise/past": "-ooooo",
     "/organise/done": "-ooooo",
     "/organise/new": "-xoxoo",
     "/organise/new?from={id}": "-xxxoo",
@@ -58,7 +60,9 @@ def test_page_admits_only_the_listed_users(service: ActivitiesService, page: str
     assert actual == PAGES[page]
 
 
-@pytest.mark.parametrize("step", ["publish", "cancel", "decide", "close", "summary", "check-out"])
+@pytest.mark.parametrize(
+    "step", ["publish", "cancel", "decide", "close", "summary", "check-out", "picture/remove"]
+)
 def test_action_by_another_organisation_is_refused(service: ActivitiesService, step: str) -> None:
     activity_id = service.publish_activity()["activity_id"]
     other = browser_for(service, "0f" * 12, [("administrator", PATHS[OTHER])])
@@ -120,16 +124,21 @@ def test_cancellation_without_a_reason_is_refused(service: ActivitiesService) ->
     assert service.store.activities.require(activity_id)["status"] == "published"
 
 
+def text_fields_of_new_activity(browser: Any) -> list[tuple[str, str]]:
+    fields = browser.get("/organise/new").forms["sheet"].submit_fields()
+    return [(name, value) for name, value in fields if name != "picture"]
+
+
 @pytest.mark.parametrize(
     ("digit", "listed"),
-    [("²", "台风"), ("五", "台风"), ("٣", "还没有结项的活动")],
+    [("²", "台风"), ("五", "台风"), ("٣", "没有符合条件的活动")],
     ids=["no number", "no digit", "a three: beyond the last page"],
 )
 def test_non_ascii_digits_cause_no_server_error(
     service: ActivitiesService, digit: str, listed: str
 ) -> None:
     browser = organiser_browser(service)
-    form = browser.get("/organise/new").forms["sheet"].submit_fields()
+    form = text_fields_of_new_activity(browser)
     row = (f"shifts.{digit}.start", "2026-11-22T09:00")
     page = browser.post("/organise/new", [*form, row], status=422)
     assert page.html.find(id="trouble")
@@ -141,7 +150,7 @@ def test_non_ascii_digits_cause_no_server_error(
 
 def test_number_of_form_rows_is_limited(service: ActivitiesService) -> None:
     browser = organiser_browser(service)
-    form = browser.get("/organise/new").forms["sheet"].submit_fields()
+    form = text_fields_of_new_activity(browser)
     rows = [(f"shifts.{number}.roles.{number}.name", "x") for number in range(1, 3000)]
     page = browser.post("/organise/new", [*form, *rows, ("do", "add_role:0")])
     assert len(page.html.select("fieldset")) < 300

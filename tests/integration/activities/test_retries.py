@@ -55,6 +55,7 @@ from tests.integration.activities.commands import (
     preview_edit,
     publish,
     remove_photo,
+    remove_picture,
     reopen,
     repeat_weekly,
     restore,
@@ -64,6 +65,7 @@ from tests.integration.activities.commands import (
     save_results,
     save_view,
     send_message,
+    set_picture,
     sign_up,
     sign_up_again,
     summarise,
@@ -119,6 +121,8 @@ COMMANDS: dict[str, tuple[str, list[Callable[[ActivitiesService], Call]]]] = {
     "PUT /activities/<activity_id>/summary": ("mark", [summarise]),
     "POST /activities/<activity_id>/photos": ("id", [add_photo]),
     "DELETE /activities/<activity_id>/photos/<photo_id>": ("id", [remove_photo]),
+    "POST /activities/<activity_id>/picture": ("mark", [set_picture]),
+    "DELETE /activities/<activity_id>/picture": ("mark", [remove_picture]),
     "POST /shifts/<shift_id>/cancel": ("mark", [cancel_one_shift, cancel_last_shift]),
     "POST /shifts/<shift_id>/sign-ups": ("mark", [sign_up, sign_up_again, join_waitlist]),
     "POST /sign-ups/<sign_up_id>/withdraw": ("mark", [withdraw, withdraw_while_others_wait]),
@@ -155,8 +159,8 @@ def test_retry_gets_the_first_response(
             return service.client.post(
                 f"/api/v1{call.path}", data=import_form(), headers=call.by | key
             )
-        if make is add_photo:
-            data = {"photo": (io.BytesIO(picture()), "a.png")}
+        if make in (add_photo, set_picture):
+            data = {"photo" if make is add_photo else "picture": (io.BytesIO(picture()), "a.png")}
             return service.client.post(f"/api/v1{call.path}", data=data, headers=call.by | key)
         headers = key | (call.headers or {})
         return service.request(method, call.path, call.body, by=call.by, **headers)

@@ -155,15 +155,37 @@ def _load_rows(shift_id: str, context: Context, sign_up_id: str = "") -> JsonDic
             context=context,
         )
     now = clock()
-    people = [item | {"undo": _undoable_action(item, now, settings)} for item in page["items"]]
+    people = [
+        item | {"undo": _undoable_action(item, now, settings), "badges": _badges(item)}
+        for item in page["items"]
+    ]
     return {
-        "unmet_words": UNMET_LABELS,
         "people": people,
         "next": page["next_cursor"],
         "q": query,
         "which": filter_name,
         "shift_id": shift_id,
     }
+
+
+def _badges(row: RosterRow) -> list[tuple[str, str]]:
+    """Return the labels and tones of a volunteer's presence or status, and of any warnings."""
+    statuses = {
+        "waitlisted": (t("候补", "Waitlist"), "warning"),
+        "applied": (t("待审核", "Pending"), "warning"),
+        "no_show": (t("缺席", "No-show"), "danger"),
+    }
+    badges = []
+    if row["present"]:
+        badges.append((t("在场", "On site"), "success"))
+    elif row["attendances"]:
+        badges.append((t("已签退", "Checked out"), "secondary"))
+    elif row["status"] != "accepted":
+        badges.append(statuses.get(row["status"], (t("未报名", "Not signed up"), "warning")))
+    badges += [(t(*UNMET_LABELS[mark]), "danger") for mark in row["marks"] if mark in UNMET_LABELS]
+    if "accompanied" in row["marks"]:
+        badges.append((t("需陪同", "Must be accompanied"), "warning"))
+    return badges
 
 
 def _search_criteria(query: str) -> JsonDict:

@@ -49,7 +49,7 @@
   }
   document.addEventListener("submit", function (event) {
     var form = event.target;
-    if (event.defaultPrevented || String(form.className).indexOf("tap") < 0) { return; }
+    if (event.defaultPrevented || String(form.className).indexOf("roll-action") < 0) { return; }
     event.preventDefault();
     var line = document.getElementById("p-" + form.elements.sign_up_id.value);
     fetch(form.getAttribute("action"), {  /* form.action is shadowed by a field named action */

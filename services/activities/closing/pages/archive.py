@@ -15,9 +15,9 @@ from services.activities.closing.operations.archive import (
 from services.activities.closing.operations.closing import reopen_activity
 from services.activities.closing.pages import closing
 from services.activities.context import Context
+from services.activities.programme.pages import show_activity_tab
 from services.activities.programme.views import get_managed_activity, serialise_activity
-from services.activities.sign_ups.pages import organiser_labels as labels
-from shared.pages import Form, Pages, done, show, t
+from shared.pages import Form, Pages, done, t
 from shared.pages.error_pages import status_of
 from shared.refusal import Refusal
 from shared.web import allow, current
@@ -41,14 +41,15 @@ def _add_read_routes(routes: Pages, context: Context) -> None:
     @allow("volunteer")
     def show_archive(activity_id: str) -> Any:
         record = get_managed_activity(activity_id, current(), store=store)
-        return show(
+        return show_activity_tab(
             "closing/archive.html",
-            title=t("活动档案", "Activity archive"),
-            back=(f"/organise/{activity_id}", record["title"]),
+            record,
+            "archive",
+            context,
             activity=serialise_activity(record, store),
             archive=closing_views.load_archive(record, store=store, now=context.clock()),
-            labels=labels,
-            manages=current().reaches("organiser", record["organisation_path"]),
+            can_reopen=record["status"] == "closed"
+            and current().reaches("organiser", record["organisation_path"]),
         )
 
     @routes.get("/<string:activity_id>/photos/<string:photo_id>")

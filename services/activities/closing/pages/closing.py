@@ -24,11 +24,12 @@ from services.activities.closing.pages.results_form import parse_results, result
 from services.activities.context import Context
 from services.activities.programme.domain.courses import get_course_terms
 from services.activities.programme.domain.records import Activity
+from services.activities.programme.pages import show_activity_tab
 from services.activities.programme.views import get_managed_activity
 from services.activities.sign_ups.domain.records import SignUp
 from services.activities.sign_ups.pages import organiser_labels as labels
 from shared.json_types import JsonDict
-from shared.pages import Bilingual, EditForm, Form, Pages, done, show, t
+from shared.pages import Bilingual, EditForm, Form, Pages, done, t
 from shared.pages.form_data import form_to_json
 from shared.web import allow, current
 from shared.web.problems import language
@@ -49,11 +50,15 @@ def render_page(
     """Render the closing page. ``form`` is a rejected form, ``error_row`` its attendance ID."""
     caller, now = current(), context.clock()
     activity = get_managed_activity(activity_id, caller, store=context.store)
-    return show(
+    has_ended = bool(activity["ends_at"] and activity["ends_at"] <= now)
+    is_editable = activity["status"] in ("published", "ended")
+    manages = caller.reaches("organiser", activity["organisation_path"])
+    return show_activity_tab(
         "closing/close.html",
-        title=t("结项", "Close activity"),
+        activity,
+        "close",
+        context,
         status=form.status if form else 200,
-        back=(f"/organise/{activity_id}", activity["title"]),
         activity=activity,
         course=get_course_terms(activity),
         review=closing_views.load_closing_review(activity, store=context.store, now=now),
@@ -64,12 +69,12 @@ def render_page(
         attendance_form=attendance_form,
         caption_form=caption_form,
         max_rows=closing_views.MAX_REVIEW_ROWS,
-        has_ended=bool(activity["ends_at"] and activity["ends_at"] <= now),
+        has_ended=has_ended,
         has_started=bool(activity["starts_at"] and activity["starts_at"] <= now),
-        is_editable=activity["status"] in ("published", "ended"),
-        can_close=caller.reaches("organiser", activity["organisation_path"]),
+        is_editable=is_editable,
+        can_edit_results=is_editable or activity["status"] == "closed",
+        can_close=is_editable and has_ended and manages,
         max_photos=context.settings.photos,
-        labels=labels,
     )
 
 

@@ -105,9 +105,14 @@ class Activities:
         query = {"created_by": volunteer_id, "published_at": {"$gte": since}}
         return cast(Activity | None, self.rows.find_one(query, sort=[("published_at", 1)]))
 
-    def insert(self, activity: Activity, events: Sequence[OutboxEntry] = ()) -> None:
+    def insert(
+        self,
+        activity: Activity,
+        events: Sequence[OutboxEntry] = (),
+        session: ClientSession | None = None,
+    ) -> None:
         """Insert an activity. Raises DuplicateKeyError if this command already created it."""
-        self.rows.insert_one({**activity, "outbox": list(events)})
+        self.rows.insert_one({**activity, "outbox": list(events)}, session=session)
 
     def insert_all(self, activities: Sequence[Document], session: ClientSession) -> None:
         """Insert imported activities, which already contain their outboxes."""
@@ -140,10 +145,17 @@ class Activities:
         """Add an event to the activity's outbox without changing its revision."""
         self.rows.update_one({"_id": activity_id}, {"$push": {"outbox": event}}, session=session)
 
-    def discard(self, draft: Activity) -> bool:
+    def set_picture_id(
+        self, activity_id: str, picture_id: str | None, session: ClientSession
+    ) -> None:
+        """Keep the revision, so that the last edit can still be undone and open forms be saved."""
+        update = {"$set": {"picture_id": picture_id}, "$push": push_command_id()}
+        self.rows.update_one({"_id": activity_id}, update, session=session)
+
+    def discard(self, draft: Activity, session: ClientSession | None = None) -> bool:
         """Delete a draft. Return False if it has changed since it was read."""
         unchanged = {"_id": draft["_id"], "revision": draft["revision"], "status": "draft"}
-        return self.rows.delete_one(unchanged).deleted_count == 1
+        return self.rows.delete_one(unchanged, session=session).deleted_count == 1
 
     def flag_inactive_in_charge(
         self, inactive_ids: Sequence[str], active_ids: Sequence[str]

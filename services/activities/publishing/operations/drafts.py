@@ -7,6 +7,7 @@ from collections.abc import Mapping
 from dataclasses import dataclass, replace
 from typing import Any
 
+from pymongo.client_session import ClientSession
 from pymongo.errors import DuplicateKeyError
 
 from services.activities.context import Context
@@ -15,6 +16,7 @@ from services.activities.programme.domain.not_found import NoSuchActivity
 from services.activities.programme.domain.records import Activity, GeoPoint
 from services.activities.programme.operations.permissions import get_activity_in_scope
 from services.activities.programme.store.search import title_search_keys
+from services.activities.publishing.operations.pictures import read_picture, store_picture
 from services.activities.store import Store
 from shared.context import command_key
 from shared.contracts.activity_fields import with_defaults
@@ -51,7 +53,8 @@ class DraftActivity:
 
     ``point`` is {latitude, longitude}, or GeoJSON if taken from the ``copied`` activity. Shifts are
     [{start, end, roles: [{name, places}]}]. ``key`` presets the draft's id, and ``series`` is the
-    id of its weekly series.
+    id of its weekly series. ``picture`` is a result of prepare_picture, empty for none; by default
+    a copy keeps its original's.
     """
 
     fields: Mapping[str, Any]
@@ -59,6 +62,7 @@ class DraftActivity:
     copied: Activity | None = None
     key: str | None = None
     series: str | None = None
+    picture: bytes | None = None
 
 
 @dataclass(frozen=True, slots=True)
@@ -133,9 +137,19 @@ def build_draft(message: DraftActivity, context: Context) -> Activity:
 
 
 def _insert(message: DraftActivity, *, context: Context) -> Activity:
-    activity = build_draft(message, context)
+    activity, store, picture = build_draft(message, context), context.store, message.picture
+    if picture is None:
+        picture = read_picture(message.copied or {}, store)
+
+    def insert_with_picture(session: ClientSession) -> None:
+        activity["picture_id"] = store_picture(activity["_id"], picture, store, session)
+        store.activities.insert(activity, session=session)
+
     try:
-        context.store.activities.insert(activity)
+        if picture:
+            store.transaction(insert_with_picture)
+        else:
+            store.activities.insert(activity)
     except DuplicateKeyError:
         return context.store.activities.get(activity["_id"]) or activity
     return activity
@@ -222,12 +236,17 @@ class DiscardDraft:
 
 
 def discard_draft(message: DiscardDraft, *, store: Store) -> str:
-    """Delete the draft and return its title.
+    """Delete the draft with its picture and return its title.
 
     Raises NoSuchActivity, OutOfScope, WrongStatus, and Changed after a concurrent edit.
     """
     draft = get_activity_in_scope(message.activity_id, message.by, store)
     lifecycle.check_status(draft, "draft")
-    if not store.activities.discard(draft):
-        raise Changed()
+
+    def work(session: ClientSession) -> None:
+        if not store.activities.discard(draft, session):
+            raise Changed()
+        store_picture(draft["_id"], b"", store, session)
+
+    store.transaction(work)
     return str(draft["title"])

@@ -68,7 +68,7 @@ class PublishDraft:
     """A request to save and publish an activity.
 
     ``fields`` is as in DraftActivity or ChangeActivity. ``activity_id`` and ``revision`` identify
-    an existing draft. ``copied`` is the activity it was copied from, if any.
+    an existing draft. ``copied`` and ``picture`` belong to a new one, as in DraftActivity.
     """
 
     fields: Mapping[str, Any]
@@ -76,6 +76,7 @@ class PublishDraft:
     activity_id: str | None = None
     revision: int = 0
     copied: Activity | None = None
+    picture: bytes | None = None
 
 
 def publish_draft(message: PublishDraft, *, context: Context) -> Activity:
@@ -84,7 +85,8 @@ def publish_draft(message: PublishDraft, *, context: Context) -> Activity:
         draft = validation.normalise_activity(with_defaults(message.fields), new_id)
         lifecycle.check_publishable(draft | {"status": "draft"}, context.clock())
         draft = draft_activity(
-            DraftActivity(message.fields, message.by, message.copied), context=context
+            DraftActivity(message.fields, message.by, message.copied, picture=message.picture),
+            context=context,
         )
     else:
         old = get_activity_in_scope(message.activity_id, message.by, context.store)

@@ -1,4 +1,4 @@
-"""The buttons of an activity's page: publish, delete, cancel, take over and undo."""
+"""The buttons of an activity's page: publish, delete, cancel, take over, undo and so on."""
 
 from typing import Any
 
@@ -20,6 +20,7 @@ from services.activities.publishing.operations.editing import (
     change_activity,
     undo_last_edit,
 )
+from services.activities.publishing.operations.pictures import ChangePicture, change_picture
 from services.activities.publishing.operations.publication import PublishActivity, publish_activity
 from shared.pages import Form, Pages, done
 from shared.web import allow, current
@@ -29,6 +30,7 @@ def pages(context: Context) -> Pages:
     routes = Pages("organise", __name__, url_prefix="/organise")
     _add_cancellation_routes(routes, context)
     _add_management_routes(routes, context)
+    _add_picture_route(routes, context)
     return routes
 
 
@@ -124,3 +126,11 @@ def _add_management_routes(routes: Pages, context: Context) -> None:
             return applicants_pages.render_page(activity_id, form, context)
         url = f"/organise/{activity_id}"
         return done(url, "现在由您负责。", "You are now the person in charge.")
+
+
+def _add_picture_route(routes: Pages, context: Context) -> None:
+    @routes.post("/<string:activity_id>/picture/remove")
+    @allow("organiser")
+    def remove_picture(activity_id: str) -> Any:
+        change_picture(ChangePicture(activity_id, b"", current()), context=context)
+        return done(f"/organise/{activity_id}", "封面图片已删除。", "Picture removed.")

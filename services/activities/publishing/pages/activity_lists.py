@@ -7,13 +7,13 @@ from flask import Response, request
 
 from services.activities.context import Context
 from services.activities.programme.domain.records import Activity
-from services.activities.programme.pages import STATUS_BADGES, Action, describe_period, stage_of
+from services.activities.programme.pages import STATUS_BADGES, Action, stage_of
 from services.activities.programme.views import CountedActivity, add_counts
 from services.activities.sign_ups.store.organiser_queries import Stage, StageQuery
 from shared.language.english import agree
 from shared.pages import Bilingual, Form, Pages, show, t
 from shared.pages.navigation import Link
-from shared.pages.words import clock
+from shared.pages.words import clock, day
 from shared.security.auth import RoleMissing
 from shared.storage.mongo import Document
 from shared.web import allow, current
@@ -75,7 +75,8 @@ _PAST = _Tab(
 class Row(NamedTuple):
     activity: CountedActivity
     href: str
-    period: str
+    days: str
+    hours: str
     badges: list[tuple[object, str]]
     actions: list[Action]
 
@@ -203,12 +204,25 @@ def _build_row(activity: CountedActivity, now: datetime, starts_by: datetime) ->
         actions.append(Action(f"{url}/edit", t("继续填写", "Continue editing")))
     elif stage == "ended":
         actions.append(Action(f"{url}/close", t("去结项", "Close activity")))
+    days, hours = _describe_time(activity)
     return Row(
         activity=activity,
         href=f"{url}/archive" if stage == "closed" else url,
-        period=describe_period(activity["starts_at"], activity["ends_at"]),
+        days=days,
+        hours=hours,
         badges=badges,
         actions=actions,
+    )
+
+
+def _describe_time(activity: CountedActivity) -> tuple[str, str]:
+    """Return the first day, and its hours or else the last day."""
+    start, end, shifts = activity["starts_at"], activity["ends_at"], len(activity["shifts"])
+    if start is None or end is None:
+        return t("还没有场次", "No shifts yet"), ""
+    hours = f"{clock(start)}–{clock(end)}" if day(start) == day(end) else t("至 ", "to ") + day(end)
+    return day(start), hours + (
+        t(f" · {shifts} 个场次", f" · {shifts} shifts") if shifts > 1 else ""
     )
 
 

@@ -16,6 +16,7 @@ from services.activities.publishing.operations.editing import (
     change_activity,
     validate_edit,
 )
+from services.activities.publishing.operations.pictures import ChangePicture, change_picture
 from services.activities.publishing.operations.publication import PublishDraft, publish_draft
 from services.activities.publishing.operations.series import WeekOutcome, change_series
 from services.activities.publishing.pages import form
@@ -108,11 +109,16 @@ def _save_changes(form: ActivityForm, activity: Activity, context: Context) -> A
         change = ChangeActivity(key, revision, fields, by)
         if _needs_confirmation(form, change, context):
             return None
+        picture, whole_series = form.read_picture(), form.ticked("following")
         if form.step == "publish" and activity["status"] == "draft":
-            return _publish(form, activity, change, context)
-        if form.ticked("following"):
-            return change_series(change, context=context)
-        return [WeekOutcome(None, "done", change_activity(change, context=context))]
+            weeks = _publish(form, activity, change, context)
+        elif whole_series:
+            weeks = change_series(change, context=context)
+        else:
+            weeks = [WeekOutcome(None, "done", change_activity(change, context=context))]
+    if picture is not None:
+        change_picture(ChangePicture(key, picture, by, whole_series), context=context)
+    return weeks
 
 
 def _publish(

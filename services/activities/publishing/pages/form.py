@@ -5,6 +5,7 @@ shifts.0.start, shifts.0.roles.1.name. Rows are renumbered without gaps before v
 each error appears beside the right row.
 """
 
+import builtins
 from collections import Counter
 from collections.abc import Callable, Iterator, Mapping, Sequence
 from contextlib import contextmanager
@@ -18,6 +19,7 @@ from services.activities.programme.domain.case_links import PLACE, PROJECT, TASK
 from services.activities.programme.domain.role_credits import get_credit_type
 from services.activities.programme.views import list_recent
 from services.activities.publishing.operations.edit_preview import Effects
+from services.activities.publishing.operations.pictures import prepare_picture
 from services.activities.store import Store
 from shared.contracts.activity_fields import FIELDS
 from shared.pages import Bilingual, EditForm, Form, now, t, zone
@@ -71,6 +73,20 @@ class ActivityForm(Form):
         """Return whether the collapsed section contains an error."""
         return any(name.partition(".")[0] in _COLLAPSED_FIELDS for name in self.errors)
 
+    @property
+    def has_lost_picture(self) -> bool:
+        """Return whether a file came with the form; a browser does not keep it on the next page."""
+        return self.sent and bool(request.files.get("picture"))
+
+    def read_picture(self) -> bytes | None:
+        """Return the new picture, empty bytes to remove it, or None to keep it.
+
+        Raises the errors of prepare_picture.
+        """
+        if upload := request.files.get("picture"):
+            return prepare_picture(upload.read())
+        return b"" if self.ticked("remove_picture") else None
+
     def value(self, name: str) -> str:
         return str(self.first.get(name, ""))
 
@@ -79,6 +95,10 @@ class ActivityForm(Form):
 
     def ticked(self, name: str) -> bool:
         return bool(self.first.get(name))
+
+    def errors_under(self, prefix: str) -> dict[str, builtins.list[str]]:
+        """Return the errors of a list's items, which have no control of their own."""
+        return {name: texts for name, texts in self.errors.items() if name.startswith(prefix)}
 
     def form_data(self) -> MultiDict[str, str]:
         """Return the form data to load into a schema."""
@@ -108,6 +128,9 @@ class ActivityEditForm(EditForm, ActivityForm):
 
 
 _COLLAPSED_FIELDS = (
+    "belongs_to",
+    "bring",
+    "contact",
     "mode",
     "withdrawal_minutes",
     "opens_at",

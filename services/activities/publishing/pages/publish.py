@@ -83,11 +83,16 @@ def _create_activity(form: ActivityForm, copied: Activity | None, context: Conte
         form, loaded, copied, context
     )
     fields["shifts"] = _move_to_first_day(form, fields.get("shifts", []), context)
+    picture = form.read_picture()
     with map_errors_to_rows(fields["shifts"], []):
         if form.step != "publish":
-            return draft_activity(DraftActivity(fields, current(), copied), context=context)
+            return draft_activity(
+                DraftActivity(fields, current(), copied, picture=picture), context=context
+            )
         flag_blank_fields(form, fields)
-        return publish_draft(PublishDraft(fields, current(), copied=copied), context=context)
+        return publish_draft(
+            PublishDraft(fields, current(), copied=copied, picture=picture), context=context
+        )
 
 
 def _move_to_first_day(
@@ -179,7 +184,7 @@ def render_form(
     form: ActivityForm, activity: Activity | None, copied: Activity | None, context: Context
 ) -> Response:
     caller, store = current(), context.store
-    title = t("修改活动", "Edit activity") if activity else t("发布活动", "Publish an activity")
+    title = t("修改活动", "Edit activity") if activity else t("新建活动", "New activity")
     back = (f"/organise/{activity['_id']}", activity["title"]) if activity else None
     return show(
         "publishing/form.html",
@@ -189,6 +194,8 @@ def render_form(
         form=form,
         fields=FIELDS_BY_NAME,
         activity=activity,
+        is_published=activity is not None and activity["status"] == "published",
+        picture_id=(activity or copied or {}).get("picture_id"),
         copied=copied,
         latest=[] if activity or copied else programme_views.list_recent(caller, store=store),
         organisations=form_pages.organisation_options(caller, store),
@@ -197,9 +204,17 @@ def render_form(
         venues=form_pages.list_venues(caller, form.value("place_id"), store),
         kinds=store.organiser_queries.kinds(caller.paths("organiser")),
         deadlines=form_pages.deadline_options(form.value("withdrawal_minutes")),
-        gives=CREDIT_TYPES,
+        gives=[(name, t(*labels)) for name, labels in CREDIT_TYPES.items()],
         unmet_labels=UNMET_LABELS,
         maps=[(system, t(*labels)) for system, labels in MAPS.items()],
-        max_weeks=weekly_series.MAX_WEEKS,
+        repeats=[
+            (
+                more,
+                t(f"连续 {more + 1} 周", f"{more + 1} weeks in total")
+                if more
+                else t("不重复", "Do not repeat"),
+            )
+            for more in range(weekly_series.MAX_WEEKS + 1)
+        ],
         later_weeks=list_later_weeks(activity, store) if activity else [],
     )

@@ -71,7 +71,7 @@ def pages(context: Context) -> Pages:
             form=form if form.sent else preview,
             times=times,
             max_weeks=MAX_WEEKS,
-            publish=form.ticked("publish"),
+            choices=form,
             weeks=preview.result or [],
             activity=activity,
             course=get_course_terms(activity),

@@ -20,6 +20,7 @@
     if (!button.hasAttribute || !button.hasAttribute("data-turn")) { return; }
     event.preventDefault();
     var formData = new FormData(form), request = new XMLHttpRequest();
+    if (formData.delete) { formData.delete("picture"); }  /* it stays chosen until the form is saved */
     formData.append("do", button.value);
     request.open("POST", window.location.pathname);
     request.setRequestHeader("Accept", "text/html");

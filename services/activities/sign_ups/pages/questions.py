@@ -6,13 +6,14 @@ from flask import Response
 from marshmallow import ValidationError
 
 from services.activities.context import Context
+from services.activities.programme.pages import show_activity_tab
 from services.activities.programme.views import get_managed_activity
 from services.activities.sign_ups.api.schemas import QuestionInput, SignUpFormInput
 from services.activities.sign_ups.domain.questions import MAX_QUESTIONS, get_form
 from services.activities.sign_ups.operations.emergency_contacts import list_emergency_contacts
 from services.activities.sign_ups.operations.form import save_form
 from shared.json_types import JsonDict
-from shared.pages import Form, Pages, done, show, t
+from shared.pages import Form, Pages, done
 from shared.pages.edit_forms import EditForm
 from shared.web import allow, current
 from shared.web.revisions import lock_for_edit
@@ -31,11 +32,12 @@ def pages(context: Context) -> Pages:
             lambda: save_form(activity_id, _load(form), current(), context=context)
         ):
             return done(url, "报名表已保存。", "The sign-up form has been saved.")
-        return show(
+        return show_activity_tab(
             "sign_ups/questions.html",
-            title=t("报名表", "Sign-up form"),
+            activity,
+            "questions",
+            context,
             status=form.status,
-            back=(url, activity["title"]),
             form=form,
             max_questions=MAX_QUESTIONS,
         )
@@ -47,10 +49,11 @@ def pages(context: Context) -> Pages:
         activity = get_managed_activity(activity_id, caller, store=context.store)
         is_in_charge = activity["person_in_charge_id"] == caller.volunteer_id
         rows = list_emergency_contacts(activity_id, caller, context=context) if is_in_charge else []
-        return show(
+        return show_activity_tab(
             "sign_ups/emergency_contacts.html",
-            title=t("紧急联系人", "Emergency contacts"),
-            back=(f"/organise/{activity_id}", activity["title"]),
+            activity,
+            "contacts",
+            context,
             is_in_charge=is_in_charge,
             in_charge=context.store.people.contacts_by_activity([activity])[activity_id],
             rows=rows,

@@ -78,6 +78,14 @@ class StageQuery(NamedTuple):
         return {"$and": conditions}
 
 
+class ShiftTotals(NamedTuple):
+    """The numbers of a volunteer's shifts. ``missed`` were accepted and ended without them."""
+
+    attended: int = 0
+    missed: int = 0
+    upcoming: int = 0
+
+
 class OrganiserQueries:
     """Read-only queries for the organiser pages."""
 
@@ -228,6 +236,16 @@ class OrganiserQueries:
         ]
         totals = next(iter(self._rows.aggregate(pipeline)), None) or dict.fromkeys(group, 0)
         return {name: int(totals[name]) for name in ("held", *conditions, *_MINUTES)}
+
+    def count_shifts(self, volunteer_id: str, now: datetime) -> ShiftTotals:
+        attended = {"$or": [{"$gt": [{"$size": _VALID_INTERVALS}, 0]}, {"$gt": ["$open", None]}]}
+        is_expected = {"$in": ["$status", list(EXPECTED_STATUSES)]}
+        otherwise = {"$cond": [{"$lte": ["$end", now]}, "missed", "upcoming"]}
+        pipeline: list[Document] = [
+            {"$match": {"volunteer_id": volunteer_id, "$expr": {"$or": [attended, is_expected]}}},
+            {"$group": {"_id": {"$cond": [attended, "attended", otherwise]}, "rows": {"$sum": 1}}},
+        ]
+        return ShiftTotals(**{row["_id"]: row["rows"] for row in self._rows.aggregate(pipeline)})
 
     def list_for_review(
         self, activity_id: str, now: datetime, limit: int, *, absent: bool

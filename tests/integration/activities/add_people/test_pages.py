@@ -103,5 +103,8 @@ def test_people_added_over_capacity_are_flagged(service: ActivitiesService) -> N
     rows["over_places"] = True
     rows.submit()
     assert (
-        main_text(browser.get(f"/organise/{scenario.activity['activity_id']}")).count("超员") == 1
+        main_text(browser.get(f"/organise/{scenario.activity['activity_id']}?tab=people")).count(
+            "超员"
+        )
+        == 1
     )

@@ -50,8 +50,8 @@ def tick(form: Any, *indexes: int) -> Any:
 def test_pending_applications_are_linked_and_listed(service: ActivitiesService) -> None:
     activity = activity_with_applicants(service, 2)
     listing = organiser_browser(service).get("/organise")
-    page = listing.click("2 份申请待审核")
-    assert page.html.find("option", selected=True)["value"] == "applied"
+    page = listing.click("2 份报名待审核")
+    assert "待审核" in page.html.select_one("a.chip.on").text
     plain = organiser_browser(service).get(f"/organise/{activity['activity_id']}")
     assert main_text(plain).count("李00") >= 2
 
@@ -59,7 +59,7 @@ def test_pending_applications_are_linked_and_listed(service: ActivitiesService) 
 def test_bulk_accept_names_the_applicant_who_gets_no_place(service: ActivitiesService) -> None:
     activity = activity_with_applicants(service, 3, places=2)
     page = organiser_browser(service).get(f"/organise/{activity['activity_id']}")
-    form = tick(form_posting_to(page, "/decide"), 0, 1, 2)
+    form = tick(page.forms["decide"], 0, 1, 2)
     text = main_text(form.submit("verdict", value="accept").follow())
     assert "已录取2人" in text
     assert "李002" in text
@@ -71,10 +71,23 @@ def test_bulk_accept_names_the_applicant_who_gets_no_place(service: ActivitiesSe
     ]
 
 
+def test_organiser_accepts_and_declines_on_the_rows(service: ActivitiesService) -> None:
+    activity = activity_with_applicants(service, 2, places=2)
+    page = organiser_browser(service).get(f"/organise/{activity['activity_id']}")
+    for verdict in ("accept", "decline"):
+        first_row = next(
+            form for form in page.forms.values() if not form.id and "verdict" in form.fields
+        )
+        page = first_row.submit("verdict", value=verdict).follow()
+    statuses = {row["name"]: row["status"] for row in service.sign_ups()}
+    assert statuses == {"李000": "accepted", "李001": "declined"}
+    assert "待审核的报名" not in main_text(page)
+
+
 def test_decision_submitted_twice_applies_once(service: ActivitiesService) -> None:
     activity = activity_with_applicants(service, 2, places=2)
     page = organiser_browser(service).get(f"/organise/{activity['activity_id']}")
-    form = tick(form_posting_to(page, "/decide"), 0)
+    form = tick(page.forms["decide"], 0)
     for _ in range(2):
         assert "已录取1人" in main_text(form.submit("verdict", value="accept").follow())
     assert sorted(row["status"] for row in service.sign_ups()) == ["accepted", "applied"]
@@ -106,7 +119,7 @@ def test_organiser_withdraws_on_behalf_of_a_volunteer(service: ActivitiesService
 def test_empty_selection_shows_an_error(service: ActivitiesService) -> None:
     activity = activity_with_applicants(service, 1)
     page = organiser_browser(service).get(f"/organise/{activity['activity_id']}")
-    refused = form_posting_to(page, "/decide").submit("verdict", value="accept", status=422)
+    refused = page.forms["decide"].submit("verdict", value="accept", status=422)
     assert "请先勾选人员" in main_text(refused)
 
 
@@ -117,7 +130,7 @@ def test_person_in_charge_can_decide_and_outsiders_cannot(service: ActivitiesSer
     assert "重阳节敬老" in in_charge.get("/organise")
     page = in_charge.get(path)
     assert page.html.find("a", string="修改") is None
-    tick(form_posting_to(page, "/decide"), 0).submit("verdict", value="accept").follow()
+    tick(page.forms["decide"], 0).submit("verdict", value="accept").follow()
     assert service.sign_ups()[0]["status"] == "accepted"
     browser_for(service, service.put_volunteer()).get(path, status=403)
     browser_for(service, service.put_volunteer(), [("administrator", PATHS[OTHER])]).get(
@@ -129,7 +142,7 @@ def test_sign_up_of_another_activity_cannot_be_decided(service: ActivitiesServic
     activity, other = activity_with_applicants(service, 1), service.create_draft(title="讲座")
     row = service.sign_ups()[0]["_id"]
     page = organiser_browser(service).get(f"/organise/{activity['activity_id']}")
-    form = tick(form_posting_to(page, "/decide"), 0)
+    form = tick(page.forms["decide"], 0)
     form.action = f"/organise/{other['activity_id']}/decide"
     form.submit("verdict", value="accept", status=404)
     assert service.get_sign_up(row)["status"] == "applied"

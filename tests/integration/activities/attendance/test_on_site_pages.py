@@ -82,7 +82,7 @@ def test_dashboard_counts_expected_present_and_departed_volunteers(
     scenario.advance(minutes=5)
     scenario.check_out(scenario.people[1])
     page = staff_browser(service).get(onsite_path(scenario))
-    assert [element.get_text() for element in page.html.find_all("dd")] == ["1", "1", "3"]
+    assert [element.get_text() for element in page.html.select("[data-count]")] == ["1", "1", "3"]
     assert staff_browser(service).get(onsite_path(scenario, "/now")).json == {
         "counts": {"expected": 3, "there": 1, "left": 1}
     }

@@ -65,10 +65,10 @@ def closing(service: ActivitiesService) -> ClosingScenario:
 
 def test_page_counts_open_check_ins_and_no_shows(closing: ClosingScenario) -> None:
     text = main_text(closing.page())
-    assert "未签退 (1)" in text
-    assert "缺席 (1)" in text
+    assert "未签退（1）" in text
+    assert "缺席（1）" in text
     closing.service.store.activities.rows.update_one({}, {"$set": {"created_by": OTHER_ORGANISER}})
-    listing = closing.browser.get("/organise")
+    listing = closing.browser.get("/organise/to-close")
     assert "待结项" in main_text(listing)
     assert "1 人未签退" in main_text(listing.click("1 人未签退").html and listing)
 
@@ -105,7 +105,7 @@ def test_a_forgotten_check_out_is_corrected_with_a_reason(closing: ClosingScenar
     assert "已更正" in main_text(form.submit().follow())
     [interval] = closing.scenario.row(0)["intervals"]
     assert (interval["reason"], interval["revision"]) == ("同组的人看到她先走了", 2)
-    assert "忘记签退，请核对时间 (0)" in main_text(closing.page())
+    assert "忘记签退，请核对时间" not in main_text(closing.page())
 
 
 def test_organiser_voids_a_wrong_interval(closing: ClosingScenario) -> None:
@@ -212,7 +212,7 @@ def test_closed_activity_shows_summary_and_photos_in_its_archive(
     text = main_text(archive)
     assert "包了三百个饺子。" in text
     assert archive.html.find("ul", class_="photos").find("img")["alt"] == "照片：大家在包饺子"
-    figures = [element.text for element in archive.html.find("dl", class_="figures").find_all("dd")]
+    figures = [element.text.strip() for element in archive.html.select(".stat-value")]
     assert figures == ["3", "2", "1", "1小时50分"]
     assert (
         closing.service.store.activities.require(closing.scenario.activity_id)["status"] == "closed"

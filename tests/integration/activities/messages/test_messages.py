@@ -49,7 +49,7 @@ def test_page_sends_one_message_per_volunteer(
     service: ActivitiesService, activity: dict[str, Any]
 ) -> None:
     browser = organiser_browser(service)
-    page = browser.get(f"/organise/{activity['activity_id']}").click("发消息")
+    page = browser.get(f"/organise/{activity['activity_id']}").click("^消息$")
     form = form_posting_to(page, "/message")
     form["text"] = TEXT
     for box in form.fields["statuses"]:

@@ -24,6 +24,21 @@ def test_coordinator_sees_a_volunteers_sign_ups_and_attendance(service: Activiti
     assert "Attended" in english.text, "the status is in the third person"
 
 
+def test_coordinator_sees_attended_missed_and_coming_shifts(service: ActivitiesService) -> None:
+    scenario = ShiftScenario(service)
+    coordinator = ("0e" * 12, [("coordinator", PATHS[COUNTY])])
+
+    def figures(volunteer_id: str) -> list[str]:
+        page = browser_for(service, *coordinator).get(f"/activities/parts/people/{volunteer_id}")
+        return [figure.text.strip() for figure in page.html.select(".stat-value")]
+
+    present, absent = scenario.people[:2]
+    assert figures(absent) == ["0 / 0", "0", "1"]
+    scenario.check_in(present)
+    scenario.advance(hours=5)
+    assert (figures(present), figures(absent)) == (["1 / 1", "0", "0"], ["0 / 1", "1", "0"])
+
+
 def test_volunteer_fragment_is_empty_for_other_users(service: ActivitiesService) -> None:
     scenario = ShiftScenario(service)
     volunteer_id = scenario.people[0]

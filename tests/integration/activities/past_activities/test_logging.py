@@ -103,4 +103,4 @@ def test_the_default_role_is_translated(service: ActivitiesService) -> None:
         .get(f"/organise/{activity['activity_id']}?lang=en")
         .maybe_follow()
     )
-    assert page.html.select_one(".roles strong").text == "Volunteer"
+    assert page.html.select_one(".role-fill > span").text == "Volunteer"

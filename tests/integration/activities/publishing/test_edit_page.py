@@ -146,7 +146,7 @@ def test_preview_names_volunteers_who_would_have_a_clash(service: ActivitiesServ
     assert "讲座" in text
     fill_activity_form(preview, title="敬老二").submit("do", value="save").follow()
     service.publish_and_consume()
-    listed = organiser_browser(service).get(f"/organise/{old['activity_id']}")
+    listed = organiser_browser(service).get(f"/organise/{old['activity_id']}?tab=people")
     assert "与“讲座”时间冲突" in main_text(listed)
     listing = (
         browser_for(service, volunteer_id).get("/my/shifts").click("时间冲突，请选择一个", index=0)

@@ -108,7 +108,7 @@ def test_a_new_requirement_flags_and_notifies_but_drops_nobody(service):
     assert roster(service, activity)[volunteer_id] == ("accepted", ["qualification_missing"])
     staff = organiser_browser(service)
     for path in (
-        f"/organise/{activity['activity_id']}",
+        f"/organise/{activity['activity_id']}?tab=people",
         f"/onsite/{shift_id_of(activity)}/roll",
     ):
         assert "缺少所需资格" in main_text(staff.get(path))

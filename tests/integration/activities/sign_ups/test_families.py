@@ -156,7 +156,7 @@ def test_guardian_signs_up_and_withdraws_the_family_on_the_pages(service):
     form["child_ids"] = family[1:]
     page = form.submit().follow()
     assert "二宝" in main_text(page)
-    roster = organiser_browser(service).get(f"/organise/{activity['activity_id']}")
+    roster = organiser_browser(service).get(f"/organise/{activity['activity_id']}?tab=people")
     assert main_text(roster).count("监护人：周秀兰") == 3
     form_posting_to(page, "/withdraw").submit()
     assert status(service, activity, family) == "withdrawn"

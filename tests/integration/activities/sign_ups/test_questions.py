@@ -134,7 +134,7 @@ def test_questions_are_set_answered_and_corrected_on_the_pages(service):
     form[f"answers.{SIZE}"] = "<大>"
     form["emergency_contact.name"], form["emergency_contact.phone"] = CONTACT.values()
     form.submit(status=303)
-    page = organiser_browser(service).get(f"/organise/{activity_id}")
+    page = organiser_browser(service).get(f"/organise/{activity_id}?tab=people")
     assert "尺码 <大>" in main_text(page)
     assert "张建国" in main_text(page.click("紧急联系人"))
 

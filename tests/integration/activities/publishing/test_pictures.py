@@ -1,0 +1,124 @@
+"""An activity's public picture. "sheet" is the activity form and "do" its submit buttons."""
+
+import io
+from typing import Any
+
+from PIL import Image
+from webtest import Upload
+
+from tests.integration.activities.browsers import (
+    ACTIVITY_FORM,
+    browser_for,
+    fill_activity_form,
+    form_posting_to,
+    main_text,
+    organiser_browser,
+)
+from tests.integration.activities.harness import ActivitiesService
+
+CAMERA_MODEL = 0x0110
+
+
+def photo(colour: str = "red") -> bytes:
+    file, exif = io.BytesIO(), Image.Exif()
+    exif[CAMERA_MODEL] = "her phone"
+    Image.new("RGB", (1600, 900), colour).save(file, "JPEG", exif=exif)
+    return file.getvalue()
+
+
+def upload(service: ActivitiesService, activity_id: str, colour: str = "red", key: str = "") -> Any:
+    headers = service.organiser_headers() | ({"Idempotency-Key": key} if key else {})
+    data = {"picture": (io.BytesIO(photo(colour)), "a.jpg")}
+    url = f"/api/v1/activities/{activity_id}/picture"
+    return service.client.post(url, data=data, headers=headers)
+
+
+def picture_of(service: ActivitiesService, activity_id: str) -> bytes | None:
+    picture_id = service.store.activities.require(activity_id).get("picture_id")
+    return service.client.get(f"/news/pictures/{picture_id}.jpg").data if picture_id else None
+
+
+def stored_pictures(service: ActivitiesService) -> int:
+    return service.store.database["pictures"].count_documents({})
+
+
+def test_visitors_see_a_published_picture_without_its_metadata(service: ActivitiesService) -> None:
+    form = fill_activity_form(organiser_browser(service).get("/organise/new"), **ACTIVITY_FORM)
+    form["picture"] = Upload("a.jpg", photo())
+    for _ in range(2):
+        form.submit("do", value="publish", status=303)
+    [activity] = service.store.activities.rows.find()
+    url, visitor = f"/news/pictures/{activity['picture_id']}.jpg", browser_for(service, None)
+    for page in ("/", "/activities", f"/activities/{activity['_id']}"):
+        assert url in visitor.get(page).text, page
+    image = Image.open(io.BytesIO(visitor.get(url).body))
+    assert (image.size, dict(image.getexif()), stored_pictures(service)) == ((640, 360), {}, 1)
+
+
+def test_refused_form_stores_nothing_and_asks_for_the_file(service: ActivitiesService) -> None:
+    form = fill_activity_form(organiser_browser(service).get("/organise/new"), **ACTIVITY_FORM)
+    form["picture"] = Upload("a.jpg", b"not a picture")
+    assert (
+        "格式不符" in form.submit("do", value="publish", status=422).html.find(id="e-picture").text
+    )
+    form["picture"], form["risks"] = Upload("a.jpg", photo()), ""
+    assert "请重新选择文件" in main_text(form.submit("do", value="publish", status=422))
+    assert (service.store.activities.rows.count_documents({}), stored_pictures(service)) == (0, 0)
+
+
+def test_copy_has_its_own_picture_which_is_deleted_with_it(service: ActivitiesService) -> None:
+    original = service.publish_activity()["activity_id"]
+    upload(service, original)
+    copy = service.request(
+        "POST", f"/activities/{original}/copy", by=service.organiser_headers()
+    ).json["activity_id"]
+    picture = picture_of(service, original)
+    assert picture_of(service, copy) == picture
+    form_posting_to(organiser_browser(service).get(f"/organise/{copy}"), "/discard").submit()
+    assert (picture_of(service, original), stored_pictures(service)) == (picture, 1)
+
+
+def test_series_edit_removes_the_picture_except_where_replaced(service: ActivitiesService) -> None:
+    first = service.publish_activity()["activity_id"]
+    upload(service, first)
+    weeks = service.request(
+        "POST", f"/activities/{first}/repeat", {"times": 2}, by=service.organiser_headers()
+    ).json["items"]
+    second, third = (week["activity_id"] for week in weeks)
+    upload(service, third, "blue")
+    assert stored_pictures(service) == 3
+    form = organiser_browser(service).get(f"/organise/{first}/edit").forms["sheet"]
+    form["remove_picture"] = form["following"] = True
+    form.submit("do", value="save", status=303)
+    assert [bool(picture_of(service, key)) for key in (first, second, third)] == [
+        False,
+        False,
+        True,
+    ]
+    assert stored_pictures(service) == 1
+
+
+def test_picture_removed_after_cancelling_stays_removed(service: ActivitiesService) -> None:
+    key = service.publish_activity()["activity_id"]
+    picture_id = upload(service, key, key="first").json["picture_id"]
+    service.request(
+        "POST", f"/activities/{key}/cancel", {"reason": "下雨"}, by=service.organiser_headers()
+    )
+    form_posting_to(organiser_browser(service).get(f"/organise/{key}"), "/picture/remove").submit()
+    upload(service, key, key="first")  # a late retry
+    assert service.client.get(f"/news/pictures/{picture_id}.jpg").status_code == 404
+
+
+def test_organiser_saves_the_largest_form_with_a_picture(service: ActivitiesService) -> None:
+    browser = organiser_browser(service)
+    form = fill_activity_form(browser.get("/organise/new"), **ACTIVITY_FORM)
+    fields = dict(form.submit_fields("do", submit_value="draft"))
+    for shift in range(40):
+        fields |= {
+            f"shifts.{shift}.{name}": fields[f"shifts.0.{name}"] for name in ("start", "end")
+        }
+        for role in range(12):
+            values = {"name": f"岗位{role}", "places": "2", "minimum": "1", "gives": "service"}
+            fields |= {f"shifts.{shift}.roles.{role}.{name}": text for name, text in values.items()}
+    browser.post("/organise/new", fields | {"picture": Upload("a.jpg", photo())}, status=303)
+    assert stored_pictures(service) == 1
