@@ -5,7 +5,7 @@ from shared.office.search import Hit, hit
 from shared.parsing.keywords import Keywords
 from shared.web.problems import language
 
-_BEFORE, _EXCERPT_LENGTH = 20, 90
+_EXCERPT_LENGTHS = {"zh": 40, "en": 80}
 
 
 def find_sections(word: str) -> list[Hit]:
@@ -34,10 +34,11 @@ def find_sections(word: str) -> list[Hit]:
 
 def _excerpt(text: str, position: int) -> str:
     """Return the text around ``position``, cut between words where it has spaces."""
-    start = max(position - _BEFORE, 0)
+    length = _EXCERPT_LENGTHS[language()]
+    start = max(position - length // 4, 0)
     if start:
         start = max(text.find(" ", start, position) + 1, start)
-    end = start + _EXCERPT_LENGTH
-    if end < len(text) and (space := text.rfind(" ", end - _BEFORE, end)) > 0:
+    end = start + length
+    if end < len(text) and (space := text.rfind(" ", end - length // 4, end)) > 0:
         end = space
     return ("…" if start else "") + text[start:end] + ("…" if end < len(text) else "")

@@ -10,7 +10,7 @@ from collections.abc import Mapping
 from functools import cache
 from pathlib import Path
 
-from flask import Response, current_app, request
+from flask import Response, current_app, has_request_context, request
 from markupsafe import escape
 
 from shared.web.problems import language
@@ -65,7 +65,7 @@ def translate_response(response: Response) -> Response:
 
 def stored_phrases(word: str) -> list[str]:
     """Return the example's phrases whose translation on this page contains a search word."""
-    translator = _current_translator()
+    translator = _current_translator() if has_request_context() else None
     phrases = translator.phrases if translator and word else {}
     return [stored for stored, shown in phrases.items() if word.casefold() in shown.casefold()]
 

@@ -1,6 +1,7 @@
 """Find cases through their policies: by number, and ordinary records also by title."""
 
 from collections.abc import Iterator
+from dataclasses import replace
 from itertools import islice
 
 from services.registers.awards.cases.nominations import NOMINATIONS
@@ -9,6 +10,7 @@ from services.registers.context import Context
 from services.registers.figures.views.confidential_types import REGISTERED
 from services.registers.office.cases.catalogue import KINDS
 from services.registers.search.domain import CaseNumber, parse_case_number
+from services.registers.search.store import with_cached_directory
 from shared.cases import CaseRepository
 from shared.cases.case_type import CaseLink
 from shared.cases.views import CaseView
@@ -31,6 +33,7 @@ _TITLED = {
 
 
 def find(query: Query, user: Identity, *, context: Context) -> list[Group]:
+    context = replace(context, store=with_cached_directory(context.store))
     groups: list[Group] = []
     if query.includes("cases") and (number := parse_case_number(query.word)):
         hits = islice(_find_by_number(number, user, context), query.limit + 1)

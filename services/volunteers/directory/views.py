@@ -9,6 +9,7 @@ from services.volunteers.context import Context
 from services.volunteers.people.domain.search import RangeReversed, resolve_period
 from services.volunteers.people.store.search import QualificationFilter, Search
 from services.volunteers.records.domain.formats import is_volunteer_number
+from shared.pages.example_texts import stored_phrases
 from shared.parsing.cells import split_list
 from shared.parsing.text import clean_code
 from shared.security.auth import Identity
@@ -84,6 +85,7 @@ def build_search(args: Mapping[str, Any], actor: Identity, context: Context) -> 
         paths=actor.paths("coordinator"),
         skills=split_list(given.get("skill", "")),
         abilities_on=today,
+        ability_names=stored_phrases(given.get("q", "")),
         period=resolve_period(given.get("period"), *dates, today),
         min_minutes=max(given.get("min_hours", 0), 1 if given.get("served") else 0),
         max_minutes=0 if given.get("served") is False else given.get("max_hours"),

@@ -1,6 +1,6 @@
 """Describe the people, teams and organisations that match a search."""
 
-from collections.abc import Mapping
+from collections.abc import Mapping, Sequence
 from datetime import date
 
 from services.volunteers.context import Context
@@ -32,6 +32,7 @@ def find(query: Query, user: Identity, *, context: Context) -> list[Group]:
             number=term.get("number"),
             phone_tail=term.get("phone_tail"),
             abilities_on=context.today,
+            ability_names=words[1:],
             limit=query.limit + 1,
         )
         people, _ = store.people.search(filters)
@@ -46,7 +47,7 @@ def find(query: Query, user: Identity, *, context: Context) -> list[Group]:
     home_ids += [team["organisation_id"] for team in teams]
     home_ids += [unit["parent_id"] for unit in units if unit["parent_id"]]
     names = {key: unit["name"] for key, unit in get_by_ids(store, home_ids).items()}
-    person_hits = [_person_hit(person, term, names, context.today) for person in people]
+    person_hits = [_person_hit(person, words, names, context.today) for person in people]
     team_hits = [
         hit(team["name"], f"/office/teams/{team['_id']}", names.get(team["organisation_id"], ""))
         for team in teams
@@ -68,19 +69,19 @@ def find(query: Query, user: Identity, *, context: Context) -> list[Group]:
 
 
 def _person_hit(
-    person: Volunteer, term: Mapping[str, str], names: Mapping[str, str], today: date
+    person: Volunteer, words: Sequence[str], names: Mapping[str, str], today: date
 ) -> Hit:
     """Describe a person by number and organisation, and by the abilities that matched."""
-    keywords = Keywords(term.get("q", ""))
+    keywords = Keywords(words[0])
     abilities = _abilities(person, today.isoformat()) if keywords.is_specific else []
     return hit(
         person["name"],
         f"/office/people/{person['_id']}",
         person["number"],
         names.get(person["organisation_id"], ""),
-        *filter(keywords.is_phrase_in, abilities),
+        *(name for name in abilities if name in words or keywords.is_phrase_in(name)),
         status="" if person["status"] == "active" else t(*STATUS_LABELS[person["status"]]),
-        is_exact="number" in term,
+        is_exact="number" in parse_search_term(words[0]),
     )
 
 

@@ -32,7 +32,7 @@ class Edition(NamedTuple):
     names: Collection[str]
     shows_paths: bool
     picture_bytes: int
-    """If a page's pictures weigh more, they are folded away and load when opened."""
+    """A page's pictures beyond this weight are folded away, and load when opened."""
 
 
 @lru_cache(maxsize=8)
@@ -41,14 +41,14 @@ def render(name: str, language: str, edition: Edition) -> Markup:
     parser = MarkdownIt("commonmark", {"html": False}).enable(["table", "strikethrough"])
     tokens = parser.parse(read_source(name, language))
     anchors = {section.line: section.anchor for section in sections_of(name, language)}
-    weight = sum(_place_picture(picture) for picture in _pictures(tokens))
     for token in tokens:
         if token.type == "heading_open" and token.map and token.map[0] in anchors:
             token.attrSet("id", anchors[token.map[0]])
         token.attrs.pop("style", None)  # a column's alignment, which the CSP would refuse
         token.children = token.children and [*_rewrite_links(token.children, edition)]
-    t, parts = translator_for(language), []
+    t, parts, weight = translator_for(language), [], 0
     for block in _blocks(tokens):
+        weight += sum(map(_place_picture, _pictures(block)))
         html = parser.renderer.render(block, parser.options, {})
         if block[0].tag == "table":
             html = f'<div class="guide-table" tabindex="0">{html}</div>'

@@ -19,7 +19,7 @@ from shared.parsing.identity_numbers import redact
 from shared.parsing.keywords import Keywords
 from shared.storage import paging
 from shared.storage.mongo import Document
-from shared.storage.names import contains_condition, normalise_name
+from shared.storage.names import contains_any, normalise_name
 
 PROVISIONAL = {"provisional_by": {"$type": "string"}}
 UNLISTED = {"$or": [{"merged_into": {"$type": "string"}}, {"erased_at": {"$type": "date"}}]}
@@ -94,6 +94,8 @@ class Search:
     skills: Sequence[str] = ()  # each must be part of a skill
     abilities_on: date | None = None
     """With a day, ``skills`` also match the qualifications valid then, and ``q`` matches both."""
+    ability_names: Sequence[str] = ()
+    """Further abilities that ``q`` stands for: the example's, which pages show translated."""
     qualification: QualificationFilter | None = None
     available: str | None = None  # a weekly slot, or a weekday for any of its slots
     born_after: date | None = None
@@ -202,22 +204,25 @@ def build_query(
 
 def _skill_condition(people: Collection[Document], term: str, day: date | None) -> Document:
     matches = _ability_conditions(
-        people, term, lambda name: term.casefold() in name.casefold(), day
+        people, [term], lambda name: term.casefold() in name.casefold(), day
     )
     return {"$or": matches} if matches[1:] else next(iter(matches), {"skills": {"$in": []}})
 
 
 def _ability_conditions(
-    people: Collection[Document], term: str, is_match: Callable[[str], bool], day: date | None
+    people: Collection[Document],
+    terms: Sequence[str],
+    is_match: Callable[[str], bool],
+    day: date | None,
 ) -> list[Document]:
     """Return a condition for the matching skills, and one for each qualification valid on ``day``.
 
-    ``term`` narrows the earned qualifications beforehand, as no index can list their names.
+    ``terms`` narrow the earned qualifications beforehand, as no index can list their names.
     """
     skills = [name for name in people.distinct("skills") if name and is_match(name)]
     conditions: list[Document] = [{"skills": {"$in": skills}}] if skills else []
     if day:
-        earned = people.distinct("earned.name", {"earned.name": contains_condition(term)})
+        earned = people.distinct("earned.name", contains_any("earned.name", terms))
         names = {name for name in (*people.distinct("qualifications"), *earned) if name}
         conditions += [
             _qualification_condition(QualificationFilter(name, "valid", day))
@@ -241,7 +246,7 @@ def _scope_conditions(filters: Search, *, by_path: bool) -> Iterator[Document]:
 def _identity_conditions(people: Collection[Document], filters: Search) -> Iterator[Document]:
     if filters.q:
         by_name = _or_merged_from(people, _name_condition(filters.q))
-        by_ability = _abilities_named(people, filters.q, filters.abilities_on)
+        by_ability = _abilities_named(people, filters.q, filters)
         yield {"$or": [by_name, *by_ability]} if by_ability else by_name
     if filters.phone_tail:
         yield _or_merged_from(people, {"phone_reversed": starts_with(filters.phone_tail[::-1])})
@@ -257,12 +262,14 @@ def _identity_conditions(people: Collection[Document], filters: Search) -> Itera
     yield from ({key: value} for key, value in exact.items() if value is not None)
 
 
-def _abilities_named(people: Collection[Document], q: str, day: date | None) -> list[Document]:
+def _abilities_named(people: Collection[Document], q: str, filters: Search) -> list[Document]:
     """Match only from the start of a word, so that the surname "lin" does not find "cycling"."""
-    keywords = Keywords(q)
+    keywords, day, names = Keywords(q), filters.abilities_on, filters.ability_names
     if day is None or not keywords.is_specific:
         return []
-    return _ability_conditions(people, redact(q), keywords.is_phrase_in, day)
+    return _ability_conditions(
+        people, [redact(q), *names], lambda name: name in names or keywords.is_phrase_in(name), day
+    )
 
 
 def _or_merged_from(people: Collection[Document], condition: Document) -> Document:

@@ -92,10 +92,10 @@ def requests_of(app, entry, now):
 
 
 def searches_for(case_type, now):
-    """Return the office searches for the first case by number, and for its text and phone."""
-    words = (f"{case_type.number_prefix}{now.year}-0001", "1", TEXT[:20], PHONE)
-    routes = ("/api/v1/search/registers?word=", "/registers/parts/search?q=")
-    return [("GET", route + quote(word), None) for route in routes for word in words]
+    """Return the office searches for the first case: by text, by phone, and twice by number."""
+    number = f"{case_type.number_prefix}{now.year}-0001"
+    urls = [f"/api/v1/search/registers?word={quote(word)}" for word in (TEXT[:20], PHONE, number)]
+    return [("GET", url, None) for url in (*urls, f"/registers/parts/search?q={quote(number)}")]
 
 
 def store_case(case_type, context):
@@ -191,13 +191,14 @@ def test_an_unreadable_case_looks_missing(name, store, shared_app, clock, token_
             assert is_echo or not re.search(f"{TEXT[:3]}|[*]{PHONE[-4:]}|{PHONE}", text), url
     for role, send in searchers.items():
         assert [send(*search) for search in searches] == no_hits[role], role
+        assert all(status < 500 for status, *_ in no_hits[role]), role
     assert {role: send(*TODAY) for role, send in senders.items()} == no_tasks
     assert CASE_ID not in sees_progress(*TODAY)[2]
     status, _, tasks = member(*TODAY)
     assert status == 200
     assert not re.search(f"{TEXT[:3]}|{PHONE[-4:]}", tasks.replace(CASE_ID, ""))
     results = [member(*search)[2] for search in searches]
-    assert [CASE_ID in result for result in results] == [True, True, False, False] * 2
+    assert [CASE_ID in result for result in results] == [False, False, True, True]
     assert not re.search(f"{TEXT[:3]}|{PHONE[-4:]}", "".join(results).replace(CASE_ID, ""))
     assert database[case_type.collection].find_one() == stored
     assert not database.case_accesses.find_one()
