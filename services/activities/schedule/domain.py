@@ -55,6 +55,28 @@ class ScheduledShift:
     def is_short(self) -> bool:
         return self.state == "short"
 
+    @property
+    def is_held(self) -> bool:
+        return self.state not in ("draft", "cancelled")
+
+
+@dataclass(frozen=True, slots=True)
+class ShiftFilter:
+    """Restrictions on a period's shifts. ``team_id`` matches activities reserved for that team."""
+
+    team_id: str | None = None
+    kind: str | None = None
+    only_short: bool = False
+
+    def apply(self, shifts: Iterable[ScheduledShift]) -> list[ScheduledShift]:
+        return [
+            shift
+            for shift in shifts
+            if (not self.team_id or self.team_id in shift.team_ids)
+            and (not self.kind or self.kind == shift.kind)
+            and (not self.only_short or shift.is_short)
+        ]
+
 
 def count_needed(role: RoleView) -> int:
     return role.get("minimum") or (0 if get_credit_type(role) == TRAINING else role["places"])

@@ -1,4 +1,4 @@
-"""The query for the shifts of a period."""
+"""Queries for the shifts of a period and the people in them."""
 
 from collections.abc import Sequence
 from dataclasses import dataclass
@@ -7,10 +7,12 @@ from typing import cast
 
 from services.activities.programme.domain.records import Activity
 from services.activities.programme.store.activities import COLLECTION
+from services.activities.sign_ups.domain.records import SignUp
 from services.activities.sign_ups.store.sign_ups import LONGEST_SHIFT
 from shared.replicas.volunteers import subtree_conditions
 from shared.storage.mongo import Db, Document
 
+_BY_SHIFT = "roster_shift_id_status"
 _FIELDS = (
     "status",
     "title",
@@ -33,7 +35,6 @@ class ShiftQuery:
     until: datetime
     paths: Sequence[str]
     in_charge_id: str | None = None
-    team_id: str | None = None
     is_published: bool = False
 
 
@@ -41,7 +42,7 @@ class Schedule:
     """Read access to shifts across activities. Voided activities are left out."""
 
     def __init__(self, database: Db) -> None:
-        self._rows = database[COLLECTION]
+        self._rows, self._sign_ups = database[COLLECTION], database["sign_ups"]
 
     def list_shifts(self, query: ShiftQuery, limit: int) -> list[Activity]:
         """Return the earliest shifts, each as its activity with that one shift."""
@@ -56,7 +57,6 @@ class Schedule:
             "$or": scope,
             "voided": None,
         }
-        match |= {"team_ids": query.team_id} if query.team_id else {}
         match |= {"status": "published"} if query.is_published else {}
         pipeline: list[Document] = [
             {"$match": match},
@@ -69,3 +69,20 @@ class Schedule:
         ]
         rows = self._rows.aggregate(pipeline, hint={"shifts.start": 1}, batchSize=limit + 1)
         return cast(list[Activity], list(rows))
+
+    def list_people(
+        self, shift_id: str, statuses: Sequence[str], order: str, limit: int
+    ) -> list[SignUp]:
+        """Return a shift's first sign-ups by the field ``order``."""
+        query = {"shift_id": shift_id, "status": {"$in": list(statuses)}}
+        rows = self._sign_ups.find(query, {"outbox": 0}, limit=limit, hint=_BY_SHIFT)
+        return cast(list[SignUp], list(rows.sort([(order, 1), ("_id", 1)])))
+
+    def list_names(
+        self, shift_ids: Sequence[str], statuses: Sequence[str], limit: int
+    ) -> list[SignUp]:
+        """Return the shifts' sign-ups, with only the fields that a duty sheet shows."""
+        query = {"shift_id": {"$in": list(shift_ids)}, "status": {"$in": list(statuses)}}
+        fields = ["shift_id", "role", "name", "name_key"]
+        rows = self._sign_ups.find(query, fields, limit=limit, batch_size=limit, hint=_BY_SHIFT)
+        return cast(list[SignUp], list(rows))

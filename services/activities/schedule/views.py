@@ -1,15 +1,53 @@
 """The shifts that a user may see: those whose roster is open to them."""
 
-from datetime import datetime
+from datetime import datetime, timedelta
+from typing import NamedTuple
 
 from services.activities.context import Context
 from services.activities.programme.domain.records import counter_id
 from services.activities.programme.views import shifts_with_counts
 from services.activities.schedule.domain import ScheduledShift, schedule_shift
 from services.activities.schedule.store import ShiftQuery
+from shared.refusal import Invalid
 from shared.security.auth import Identity
 
 MAX_SHIFTS = 3_000
+MAX_DAYS = 42
+
+
+class PeriodInvalid(Invalid):
+    """Raised when a period is empty or longer than the schedule allows."""
+
+    zh = "结束时间须晚于开始时间，且相隔不超过{days}天。"
+    en = "The period must end after it starts, and last at most {days} days."
+
+
+class PeriodShifts(NamedTuple):
+    shifts: list[ScheduledShift]  # soonest first
+    is_complete: bool  # False if the period has more than MAX_SHIFTS
+
+
+def list_shifts(
+    caller: Identity,
+    since: datetime,
+    until: datetime,
+    organisation_id: str | None = None,
+    *,
+    context: Context,
+) -> PeriodShifts:
+    """Return the shifts that overlap the period, in any state.
+
+    Raises PeriodInvalid, NotFound, OutOfScope.
+    """
+    if not timedelta() < until - since <= timedelta(days=MAX_DAYS):
+        raise PeriodInvalid(field="to", days=MAX_DAYS)
+    query = ShiftQuery(since, until, caller.paths("organiser"), caller.volunteer_id)
+    if organisation_id:
+        organisation = context.store.copies.known_organisation(organisation_id)
+        caller.must_reach("organiser", organisation["path"])
+        query = ShiftQuery(since, until, [organisation["path"]])
+    shifts = _load_shifts(query, MAX_SHIFTS + 1, context)
+    return PeriodShifts(shifts[:MAX_SHIFTS], len(shifts) <= MAX_SHIFTS)
 
 
 def list_short_shifts(

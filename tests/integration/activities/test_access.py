@@ -95,6 +95,7 @@ TABLE = {
     "GET /activities/{published}/photos/{photo}": "-xxxooo",
     "DELETE /activities/{published}/photos/{photo}": "-xxxooo",
     "GET /search/activities": "-xxoooo",
+    "GET /schedule": "-xxxooo",
     "GET /rosters": "-xxxooo",
     "GET /rosters/export": "-xxxooo",
     "GET /rosters/looks": "-xxoxoo",  # limited to the caller's subtree
@@ -108,6 +109,7 @@ TABLE = {
     "POST /imports/activities/{job}/decision": "-xxxxoo",
 }
 QUERIES = {
+    "/schedule": f"?from=2026-11-01T00:00:00Z&to=2026-12-01T00:00:00Z&organisation_id={TOWN}",
     "/search/activities": "?word=a",
     "/rosters": "?activity_id={published}",
     "/rosters/export": "?activity_id={published}&format=csv",

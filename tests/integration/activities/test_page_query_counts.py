@@ -12,6 +12,7 @@ from shared.ids import id_from
 from shared.storage.mongo import Document
 from tests.integration.activities.browsers import browser_for, organiser_browser
 from tests.integration.activities.harness import ActivitiesService
+from tests.integration.activities.samples import COUNTY, PATHS
 from tests.integration.activities.scenario import ShiftScenario
 
 pytestmark = pytest.mark.system
@@ -45,6 +46,7 @@ ORGANISER_PAGES = (
     "/office/rosters?show=1&activity_id={activity}&shift_id={shift}",
 )
 _MAX_KEYS = 150
+_SCHEDULE_DATA = (".activities", ".places", ".sign_ups", ".people", ".organisations", ".teams")
 _READS = ("query", "getmore", "command")
 
 
@@ -118,6 +120,39 @@ def test_organiser_pages_read_few_documents(crowd: ShiftScenario, take_reads: An
         if "q=" not in url:
             assert sum(operation.get("docsExamined", 0) for operation in done) <= _MAX_KEYS, path
             assert sum(operation.get("keysExamined", 0) for operation in done) <= _MAX_KEYS, path
+
+
+def test_schedule_of_300_shifts_needs_no_more_reads_than_one(
+    service: ActivitiesService, take_reads: Any
+) -> None:
+    """A long result takes one more round trip, which the profiler lists as "getmore"."""
+    scenario, browser = ShiftScenario(service), organiser_browser(service)
+    activity = service.store.activities.require(scenario.activity_id)
+    [shift] = activity["shifts"]
+    query = f"?date={shift['start'].astimezone(service.context.zone).date()}"
+    paths = ["", "/day", "/month", "/sheet"]
+
+    def count_reads() -> list[int]:
+        counts = []
+        for path in paths:
+            take_reads()
+            browser.get(f"/office/schedule{path}{query}&shift={scenario.shift_id}")
+            reads = [read for read in take_reads() if read["ns"].endswith(_SCHEDULE_DATA)]
+            counts.append(len([read for read in reads if read["op"] != "getmore"]))
+        return counts
+
+    few = count_reads()
+    for number in range(299):
+        key, town = id_from("shift", str(number)), id_from("town", str(number % 20))
+        path = f"{PATHS[COUNTY]}{town}/"
+        if number < 20:
+            service.put_organisation(town, path=path)
+        host = {"organisation_id": town, "organisation_path": path, "person_in_charge_id": key}
+        service.store.activities.insert(
+            {**activity, **host, "_id": key, "shifts": [{**shift, "shift_id": key}]}
+        )
+    assert count_reads() == few
+    assert len(browser.get(f"/office/schedule/day{query}").html.select(".shift")) == 300
 
 
 def test_waitlist_position_is_counted_only_up_to_1000(

@@ -23,6 +23,7 @@ INDEXES = [
     IndexModel([("organisation_path", ASCENDING), ("name", ASCENDING)]),
     IndexModel([("phone", ASCENDING)]),
     IndexModel([("team_ids", ASCENDING)]),
+    IndexModel([("availability", ASCENDING)], sparse=True),  # finds people to invite
     IndexModel([("merged_into", ASCENDING)], partialFilterExpression=_IS_MERGED),
 ]
 _FIELDS = (

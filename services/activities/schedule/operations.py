@@ -1,0 +1,93 @@
+"""Read the people of one shift, or the names for a duty sheet. Both are logged as roster reads."""
+
+from collections import Counter
+from collections.abc import Sequence
+from datetime import datetime
+from operator import itemgetter
+from typing import NamedTuple
+
+from services.activities.context import Context
+from services.activities.schedule.domain import ScheduledShift
+from services.activities.sign_ups.domain.records import SignUp
+from services.activities.sign_ups.domain.roster_rows import RosterRow, serialise_roster_row
+from services.activities.sign_ups.operations.roster_access import (
+    Criteria,
+    authorise_roster,
+    log_roster_access,
+)
+from services.activities.sign_ups.store.organiser_queries import EXPECTED_STATUSES
+from shared.refusal import Conflict
+from shared.security.auth import Identity
+
+MAX_PEOPLE = 20
+MAX_SHEET_NAMES = 10_000
+
+
+class SheetTooLong(Conflict):
+    zh = "值班表超过{limit}人次，请按组织或更短的时间段打印。"
+    en = "The duty sheet has more than {limit} names. Choose an organisation or a shorter period."
+
+
+class ShiftPeople(NamedTuple):
+    """The first MAX_PEOPLE of each group."""
+
+    accepted: list[RosterRow]  # by name
+    applied: list[RosterRow]  # earliest first
+    waiting: list[RosterRow]  # in waitlist order
+
+
+def read_shift_people(shift_id: str, caller: Identity, *, context: Context) -> ShiftPeople:
+    """Return a shift's people. Raises NoSuchRoster, OutOfScope."""
+    store, criteria = context.store, Criteria(shift_id=shift_id)
+    access = authorise_roster(criteria, caller, store=store)
+    groups = [
+        store.schedule.list_people(shift_id, EXPECTED_STATUSES, "name_key", MAX_PEOPLE),
+        store.schedule.list_people(shift_id, ["applied"], "signed_up_at", MAX_PEOPLE),
+        store.schedule.list_people(shift_id, ["waitlisted"], "queue", MAX_PEOPLE),
+    ]
+    rows = [row for group in groups for row in group]
+    guardians = store.people.get_many({key for row in rows if (key := row.get("guardian_id"))})
+    if rows:
+        phones = sum(map(access.whole_phone, rows))
+        log_roster_access(criteria, access, caller, "page", len(rows), phones, context)
+
+    def serialise(row: SignUp) -> RosterRow:
+        guardian = guardians.get(row.get("guardian_id") or "")
+        name = guardian["name"] if guardian else None
+        return serialise_roster_row(row, access.whole_phone(row), name)
+
+    return ShiftPeople(*([serialise(row) for row in group] for group in groups))
+
+
+def read_duty_names(
+    shifts: Sequence[ScheduledShift],
+    period: tuple[datetime, datetime],
+    roots: Sequence[str],
+    caller: Identity,
+    *,
+    context: Context,
+) -> dict[str, dict[str, list[str]]]:
+    """Return the accepted people's names by shift id and role. Raises SheetTooLong.
+
+    ``shifts`` are those that the caller may see. The read is logged for each of the subtrees at
+    ``roots``, and for the organisation of any shift outside them.
+    """
+    scopes = {
+        shift.shift_id: next(
+            filter(shift.organisation_path.startswith, roots), shift.organisation_path
+        )
+        for shift in shifts
+    }
+    rows = context.store.schedule.list_names(list(scopes), EXPECTED_STATUSES, MAX_SHEET_NAMES + 1)
+    if len(rows) > MAX_SHEET_NAMES:
+        raise SheetTooLong(limit=MAX_SHEET_NAMES)
+    filters = {"since": period[0].isoformat(), "until": period[1].isoformat(), "list": "duty_sheet"}
+    for scope, count in Counter(scopes[row["shift_id"]] for row in rows).items():
+        entry = {"number": caller.number, "scope": scope, "filter": filters, "form": "paper"}
+        context.store.access_log.append(
+            caller.volunteer_id, context.clock(), {**entry, "rows": count, "whole_phones": 0}
+        )
+    names: dict[str, dict[str, list[str]]] = {}
+    for row in sorted(rows, key=itemgetter("role", "name_key")):
+        names.setdefault(row["shift_id"], {}).setdefault(row["role"], []).append(row["name"])
+    return names

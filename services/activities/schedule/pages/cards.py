@@ -1,0 +1,93 @@
+"""The text and colour with which a shift appears on the schedule."""
+
+from collections.abc import Callable, Iterable
+from datetime import date, timedelta, tzinfo
+from typing import NamedTuple
+
+from services.activities.schedule.domain import ScheduledShift
+from services.activities.schedule.pages.selection import Selection
+from shared.pages.words import translator_for
+from shared.web.problems import language
+
+Translate = Callable[[str, str], str]
+
+
+class Card(NamedTuple):
+    shift: ScheduledShift
+    day: date  # of its start, or the period's first day
+    href: str
+    hours: str
+    brief_hours: str  # only the start, unless the shift passes midnight
+    staffing: str
+    note: str
+    tone: str
+    is_selected: bool
+
+
+def build_cards(
+    shifts: Iterable[ScheduledShift], selection: Selection, selected_id: str, zone: tzinfo
+) -> list[Card]:
+    t, url, first = translator_for(language()), selection.url(), selection.first
+    cards = []
+    for shift in shifts:
+        day = max(first, shift.start.astimezone(zone).date())
+        cards.append(
+            Card(
+                shift,
+                day,
+                f"{url}&shift={shift.shift_id}#shift",
+                *_format_hours(shift, day, zone, t),
+                _describe_staffing(shift, t),
+                _describe_state(shift, t),
+                get_tone(shift),
+                shift.shift_id == selected_id,
+            )
+        )
+    return cards
+
+
+def get_tone(shift: ScheduledShift) -> str:
+    if shift.is_short:
+        return "danger" if shift.staffing.is_critical else "warning"
+    if shift.state == "running" or (shift.state == "staffed" and shift.is_lesson):
+        return "info"
+    return "success" if shift.state == "staffed" else "secondary"
+
+
+def _format_hours(shift: ScheduledShift, day: date, zone: tzinfo, t: Translate) -> tuple[str, str]:
+    """Format the times as seen from ``day``, in full and briefly: 22:00–06:00 next day."""
+    start, end = shift.start.astimezone(zone), shift.end.astimezone(zone)
+    since, until = f"{start.hour:02}:{start.minute:02}", f"{end.hour:02}:{end.minute:02}"
+    later = ((end - timedelta(microseconds=1)).date() - day).days
+    if later == 1:
+        until = t(f"次日{until}", f"{until} next day")
+    elif later:
+        until = t(f"{end.month}月{end.day}日{until}", f"{until} on {end.day} {end:%b}")
+    elif until == "00:00":
+        until = "24:00"
+    if start.date() < day:
+        since = t(f"{start.month}月{start.day}日{since}", f"{start.day} {start:%b} {since}")
+    hours = f"{since}–{until}"
+    return hours, hours if later or start.date() < day else since
+
+
+def _describe_staffing(shift: ScheduledShift, t: Translate) -> str:
+    staffing = shift.staffing
+    if not shift.is_held:
+        return t("草稿", "Draft") if shift.state == "draft" else t("已取消", "Cancelled")
+    if not staffing.needed:
+        return t(f"{staffing.accepted}人报名", f"{staffing.accepted} enrolled")
+    text = t(f"{staffing.filled}/{staffing.needed}人", f"{staffing.filled} of {staffing.needed}")
+    if extra := staffing.accepted - staffing.filled:
+        text += f" (+{extra})"
+    return text if staffing.missing else f"✓ {text}"
+
+
+def _describe_state(shift: ScheduledShift, t: Translate) -> str:
+    if shift.is_short:
+        return t(f"缺{shift.staffing.missing}人", f"{shift.staffing.missing} short")
+    if shift.state == "not_open":
+        return t("未开放报名", "Not open yet")
+    if shift.state == "running":
+        return t("进行中", "On now")
+    return t("课程", "Course") if shift.is_lesson and shift.is_held else ""

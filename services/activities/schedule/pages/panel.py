@@ -1,0 +1,152 @@
+"""The side panel of one shift: its people, and those who could be invited.
+
+Its forms post to the activity's own routes, which return to the schedule by ``?then=``.
+"""
+
+from dataclasses import dataclass
+from typing import NamedTuple
+from urllib.parse import urlencode
+
+from services.activities.context import Context
+from services.activities.invitations.operations import (
+    MAX_SUGGESTIONS,
+    Vacancy,
+    suggest_people,
+)
+from services.activities.invitations.pages import REASONS
+from services.activities.programme.domain.lifecycle import find_shift
+from services.activities.programme.domain.records import Activity, RoleView, ShiftView
+from services.activities.programme.operations.permissions import get_managed_activity_by_shift
+from services.activities.programme.views import shifts_with_counts
+from services.activities.schedule.domain import ScheduledShift, count_missing, schedule_shift
+from services.activities.schedule.operations import ShiftPeople, read_shift_people
+from services.activities.schedule.pages.cards import get_tone
+from services.activities.schedule.pages.selection import Selection
+from services.activities.sign_ups.pages.organiser_labels import MARKS
+from shared.pages import Bilingual, t
+from shared.pages.navigation import Link
+from shared.refusal import Refusal
+from shared.security.auth import Identity
+from shared.web.problems import language
+
+_MIN_SUGGESTIONS = 5
+_CANDIDATES = 200  # ranked for the panel; the invitation page ranks more
+_STATES = {
+    "draft": Bilingual("草稿", "Draft"),
+    "cancelled": Bilingual("已取消", "Cancelled"),
+    "not_open": Bilingual("未开放报名", "Sign-up not open yet"),
+    "staffed": Bilingual("人手已够", "Enough people"),
+    "running": Bilingual("进行中", "On now"),
+    "over": Bilingual("已结束", "Ended"),
+}
+
+
+class OpenedShift(NamedTuple):
+    activity: Activity
+    view: ShiftView
+    shift: ScheduledShift
+
+
+class Candidate(NamedTuple):
+    volunteer_id: str
+    name: str
+    reason: str
+
+
+class Invitees(NamedTuple):
+    """The people to invite for one role. ``obstacle`` says why there are none."""
+
+    roles: list[Link]
+    candidates: list[Candidate]
+    obstacle: str
+    invited: int
+    action: str
+
+
+@dataclass(frozen=True, slots=True)
+class Panel:
+    shift: ScheduledShift
+    status: str
+    tone: str
+    in_charge: str
+    has_roles: bool
+    people: ShiftPeople
+    invitees: Invitees | None
+    decide_action: str  # empty once nobody can be accepted
+    message_href: str  # empty if nobody would receive it
+    close_href: str
+    marks = MARKS
+
+
+def open_shift(shift_id: str, caller: Identity, context: Context) -> OpenedShift:
+    """Load a shift that the caller manages. Raises NoSuchShift, OutOfScope."""
+    activity = get_managed_activity_by_shift(shift_id, caller, context.store)
+    counters = {
+        row["_id"]: row for row in context.store.places.list_for_activities([activity["_id"]])
+    }
+    [view] = [row for row in shifts_with_counts(activity, counters) if row["shift_id"] == shift_id]
+    return OpenedShift(activity, view, schedule_shift(activity, view, context.clock()))
+
+
+def build_panel(
+    opened: OpenedShift, role_id: str, selection: Selection, caller: Identity, context: Context
+) -> Panel:
+    activity, view, shift = opened
+    people = read_shift_people(shift.shift_id, caller, context=context)
+    then, base = selection.url(shift=shift.shift_id), f"/organise/{shift.activity_id}"
+    is_upcoming, missing = shift.state in ("short", "staffed", "not_open"), shift.staffing.missing
+    message_href = f"{base}/message?{urlencode({'shift_id': shift.shift_id, 'then': then})}"
+    return Panel(
+        shift=shift,
+        status=str(_STATES.get(shift.state) or t(f"还差{missing}人", f"{missing} more needed")),
+        tone=get_tone(shift),
+        in_charge=context.store.people.contacts_by_activity([activity])[activity["_id"]]["name"],
+        has_roles=len(view["roles"]) > 1,
+        people=people,
+        invitees=_find_invitees(opened, role_id, selection, caller, context)
+        if is_upcoming
+        else None,
+        decide_action=f"{base}/decide?{urlencode({'then': then})}" if is_upcoming else "",
+        message_href=message_href if any(people) else "",
+        close_href=selection.url(),
+    )
+
+
+def _find_invitees(
+    opened: OpenedShift, role_id: str, selection: Selection, caller: Identity, context: Context
+) -> Invitees | None:
+    """Suggest two people for each one missing from the chosen role, by default the shortest."""
+    activity, view, shift = opened
+    roles = [role for role in view["roles"] if role["free"]]
+    if not roles:
+        return None
+    role = max(roles, key=lambda row: (row["role_id"] == role_id, count_missing(row)))
+    limit = min(MAX_SUGGESTIONS, max(_MIN_SUGGESTIONS, 2 * count_missing(role)))
+    vacancy, candidates = (
+        Vacancy(caller, activity, find_shift(activity, shift.shift_id), role, role["free"]),
+        [],
+    )
+    obstacle = t(
+        "没有符合条件、有空且尚未邀请的志愿者。",
+        "No one else is eligible, free and not yet invited.",
+    )
+    try:
+        for row in suggest_people(vacancy, context, limit=limit, max_ranked=_CANDIDATES):
+            reason = str(REASONS[row["reasons"][0]])
+            candidates.append(Candidate(row["volunteer_id"], row["name"], reason))
+    except Refusal as refusal:
+        obstacle = refusal.text(language())
+
+    def url(row: RoleView) -> str:
+        return selection.url(shift=shift.shift_id, role=row["role_id"] if roles[1:] else "")
+
+    query = urlencode({"role_id": role["role_id"], "then": url(role)})
+    return Invitees(
+        roles=[
+            Link(f"{url(row)}#shift", row["name"], row is role, count_missing(row)) for row in roles
+        ],
+        candidates=candidates,
+        obstacle="" if candidates else obstacle,
+        invited=len(context.store.invitations.list_for_shift(shift.shift_id)),
+        action=f"/organise/shifts/{shift.shift_id}/invite?{query}",
+    )
