@@ -42,6 +42,8 @@ from services.activities.rosters import api as rosters_api
 from services.activities.rosters import pages as rosters_pages
 from services.activities.rotas import api as rotas_api
 from services.activities.rotas import pages as rotas_pages
+from services.activities.schedule import api as schedule_api
+from services.activities.schedule.pages import board, duty_sheet
 from services.activities.search import views as search_views
 from services.activities.sign_in_sheets import api as sign_in_sheets_api
 from services.activities.sign_in_sheets import pages as sign_in_sheets_pages
@@ -79,6 +81,7 @@ def api_blueprints(context: Context) -> list[Blueprint]:
         courses_api.blueprint(context),
         check_ins.blueprint(context),
         rosters_api.blueprint(context),
+        schedule_api.blueprint(context),
         messages_api.blueprint(context),
         add_people_api.blueprint(context),
         sign_in_sheets_api.blueprint(context),
@@ -109,6 +112,8 @@ def page_blueprints(context: Context) -> list[Pages]:
         office_pages.person_pages(context),
         office_pages.team_pages(context),
         rosters_pages.pages(context),
+        board.pages(context),
+        duty_sheet.pages(context),
         past_activities_pages.pages(context),
         activity_lists.pages(context),
         actions.pages(context),
