@@ -53,6 +53,8 @@ from services.activities.store import Store
 from services.activities.today import pages as today_pages
 from services.activities.today.views import list_tasks
 from services.activities.tour import pages as tour_pages
+from services.activities.turnout import api as turnout_api
+from services.activities.turnout import pages as turnout_pages
 from services.activities.voiding import api as voiding_api
 from services.activities.voiding import pages as voiding_pages
 from shared.archives import routes as archives
@@ -82,6 +84,7 @@ def api_blueprints(context: Context) -> list[Blueprint]:
         check_ins.blueprint(context),
         rosters_api.blueprint(context),
         schedule_api.blueprint(context),
+        turnout_api.blueprint(context),
         messages_api.blueprint(context),
         add_people_api.blueprint(context),
         sign_in_sheets_api.blueprint(context),
@@ -135,6 +138,7 @@ def page_blueprints(context: Context) -> list[Pages]:
         exports.pages(build_exporter(context)),
         office_pages.overview_pages(context),
         _status_pages(context.store),
+        turnout_pages.pages(context),
         tour_pages.pages(context),
         dashboard.dashboard_pages(context),
         dashboard.screen_pages(context),

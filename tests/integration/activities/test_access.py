@@ -96,6 +96,7 @@ TABLE = {
     "DELETE /activities/{published}/photos/{photo}": "-xxxooo",
     "GET /search/activities": "-xxoooo",
     "GET /schedule": "-xxxooo",
+    "GET /overview/turnout": "-xxxooo",
     "GET /rosters": "-xxxooo",
     "GET /rosters/export": "-xxxooo",
     "GET /rosters/looks": "-xxoxoo",  # limited to the caller's subtree
@@ -109,6 +110,7 @@ TABLE = {
     "POST /imports/activities/{job}/decision": "-xxxxoo",
 }
 QUERIES = {
+    "/overview/turnout": f"?organisation_id={TOWN}",
     "/schedule": f"?from=2026-11-01T00:00:00Z&to=2026-12-01T00:00:00Z&organisation_id={TOWN}",
     "/search/activities": "?word=a",
     "/rosters": "?activity_id={published}",
