@@ -136,7 +136,8 @@ class Navigation:
             del links[0]
         by_href: dict[str, Link] = {}
         for link in links:
-            by_href.setdefault(link.href, link)
+            path = link.href.partition("?")[0]  # ``back`` may add the list's filters
+            by_href[path] = by_href.get(path, link)._replace(href=link.href)
         return [link for link in by_href.values() if link.href != self.path]
 
     def _is_listed(self, page: MenuPage) -> bool:

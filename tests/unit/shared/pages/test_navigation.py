@@ -70,6 +70,12 @@ def test_a_record_has_breadcrumbs_instead_of_the_sections_tabs():
     assert labels(trail) == ["Volunteers", "Teams", "River Guardians"]
 
 
+def test_a_way_back_with_filters_replaces_the_plain_link_to_its_list():
+    back = ("/office/rules?organisation_id=1", "Hour rules")
+    trail = build_navigation("/office/rules/change", COORDINATOR).breadcrumbs(back)
+    assert [link[:2] for link in trail[1:]] == [back]
+
+
 def test_another_years_plan_keeps_the_tabs_but_its_table_does_not():
     assert labels(build_navigation("/desk/plan/2027", ORGANISER).tabs())[0] == "Work plan"
     assert build_navigation("/desk/plan/2027/table", ORGANISER).tabs() == []
