@@ -130,7 +130,7 @@ _VOLUNTEERS = Section(
                 MenuPage("/office/records/honours", "已获荣誉", "Honours received", "organiser"),
                 MenuPage("/desk/awards", "评选表彰", "Award rounds", "organiser"),
                 MenuPage("/office/records/evaluations", "服务评价", "Evaluations", "organiser"),
-                _unlisted("/office/records", "已获荣誉", "Honours received", "organiser"),
+                _unlisted("/office/records", "荣誉与评选", "Honours and awards", "organiser"),
                 _unlisted("/office/records/import-honours", "导入荣誉", "Import honours"),
                 _unlisted("/desk/nominations", "评选推荐", "Nominations", "organiser"),
                 _unlisted("/desk/award-objections", "评选异议", "Award objections"),

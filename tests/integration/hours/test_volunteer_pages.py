@@ -127,6 +127,7 @@ def test_each_tab_of_a_volunteers_record_gets_only_its_own_cards(honoured: Volun
     figures = [figure.text.strip() for figure in overview.html.select(".stat-value")]
     assert figures == ["2小时28分", "2小时28分", "1"]  # in all, this year, attendances
     assert "距 1 星级还差 97小时32分" in overview.text
+    assert "比去年截至5月底多 2小时28分" in overview.text
     assert len(overview.html.select(".chart rect")) == 1
     assert ["敬老院陪伴" in page.text for page in (overview, hours)] == [False, True]
     assert ["年度优秀志愿者" in page.text for page in (hours, honours)] == [False, True]

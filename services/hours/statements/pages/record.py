@@ -119,16 +119,22 @@ def _compare_years(volunteer_id: str, context: Context) -> YearComparison:
     return YearComparison(
         now,
         now - before,
-        t(
-            f"去年截至{today.month}月底 {minutes(before)}",
-            f"{minutes(before)} by the end of {today:%b} last year",
-        ),
+        _describe_change(now - before, today),
         [t(f"{first.month}月", f"{first:%b}") for first in firsts],
         [
             _series(today.year - 1, totals[:_MONTHS], _MONTHS),
             _series(today.year, totals[_MONTHS:], today.month),
         ],
     )
+
+
+def _describe_change(change: int, today: date) -> str:
+    amount, zh, en = minutes(abs(change)), f"去年截至{today.month}月底", f"last year to {today:%b}"
+    if change > 0:
+        return t(f"比{zh}多 {amount}", f"{amount} more than {en}")
+    if change < 0:
+        return t(f"比{zh}少 {amount}", f"{amount} less than {en}")
+    return t(f"与{zh}持平", f"The same as {en}")
 
 
 def _series(year: int, totals: Sequence[int], months_begun: int) -> Series:
