@@ -1,4 +1,4 @@
-"""A coordinator finds pending approvals on the office's start page and decides them.
+"""A coordinator finds pending approvals in their lists and decides them.
 
 A back-entry is attendance entered after the event. A long day (``LONG``, its URL segment) exceeds
 the daily limit of eight hours; the excess counts only once approved. An objection disputes hours on
@@ -13,6 +13,7 @@ screen width, language and JavaScript setting. ``profile.translate(zh, en)`` pic
 language.
 """
 
+import re
 from dataclasses import dataclass
 from datetime import timedelta
 
@@ -120,31 +121,29 @@ def _about(finding: Plain, activity: Plain) -> bool:
 
 
 def pending_count(page: Page, kind: str) -> int:
-    """Return the start page's count of pending items of a kind."""
-    link = page.locator(f"a[href^='/office/{kind}']")
-    line = page.locator("ul[aria-labelledby=today] > li", has=link)
-    return int(line.locator("strong").inner_text()) if line.count() else 0
+    """Open the list of a kind, which starts with the pending items, and count them."""
+    page.goto(f"/office/{kind}")
+    return page.locator(f"main .item a[href^='/office/{kind}/']").count()
 
 
 def open_item(page: Page, kind: str, key: str) -> None:
-    """Go from the start page to an item, through its list unless it is the only one."""
-    page.locator(f"ul[aria-labelledby=today] a[href^='/office/{kind}']").click()
-    page.wait_for_url(f"**/office/{kind}**")
-    if f"/office/{kind}/" not in page.url:
-        page.locator(f"main li a[href^='/office/{kind}/{key}']").click()
+    """Open an item from the list of its kind."""
+    page.goto(f"/office/{kind}")
+    page.locator(f"main .item a[href^='/office/{kind}/{key}']").click()
     assert page_checks.layout(page) == []
 
 
 def assert_decided(page: Page, kind: str, before: int) -> None:
     """Assert that the decision is confirmed and the pending count fell by one."""
     expect_confirmation(page)
-    open_office(page)
     assert pending_count(page, kind) == before - 1
 
 
-def attendances(page: Page) -> int:
-    """Return the attendance count above the charts."""
-    return int(page.locator("dl.figures dd").last.inner_text().replace(",", ""))
+def attendances(page: Page, volunteer: Person) -> int:
+    """Open the volunteer's record and return its count of attendances."""
+    page.goto(f"/office/people/{volunteer.volunteer_id}")
+    figure = page.locator(".stat", has_text=re.compile("服务次数|Attendances"))
+    return int(figure.locator(".stat-value").inner_text())
 
 
 def test_a_back_entry_and_resulting_long_day_need_separate_approvers(
@@ -155,7 +154,7 @@ def test_a_back_entry_and_resulting_long_day_need_separate_approvers(
 ) -> None:
     """One person files it, a second approves it and a third approves the long day.
 
-    The charts show the counted hours at once.
+    The volunteer's record counts the attendance at once.
     """
     profile_items = pending_items[profile]
     with browsers.open_in_profile(profile, "organiser") as page:
@@ -167,7 +166,7 @@ def test_a_back_entry_and_resulting_long_day_need_separate_approvers(
         assert page_checks.layout(page) == []
         late, counted, long = (
             pending_count(page, "back-entries"),
-            attendances(page),
+            attendances(page, profile_items.volunteer),
             pending_count(page, LONG),
         )
         open_item(page, "back-entries", profile_items.back_entry_id)
@@ -176,9 +175,11 @@ def test_a_back_entry_and_resulting_long_day_need_separate_approvers(
         page.locator("main .btn-success").click()
         assert_decided(page, "back-entries", late)
         wait_for(lambda: minutes_of(office, profile_items.volunteer) == 480, "eight of the hours")
-        open_office(page)
         # The ninth hour is not in this coordinator's list, because she approved the back-entry.
-        assert (attendances(page), pending_count(page, LONG)) == (counted + 1, long)
+        assert (attendances(page, profile_items.volunteer), pending_count(page, LONG)) == (
+            counted + 1,
+            long,
+        )
     with browsers.open_in_profile(profile, "administrator") as page:
         page.goto("/")
         open_office(page)
