@@ -54,4 +54,4 @@ def test_a_scheduled_session_counts_as_held_only_from_its_day(
         session_list = browser.get(page).click(
             href="what=session.*take=rows|take=rows.*what=session"
         )
-        assert len(session_list.lxml.xpath("//main//li")) == held, page
+        assert len(session_list.lxml.xpath("//main//li[not(ancestor::nav)]")) == held, page
