@@ -70,8 +70,7 @@ class TaskKind:
         urgency: Urgency | None = None,
     ) -> Task:
         """Build a task. By default its button opens ``href`` and ``due`` sets its urgency."""
-        if due and not isinstance(due, datetime):
-            due = datetime.combine(due, time(23, 59, 59), zone())
+        deadline = _end_of(due) if due else None
         label = t("审核", "Review") if self.is_decision else t("办理", "Open")
         return Task(
             kind=self.name,
@@ -80,8 +79,8 @@ class TaskKind:
             detail=" · ".join(filter(None, details)),
             href=href,
             symbol=self.symbol,
-            due=due,
-            urgency=urgency or _urgency_of(due),
+            due=deadline,
+            urgency=urgency or _urgency_of(deadline),
             is_decision=self.is_decision and actions != (),
             actions=[Action(label, href)] if actions is None else actions,
         )
@@ -117,6 +116,10 @@ def sort_tasks(tasks: Iterable[Task]) -> list[Task]:
         tasks,
         key=lambda task: (URGENCIES.index(task.urgency), task.due is None, task.due or now()),
     )
+
+
+def _end_of(due: datetime | date) -> datetime:
+    return due if isinstance(due, datetime) else datetime.combine(due, time(23, 59, 59), zone())
 
 
 def _urgency_of(due: datetime | None) -> Urgency:

@@ -34,12 +34,18 @@ from services.hours.store import Store
 from shared.pages import Bilingual, Form, Pages, show, t
 from shared.pages.form_data import load_query
 from shared.web import allow, current
-from shared.web.schemas import CursorArgs
+from shared.web.schemas import CursorArgs, WholeNumber
 
 VOLUNTEER_HREF = "/hours/long-days"
 
 OFFICE_HREF = "/office/approvals"
 _WITHIN_LIMIT = Badge(Bilingual("未超上限", "Within the limit"))
+
+
+class LongDayForm(LongDayBody):
+    """A decision, with the number of earlier ones that its page showed."""
+
+    decisions_seen = WholeNumber(load_default=None, min=0, max=10_000)
 
 
 def volunteer_pages(store: Store) -> Pages:
@@ -127,8 +133,10 @@ def _badge(row: Any) -> Badge:
 
 
 def _decide(form: Form, volunteer_id: str, day: date, context: OfficeContext) -> Any:
-    body = form.load(LongDayBody())
-    decision = Decision(body["decision"] == "approve", body["reason"], body["minutes_up_to"])
+    body = form.load(LongDayForm())
+    decision = Decision(
+        body["decision"] == "approve", body["reason"], body["minutes_up_to"], body["decisions_seen"]
+    )
     return decide_long_day(volunteer_id, day, decision, by=current(), context=context)
 
 

@@ -29,7 +29,7 @@ from services.registers.projects.domain.rules import (
     resolve_deadlines,
     validate_project_dates,
 )
-from services.registers.projects.store import MAX_LISTED, awaiting_review, valid_calls
+from services.registers.projects.store import MAX_LISTED
 from shared.cases import (
     NOT_THE_CREATOR,
     SYSTEM,
@@ -389,11 +389,3 @@ CALLS = CaseType(
     detail_actions=_call_actions,
     **OFFICE_RECORD | {"policy": RolePolicy(read_role="organiser")},
 )
-
-
-def count_awaiting_review(by: Identity, context: Context) -> int:
-    """Count the other people's applications to the calls that the caller coordinates."""
-    organisation_ids = (row["_id"] for row in context.store.copies.within(by.paths("coordinator")))
-    calls = CaseRepository(CALLS, context).iterate(valid_calls(organisation_ids), by=SYSTEM)
-    waiting = awaiting_review((call["_id"] for call in calls), by.volunteer_id)
-    return CaseRepository(APPLICATIONS, context).count(waiting, by=by)

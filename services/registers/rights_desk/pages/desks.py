@@ -6,10 +6,8 @@ from typing import Any
 from flask import Response, redirect, request
 
 from services.registers.context import Context
-from services.registers.figures.views.confidential_types import REGISTERED
 from services.registers.rights_desk.cases.members import DESK_MEMBERS, URL
 from services.registers.rights_desk.cases.policy import own_desks
-from services.registers.rights_desk.cases.upkeep import count_work, desk_types
 from shared.cases.pages import CasePages
 from shared.cases.views import CasePage, CaseView
 from shared.pages import Pages, fragment
@@ -49,21 +47,6 @@ def blueprints(context: Context) -> list[Pages]:
         return fragment(
             "rights_desk/parts/desk_menu.html", entries=entries, page=request.args.get("page")
         )
-
-    @parts.get("/desk-work")
-    @allow("coordinator")
-    def show_work() -> Response:
-        if not own_desks(current(), context):
-            return empty_fragment()
-        work = [
-            (
-                case_type.title,
-                REGISTERED[case_type.name].url,
-                count_work(case_type, current(), context),
-            )
-            for case_type in desk_types()
-        ]
-        return fragment("rights_desk/parts/desk_work.html", work=work)
 
     return [DeskMemberPages(DESK_MEMBERS, context, URL).blueprint(), parts, _entrance(context)]
 

@@ -116,6 +116,17 @@ def test_the_second_reviewer_learns_who_decided_first(office_site: OfficeSite) -
         assert f"Decided by 陈书记 on 2026-05-03 18:00: {outcome}." in refusal.json["detail"]
 
 
+def test_a_stale_objection_form_names_the_colleague_who_decided(office_site) -> None:
+    href = f"/office/objections/{fill_four_queues(office_site)}"
+    first, second = (
+        find_form(browser.get(href), "verdict", "reason")
+        for browser in (office_site.open(), office_site.open(SECOND))
+    )
+    submit(first, verdict="dismissed", reason="已核实")
+    refused = submit(second, verdict="upheld", reason="不属实")
+    assert "Decided by 陈书记 on 2026-05-03 18:00: Dismissed." in refused.text
+
+
 def test_a_page_opened_before_a_rejection_cannot_approve_the_long_day(office_site) -> None:
     office_site.credit_attendance("06:00", "20:00", shift=("06:00", "20:00"), name="long")
     [href] = [task["href"] for task in list_tasks(office_site) if task["kind"] == "extra_hours"]
