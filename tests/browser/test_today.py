@@ -40,7 +40,7 @@ def test_on_now_counts_a_check_in_without_a_reload(
     browsers: Browsers, office: SampleOffice
 ) -> None:
     activity = office.publish(
-        "今日实时人数", begins=timedelta(minutes=25), lasts=timedelta(hours=1)
+        "今日实时人数", begins=timedelta(minutes=55), lasts=timedelta(hours=1)
     )
     rows = office.sign_up(activity, office.register_volunteer())
     with browsers.open_as("organiser", language="en") as page:

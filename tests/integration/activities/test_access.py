@@ -94,6 +94,7 @@ TABLE = {
     "GET /activities/{published}/photos": "-xxxooo",
     "GET /activities/{published}/photos/{photo}": "-xxxooo",
     "DELETE /activities/{published}/photos/{photo}": "-xxxooo",
+    "GET /today/activities": "-xxoooo",
     "GET /search/activities": "-xxoooo",
     "GET /schedule": "-xxxooo",
     "GET /overview/turnout": "-xxxooo",
