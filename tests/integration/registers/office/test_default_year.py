@@ -34,7 +34,7 @@ def test_a_coordinator_finds_the_year_to_report_on(app, store, clock, visitor, m
     browser = visitor(app, *credentials(member))
     report = browser.get("/desk/report").location
     assert (f"/desk/report/{year}?" in report, "half=1" in report) == (True, half)
-    assert f"{year}年" in browser.get("/desk/statistics").html.select_one(".page-subtitle").text
+    assert f"{year}年" in browser.get("/desk/statistics").html.main.text
     register = browser.get("/desk/registers/activities")
     assert f"{moment[0]}年" in register.html.h1.text
     if year < moment[0]:
