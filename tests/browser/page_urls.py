@@ -102,6 +102,7 @@ _QUERIES = {
     "/certificates/<string:number>": "?c={certificate_code}",
     "/my/corrections/new": "?journal_id={journal_id}",
     "/office/rosters": "?show=1",
+    "/office/schedule/day": "?shift={shift_id}",
     "/desk/figures": "?what=presence&first={year}-01-01&last={year}-12-31",
 }
 

@@ -14,8 +14,9 @@ class Topic(NamedTuple):
 TOPICS = {
     "/office": Topic("today"),
     "/office/search": Topic("search"),
-    "/office/schedule": Topic("coordinators", "Rosters and reports"),
-    "/office/rosters": Topic("coordinators", "Rosters and reports"),
+    "/office/schedule": Topic("schedule"),
+    "/office/schedule/sheet": Topic("schedule", "Duty sheet"),
+    "/office/rosters": Topic("schedule", "Roster"),
     "/organise": Topic("organisers"),
     "/organise/new": Topic("organisers", "Publish"),
     "/organise/to-close": Topic("organisers", "Close the activity"),
