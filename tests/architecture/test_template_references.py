@@ -22,7 +22,8 @@ def test_named_templates_and_static_files_exist(service):
         missing += [f"{name_of(path)}: {name}" for name in set(ASSET.findall(text)) - assets]
         for name in TEMPLATE.findall(text):
             feature, _, rest = name.partition("/")
-            places = (folder / feature / "templates" / rest, SHARED / "templates" / name)
+            shared = (ROOT / "shared").glob(f"*/templates/{name}")
+            places = (folder / feature / "templates" / rest, *shared)
             if not any(place.exists() for place in places):
                 missing.append(f"{name_of(path)}: {name}")
     assert missing == []
