@@ -98,6 +98,8 @@ TABLE = {
     "GET /search/activities": "-xxoooo",
     "GET /schedule": "-xxxooo",
     "GET /overview/turnout": "-xxxooo",
+    "POST /activities/{published}/picture": "-xxxooo",
+    "DELETE /activities/{published}/picture": "-xxxooo",
     "GET /rosters": "-xxxooo",
     "GET /rosters/export": "-xxxooo",
     "GET /rosters/looks": "-xxoxoo",  # limited to the caller's subtree
@@ -195,8 +197,8 @@ class Scene:
             return self.service.client.post(
                 f"/api/v1{path}", data=import_form(), headers=auth
             ).status_code
-        if line.endswith("/photos") and method == "POST":
-            data = {"photo": (io.BytesIO(b"x"), "a.jpg")}
+        if line.endswith(("/photos", "/picture")) and method == "POST":
+            data = {"photo" if line.endswith("/photos") else "picture": (io.BytesIO(b"x"), "a.jpg")}
             return self.service.client.post(f"/api/v1{path}", data=data, headers=auth).status_code
         body = BODIES.get(line, lambda _: None)(self.service)
         return self.service.request(method, path, body, by=auth).status_code
