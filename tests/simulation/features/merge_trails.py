@@ -45,7 +45,10 @@ def following_merge(county: County, duplicate: Person, survivor: Person | None =
     """Surround the request that merges a duplicate into a survivor, or else undoes its merge."""
     trails = county.notes(_Trails)
     joining = [duplicate.id, survivor.id] if survivor else []
-    before = {key: _read_traits(county, key) for key in dict.fromkeys([*trails.open, *joining])}
+    # A recorded death sets the teams aside, and its undo returns them. Nobody chose either change.
+    dead = county.db.volunteers["people"].distinct("_id", {"closed": "deceased"})
+    living = [key for key in trails.open if key not in dead]
+    before = {key: _read_traits(county, key) for key in dict.fromkeys([*living, *joining])}
     newcomers = {"volunteer_id": {"$in": sorted(set(joining) - trails.ever_merged)}}
     messages = list(county.db.notifications["messages"].find(newcomers, ["volunteer_id"]))
     yield
