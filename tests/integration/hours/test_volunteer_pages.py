@@ -142,7 +142,7 @@ def test_public_page_shows_totals_without_personal_data(honoured: VolunteerSite)
         for secret in ("王秀英", VOLUNTEER, *NUMBERS.values()):
             assert secret not in text
     page = honoured.open(None).get("/public")
-    figures = [element.text for element in page.html.select(".figures dd")]
+    figures = [element.text.strip() for element in page.html.select(".figures dd")]
     # Hours and attendances this month, then volunteers, teams and organisations.
     assert figures == ["2小时28分", "1", "3", "1", "2"]
     team = honoured.service.database["teams"].find_one() or {}
@@ -183,4 +183,4 @@ def test_the_home_page_shows_last_month_until_this_one_has_hours(site):
         day=1
     )
     figure = site.open(None).get("/hours/parts/public").html.select_one(".figures div")
-    assert (figure.dt.text, figure.dd.text) == ("上月服务时长", "2小时28分")
+    assert (figure.dt.text, figure.dd.text.strip()) == ("上月服务时长", "2小时28分")

@@ -175,7 +175,7 @@ def test_calendar_has_a_table_and_a_list(seeded: ActivitiesService) -> None:
     assert days["21"] == ["13:00 重阳节敬老 A"]
     assert (days["22"], days["27"]) == (["10:00 义诊 B"], ["09:00 讲座 C"])
     listed = page.html.select(".d-md-none h2")
-    assert [element.get_text() for element in listed] == [
+    assert [" ".join(element.get_text().split()) for element in listed] == [
         "11月21日 周六 · 今天",
         "11月22日 周日",
         "11月27日 周五",
