@@ -14,13 +14,14 @@ import pytest
 
 from deploy.cli import main
 from deploy.pictures.__main__ import PICTURES, drawings
+from shared.pages.menu import MENU
 from tests.architecture.sources import ROOT, files
 
 LINK = re.compile(r'\]\(([^)\s]+)\)|src="([^"]+)"')
 HEADING = re.compile(r"^#+ (.+)$", re.MULTILINE)
 COMMAND = re.compile(r"\bkindhours ([a-z][a-z-]+)(?: ([a-z][a-z-]+))?")
 SETTING = re.compile(r"`([A-Z]+(?:_[A-Z]+)+)[`=]")
-SAID = re.compile(r'\b(?:(?:t|Both|_kind|Part)\(|MenuEntry\("[^"]*",)\s*"([^"]*)",\s*"([^"]*)"')
+SAID = re.compile(r'\b(?:t|Bilingual|Both|_kind|Part)\(\s*"([^"]*)",\s*"([^"]*)"')
 PRESSED = {"md": re.compile(r"(?<!\*)\*([^*\n]+)\*(?!\*)"), "zh.md": re.compile(r"“([^”]+)”")}
 ROW = re.compile(r"^\| (\d+) \| .+? \| (.+?) \|", re.MULTILINE)
 STATES = {"**available**": "**可用**", "partial": "部分实现", "not available": "未实现"}
@@ -67,7 +68,7 @@ def test_every_documented_command_and_setting_exists(page: Path) -> None:
 
 
 @pytest.mark.parametrize("language", PRESSED)
-@pytest.mark.parametrize("whom", ["volunteers", "organisers", "coordinators"])
+@pytest.mark.parametrize("whom", ["volunteers", "organisers", "coordinators", "settings", "plans"])
 def test_every_label_that_a_guide_quotes_is_in_the_interface(whom: str, language: str) -> None:
     sources = [*files("services", "shared"), *(ROOT / "services").rglob("*.html")]
     sources += (ROOT / "shared").rglob("*.html")
@@ -76,6 +77,9 @@ def test_every_label_that_a_guide_quotes_is_in_the_interface(whom: str, language
         for path in sources
         for words in SAID.findall(path.read_text(encoding="utf-8"))
     }
+    tabs = [tab for section in MENU for tab in section.tabs]
+    entries = [*MENU, *tabs, *(page for tab in tabs for page in tab.pages)]
+    said |= {entry.en if language == "md" else entry.zh for entry in entries}
     told = (ROOT / f"docs/guide/{whom}.{language}").read_text(encoding="utf-8")
     assert set(PRESSED[language].findall(told)) - said == set()
 

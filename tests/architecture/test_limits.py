@@ -15,6 +15,8 @@ from services.activities.messages import domain as messages_domain
 from services.activities.offline_roll_call.operations.sync import MAX_TAPS
 from services.activities.programme.domain import weekly_series
 from services.activities.publishing.pages import form
+from services.activities.schedule import views as schedule_views
+from services.activities.schedule.operations import MAX_PEOPLE, MAX_SHEET_NAMES
 from services.activities.settings import ActivitySettings
 from services.hours.certificates.domain.period import MAX_YEARS
 from services.hours.certificates.operations.issuing import MAX_SERVICES
@@ -25,6 +27,8 @@ from services.volunteers.people.domain.volunteers import MAX_TAGS
 from services.volunteers.teams import domain as teams_domain
 from shared import pictures
 from shared.imports.validation import MAX_PROBLEMS
+from shared.office import search
+from shared.office.tasks import MAX_PER_KIND
 from shared.storage import downloads
 from shared.tables.sheets import MAX_BYTES, MAX_COLUMNS, MAX_ROWS, MAX_UNCOMPRESSED
 from shared.web.middleware import MAX_BODY_BYTES
@@ -46,6 +50,11 @@ LIMITS = {
     "Shifts per activity": [MAX_SHIFTS, form.MAX_SHIFTS, form.MAX_ROLES],
     "Shift length": [OWN.longest_shift_hours],
     "Weekly repeats": [weekly_series.MAX_WEEKS],
+    "[Schedule](schedule.md)": [schedule_views.MAX_SHIFTS, schedule_views.MAX_DAYS],
+    "Duty sheet": [schedule_views.MAX_SHIFTS, MAX_SHEET_NAMES],
+    "People in a shift's panel": [MAX_PEOPLE],
+    "Tasks on [Today](today.md)": [MAX_PER_KIND],
+    "[Search](search.md#search)": [search.MAX_WORD_LENGTH, search.SHORT_LIMIT, search.LONG_LIMIT],
     "Message to participants": [
         messages_domain.MAX_MESSAGE_LENGTH,
         messages_domain.MAX_RECIPIENTS,

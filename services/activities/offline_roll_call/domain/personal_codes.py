@@ -25,7 +25,7 @@ _HASH_LENGTH = 24
 class PersonalCodeNotOurs(Invalid):
     """Raised when a personal code is malformed or its signature is invalid."""
 
-    zh = "这不是有效的个人码，请志愿者打开“我的码”页面出示。"
+    zh = "这不是有效的个人码，请志愿者打开“我的个人码”页面出示。"
     en = "That is not a valid personal code. Ask the volunteer to open their personal code page."
 
 

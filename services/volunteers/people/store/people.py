@@ -59,7 +59,7 @@ INDEXES = [
     IndexModel(
         [("ancestors", ASCENDING), ("created_at", DESCENDING), ("_id", DESCENDING)], name="newest"
     ),
-    # Partial indexes for the counts on the office's To do page.
+    # Partial indexes for the counts on Today.
     IndexModel(
         [("status", ASCENDING), ("ancestors", ASCENDING)],
         name="suspended",
