@@ -56,6 +56,8 @@ compose-test: ## build the containers, start them with HTTPS, use and remove the
 lint: setup docs ## check style, types, import rules and the manual
 	@$(PYTHON) -m ruff check .
 	@$(PYTHON) -m ruff format --check .
+	@.venv/bin/djlint --check --quiet services shared/*/templates
+	@.venv/bin/djlint services shared/*/templates
 	@$(PYTHON) -m mypy
 	@.venv/bin/lint-imports
 	@$(PYTHON) -m deploy.documents.evidence
