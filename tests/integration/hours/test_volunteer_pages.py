@@ -147,7 +147,7 @@ def test_public_page_shows_totals_without_personal_data(honoured: VolunteerSite)
     assert figures == ["2小时28分", "1", "3", "1", "2"]
     team = honoured.service.database["teams"].find_one() or {}
     [listed] = page.html.select("details li")
-    assert listed.text.startswith(team["name"])
+    assert listed.text.strip().startswith(team["name"])
 
 
 def test_public_page_says_when_there_are_no_teams(site: VolunteerSite) -> None:
