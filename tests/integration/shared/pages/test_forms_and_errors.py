@@ -36,6 +36,14 @@ TEMPLATES = {
 {{ ui.bars([("a", 3, "3"), ("b", 1, "1")], "c") }}{% endblock %}""",
     "plain.html": """{% extends "page.html" %}
 {% block content %}{{ text }}{{ both }}{% endblock %}""",
+    "earlier.html": """{% import "parts.html" as ui with context %}
+{% call ui.filter("Find", "/things") %}
+{{ ui.pick(form, "kind", "Kind", [("a", "A"), ("b", "B")], blank="All") }}
+{% endcall %}
+{{ ui.sorted("Name", "name", "name", other="-name") }}
+{{ ui.pending(3, "Requests", "/requests", late=true, note="since May") }}
+{{ ui.step(false, "Add a team", "/teams") }}
+{{ ui.step(true, "Name the site", "/site") }}""",
     "piece.html": "<b>{{ me.number }}</b>",
 }
 
@@ -53,7 +61,7 @@ class Thing(Input):
 
 
 def room(saved: list[Any]) -> Pages:
-    """Build the sample pages: a form, a plain page, an organisers' page, a fragment and a 404."""
+    """Build the sample pages: a form, plain pages, an organisers' page, a fragment and a 404."""
     pages = Pages("things", __name__)
 
     @pages.route("/thing", methods=["GET", "POST"])
@@ -68,6 +76,11 @@ def room(saved: list[Any]) -> Pages:
         if body["name"] == "taken":
             raise Taken(name=body["name"], field="name")
         saved.append(body)
+
+    @pages.get("/earlier")
+    @allow("public")
+    def earlier() -> Response:
+        return show("earlier.html", title="x", form=Form({"kind": "b"}))
 
     @pages.get("/plain")
     @allow("public")
@@ -226,3 +239,15 @@ def test_assets_are_cached_for_a_year(app: Flask, visitor: Any) -> None:
 def test_a_phone_link_cannot_carry_dialler_commands() -> None:
     assert dial("*#06#") == "06"
     assert dial("+86 575-8888 0000 王主任") == "+8657588880000"
+
+
+def test_the_macros_of_earlier_releases_keep_their_names_and_arguments(app, visitor):
+    page = visitor(app).get("/earlier?lang=en").maybe_follow().html
+    assert page.select_one("form.filters[action='/things'] .chip [selected]")["value"] == "b"
+    assert "sort=-name" in page.select_one("th[aria-sort=ascending] a")["href"]
+    assert [" ".join(item.text.split()) for item in page.select(".item")] == [
+        "Requests since May 3 View",
+        "Add a team Start",
+        "Name the site Done",
+    ]
+    assert [link["href"] for link in page.select(".item a")] == ["/requests", "/teams?then=/office"]
