@@ -56,6 +56,22 @@ _WORDS = """() => {
   }
   return [...found];
 }"""
+_OFFICE_LOOK = """() => {
+  if (!document.documentElement.matches('.in-office')) return [];
+  const main = document.querySelector('main');
+  const outdated = '.rows, .stack, .section, .asks, .figures, .facts, .button-row, .search-row,'
+    + '.table-cards:not(.conflict *)';
+  const found = [...main.querySelectorAll(outdated)].map(
+    (one) => 'not a component: ' + one.cloneNode().outerHTML.slice(0, 90));
+  const primary = [...main.querySelectorAll('.page-actions .btn-primary')].filter(
+    (one) => one.checkVisibility() && !one.closest('details > :not(summary)'));
+  if (primary.length > 1) found.push(primary.length + ' primary actions');
+  const raw = /\\bNone\\b|\\bUndefined\\b|\\{\\{|\\[an error occurred/;
+  for (const line of main.innerText.split('\\n')) {
+    if (raw.test(line)) found.push('raw text: ' + line.trim().slice(0, 90));
+  }
+  return found;
+}"""
 # Sending axe to the page and its whole report back would take longer than the checks.
 _AXE_SOURCE = Axe().axe_script
 _RUN_AXE = """async (source) => {
@@ -108,6 +124,13 @@ def frame(page: Page, language: str) -> list[str]:
         or {"zh": "爱心计时", "en": "Kindhours"}[language] not in details["title"]
     ):
         problems.append(f"title: {details['title']!r}")
+    return problems
+
+
+def office_look(page: Page) -> list[str]:
+    """Report an office page's markup that is not from the components, a second primary action,
+    and raw template values. Use it on a Chinese page: in English, "None" is also a word."""
+    problems: list[str] = page.evaluate(_OFFICE_LOOK)
     return problems
 
 

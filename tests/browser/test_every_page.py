@@ -3,8 +3,8 @@
 ``pages_of`` lists a service's pages, each with its route (``rule``), a real ``path`` and the user
 who may open it (``who``). Each of ``page_checks`` returns a list of problems: ``layout`` for
 overflow and small touch targets, ``frame`` for the language, title and main heading, ``headers``
-for security headers, ``chinese`` for untranslated text, and ``axe`` for accessibility. In messages,
-"desk" means the desktop width.
+for security headers, ``chinese`` for untranslated text, ``office_look`` for office pages that
+bypass the components, and ``axe`` for accessibility. In messages, "desk" means the desktop width.
 
 ``office`` is the running sample installation, reached through its API. ``browsers.open_as(user)``
 opens a page signed in as that user.
@@ -131,6 +131,7 @@ def _in_chinese(page: Page, address: PageUrl, office: SampleOffice) -> list[str]
     page.set_viewport_size({"width": DESKTOP, "height": _TALL})
     problems += [f"(desk, large) {line}" for line in page_checks.layout(page)]
     page.evaluate(_LARGE.format("false"))
+    problems += page_checks.office_look(page)
     return problems + [f"(desk) {line}" for line in page_checks.layout(page)]
 
 

@@ -45,6 +45,24 @@ def test_every_fault_of_a_broken_page_is_reported(chromium: Browser) -> None:
     page.close()
 
 
+def test_an_office_page_that_bypasses_the_components_is_reported(page: Page) -> None:
+    page.set_content(
+        """<html class="in-office"><main><div class="page-actions">
+        <a class="btn-primary">a</a><a class="btn-primary">b</a></div>
+        <dl class="facts"></dl><table class="table-cards" id="list"></table>
+        <div class="conflict"><table class="table-cards"></table></div>
+        <p>电话：None</p><p>{{ name }}</p><p>[an error occurred]</p></main></html>"""
+    )
+    assert page_checks.office_look(page) == [
+        'not a component: <dl class="facts"></dl>',
+        'not a component: <table class="table-cards" id="list"></table>',
+        "2 primary actions",
+        "raw text: 电话：None",
+        "raw text: {{ name }}",
+        "raw text: [an error occurred]",
+    ]
+
+
 _HEAD = """<!doctype html><html lang="en"><head><title>t</title>
 <style>:focus-visible, input:focus-within { outline: 3px solid #1a57b0; outline-offset: 2px }
 .none:focus-visible { outline: none } .faint:focus-visible { outline-color: #ccd }
