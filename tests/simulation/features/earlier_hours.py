@@ -49,8 +49,10 @@ def imports_with(county, *statuses):
 
 
 def _held_rows(county, person_id, imports):
-    """Return the rows that these imports have for a person's accounts."""
+    """Return the rows that these imports have for a person's accounts, also her deleted ones."""
     ids = accounts_of(county, person_id)
+    people = county.db.volunteers["people"]
+    ids |= accounts_of(county, *people.distinct("former_account_ids", {"_id": {"$in": [*ids]}}))
     return {row for thing in imports for key, row in thing.facts["named"].values() if key in ids}
 
 
