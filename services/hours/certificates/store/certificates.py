@@ -77,12 +77,17 @@ class IssuedCertificates:
     def list_for_issuers(
         self,
         issuer_ids: Sequence[str],
-        where: Document,
+        search: tuple[str | None, Sequence[str]] | None,
         after: tuple[datetime, str] | None,
         limit: int,
     ) -> list[Certificate]:
-        """List these organisations' certificates without service lines, newest first."""
-        conditions: list[Document] = [{"issuer_id": {"$in": issuer_ids}}, where]
+        """List these organisations' certificates without service lines, newest first.
+
+        ``search`` is a certificate's number and the ids of holders, either of which may match.
+        """
+        conditions: list[Document] = [{"issuer_id": {"$in": issuer_ids}}]
+        if search:
+            conditions.append({"$or": [{"_id": search[0]}, {"volunteer_id": {"$in": search[1]}}]})
         if after:
             at, number = after
             conditions.append({"$or": [{"at": {"$lt": at}}, {"at": at, "_id": {"$lt": number}}]})

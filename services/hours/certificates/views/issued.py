@@ -49,7 +49,7 @@ def list_issued(
         paths = [organisation["path"]]
     rows = context.store.certificates.issued.list_for_issuers(
         [row["_id"] for row in copies.within(paths)],
-        _search_filter(term, paths, context),
+        (parse_number(term), _find_holders(term, paths, context)) if term else None,
         paging.decode_time_cursor(cursor),
         _PAGE_SIZE + 1,
     )
@@ -61,9 +61,7 @@ def list_issued(
     }
 
 
-def _search_filter(term: str, paths: Sequence[str], context: Context) -> Document:
-    if not term:
-        return {}
+def _find_holders(term: str, paths: Sequence[str], context: Context) -> list[str]:
     people = context.store.copies.kept["people"].rows
     directory = Directory(people, paths, context.today, include_former=True)
     try:
@@ -71,9 +69,7 @@ def _search_filter(term: str, paths: Sequence[str], context: Context) -> Documen
         holders = [match.person] if match.person else list(match.candidates)
     except Invalid:  # the text names no person
         holders = []
-    by_holder = {"volunteer_id": {"$in": [holder["_id"] for holder in holders]}}
-    number = parse_number(term)
-    return {"$or": [{"_id": number}, by_holder]} if number else by_holder
+    return [holder["_id"] for holder in holders]
 
 
 def _issued_row(certificate: Certificate, holder: Document | None, by: Identity) -> IssuedRow:

@@ -134,9 +134,11 @@ def test_the_office_counts_activities_without_a_person_in_charge_until_one_is_na
     service: ActivitiesService,
 ) -> None:
     activity, _ = publish_two_activities(service)
-    count_within = service.store.overview.count_without_person_in_charge
     own_path = service.store.activities.require(activity["activity_id"])["organisation_path"]
     path_without_ancestors = f"/{activity['organisation_id']}/"
+
+    def count_within(paths):
+        return len(service.store.overview.list_without_person_in_charge(paths, 10))
 
     let_organiser_leave(service)
     assert count_within([own_path]) == 2
