@@ -184,7 +184,7 @@ def render_form(
     form: ActivityForm, activity: Activity | None, copied: Activity | None, context: Context
 ) -> Response:
     caller, store = current(), context.store
-    title = t("修改活动", "Edit activity") if activity else t("新建活动", "New activity")
+    title = t("修改活动", "Edit activity") if activity else t("发布活动", "New activity")
     back = (f"/organise/{activity['_id']}", activity["title"]) if activity else None
     return show(
         "publishing/form.html",
