@@ -25,8 +25,8 @@ State = Literal["wants", "gave up", "removed", "unknown", "nothing"]
 class Intention:
     """One account's wish for one shift. ``texts`` are its answers and contact, by topic.
 
-    ``merged_revision`` is set if the state was changed through the account that held this one. It
-    is the merged profile's revision then: after an undo, the product may restore either state.
+    ``merged_revisions`` are those of this account and its guardian's, if it was merged into another
+    when the state changed: after an undo, the product may restore either state.
     """
 
     person_id: str
@@ -38,7 +38,7 @@ class Intention:
     guardian_id: str = ""
     is_admitted: bool = False
     is_moved: bool = False
-    merged_revision: int | None = None
+    merged_revisions: dict[str, int] = field(default_factory=dict)
 
 
 @dataclass
@@ -67,8 +67,8 @@ def intentions_behind(county: County, row: Document, people: Mapping) -> list[In
         if shift_id == row["shift_id"] and holder_id(people[person_id]) == row["volunteer_id"]
     ]
     for intention in held:
-        if intention.merged_revision not in (None, people[intention.person_id]["revision"]):
-            intention.state, intention.merged_revision = "unknown", None
+        if any(people[key]["revision"] != old for key, old in intention.merged_revisions.items()):
+            intention.state, intention.merged_revisions = "unknown", {}
     return held
 
 
@@ -140,11 +140,12 @@ def _set_state(county, row, people, state: State, only_from: Sequence[State] = (
         own_intention(county, row)
     for intention in intentions_behind(county, row, people):
         if intention.state in (only_from or ("wants", "unknown", "nothing")):
-            is_merged = intention.person_id != row["volunteer_id"]
             intention.state = state
-            intention.merged_revision = (
-                people[intention.person_id]["revision"] if is_merged else None
-            )
+            intention.merged_revisions = {
+                key: people[key]["revision"]
+                for key in (intention.person_id, intention.guardian_id)
+                if key and holder_id(people[key]) != key
+            }
 
 
 def give_up_cancelled(county: County, rows: Sequence[Document]) -> None:
