@@ -1,5 +1,10 @@
 """The office search for activities."""
 
+from dataclasses import replace
+
+import pytest
+
+from deploy.example.language import CATALOGUE
 from tests.integration.activities.samples import OTHER, PATHS
 
 
@@ -17,3 +22,21 @@ def test_only_its_organisers_find_a_draft_and_others_get_the_public_page(service
     assert own == [f"/organise/{published}", f"/organise/{draft}"]
     assert search(service, "重阳", elsewhere) == [f"/activities/{published}"]
     assert search(service, ".*", service.organiser_headers()) == []
+
+
+@pytest.mark.parametrize(
+    ("stored_in", "title", "language", "word"),
+    [("zh", "环溪清洁日", "en", "river"), ("en", "Village health clinic", "zh", "义诊")],
+)
+def test_only_in_the_example_an_organiser_finds_a_title_by_its_translation(
+    service, monkeypatch, stored_in, title, language, word
+):
+    activity_id = service.publish_activity(title=title)["activity_id"]
+    headers = service.organiser_headers() | {"Accept-Language": language}
+    assert search(service, word, headers) == []
+
+    extensions = service.client.application.extensions
+    kernel = extensions["kindhours"]
+    example = replace(kernel.settings, example_texts=str(CATALOGUE), example_language=stored_in)
+    monkeypatch.setitem(extensions, "kindhours", replace(kernel, settings=example))
+    assert search(service, word, headers) == [f"/organise/{activity_id}"]
