@@ -62,6 +62,7 @@ def create_live_day(county: DemoCounty) -> LiveDay:
     _request_corrections(county, others)
     ids = {"now": current["activity_id"], "shift": shift["shift_id"]}
     ids |= {"coming": upcoming[0]["activity_id"], "sign_up": sign_up_id}
+    ids |= {"short_shift": shift["shift_id"], "volunteer": volunteer.volunteer_id}
     users = {"volunteer": volunteer, "organiser": organiser, "coordinator": county.coordinator}
     return LiveDay({role: user.token() for role, user in users.items()}, ids)
 

@@ -1,5 +1,6 @@
-"""The example: the fictional county that a trial installation starts with, three months old.
+"""The example: the fictional county that a trial installation starts with.
 
-``builder`` creates it through the API from the content in ``county`` and ``programme``.
+``builder`` creates it through the API from the content in ``county`` and ``programme``: an
+``early_history`` of one activity a month, three busy months and the next two weeks.
 ``lifecycle`` decides at each start whether to create, keep or discard it.
 """

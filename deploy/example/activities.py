@@ -1,4 +1,4 @@
-"""Run the example's programme: three past months, the shift in progress and the next two weeks."""
+"""Run the example's programme: its history, the shift in progress and the next two weeks."""
 
 from collections.abc import Callable, Iterable, Sequence
 from datetime import datetime, timedelta
@@ -10,27 +10,43 @@ from deploy.county.clock import Timeline
 from deploy.county.users import User
 from deploy.county.waiting import wait_for
 from deploy.example import county, programme
+from deploy.example.early_history import early_activities
+from deploy.example.population import register_residents
 from deploy.example.programme import ExampleActivity
 from deploy.example.state import ExampleCounty
 from shared.ids import id_from
 from shared.json_types import JsonDict
 
 _EARLY_MINUTES, _LESSONS, _CHECKED_IN = 10, 3, 4
+_NOTICE_DAYS, _INTAKE_MONTHS = 10, 3
 
 
 class Rota:
     """A round-robin rota of volunteers that skips each activity's organiser."""
 
     def __init__(self) -> None:
-        regular = {*programme.CARERS}
-        self._names = cycle(
-            resident.name for resident in county.RESIDENTS if resident.name not in regular
-        )
+        self._names = cycle(programme.ROTA)
 
     def take(self, event: ExampleActivity) -> list[str]:
         """Return the next ``event.sign_ups`` volunteers."""
         organiser = county.ORGANISERS[event.unit]
         return list(islice((name for name in self._names if name != organiser), event.sign_ups))
+
+
+def simulate_early_history(example: ExampleCounty, on_progress: Callable[[datetime], None]) -> None:
+    """Hold each month's activity. Newcomers register a quarter at a time, which is quicker."""
+    months = early_activities(example.today.date())
+    for index, (event, names) in enumerate(months):
+        example.clock.move_to(example.at(event.day - _NOTICE_DAYS, event.hour))
+        if index % _INTAKE_MONTHS == 0:
+            quarter = months[index : index + _INTAKE_MONTHS]
+            register_residents(example, {name for month in quarter for name in month.names})
+        timeline, activity = Timeline(), _publish(example, event)
+        [shift] = activity["shifts"]
+        rows = _sign_up(example, shift, names)
+        _schedule_shift(example, timeline, event, shift, rows[event.absent :])
+        _schedule_results(example, timeline, event, activity)
+        timeline.run(example.clock, on_progress)
 
 
 def simulate_history(
@@ -52,15 +68,12 @@ def simulate_history(
         [shift] = activity["shifts"]
         extra = ["volunteer"] if event.title in programme.VOLUNTEER_EVENINGS else []
         rows = _sign_up(example, shift, [*rota.take(event), *extra])
-        absent = rows.pop(0) if event is programme.PAST[-1] else {}
-        _schedule_shift(example, timeline, event, shift, rows)
+        _schedule_shift(example, timeline, event, shift, rows[event.absent :])
         if event.title in programme.CLOSED:
-            record = partial(_record_results, _organiser(example, event), activity, event)
-            timeline.at(actions.times_of(shift)[1], record)
-            _schedule_closing(example, timeline, event, activity)
+            _schedule_results(example, timeline, event, activity)
     _schedule_course(example, timeline, rota)
     timeline.run(example.clock, on_progress)
-    return shift, absent["volunteer_id"]
+    return shift, rows[0]["volunteer_id"]
 
 
 def _schedule_shift(
@@ -84,6 +97,15 @@ def _wait_for_credits(example: ExampleCounty, shift: JsonDict, people: int) -> N
     """Wait for the shift's hours to be credited, so that they are dated before the clock moves."""
     journals, query = example.databases.hours["journals"], {"shift_id": shift["shift_id"]}
     wait_for(lambda: journals.count_documents(query) >= people, "the hours of a shift")
+
+
+def _schedule_results(
+    example: ExampleCounty, timeline: Timeline, event: ExampleActivity, activity: JsonDict
+) -> None:
+    """Schedule the entry of the results, and then the closing."""
+    record = partial(_record_results, _organiser(example, event), activity, event)
+    timeline.at(actions.times_of(activity["shifts"][-1])[1], record)
+    _schedule_closing(example, timeline, event, activity)
 
 
 def _record_results(organiser: User, activity: JsonDict, event: ExampleActivity) -> None:
@@ -124,6 +146,11 @@ def publish_upcoming(example: ExampleCounty, rota: Rota) -> None:
     """Publish the next two weeks, with a course and a shift for those who passed the last one."""
     for event in programme.UPCOMING:
         _sign_up(example, _publish(example, event)["shifts"][0], rota.take(event))
+    for shift in _publish(example, programme.MEALS, programme.MEAL_DAYS)["shifts"]:
+        _sign_up(example, shift, rota.take(programme.MEALS))
+    saturdays = programme.coming_saturdays(example.today.date())
+    for shift in _publish(example, programme.SATURDAYS, saturdays)["shifts"]:
+        _sign_up(example, shift, (name for name in programme.CARERS if name != "volunteer"))
     course = programme.NEXT_COURSE
     first_lesson = _publish(example, course, _lesson_days(course))["shifts"][0]
     _sign_up(example, first_lesson, rota.take(course))
@@ -167,9 +194,8 @@ def _publish(example: ExampleCounty, event: ExampleActivity, days: Sequence[int]
 def _build_draft(example: ExampleCounty, event: ExampleActivity, days: Sequence[int]) -> JsonDict:
     starts = [example.at(day, event.hour) for day in days]
     is_course = event.gives == "training"
-    roles = [
-        {"name": "学员" if is_course else "志愿者", "places": event.places, "gives": event.gives}
-    ]
+    role = {"name": "学员" if is_course else "志愿者", "places": event.places, "gives": event.gives}
+    roles = [role | ({"minimum": event.minimum} if event.minimum else {})]
     about = programme.ABOUT_COURSE if is_course else programme.DESCRIPTIONS[event.kind]
     years = sorted({start.year for start in starts})
     belongs_to = [example.plan_items.get((year, event.kind)) for year in years]

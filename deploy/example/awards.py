@@ -1,6 +1,6 @@
 """Create the example's award rounds: one with a winner, and one under way."""
 
-from deploy.example import county
+from deploy.example import county, programme
 from deploy.example.state import ExampleCounty
 from shared.json_types import JsonDict
 
@@ -9,9 +9,10 @@ _PEOPLE = {"title": "最美巾帼志愿者", "nominee_type": "person", "min_age"
 
 
 def publish_first_notice(example: ExampleCounty) -> None:
-    """Put a workplace on notice before the simulated months."""
+    """Put a workplace on notice at the start of the programme."""
     nominee = {"name": "青禾镇卫生院护理组", "deeds": "每月为独居老人上门量血压、送药。"}
-    _publish(example, nominee | {"award_id": _open_round(example, _WORKPLACES, -86)})
+    award_id = _open_round(example, _WORKPLACES, programme.FIRST_DAY)
+    _publish(example, nominee | {"award_id": award_id})
 
 
 def complete_awards(example: ExampleCounty) -> None:

@@ -1,26 +1,33 @@
-"""Create the example through the HTTP API, simulating three months in half a minute."""
+"""Create the example through the HTTP API, simulating up to two years in under a minute."""
 
 from collections.abc import Callable, Sequence
 from contextlib import closing
-from datetime import datetime, timedelta
+from datetime import datetime, time
 from pathlib import Path
 
 from deploy.county.clock import local_zone, midnight
 from deploy.demo.rehearsal_clock import RehearsalClock
-from deploy.example.activities import Rota, publish_upcoming, simulate_history, start_current_shift
+from deploy.example import early_history, programme
+from deploy.example.activities import (
+    Rota,
+    publish_upcoming,
+    simulate_early_history,
+    simulate_history,
+    start_current_shift,
+)
 from deploy.example.families import create_families, create_timed_visits
 from deploy.example.language import Language
 from deploy.example.manifest_file import ExampleManifest
 from deploy.example.office_work import create_office_work, request_archives
 from deploy.example.planning import create_plan, finish_last_year
-from deploy.example.population import add_former_volunteer, populate_county
+from deploy.example.population import add_former_volunteer, form_teams, found_county
 from deploy.example.rights_desk import create_rights_desk
 from deploy.example.state import ExampleCounty
 from deploy.example.user_records import list_record_ids
 from deploy.local.banner import SignIn
 from deploy.local.stack import Stack
 
-_DAYS, _MORNING, _EVENING = 86, 8, 20
+_MORNING, _EVENING = 8, 20
 ProgressCallback = Callable[[str], None]
 
 
@@ -32,7 +39,8 @@ class ExampleBuilder:
         self.clock = RehearsalClock(clock_file, at)
         self.now = self.clock.now().astimezone(local_zone())
         self.today = midnight(self.now)
-        self.clock.rewind(self.today - timedelta(days=_DAYS) + timedelta(hours=_MORNING))
+        first_day = early_history.first_day(self.today.date())
+        self.clock.rewind(datetime.combine(first_day, time(_MORNING), local_zone()))
 
     def build(
         self, stack: Stack, accounts: Sequence[SignIn], on_progress: ProgressCallback
@@ -46,7 +54,10 @@ class ExampleBuilder:
         with closing(example):
             before = list_record_ids(example.databases)
             on_progress("example data: a small county")
-            populate_county(example)
+            found_county(example)
+            simulate_early_history(example, lambda day: on_progress(f"example data: {day:%B %Y}"))
+            self.clock.move_to(example.at(programme.FIRST_DAY, _MORNING))
+            form_teams(example)
             create_plan(example)
             shift, absent_id = simulate_history(
                 example, rota, lambda day: on_progress(f"example data: {day:%d %B}")

@@ -43,7 +43,7 @@ class Resident(NamedTuple):
 
 
 _F, _M = "female", "male"
-RESIDENTS = (
+REGULARS = (
     # The Saturday children's club volunteers, together with 王小梅.
     Resident("沈玉兰", _F, "1962-04-17", "桥头村妇联"),
     Resident("陈丽华", _F, "1965-09-02", "青禾村妇联"),
@@ -87,6 +87,29 @@ RESIDENTS = (
     Resident("顾晓雯", _F, "1994-01-22", HOSPITAL),
     Resident("石榴花", _F, "1977-08-29", HOSPITAL),
 )
+_ONE_TIME = (
+    Resident("周秀英", _F, "1961-03-08", "青禾村妇联"),
+    Resident("李小红", _F, "1982-07-21", "石桥村妇联"),
+    Resident("吴丹", _F, "1993-10-11", "长塘村妇联"),
+    Resident("赵国平", _M, "1964-05-02", "溪南村妇联"),
+    Resident("钱雅芳", _F, "1975-12-26", "古井村妇联"),
+    Resident("朱梦瑶", _F, "2000-04-18", "南湖村妇联"),
+    Resident("马玉珠", _F, "1958-09-13", "桥头村妇联"),
+    Resident("罗晓峰", _M, "1986-01-29", "石桥村妇联"),
+    Resident("梁静", _F, "1989-06-07", "长塘村妇联"),
+    Resident("施惠芳", _F, "1967-08-16", "青禾村妇联"),
+    Resident("夏雨婷", _F, "1999-02-22", "古井村妇联"),
+    Resident("方爱娟", _F, "1972-11-04", "南湖村妇联"),
+    Resident("毛建华", _M, "1960-10-19", "桥头村妇联"),
+    Resident("倪春花", _F, "1963-04-25", "石桥村妇联"),
+    Resident("袁媛", _F, "1994-09-30", "溪南村妇联"),
+    Resident("祝水娟", _F, "1970-01-17", "长塘村妇联"),
+    Resident("骆佳琪", _F, "2002-07-09", "青禾村妇联"),
+    Resident("童亚萍", _F, "1978-03-27", "古井村妇联"),
+)
+ONE_TIME_NAMES = tuple(resident.name for resident in _ONE_TIME)
+"""The volunteers who came once and did not return."""
+RESIDENTS = (*REGULARS, *_ONE_TIME)
 FORMER = Resident("陆雅琴", _F, "1969-05-18", "桥头村妇联")
 """A volunteer who last served years ago, and who has two profiles."""
 ORGANISERS = {COUNTY: "coordinator", TOWN: "organiser", STONE: "王佩芬", WILLOW: "叶淑芬"}
@@ -126,9 +149,9 @@ REPORTED = {"screened": 1286}
 """Indicators that the coordinator enters by hand."""
 
 SUGGESTIONS = {
-    "administrator": "在“办公”中确认一条新的计时规则。",
-    "coordinator": "在“办公”中处理待办事项；在“报告 > 工作总结”中下载 Word 文档。",
-    "organiser": "在“办公”的“正在进行”中查看签到码和到场人员。",
+    "administrator": "在“今日”中确认一条新的计时规则。",
+    "coordinator": "在“今日”中处理待办事项，在“排班”中补齐缺人的场次，再看“报告 > 概览”。",
+    "organiser": "在“今日”中打开正在进行的场次，查看签到码和到场人员。",
     "volunteer": "在首页点“开始导览”，再到“我的时长”查看时长和星级。",
 }
 """The first steps to try with each initial account."""

@@ -98,7 +98,7 @@ class ExampleLifecycle:
         """Create the example if this start needs it. Raises RequestFailed or WaitTimeout."""
         if self._builder is None:
             return
-        stack.on_status("creating example data: a small county and its last three months")
+        stack.on_status("creating example data: a small county and its history")
         manifest_file.write(self._folder, self._builder.build(stack, accounts, on_progress))
         tour.enable(stack, accounts)
 

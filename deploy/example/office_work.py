@@ -78,7 +78,7 @@ def _add_office_records(example: ExampleCounty) -> None:
 
 def request_archives(example: ExampleCounty) -> None:
     """Request the archive packages, which the workers build after the start."""
-    year = example.at(-45).year  # the year with most of the simulated months
+    year = example.at(-45).year  # the year with most of the programme's three months
     body = {"organisation_id": example.county_id, "year": year, "fonds": "J001"}
     for path in ("archives", "archives/activities"):
         example.coordinator.post(path, body)

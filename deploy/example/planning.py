@@ -139,7 +139,7 @@ def create_plan(example: ExampleCounty) -> None:
     _plan_talks(example)
     body = {
         "title": _PROJECT,
-        "starts": f"{example.at(-86):%Y-%m-%d}",
+        "starts": f"{example.at(programme.FIRST_DAY):%Y-%m-%d}",
         "ends": f"{example.at(90):%Y-%m-%d}",
         "yuan": 50_000,
         "fund": "省级公益创投资金",
@@ -213,4 +213,5 @@ def _create_call(example: ExampleCounty, days: dict[str, str]) -> None:
         for application in _APPLICATIONS
     ]
     example.coordinator.post(f"applications/{first}/judge", {"verdict": "judged"})
-    example.coordinator.post(f"applications/{first}/sign", {"number": f"{example.at(-86).year}-01"})
+    number = f"{example.at(programme.FIRST_DAY).year}-01"
+    example.coordinator.post(f"applications/{first}/sign", {"number": number})

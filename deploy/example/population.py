@@ -1,7 +1,9 @@
 """Create the example's organisations, volunteers, organisers and teams."""
 
 import secrets
-from datetime import date, timedelta
+from collections.abc import Collection
+from dataclasses import replace
+from datetime import date, datetime, timedelta
 from functools import partial
 from random import Random
 
@@ -9,17 +11,17 @@ from deploy.county import actions
 from deploy.county.people import build_profile, identity_number
 from deploy.county.users import User
 from deploy.county.waiting import wait_for
-from deploy.example import county
+from deploy.example import county, programme
 from deploy.example.county import Resident
 from deploy.example.state import ExampleCounty
 from deploy.local.keys import FIRST_ROLES
 from shared.security.auth import Identity
-from shared.security.tokens import sign
+from shared.security.tokens import sign, verify
 from shared.time.dates import year_in_review
 
 
-def populate_county(example: ExampleCounty) -> None:
-    """Create them all and wait until every service has its replicas."""
+def found_county(example: ExampleCounty) -> None:
+    """Create the organisations and their organisers."""
     users, ids = example.users, example.organisations
     example.map(User.token, users.values())
     for role in FIRST_ROLES:
@@ -28,16 +30,36 @@ def populate_county(example: ExampleCounty) -> None:
         ids[organisation["name"]] = organisation["organisation_id"]
     for name, level, parent, code in county.UNITS:
         ids[name] = actions.add_organisation(example.administrator, name, level, ids[parent], code)
-    residents = example.map(lambda pair: _register(example, *pair), enumerate(county.RESIDENTS))
-    users |= zip((resident.name for resident in county.RESIDENTS), residents, strict=True)
+    register_residents(example, county.ORGANISERS.values())
     for unit, name in county.ORGANISERS.items():
         if name not in FIRST_ROLES:
             actions.grant_role(example.coordinator, users[name], "organiser", ids[unit])
+    for user in (users[name] for name in county.ORGANISERS.values()):
+        identity = verify(user.token(), example.public_token_key, example.clock.now())
+        until = example.at(programme.FIRST_DAY)
+        _stay_signed_in(example, user, replace(identity, session_id=""), until)
+
+
+def register_residents(example: ExampleCounty, names: Collection[str]) -> None:
+    """Register those who have no account yet, and wait until every service knows them."""
+    newcomers = [
+        (index, resident)
+        for index, resident in enumerate(county.RESIDENTS)
+        if resident.name in names and resident.name not in example.users
+    ]
+    users = example.map(lambda pair: _register(example, *pair), newcomers)
+    example.users |= zip((resident.name for _, resident in newcomers), users, strict=True)
+    example.wait_for_replicas()
+
+
+def form_teams(example: ExampleCounty) -> None:
+    """Register the remaining residents and create the teams."""
+    users, ids = example.users, example.organisations
+    register_residents(example, [resident.name for resident in county.RESIDENTS])
     for team in county.TEAMS:
         leader, members = users[team.leader], [users[name] for name in team.members]
         team_id = actions.create_team(example.coordinator, team.name, ids[team.unit], leader)
         example.map(partial(actions.add_member, leader, team_id), members)
-    example.wait_for_replicas()
 
 
 def add_former_volunteer(example: ExampleCounty) -> None:
@@ -66,10 +88,15 @@ def _register(example: ExampleCounty, index: int, resident: Resident) -> User:
     profile["skills"] = rng.sample(("理发", "摄影", "驾驶", "护理", "手语"), index % 3)
     user = User(example.api, f"138057501{index + 10:02}", secrets.token_urlsafe(12))
     volunteer = actions.register(user, profile, example.organisations[resident.home])
-    # One token lasts for all the simulated months. Sessions would expire as the clock advances,
-    # and each sign-in hashes a password.
     identity = Identity(user.volunteer_id, volunteer["number"], name=volunteer["name"])
-    now, expires_at = example.clock.now(), example.at(2, 1)
-    minutes = (expires_at - now) // timedelta(minutes=1)
-    user.use_token(sign(identity, example.token_key, at=now, minutes=minutes), expires_at)
+    _stay_signed_in(example, user, identity, example.at(2, 1))
     return user
+
+
+def _stay_signed_in(
+    example: ExampleCounty, user: User, identity: Identity, until: datetime
+) -> None:
+    """Issue one lasting token: sessions expire as the clock advances, and signing in is slow."""
+    now = example.clock.now()
+    minutes = (until - now) // timedelta(minutes=1)
+    user.use_token(sign(identity, example.token_key, at=now, minutes=minutes), until)

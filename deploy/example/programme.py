@@ -7,7 +7,10 @@ from calendar import SATURDAY
 from datetime import date
 from typing import NamedTuple
 
-from deploy.example.county import COUNTY, STONE, TOWN, WILLOW
+from deploy.example.county import COUNTY, REGULARS, STONE, TOWN, WILLOW
+
+FIRST_DAY = -86
+"""The start of the three busy months, which follow ``early_history``."""
 
 
 class ExampleActivity(NamedTuple):
@@ -31,6 +34,9 @@ class ExampleActivity(NamedTuple):
     gives: str = "service"  # what the hours count as, such as service or training
     qualification: str = ""
     """The required qualification, if any."""
+    minimum: int | None = None
+    """The number of people without which the shift is short; by default all its places."""
+    absent: int = 0  # how many of those signed up do not check in
 
     @property
     def guests(self) -> int:
@@ -51,29 +57,67 @@ DESCRIPTIONS = {
     _SUPPORT: "为环卫工人、快递员和有需要的居民提供热水和歇脚的地方。",
 }
 """The description of each kind of activity."""
+_ALL_DAY = 0, 8.5, 8  # day, hour and hours
+MONTHLY = (
+    ExampleActivity("年货大集志愿服务", _LARGE, TOWN, "青禾镇老街", *_ALL_DAY, 19, 17, absent=1),
+    ExampleActivity("新春敬老日", _ELDERLY, STONE, "石桥村居家养老站", *_ALL_DAY, 14, 13),
+    ExampleActivity("三八维权服务日", _LAW, COUNTY, "柯桥区市民广场", *_ALL_DAY, 18, 18, absent=2),
+    ExampleActivity("春季植绿护绿", _GREEN, WILLOW, "柳岸镇文化广场", *_ALL_DAY, 19, 17, absent=1),
+    ExampleActivity("春游踏青护导", _CULTURE, TOWN, "青禾溪滨步道", *_ALL_DAY, 17, 16, absent=1),
+    ExampleActivity("六一游园会", _CHILDREN, STONE, "白石镇文化礼堂", *_ALL_DAY, 18, 18),
+    ExampleActivity("夏日送清凉", _SUPPORT, COUNTY, "柯桥区市民广场", *_ALL_DAY, 17, 14, absent=2),
+    ExampleActivity(
+        "暑期安全一日营", _CHILDREN, WILLOW, "长塘村小学操场", *_ALL_DAY, 17, 15, absent=1
+    ),
+    ExampleActivity("丰收节志愿服务", _LARGE, TOWN, "青禾镇农贸市场", *_ALL_DAY, 20, 19, absent=1),
+    ExampleActivity("金秋敬老服务日", _ELDERLY, STONE, "古井村文化礼堂", *_ALL_DAY, 20, 20),
+    ExampleActivity("反家暴宣传日", _LAW, COUNTY, "柯桥区妇女之家", *_ALL_DAY, 21, 19, absent=2),
+    ExampleActivity(
+        "冬日送温暖", _ELDERLY, WILLOW, "柳岸镇便民服务中心", *_ALL_DAY, 22, 21, absent=1
+    ),
+)
+"""The early history's activity for each month, at its size in the first year."""
 PAST = (
     ExampleActivity(
-        "环溪清洁行动", _GREEN, TOWN, "青禾溪滨步道", -80, 9, 2.5, 12, 8, "手套、饮用水"
+        "环溪清洁行动", _GREEN, TOWN, "青禾溪滨步道", -80, 9, 2.5, 9, 8, "手套、饮用水"
     ),
-    ExampleActivity("高龄老人入户探访", _ELDERLY, STONE, "石桥村居家养老站", -74, 14, 2, 8, 6),
-    ExampleActivity("亲子绘本共读", _CHILDREN, WILLOW, "长塘村儿童之家", -68, 9.5, 2, 6, 5),
-    ExampleActivity("反诈宣传进村口", _LAW, TOWN, "青禾镇农贸市场", -61, 18.5, 2, 8, 6),
-    ExampleActivity("美丽庭院互评", _GREEN, STONE, "古井村文化礼堂", -55, 8.5, 3, 10, 7),
-    ExampleActivity("急救知识培训日", _SKILLS, COUNTY, "柯桥区妇女之家", -48, 9, 3, 20, 12),
+    ExampleActivity(
+        "高龄老人入户探访", _ELDERLY, STONE, "石桥村居家养老站", -74, 14, 2, 6, 6, absent=1
+    ),
+    ExampleActivity("亲子绘本共读", _CHILDREN, WILLOW, "长塘村儿童之家", -68, 9.5, 2, 5, 5),
+    ExampleActivity("反诈宣传进村口", _LAW, TOWN, "青禾镇农贸市场", -61, 18.5, 2, 7, 6),
+    ExampleActivity("美丽庭院互评", _GREEN, STONE, "古井村文化礼堂", -55, 8.5, 3, 7, 7),
+    ExampleActivity(
+        "急救知识培训日", _SKILLS, COUNTY, "柯桥区妇女之家", -48, 9, 3, 12, 12, absent=1
+    ),
     ExampleActivity(
         "独居老人理发日", _ELDERLY, TOWN, "青禾村居家养老站", -41, 9, 3, 6, 6, "理发工具（有的话）"
     ),
-    ExampleActivity("广场舞展演志愿服务", _CULTURE, WILLOW, "柳岸镇文化广场", -36, 18.5, 2.5, 8, 6),
-    ExampleActivity("家风家训展讲解", _CULTURE, STONE, "白石镇文化礼堂", -31, 14, 3, 5, 5),
-    ExampleActivity("乡村夜市秩序引导", _LARGE, TOWN, "青禾镇老街", -26, 18.5, 2, 12, 9, "红马甲"),
-    ExampleActivity("留守儿童心愿行动", _CHILDREN, WILLOW, "南湖村儿童之家", -20, 9, 3.5, 8, 6),
     ExampleActivity(
-        "健康义诊引导", _ELDERLY, COUNTY, "区人民医院门诊广场", -15, 8, 4, 12, 10, "红马甲"
+        "广场舞展演志愿服务", _CULTURE, WILLOW, "柳岸镇文化广场", -36, 18.5, 2.5, 8, 6, absent=1
     ),
-    ExampleActivity("垃圾分类劝导", _GREEN, STONE, "石桥村口", -11, 18, 2, 8, 6),
+    ExampleActivity("家风家训展讲解", _CULTURE, STONE, "白石镇文化礼堂", -31, 14, 3, 5, 5),
+    ExampleActivity("乡村夜市秩序引导", _LARGE, TOWN, "青禾镇老街", -26, 18.5, 2, 10, 9, "红马甲"),
+    ExampleActivity("留守儿童心愿行动", _CHILDREN, WILLOW, "南湖村儿童之家", -20, 9, 3.5, 7, 6),
+    ExampleActivity(
+        "健康义诊引导",
+        _ELDERLY,
+        COUNTY,
+        "区人民医院门诊广场",
+        -15,
+        8,
+        4,
+        10,
+        10,
+        "红马甲",
+        absent=1,
+    ),
+    ExampleActivity("垃圾分类劝导", _GREEN, STONE, "石桥村口", -11, 18, 2, 6, 6),
     ExampleActivity("旧衣捐赠整理", _ELDERLY, WILLOW, "柳岸镇便民服务中心", -7, 14, 3, 8, 6),
     ExampleActivity("困境妇女入户慰问", _ELDERLY, TOWN, "溪南村妇女之家", -4, 14, 2.5, 6, 5),
-    ExampleActivity("乡村文化长廊讲解", _CULTURE, TOWN, "青禾镇文化长廊", -1, 14, 2.5, 8, 7),
+    ExampleActivity(
+        "乡村文化长廊讲解", _CULTURE, TOWN, "青禾镇文化长廊", -1, 14, 2.5, 7, 7, absent=1
+    ),
 )
 CLOSED = {event.title for event in PAST if event.day < -5}
 """More recent activities still wait for their organisers to close them."""
@@ -96,26 +140,41 @@ SUMMARIES = {
     "乡村夜市秩序引导": "志愿者在主要路口疏导人流、引导车辆停放，帮助走散的儿童找到家人。",
 }
 """The organisers' summaries of past activities, which the work report quotes."""
-UPCOMING = (
-    ExampleActivity("环溪清洁日", _GREEN, TOWN, "青禾溪滨步道", 1, 9, 2, 12, 11, "手套、饮用水"),
-    ExampleActivity(
-        "家门口的健康义诊", _ELDERLY, STONE, "石桥村居家养老站", 2, 8.5, 3, 10, 4, "红马甲"
-    ),
-    ExampleActivity(
-        "敬老院陪伴与理发", _ELDERLY, TOWN, "青禾镇敬老院", 3, 14, 2, 8, 5, "理发工具（有的话）"
-    ),
-    ExampleActivity("广场舞展演志愿服务", _CULTURE, WILLOW, "柳岸镇文化广场", 4, 18.5, 2, 15, 6),
-    ExampleActivity("儿童绘本共读", _CHILDREN, TOWN, "青禾村儿童之家", 5, 9.5, 1.5, 6, 8),
-    ExampleActivity(
-        "邻里节志愿服务", _LARGE, COUNTY, "柯桥区市民广场", 6, 8, 4, 40, 12, "红马甲、饮用水"
-    ),
-    ExampleActivity(
-        "反家暴法律讲堂", _LAW, TOWN, "青禾镇便民服务中心", 8, 19, 1.5, 6, 4, has_selection=True
-    ),
-    ExampleActivity("长者手机课堂", _SKILLS, STONE, "古井村文化礼堂", 9, 14, 2, 8, 3),
-    ExampleActivity("亲子运动会引导", _CHILDREN, WILLOW, "长塘村小学操场", 11, 8.5, 3, 16, 3),
-    ExampleActivity("法律援助进乡村", _LAW, COUNTY, "白石镇文化礼堂", 12, 9, 3, 10, 2),
+FESTIVAL = ExampleActivity(
+    "邻里节志愿服务", _LARGE, COUNTY, "柯桥区市民广场", 6, 8, 4, 20, 16, "红马甲、饮用水"
 )
+UPCOMING = (
+    ExampleActivity(
+        "环溪清洁日", _GREEN, TOWN, "青禾溪滨步道", 1, 9, 2, 12, 11, "手套、饮用水", minimum=10
+    ),
+    ExampleActivity(
+        "家门口的健康义诊", _ELDERLY, STONE, "石桥村居家养老站", 2, 8.5, 3, 8, 4, "红马甲"
+    ),
+    ExampleActivity(
+        "敬老院陪伴与理发",
+        _ELDERLY,
+        TOWN,
+        "青禾镇敬老院",
+        3,
+        14,
+        2,
+        8,
+        7,
+        "理发工具（有的话）",
+        minimum=6,
+    ),
+    ExampleActivity("广场舞展演志愿服务", _CULTURE, WILLOW, "柳岸镇文化广场", 4, 18.5, 2, 8, 8),
+    ExampleActivity("儿童绘本共读", _CHILDREN, TOWN, "青禾村儿童之家", 5, 9.5, 1.5, 6, 8),
+    FESTIVAL,
+    ExampleActivity(
+        "反家暴法律讲堂", _LAW, TOWN, "青禾镇便民服务中心", 8, 19, 1.5, 4, 4, has_selection=True
+    ),
+    ExampleActivity("长者手机课堂", _SKILLS, STONE, "古井村文化礼堂", 9, 14, 2, 6, 6),
+    ExampleActivity("亲子运动会引导", _CHILDREN, WILLOW, "长塘村小学操场", 11, 8.5, 3, 10, 8),
+    ExampleActivity("法律援助进乡村", _LAW, COUNTY, "白石镇文化礼堂", 12, 9, 3, 6, 5, minimum=4),
+)
+MEALS = ExampleActivity("老年食堂送餐", _ELDERLY, STONE, "石桥村居家养老站", 1, 16.5, 1.5, 3, 3)
+MEAL_DAYS = (1, 3, 5, 7, 10, 12)
 DRAFT = ExampleActivity("图书角整理", _CHILDREN, TOWN, "青禾村儿童之家", 13, 9, 2, 8, 0)
 
 # A three-lesson course, its qualification, and a shift that requires it.
@@ -128,14 +187,26 @@ NEXT_COURSE = ExampleActivity(
     "救护员培训班（第二期）", _SKILLS, COUNTY, "柯桥区妇女之家", 10, 19, 2, 16, 5, gives="training"
 )
 DUTY = ExampleActivity(
-    "邻里节急救点值守", _LARGE, COUNTY, "柯桥区市民广场", 6, 8, 4, 4, 1, qualification=FIRST_AID
+    "邻里节急救点值守",
+    _LARGE,
+    COUNTY,
+    "柯桥区市民广场",
+    6,
+    8,
+    4,
+    2,
+    1,
+    qualification=FIRST_AID,
+    minimum=1,
 )
 
 # Every Saturday the same five look after the children: they are near their first star.
 SATURDAYS = ExampleActivity(
-    "周末爱心托管班", _CHILDREN, TOWN, "青禾村儿童之家", 0, 8.5, 8, 6, 5, "午餐"
+    "周末爱心托管班", _CHILDREN, TOWN, "青禾村儿童之家", 0, 8.5, 8, 6, 5, "午餐", minimum=4
 )
 CARERS = ("volunteer", "沈玉兰", "陈丽华", "俞春燕", "许文静")
+ROTA = tuple(resident.name for resident in REGULARS if resident.name not in CARERS)
+"""The volunteers who take turns at all other activities."""
 VOLUNTEER_EVENINGS = {"反诈宣传进村口": 0, "乡村夜市秩序引导": 1}
 """How many minutes early the demo volunteer leaves each evening activity.
 
@@ -145,7 +216,7 @@ This leaves the account just short of 100 hours, so that its next check-out earn
 _WEEKS = 12
 
 _DAY_DUTY = ExampleActivity(
-    "暖心驿站值守", _SUPPORT, TOWN, "青禾镇暖心驿站", 0, 0, 6, 8, 6, "保温杯"
+    "暖心驿站值守", _SUPPORT, TOWN, "青禾镇暖心驿站", 0, 0, 6, 8, 6, "保温杯", minimum=6
 )
 _NIGHT_DUTY = _DAY_DUTY._replace(title="暖心驿站夜间值守", hour=22, hours=10)
 LONGEST_DUTY_HOURS = _NIGHT_DUTY.hours
@@ -156,6 +227,12 @@ def saturdays(today: date) -> list[ExampleActivity]:
     """Return the children's club on each of the last twelve Saturdays."""
     last = -((today.weekday() - SATURDAY) % 7 or 7)
     return [SATURDAYS._replace(day=last - 7 * week) for week in reversed(range(_WEEKS))]
+
+
+def coming_saturdays(today: date) -> list[int]:
+    """Return the days of the children's club in the next two weeks."""
+    first = (SATURDAY - today.weekday()) % 7 or 7
+    return [first, first + 7]
 
 
 def past(today: date) -> list[ExampleActivity]:

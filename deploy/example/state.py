@@ -35,7 +35,8 @@ class ExampleCounty(County):
     ) -> None:
         super().__init__(stack, accounts, clock, today, threads=_THREADS)
         self.language, self.api.translate = language, partial(translate, language=language)
-        self.token_key = load_or_generate(stack.folder)["TOKEN_PRIVATE_KEY"]
+        keys = load_or_generate(stack.folder)
+        self.token_key, self.public_token_key = keys["TOKEN_PRIVATE_KEY"], keys["TOKEN_PUBLIC_KEY"]
         self.organisations: dict[str, str] = {}
         self.plan_items: dict[tuple[int, str], str] = {}
         self.projects: dict[str, str] = {}

@@ -1,7 +1,7 @@
 """Talks and annual events that the example office holds without volunteers, for its work report.
 
-The simulated three months can lie mostly outside the work report that opens by default. That report
-always covers a January and February that have passed, so the annual events always appear in it.
+The programme's busy months can lie mostly outside the work report that opens by default. That
+report always covers a January and February that have passed, so the annual events appear in it.
 """
 
 from datetime import date, timedelta

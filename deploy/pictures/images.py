@@ -6,9 +6,12 @@ from collections.abc import Mapping
 from PIL import Image, ImageChops, ImageDraw, ImageFilter
 
 _COLOURS = 256
-_CANVAS_SIZE, _BACKGROUND = (1280, 800), "#f3e9e3"
-_DESKTOP = ("office", (40, 60), 900, 620)  # name, position, width, height
-_PHONES = (("front", (770, 110), 230, 500), ("screen", (1020, 190), 230, 500))
+_CANVAS_SIZE, _BACKGROUND = (1796, 1584), "#f3e9e3"
+_SCREENS = (  # name, position, height; each keeps its width, so that its text stays sharp
+    ("office", (32, 32), 670),
+    ("schedule", (32, 744), 790),
+    ("front", (1360, 360), 844),
+)
 _EDGE, _ROUND, _SHADOW = 7, 16, 14
 
 
@@ -28,21 +31,11 @@ def crop_bottom(page: Image.Image) -> Image.Image:
 
 
 def compose_overview(pictures: Mapping[str, Image.Image]) -> bytes:
-    """Combine the named screenshots into one PNG: a desktop behind two phones."""
+    """Combine the named screenshots into one PNG: Today and the schedule beside a phone."""
     canvas = Image.new("RGB", _CANVAS_SIZE, _BACKGROUND)
-    for name, position, width, height in (_DESKTOP, *_PHONES):
-        _paste_framed(canvas, _fit(pictures[name], width, height), position)
+    for name, position, height in _SCREENS:
+        _paste_framed(canvas, pictures[name].crop((0, 0, pictures[name].width, height)), position)
     return small_png(canvas)
-
-
-def _fit(picture: Image.Image, width: int, height: int) -> Image.Image:
-    """Scale to ``width``, then crop or pad to ``height``."""
-    scaled = picture.convert("RGB").resize(
-        (width, round(picture.height * width / picture.width)), Image.Resampling.LANCZOS
-    )
-    fitted = Image.new("RGB", (width, height), scaled.getpixel((1, scaled.height - 1)))
-    fitted.paste(scaled, (0, 0))
-    return fitted
 
 
 def _paste_framed(canvas: Image.Image, picture: Image.Image, position: tuple[int, int]) -> None:

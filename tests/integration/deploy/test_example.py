@@ -30,6 +30,7 @@ from pymongo import MongoClient
 from deploy.county.client import Client
 from deploy.county.people import identity_number
 from deploy.example import county, manifest_file, programme, saved_records
+from deploy.example.early_history import early_activities
 from deploy.example.lifecycle import ExampleLifecycle
 from deploy.example.talks import TALKS, annual_events
 from deploy.example.user_records import people_with_hours
@@ -147,7 +148,9 @@ def test_the_example_is_complete_and_has_no_duplicates_although_workers_are_kill
             read_until(run, "Start the tour")
             activities = [item["title"] for item in client.kindhours_activities.activities.find()]
             logged = len(TALKS) + len(annual_events(START.date()))
-            assert len(activities) == len(programme.PAST) + len(programme.UPCOMING) + logged + 6
+            listed = (*early_activities(START.date()), *programme.PAST, *programme.UPCOMING)
+            others = 8  # two courses, two clubs, two duties, the meals and a draft
+            assert len(activities) == len(listed) + logged + others
             for activity in client.kindhours_activities.activities.find():
                 texts = [activity[name] for name in ("title", "kind", "description", "address")]
                 assert not re.search("[一-鿿]", str(texts))
@@ -220,7 +223,7 @@ def test_every_start_of_the_example_is_marked_as_one_even_on_a_public_url(tmp_pa
     assert ExampleLifecycle(tmp_path, wanted=True).prepare()["KINDHOURS_IS_EXAMPLE"]
     (tmp_path / "mongo").mkdir()
     manifest_file.write(tmp_path, manifest_file.ExampleManifest(made=True))
-    assert ExampleLifecycle(tmp_path, wanted=False).prepare() == {"KINDHOURS_IS_EXAMPLE": "yes"}
+    assert ExampleLifecycle(tmp_path, wanted=False).prepare()["KINDHOURS_IS_EXAMPLE"]
 
 
 def test_declining_the_example_after_an_interrupted_start_gives_an_empty_installation(

@@ -51,7 +51,9 @@ def test_a_visitor_finds_a_busy_county_and_completes_the_tour(tmp_path, moment, 
         form = tourist.page.select_one("form.tour-accounts")
         tourist.open(form["action"], [*fields_of(form), ("role", "coordinator")])
         assert "On now" in tourist.page.main.text
-        assert figures(tourist)[0] > 100
+        overview = text_of(tourist, "/office/overview")
+        assert int(re.search(r"Hours ([\d,]+)", overview)[1].replace(",", "")) > 1000
+        assert f"No figure for {report_year - 1}" not in overview
         assert text_of(tourist, "/desk/plan").count("Sessions held") >= 5
         report = text_of(tourist, "/desk/report")
         assert f"work report, {report_year}" in report

@@ -17,6 +17,7 @@ import pytest
 
 from deploy.county import actions
 from deploy.example import county, programme
+from deploy.example.early_history import early_activities
 from deploy.example.language import choose_language, translate
 from deploy.example.office_work import last_reported_day
 from deploy.example.planning import plan_items
@@ -25,6 +26,7 @@ from services.activities.programme.domain.payloads import summary_excerpt
 from services.registers.figures.domain.figures import period_of
 from services.registers.plans.domain import pro_rata_goal
 from services.registers.reports.pages import default_period
+from shared.time.dates import year_in_review
 
 DAYS = [date(2026, 1, 1) + timedelta(days=days) for days in range(4 * 365 + 1)]
 
@@ -78,6 +80,37 @@ def test_the_volunteer_never_has_an_evening_shift_after_a_full_saturday():
             if event.title in programme.VOLUNTEER_EVENINGS
         }
         assert len(evenings - {event.day for event in programme.saturdays(today)}) == 2
+
+
+def test_every_month_of_both_compared_years_has_an_activity():
+    for today in DAYS[::3]:
+        early = [activity.event for activity in early_activities(today)]
+        days = [today + timedelta(days=event.day) for event in (*early, *programme.PAST)]
+        months = {day.year * 12 + day.month for day in days}
+        assert days[0].replace(day=1) == date(year_in_review(today) - 1, 1, 1)
+        assert months == set(range(min(months), max(months) + 1))
+        assert early[-1].day < programme.FIRST_DAY
+
+
+def test_each_early_activity_has_a_newcomer_and_leaves_out_the_demo_volunteer():
+    for today in DAYS[::10]:
+        seen = set()
+        for event, names in early_activities(today):
+            assert len({*names}) == event.sign_ups <= event.places
+            assert {*names[event.absent :]} - seen
+            assert not {*names} & {"volunteer", county.ORGANISERS[event.unit]}
+            assert not {*names} & seen & {*county.ONE_TIME_NAMES}
+            seen |= {*names}
+
+
+def test_four_upcoming_shifts_are_short_and_one_has_a_waitlist():
+    short = [
+        event.day
+        for event in (*programme.UPCOMING, programme.MEALS, programme.DUTY)
+        if event.has_selection or event.sign_ups < (event.minimum or event.places)
+    ]
+    assert len(short) == 4
+    assert sum(event.sign_ups > event.places for event in programme.UPCOMING) == 1
 
 
 def test_the_plan_is_roughly_on_schedule_on_every_day():
