@@ -129,7 +129,10 @@ def test_each_tab_of_a_volunteers_record_gets_only_its_own_cards(honoured: Volun
     assert "距 1 星级还差 97小时32分" in overview.text
     assert "比去年截至5月底多 2小时28分" in overview.text
     assert len(overview.html.select(".chart rect")) == 1
-    assert ["敬老院陪伴" in page.text for page in (overview, hours)] == [False, True]
+    for page in (overview, hours):
+        [entry] = page.html.select("a[href^='/office/hours/lines/']")
+        assert entry.text == "敬老院陪伴"
+    assert ["时长与时间币" in page.text for page in (overview, hours)] == [False, True]
     assert ["年度优秀志愿者" in page.text for page in (hours, honours)] == [False, True]
 
 

@@ -21,7 +21,7 @@ from shared.pages.words import minutes
 from shared.web import allow, current
 from shared.web.problems import language
 
-_PREVIEW_ROWS, _RECORD_ROWS, _MONTHS = 5, 50, 12
+_OVERVIEW_ROWS, _PREVIEW_ROWS, _RECORD_ROWS, _MONTHS = 3, 5, 50, 12
 
 
 class EntryRow(NamedTuple):
@@ -78,8 +78,14 @@ def entry_rows(entries: Sequence[StatementEntry], volunteer_id: str) -> list[Ent
     return rows
 
 
+def _list_latest(volunteer_id: str, limit: int, context: Context) -> list[EntryRow]:
+    statement = read_statement(volunteer_id, None, limit, context=context, language=language())
+    return entry_rows(statement["items"], volunteer_id)
+
+
 def _load_overview(volunteer_id: str, context: Context) -> dict[str, Any]:
     return {
+        "rows": _list_latest(volunteer_id, _OVERVIEW_ROWS, context),
         "year": _compare_years(volunteer_id, context),
         "waiting_minutes": context.store.unidentified.minutes(volunteer_id),
     }
@@ -87,9 +93,8 @@ def _load_overview(volunteer_id: str, context: Context) -> dict[str, Any]:
 
 def _load_hours(volunteer_id: str, context: Context) -> dict[str, Any]:
     page, store = (volunteer_id, None, _PREVIEW_ROWS), context.store
-    statement = read_statement(*page, context=context, language=language())
     return {
-        "rows": entry_rows(statement["items"], volunteer_id),
+        "rows": _list_latest(volunteer_id, _PREVIEW_ROWS, context),
         "wallet": read_wallet(volunteer_id, context.today, store=store),
         "corrections": store.corrections.list_for_volunteer(*page),
         "certificates": list_own_certificates(*page, context=context)["items"],
