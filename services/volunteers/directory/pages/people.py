@@ -2,6 +2,7 @@
 
 from datetime import date
 from typing import NamedTuple
+from urllib.parse import urlencode
 
 from flask import Response, request
 
@@ -32,6 +33,7 @@ from shared.contracts.activities_invitations import MAX_INVITEES
 from shared.imports.http import file_response
 from shared.language.english import agree
 from shared.pages import Bilingual, Form, Pages, done, show, t
+from shared.pages.navigation import Link
 from shared.web import allow, current
 from shared.web.problems import language
 
@@ -43,8 +45,9 @@ _SKIP_REASONS = {
         f"今天已收到{MESSAGES_PER_DAY}条", f"Already received {MESSAGES_PER_DAY} today"
     ),
 }
+_LAST_MONTH = {"period": "last_month", "served": "true", "sort": "most_hours"}
+_LAST_MONTH_LABEL = Bilingual("上月参加服务", "Active last month")
 _PRESETS = {
-    "period=last_month&served=true&sort=most_hours": Bilingual("上月参加服务", "Active last month"),
     "status=active&inactive_months=6": Bilingual("半年未服务", "Inactive for six months"),
     "status=active&validity=expiring": Bilingual("资格即将到期", "Qualifications expiring"),
 }
@@ -76,7 +79,7 @@ def directory_pages(context: Context) -> Pages:
             "directory/by_organisation.html",
             title=t("各组织志愿者人数", "Volunteers by organisation"),
             units=people_views.list_with_volunteer_counts(context.store, paths),
-            presets=_PRESETS,
+            presets={urlencode(_LAST_MONTH): _LAST_MONTH_LABEL, **_PRESETS},
         )
 
     @routes.post("")
@@ -120,6 +123,7 @@ def _render_directory(save_form: Form, context: Context) -> Response:
         is_filtered=bool(filters.keys() - {"sort"}),
         bar=build_filter_bar(store),
         choice=picker.build_filter(store, form, actor.paths("coordinator")),
+        last_month=_offer_last_month(filters),
         presets=_PRESETS,
         saved=store.saved_searches.list_for_owner(actor.volunteer_id),
         total=results["total"] if results else None,
@@ -128,6 +132,13 @@ def _render_directory(save_form: Form, context: Context) -> Response:
         url=results_url(),
         next_url=results_url(cursor=cursor) if cursor else "",
     )
+
+
+def _offer_last_month(filters: dict[str, str]) -> Link | None:
+    """Return a link that narrows the results to last month, unless they have a period already."""
+    if filters.keys() & {"period", "period_from", "period_to"}:
+        return None
+    return Link(results_url(**_LAST_MONTH), str(_LAST_MONTH_LABEL))
 
 
 def _build_row(person: DirectoryRow, today: date) -> Row:

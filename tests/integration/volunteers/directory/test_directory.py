@@ -258,6 +258,14 @@ def test_a_search_is_saved_and_exported(county):
     assert "导出了包含您的名单" in browser_as(county, "volunteer").get("/me/accesses")
 
 
+def test_the_last_month_chip_narrows_the_current_search(county):
+    browser = browser_as(county, "coordinator")
+    assert "共1人" in browser.get("/office/people").click("上月参加服务")
+    others = browser.get("/office/people", {"q": "0001"})
+    assert "共1人" in others
+    assert "没有找到" in others.click("上月参加服务")
+
+
 def test_coordinator_finds_nobody_in_another_county(county):
     assert search(county, f"organisation_id={county.organisation_id('西区')}") == {}
     assert search(county, f"volunteer_ids={county.person('stranger')['_id']}") == {}
