@@ -51,6 +51,13 @@ def open_more(page: Page) -> Locator:
     return menu.locator(".more-items")
 
 
+def show_shortcuts(page: Page) -> None:
+    """Open Today and its Record menu, which a phone shows as large buttons instead."""
+    page.goto("/office")
+    if page.locator(".record-menu").is_visible():
+        page.locator(".record-menu summary").click()
+
+
 def choose_filter(chip: Locator, **option: str) -> None:
     """Select an option of a filter chip, and wait for the filtered page."""
     button = chip.page.locator(".filters [data-apply]").first

@@ -15,7 +15,13 @@ from playwright.sync_api import expect
 
 from tests.browser import page_checks
 from tests.browser.browser_sessions import reload_until
-from tests.browser.office_steps import downloaded, open_more, open_office_page, sheet_text
+from tests.browser.office_steps import (
+    downloaded,
+    open_more,
+    open_office_page,
+    sheet_text,
+    show_shortcuts,
+)
 
 
 def test_the_directors_week(browsers, profile):
@@ -30,10 +36,7 @@ def test_the_directors_week(browsers, profile):
             main.get_by_role(role, name=profile.translate(zh, en), exact=True).click()
 
         def record(zh, en):
-            """Start from Today: by a large button on a phone, otherwise by the Record menu."""
-            page.goto("/desk")
-            if page.locator(".record-menu").is_visible():
-                page.locator(".record-menu summary").click()
+            show_shortcuts(page)
             tap(zh, en)
 
         open_office_page(page, "/desk/families")

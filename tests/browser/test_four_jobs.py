@@ -81,7 +81,6 @@ def test_an_organiser_plans_eight_weeks_with_two_roles(browsers: Browsers) -> No
     with browsers.open_as("organiser") as page:
         user = Effort(page)
         page.goto("/office")
-        user.press(page.locator(".ways a.part", has_text="活动"))
         user.press("main a[href='/organise/new']")
         for name, text in {
             "title": "周末爱心早餐",
@@ -100,18 +99,23 @@ def test_an_organiser_plans_eight_weeks_with_two_roles(browsers: Browsers) -> No
         user.press(page.get_by_role("button", name="确认创建"))
         expect(page.get_by_role("status").first).to_contain_text("已创建：7次")
         expect(page.locator("main .item .badge-success")).to_have_count(7)
-    assert user.sum == (5, 9)
+    assert user.sum == (4, 9)
 
 
-def test_a_coordinator_sees_last_months_volunteers_in_two_clicks(browsers: Browsers) -> None:
+def test_a_coordinator_sees_last_months_volunteers_of_a_town(browsers: Browsers) -> None:
     with browsers.open_as("coordinator", width=DESKTOP) as page:
         user = Effort(page)
         page.goto("/office")
-        user.press(page.locator(".ways a.part", has_text="人员"))
-        town = page.locator("main tr", has_text="青禾镇妇联")
-        user.press(town.get_by_role("link", name="上月参加服务"))
-        expect(page.locator("main")).to_contain_text("青禾镇妇联 · 统计期间：上月")
-    assert user.sum == (2, 0)
+        user.press(page.locator(".office-menu").get_by_role("link", name="志愿者"))
+        user.press(page.get_by_role("link", name="上月参加服务"))
+        page.wait_for_url("**/office/people?*")
+        town = page.locator("#f-organisation_id option", has_text="青禾镇妇联")
+        with page.expect_navigation():
+            user.choose("#f-organisation_id", value=town.get_attribute("value"))
+        expect(page.locator("#f-organisation_id :checked")).to_have_text("青禾镇妇联")
+        applied = ["统计期间：上月", "期间内参加服务：是"]
+        expect(page.locator(".filters a.chip.on")).to_contain_text(applied)
+    assert user.sum == (2, 1)
 
 
 def test_a_coordinator_corrects_an_hour(browsers: Browsers, office: SampleOffice) -> None:

@@ -3,19 +3,27 @@
 import pytest
 from playwright.sync_api import expect
 
-from shared.pages.navigation import MENU
+from shared.pages.menu import MENU
 from tests.browser.browser_sessions import Browsers
 
-GROUP = "/office/records"
-"""Honours, trainings and evaluations: each of the three pages has its own heading."""
+LISTED = [
+    (section, link)
+    for section in MENU
+    for tab in section.tabs
+    for link in tab.pages
+    if link.is_listed and not link.desk_only
+]
 
 
 @pytest.mark.parametrize("language", ["zh", "en"])
 def test_each_page_heading_matches_its_menu_label(browsers: Browsers, language: str) -> None:
+    """The heading of a tab shows its section, and adds the page's name for screen readers."""
     with browsers.open_as("administrator", language=language) as page:
-        for link in (item for part in MENU for item in part.pages if not item.desk_only):
+        current, misnamed = page.locator(".office-menu [aria-current]"), {}
+        for section, link in LISTED:
             page.goto(link.href)
-            expect(page.locator(".ways [aria-current]")).to_have_text(getattr(link, language))
-            if link.href != GROUP:
-                title = page.locator("h1").inner_text().casefold()
-                assert getattr(link, language).casefold() in title, link.href
+            expect(current).to_have_text(getattr(section, language))
+            heading = page.locator("h1").text_content()
+            if getattr(link, language).casefold() not in heading.casefold():
+                misnamed[link.href] = heading
+    assert misnamed == {}

@@ -16,6 +16,7 @@ from playwright.sync_api import expect
 
 from deploy.county.waiting import wait_for
 from tests.browser import page_checks
+from tests.browser.office_steps import open_more, show_shortcuts
 
 POLICE_NUMBER = "110"
 
@@ -36,9 +37,8 @@ def case_form(page, profile, zh, en):
 
 def test_a_member_records_and_closes_a_simple_call_in_four_taps(browsers, profile):
     with browsers.open_in_profile(profile, "coordinator") as page:
-        page.goto("/office")
-        tap(page, profile, "link", "求助登记", "Help requests")
-        tap(page, profile, "link", "有人求助", "Record a request")
+        show_shortcuts(page)
+        tap(page, profile, "link", "有人求助", "Help request")
         tap(page, profile, "radio", "财产权益", "Property")
         tap(page, profile, "button", "已当场解答", "Answered on the spot")
         expect(page.locator("main")).to_contain_text(
@@ -50,9 +50,8 @@ def test_a_member_records_and_closes_a_simple_call_in_four_taps(browsers, profil
 
 def test_a_member_follows_up_a_violence_case_and_prints_its_record(browsers, profile):
     with browsers.open_in_profile(profile, "coordinator") as page:
-        page.goto("/office")
-        tap(page, profile, "link", "求助登记", "Help requests")
-        tap(page, profile, "link", "有人求助", "Record a request")
+        show_shortcuts(page)
+        tap(page, profile, "link", "有人求助", "Help request")
         tap(page, profile, "radio", "家庭暴力", "Domestic violence")
         page.locator("[name=story]").fill("He threatens me")
 
@@ -68,12 +67,14 @@ def test_a_member_follows_up_a_violence_case_and_prints_its_record(browsers, pro
             page.locator("[name=text]").fill("She will call us")
         with case_form(page, profile, "受理", "Accept request"):
             pass  # nothing to fill in
+        open_more(page)
         with case_form(page, profile, "答复", "Record answer"):
             page.locator("[name=outcome]").select_option("legal_aid")
             page.locator("[name=text]").fill("Lawyer arranged")
         with case_form(page, profile, "回访并办结", "Follow up and close"):
             tap(page, profile, "radio", "满意", "Satisfied")
 
+        open_more(page)
         tap(page, profile, "link", "出具求助记录", "Issue dated record")
         page.locator("[name=reason]").fill("Protection order")
         tap(page, profile, "button", "查看并打印", "View and print")
