@@ -23,7 +23,13 @@ from playwright.sync_api import Page, expect
 from deploy.county.waiting import wait_for
 from tests.browser import page_checks
 from tests.browser.browser_sessions import Browsers
-from tests.browser.office_steps import expect_confirmation, open_office, submit_form
+from tests.browser.office_steps import (
+    choose_filter,
+    expect_confirmation,
+    open_office,
+    open_office_page,
+    submit_form,
+)
 from tests.browser.profiles import BrowserProfile, profiles_using
 from tests.browser.sample_history import in_notice, picture
 from tests.browser.sample_office import Person, Plain, SampleOffice
@@ -226,22 +232,23 @@ def test_a_coordinator_decides_an_objection_and_a_finding(
     assert profile_items.finding_id in [item["finding_id"] for item in settled]
 
 
-def test_coordinator_filters_the_annual_charts_by_organisation(
+def test_coordinator_filters_the_annual_totals_by_organisation_and_year(
     browsers: Browsers, office: SampleOffice, profile: BrowserProfile
 ) -> None:
-    """The charts show hours and attendances by month, kind and organisation."""
+    """The totals show hours and attendances by month, kind and organisation."""
     today = office.clock.now() + timedelta(hours=8)
     month = profile.translate(f"{today.month}月", f"{today:%b}")
     with browsers.open_in_profile(profile, "coordinator") as page:
-        page.goto("/")
-        open_office(page)
-        for about in (month, "助老", "青禾镇妇联"):
-            drawn = page.locator("table.bars tr", has=page.get_by_role("rowheader", name=about))
-            assert drawn.count() == 2, about
-            assert float(drawn.first.locator("rect").get_attribute("width") or 0) > 0
-        page.locator("#f-organisation_id").select_option(label="柯桥区妇联")
-        submit_form(page.locator("form[role=search]"))
-        expect(page.locator("#figures")).to_be_visible()
-        page.locator("#f-year").select_option(index=1)
-        submit_form(page.locator("form[role=search]"))
+        open_office_page(page, "/office/reports")
+        for table, about in (("#months", month), ("#kinds", "助老"), ("#units", "青禾镇妇联")):
+            hours, _, attended, *_ = page.locator(f"{table} tr", has_text=about).locator("td").all()
+            expect(hours).to_contain_text(re.compile("[1-9]"))
+            expect(attended).to_contain_text(re.compile("[1-9]"))
+        bar = page.locator("table.bars tr", has_text="助老").locator("rect")
+        assert float(bar.get_attribute("width") or 0) > 0
+        town = page.locator("#f-organisation_id option", has_text="青禾镇妇联")
+        choose_filter(page.locator("#f-organisation_id"), value=town.get_attribute("value"))
+        expect(page.locator("#scope")).to_have_text(f"青禾镇妇联 · {today.year}")
+        choose_filter(page.locator("#f-year"), value=str(today.year - 1))
+        expect(page.locator("#scope")).to_have_text(f"青禾镇妇联 · {today.year - 1}")
         assert page.locator("table.bars").count() == 0, "nothing was done in the year before"
