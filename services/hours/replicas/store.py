@@ -85,6 +85,7 @@ INDEXES = {
     ],
     "activities": [
         IndexModel([("end", ASCENDING)], name="end"),
+        IndexModel(["status", "end", "_id"], name="to_close"),
         IndexModel([("shifts.shift_id", ASCENDING)], name="shifts"),
     ],
 }

@@ -160,3 +160,16 @@ def test_deadline_list_reads_its_people_in_one_query(service: HoursService) -> N
     )
     assert {item["person"] for item in deadlines["items"]} == {f"李{number}" for number in range(5)}
     assert len(profiled(service, "people")) == 1
+
+
+def test_deadline_list_reads_no_closed_activity(service: HoursService) -> None:
+    past = {"organisation_path": "/o/", "end": service.clock.now}
+    service.database["activities"].insert_many(
+        {"_id": f"a{number}", "status": "closed" if number else "ended", **past}
+        for number in range(50)
+    )
+    service.database.command("profile", 2)
+    to_close = service.store.pending_tasks.activities(["/o/"], service.clock.now, 200)
+    assert [activity["_id"] for activity in to_close] == ["a0"]
+    [read] = profiled(service, "activities")
+    assert read["docsExamined"] == 1
