@@ -1,6 +1,6 @@
-"""The bytes that a page costs a volunteer's data plan, headers included.
+"""The bytes that a page costs its user's data plan, headers included.
 
-``FIRST`` is the budget in bytes for a visit with an empty cache, and ``AGAIN`` for a repeat visit.
+``BUDGETS`` has each role's limits in KB: for a visit with an empty cache, and for a repeat visit.
 
 ``office`` is the running sample installation, reached through its API. ``office.known`` has the ids
 of its sample records. ``browsers.open_as(user)`` opens a page signed in as that user.
@@ -14,8 +14,20 @@ from playwright.sync_api import Page
 from tests.browser.browser_sessions import Browsers
 from tests.browser.sample_office import SampleOffice
 
-FIRST, AGAIN = 80 * 1024, 20 * 1024
-PAGES = ("/", "/activities", "/my/shifts", "/c", "/hours", "/messages", "/me", "{activity}")
+BUDGETS = {"volunteer": (80, 20), "coordinator": (150, 40)}
+PAGES = {
+    "volunteer": (
+        "/",
+        "/activities",
+        "/my/shifts",
+        "/c",
+        "/hours",
+        "/messages",
+        "/me",
+        "{activity}",
+    ),
+    "coordinator": ("/office", "/office/schedule", "/office/people", "/office/overview"),
+}
 
 
 class ByteCounter:
@@ -37,15 +49,16 @@ class ByteCounter:
         return self.bytes
 
 
-@pytest.mark.parametrize("path", PAGES)
+@pytest.mark.parametrize(("role", "path"), [(role, path) for role in PAGES for path in PAGES[role]])
 def test_first_and_repeat_visits_stay_within_their_byte_budgets(
-    browsers: Browsers, office: SampleOffice, path: str
+    browsers: Browsers, office: SampleOffice, role: str, path: str
 ) -> None:
     address = path.format(activity=f"/activities/{office.known['activity_id']}")
-    with browsers.open_as("volunteer") as page:
+    with browsers.open_as(role) as page:
         scales = ByteCounter(page)
         first = scales.weigh(page, address)
         again = scales.weigh(page, address)
     print(f"{path}: {first:,} bytes first, {again:,} again")  # noqa: T201
-    assert 1000 < first <= FIRST
-    assert 500 < again <= AGAIN
+    first_kb, again_kb = BUDGETS[role]
+    assert 1000 < first <= first_kb * 1024
+    assert 500 < again <= again_kb * 1024
