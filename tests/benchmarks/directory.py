@@ -79,14 +79,16 @@ QUERIES = (
 )
 
 
-def generate_people(count: int, template: Document, towns: list[Document]) -> Iterator[Document]:
+def generate_people(
+    count: int, template: Document, towns: list[Document], now: datetime = NOW
+) -> Iterator[Document]:
     """Vary a real record. Seven in ten have served, ten times on average, within three years."""
     rng = random.Random(7)
     names = [a + b + c for a in "王李张刘陈杨黄赵吴周" for b in "秀桂小玉春" for c in "英兰芳梅华"]
     spellings = [{"name": name, **name_search_fields(name)} for name in names]
 
     def day(first: int, last: int) -> str:
-        return (NOW.date() + timedelta(rng.randint(first, last))).isoformat()
+        return (now.date() + timedelta(rng.randint(first, last))).isoformat()
 
     for index in range(count):
         town = rng.choice(towns)
@@ -98,7 +100,7 @@ def generate_people(count: int, template: Document, towns: list[Document]) -> It
                 "number": f"{index:012}",
                 "identity": template["identity"] | {"indexes": [id_from("document", str(index))]},
                 "birth_date": day(-80 * 365, -16 * 365),
-                "created_at": NOW - timedelta(rng.randrange(2000)),
+                "created_at": now - timedelta(rng.randrange(2000)),
                 "status": rng.choices(("active", "left", "suspended"), (94, 5, 1))[0],
                 "organisation_id": town["_id"],
                 "organisation_path": town["path"],

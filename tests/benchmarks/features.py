@@ -1,7 +1,7 @@
 """The page docs/develop/large-office.md, for benchmarks that run outside ``make bench``."""
 
 from collections.abc import Mapping
-from typing import TypedDict
+from typing import NotRequired, TypedDict
 
 from tests.benchmarks.markdown import table
 
@@ -13,6 +13,7 @@ class Row(TypedDict):
     value: float
     unit: str
     limit: float | None
+    details: NotRequired[dict[str, str]]  # further columns, the same in every row of a benchmark
 
 
 class FeatureRun(TypedDict):
@@ -25,6 +26,20 @@ _INTRODUCTION = """# A large office
 Each of these benchmarks is run separately from [the main ones](benchmarks.md), with the command
 below its table."""
 METHODS = {
+    "office": """## Office pages
+
+A county of 10,000 volunteers in 12 towns and 300 villages has 300 shifts a week, from a year ago
+to four weeks ahead, with over 80,000 sign-ups. About 75 applications, 30 corrections and 60
+visits await its coordinator. The records are bulk copies of real ones, and the statistics have a
+row for each attendance. The ledger is left out.
+
+Each page is requested 40 times through nginx, one at a time, with its fragments but without
+styles and scripts. **Result** is the 95th percentile, and the target for Today, the schedule
+and search is 150 ms. **Ratio** compares the median with that of the About page. CPU covers all
+processes. A run counts only if every response has all its fragments.
+
+The figures on Today and the overview are cached for five minutes. The rows marked *recounted*
+are the three requests that each followed an expiry, and their result is the slowest.""",
     "imports": """## Importing people and hours
 
 A workbook of 10,000 people and one of 100,000 rows of hours go through the API of a whole local
@@ -93,8 +108,11 @@ def page(runs: Mapping[str, FeatureRun], reasons: Mapping[str, str]) -> str:
     for name, method in METHODS.items():
         if run := runs.get(name):
             command = f"`.venv/bin/python -m tests.benchmarks.{name} --publish`"
-            lines = ([result["title"], _quantity(result)] for result in run["rows"])
-            results = table(["Measurement", "Result"], lines)
+            lines = (
+                [result["title"], _quantity(result), *result.get("details", {}).values()]
+                for result in run["rows"]
+            )
+            results = table(["Measurement", "Result", *run["rows"][0].get("details", {})], lines)
             parts += [method, results, f"Measured with {command} on {run['machine']}."]
             if slow := [result for result in run["rows"] if is_missed(result)]:
                 figures = "; ".join(f"{result['title']}: {_quantity(result)}" for result in slow)

@@ -107,10 +107,17 @@ def plant(store: Store, count: int) -> None:
     _insert(store, COLLECTION, planted)
     with pymongo.timeout(600):
         store.database[COLLECTION].create_indexes(INDEXES[COLLECTION])
-    for name, sums in rollup_deltas((), planted).items():
-        rows = [{"_id": key, **one["of"], **one["sums"]} for key, one in sums.items()]
+    for name, rows in build_rollups(planted).items():
         _insert(store, name, rows)
     store.database.client.admin.command("fsync")  # a later checkpoint would count as a query's CPU
+
+
+def build_rollups(lines: list[Line]) -> dict[str, list[Line]]:
+    """Return the stored sums of these lines, by collection."""
+    return {
+        name: [{"_id": key, **one["of"], **one["sums"]} for key, one in sums.items()]
+        for name, sums in rollup_deltas((), lines).items()
+    }
 
 
 def _insert(store: Store, name: str, rows: list[Line]) -> None:
