@@ -73,6 +73,7 @@ _RECORDS = {
 # Values of URL and query parameters that come from no record.
 _WORDS = {"name": "places", "kind": "xlsx", "way": "in", "year": "2027", "token": "0" * 12}
 _WORDS |= {"report_photo_id": "0" * 24, "sequence": "1", "attachment_id": "0" * 24}
+_WORDS |= {"guide_page": "volunteers"}
 _QUERIES = {
     "organisation_id": "{organisation_id}",
     "volunteer_id": "{volunteer_id}",
@@ -83,6 +84,7 @@ _QUERIES = {
     "first": "2026-01-01",
     "last": "2026-12-31",
     "what": "presence",
+    "word": "1",
 }
 _MONTH = len("2027-01")
 # Routes that need more than an id.
@@ -91,6 +93,7 @@ _SECRET = {
     "/my/shifts/calendar.ics",
     "/certificates/<string:number>",
     "/desk/figures",
+    *(f"/parts/gathered/{topic}" for topic in ("overview", "hits", "tasks")),  # only nginx asks
     "/api/v1/reports/{year}/photos/{report_photo_id}",  # no release has report photos yet
     "/desk/report/<string:year>/photos/<string:report_photo_id>",
     *(  # no release has case attachments yet
