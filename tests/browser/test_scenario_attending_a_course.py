@@ -71,7 +71,7 @@ def test_the_learner_signs_up_once_and_earns_the_qualification(
         reload_until(page, "/my/courses", profile.translate("已通过", "Passed"))
         assert_layout(page)
     with browsers.open_in_profile(profile, "organiser") as page:
-        open_office_page(page, "/organise/to-close")
+        open_office_page(page, "/organise/past")
         activity_row(page, title).get_by_role("link", name=title, exact=True).click()
         page.get_by_role("link", name=profile.translate("出勤簿", "Attendance sheet")).click()
         line = page.locator("tbody tr").filter(has_text=learner.name)
