@@ -13,6 +13,7 @@ from deploy.verify.findings import check
 from deploy.verify.readers import (
     BACK_ENTRY,
     JOURNALS_ONLY,
+    ORIGIN,
     Databases,
     Db,
     journals,
@@ -25,6 +26,7 @@ from services.volunteers.people.store.past_states import TRANSIENT_TYPES
 from shared.contracts.catalogue import SUBSCRIPTIONS
 from shared.contracts.envelope import Event, format_instant
 from shared.ids import id_from
+from shared.replicas.merges import Merge
 from shared.storage import outbox
 
 NOTIFIED_TYPES = tuple(kind.type for kind in SUBSCRIPTIONS["notifications.tell_volunteer"])
@@ -77,16 +79,39 @@ def check_sign_up_events(databases: Databases) -> Iterator[str]:
             last[data["sign_up_id"]] = max(last.get(data["sign_up_id"], 0), data["revision"])
     # A merge deletes and creates sign-ups without an event for each.
     rewritten = {row["_id"] for row in databases.activities["merged_sign_ups"].find()}
+    shared = _find_merged_back_entries(databases)
     fields = {"revision": 1, "marks": 1}
     rows = databases.activities["sign_ups"].find({}, fields, batch_size=_BATCH_SIZE)
     stored = ((row["_id"], row) for row in rows.sort("_id", ASCENDING))
     for key, published, row in merge_join(iter(sorted(last.items())), stored):
         revision = row and row["revision"]
         # A back-entry updates the sign-up, but the hours service publishes its event.
-        entered = row and BACK_ENTRY in row.get("marks", ()) and row["revision"] >= (published or 0)
+        has_entry = key in shared or (row and BACK_ENTRY in row.get("marks", ()))
+        entered = row and has_entry and row["revision"] >= (published or 0)
         # A course sign-up is published once; its other lessons stay at revision 0.
         if (published or 0) != revision and not entered and key not in rewritten:
             yield f"sign-up {key} is at revision {revision}, {published} was published last"
+
+
+def _find_merged_back_entries(databases: Databases) -> set[str]:
+    """Return the ids of the sign-ups that a merge may have given a back-entry.
+
+    An undo takes the entry and its mark away again, but the sign-up keeps its revision.
+    """
+    merged = databases.volunteers["people"].find(
+        {"merge_targets.0": {"$exists": True}}, ["merge_targets"]
+    )
+    holders = {person["_id"]: Merge.from_person(person).holders for person in merged}
+    involved = list({key for keys in holders.values() for key in keys})
+    entries = databases.hours["journals"].find(
+        {"volunteer_id": {"$in": involved}, "checked_in_by": BACK_ENTRY},
+        {"shift_id": 1, "origin": ORIGIN},
+    )
+    return {
+        id_from(entry["shift_id"], holder)
+        for entry in entries
+        for holder in holders.get(entry["origin"], ())
+    }
 
 
 @check("I6")
