@@ -7,6 +7,8 @@ later gets the ``guardian_id`` alone: the child depends on the guardian, but not
 
 from services.activities.programme.domain.records import Role
 from services.activities.programme.domain.role_credits import TRAINING, get_credit_type
+from services.activities.sign_ups.domain.originals import origin_ids
+from services.activities.sign_ups.domain.questions import get_responses
 from services.activities.sign_ups.domain.records import SignUp, SignUpChanges
 from shared.refusal import Conflict, Invalid, Refusal
 
@@ -70,6 +72,22 @@ def guardian_fields(row: SignUp) -> SignUpChanges:
     if not row.get("guardian_id"):
         return {}
     return {"guardian_id": row["guardian_id"], "guardian_origin": row.get("guardian_origin")}
+
+
+def answers_for(guardian: SignUp, child: SignUp) -> bool:
+    """Return whether an edit of the guardian's responses also applies to the child's sign-up.
+
+    It never replaces what the child or another guardian answered separately.
+    """
+    author = child.get("answered_by") or child["signed_up_by"]
+    if author in (guardian["volunteer_id"], child.get("guardian_origin"), *origin_ids(guardian)):
+        return True
+    if author == child["volunteer_id"]:
+        return False
+    # No author is recorded if an organiser added the child, or moved her before release 0.4.
+    responses = get_responses(child)
+    is_shared = not any(responses.values()) or responses == get_responses(guardian)
+    return is_shared and not child.get("answered_by")
 
 
 def check_not_course(role: Role) -> None:

@@ -16,7 +16,7 @@ from services.activities.programme.operations.permissions import (
     require_managed_activity,
 )
 from services.activities.sign_ups.domain import originals, questions, rules
-from services.activities.sign_ups.domain.families import NotYourChild
+from services.activities.sign_ups.domain.families import NotYourChild, answers_for
 from services.activities.sign_ups.domain.records import SignUp
 from services.activities.sign_ups.store.sign_ups import Change
 from shared.ids import id_from
@@ -126,8 +126,9 @@ def save_responses(
     *,
     context: Context,
 ) -> SignUp:
-    """Replace these ``parts`` of the responses for one date; a guardian's edit covers the children.
+    """Replace these ``parts`` of the responses for one date.
 
+    A guardian's edit covers the children for whom she answers.
     Raises NoSuchSignUp, NotLive and the errors of ``revise_responses``.
     """
     store = context.store
@@ -144,6 +145,8 @@ def save_responses(
         fields = questions.revise_responses(form, row, responses, parts)
         changes = [Change(row, originals.drop_contacts(row, fields, responses.removed_contacts))]
         for child in store.families.list_children(row, session):
+            if not answers_for(row, child):
+                continue
             links = store.people.require(child["volunteer_id"], session).get("guardian_ids", ())
             if child.get("guardian_origin") and volunteer_id not in links:
                 continue  # the child came with a merged profile, and may be someone else's

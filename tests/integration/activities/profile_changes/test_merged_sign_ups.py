@@ -10,14 +10,17 @@ from services.activities.sign_ups.operations.emergency_contacts import delete_ex
 from services.activities.store.inventory import INVENTORY
 from shared.ids import id_from
 from tests.integration.activities.samples import ORGANISER, event_names, shift_id_of
-from tests.integration.activities.sign_ups.shift_story import ShiftStory
+from tests.integration.activities.sign_ups.shift_story import EIGHT_YEARS_OLD, ShiftStory
 
 ILLNESS = id_from("question", "Illness")
 
 
 @pytest.fixture
 def story(service):
-    story = ShiftStory(service, places=2)
+    return with_form(service, ShiftStory(service, places=2))
+
+
+def with_form(service, story):
     form = {"questions": [{"text": "Illness"}], "emergency_contact": "optional"}
     service.request("PUT", f"{story.path}/sign-up-form", form, by=ORGANISER)
     return story
@@ -168,3 +171,36 @@ def test_editing_one_of_two_merged_answers_keeps_the_other_and_gives_it_to_no_ch
     assert [row["answer"] for row in story.row(mother)["answers"]] == ["Epilepsy", "Asthma"]
     story.undo(old, mother)
     assert stored(story, mother) == stored(story, child) == {"Epilepsy", "Qiao"}
+
+
+@pytest.mark.parametrize("own", [responses("Asthma", "Fang"), {}], ids=["answered", "left blank"])
+def test_mothers_edit_does_not_reach_a_child_who_signed_up_separately(story, own):
+    mother, child = story.family()
+    story.join(mother, **responses("Asthma", "Fang"))
+    story.join(child, **own)
+    edit(story, mother, "Epilepsy", "Qiao")
+    assert story.row(child)["guardian_id"] == mother
+    assert stored(story, child) == ({"Asthma", "Fang"} if own else set())
+
+
+@pytest.mark.parametrize("has_answered", [False, True])
+def test_mother_answers_for_a_child_whom_the_organiser_added_unless_she_has(story, has_answered):
+    mother, child = story.family()
+    story.join(mother)
+    story.admit(child)
+    if has_answered:
+        edit(story, child, "Asthma", "Fang")
+    edit(story, mother, "Epilepsy", "Qiao")
+    assert stored(story, child) == ({"Asthma", "Fang"} if has_answered else {"Epilepsy", "Qiao"})
+
+
+def test_fathers_edit_keeps_what_the_mother_answered_for_the_child(service):
+    story = with_form(service, ShiftStory(service, places=3))
+    mother, father = service.put_volunteers(2)
+    child = service.put_volunteer(birth_date=EIGHT_YEARS_OLD, guardian_ids=[mother, father])
+    story.join(mother, child, **responses("Asthma", "Fang"))
+    story.join(father)
+    story.change(child, birth_date=EIGHT_YEARS_OLD, guardian_ids=[father])
+    edit(story, father, "Epilepsy", "Qiao")
+    assert story.row(child)["guardian_id"] == father
+    assert stored(story, child) == {"Asthma", "Fang"}
