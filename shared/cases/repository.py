@@ -310,6 +310,15 @@ class CaseRepository:
         authoriser = self._authoriser(by)
         return authoriser.count([where or {}], self._access_for(where, authoriser))
 
+    def exists(self, where: Filter, *, by: Principal) -> bool:
+        """Return to SYSTEM whether any case matches, which can save a policy's queries.
+
+        The answer includes concealed cases, so it must not change what a user is shown.
+        """
+        authoriser = self._authoriser(by)
+        authoriser.check_system()
+        return bool(authoriser.storage.find_ids(where, 1))
+
     def lookup_filter(self, index: str, text: str) -> Filter:
         """Return a ``where`` for a "number" or a value in a blind index. Raises PhoneUnreadable."""
         if index == "number":

@@ -162,6 +162,7 @@ class Replicas:
     def organisation(self, organisation_id: str) -> Document | None:
         return self.kept["organisations"].get(organisation_id)
 
+    @cacheable
     def organisations(self, organisation_ids: Iterable[str]) -> dict[str, Document]:
         return self.kept["organisations"].get_many(organisation_ids)
 
@@ -195,6 +196,7 @@ class Replicas:
         rows = self.kept["organisations"].rows
         return list(rows.find({"$or": conditions}).sort("path", ASCENDING))
 
+    @cacheable
     def moves_since(self, year: int) -> list[Document]:
         """Return the organisations that were moved or merged after the end of ``year``."""
         query = {"former_parents.last_year": {"$gte": year}}

@@ -26,14 +26,14 @@ def cached_reads() -> Iterator[None]:
 
 
 def cacheable(lookup: Lookup) -> Lookup:
-    """Mark a store's method whose arguments are strings or iterables of strings."""
+    """Mark a lookup that takes a store, and then strings, numbers or iterables of strings."""
 
     @wraps(lookup)
-    def cached(store: object, *arguments: str | Iterable[str], **named: Any) -> Any:
+    def cached(store: object, *arguments: str | int | Iterable[str], **named: Any) -> Any:
         results = _results.get()
         if results is None or named:
             return lookup(store, *arguments, **named)
-        values = tuple(value if isinstance(value, str) else tuple(value) for value in arguments)
+        values = tuple(item if isinstance(item, str | int) else tuple(item) for item in arguments)
         if (key := (lookup, id(store), values)) not in results:
             results[key] = lookup(store, *values)
         return copy(results[key])

@@ -1,7 +1,6 @@
 """Find cases through their policies: by number, and ordinary records also by title."""
 
 from collections.abc import Iterator
-from dataclasses import replace
 from itertools import islice
 
 from services.registers.awards.cases.nominations import NOMINATIONS
@@ -10,14 +9,14 @@ from services.registers.context import Context
 from services.registers.figures.views.confidential_types import REGISTERED
 from services.registers.office.cases.catalogue import KINDS
 from services.registers.search.domain import CaseNumber, parse_case_number
-from services.registers.search.store import with_cached_directory
-from shared.cases import CaseRepository
+from shared.cases import SYSTEM, CaseRepository
 from shared.cases.case_type import CaseLink
 from shared.cases.views import CaseView
 from shared.office.search import LONG_LIMIT, Group, Hit, Query, hit
 from shared.pages import t
 from shared.security.auth import Identity
 from shared.storage.names import contains_any
+from shared.storage.read_cache import cached_reads
 
 NUMBERED = (
     *(CaseLink(entry.case_type, entry.url) for entry in REGISTERED.values()),
@@ -32,8 +31,8 @@ _TITLED = {
 }
 
 
+@cached_reads()
 def find(query: Query, user: Identity, *, context: Context) -> list[Group]:
-    context = replace(context, store=with_cached_directory(context.store))
     groups: list[Group] = []
     if query.includes("cases") and (number := parse_case_number(query.word)):
         hits = islice(_find_by_number(number, user, context), query.limit + 1)
@@ -74,7 +73,10 @@ def _find_by_number(number: CaseNumber, user: Identity, context: Context) -> Ite
         case_type, prefix = link.case_type, link.case_type.number_prefix
         if prefix and number.prefix in ("", prefix) and user.has(case_type.policy.read_role):
             where = {"number": {"$regex": number.pattern(prefix)}}
-            for case in CaseRepository(case_type, context).find(where, by=user, limit=LONG_LIMIT):
+            cases = CaseRepository(case_type, context)
+            if not cases.exists(where, by=SYSTEM):
+                continue
+            for case in cases.find(where, by=user, limit=LONG_LIMIT):
                 if case.has_content or not case_type.confidential:
                     href, label = f"{link.url}/{case['_id']}", t(*case_type.label())
                     yield hit(case["number"], href, label, status=_state(link, case), is_exact=True)

@@ -14,13 +14,14 @@ from services.hours.time_credits.cases import FREEZES
 from services.hours.today.pages import kinds
 from services.hours.today.pages.duties import build_duty_tasks
 from services.hours.transfers.cases import TRANSFERS
-from shared.cases import CaseRepository, CaseType, CaseView
+from shared.cases import SYSTEM, CaseRepository, CaseType, CaseView
 from shared.office import tasks as shared_tasks
 from shared.office.task_lists import is_overdue
 from shared.office.tasks import Task, TaskKind
 from shared.pages import now, t
 from shared.pages.words import day, on_day
 from shared.security.auth import Identity
+from shared.storage.read_cache import cached_reads
 from shared.web.problems import language
 
 
@@ -43,6 +44,7 @@ def list_tasks(by: Identity, *, context: Context) -> list[Task]:
     return listed
 
 
+@cached_reads()
 def load_queues(by: Identity, context: Context) -> Queues:
     duties, calendar = load_duties(by.paths("organiser"), context, now())
     tasks = [*build_duty_tasks(duties, by, context)]
@@ -100,6 +102,8 @@ def _case_tasks(
     context: Context,
 ) -> Iterator[Task]:
     repository = CaseRepository(case_type, context)
+    if not repository.exists(case_type.state_filter(case_type.initial_state), by=SYSTEM):
+        return
     cases = repository.page(by=by, state=case_type.initial_state, limit=MAX_PER_KIND)["items"]
     people = context.store.copies.people({case["volunteer_id"] for case in cases}) if cases else {}
     for case in reversed(cases):

@@ -38,17 +38,23 @@ _NOTICES_REMEMBERED = 100
 _HEAD_FIRST = [("make_head.at", -1), ("active.at", 1), ("_id", 1)]
 
 
+@cacheable
+def _find_accounts(replicas: Replicas, ids: Collection[str]) -> list[Document]:
+    wanted = {"$in": [*ids]}
+    query = {"$or": [{"_id": wanted}, {"former_account_ids": wanted}]}
+    return replicas.kept["people"].rows.find(query).to_list()
+
+
 class Accounts:
     """The accounts of some people, with every account that is or was linked to one of them."""
 
     def __init__(self, replicas: Replicas, ids: Iterable[str]) -> None:
         self.rows: dict[str, Document] = {}
         self._links: dict[str, set[Link]] = defaultdict(set)
-        people, queried, pending = replicas.kept["people"].rows, set[str](), set(ids)
+        queried, pending = set[str](), set(ids)
         while pending:
             queried |= pending
-            wanted = {"$in": [*pending]}
-            for row in people.find({"$or": [{"_id": wanted}, {"former_account_ids": wanted}]}):
+            for row in _find_accounts(replicas, pending):
                 self.rows[row["_id"]] = row
                 for link in account_links(row):
                     self._links[link.source].add(link)
@@ -206,6 +212,7 @@ def _person(person_id: str, row: Document, accounts: Ties, organisations: Ties) 
     )
 
 
+@cacheable
 def organisation_links(replicas: Replicas, ids: Collection[str]) -> dict[str, set[Link]]:
     """Return by source the links that lead on from these organisations, directly or not."""
     links: dict[str, set[Link]] = defaultdict(set)

@@ -53,8 +53,8 @@ def list_care_tasks(by: Identity, *, context: Context) -> Iterator[Task]:
         # A pairing is its helper's task, and the coordinator's only once it is overdue.
         overdue = {**local, "next_due": {"$lte": now}}
         yield from list_case_tasks(PAIRING, pairings, overdue, _pairing_task, by=by, order="due")
-    gifts = CaseRepository(GIFTS, context)
-    yield from list_case_tasks(REPEATED_GRANT, gifts, {"repeat": "pending"}, _grant_task, by=by)
+        gifts, repeated = CaseRepository(GIFTS, context), {**local, "repeat": "pending"}
+        yield from list_case_tasks(REPEATED_GRANT, gifts, repeated, _grant_task, by=by)
     if count := count_overdue(by, context):
         yield VISIT_HOURS.task(
             "",

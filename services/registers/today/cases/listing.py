@@ -3,7 +3,7 @@
 from collections.abc import Callable
 from typing import Literal
 
-from shared.cases import CaseRepository, CaseView
+from shared.cases import SYSTEM, CaseRepository, CaseView
 from shared.cases.context import Filter
 from shared.office.tasks import MAX_PER_KIND, Task, TaskKind
 from shared.security.auth import Identity
@@ -22,7 +22,8 @@ def list_case_tasks(
 
     Like any list of cases, this is not a logged read. Opening one is.
     """
-    if not (total := cases.count(where, by=by)):  # one query, where a page takes one per rule
+    if not cases.exists(where, by=SYSTEM):
         return []
     page = cases.page(by=by, where=where, order=order, limit=MAX_PER_KIND)
+    total = cases.count(where, by=by) if page["next_cursor"] else len(page["items"])
     return kind.shorten((build(case) for case in page["items"] if case.has_content), total=total)

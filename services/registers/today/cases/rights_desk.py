@@ -1,13 +1,14 @@
 """A desk member's tasks: new cases, hand-overs and deadlines."""
 
 from functools import partial
+from typing import Literal
 
 from services.registers.context import Context
 from services.registers.figures.views.confidential_types import REGISTERED
 from services.registers.rights_desk.cases.policy import own_desks
 from services.registers.rights_desk.cases.upkeep import desk_types
 from services.registers.today.cases.listing import list_case_tasks
-from shared.cases import CaseRepository, CaseType, CaseView
+from shared.cases import SYSTEM, CaseRepository, CaseType, CaseView
 from shared.cases.context import Filter
 from shared.cases.display import format_state, format_title
 from shared.office.tasks import MAX_PER_KIND, Task, TaskKind
@@ -45,11 +46,16 @@ def _type_tasks(case_type: CaseType, own: list[str], by: Identity, context: Cont
         )
 
     at_desk: Filter = {"organisation_id": {"$in": own}}
-    pages = (
-        cases.page(by=by, where={**at_desk, "status": {"$in": new_states}}, limit=_MAX_CASES),
-        cases.page(by=by, where={"offered_to": {"$in": own}}, limit=_MAX_CASES),
-        cases.page(by=by, where=at_desk, order="due", limit=_MAX_CASES),
-    )
+    queries: list[tuple[Filter, Literal["newest", "due"]]] = [
+        ({**at_desk, "status": {"$in": new_states}}, "newest"),
+        ({"offered_to": {"$in": own}}, "newest"),
+        ({**at_desk, "next_due": {"$type": "date"}}, "due"),
+    ]
+    pages = [
+        cases.page(by=by, where=where, order=order, limit=_MAX_CASES)
+        for where, order in queries
+        if cases.exists(where, by=SYSTEM)
+    ]
     tasks = {
         case["_id"]: build(kind, case)
         for page in pages
