@@ -63,7 +63,8 @@ class TurnoutFigures:
     def week(self, organisation_id: str | None, by: Identity) -> WeekFilled:
         """Count this week's shifts, including those to come. Raises NotFound, OutOfScope."""
         home = self._authorise(organisation_id, by)
-        return self._cache.get((home["path"], self._context.today), lambda: self._week(home))
+        key = (home["path"], self._context.today)
+        return self._cache.get_promptly(key, lambda: self._week(home))
 
     def _authorise(self, organisation_id: str | None, by: Identity) -> Document:
         """Return the requested organisation or, for None, the caller's highest."""

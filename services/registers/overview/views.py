@@ -29,6 +29,7 @@ from shared.office.overview.measures import (
 )
 from shared.security.auth import Identity
 from shared.storage.mongo import Document
+from shared.storage.read_cache import cached_reads
 from shared.time.dates import year_in_review
 
 HOURS = Figure("sum:minutes", {"what": "presence"})
@@ -84,8 +85,9 @@ class OverviewFigures:
     def today(self, organisation: Document, by: Identity) -> TodayFigures:
         """Return Today's figures for an organisation that the caller may read."""
         key = (organisation["path"], self._context.today)
-        return self._cache.get(key, lambda: self._today(organisation, by))
+        return self._cache.get_promptly(key, lambda: self._today(organisation, by))
 
+    @cached_reads()
     def _overview(self, organisation: Document, year: int, by: Identity) -> Overview:
         context, today = self._context, self._context.today
         scope = overview_scope(organisation, year, today, context.store.copies)
@@ -106,6 +108,7 @@ class OverviewFigures:
             scope.measure("retention", retention[0], retention[1], last_judged),
         )
 
+    @cached_reads()
     def _today(self, organisation: Document, by: Identity) -> TodayFigures:
         context, today = self._context, self._context.today
         first, first_before = today.replace(day=1), date(today.year - 1, today.month, 1)

@@ -9,6 +9,7 @@ from shared.time.clock import Clock
 
 Value = TypeVar("Value")
 _TTL = timedelta(minutes=5)
+_MAX_AGE = timedelta(hours=1)
 _MIN_RECORDS = 5_000
 
 
@@ -27,3 +28,9 @@ class FigureCache:
         if self._count_records() < _MIN_RECORDS:
             return compute()
         return cast(Value, self._cache.get_or_compute(key, compute).value)
+
+    def get_promptly(self, key: Hashable, compute: Callable[[], Value]) -> Value:
+        """Like ``get``, but return a value of the last hour instead of waiting for a recount."""
+        if self._count_records() < _MIN_RECORDS:
+            return compute()
+        return cast(Value, self._cache.get_promptly(key, compute, _MAX_AGE).value)
