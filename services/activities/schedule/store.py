@@ -6,6 +6,7 @@ from datetime import datetime
 from typing import cast
 
 from services.activities.programme.domain.records import Activity
+from services.activities.programme.store import places
 from services.activities.programme.store.activities import COLLECTION
 from services.activities.sign_ups.domain.records import SignUp
 from services.activities.sign_ups.store.sign_ups import LONGEST_SHIFT
@@ -23,7 +24,8 @@ _FIELDS = (
     "person_in_charge_id",
     "team_ids",
     "opens_at",
-    "shifts",
+    *(f"shifts.{name}" for name in ("shift_id", "start", "end", "cancelled")),
+    *(f"shifts.roles.{name}" for name in ("role_id", "places", "minimum", "gives")),
 )
 
 
@@ -43,6 +45,7 @@ class Schedule:
 
     def __init__(self, database: Db) -> None:
         self._rows, self._sign_ups = database[COLLECTION], database["sign_ups"]
+        self._places = database[places.COLLECTION]
 
     def list_shifts(self, query: ShiftQuery, limit: int) -> list[Activity]:
         """Return the earliest shifts, each as its activity with that one shift."""
@@ -69,6 +72,12 @@ class Schedule:
         ]
         rows = self._rows.aggregate(pipeline, hint={"shifts.start": 1}, batchSize=limit + 1)
         return cast(list[Activity], list(rows))
+
+    def get_counts(self, counter_ids: list[str]) -> dict[str, Document]:
+        """Return only the counts of these counters, by id."""
+        query, fields = {"_id": {"$in": counter_ids}}, ("taken", "waiting", "applied")
+        rows = self._places.find(query, fields, batch_size=len(counter_ids) + 1)
+        return {row["_id"]: row for row in rows} if counter_ids else {}
 
     def list_people(
         self, shift_id: str, statuses: Sequence[str], order: str, limit: int

@@ -1,12 +1,13 @@
 """The shifts that a user may see: those whose roster is open to them."""
 
+from collections.abc import Iterator
 from datetime import datetime, timedelta
 from typing import NamedTuple
 
 from services.activities.context import Context
-from services.activities.programme.domain.records import counter_id
+from services.activities.programme.domain.records import Activity, ShiftView, counter_id
 from services.activities.programme.views import shifts_with_counts
-from services.activities.schedule.domain import ScheduledShift, schedule_shift
+from services.activities.schedule.domain import ScheduledShift, count_missing, schedule_shift
 from services.activities.schedule.store import ShiftQuery
 from shared.refusal import Invalid
 from shared.security.auth import Identity
@@ -46,7 +47,8 @@ def list_shifts(
         organisation = context.store.copies.known_organisation(organisation_id)
         caller.must_reach("organiser", organisation["path"])
         query = ShiftQuery(since, until, [organisation["path"]])
-    shifts = _load_shifts(query, MAX_SHIFTS + 1, context)
+    now, rows = context.clock(), _load_shifts(query, MAX_SHIFTS + 1, context)
+    shifts = [schedule_shift(activity, shift, now) for activity, shift in rows]
     return PeriodShifts(shifts[:MAX_SHIFTS], len(shifts) <= MAX_SHIFTS)
 
 
@@ -57,12 +59,20 @@ def list_short_shifts(
     query = ShiftQuery(
         since, until, caller.paths("organiser"), caller.volunteer_id, is_published=True
     )
-    return [shift for shift in _load_shifts(query, MAX_SHIFTS, context) if shift.is_short]
+    now = context.clock()
+    understaffed = (
+        schedule_shift(activity, shift, now)
+        for activity, shift in _load_shifts(query, MAX_SHIFTS, context)
+        if any(map(count_missing, shift["roles"]))
+    )
+    return [shift for shift in understaffed if shift.is_short]
 
 
-def _load_shifts(query: ShiftQuery, limit: int, context: Context) -> list[ScheduledShift]:
-    activities, now = context.store.schedule.list_shifts(query, limit), context.clock()
-    counters = context.store.places.get_many(
+def _load_shifts(
+    query: ShiftQuery, limit: int, context: Context
+) -> Iterator[tuple[Activity, ShiftView]]:
+    activities = context.store.schedule.list_shifts(query, limit)
+    counters = context.store.schedule.get_counts(
         [
             counter_id(shift["shift_id"], role["role_id"])
             for activity in activities
@@ -70,8 +80,6 @@ def _load_shifts(query: ShiftQuery, limit: int, context: Context) -> list[Schedu
             for role in shift["roles"]
         ]
     )
-    return [
-        schedule_shift(activity, shift, now)
-        for activity in activities
-        for shift in shifts_with_counts(activity, counters)
-    ]
+    for activity in activities:
+        for shift in shifts_with_counts(activity, counters):
+            yield activity, shift

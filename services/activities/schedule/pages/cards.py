@@ -13,37 +13,52 @@ Translate = Callable[[str, str], str]
 
 
 class Card(NamedTuple):
+    """A shift on its day. The texts are built on demand, because a month shows few of its cards."""
+
     shift: ScheduledShift
     day: date  # of its start, or the period's first day
-    href: str
-    hours: str
-    brief_hours: str  # only the start, unless the shift passes midnight
-    staffing: str
-    note: str
-    tone: str
     is_selected: bool
+    page_url: str
+    zone: tzinfo
+    t: Translate
+
+    @property
+    def href(self) -> str:
+        return f"{self.page_url}&shift={self.shift.shift_id}#shift"
+
+    @property
+    def hours(self) -> tuple[str, str]:
+        """The times in full, and briefly: only the start, unless the shift passes midnight."""
+        return _format_hours(self.shift, self.day, self.zone, self.t)
+
+    @property
+    def staffing(self) -> str:
+        return _describe_staffing(self.shift, self.t)
+
+    @property
+    def note(self) -> str:
+        return _describe_state(self.shift, self.t)
+
+    @property
+    def tone(self) -> str:
+        return get_tone(self.shift)
 
 
 def build_cards(
     shifts: Iterable[ScheduledShift], selection: Selection, selected_id: str, zone: tzinfo
 ) -> list[Card]:
     t, url, first = translator_for(language()), selection.url(), selection.first
-    cards = []
-    for shift in shifts:
-        day = max(first, shift.start.astimezone(zone).date())
-        cards.append(
-            Card(
-                shift,
-                day,
-                f"{url}&shift={shift.shift_id}#shift",
-                *_format_hours(shift, day, zone, t),
-                _describe_staffing(shift, t),
-                _describe_state(shift, t),
-                get_tone(shift),
-                shift.shift_id == selected_id,
-            )
+    return [
+        Card(
+            shift,
+            max(first, shift.start.astimezone(zone).date()),
+            shift.shift_id == selected_id,
+            url,
+            zone,
+            t,
         )
-    return cards
+        for shift in shifts
+    ]
 
 
 def get_tone(shift: ScheduledShift) -> str:

@@ -78,7 +78,7 @@ def _build_sheet(selection: Selection, caller: Identity, context: Context) -> Du
         day: [
             Duty(
                 card.shift,
-                card.hours,
+                card.hours[0],
                 in_charge.get(card.shift.person_in_charge_id, ""),
                 names.get(card.shift.shift_id, {}),
             )
