@@ -35,7 +35,10 @@ class SearchHit(Schema):
 class SearchGroup(Schema):
     kind = fields.String(required=True, validate=validate.OneOf(KINDS))
     hits = fields.List(fields.Nested(SearchHit()), required=True)
-    has_more = fields.Boolean(required=True)
+    has_more = fields.Boolean(
+        required=True,
+        metadata={"description": "A search of this kind may find more, even if `hits` is empty."},
+    )
 
 
 class SearchGroups(Schema):

@@ -8,6 +8,8 @@ from shared.pages import Bilingual
 from shared.pages.words import when
 from shared.security.auth import Identity
 
+DEPTH = 2_000
+"""The number of past activities that a search of all kinds reads."""
 _STATUSES = {
     "draft": Bilingual("草稿", "Draft"),
     "cancelled": Bilingual("已取消", "Cancelled"),
@@ -19,15 +21,17 @@ _STATUSES = {
 def find(query: Query, user: Identity, *, context: Context) -> list[Group]:
     if not query.includes("activities"):
         return []
-    activities = find_activities(
+    activities, is_partial = find_activities(
         context.store.database,
         query.spellings(),
         volunteer_id=user.volunteer_id,
         paths=user.paths("organiser"),
         now=context.clock(),
         limit=query.limit + 1,
+        depth=None if query.kind else DEPTH,
     )
-    return query.group("activities", [_activity_hit(activity, user) for activity in activities])
+    hits = [_activity_hit(activity, user) for activity in activities]
+    return query.group("activities", hits, is_partial=is_partial)
 
 
 def _activity_hit(activity: Activity, user: Identity) -> Hit:
