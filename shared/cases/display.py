@@ -106,7 +106,7 @@ class ListRow(NamedTuple):
     heading: str
     summary: str
     state: str
-    at: datetime
+    at: datetime | None
     due: datetime | None
     href: str
     tone: str

@@ -427,13 +427,15 @@ class CasePages:
             else:
                 action = transition_action(transition, url, verdict)
             if transition.name in rare:
-                action = action._replace(is_primary=False)
+                ends_case = action.post is None and case_type.is_final(transition.target)
+                is_destructive = action.is_destructive or ends_case
+                action = action._replace(is_primary=False, is_destructive=is_destructive)
             if transition.name not in prompted:
                 actions.append(action)
         if case_type.confidential and permissions.can_export:
-            actions.append(PageAction(t("访问记录", "Access log"), f"{url}/accesses"))
+            actions.append(PageAction(t("访问记录", "Access log"), f"{url}/accesses", "eye"))
         if permissions.can_decide_retention:
-            actions.append(PageAction(t("保管与销毁", "Retention"), f"{url}/retention"))
+            actions.append(PageAction(t("保管与销毁", "Retention"), f"{url}/retention", "archive"))
         edit = PageAction(t("修改", "Edit"), f"{url}/change") if permissions.can_edit else None
         return arrange(actions, edit)
 

@@ -30,17 +30,26 @@ FORMER_NAMES = {
     "/desk/members": ("权益岗", "Rights desk"),
     "/desk/archives": ("Annual archives",),
 }
+_ALIASES = {
+    "/office/schedule": ("值班表", "排班表", "Duty sheet"),
+    "/office/back-entries": ("补录时长", "时长补录"),
+}
 
 
 def find_pages(word: str, user: Identity) -> list[Hit]:
-    """Return the matching pages that the user's role opens, those of exactly that name first."""
-    keywords, hits = Keywords(word), dict[str, Hit]()
+    """Return the matching pages that the user's role opens, those of exactly that name first.
+
+    If no name matches, return the pages whose name is part of the word.
+    """
+    keywords, hits, partial = Keywords(word), dict[str, Hit](), dict[str, Hit]()
     for page, names in _named_pages(user):
         if any(map(keywords.occur_in, names)):
             page["is_exact"] = any(map(keywords.equal, names))
-            if page["href"] not in hits or page["is_exact"] > hits[page["href"]]["is_exact"]:
-                hits[page["href"]] = page
-    return sorted(hits.values(), key=lambda page: not page["is_exact"])
+            first = hits.setdefault(page["href"], page)
+            first["is_exact"] |= page["is_exact"]
+        elif keywords.contain(names[0]):
+            partial.setdefault(page["href"], page)
+    return sorted((hits or partial).values(), key=lambda page: not page["is_exact"])
 
 
 def _named_pages(user: Identity) -> Iterator[tuple[Hit, tuple[str, ...]]]:
@@ -55,6 +64,7 @@ def _named_pages(user: Identity) -> Iterator[tuple[Hit, tuple[str, ...]]]:
                 above = dict.fromkeys((t(section.zh, section.en), t(tab.zh, tab.en)))
                 trail = " › ".join(name for name in above if name != title)
                 tab_names = (tab.zh, tab.en) if page is tab.pages[0] else ()
-                names = (page.zh, page.en, *tab_names, *FORMER_NAMES.get(page.href, ()))
+                other_names = (*FORMER_NAMES.get(page.href, ()), *_ALIASES.get(page.href, ()))
+                names = (page.zh, page.en, *tab_names, *other_names)
                 yield hit(title, page.href, trail), names
     yield hit(t("使用指南", "Guide"), "/office/guide"), ("使用指南", "Guide", "帮助", "Help")

@@ -1,6 +1,6 @@
 """Today, the office's start page: one list of the tasks that all services have for the user."""
 
-from collections.abc import Callable, Collection
+from collections.abc import Callable, Collection, Mapping
 from typing import Any, NamedTuple
 from urllib.parse import urlencode
 
@@ -19,6 +19,7 @@ from shared.web import allow, current
 URL = "/office"
 _SOURCES = ("registers", "activities", "hours", "volunteers")
 _FIRST_ROWS = 8
+_PHONE_ROWS = 5  # today.css hides the others
 _WEEKDAYS = "一二三四五六日"
 
 
@@ -46,6 +47,13 @@ _FILTERS = {
         Bilingual("没有待您审核的事项。", "Nothing awaits your decision."),
     ),
 }
+
+
+class Rest(NamedTuple):
+    """The link to the tasks that a folded list leaves out."""
+
+    number: int
+    href: str
 
 
 class Shortcut(NamedTuple):
@@ -110,8 +118,8 @@ def pages() -> Pages:
             "today/tasks.html",
             rows=present_tasks(listed, _url(**view)),
             chips=_build_chips(tasks, view["show"]),
-            rest=len(matches) - len(listed),
-            rest_href=f"{_url(show=view['show'], all='1')}#task-{len(listed) + 1}",
+            rest=_fold(matches, _FIRST_ROWS, view),
+            phone_rest=_fold(matches, _PHONE_ROWS, view),
             missing=[SERVICE_NAMES[service] for service in missing],
             empty_text=chosen.empty_text,
         )
@@ -127,6 +135,12 @@ def pages() -> Pages:
 def _url(**query: str) -> str:
     given = {name: value for name, value in query.items() if value}
     return f"{URL}?{urlencode(given)}" if given else URL
+
+
+def _fold(tasks: list[Task], shown: int, view: Mapping[str, str]) -> Rest | None:
+    if view["all"] or len(tasks) <= shown:
+        return None
+    return Rest(len(tasks) - shown, f"{_url(show=view['show'], all='1')}#task-{shown + 1}")
 
 
 def _build_chips(tasks: list[Task], chosen: str) -> list[Chip]:

@@ -1,6 +1,10 @@
-"""Optional HTML attributes for templates."""
+"""Small pieces of HTML for templates."""
 
-from markupsafe import Markup
+import re
+
+from markupsafe import Markup, escape
+
+_CASE_NUMBER = re.compile(r"[\u4e00-\u9fff]\d{4}-\d{4,}")
 
 
 def attributes(**values: object) -> Markup:
@@ -16,3 +20,9 @@ def attributes(**values: object) -> Markup:
         elif value or (value == 0 and value is not False):
             parts.append(Markup(' {}="{}"').format(name, str(value)))
     return Markup().join(parts)
+
+
+def unbroken_numbers(text: str) -> Markup:
+    """Escape a text and keep each case number in it, such as 家2026-0002, on one line."""
+    html = _CASE_NUMBER.sub(r'<span class="text-nowrap">\g<0></span>', str(escape(text)))
+    return Markup(html)  # noqa: S704 - escaped

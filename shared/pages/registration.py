@@ -12,8 +12,9 @@ from shared.pages import assets, charts, rendering, tables
 from shared.pages.figure_definitions import DEFINITIONS
 from shared.pages.gathering import gather
 from shared.pages.icons import icon
-from shared.pages.markup import attributes
+from shared.pages.markup import attributes, unbroken_numbers
 from shared.pages.routes import Pages, on_unrouted_error
+from shared.parsing.phones import readable_phone
 from shared.web.access import policy_of
 from shared.web.problems import language
 
@@ -21,6 +22,8 @@ _HERE = Path(__file__).parent
 _TEMPLATE_HELPERS = {
     "as_columns": tables.as_columns,
     "attributes": attributes,
+    "unbroken_numbers": unbroken_numbers,
+    "readable_phone": readable_phone,
     "cell_attributes": tables.cell_attributes,
     "column": tables.Column,
     "column_chart": charts.column_chart,

@@ -70,6 +70,11 @@ def on_day(local: date | str) -> str:
     )
 
 
+def full_date(value: date) -> str:
+    """Format a date with its year and no weekday: 1981年3月13日 or 13 Mar 1981."""
+    return t(f"{value.year}年{value.month}月{value.day}日", f"{value.day} {value:%b} {value.year}")
+
+
 def weekday_name(value: date) -> str:
     """Return 周日 or Sun."""
     return t(*_WEEKDAYS[value.weekday()])

@@ -29,6 +29,11 @@ class Keywords:
         has_each = bool(self._words) and all(word.search(folded) for word in self._words)
         return has_each or self.is_phrase_in(text)
 
+    def contain(self, name: str) -> bool:
+        """Return whether the words include a Chinese name, as 补录时长 includes 补录."""
+        letters = _SEPARATORS.sub("", _fold(name))
+        return len(letters) > 1 and not letters.isascii() and letters in self._letters
+
     def is_phrase_in(self, text: str) -> bool:
         return self.position_in(text) is not None
 

@@ -45,6 +45,13 @@ def national_digits(phone: str) -> str:
     return re.sub(r"\D", "", text)
 
 
+def readable_phone(phone: str) -> str:
+    """Group a stored number for reading: 138 0013 8000, or with its code if it is from abroad."""
+    number, formats = phonenumbers.parse(phone), phonenumbers.PhoneNumberFormat
+    style = formats.NATIONAL if phone.startswith("+86") else formats.INTERNATIONAL
+    return phonenumbers.format_number(number, style)
+
+
 def mask_phone(phone: str | None) -> str | None:
     """Mask the middle of a number: 138****8000. Short numbers show only their last digits."""
     if phone is None:

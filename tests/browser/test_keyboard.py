@@ -69,7 +69,7 @@ def test_a_volunteer_signs_up_and_checks_in_by_digits(
         page.goto(f"/my/shifts/{row['sign_up_id']}")
         skip_navigation(page)
         enter(page, ".ask-once > summary")
-        enter_and_navigate(page, ".ask-once button")
+        enter_and_navigate(page, ".ask-once [type=submit]")
         expect(page.locator("main .badge").first).to_have_text(
             profile.translate("已取消报名", "Sign-up cancelled")
         )

@@ -53,7 +53,7 @@ _OBSTACLES = {
     "qualification_missing": Bilingual("活动当天不具备所需资格", "Not qualified on the day"),
     "busy": Bilingual("同一时间已有其他场次", "Has another shift at this time"),
 }
-_REPLIES = {
+REPLIES = {
     "pending": Bilingual("未答复", "No reply yet"),
     "declined": Bilingual("已谢绝", "Declined"),
     **{status: _OBSTACLES[status] for status in ("signed_up", "sign_up_ended")},
@@ -177,7 +177,7 @@ def _render_invite_page(vacancy: Vacancy, form: Form, context: Context) -> Respo
             for index, row in enumerate(people)
         ],
         skipped=_group_names(((row["reason"], row["name"]) for row in skipped), _OBSTACLES),
-        sent=_group_names(((row["status"], row["name"]) for row in sent), _REPLIES),
+        sent=_group_names(((row["status"], row["name"]) for row in sent), REPLIES),
         has_directory=current().has("coordinator"),
     )
 

@@ -1,7 +1,7 @@
 """Render a page of the guide as HTML. Import this module late: it loads the Markdown parser.
 
 A link to another page of the guide or to the web stays a link. The rest of the manual and the
-source files are not served, so a link to one becomes its text, and staff also see the file's path.
+source files are not served, so a link to one becomes its text; staff also see the manual's name.
 """
 
 import posixpath
@@ -14,7 +14,7 @@ from urllib.parse import unquote, urlsplit
 
 from markdown_it import MarkdownIt
 from markdown_it.token import Token
-from markupsafe import Markup, escape
+from markupsafe import Markup
 
 from shared.office.guide.sources import DOCS, page_href, read_source, sections_of
 from shared.pages.words import translator_for
@@ -22,6 +22,11 @@ from shared.pages.words import translator_for
 _PAGE = re.compile(r"docs/guide/([\w-]+)(?:\.zh)?\.md")
 _CHINESE = re.compile(r"[\u3000-\u303f\u4e00-\u9fff\uff00-\uffef]+")
 _TEXT = re.compile(r"(?<=>)[^<]+")
+_MANUALS = {
+    "docs/operate": ("（见运维手册）", " (see the operator's manual)"),
+    "docs/develop": ("（见开发手册）", " (see the developer's manual)"),
+    "docs/api": ("（见开发手册）", " (see the developer's manual)"),
+}
 _PNG_SIZE = struct.Struct(">16xII")
 
 
@@ -30,7 +35,7 @@ class Edition(NamedTuple):
 
     root: str
     names: Collection[str]
-    shows_paths: bool
+    names_manuals: bool
     picture_bytes: int
     """A page's pictures beyond this weight are folded away, and load when opened."""
 
@@ -45,7 +50,7 @@ def render(name: str, language: str, edition: Edition) -> Markup:
         if token.type == "heading_open" and token.map and token.map[0] in anchors:
             token.attrSet("id", anchors[token.map[0]])
         token.attrs.pop("style", None)  # a column's alignment, which the CSP would refuse
-        token.children = token.children and [*_rewrite_links(token.children, edition)]
+        token.children = token.children and [*_rewrite_links(token.children, edition, language)]
     t, parts, weight = translator_for(language), [], 0
     for block in _blocks(tokens):
         weight += sum(map(_place_picture, _pictures(block)))
@@ -85,7 +90,7 @@ def _place_picture(picture: Token) -> int:
     return len(content)
 
 
-def _rewrite_links(tokens: Sequence[Token], edition: Edition) -> Iterator[Token]:
+def _rewrite_links(tokens: Sequence[Token], edition: Edition, language: str) -> Iterator[Token]:
     closing = None
     for token in tokens:
         if token.type == "link_close" and closing:
@@ -100,10 +105,14 @@ def _rewrite_links(tokens: Sequence[Token], edition: Edition) -> Iterator[Token]
             elif (page := _PAGE.fullmatch(path)) and page[1] in edition.names:
                 token.attrSet("href", page_href(page[1], edition.root, url.fragment))
             elif url.path:
-                note = f" (<code>{escape(path)}</code>)" if edition.shows_paths else ""
-                closing = Token("html_inline", "", 0, content=note)
+                note = _name_manual(path, language) if edition.names_manuals else ""
+                closing = Token("text", "", 0, content=note)
                 continue
         yield token
+
+
+def _name_manual(path: str, language: str) -> str:
+    return translator_for(language)(*_MANUALS.get(posixpath.dirname(path), ("", "")))
 
 
 def _repository_path(link: str) -> str:

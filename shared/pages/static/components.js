@@ -46,6 +46,22 @@
     update();
   });
 
+  /* Bring the current tab into view where the tabs scroll sideways. */
+  all(".tabs [aria-current]").forEach(function (tab) {
+    var row = tab.closest("ul");
+    row.scrollLeft = tab.offsetLeft - (row.clientWidth - tab.offsetWidth) / 2;
+  });
+
+  /* A confirmation's Cancel button closes it. */
+  all(".ask-once [data-cancel]").forEach(function (button) { button.hidden = false; });
+  document.addEventListener("click", function (event) {
+    var confirmation = event.target.matches("[data-cancel]") && event.target.closest(".ask-once");
+    if (confirmation) {
+      confirmation.open = false;
+      confirmation.querySelector("summary").focus();
+    }
+  });
+
   /* A More menu closes on Escape, on a click elsewhere, and when the focus moves on. */
   function closeOtherMenus(event) {
     all(".more[open]").forEach(function (menu) {

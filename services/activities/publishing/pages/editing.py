@@ -100,16 +100,19 @@ def _format_dates(weeks: list[WeekOutcome], zone: tzinfo) -> str:
 
 
 def _save_changes(form: ActivityForm, activity: Activity, context: Context) -> Any:
-    schema = ActivityFields()
+    schema, picture = ActivityFields(), form.read_picture()
     loaded = schema.load(form_to_json(schema, form.form_data()))
     fields = complete_fields(form, loaded, activity, context)
     fields.setdefault("shifts", [])
     key, revision, by = activity["_id"], activity["revision"], current()
     with map_errors_to_rows(fields["shifts"], activity["shifts"]):
         change = ChangeActivity(key, revision, fields, by)
+        if form.status != 200:  # a bad picture: only look for further errors
+            validate_edit(activity, change, context)
+            return None
         if _needs_confirmation(form, change, context):
             return None
-        picture, whole_series = form.read_picture(), form.ticked("following")
+        whole_series = form.ticked("following")
         if form.step == "publish" and activity["status"] == "draft":
             weeks = _publish(form, activity, change, context)
         elif whole_series:

@@ -81,10 +81,13 @@ class ActivityForm(Form):
     def read_picture(self) -> bytes | None:
         """Return the new picture, empty bytes to remove it, or None to keep it.
 
-        Raises the errors of prepare_picture.
+        A bad file becomes an error of the form, so that the other fields can still be checked.
+        The caller must then save nothing.
         """
         if upload := request.files.get("picture"):
-            return prepare_picture(upload.read())
+            is_valid = Form.attempt(self, lambda: prepare_picture(upload.read()))
+            picture, self.result = self.result, None
+            return picture if is_valid else None
         return b"" if self.ticked("remove_picture") else None
 
     def value(self, name: str) -> str:

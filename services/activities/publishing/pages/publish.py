@@ -15,7 +15,9 @@ from services.activities.programme.operations.series import list_later_weeks
 from services.activities.programme.views import get_managed_activity
 from services.activities.publishing.operations.drafts import (
     DraftActivity,
+    build_draft,
     draft_activity,
+    with_draft_defaults,
     with_venue_details,
 )
 from services.activities.publishing.operations.publication import PublishDraft, publish_draft
@@ -77,18 +79,22 @@ def _redirect_after_create(activity: Activity, times: str) -> Response:
 
 
 def _create_activity(form: ActivityForm, copied: Activity | None, context: Context) -> Any:
-    schema = NewActivity()
+    schema, picture = NewActivity(), form.read_picture()
     loaded = schema.load(form_to_json(schema, form.form_data()))
     fields = (validation.fields_for_copy(copied) if copied else {}) | complete_fields(
         form, loaded, copied, context
     )
     fields["shifts"] = _move_to_first_day(form, fields.get("shifts", []), context)
-    picture = form.read_picture()
+    draft = DraftActivity(fields, current(), copied, picture=picture)
     with map_errors_to_rows(fields["shifts"], []):
+        if form.status != 200:  # a bad picture: only look for further errors
+            activity = build_draft(with_draft_defaults(draft, context), context)
+            if form.step == "publish":
+                flag_blank_fields(form, fields)
+                lifecycle.check_publishable(activity, context.clock())
+            return None
         if form.step != "publish":
-            return draft_activity(
-                DraftActivity(fields, current(), copied, picture=picture), context=context
-            )
+            return draft_activity(draft, context=context)
         flag_blank_fields(form, fields)
         return publish_draft(
             PublishDraft(fields, current(), copied=copied, picture=picture), context=context

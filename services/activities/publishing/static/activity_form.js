@@ -28,6 +28,30 @@
     request.onerror = function () { submitNormally(button); };
     request.send(formData);
   });
+  /* A browser forgets the chosen picture when the form comes back, so keep a copy and choose it
+     again. The token ties the copy to this tab. Opening the form afresh deletes the copy. */
+  function keepPicture(database) {
+    var input = document.getElementById("f-picture"), notes = document.querySelectorAll("[data-lost-file]");
+    function files() { return database.transaction("files", "readwrite").objectStore("files"); }
+    input.addEventListener("change", function () {
+      var token = String(Math.random());
+      window.sessionStorage.setItem("picture-token", token);
+      files().put({ token: token, file: input.files[0] }, "picture");
+    });
+    if (!notes.length) { files().clear(); return; }
+    files().get("picture").onsuccess = function (event) {
+      var kept = event.target.result, transfer = new DataTransfer();
+      if (!kept || !kept.file || kept.token !== window.sessionStorage.getItem("picture-token")) { return; }
+      transfer.items.add(kept.file);
+      input.files = transfer.files;
+      notes.forEach(function (note) { note.hidden = input.files.length > 0; });
+    };
+  }
+  try {
+    var opening = window.indexedDB.open("activity-form");
+    opening.onupgradeneeded = function () { opening.result.createObjectStore("files"); };
+    opening.onsuccess = function () { keepPicture(opening.result); };
+  } catch (error) { /* without storage, the page asks for the file again */ }
   /* Selecting a venue fills in its address, coordinates and radius. */
   var place = document.getElementById("f-place_id");
   if (place) {

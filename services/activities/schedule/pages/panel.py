@@ -3,6 +3,7 @@
 Its forms post to the activity's own routes, which return to the schedule by ``?then=``.
 """
 
+from collections import Counter
 from dataclasses import dataclass
 from typing import NamedTuple
 from urllib.parse import urlencode
@@ -11,9 +12,10 @@ from services.activities.context import Context
 from services.activities.invitations.operations import (
     MAX_SUGGESTIONS,
     Vacancy,
+    list_sent_invitations,
     suggest_people,
 )
-from services.activities.invitations.pages import REASONS
+from services.activities.invitations.pages import REASONS, REPLIES
 from services.activities.programme.domain.lifecycle import find_shift
 from services.activities.programme.domain.records import Activity, RoleView, ShiftView
 from services.activities.programme.operations.permissions import get_managed_activity_by_shift
@@ -30,6 +32,7 @@ from shared.security.auth import Identity
 from shared.web.problems import language
 
 _MIN_SUGGESTIONS = 5
+_INVITATIONS_PER_PLACE = 2
 _CANDIDATES = 200  # ranked for the panel; the invitation page ranks more
 _STATES = {
     "draft": Bilingual("草稿", "Draft"),
@@ -53,13 +56,21 @@ class Candidate(NamedTuple):
     reason: str
 
 
+class Invited(NamedTuple):
+    name: str
+    reply: str
+
+
 class Invitees(NamedTuple):
-    """The people to invite for one role. ``obstacle`` says why there are none."""
+    """The people to invite for one role. ``obstacle`` says why there are none.
+
+    ``enough`` says why inviting them all is not offered.
+    """
 
     roles: list[Link]
     candidates: list[Candidate]
     obstacle: str
-    invited: int
+    enough: str
     action: str
 
 
@@ -71,6 +82,7 @@ class Panel:
     in_charge: str
     has_roles: bool
     people: ShiftPeople
+    invited: list[Invited]
     invitees: Invitees | None
     decide_action: str  # empty once nobody can be accepted
     message_href: str  # empty if nobody would receive it
@@ -96,6 +108,8 @@ def build_panel(
     then, base = selection.url(shift=shift.shift_id), f"/organise/{shift.activity_id}"
     is_upcoming, missing = shift.state in ("short", "staffed", "not_open"), shift.staffing.missing
     message_href = f"{base}/message?{urlencode({'shift_id': shift.shift_id, 'then': then})}"
+    sent = list_sent_invitations(shift.shift_id, caller, context) if is_upcoming else []
+    pending = Counter(row["role_id"] for row in sent if row["status"] == "pending")
     return Panel(
         shift=shift,
         status=str(_STATES.get(shift.state) or t(f"还差{missing}人", f"{missing} more needed")),
@@ -103,7 +117,8 @@ def build_panel(
         in_charge=context.store.people.contacts_by_activity([activity])[activity["_id"]]["name"],
         has_roles=len(view["roles"]) > 1,
         people=people,
-        invitees=_find_invitees(opened, role_id, selection, caller, context)
+        invited=[Invited(row["name"], str(REPLIES[row["status"]])) for row in sent],
+        invitees=_find_invitees(opened, role_id, pending, selection, caller, context)
         if is_upcoming
         else None,
         decide_action=f"{base}/decide?{urlencode({'then': then})}" if is_upcoming else "",
@@ -112,8 +127,25 @@ def build_panel(
     )
 
 
+def _explain_enough(missing: int, pending: int) -> str:
+    """Return why no more invitations are needed, or an empty text if some are."""
+    if not missing:
+        return t("人手已够，仍有空余名额。", "There are enough people, and places to spare.")
+    if pending < _INVITATIONS_PER_PLACE * missing:
+        return ""
+    return t(
+        f"邀请的人数已够：还差{missing}人，{pending}人尚未答复。",
+        f"Enough people are invited: {pending} have yet to reply, and the role needs {missing}.",
+    )
+
+
 def _find_invitees(
-    opened: OpenedShift, role_id: str, selection: Selection, caller: Identity, context: Context
+    opened: OpenedShift,
+    role_id: str,
+    pending: Counter[str],
+    selection: Selection,
+    caller: Identity,
+    context: Context,
 ) -> Invitees | None:
     """Suggest two people for each one missing from the chosen role, by default the shortest."""
     activity, view, shift = opened
@@ -121,7 +153,9 @@ def _find_invitees(
     if not roles:
         return None
     role = max(roles, key=lambda row: (row["role_id"] == role_id, count_missing(row)))
-    limit = min(MAX_SUGGESTIONS, max(_MIN_SUGGESTIONS, 2 * count_missing(role)))
+    limit = min(
+        MAX_SUGGESTIONS, max(_MIN_SUGGESTIONS, _INVITATIONS_PER_PLACE * count_missing(role))
+    )
     vacancy, candidates = (
         Vacancy(caller, activity, find_shift(activity, shift.shift_id), role, role["free"]),
         [],
@@ -147,6 +181,6 @@ def _find_invitees(
         ],
         candidates=candidates,
         obstacle="" if candidates else obstacle,
-        invited=len(context.store.invitations.list_for_shift(shift.shift_id)),
+        enough=_explain_enough(count_missing(role), pending[role["role_id"]]),
         action=f"/organise/shifts/{shift.shift_id}/invite?{query}",
     )

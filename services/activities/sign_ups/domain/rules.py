@@ -62,10 +62,10 @@ class TooLateToWithdraw(Conflict):
 
 
 class NotAnApplication(Conflict):
-    """Raised when accepting a sign-up that is not awaiting a decision."""
+    """Raised when deciding a sign-up that is not awaiting a decision."""
 
-    zh = "此报名不需要录取。"
-    en = "This sign-up is not awaiting a decision."
+    zh = "此报名已处理，无需再审核。"
+    en = "This sign-up has already been decided."
 
 
 class TimesOverlap(Conflict):

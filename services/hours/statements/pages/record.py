@@ -134,7 +134,11 @@ def _compare_years(volunteer_id: str, context: Context) -> YearComparison:
 
 
 def _describe_change(change: int, today: date) -> str:
-    amount, zh, en = minutes(abs(change)), f"去年截至{today.month}月底", f"last year to {today:%b}"
+    amount, zh, en = (
+        minutes(abs(change)),
+        f"去年截至{today.month}月底",
+        f"by the end of {today:%B} last year",
+    )
     if change > 0:
         return t(f"比{zh}多 {amount}", f"{amount} more than {en}")
     if change < 0:

@@ -29,6 +29,7 @@ from shared.cases.pages import CasePages
 from shared.cases.repository import Permissions
 from shared.pages import Form, t
 from shared.pages.navigation import Link
+from shared.pages.words import on_day
 from shared.web import current
 from shared.web.problems import language
 
@@ -61,6 +62,19 @@ class LinkedRecords(NamedTuple):
     add: PageAction | None
 
 
+class _NamesWithoutNumbers(Names):
+    """People's names alone, for the few rows of one family."""
+
+    def person(self, person_id: str) -> str:
+        return self.person_name(person_id) or super().person(person_id)
+
+
+def _title_by_day(row: ListRow, visit: CaseView) -> ListRow:
+    """Title a visit by its day alone, and leave out when it was entered."""
+    day = visit.get("day")
+    return row._replace(heading=on_day(day), at=None) if day else row
+
+
 def type_labels(family: CaseView) -> list[str]:
     return [t(*FAMILY_TYPES[name]) for name in family.get("types") or ()]
 
@@ -78,7 +92,7 @@ def care_rows(
     families = CaseRepository(FAMILIES, context).find_by_ids(family_ids, by=current())
     teams = context.store.copies.teams(case["team_id"] for case in cases if case.get("team_id"))
     labels = {record["_id"]: record.get("name") for record in (*families, *teams.values())}
-    names, rows = Names(case_type, cases, context), []
+    names, rows = (Names if name_family else _NamesWithoutNumbers)(case_type, cases, context), []
     for case in cases:
         row = list_row(case_type, case, names, url)
         parts = [labels.get(case.get(name)) for name in ("family_id", "team_id")]
@@ -170,10 +184,13 @@ class CarePages(CasePages):
             limit=_SECTION_SIZE,
         )
         rows = care_rows(case_type, page["items"], f"/desk/{path}", self.context, name_family=False)
+        rows = [row.by_subject() for row in rows]
+        if path == "visits":
+            rows = [*map(_title_by_day, rows, page["items"])]
         return LinkedRecords(
             path,
             t(*case_type.title),
-            [row.by_subject() for row in rows],
+            rows,
             page["next_cursor"],
             self._add_action(path, case),
         )

@@ -7,13 +7,18 @@ from services.registers.documents.domain import format_exact
 from services.registers.figures.domain.figures import period_of
 from services.registers.figures.views.figures import FigureScope
 from services.registers.projects.domain.rules import FIGURES
-from shared.pages import Pages, fragment, t
+from shared.pages import Bilingual, Pages, fragment
 from shared.security.auth import OutOfScope
 from shared.web import allow, current
 from shared.web.problems import language
 
-_TEAM_FIGURES = FIGURES[:4]
-"""Sessions, people reached, volunteers, hours."""
+_LABELS = (
+    Bilingual("指定本队的活动场次", "Sessions held for this team"),
+    Bilingual("这些活动的受益人次", "People reached by those sessions"),
+    Bilingual("参加过服务的队员（含其他活动）", "Members who served, in any activity"),
+    Bilingual("队员服务时长（含其他活动）", "Members' hours, in any activity"),
+)
+_TEAM_FIGURES = dict(zip(FIGURES, _LABELS, strict=False))
 
 
 def team_fragment(context: Context) -> Pages:
@@ -31,7 +36,7 @@ def team_fragment(context: Context) -> Pages:
         scope = FigureScope(everywhere, period, by, context)
         numbers = scope.compute_many({target: target.figure(team_id) for target in _TEAM_FIGURES})
         rows = [
-            (t(target.zh, target.en.capitalize()), format_exact(number or 0, "", language()))
+            (str(_TEAM_FIGURES[target]), format_exact(number or 0, "", language()))
             for target, number in numbers.items()
         ]
         return fragment("office/team_part.html", numbers=rows, year=context.today.year)

@@ -34,6 +34,7 @@ from shared.imports.http import file_response
 from shared.language.english import agree
 from shared.pages import Bilingual, Form, Pages, done, show, t
 from shared.pages.navigation import Link
+from shared.pages.words import full_date
 from shared.web import allow, current
 from shared.web.problems import language
 
@@ -152,9 +153,11 @@ def _build_row(person: DirectoryRow, today: date) -> Row:
 
 def _describe_last_service(last: str | None, today: date) -> str:
     """Shorten a day of this year. Imported hours may be dated only by year or month."""
-    if last is None or len(last) < len("YYYY-MM-DD") or not last.startswith(str(today.year)):
+    if last is None or len(last) < len("YYYY-MM-DD"):
         return last or "–"
     day = date.fromisoformat(last)
+    if day.year != today.year:
+        return full_date(day)
     return t(f"{day.month}月{day.day}日", f"{day.day} {day:%b}")
 
 

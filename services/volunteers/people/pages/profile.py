@@ -1,5 +1,6 @@
 """The template context of a volunteer's profile."""
 
+from datetime import date
 from typing import Any
 
 from services.volunteers.organisations import views as organisations_views
@@ -9,6 +10,7 @@ from services.volunteers.records.domain.types import Volunteer
 from services.volunteers.store import Store
 from shared.contracts.volunteer_fields import FIELDS
 from shared.pages import t
+from shared.pages.words import full_date
 
 
 def describe_birth_date(person: Volunteer) -> str:
@@ -16,7 +18,7 @@ def describe_birth_date(person: Volunteer) -> str:
     born = person["birth_date"]
     if person.get("by_name_only") and born.endswith("-01"):
         return t(f"约{born[:4]}年（估计）", f"About {born[:4]} (estimated)")
-    return born
+    return full_date(date.fromisoformat(born))
 
 
 def profile_context(person: Profile, store: Store) -> dict[str, Any]:

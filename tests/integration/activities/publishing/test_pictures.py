@@ -11,7 +11,6 @@ from tests.integration.activities.browsers import (
     browser_for,
     fill_activity_form,
     form_posting_to,
-    main_text,
     organiser_browser,
 )
 from tests.integration.activities.harness import ActivitiesService
@@ -62,8 +61,23 @@ def test_refused_form_stores_nothing_and_asks_for_the_file(service: ActivitiesSe
         "格式不符" in form.submit("do", value="publish", status=422).html.find(id="e-picture").text
     )
     form["picture"], form["risks"] = Upload("a.jpg", photo()), ""
-    assert "请重新选择文件" in main_text(form.submit("do", value="publish", status=422))
+    summary = form.submit("do", value="publish", status=422).html.find(id="trouble")
+    assert "请重新选择文件" in summary.text
     assert (service.store.activities.rows.count_documents({}), stored_pictures(service)) == (0, 0)
+
+
+def test_organiser_sees_a_bad_picture_and_a_bad_time_together(service: ActivitiesService) -> None:
+    browser, key = organiser_browser(service), service.publish_activity()["activity_id"]
+    new = fill_activity_form(browser.get("/organise/new"), **ACTIVITY_FORM)
+    edit = browser.get(f"/organise/{key}/edit").forms["sheet"]
+    before = list(service.store.activities.rows.find())
+    for form, step in ((new, "publish"), (edit, "save")):
+        form["picture"], form["title"] = Upload("a.jpg", b"not a picture"), "新名称"
+        form.submit("do", value=step, status=422)
+        form["shifts.0.end"] = form["shifts.0.start"].value
+        links = form.submit("do", value=step, status=422).html.select("#trouble a")
+        assert [link["href"] for link in links] == ["#f-picture", "#f-shifts.0.end"]
+    assert list(service.store.activities.rows.find()) == before
 
 
 def test_copy_has_its_own_picture_which_is_deleted_with_it(service: ActivitiesService) -> None:

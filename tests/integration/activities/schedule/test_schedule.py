@@ -168,9 +168,23 @@ def test_organiser_accepts_invites_and_writes_and_returns_to_the_panel(
     invited = service.store.invitations.list_for_shift(shift_id_of(activity))
     assert {row["volunteer_id"] for row in invited} == set(others)
     assert "2 more needed" in texts(page, "#shift")[0]
+    assert texts(page, "#invited .badge") == ["No reply yet"] * 2
     form = form_posting_to(page.click("^Message$"), "/message")
     form["text"] = "请带雨具"
     assert form.submit().follow().request.url == panel.request.url
+
+
+def test_organiser_is_not_offered_invite_all_once_enough_are_invited(
+    service: ActivitiesService,
+) -> None:
+    service.publish_activity(shifts=[shift_fields(service, hours=7 * 24, places=1)])
+    service.put_volunteers(8)
+    panel = organiser_browser(service, "en").get("/office/schedule").click("重阳节敬老")
+    forms = [form for key, form in panel.forms.items() if isinstance(key, int)]
+    page = next(form for form in forms if "Invite all 5" in form.html.text).submit().follow()
+    [text] = texts(page, "#shift")
+    assert "Enough people are invited: 5 have yet to reply" in text
+    assert "Invite all" not in text
 
 
 def test_duty_sheet_names_the_accepted_people_and_is_logged(

@@ -219,7 +219,7 @@ def test_team_page_shows_the_years_figures_to_coordinators(
     deliver([sample_events.credit("talk", MARCH, "li", 120)])
     fragment_url = f"/registers/parts/teams/{id_from('team')}"
     page = visitor(app, USER_ID, [("coordinator", VILLAGE_PATH)]).get(fragment_url)
-    assert "参与志愿者1" in "".join(page.html.text.split())
+    assert "参加过服务的队员（含其他活动）1" in "".join(page.html.text.split())
     assert visitor(app, USER_ID, ORGANISER).get(fragment_url, status="*").body == b""
 
 

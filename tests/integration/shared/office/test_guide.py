@@ -45,6 +45,7 @@ def test_no_link_or_picture_of_the_guide_is_dead(browser_as, language):
     }
     for name, page in pages.items():
         assert not page.select("[style], script"), name
+        assert "docs/operate" not in page.text, name
         for link in page.select("a:not([href^=http])"):
             path, _, anchor = unquote(link["href"]).partition("#")
             target = (path.removeprefix("/office/guide").strip("/") or CONTENTS) if path else name
