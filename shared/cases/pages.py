@@ -427,8 +427,8 @@ class CasePages:
             else:
                 action = transition_action(transition, url, verdict)
             if transition.name in rare:
-                ends_case = action.post is None and case_type.is_final(transition.target)
-                is_destructive = action.is_destructive or ends_case
+                ends_case = transition.target is not None and case_type.is_final(transition.target)
+                is_destructive = action.is_destructive or (ends_case and action.post is None)
                 action = action._replace(is_primary=False, is_destructive=is_destructive)
             if transition.name not in prompted:
                 actions.append(action)

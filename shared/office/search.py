@@ -63,12 +63,19 @@ class Query(NamedTuple):
     def limit(self) -> int:
         return LONG_LIMIT if self.kind else SHORT_LIMIT
 
+    @property
+    def is_searchable(self) -> bool:
+        """False for no word, and for one Latin letter or digit among symbols, such as "<b>"."""
+        letters = "".join(filter(str.isalnum, self.word))
+        is_stray = len(letters) == 1 and letters.isascii() and letters != self.word
+        return bool(self.word) and not is_stray
+
     def spellings(self) -> list[str]:
         """Return the word, and the example's stored names whose translation contains it."""
         return [self.word, *stored_phrases(self.word)[:_MAX_EXAMPLE_PHRASES]]
 
     def includes(self, kind: str) -> bool:
-        return self.kind in ("", kind)
+        return self.is_searchable and self.kind in ("", kind)
 
     def group(self, kind: str, hits: Sequence[Hit], *, is_partial: bool = False) -> list[Group]:
         """Return the hits as one group, or none if empty. Pass more than ``limit`` if any exist.

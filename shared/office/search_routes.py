@@ -82,4 +82,4 @@ def pages(service: str, find: Finder) -> Pages:
 
 
 def _search(find: Finder, query: Query) -> list[Group]:
-    return find(query, current()) if query.word else []
+    return find(query, current()) if query.is_searchable else []

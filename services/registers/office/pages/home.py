@@ -13,7 +13,7 @@ from shared.web import allow, current
 from shared.web.problems import language
 
 _LABELS = (
-    Bilingual("指定本队的活动场次", "Sessions held for this team"),
+    Bilingual("仅限本队参加的活动场次", "Sessions limited to this team"),
     Bilingual("这些活动的受益人次", "People reached by those sessions"),
     Bilingual("参加过服务的队员（含其他活动）", "Members who served, in any activity"),
     Bilingual("队员服务时长（含其他活动）", "Members' hours, in any activity"),

@@ -63,10 +63,17 @@ def test_a_partial_search_without_hits_offers_to_search_the_rest(browser_as):
         ("工作台", "/office"),
         ("mergers", "/office/transfers/successions"),
         ("花名册", "/office/rosters"),
+        ("值班表", "/office/schedule"),
+        ("补录时长", "/office/back-entries"),
+        ("打印花名册", "/office/rosters"),
     ],
 )
 def test_a_page_is_found_by_its_present_and_former_names(browser_as, word, href):
     assert links(results(browser_as("coordinator"), word), "pages")[0] == href
+
+
+def test_a_stray_letter_among_symbols_finds_no_page(browser_as):
+    assert links(results(browser_as("coordinator"), "%_<b>*😀"), "pages") == []
 
 
 def test_an_organiser_finds_no_page_of_coordinators(browser_as):
