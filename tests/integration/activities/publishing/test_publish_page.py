@@ -26,7 +26,7 @@ TEAM = "7" * 24
 def test_an_organiser_without_activities_is_led_to_publishing(service: ActivitiesService) -> None:
     page = organiser_browser(service).get("/organise")
     assert "发布活动" in page
-    sheet = page.click("发布活动")
+    sheet = page.click("发布活动", index=1)
     assert sheet.forms["sheet"]["shifts.0.start"].value == "2026-11-28T09:00"
 
 
