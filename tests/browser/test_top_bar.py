@@ -40,7 +40,8 @@ def test_staff_see_their_name_and_the_running_activity(
 ) -> None:
     with browsers.open_in_profile(profile, "organiser") as page:
         page.goto("/sign-in")
-        assert page.locator("main h2").first.get_attribute("id") == "running"
+        assert page.locator("main section").first.get_attribute("id") == "on-now"
+        page.goto("/")
         assert (
             page.locator(".top .user-name").inner_text() == browsers.office.people["organiser"].name
         )
