@@ -25,6 +25,14 @@
   }
   document.addEventListener("submit", function (event) { storePending(event.target); });
   if (!document.getElementById("resend")) { storePending(null); }
+  /* Name each field in the error summary, which is rendered before the fields' labels are known. */
+  Array.prototype.forEach.call(document.querySelectorAll("#trouble li a"), function (link) {
+    var field = document.getElementById(link.getAttribute("href").slice(1));
+    var label = field && (field.labels ? field.labels[0] : field.querySelector("legend"));
+    var name = label && label.firstChild && label.firstChild.textContent.trim();
+    var colon = document.documentElement.lang === "en" ? ": " : "：";
+    if (name && link.textContent.indexOf(name) < 0) { link.before(name + colon); }
+  });
   /* Focus the error summary so that screen readers announce it. */
   var errorSummary = document.querySelector("#trouble, .conflict");
   if (errorSummary) { errorSummary.focus(); }
