@@ -73,14 +73,29 @@ def record_results(county, turn):
     county.call(organiser, f"PUT activities/{activity.id}/summary", summary="老人们很满意。")
 
 
+def _photo():
+    content = BytesIO()
+    Image.new("RGB", (8, 8)).save(content, "JPEG")
+    return BytesIO(content.getvalue()), "photo.jpg"
+
+
+@feature.action(weight=0.2)
+def set_picture(county, turn):
+    activity, organiser = _pick_activity(county, turn, "draft", "published")
+    is_removed, path = turn.chance("removes", 0.3), f"activities/{activity.id}/picture"
+    turn.say(f"{organiser} gives {activity} a picture{' and removes it' * is_removed}")
+    if not (reply := county.send(organiser, f"POST {path}", data={"picture": _photo()})).ok:
+        raise Refused(path, reply)
+    if is_removed:
+        county.call(organiser, f"DELETE {path}")
+
+
 @feature.action(weight=0.2)
 def add_photo(county, turn):
     activity, organiser = _pick_activity(county, turn, "ended")
     is_deleted = turn.chance("deletes")
     turn.say(f"{organiser} adds a photo to {activity}{' and deletes it' * is_deleted}")
-    photo, path = BytesIO(), f"activities/{activity.id}/photos"
-    Image.new("RGB", (8, 8)).save(photo, "JPEG")
-    form = {"photo": (BytesIO(photo.getvalue()), "photo.jpg"), "about": "合影"}
+    path, form = f"activities/{activity.id}/photos", {"photo": _photo(), "about": "合影"}
     if not (reply := county.send(organiser, f"POST {path}", data=form)).ok:
         raise Refused(path, reply)
     if is_deleted:

@@ -1,0 +1,41 @@
+"""Staff read Today, the search, the schedule and the overview. Private is checked in each."""
+
+from urllib.parse import quote
+
+from tests.simulation.feature import Feature
+from tests.simulation.features.field_values import today
+
+feature = Feature()
+
+_SERVICES = ("volunteers", "activities", "hours", "registers")
+
+
+def _pick_reader(county, turn):
+    return turn.pick("reader", [person for person in county.people if person.role])
+
+
+@feature.action(weight=2)
+def read_today(county, turn):
+    reader = _pick_reader(county, turn)
+    turn.say(f"{reader} opens Today")
+    for service in _SERVICES:
+        county.call(reader, f"GET today/{service}")
+
+
+@feature.action()
+def search(county, turn):
+    reader, subject = _pick_reader(county, turn), turn.pick("subject", county.volunteers)
+    words = {"name": subject.name, "number": subject.number, "case": "1"}
+    kind = turn.pick("by", words)
+    turn.say(f"{reader} searches for {'the first cases' if kind == 'case' else subject}")
+    for service in _SERVICES:
+        county.call(reader, f"GET search/{service}?word={quote(words[kind])}")
+
+
+@feature.action()
+def read_schedule_and_overview(county, turn):
+    reader = _pick_reader(county, turn)
+    turn.say(f"{reader} opens the schedule and the overview")
+    county.read_page(reader, f"/office/schedule/month?date={today(county, 10)}")
+    for part in ("volunteering", "turnout"):
+        county.call(reader, f"GET overview/{part}")
