@@ -86,6 +86,7 @@ _QUERIES = {
     "what": "presence",
     "word": "1",
 }
+_SHORT_PERIODS = {"/api/v1/schedule": "?from=2026-12-01&to=2027-01-11"}  # at most 42 days
 _MONTH = len("2027-01")
 # Routes that need more than an id.
 _SECRET = {
@@ -121,7 +122,7 @@ class Crawler:
         answers = ResponseChecker(document)
         for path, item in document["paths"].items():
             if operation := item.get("get"):
-                query = self._query(operation.get("parameters", ()))
+                query = _SHORT_PERIODS.get(path) or self._query(operation.get("parameters", ()))
                 yield from self._looked_at(path, query, partial(_fault, answers, operation))
 
     def pages(self) -> Iterator[str]:
