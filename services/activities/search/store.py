@@ -10,7 +10,8 @@ from services.activities.programme.store.search import text_conditions
 from shared.storage.mongo import Db, Document
 
 _FIELDS = ("title", "status", "address", "starts_at", "organisation_path", "person_in_charge_id")
-_STATUSES = ["draft", "published", "cancelled", "ended", "closed"]
+_UNPUBLISHED = ["draft", "cancelled", "ended", "closed"]
+_BY_STATUS = [("status", 1), ("starts_at", 1), ("_id", 1)]
 
 
 class FoundActivities(NamedTuple):
@@ -37,18 +38,30 @@ def find_activities(
     matching = {"$or": [condition for word in words for condition in text_conditions(word)]}
     upcoming: Document = {"status": "published", "ends_at": {"$gt": now}}
     activities = list(rows.find(upcoming | matching, _FIELDS).sort("starts_at").limit(limit))
-    oldest = None
-    if len(activities) < limit:
-        managed: list[Document] = [
+    if len(activities) == limit:
+        return FoundActivities(cast(list[Activity], activities), False)
+    managed: Document = {
+        "$or": [
             {"person_in_charge_id": volunteer_id},
             *({"organisation_path": {"$regex": f"^{re.escape(path)}"}} for path in paths),
         ]
-        # Naming every status lets the index on status and start deliver the order.
-        others: Document = {"status": {"$in": _STATUSES}, "$nor": [upcoming], "$or": managed}
-        if depth:
-            row = rows.find_one(others, ["starts_at"], sort=[("starts_at", -1)], skip=depth)
-            if oldest := row and row.get("starts_at"):
-                others["starts_at"] = {"$not": {"$lte": oldest}}  # a draft may have no start
-        latest = rows.find({"$and": [others, matching]}, _FIELDS)
-        activities += latest.sort("starts_at", -1).limit(limit - len(activities))
+    }
+    # Splitting at ``now`` avoids reading the upcoming activities again.
+    # Naming every status lets the index on status and start deliver the order.
+    later = managed | {"status": {"$in": _UNPUBLISHED}, "starts_at": {"$gt": now}}
+    earlier = managed | {
+        "status": {"$in": [*_UNPUBLISHED, "published"]},
+        "starts_at": {"$not": {"$gt": now}},  # a draft may have no start
+        "$nor": [upcoming],
+    }
+    oldest = None
+    if depth and rows.count_documents(managed, limit=depth + 1) > depth:
+        skip = max(0, depth - rows.count_documents(later, hint=_BY_STATUS))
+        row = rows.find_one(earlier, ["starts_at"], sort=[("starts_at", -1)], skip=skip)
+        if oldest := row and row.get("starts_at"):
+            earlier["$and"] = [{"starts_at": {"$not": {"$lte": oldest}}}]
+    for query, hint in ((later, _BY_STATUS), (earlier, None)):
+        if missing := limit - len(activities):
+            latest = rows.find({"$and": [query, matching]}, _FIELDS, hint=hint)
+            activities += latest.sort("starts_at", -1).limit(missing)
     return FoundActivities(cast(list[Activity], activities), bool(oldest))

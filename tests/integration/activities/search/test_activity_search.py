@@ -40,6 +40,17 @@ def test_an_organiser_learns_that_old_activities_need_a_search_of_their_own(serv
     assert len(search(service, "敬老", headers)) == 1
 
 
+def test_an_organiser_finds_future_past_and_undated_drafts_in_that_order(service):
+    ids = [service.create_draft(title="包饺子")["activity_id"] for _ in range(3)]
+    rows = service.store.activities.rows
+    start = rows.find_one({"_id": ids[0]})["starts_at"]
+    for key, moved in zip(ids[1:], (start - timedelta(days=400), None), strict=True):
+        rows.update_one({"_id": key}, {"$set": {"starts_at": moved}})
+
+    found = search(service, "饺子", service.organiser_headers())
+    assert found == [f"/organise/{key}" for key in ids]
+
+
 @pytest.mark.parametrize(
     ("stored_in", "title", "language", "word"),
     [("zh", "环溪清洁日", "en", "river"), ("en", "Village health clinic", "zh", "义诊")],
