@@ -20,6 +20,12 @@ from shared.storage.outbox import OutboxEntry
 
 COLLECTION = "invitations"
 INDEXES = [IndexModel("shift_id"), IndexModel(["volunteer_id", "invited_at"])]
+_ATTENDED = {"intervals.void": False}
+SIGN_UP_INDEXES = [
+    IndexModel(
+        ["volunteer_id", "start", "kind"], name="attended", partialFilterExpression=_ATTENDED
+    )
+]
 _MAX_OWN_INVITATIONS = 100
 
 
@@ -101,14 +107,12 @@ class Invitations:
 
     def kinds_attended(self, volunteer_ids: list[str], since: datetime) -> dict[str, set[str]]:
         """Return the kinds of activity that each person has attended since then."""
-        query = {
-            "volunteer_id": {"$in": volunteer_ids},
-            "start": {"$gte": since},
-            "intervals.void": False,
-        }
-        group = {"_id": "$volunteer_id", "kinds": {"$addToSet": "$kind"}}
-        pipeline: list[Document] = [{"$match": query}, {"$group": group}]
-        return {row["_id"]: set(row["kinds"]) for row in self._sign_ups.aggregate(pipeline)}
+        query = {"volunteer_id": {"$in": volunteer_ids}, "start": {"$gte": since}, **_ATTENDED}
+        fields = {"_id": 0, "volunteer_id": 1, "kind": 1}  # read from the index alone
+        kinds: dict[str, set[str]] = {}
+        for row in self._sign_ups.find(query, fields):
+            kinds.setdefault(row["volunteer_id"], set()).add(row["kind"])
+        return kinds
 
     def list_upcoming(self, paths: Sequence[str], now: datetime, limit: int) -> list[Activity]:
         """Return the published activities in ``paths`` that have a future shift, soonest first."""

@@ -79,6 +79,7 @@ FORMAT = Format(
         organisations.INDEXES,
         {module.COLLECTION: module.INDEXES for module in _COLLECTIONS},
         {sign_ups.COLLECTION: attendance.INDEXES + rosters.INDEXES},
+        {sign_ups.COLLECTION: invitations_store.SIGN_UP_INDEXES},
         {
             invitations_store.COLLECTION: invitations_store.INDEXES,
             "roster_views": saved_views.INDEXES,
