@@ -60,9 +60,10 @@ class StageQuery(NamedTuple):
     def filter(self) -> Document:
         shift = {"cancelled": None, "start": {"$lte": self.starts_by}, "end": {"$gt": self.now}}
         unfinished = {"status": "published", "ends_at": {"$gt": self.now}}
+        started = {"starts_at": {"$lte": self.starts_by}}  # implied, but bounds the index scan
         over = {"status": "published", "ends_at": {"$lte": self.now}}
         stages: dict[Stage, Document] = {
-            "running": {**unfinished, "shifts": {"$elemMatch": shift}},
+            "running": {**unfinished, **started, "shifts": {"$elemMatch": shift}},
             "draft": {"status": "draft"},
             "coming": {**unfinished, "shifts": {"$not": {"$elemMatch": shift}}},
             "to_close": {"$or": [{"status": "ended"}, over]},
