@@ -200,13 +200,18 @@ class CasePages:
             )
         elif search.attempt(lambda: self._search(search)):
             page = search.result
+        is_filtered = search.sent or bool(organisation_id) or state != next(iter(states))
+        is_unused = not (page["items"] or is_filtered or request.args.get("cursor")) and (
+            state == ALL_STATES or not self.cases.page(by=by)["items"]
+        )
         names = Names(case_type, page["items"], self.context)
         variables: dict[str, Any] = {
             "title": t(*self._title),
             "symbol": self._symbol,
             "case_type": case_type,
-            "is_filtered": search.sent or bool(organisation_id) or state != next(iter(states)),
-            "shows_all": state == ALL_STATES,
+            "is_filtered": is_filtered,
+            "is_unused": is_unused,
+            "all_url": f"{self.url}?state={ALL_STATES}",
             "indexes": self._search_indexes(),
             "filters": Form({"state": state, "organisation_id": organisation_id}, "filters"),
             "search": search,

@@ -63,6 +63,8 @@ def _named_pages(user: Identity) -> Iterator[tuple[Hit, tuple[str, ...]]]:
                 title = t(page.zh, page.en)
                 above = dict.fromkeys((t(section.zh, section.en), t(tab.zh, tab.en)))
                 trail = " › ".join(name for name in above if name != title)
+                if len(page.zh) == 1:  # 日, 周 and 月 say nothing without their section
+                    title, trail = f"{trail} · {title}", ""
                 tab_names = (tab.zh, tab.en) if page is tab.pages[0] else ()
                 other_names = (*FORMER_NAMES.get(page.href, ()), *_ALIASES.get(page.href, ()))
                 names = (page.zh, page.en, *tab_names, *other_names)

@@ -1,5 +1,6 @@
 """HTML form state: initial values, submitted input and validation errors."""
 
+import re
 from collections.abc import Callable, Iterable, Mapping
 from typing import Any
 
@@ -9,11 +10,35 @@ from werkzeug.datastructures import MultiDict
 
 from shared.pages.error_pages import retry_after, status_of
 from shared.pages.form_data import flatten_record, form_to_json
-from shared.pages.words import t
 from shared.refusal import Refusal
 from shared.security.tokens import NotSignedIn
 from shared.web.messages import translate
 from shared.web.problems import flat_messages, language
+
+_PAGE_WORDING = (
+    (r"Missing data.*|Field may not be null\.", "Fill in this field."),
+    (r"Not a valid integer\.", "Enter a whole number."),
+    (r"Not a valid number\.", "Enter a number."),
+    (r"Not a valid date\.", "Enter a date in the format 2026-05-04."),
+    (r"Not a valid date and time.*", "Enter a date and a time."),
+    (r"Not a valid email address\.", "Enter an email address, such as name@example.com."),
+    (r"Must be one of: .+", "Choose one of the options."),
+    (
+        r"Must be greater than or equal to (\S+) and less than or equal to (\S+)\.",
+        "Enter a number from {0} to {1}.",
+    ),
+    (r"Must be greater than or equal to (\S+)\.", "Enter {0} or more."),
+    (r"Must be less than or equal to (\S+)\.", "Enter {0} or less."),
+    (r"String does not match expected pattern\.", "Check the format."),
+)
+
+
+def _reword(message: str) -> str:
+    """Replace one of marshmallow's English messages with an instruction for a page's user."""
+    for pattern, wording in _PAGE_WORDING:
+        if match := re.fullmatch(pattern, message):
+            return wording.format(*match.groups())
+    return message
 
 
 class Form:
@@ -54,7 +79,7 @@ class Form:
             self.status, g.retry_after = status_of(refusal), retry_after(refusal)
             self.seconds = getattr(refusal, "seconds", None)
             if refusal.field:
-                self.errors.setdefault(refusal.field, []).append(refusal.text(language()))
+                self.add_error(refusal.field, refusal.text(language()))
             else:
                 self.trouble = refusal.text(language())
         return self.status == 200
@@ -62,9 +87,13 @@ class Form:
     def wrong(self, field: str, message: str) -> None:
         """Add a field error. ``message`` is already translated, or is one of marshmallow's."""
         self.status = 422
-        if message.startswith("Missing data"):
-            message = t("必填，请填写。", "Fill in this field.")
-        self.errors.setdefault(field, []).append(translate(message, language()))
+        self.add_error(field, _reword(translate(message, language())))
+
+    def add_error(self, field: str, text: str) -> None:
+        """Show ``text`` beside the field, unless it is already there."""
+        texts = self.errors.setdefault(field, [])
+        if text not in texts:
+            texts.append(text)
 
     def value(self, name: str) -> str:
         """Return the field's submitted or initial value."""

@@ -108,7 +108,7 @@ def template_globals() -> dict[str, Any]:
         "on_day": words.on_day,
         "clock": words.clock,
         "minutes": words.minutes,
-        "dial": words.dial,
+        "phone_link": words.phone_link,
         "asset": asset,
         "site": current_site,
         "office": _office_navigation(),

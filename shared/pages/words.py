@@ -1,5 +1,7 @@
 """Inline Chinese and English translations, and formatting of dates, times and durations."""
 
+import re
+import unicodedata
 from collections.abc import Callable
 from dataclasses import dataclass
 from datetime import date, datetime
@@ -7,6 +9,7 @@ from typing import cast
 from zoneinfo import ZoneInfo
 
 from flask import current_app, g
+from markupsafe import Markup, escape
 
 from shared.web.problems import language
 
@@ -91,8 +94,26 @@ def when(at: datetime) -> str:
 
 
 def dial(phone: str) -> str:
-    """Reduce a phone number to digits and + for a tel: link, dropping control codes."""
-    return "".join(char for char in phone if char in "+0123456789")
+    """Return the text's first phone number as digits and +, or "" if it has none.
+
+    Extensions, names and control codes are left out.
+    """
+    text = unicodedata.normalize("NFKC", phone).strip()
+    if re.fullmatch(r"1[0-9]{2}", text):  # an emergency or service number
+        return text
+    for written in re.findall(r"\+?[0-9][0-9\s().·\u2010-\u2015\u2212-]*", text):
+        for candidate in (written, written.split()[0]):  # a space may separate two numbers
+            number = re.sub(r"[^+0-9]", "", candidate)
+            if re.fullmatch(r"\+?[0-9]{5,15}", number):
+                return number
+    return ""
+
+
+def phone_link(phone: str, css_class: str, text: str = "") -> Markup:
+    """Return a tel: link, or only the text if it holds nothing to dial."""
+    if number := dial(phone):
+        return Markup('<a class="{}" href="tel:{}">{}</a>').format(css_class, number, text or phone)
+    return escape(text or phone)
 
 
 def amount(value: float) -> str:

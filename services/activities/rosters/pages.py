@@ -162,6 +162,8 @@ def _add_search_route(routes: Pages, context: Context) -> None:
             # Links keep the filters, also the default ones, which the URL does not state.
             there=lambda **changes: _roster_url(filters | {"cursor": cursor} | changes),
             is_first=not cursor,
+            next_week_url="" if cursor else _next_week_url(filters, context.today),
+            can_publish=caller.has("organiser"),
             has_log=caller.has("coordinator"),
             statuses=STATUS_LABELS,
             status_tones=_STATUS_TONES,
@@ -183,6 +185,14 @@ def _default_filters(caller: Identity, choices: Choices, today: date) -> dict[st
 def _week_filters(day: date) -> dict[str, str]:
     monday = day - timedelta(days=day.weekday())
     return {"from": str(monday), "to": str(monday + timedelta(days=6))}
+
+
+def _next_week_url(filters: dict[str, Any], today: date) -> str:
+    """Return next week's address if the filters select this week's whole roster, or else ""."""
+    scope = ("sort", "organisation_id", "team_id")
+    if {name: v for name, v in filters.items() if name not in scope} != _week_filters(today):
+        return ""
+    return _roster_url(filters | _week_filters(today + timedelta(weeks=1)))
 
 
 def _roster_url(filters: dict[str, Any]) -> str:

@@ -98,4 +98,8 @@ FINDINGS = CaseType(
     policy=RolePolicy(),
     not_found_error=NoSuchFinding,
     wrong_state_error=FindingSettled,
+    description=(
+        "系统发现的可疑时长记录，供管理员核实。",
+        "Unusual records of hours that a coordinator should check.",
+    ),
 )

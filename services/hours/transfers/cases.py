@@ -270,15 +270,16 @@ SUCCESSIONS = CaseType(
     organisation=OrganisationFields("to_id", "to_path"),
     description=(
         (
-            "承接组织为原组织的记录出具证明（民发〔2015〕149号）。选择移交的，原组织停用，"
-            "其志愿者、服务队、下级组织、未开始的活动和本年数据转入承接组织；"
-            "往年数据和人员权限不变。登记有误的可以撤销。"
+            "组织合并或撤销时，在此登记承接组织。承接组织为原组织的记录出具证明（民发〔2015〕"
+            "149号）。选择移交的，原组织停用，其志愿者、服务队、下级组织、未开始的活动和本年数"
+            "据转入承接组织；往年数据和人员权限不变。登记有误的可以撤销。"
         ),
         (
-            "The successor certifies the old organisation's records. If you also hand over, the "
-            "old organisation closes, and its volunteers, teams, sub-organisations, upcoming "
-            "activities and this year's figures go to the successor. Earlier years and staff roles "
-            "stay as they are. A wrong entry can be revoked."
+            "Record which organisation takes over from one that merges or closes. The successor "
+            "certifies the old organisation's records. If you also hand over, the old "
+            "organisation closes, and its volunteers, teams, sub-organisations, upcoming "
+            "activities and this year's figures go to the successor. Earlier years and staff "
+            "roles stay as they are. A wrong entry can be revoked."
         ),
     ),
 )

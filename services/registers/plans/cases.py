@@ -216,6 +216,7 @@ TASKS = CaseType(
     detail_rows=_detail_rows,
     detail_actions=_detail_actions,
     **OFFICE_RECORD,
+    description=("年度工作计划中的各项任务。", "The tasks of the year's work plan."),
 )
 
 

@@ -119,11 +119,12 @@ def pages(context: Context) -> Pages:
         candidates: list[VolunteerSummary] = []
         form = Form({"number": request.args.get("number", ""), "role": "organiser"})
         if picker.submit_unless_search(form, lambda: _grant(form, candidates)):
-            name = form.result["name"]
+            name, role = form.result["name"], labels.ROLES[form.value("role").strip()]
             return done(
                 "/office/grants",
-                f"已授予 {name}，15分钟内生效；本人重新登录立即生效。",
-                f"{name} will have the role within 15 minutes, or as soon as they sign in again.",
+                f"已授予 {name} {role.zh}角色，15分钟内生效；本人重新登录立即生效。",
+                f"{name} will have the {role.en} role within 15 minutes, "
+                "or as soon as they sign in again.",
             )
         candidate_ids = [candidate["volunteer_id"] for candidate in candidates]
         log_list_access(candidate_ids, actor=current(), context=context)

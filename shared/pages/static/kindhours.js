@@ -33,6 +33,15 @@
     var colon = document.documentElement.lang === "en" ? ": " : "：";
     if (name && link.textContent.indexOf(name) < 0) { link.before(name + colon); }
   });
+  /* List the errors in the order of their fields. Those without a field stay first. */
+  Array.prototype.forEach.call(document.querySelectorAll("#trouble ul"), function (list) {
+    var links = Array.prototype.slice.call(list.querySelectorAll("li a"));
+    Array.prototype.forEach.call(document.querySelectorAll("[id^='f-']"), function (field) {
+      links.forEach(function (link) {
+        if (link.getAttribute("href") === "#" + field.id) { list.appendChild(link.parentNode); }
+      });
+    });
+  });
   /* Focus the error summary so that screen readers announce it. */
   var errorSummary = document.querySelector("#trouble, .conflict");
   if (errorSummary) { errorSummary.focus(); }

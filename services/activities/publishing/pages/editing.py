@@ -34,7 +34,7 @@ from services.activities.publishing.pages.publish import (
 from services.activities.publishing.pages.series import summarise_weeks
 from shared.json_types import JsonDict
 from shared.pages import Pages, done
-from shared.pages.form_data import flatten_record, form_to_json
+from shared.pages.form_data import flatten_record
 from shared.web import allow, current
 from shared.web.revisions import lock_for_edit
 
@@ -100,14 +100,14 @@ def _format_dates(weeks: list[WeekOutcome], zone: tzinfo) -> str:
 
 
 def _save_changes(form: ActivityForm, activity: Activity, context: Context) -> Any:
-    schema, picture = ActivityFields(), form.read_picture()
-    loaded = schema.load(form_to_json(schema, form.form_data()))
+    picture = form.read_picture()
+    loaded = form.load_activity(ActivityFields(), activity)
     fields = complete_fields(form, loaded, activity, context)
     fields.setdefault("shifts", [])
     key, revision, by = activity["_id"], activity["revision"], current()
     with map_errors_to_rows(fields["shifts"], activity["shifts"]):
         change = ChangeActivity(key, revision, fields, by)
-        if form.status != 200:  # a bad picture: only look for further errors
+        if form.status != 200:  # a bad picture or phone: only look for further errors
             validate_edit(activity, change, context)
             return None
         if _needs_confirmation(form, change, context):

@@ -8,24 +8,29 @@ each error appears beside the right row.
 import builtins
 from collections import Counter
 from collections.abc import Callable, Iterator, Mapping, Sequence
-from contextlib import contextmanager
+from contextlib import contextmanager, suppress
 from datetime import datetime, timedelta
 from typing import Any
 
 from flask import request
+from marshmallow import Schema, ValidationError
 from werkzeug.datastructures import MultiDict
 
 from services.activities.programme.domain.case_links import PLACE, PROJECT, TASK, case_label
 from services.activities.programme.domain.role_credits import get_credit_type
+from services.activities.programme.domain.validation import EndBeforeStart
 from services.activities.programme.views import list_recent
 from services.activities.publishing.operations.edit_preview import Effects
 from services.activities.publishing.operations.pictures import prepare_picture
 from services.activities.store import Store
 from shared.contracts.activity_fields import FIELDS
 from shared.pages import Bilingual, EditForm, Form, now, t, zone
+from shared.pages.form_data import form_to_json
+from shared.pages.words import dial
 from shared.refusal import Refusal
 from shared.security.auth import Identity
 from shared.storage.mongo import Document
+from shared.web.problems import language
 
 Values = dict[str, Any]  # strings, or lists of strings for multiple-choice fields
 Rows = list[dict[str, Any]]
@@ -44,6 +49,10 @@ _DEADLINES = {
     2880: Bilingual("开始前2天", "2 days before"),
     4320: Bilingual("开始前3天", "3 days before"),
 }
+_NOT_A_PHONE = Bilingual(
+    "请填写可以拨打的电话号码，例如 0575-8412 3456。",
+    "Enter a phone number that can be dialled, such as 0575-8412 3456.",
+)
 _EDITABLE_FIELDS = {field.name for field in FIELDS if field.kind not in ("person", "other")}
 
 
@@ -52,6 +61,7 @@ class ActivityForm(Form):
 
     def __init__(self, first: Mapping[str, Any], name: str = "") -> None:
         super().__init__(first, name)
+        self._initial_settings = _collapsed_values(self.first)
         self.boxes = request.form.getlist("boxes")
         self.effects: Effects | None = None
         self.step = request.form.get("do", "") if self.sent else ""
@@ -69,9 +79,10 @@ class ActivityForm(Form):
         return row_layout(self.first)
 
     @property
-    def has_collapsed_error(self) -> bool:
-        """Return whether the collapsed section contains an error."""
-        return any(name.partition(".")[0] in _COLLAPSED_FIELDS for name in self.errors)
+    def shows_settings(self) -> bool:
+        """Return whether the collapsed section contains an error or a changed value."""
+        has_error = any(name.partition(".")[0] in _COLLAPSED_FIELDS for name in self.errors)
+        return has_error or (self.sent and _collapsed_values(self.first) != self._initial_settings)
 
     @property
     def has_lost_picture(self) -> bool:
@@ -109,6 +120,30 @@ class ActivityForm(Form):
         for box in self.boxes:
             form_data.add("boxes", box)
         return form_data
+
+    def load_activity(self, schema: Schema, before: Mapping[str, Any] | None) -> dict[str, Any]:
+        """Validate the form with ``schema``. Raises marshmallow's ValidationError.
+
+        A contact phone that differs from the one ``before`` and cannot be dialled becomes an error
+        of the form. The caller must then save nothing.
+        """
+        contact = self.value("contact").strip()
+        if contact and contact != (before or {}).get("contact") and not dial(contact):
+            self.wrong("contact", str(_NOT_A_PHONE))
+        try:
+            loaded: dict[str, Any] = schema.load(form_to_json(schema, self.form_data()))
+        except ValidationError:
+            self._flag_ends_before_starts()
+            raise
+        return loaded
+
+    def _flag_ends_before_starts(self) -> None:
+        for row in self.rows:
+            start, end = (f"shifts.{row['at']}.{name}" for name in ("start", "end"))
+            with suppress(ValueError, TypeError):  # the schema reports unreadable times
+                starts_at = datetime.fromisoformat(self.value(start))
+                if datetime.fromisoformat(self.value(end)) <= starts_at:
+                    self.wrong(end, EndBeforeStart().text(language()))
 
     def apply_row_action(self) -> bool:
         """Add or remove a row as the pressed button requests. Return False for other buttons."""
@@ -148,6 +183,17 @@ _COLLAPSED_FIELDS = (
     "team_ids",
     "course",
 )
+
+
+def _collapsed_values(values: Mapping[str, Any]) -> set[tuple[str, str]]:
+    """Return (name, text) of each value that is filled in within the collapsed section."""
+    return {
+        (name, str(item))
+        for name, value in values.items()
+        if name.partition(".")[0] in _COLLAPSED_FIELDS
+        for item in (value if isinstance(value, list) else [value])
+        if item not in (None, "") and item is not False
+    }
 
 
 def renumber_rows(form_data: Mapping[str, Any]) -> Values:

@@ -33,7 +33,6 @@ from services.activities.tour.pages import proposed_activity
 from shared.contracts.activity_fields import CREDIT_TYPES, FIELDS_BY_NAME
 from shared.json_types import JsonDict
 from shared.pages import Pages, done, show, t
-from shared.pages.form_data import form_to_json
 from shared.parsing.coordinates import MAPS, MapMissing
 from shared.people.directory import Directory
 from shared.web import allow, current
@@ -79,23 +78,23 @@ def _redirect_after_create(activity: Activity, times: str) -> Response:
 
 
 def _create_activity(form: ActivityForm, copied: Activity | None, context: Context) -> Any:
-    schema, picture = NewActivity(), form.read_picture()
-    loaded = schema.load(form_to_json(schema, form.form_data()))
+    picture = form.read_picture()
+    loaded = form.load_activity(NewActivity(), copied)
     fields = (validation.fields_for_copy(copied) if copied else {}) | complete_fields(
         form, loaded, copied, context
     )
     fields["shifts"] = _move_to_first_day(form, fields.get("shifts", []), context)
     draft = DraftActivity(fields, current(), copied, picture=picture)
+    if form.step == "publish":
+        flag_blank_fields(form, fields)
     with map_errors_to_rows(fields["shifts"], []):
-        if form.status != 200:  # a bad picture: only look for further errors
+        if form.status != 200:  # a bad picture or phone: only look for further errors
             activity = build_draft(with_draft_defaults(draft, context), context)
             if form.step == "publish":
-                flag_blank_fields(form, fields)
                 lifecycle.check_publishable(activity, context.clock())
             return None
         if form.step != "publish":
             return draft_activity(draft, context=context)
-        flag_blank_fields(form, fields)
         return publish_draft(
             PublishDraft(fields, current(), copied=copied, picture=picture), context=context
         )
@@ -113,9 +112,9 @@ def _move_to_first_day(
 
 
 def flag_blank_fields(form: ActivityForm, fields: Mapping[str, Any]) -> None:
-    """Add errors for blank required fields, except the first, which publishing raises itself."""
-    for error in lifecycle.missing_field_errors(fields)[1:]:
-        form.errors.setdefault(str(error.field), []).append(error.text(language()))
+    """Add errors for blank required fields, of which publishing raises only the first."""
+    for error in lifecycle.missing_field_errors(fields):
+        form.add_error(str(error.field), error.text(language()))
 
 
 def complete_fields(

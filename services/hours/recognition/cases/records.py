@@ -237,6 +237,10 @@ HONOURS = CaseType(
     policy=record_policy("coordinator"),
     on_create=_award,
     **RECORD_OPTIONS,
+    description=(
+        "志愿者因志愿服务获得的表彰奖励。",
+        "Honours that volunteers have received for their service.",
+    ),
 )
 TRAININGS = CaseType(
     "training",
@@ -253,8 +257,11 @@ TRAININGS = CaseType(
     ),
     transitions=(*revocation_transitions(_revoke_training), _REINSTATE),
     description=(
-        "撤销课程的培训记录，其授予的资格同时失效，直到人工恢复。",
-        "Revoking a course's training also withdraws its qualification, until it is reinstated.",
+        "志愿者参加过的培训。撤销课程的培训记录，其授予的资格同时失效，直到人工恢复。",
+        (
+            "The training that volunteers have completed. Revoking a course's training also "
+            "withdraws its qualification, until it is reinstated."
+        ),
     ),
     policy=record_policy("organiser"),
     **RECORD_OPTIONS,

@@ -124,7 +124,7 @@ def _compare_years(volunteer_id: str, context: Context) -> YearComparison:
     return YearComparison(
         now,
         now - before,
-        _describe_change(now - before, today),
+        _describe_change(now - before, today) if now or before else "",
         [t(f"{first.month}月", f"{first:%b}") for first in firsts],
         [
             _series(today.year - 1, totals[:_MONTHS], _MONTHS),

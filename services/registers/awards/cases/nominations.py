@@ -565,6 +565,10 @@ NOMINATIONS: CaseType = CaseType(
     on_create=_nominate,
     on_edit=_edit,
     on_save=_request_summary,
+    description=(
+        "各项评选的推荐及其审核进度。",
+        "Nominations for awards, and how far their review has come.",
+    ),
 )
 
 

@@ -192,6 +192,10 @@ FAMILIES = CaseType(
     on_create=_create_family,
     on_edit=_validate_family,
     on_save=_save_family,
+    description=(
+        "为需要关爱的家庭建档，以便结对、走访和慰问。",
+        "Keep a record of each family that needs care, for pairings, visits and gifts.",
+    ),
 )
 FAMILY_LINK = {"family_id": CaseLink(FAMILIES, "/desk/families")}
 

@@ -331,6 +331,10 @@ GIFTS = CaseType(
     ),
     on_create=_create_gift,
     on_save=_save_gift,
+    description=(
+        "记录送给家庭的慰问品和救助金。",
+        "Record the gifts and grants that families receive.",
+    ),
 )
 
 

@@ -243,6 +243,10 @@ VISITS = CaseType(
     transitions=(END, CONFIRM, CORRECT, REJECT, VOID_VISIT, WITHHOLD, RESTORE),
     on_create=_create_visit,
     on_save=_save_visit,
+    description=(
+        "记录每次走访的时间和情况。",
+        "Record when each visit took place and what the visitor found.",
+    ),
 )
 
 

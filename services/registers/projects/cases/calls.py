@@ -281,6 +281,10 @@ APPLICATIONS = CaseType(
     noun=("项目申报", "project proposal"),
     detail_rows=_application_details,
     **OFFICE_RECORD | {"policy": ApplicationPolicy(create_role="organiser", read_role="organiser")},
+    description=(
+        "各组织向项目征集提交的申报。",
+        "Proposals that organisations submit to a call for projects.",
+    ),
 )
 
 
@@ -388,4 +392,8 @@ CALLS = CaseType(
     detail_rows=_call_details,
     detail_actions=_call_actions,
     **OFFICE_RECORD | {"policy": RolePolicy(read_role="organiser")},
+    description=(
+        "发布征集，邀请各组织申报项目。",
+        "Invite organisations to propose projects for funding.",
+    ),
 )

@@ -170,6 +170,10 @@ PROJECTS: CaseType = CaseType(
     detail_rows=_detail_rows,
     detail_actions=_detail_actions,
     **OFFICE_RECORD,
+    description=(
+        "记录项目的期限、经费和相关活动。",
+        "Keep track of each project's dates, funds and activities.",
+    ),
 )
 PROJECT_FIELDS = {field.name: field for field in PROJECTS.fields}
 """The project fields by name, reused by calls and applications."""
@@ -239,4 +243,5 @@ EXPENSES = CaseType(
     on_save=lambda change: replace_fact_rows(change, expense_rows(change.record)),
     policy=ORGANISERS,
     load_form_settings=load_form,
+    description=("记录项目经费的每笔支出。", "Record each payment from a project's funds."),
 )

@@ -205,6 +205,10 @@ PLACES = CaseType(
     detail_rows=_detail_rows,
     detail_actions=_detail_actions,
     **OFFICE_RECORD,
+    description=(
+        "登记妇女之家等活动阵地，发布活动时可直接选用。",
+        ("List Women's Homes and other venues, so that organisers can choose them for activities."),
+    ),
 )
 
 

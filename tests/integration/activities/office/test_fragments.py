@@ -33,7 +33,7 @@ def test_coordinator_sees_attended_missed_and_coming_shifts(service: ActivitiesS
         return [figure.text.strip() for figure in page.html.select(".stat-value")]
 
     present, absent = scenario.people[:2]
-    assert figures(absent) == ["0 / 0", "0", "1"]
+    assert figures(absent) == ["0", "0", "1"]
     scenario.check_in(present)
     scenario.advance(hours=5)
     assert (figures(present), figures(absent)) == (["1 / 1", "0", "0"], ["0 / 1", "1", "0"])

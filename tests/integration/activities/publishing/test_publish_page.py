@@ -225,3 +225,38 @@ def test_team_dissolved_before_submission_shows_a_field_error(service: Activitie
     assert "已解散" in refused.html.find(id="f-team_ids.0").text
     assert refused.forms["sheet"]["team_ids"].checked, "the form keeps the selection"
     assert refused.html.find("details", open=True), "the section with the error is open"
+
+
+def test_an_organiser_must_give_a_phone_that_can_be_dialled(service: ActivitiesService) -> None:
+    page = organiser_browser(service).get("/organise/new")
+    form = fill_activity_form(page, **ACTIVITY_FORM, contact="abc")
+    refused = form.submit("do", value="publish", status=422)
+    assert "可以拨打" in refused.html.find(id="e-contact").text
+    assert service.store.activities.rows.count_documents({}) == 0
+    form = fill_activity_form(refused, contact="0575-8412 3456 转 8")
+    form.submit("do", value="publish", status=303)
+
+
+def test_an_organiser_can_leave_a_stored_contact_unchanged(service: ActivitiesService) -> None:
+    key = service.publish_activity(contact="问门卫")["activity_id"]
+    browser = organiser_browser(service)
+    browser.get(f"/organise/{key}/edit").forms["sheet"].submit(status=303)
+    assert "tel:" not in browser.get(f"/activities/{key}").text
+
+
+def test_an_organiser_sees_all_errors_in_plain_words(service: ActivitiesService) -> None:
+    page = organiser_browser(service, "en").get("/organise/new")
+    form = fill_activity_form(page, **ACTIVITY_FORM, minimum_age="many")
+    form["shifts.0.end"] = "2026-11-28T08:00"
+    summary = form.submit("do", value="publish", status=422).html.find(id="trouble").text
+    assert "Enter a whole number." in summary
+    assert "The end must be after the start." in summary
+
+
+@pytest.mark.parametrize(("mode", "is_open"), [("first_come", False), ("organiser_chooses", True)])
+def test_an_organisers_changed_settings_stay_open_after_a_refusal(
+    service: ActivitiesService, mode: str, is_open: bool
+) -> None:
+    form = fill_activity_form(organiser_browser(service).get("/organise/new"), mode=mode)
+    refused = form.submit("do", value="publish", status=422)
+    assert refused.html.find(id="more-settings").has_attr("open") == is_open

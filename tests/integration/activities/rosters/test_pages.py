@@ -229,3 +229,9 @@ def test_page_is_available_in_english(service: ActivitiesService, full_activity:
     )
     assert "2 sign-ups: waitlisted 2" in main_text(page)
     assert "not checked in" in main_text(page)
+
+
+def test_an_empty_week_offers_publishing_and_next_week(browser: Any) -> None:
+    links = browser.get("/office/rosters").html.select(".empty a")
+    assert links[0]["href"] == "/organise/new"
+    assert "from=2026-11-23&to=2026-11-29" in links[1]["href"]

@@ -85,3 +85,10 @@ def test_an_unclear_budget_of_an_earlier_release_opens_with_a_warning(
     assert "场地3000 物料" in browser.get("/desk/expenses/new").text
     dropped = client.post(f"/api/v1/projects/{key}/drop", json={}, headers=bearer(USER_ID, grants))
     assert (dropped.status_code, dropped.json["yuan"]) == (200, 2000)
+
+
+def test_an_empty_list_tells_an_organiser_its_purpose_once(app: Flask, visitor: Any) -> None:
+    page = visitor(app, USER_ID, [("organiser", VILLAGE_PATH)]).get("/desk/projects")
+    assert page.text.count(PROJECTS.description[0]) == 1
+    assert PROJECTS.description[0] in page.html.select_one(".empty").text
+    assert page.html.select_one(".empty a")["href"] == "/desk/projects/new"

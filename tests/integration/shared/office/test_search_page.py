@@ -72,6 +72,10 @@ def test_a_page_is_found_by_its_present_and_former_names(browser_as, word, href)
     assert links(results(browser_as("coordinator"), word), "pages")[0] == href
 
 
+def test_a_coordinator_finds_the_week_named_with_its_section(browser_as):
+    assert "排班 · 周" in results(browser_as("coordinator", "zh"), "值班表").text
+
+
 def test_a_stray_letter_among_symbols_finds_no_page(browser_as):
     assert links(results(browser_as("coordinator"), "%_<b>*😀"), "pages") == []
 

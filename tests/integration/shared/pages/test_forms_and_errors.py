@@ -14,7 +14,7 @@ from jinja2 import DictLoader
 from marshmallow import fields
 
 from shared.pages import Bilingual, Form, Pages, done, fragment, register_pages, show, t
-from shared.pages.words import dial
+from shared.pages.words import dial, phone_link
 from shared.refusal import Invalid, NotFound
 from shared.security.auth import Identity
 from shared.security.tokens import sign
@@ -237,8 +237,14 @@ def test_assets_are_cached_for_a_year(app: Flask, visitor: Any) -> None:
 
 
 def test_a_phone_link_cannot_carry_dialler_commands() -> None:
-    assert dial("*#06#") == "06"
+    assert dial("*#06#") == ""
     assert dial("+86 575-8888 0000 王主任") == "+8657588880000"
+
+
+def test_a_phone_link_dials_the_first_number_or_is_plain_text() -> None:
+    assert dial("0575-8412 3456 转 8") == dial("（０５７５）８４１２３４５６") == "057584123456"
+    assert dial("13800138000 13900139000") == "13800138000"
+    assert phone_link("<abc>", "tap") == "&lt;abc&gt;"
 
 
 def test_the_macros_of_earlier_releases_keep_their_names_and_arguments(app, visitor):

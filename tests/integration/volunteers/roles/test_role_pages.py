@@ -20,7 +20,7 @@ def test_coordinator_grants_and_revokes_a_role(service: VolunteersService) -> No
     assert [value for value, *_ in form["role"].options] == ["organiser"]
     form["organisation_id"] = service.organisation_id("东一镇")
     page = form.submit().follow()
-    assert "已授予 王小芳" in page.text
+    assert "已授予 王小芳 活动负责人角色" in page.text
     [grant] = service.person("volunteer")["grants"]
     assert (grant["role"], grant["organisation_id"]) == (
         "organiser",
