@@ -9,7 +9,6 @@ from services.activities.publishing.domain.organisation_closure import is_recrui
 from services.activities.replicas.domain import VolunteerReplica
 from services.activities.sign_ups.domain.enrolment import valid_passes
 from services.activities.sign_ups.pages.labels import state
-from services.activities.store import Store
 from shared.pages import Pages, fragment
 from shared.security.auth import OutOfScope
 from shared.storage.mongo import Document
