@@ -27,6 +27,8 @@ MOVED: dict[str, tuple[str, ...]] = {
         "services.activities.sign_ups.pages.organiser_labels",
         "services.activities.sign_ups.pages.labels",
         "services.activities.publishing.pages.series",
+        "services.activities.programme.pages",
+        "STATUS=STATUS_BADGES",
         "lines_done=summarise_bulk_action",
         "outcome=describe_week",
     ),
