@@ -74,13 +74,14 @@ def test_bulk_accept_names_the_applicant_who_gets_no_place(service: ActivitiesSe
 def test_organiser_accepts_and_declines_on_the_rows(service: ActivitiesService) -> None:
     activity = activity_with_applicants(service, 2, places=2)
     page = organiser_browser(service).get(f"/organise/{activity['activity_id']}")
+    first, second = sorted(("李000", "李001"), key=main_text(page).index)
     for verdict in ("accept", "decline"):
         first_row = next(
             form for form in page.forms.values() if not form.id and "verdict" in form.fields
         )
         page = first_row.submit("verdict", value=verdict).follow()
     statuses = {row["name"]: row["status"] for row in service.sign_ups()}
-    assert statuses == {"李000": "accepted", "李001": "declined"}
+    assert statuses == {first: "accepted", second: "declined"}
     assert "待审核的报名" not in main_text(page)
 
 
