@@ -99,7 +99,7 @@ def test_an_identity_number_in_a_name_is_found_and_corrected_without_a_phone(
 @pytest.mark.usefixtures("entered")
 def test_an_estimated_birth_date_is_shown_as_such(service: VolunteersService) -> None:
     browser = browser_as(service, "coordinator")
-    for by_name_only, expected in ((True, "约2018年（估计）"), (False, "2018-01-01")):
+    for by_name_only, expected in ((True, "约2018年（估计）"), (False, "2018年1月1日")):
         stored = {"birth_date": "2018-01-01", "by_name_only": by_name_only}
         service.store.people.collection.update_one({"_id": PERSON_ID}, {"$set": stored})
         assert expected in browser.get(f"/office/people/{PERSON_ID}").text
