@@ -86,7 +86,8 @@ _QUERIES = {
     "what": "presence",
     "word": "1",
 }
-_SHORT_PERIODS = {"/api/v1/schedule": "?from=2026-12-01&to=2027-01-11"}  # at most 42 days
+# The schedule covers at most 42 days.
+_SHORT_PERIODS = {"/api/v1/schedule": "?from=2026-12-01T00:00:00Z&to=2027-01-11T00:00:00Z"}
 _MONTH = len("2027-01")
 # Routes that need more than an id.
 _SECRET = {
