@@ -22,7 +22,7 @@ ACTIVITY_EDITS: Edits = {
         '    RecordField(name="meeting_point", zh="集合地点", en="meeting point", on_roster=True),',
     ),
     "services/activities/publishing/templates/form.html": (
-        "{{ ui.record_field(form, fields.address",
+        "        {{ ui.record_field(form, fields.address",
         "{{ ui.record_field(form, fields.meeting_point) }}",
     ),
 }
