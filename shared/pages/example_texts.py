@@ -63,6 +63,13 @@ def translate_response(response: Response) -> Response:
     return response
 
 
+def translate_lines(text: str) -> str:
+    """Translate an example's text before a page shortens it, after which no phrase would match."""
+    translator = _current_translator()
+    phrases = translator.phrases if translator else {}
+    return "\n".join(phrases.get(line, line) for line in text.split("\n"))
+
+
 def stored_phrases(word: str) -> list[str]:
     """Return the example's phrases whose translation on this page contains a search word."""
     translator = _current_translator() if has_request_context() else None

@@ -9,6 +9,7 @@ from werkzeug.exceptions import HTTPException
 
 from shared.language.stored_texts import TRANSLATIONS, localise
 from shared.pages import assets, charts, rendering, tables
+from shared.pages.example_texts import translate_lines
 from shared.pages.figure_definitions import DEFINITIONS
 from shared.pages.gathering import gather
 from shared.pages.icons import icon
@@ -31,6 +32,7 @@ _TEMPLATE_HELPERS = {
     "gather": gather,
     "icon": icon,
     "series": charts.Series,
+    "translate_lines": translate_lines,
     "trend_points": charts.trend_points,
 }
 

@@ -5,7 +5,8 @@ import tomllib
 import pytest
 
 from deploy.example.language import CATALOGUE
-from shared.pages.example_texts import Translator
+from shared.pages import example_texts
+from shared.pages.example_texts import Translator, translate_lines
 
 ENGLISH = {"儿童绘本共读": "Children's story time", "关爱儿童": "Children"}
 TO_ENGLISH, TO_CHINESE = Translator(ENGLISH, "en"), Translator(ENGLISH, "zh")
@@ -33,6 +34,11 @@ def test_the_longest_english_phrase_wins_on_a_chinese_page():
 )
 def test_form_values_addresses_and_longer_titles_stay_as_they_are(page):
     assert TO_ENGLISH.translate_page(page) == TO_CHINESE.translate_page(page) == page
+
+
+def test_a_text_can_be_translated_line_by_line_before_it_is_shortened(monkeypatch):
+    monkeypatch.setattr(example_texts, "_current_translator", lambda: TO_CHINESE)
+    assert translate_lines("Children's story time\nMy own line") == "儿童绘本共读\nMy own line"
 
 
 def test_each_english_phrase_of_the_example_has_one_chinese_original():
