@@ -24,6 +24,8 @@ class Refusal(Exception):
     """The ``shared.imports.questions.Question`` objects whose answers would resolve the error."""
     can_decide_alone = False
     """Whether the request would succeed with a reason; see shared/sole_decisions."""
+    retry_seconds: ClassVar[int | None] = None
+    """The API's ``Retry-After`` for a conflict that ends by itself."""
 
     def __init_subclass__(cls) -> None:
         if "problem_type" not in vars(cls):

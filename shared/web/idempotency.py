@@ -49,6 +49,7 @@ class StillRunning(Conflict):
 
     zh = "同一请求正在处理，请稍后查询。"
     en = "The first request with this key is still running. Try again in a moment."
+    retry_seconds = 1
 
 
 def run_once(key: str, view: Callable[[], Any]) -> Any:

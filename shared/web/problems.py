@@ -80,6 +80,7 @@ def on_refusal(error: refusal.Refusal) -> Response:
     errors = [{"field": error.field, "message": detail}] if error.field else None
     wait = error.seconds if isinstance(error, refusal.TooMany) else 1 if status == 503 else None
     questions = [question.to_json() for question in error.questions]
+    wait = wait or error.retry_seconds
     return problem(status, error.problem_type, detail, errors, wait, questions)
 
 

@@ -13,7 +13,8 @@ _MEANINGS = {
     401: "The credentials are missing, wrong or expired.",
     403: "The caller may not do this.",
     404: "A record does not exist, or is hidden from the caller.",
-    409: "The current state of a record does not allow this.",
+    409: "The current state of a record does not allow this. For `still-running`, send the same "
+    "request again after `Retry-After` seconds.",
     412: "The record has changed since it was read.",
     413: "The request or its result is too large.",
     422: "The input is not valid. `errors` names the fields.",
@@ -51,4 +52,4 @@ def error_response(status: int) -> JsonDict:
         "description": _MEANINGS.get(status, title),
         "content": {PROBLEM: {"schema": schema, "example": example}},
     }
-    return response | ({"headers": _RETRY_AFTER} if status in (429, 503) else {})
+    return response | ({"headers": _RETRY_AFTER} if status in (409, 429, 503) else {})

@@ -237,6 +237,7 @@ def test_a_running_command_is_not_started_again(
     database[kernel.RESPONSES].update_one({}, {"$set": {"answer": None}})
     again = client.post("/api/v1/things/", json=GOOD, headers=keyed)
     assert (again.status_code, again.json["type"]) == (409, "/problems/still-running")
+    assert again.headers["Retry-After"] == "1"
 
 
 def test_health_metrics_and_api_documents_are_served(client: FlaskClient, database: Db) -> None:
