@@ -117,6 +117,8 @@ class Heartbeat:
         kernel.record_heartbeat(
             database, self._owner, state | {"relayed_at": self.relay.relayed_at}
         )
+        if self.relay.is_cut_off and kernel.step_back(database, self._owner):
+            logs.logger().warning("no broker: another worker takes precedence")
         self.leads = kernel.is_leader(database, self._owner)
         if not self._parts.can_continue():
             logs.logger().error("another process has the place of this one")

@@ -35,6 +35,7 @@ _RUSH_EVENTS = 10
 _SATURATED_FACTOR = 5
 _INITIAL_BATCH_SIZE = 20
 _MAX_BACKOFF_SECONDS = 5.0
+_CUT_OFF_SECONDS = 10.0  # longer than it takes to get past one silent node
 _AWAKE_SECONDS = 0.2  # keep polling this long after an event; it is cheaper than a wake-up
 # A change stream reads every service's writes, and opening one costs two polls. So a relay stays
 # awake from one of its consumers' large batches to the next.
@@ -82,6 +83,7 @@ class Relay:
         self._rush_until = 0.0
         self._saturation = saturation or Saturation()
         self._has_backlog = False
+        self._connecting_since: float | None = None
         self.connected = False
         self.idle = True
         self.relayed_at: datetime | None = None
@@ -198,11 +200,18 @@ class Relay:
         self._records[collection] = max(1, EVENTS_PER_ROUND * len(records) // events)
         return int(events)
 
+    @property
+    def is_cut_off(self) -> bool:
+        """Whether every attempt to connect to the broker has failed for some time."""
+        since = self._connecting_since
+        return since is not None and time.monotonic() - since >= _CUT_OFF_SECONDS
+
     def _channel(self) -> Publisher:
         if self._publisher is None:
+            self._connecting_since = self._connecting_since or time.monotonic()
             self._connection = self._connect()
             self._publisher = Publisher(self._connection)
-            self.connected = True
+            self.connected, self._connecting_since = True, None
         return self._publisher
 
     def _drop_connection(self) -> None:

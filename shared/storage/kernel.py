@@ -2,6 +2,7 @@
 
 from collections.abc import Mapping
 from datetime import datetime, timedelta
+from itertools import dropwhile
 from typing import Any
 
 from pymongo import WriteConcern
@@ -55,14 +56,38 @@ def accepts_writes(database: Db, owner: str) -> bool:
 
 
 def is_leader(database: Db, owner: str) -> bool:
-    """Return whether ``owner`` is the oldest live worker, which runs the relay and the jobs.
+    """Return whether ``owner`` is the live worker longest in line, which leads.
 
-    Two workers may briefly both be leader.
+    The leader runs the relay and the jobs. Two workers may briefly both be leader.
     """
+    line = _line_of_workers(database)
+    return not line or bool(line[0]["_id"] == owner)
+
+
+def step_back(database: Db, owner: str) -> bool:
+    """Move a worker to the back of the line, if one behind it is connected to the broker.
+
+    Return whether it moved. It keeps its new place, so leadership does not return when it recovers.
+    """
+    line = _line_of_workers(database)
+    behind = [*dropwhile(lambda row: row["_id"] != owner, line)][1:]
+    if not any(row.get("broker") for row in behind):
+        return False
+    since = _in_line_since(line[-1]) + timedelta(milliseconds=1)  # the hosts' clocks may differ
+    database[HEARTBEATS].update_one({"_id": owner}, {"$set": {"since": since}})
+    return True
+
+
+def _line_of_workers(database: Db) -> list[Document]:
+    """List the workers that may lead, starting with the leader."""
     since = system_clock() - _LEADER_STALE
-    workers = [row for row in live_workers(database) if row["at"] >= since]
-    oldest = min(workers, key=lambda row: (row.get("since", row["at"]), row["_id"]), default=None)
-    return oldest is None or bool(oldest["_id"] == owner)
+    workers = (row for row in live_workers(database) if row["at"] >= since)
+    return sorted(workers, key=lambda row: (_in_line_since(row), row["_id"]))
+
+
+def _in_line_since(heartbeat: Document) -> datetime:
+    since: datetime = heartbeat.get("since", heartbeat["at"])
+    return since
 
 
 def remove_heartbeat(database: Db, owner: str) -> None:

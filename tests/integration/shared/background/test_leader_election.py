@@ -2,6 +2,7 @@
 
 from datetime import timedelta
 
+from shared.messaging.relay import Relay
 from shared.storage import kernel
 from shared.storage.mongo import Db
 from shared.time.clock import system_clock
@@ -59,3 +60,34 @@ def test_a_silent_leader_is_replaced_by_the_time_of_its_second_missed_beat(make_
     assert leaders(database) == ["a"]
     beat(database, "a", came=60, beat=13)
     assert leaders(database) == ["b"]
+
+
+def test_a_leader_without_a_broker_hands_over_once_to_a_worker_that_has_one(make_database) -> None:
+    database = make_database("hours")
+    for name, came in (("a", 60), ("b", 30), ("c", 10)):
+        beat(database, name, came=came)
+        kernel.record_heartbeat(database, name, {"broker": False})
+    assert not kernel.step_back(database, "a")  # nobody else could publish either
+    assert leaders(database) == ["a"]
+
+    kernel.record_heartbeat(database, "c", {"broker": True})
+    assert [kernel.step_back(database, name) for name in "abab"] == [True, True, False, False]
+    assert leaders(database) == ["c"]
+    kernel.record_heartbeat(database, "a", {"broker": True})
+    assert leaders(database) == ["c"]
+
+
+def test_a_relay_is_cut_off_only_after_failing_to_connect_for_a_while(
+    make_database, monkeypatch
+) -> None:
+    def refuse():
+        relay.finish()
+        raise ConnectionRefusedError
+
+    relay = Relay(make_database("hours"), ["records"], refuse, idle_seconds=0.01)
+    monkeypatch.setattr("shared.messaging.relay._CUT_OFF_SECONDS", 0)
+    assert not relay.is_cut_off
+    relay.run()
+    assert relay.is_cut_off
+    monkeypatch.setattr("shared.messaging.relay._CUT_OFF_SECONDS", 3600)
+    assert not relay.is_cut_off
