@@ -9,6 +9,7 @@ from datetime import timedelta
 import segno
 
 from deploy.county.waiting import wait_for
+from deploy.local.ports import free_port
 from tests.browser.sample_awards import add_award_round
 from tests.browser.sample_care import add_care_records
 from tests.browser.sample_committee import add_committee
@@ -42,6 +43,7 @@ def add_history(office: SampleOffice) -> None:
     add_committee(office)
     _send_notice(office)
     _news(office)
+    _paused_webhook(office)
     _upcoming_activities(office)
     _running_activity(office)
     set_up_desk(office)
@@ -233,6 +235,17 @@ def _send_notice(office: SampleOffice) -> None:
     notice = office.post("office-notices", body, office.coordinator)
     office.known["office_notice_id"] = notice["notice_id"]
     office.known["return_id"] = notice["returns"][0]["return_id"]
+
+
+def _paused_webhook(office: SampleOffice) -> None:
+    """Add an endpoint that needs no receiver: the activities published later wait in its list."""
+    office.settle()
+    administrator = office.people["administrator"]
+    body = {"name": "Town website", "url": f"http://127.0.0.1:{free_port()}/"}
+    body |= {"organisation_id": office.organiser.organisation_id}
+    endpoint = office.post("webhooks", body | {"topics": ["activity"]}, administrator)
+    office.post(f"webhooks/{endpoint['endpoint_id']}/pause", {}, administrator)
+    office.known["endpoint_id"] = endpoint["endpoint_id"]
 
 
 def _news(office: SampleOffice) -> None:
