@@ -29,7 +29,8 @@ _WITHOUT_BOOKKEEPING = {"outbox": 0, "commands": 0, "_files": 0}
 _NOT_WITHDRAWN = {"status": {"$ne": "withdrawn"}}
 _FOR_STATES = {
     **_WITHOUT_BOOKKEEPING,
-    **{f"answer.{name}": 0 for name in ("rows", "own_rows", "figures", "own_figures", "counted")},
+    **{f"answer.{name}": 0 for name in ("rows", "own_rows", "parts")},
+    **{f"answer.{name}": 0 for name in ("figures", "own_figures", "counted")},
 }
 
 
@@ -70,6 +71,12 @@ class Returns:
     def of_original(self, notice_id: str, session: ClientSession | None = None) -> list[Return]:
         """Return the open returns of a notice and of all that were passed on from it."""
         return self._find({"original_id": notice_id, **_NOT_WITHDRAWN}, session)
+
+    def has_totals(self, notice_id: str, above: Sequence[str], session: ClientSession) -> bool:
+        """Check whether one of ``above`` has answered, or any recipient has for others too."""
+        totals = [addressed_to(above), {"answer.covers.0": {"$exists": True}}]
+        query = {"original_id": notice_id, "status": "answered", "$or": totals}
+        return self._returns.find_one(query, ["_id"], session=session) is not None
 
     def awaited_from(self, organisation_ids: Sequence[str]) -> list[Return]:
         return self._find({**addressed_to(organisation_ids), "is_awaited": True}, None)

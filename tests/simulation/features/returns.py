@@ -42,6 +42,28 @@ def _below(county, organisation_id):
     return {row["_id"] for row in rows}
 
 
+def _answered_for(county, record):
+    """Return the organisations in an answer. One that moved stays with its collector."""
+    model, home = county.notes(_Model), record.facts["organisation_id"]
+    homes = {
+        row.id: row.facts["organisation_id"]
+        for row in county.things("return")
+        if row.facts["notices"][0] == record.facts["notices"][0]
+    }
+
+    def collected_by(key):
+        answered = (row for row in model.collects.get(key, ()) if row in model.answers)
+        return {unit for row in answered for unit in (homes[row], *model.answers[row].below)}
+
+    below = _below(county, home)
+    covered = {*below}
+    for key, other in homes.items():
+        if other != home and other not in below and home not in _below(county, other):
+            covered -= collected_by(key)
+    merged = county.db.registers["organisations"].distinct("_id", {"successor_id": home})
+    return covered | {*merged} | collected_by(record.id)
+
+
 def _coordinator(county, turn, organisation_id):
     staff = county.staff("coordinator", organisation_id)
     return turn.pick("coordinator", staff if turn.chance("from above", 0.15) else staff[:1])
@@ -107,7 +129,7 @@ def answer(county, turn):
     record, coordinator = _pick_return(county, turn)
     number, model = turn.pick("number", (0, 7, 1200)), county.notes(_Model)
     turn.say(f"{coordinator} answers {record} with {number}")
-    below = _below(county, record.facts["organisation_id"])
+    below = _answered_for(county, record)
     county.call(
         coordinator, f"POST returns/{record.id}/answer", figures={_INDICATOR: f"{number:,}"}
     )

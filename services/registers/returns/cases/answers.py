@@ -150,6 +150,7 @@ def send_back(key: str, reason: str, *, by: Identity, context: Context) -> None:
             raise errors.NoticeWithdrawn if record["status"] == "withdrawn" else errors.NotAnswered
         writes.returns.apply(key, "send_back", {"reason": reason}, by=by)
         context.store.indicators.withdraw_values(key, session)
+        writes.restate_totals(record["original_id"])
         writes.outdate_collectors([record])
         writes.notify_recipients(ReturnRejected, notice, [record], reason=reason)
         tasks = CaseRepository(TASKS, context, session)

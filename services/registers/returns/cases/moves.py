@@ -43,6 +43,7 @@ def _reassign(original_id: str, context: Context, session: ClientSession) -> Non
                 _toggle_collected(writes, row, record)
             if record["_id"] not in parent["collects"]:
                 _toggle_collected(writes, parent, record)
+    writes.restate_totals(original_id)
 
 
 def _toggle_collected(writes: Writes, collector: Return, record: Return) -> None:

@@ -256,6 +256,8 @@ def withdraw_notice(writes: Writes, notice: Notice, by: Principal = SYSTEM) -> N
         answered += (record for record in returns if record["status"] == "answered")
     for record in answered:
         store.indicators.withdraw_values(record["_id"], session)
+    if answered:
+        writes.restate_totals(answered[0]["original_id"])
     writes.outdate_collectors(answered)
     if notice["return_id"]:
         writes.set_values([writes.get_return(notice["return_id"])], passed_on_id=None, collects=[])

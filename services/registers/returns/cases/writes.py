@@ -1,8 +1,9 @@
 """The steps that the use cases of notices and returns share, within one transaction."""
 
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 from contextlib import contextmanager
 from dataclasses import dataclass
+from datetime import datetime
 from typing import Any, cast
 
 from pymongo.client_session import ClientSession
@@ -16,11 +17,13 @@ from services.registers.returns.domain.records import (
     NOTICES_URL,
     RETURNS_URL,
     Answer,
+    Asks,
     Attachment,
     Notice,
     Return,
 )
-from services.registers.returns.domain.sums import sum_figures
+from services.registers.returns.domain.shares import Figures, Position, Shares, covered_ids
+from services.registers.returns.domain.sums import as_text, current_answer, sum_figures
 from services.registers.returns.views.organisations import coordinators_of
 from services.registers.returns.views.tally import indicators_of
 from shared.cases import SYSTEM, CaseRepository, File, Principal
@@ -51,6 +54,10 @@ def uploaded(files: Sequence[File], context: Context) -> Iterator[Uploads]:
 
 def attachments_of(uploads: Uploads) -> list[Attachment]:
     return [cast(Attachment, file["reference"]) for file in uploads.values()]
+
+
+def _tree(organisations: Iterable[Document], path_field: str) -> dict[str, Position]:
+    return {row["_id"]: Position(row[path_field], row.get("successor_id")) for row in organisations}
 
 
 @dataclass(frozen=True)
@@ -132,7 +139,12 @@ class Writes:
         """Store the next version, whose ``content`` has some keys of an Answer, and count it."""
         store, previous, now = self.context.store, record["answer"], self.context.clock()
         organisation = store.copies.known_organisation(record["organisation_id"])
-        within = store.copies.within([organisation["path"]])
+        area = _tree(store.copies.within([organisation["path"]]), "path")
+        has_others = len(area) > 1 or bool(record["collects"])
+        related = (
+            store.returns.of_original(record["original_id"], self.session) if has_others else []
+        )
+        collected = (row["organisation_id"] for row in related if row["_id"] in record["collects"])
         blank: Answer = {
             "version": previous["version"] + 1 if previous else 1,
             "revision": record["revision"] + 1,
@@ -141,7 +153,11 @@ class Writes:
             "day": self.today,
             "is_on_behalf": False,
             "is_own_part": bool(record["collects"]),
-            "covers": [row["_id"] for row in within if row["_id"] != organisation["_id"]],
+            "covers": covered_ids(record, area, related),
+            "parts": {
+                key: {name: as_text(value) for name, value in share.items()}
+                for key, share in Shares(related).parts_of(collected).items()
+            },
             "figures": {},
             "own_figures": {},
             "counted": {},
@@ -155,17 +171,44 @@ class Writes:
         values = {**blank, **content, "uploads": uploads or {}}
         self.returns.apply(record["_id"], "answer", values, by=by)
         if figures := content.get("figures"):
-            store.indicators.put_values(
-                record["_id"],
-                sum_figures([figures]),
-                path=organisation["path"],
-                period=period_asked(self.get_notice(record["notice_id"])["asks"]),
-                is_total=True,
-                at=now,
-                session=self.session,
-                url=f"{RETURNS_URL}/{record['_id']}",
-            )
+            asks = self.get_notice(record["notice_id"])["asks"]
+            self._count(record, sum_figures([figures]), asks, organisation["path"], now)
+            above = organisation["path"].split("/")[1:-2]
+            if has_others or store.returns.has_totals(record["original_id"], above, self.session):
+                self.restate_totals(record["original_id"])
         self._announce_change(record, is_correction=bool(previous) and not record["task_id"])
+
+    def restate_totals(self, original_id: str) -> None:
+        """Rewrite the report's totals for the tree of the year asked about. Idempotent."""
+        copies, asks = self.context.store.copies, self.get_notice(original_id)["asks"]
+        if not asks["indicators"]:
+            return
+        year = int(period_asked(asks).last[:4])
+        returns = self.context.store.returns.of_original(original_id, self.session)
+        organisations = {row["_id"]: row for row in copies.within_year(["/"], year)}
+        tree, shares = _tree(organisations.values(), "year_path"), Shares(returns)
+        for record in returns:
+            if answer := current_answer(record):
+                key = record["organisation_id"]
+                figures = shares.restate(key, tree)
+                differs = figures != sum_figures([answer["figures"]])
+                if differs or record.get("is_restated"):
+                    self._count(
+                        record, figures, asks, organisations[key]["path"], answer["sent_at"]
+                    )
+                    self.set_values([record], is_restated=differs)
+
+    def _count(self, record: Return, figures: Figures, asks: Asks, path: str, at: datetime) -> None:
+        self.context.store.indicators.put_values(
+            record["_id"],
+            figures,
+            path=path,
+            period=period_asked(asks),
+            is_total=True,
+            at=at,
+            session=self.session,
+            url=f"{RETURNS_URL}/{record['_id']}",
+        )
 
     def retract_answer(self, record: Return) -> None:
         """Make a return wait again, because what answered it was undone."""

@@ -85,7 +85,9 @@ class Answer(TypedDict):
     is_own_part: bool
     """Whether the own values were entered as a part to add to the collected ones."""
     covers: list[str]
-    """The organisations that were below this one when it answered."""
+    """The organisations that it answered for: those below it, and those that it collected."""
+    parts: dict[str, dict[str, str]]
+    """The shares of ``figures`` that were collected, by the organisation that entered each."""
     figures: dict[str, str]
     own_figures: dict[str, str]
     counted: dict[str, str]
@@ -137,6 +139,8 @@ class Return(TypedDict):
     """The recipient's copy of the assigned plan item."""
     answer: Answer | None
     sent_back: Rejection | None
+    is_restated: NotRequired[bool]
+    """Whether the work report has other figures than the answer, after a move (see shares.py)."""
 
 
 def no_asks() -> Asks:

@@ -190,6 +190,54 @@ def test_moved_village_stays_in_the_total_that_its_old_town_has_sent(county):
     assert (county.figure("job_posts"), county.tasks("West")) == (36, [])
 
 
+@pytest.mark.parametrize("key", ["job_posts", "womens_groups"])
+@pytest.mark.parametrize(
+    "steps",
+    [
+        "West move East West",
+        "East move West East West",
+        "East West move East West",
+        "West merge East West",
+        "East merge West East",
+        "East West merge Lake West",
+    ],
+)
+def test_report_counts_a_village_once_at_every_step_of_its_move_or_merger(county, key, steps):
+    """Hill answers 30 for East, then moves to West or merges into West's Lake. A name answers."""
+    county.send(indicators=[key], **YEAR)
+    county.pass_on("East")
+    county.pass_on("West")
+    county.answer("Hill", **{key: 30})
+    own, answered = {"East": 1, "West": 5, "Lake": 200}, set()
+    for step in steps.split():
+        if step == "move":
+            county.place("Hill", "West")
+        elif step == "merge":
+            county.merge("Hill", "Lake")
+        elif step == "Lake":  # for both villages; West's total follows when it is sent again
+            county.answer("Lake", **{key: own["Lake"] + 30})
+            assert county.figure(key) == 36
+            answered.add(step)
+            continue
+        else:
+            county.answer(step, **{key: own[step]})
+            answered.add(step)
+        assert county.figure(key) == 30 + sum(own[name] for name in answered), step
+
+
+def test_moved_villages_correction_counts_for_its_new_town_until_it_is_sent_back(county):
+    county.send(indicators=["job_posts"], **YEAR)
+    county.pass_on("East")
+    for name, number in (("Hill", 30), ("East", 1), ("West", 5)):
+        county.answer(name, job_posts=number)
+    county.place("Hill", "West")
+    county.answer("Hill", job_posts=40)
+    assert [county.figure("job_posts", name) for name in ("East", "West", "County")] == [1, 45, 46]
+
+    county.ok("East", f"{county.return_of('Hill')}/send-back", {"reason": "Please check"})
+    assert county.figure("job_posts") == 36  # the totals as the towns sent them
+
+
 def test_english_page_states_the_unit_of_an_own_indicator(county):
     own = {"title": "美丽庭院", "unit": "户", "kind": "amount"}
     created = county.ok("County", "indicators", own | {"organisation_id": county.ids["County"]})
