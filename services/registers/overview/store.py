@@ -36,9 +36,13 @@ class Participation:
         return {row["_id"]: row["who"] for row in rows}
 
     def list_newcomers(self, first_year: int) -> list[Newcomer]:
-        """Return the newcomers of all organisations, from that year on."""
+        """Return the newcomers of all organisations in that year and the next.
+
+        Whoever served in the year before is ruled out first, so that few histories are read.
+        """
+        years = {"$gte": str(first_year - 1), "$lt": str(first_year + 2)}
         stages: list[Document] = [
-            {"$match": {"what": "presence"}},
+            {"$match": {"what": "presence", "day": years}},
             {"$group": {"_id": "$who", "first": {"$min": "$day"}}},
             {"$match": {"first": {"$gte": str(first_year)}}},
         ]
@@ -53,7 +57,7 @@ class Participation:
         stages = [
             {"$match": {"what": "presence", "who": {"$in": ids}}},
             {"$group": {"_id": "$who", "first": {"$min": first}, "days": {"$addToSet": "$day"}}},
-            {"$match": {"first.is_attendance": True}},
+            {"$match": {"first.is_attendance": True, "first.day": {"$gte": str(first_year)}}},
             {"$project": {"_id": 0, "first": 1, "second": second}},
         ]
         return [
