@@ -167,7 +167,9 @@ def _minutes(scope: FigureScope, over: str) -> Counter[str]:
             replace(scope, period=period).row_filter(HOURS),
             rollup_for(HOURS, period),
         )
-        for row in scope.context.store.lines.breakdown(match, over, summed=bool(is_summed)):
+        for row in scope.context.store.lines.breakdown(
+            match, over, ["minutes"], summed=bool(is_summed)
+        ):
             minutes[row[over]] += row["minutes"]
     return minutes
 

@@ -18,6 +18,7 @@ from typing import Any, NamedTuple
 from shared.refusal import Invalid, NotFound
 
 SUM_FIELDS = ("people", "minutes", "fen")
+GROUPED_FIELDS = ("kind", "level")
 SCHEDULED_TYPES = ("session", "course")
 """Row types that exist before they take place, and carry their activity's links."""
 TIMED_TYPES = (*SCHEDULED_TYPES, "learner")
@@ -113,6 +114,31 @@ def rollup_for(figure: Figure, period: Period) -> str | None:
 def is_linked_figure(figure: Figure) -> bool:
     """Check whether the figure can be computed from these per-id sums."""
     return figure.filters.keys() == {"what", "ids"} and figure.timing == "in"
+
+
+def is_plain_sum(figure: Figure) -> bool:
+    """Check whether the figure can be read from its row type's sums by kind and level."""
+    what = figure.filters["what"]
+    return (
+        isinstance(what, str)
+        and what != "reported"
+        and figure.filters.keys() <= {"what", *GROUPED_FIELDS}
+        and (figure.aggregate == "rows" or figure.aggregate.removeprefix("sum:") in SUM_FIELDS)
+    )
+
+
+def value_from_groups(figure: Figure, groups: Iterable[Sums]) -> int:
+    """Compute a plain sum from its row type's groups."""
+    wanted = {
+        name: value if isinstance(value, tuple) else (value,)
+        for name, value in figure.filters.items()
+        if name in GROUPED_FIELDS
+    }
+    return sum(
+        int(group[figure.aggregate.removeprefix("sum:")])
+        for group in groups
+        if all(group["_id"].get(name) in values for name, values in wanted.items())
+    )
 
 
 def completed(sums: Iterable[Sums]) -> list[Sums]:

@@ -9,7 +9,7 @@ A county's year has 184,000 attendance rows but only 10,000 monthly sums. Sessio
 learners are few and are queried by day, so they have no rollups.
 """
 
-from collections.abc import Iterable, Mapping
+from collections.abc import Iterable, Mapping, Sequence
 from typing import Any
 
 from pymongo import ASCENDING, DESCENDING, DeleteOne, IndexModel, InsertOne, ReplaceOne, UpdateOne
@@ -17,6 +17,7 @@ from pymongo.client_session import ClientSession
 
 from services.registers.figures.domain.figures import (
     FOUNDED_TYPES,
+    GROUPED_FIELDS,
     SCHEDULED_TYPES,
     SUM_FIELDS,
     TIMED_TYPES,
@@ -212,6 +213,19 @@ class Lines:
         result = next(iter(self._aggregate(sums or COLLECTION, pipeline)), {"n": 0})
         return int(result["n"])
 
+    def grouped_sums(
+        self, figures: Sequence[Figure], match: Document, sums: str | None
+    ) -> list[Document]:
+        """Group the rows for several plain sums, reading only the fields that they need."""
+        keys = {name for figure in figures for name in GROUPED_FIELDS if name in figure.filters}
+        fields = {figure.aggregate.removeprefix("sum:") for figure in figures} - {"rows"}
+        group = {
+            "_id": {name: f"${name}" for name in sorted(keys)},
+            "rows": {"$sum": "$rows" if sums else 1},
+            **{name: {"$sum": {"$max": [f"${name}", 0]}} for name in sorted(fields)},
+        }
+        return self._aggregate(sums or COLLECTION, [{"$match": match}, {"$group": group}])
+
     def sums_by_key(
         self, filters: Mapping[str, Document], now: str, *, also: Iterable[str] = ()
     ) -> dict[str, list[Document]]:
@@ -284,10 +298,12 @@ class Lines:
         rows = self._aggregate(COLLECTION, pipeline)
         return {(row["_id"]["id"], row["_id"]["day"]): row["n"] for row in rows}
 
-    def breakdown(self, match: Document, over: str, *, summed: bool) -> list[Document]:
-        """Sum rows by month or path (``over``); ``summed`` reads the monthly rollup."""
+    def breakdown(
+        self, match: Document, over: str, fields: Sequence[str], *, summed: bool
+    ) -> list[Document]:
+        """Count rows and sum fields by month or path; ``summed`` reads the monthly rollup."""
         by = "$path" if over == "path" else {"$substrBytes": ["$day", 0, 7]}
-        sums: Document = {name: {"$sum": f"${name}"} for name in SUM_FIELDS}
+        sums: Document = {name: {"$sum": f"${name}"} for name in fields}
         group = {"_id": by, "rows": {"$sum": "$rows" if summed else 1}, **sums}
         pipeline: list[Document] = [{"$match": match}, {"$group": group}]
         rows = self._aggregate(MONTHS if summed else COLLECTION, pipeline)

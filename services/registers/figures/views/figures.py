@@ -23,8 +23,10 @@ from services.registers.figures.domain.figures import (
     Sums,
     completed,
     is_linked_figure,
+    is_plain_sum,
     rollup_for,
     total_goods,
+    value_from_groups,
     value_from_sums,
 )
 from services.registers.figures.domain.indicators import (
@@ -88,19 +90,32 @@ class FigureScope:
         return self._display_value(figure, self._count(figure))
 
     def compute_many(self, figures: Mapping[Name, Figure]) -> dict[Name, float | None]:
-        """Compute several figures by name. Figures of linked ids are batched into a few queries."""
-        batched = {name: figure for name, figure in figures.items() if is_linked_figure(figure)}
-        sums = self.linked_sums([*batched.values()])
+        """Compute several figures by name. Those of linked ids or one row type share queries."""
+        linked = {name: figure for name, figure in figures.items() if is_linked_figure(figure)}
+        sums = self.linked_sums([*linked.values()])
+        known = self._plain_sums(figures) | {
+            name: value_from_sums(figure, completed(sums[figure.filters["ids"]]))
+            for name, figure in linked.items()
+        }
         self.readings(part.key for figure in figures.values() for part in self._parts(figure))
         return {
-            name: self._display_value(
-                figure,
-                value_from_sums(figure, completed(sums[figure.filters["ids"]]))
-                if name in batched
-                else self._count(figure),
-            )
+            name: self._display_value(figure, known[name] if name in known else self._count(figure))
             for name, figure in figures.items()
         }
+
+    def _plain_sums(self, figures: Mapping[Name, Figure]) -> dict[Name, int]:
+        """Compute the plain sums among the figures, with one query for each row type."""
+        batches: dict[tuple[str, str, str | None], dict[Name, Figure]] = defaultdict(dict)
+        for name, figure in figures.items():
+            if is_plain_sum(figure):
+                rollup = rollup_for(figure, self.period)
+                batches[figure.filters["what"], figure.timing, rollup][name] = figure
+        values = {}
+        for (what, timing, rollup), batch in batches.items():
+            match = self.row_filter(Figure(filters={"what": what}, timing=timing))
+            groups = self.context.store.lines.grouped_sums([*batch.values()], match, rollup)
+            values |= {name: value_from_groups(figure, groups) for name, figure in batch.items()}
+        return values
 
     def goods(self, keys: Sequence[str]) -> dict[str, tuple[str, ...]]:
         """Return the names of the goods distributed for each id, largest quantity first."""

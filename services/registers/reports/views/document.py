@@ -150,13 +150,13 @@ def _totals_by(
     )
     lines = report.context.store.lines
     for when, scope in _scopes(report).items():
-        for what in ("session", "presence"):
+        for what, fields in (("session", ["people"]), ("presence", ["people", "minutes"])):
             match = scope.row_filter(Figure(filters={"what": what}))
-            for row in lines.breakdown(match, over, summed=what == "presence"):
+            for row in lines.breakdown(match, over, fields, summed=what == "presence"):
                 _add(totals[name_of(when, row[over])][when], what, row)
     for periods in totals.values():
         for sums in periods.values():
-            sums["hours"] = round(sums["hours"], 1)
+            sums["hours"] = round(sums["hours"] / 60, 1)  # summed as minutes, which is exact
     return totals
 
 
@@ -170,4 +170,4 @@ def _add(sums: JsonDict, what: str, row: JsonDict) -> None:
         sums["guests"] += row["people"]
     else:
         sums["presences"] += row["people"]
-        sums["hours"] = sums["hours"] + row["minutes"] / 60
+        sums["hours"] += row["minutes"]

@@ -130,7 +130,7 @@ class MaterialLoader:
 
     def _category_facts(self) -> dict[str, Fact]:
         facts = {}
-        for kind in {row["kind"] for row in self._totals}:
+        for kind in sorted({row["kind"] for row in self._totals}):
             if (category := _category_name(kind)) in (*self._groups, *self.quoted_ids):
                 rows = [row for row in self._totals if row["kind"] == kind]
                 for name, target, value in (
@@ -163,7 +163,13 @@ class MaterialLoader:
 
     def _owners(self, row: ActivityTotals) -> list[str]:
         """List the plan items and projects that an activity counts towards."""
+        if self._all_linked_ids.isdisjoint(row["ids"]):
+            return []
         return [key for key, ids in self._linked_ids.items() if not ids.isdisjoint(row["ids"])]
+
+    @cached_property
+    def _all_linked_ids(self) -> set[str]:
+        return set[str]().union(*self._linked_ids.values())
 
     @property
     def _store(self) -> Store:

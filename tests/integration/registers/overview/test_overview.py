@@ -62,6 +62,7 @@ def test_retention_judges_only_newcomers_who_have_had_ninety_days(deliver, measu
         "returns on day 90": ("2026-01-01", "2026-04-01"),
         "returns on day 91": ("2026-01-01", "2026-04-02"),
         "has earlier hours": ("2026-01-05", "2026-01-06"),
+        "is back after six years": ("2020-05-01", "2026-01-05", "2026-01-06"),
         "too recent": ("2026-03-01", "2026-03-02"),
         "last February": ("2025-02-01", "2025-02-02", "2026-01-01"),
         "last March": ("2025-03-01",),
@@ -77,6 +78,20 @@ def test_retention_judges_only_newcomers_who_have_had_ninety_days(deliver, measu
     assert (january["count"], january["out_of"]) == (1, 2)
     assert (february["value"], february["too_early"]) == (None, False)
     assert (march["value"], march["too_early"]) == (None, True)
+
+
+def test_report_table_rounds_hours_only_after_adding_the_minutes(deliver, app, visitor):
+    """50 and 67 minutes are 1.95 hours, but their sum as fractions of an hour is slightly more."""
+    other = id_from("other village")
+    place = {"organisation_id": other, "path": f"{VILLAGE_PATH}{other}/", "level": "village"}
+    deliver([event(sample_events.volunteers.OrganisationChanged, **place, status="active")])
+    start = datetime(2026, 3, 1, 1, tzinfo=UTC)
+    first, second = credit("a", start, "li", 50), credit("b", start, "wang", 67)
+    second["data"]["organisation_id"], second["data"]["organisation_path"] = other, place["path"]
+    deliver([first, second])
+    page = visitor(app, "0" * 24, [("coordinator", TOWN_PATH)]).get("/desk/report/2026")
+    rows = [row.select("td")[-1].text.split() for row in page.html.select("tbody tr")]
+    assert rows == [["1.9"], ["1.9"]]
 
 
 def test_leap_day_is_compared_with_the_end_of_february(deliver, measures, clock):
