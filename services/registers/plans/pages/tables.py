@@ -45,11 +45,14 @@ def pages(context: Context) -> Pages:
             _table_rows(context, year), year, selected_organisation(context)["name"]
         )
         about = t(
-            "“建议得分”按完成比例计算，仅供评定参考。无量化目标的工作，完成后计满分，完成前不计分。",
+            "“建议得分”按完成比例计算，仅供评定参考。无量化目标的工作，完成后计满分，完成前不计分。"
+            "打印件和下载的文件另有自评得分、考核得分和备注栏。",
             "Proposed points are based on completion rates and are for guidance only. "
-            "An item without targets earns its full points once completed.",
+            "An item without targets earns its full points once completed. "
+            "Printouts and downloads add columns for your own points and remarks.",
         )
-        return table_response(scores, f"assessment-{year}", _back(year), about=about)
+        name = f"assessment-{year}"
+        return table_response(scores, name, _back(year), about=about, sheet_class="assessment")
 
     return routes
 
