@@ -40,6 +40,8 @@ def import_plan(county, turn):
         "一、家庭建设",
         "1、3月至5月，举办家教讲座6场。",
         "2、开展美丽庭院评比，为100户挂牌。",
+        "时间\t任务",
+        "6月\t走访家庭",
     ]
     years = {"year": year, "end_year": end_year}
     body = {"organisation_id": organisation.id, "text": "\n".join(lines), **years}
@@ -62,7 +64,8 @@ def import_plan(county, turn):
 @feature.action(weight=3)
 def edit_plan(county, turn):
     plan, coordinator = _pick_plan(county, turn)
-    action = turn.pick("action", ("add", "move", "remove and restore", "make an item"))
+    actions = ("add", "move", "remove and restore", "make an item", "insert a table row")
+    action = turn.pick("action", actions)
     turn.say(f"{coordinator} edits {plan}: {action}")
     blocks = county.call(coordinator, f"GET {_url(plan, '/text')}")["blocks"]
     block = "/blocks/" + next(row["block_id"] for row in blocks[::-1] if row["kind"] == "prose")
@@ -72,6 +75,9 @@ def edit_plan(county, turn):
         plan.facts["texts"][-1].append(text)
     elif action == "move":
         county.call(coordinator, f"PATCH {_url(plan, block)}", move="up")
+    elif action == "insert a table row":
+        table = next(row["block_id"] for row in blocks if row["rows"])
+        county.call(coordinator, f"PATCH {_url(plan, f'/blocks/{table}')}", add_row=0)
     elif action == "make an item":
         item = {"title": f"工作{county.step_number}", "first_month": 1, "last_month": 12}
         county.call(coordinator, f"POST {_url(plan, block + '/items')}", **item)
@@ -98,7 +104,8 @@ def read_plan_text(county, turn):
     items = county.call(coordinator, f"GET {_url(plan)}")["items"]
     # A heading without a marker was generated for an item that has no paragraph.
     own = (row for row in blocks if row["marker"] or row["kind"] != "heading")
-    texts = (row["marker"] + row["text"] for row in own)
+    texts = [row["marker"] + row["text"] for row in own]
+    texts += [cell["text"] for block in blocks for row in block["rows"] for cell in row]
     if _characters(texts) != _characters(plan.facts["texts"][-1]):
         county.report(Violation("Not lost", "a plan's text differs from what was saved"))
     placed = sorted(key for row in blocks for key in row["task_ids"])

@@ -52,6 +52,16 @@ class OfficialDocument:
         self._width = _set_up_pages(self._document, landscape)
         self._add(title, "Title")
 
+    def move_title_down(self) -> None:
+        """Put the title below what was added so far, such as a letterhead."""
+        title, *others = self._document.paragraphs
+        if others:
+            self._document.element.body.sectPr.addprevious(title._element)
+
+    def title(self, text: str) -> None:
+        """Add the title of a paper that this one issues."""
+        self._add(text, "Title").paragraph_format.page_break_before = True
+
     def addressee(self, text: str) -> None:
         self._add(text, "Body Text").paragraph_format.first_line_indent = 0
 

@@ -104,12 +104,18 @@ class NewPlanBlock(Input):
 
 
 class ChangedPlanBlock(Input):
-    """New values of a block. A table takes ``cells``, its full grid. ``move`` applies last."""
+    """New values of a block. A table takes ``cells``, its full grid.
+
+    ``add_row`` then adds an empty row below the row of that index, counted from 0, and
+    ``remove_row`` removes an empty one. ``move`` applies last.
+    """
 
     marker = Prose(min=0, max=30)
     text = Prose(min=0, max=MAX_CHARACTERS)
     style = _style()
     cells = fields.List(fields.List(Prose(min=0, max=MAX_CHARACTERS)))
+    add_row = fields.Integer(validate=validate.Range(min=0))
+    remove_row = fields.Integer(validate=validate.Range(min=0))
     move = fields.String(load_default=None, validate=validate.OneOf(("up", "down")))
 
 

@@ -34,6 +34,8 @@ class BlockChange(TypedDict, total=False):
     text: str
     style: str
     cells: list[list[str]]
+    add_row: int
+    remove_row: int
 
 
 class ItemChoice(TypedDict, total=False):
@@ -85,7 +87,7 @@ class PlanEditor:
     def edit(self, key: str, values: BlockChange, direction: str | None = None) -> None:
         """Change a block, and then move it "up" or "down" if a direction is given.
 
-        Raises NoSuchBlock, TableShapeWrong, CannotMove, PlanTooLong.
+        Raises NoSuchBlock, TableShapeWrong, NoSuchRow, RowNotEmpty, CannotMove, PlanTooLong.
         """
 
         def change(plan: StoredPlan, _: ClientSession) -> None:
@@ -193,6 +195,10 @@ def _apply(block: TextBlock, values: BlockChange) -> None:
         for row, texts in zip(block["rows"], cells, strict=True):
             for cell, text in zip(row, texts, strict=True):
                 cell["text"] = text
+    if "add_row" in values:
+        document.add_row(block, values["add_row"])
+    if "remove_row" in values:
+        document.remove_row(block, values["remove_row"])
     if block["rows"] or (block["kind"] == ITEM and not values.get("text")):
         return
     if block["kind"] == ITEM:

@@ -72,6 +72,20 @@ class TableShapeWrong(Invalid):
     en = "Edit a table cell by cell, with the same rows and columns. A paragraph has no cells."
 
 
+class NoSuchRow(Invalid):
+    """Raised when a block has no table row of the given number."""
+
+    zh = "表格中没有这一行，请重新选择。"
+    en = "The table has no such row. Choose another."
+
+
+class RowNotEmpty(Invalid):
+    """Raised when removing a table row would lose text, or leave the table without rows."""
+
+    zh = "只能删除空行，请先清空该行各格。要删除整个表格，请选“删除该段”。"
+    en = "Only an empty row can be removed. Clear its cells first, or remove the whole table."
+
+
 class Span(NamedTuple):
     """The year of an annual plan, or the first and last year of a longer one."""
 
@@ -365,6 +379,38 @@ def remove(blocks: list[TextBlock], key: str) -> None:
     blocks[index_of(blocks, key)]["is_removed"] = True
     for block in removed[:-_MAX_REMOVED]:
         blocks.remove(block)
+
+
+def add_row(block: TextBlock, above: int) -> None:
+    """Add an empty table row below another. A cell merged across both sides grows.
+
+    Raises NoSuchRow.
+    """
+    rows = block["rows"]
+    if above >= len(rows):
+        raise NoSuchRow(field="row")
+    for cell in _merged_into(rows, above + 1):
+        cell["rows"] += 1
+    rows.insert(above + 1, [TableCell(text="", columns=1, rows=1) for _ in rows[above]])
+
+
+def remove_row(block: TextBlock, index: int) -> None:
+    """Remove an empty table row. Raises NoSuchRow, RowNotEmpty."""
+    rows = block["rows"]
+    if index >= len(rows):
+        raise NoSuchRow(field="row")
+    if len(rows) == 1 or any(cell["text"] for cell in rows[index]):
+        raise RowNotEmpty(field="row")
+    for cell in _merged_into(rows, index):
+        cell["rows"] -= 1
+    del rows[index]
+
+
+def _merged_into(rows: Sequence[Sequence[TableCell]], index: int) -> list[TableCell]:
+    """Return the cells of earlier rows that reach into a row."""
+    return [
+        cell for top, row in enumerate(rows[:index]) for cell in row if top + cell["rows"] > index
+    ]
 
 
 def copied_text(

@@ -10,10 +10,10 @@ _TRAINING = re.compile("培训|轮训|学员|course|train", re.IGNORECASE)
 _VOLUNTEERS = re.compile("志愿者|volunteer", re.IGNORECASE)
 _CHANGE = re.compile("招募|发展|新增|注册|recruit", re.IGNORECASE)
 _ABOUT = re.compile("宣传|宣讲|讲座|培训|志愿者")  # 两癌筛查宣传 screens nobody
-_LEVEL = re.compile("达到|保持|稳定在|提[高升][到至]")
+_LEVEL = re.compile("达到|保持|稳定在|(?:提[高升]|发展|增加|扩大)[到至]")
 _NOISE = re.compile(r"[“”\"'‘’\s]")
 _NAME_ENDING = re.compile("[(（].*|(?<=..)(?:[人户场次个总]?数量?|金额|总额)$")
-_BEFORE_NAME = re.compile("^(?:.*(?:建成|新建|创建|期间|[月底]前|半年|季度)|其中)(?=..)|[“”]")
+_BEFORE_NAME = re.compile("^(?:.*(?:建成|新建|创建|期间|前夕|[月底]前|半年|季度)|其中)(?=..)|[“”]")
 _SYNONYMS = {
     "legal_aid": "法律(?:援助|救助|帮助)",
     "mediated": "调[解处]|化解.{0,8}(?:纠纷|矛盾)",
@@ -105,13 +105,15 @@ def _score(indicator: Measure, wording: Wording) -> int:
 
 
 def _counted_measure(target: TargetProposal) -> Measure | None:
-    words, unit = target.source.words, target.unit
+    words, unit = f"{target.subject} {target.source.words}", target.unit
     is_training, is_people = _TRAINING.search(words), unit in ("人", "人次", "名")
     if is_people and _VOLUNTEERS.search(target.subject) and not is_training:
         is_serving = unit != "人次" and not _CHANGE.search(words)
         return Measure("volunteers", "", unit, adds_up=False) if is_serving else None
     if is_training and (is_people or unit in ("期", "班", "场", "场次", "次")):
         return Measure("learners" if is_people else "courses", "", unit, adds_up=True)
-    if unit in ("场", "场次") or (unit in ("次", "期") and re.search("活动|讲座|宣讲", words)):
+    if unit in ("场", "场次") or (
+        unit in ("次", "期") and re.search("活动|讲座|宣讲|志愿服务", words)
+    ):
         return Measure("sessions", "", unit, adds_up=True)
     return Measure("people", "", unit, adds_up=True) if unit == "人次" else None

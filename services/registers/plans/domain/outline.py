@@ -121,6 +121,7 @@ class TargetProposal(NamedTuple):
     qualifiers: tuple[str, ...] = ()  # as typed: 力争, 不少于, 每年, 每村, 到2025年
     is_yearly: bool = False  # 每年
     by_year: int | None = None  # 到2025年
+    quantity: str = ""  # the number and unit as typed: 1.2万人次
 
 
 class Outline(NamedTuple):

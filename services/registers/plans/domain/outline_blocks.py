@@ -7,7 +7,7 @@ from typing import NamedTuple
 
 from services.registers.plans.domain.outline import Block, Paragraph
 from services.registers.plans.domain.outline_dates import is_schedule
-from services.registers.plans.domain.outline_frame import mark_closing, split_opening
+from services.registers.plans.domain.outline_frame import mark_closing, split_cover, split_opening
 from services.registers.plans.domain.outline_markers import (
     OUTERMOST,
     SECTION_STYLES,
@@ -15,17 +15,25 @@ from services.registers.plans.domain.outline_markers import (
     find_markers,
     is_contents_line,
 )
-from services.registers.plans.domain.outline_text import has_chinese, mask_quotes, width_of
+from services.registers.plans.domain.outline_text import (
+    has_chinese,
+    is_page_number,
+    mask_quotes,
+    width_of,
+)
 
 _BARE = "bare"
 _MAX_HEADING, _MAX_BARE_HEADING = 90, 50  # printed widths
-_STOCK_HEADING = re.compile(
+STOCK_HEADING = re.compile(
     "指导思想|(?:总体|工作)(?:要求|思路|目标)|基本原则|主要(?:目标|任务|工作|措施)|目标任务"
     "|重点(?:工作|任务)|(?:保障|工作|具体)措施|(?:具体|时间|活动|工作|月度|进度)安排"
     "|(?i:schedule|timetable|calendar)"
 )
-_HEAD_END = re.compile(r"[。:!]|\.(?= )|(?<=[^\x00-\x7f]) (?=[^\x00-\x7f]|20)")
+_HEAD_END = re.compile(
+    r"[。!]|(?<!第.阶段)(?<!第.步):|\.(?= )|(?<=[^\x00-\x7f]) (?=[^\x00-\x7f]|20)"
+)
 _SCHEDULE_LEAD = re.compile(r"(?:^|(?<=[。; ]))([^。;:,]{2,24}?)(?::|(?<=[月份度年)]) )")
+_AFTER_SENTENCE = re.compile("(?<=。)(?![”’）)])")
 _ANNOUNCES = re.compile("如下|以下|下列|(?i:as follows)")
 _ENDS_INTRODUCTION = re.compile("如下|以下(?![。，])|下列|制[定订]本|(?i:as follows)")
 _PREAMBLE = re.compile("^(?:为|根据|按照|[0-9]{4}年|新的一年)|制[定订]|如下")
@@ -71,7 +79,8 @@ class _Levels:
 
 def divide(paragraphs: Sequence[Paragraph]) -> list[Block]:
     """Return blocks that hold all the text of the paragraphs, in order."""
-    opening, rest = split_opening(paragraphs)
+    cover, rest = split_cover(paragraphs)
+    opening, rest = split_opening(rest)
     pieces = list(_cut(mark_closing(rest)))
     levels, body = _Levels(), []
     is_scheduled = False
@@ -86,7 +95,7 @@ def divide(paragraphs: Sequence[Paragraph]) -> list[Block]:
             body += _split_heading(piece, _END if is_outside else following, level)
         if body[-1].kind in ("schedule", "heading"):
             is_scheduled = is_schedule(body[-1].text)
-    return opening + _mark_introduction(body)
+    return cover + opening + _mark_introduction(body)
 
 
 def _cut(parts: Sequence[Paragraph | Block]) -> Iterator[_Piece]:
@@ -141,12 +150,13 @@ def _is_bare_heading(piece: _Piece, following: _Piece, *, is_scheduled: bool) ->
     block, below = piece.block, following.block
     if piece.style or piece.styled_level or block.kind != "prose" or block.is_run_in:
         return False
-    if width_of(block.text) > _MAX_BARE_HEADING or below.kind in ("date", "signature"):
+    is_too_long = width_of(block.text) > _MAX_BARE_HEADING
+    if is_too_long or is_page_number(block.text) or below.kind in ("date", "signature"):
         return False
     text = mask_quotes(block.text).removesuffix(":")
     if re.search("[。;:!?]|[.,]$", text) or _ANNOUNCES.search(text) or is_contents_line(text):
         return False
-    if len(text) <= 12 and _STOCK_HEADING.search(text):
+    if len(text) <= 12 and STOCK_HEADING.search(text):
         return True
     if is_scheduled or below.kind == "schedule":
         return False
@@ -172,20 +182,21 @@ def _split_heading(piece: _Piece, following: _Piece, level: int) -> list[Block]:
     has_text_below = below.kind in ("prose", "table", "schedule")
     is_open = not text.endswith(("。", ".", "；", ";"))
     is_section = piece.style in SECTION_STYLES
+    is_lead = is_open or (is_section and end == len(text))
     is_parent = has_text_below and following.style not in SECTION_STYLES
     if below.kind == "schedule":  # which usually begins the next month of a list
-        is_parent = bool(_STOCK_HEADING.search(text))
+        is_parent = bool(STOCK_HEADING.search(text))
     if piece.style in OUTERMOST:
         is_heading = is_open or has_text_below
     else:
-        is_heading = (is_section and is_open) or (is_parent and (is_open or below.is_run_in))
+        is_heading = (is_section and is_open) or (is_parent and (is_lead or below.is_run_in))
     return [heading if is_heading and width_of(text) <= _MAX_HEADING else block]
 
 
 def _heading_length(text: str) -> int:
     """Return the length of a short first sentence that can serve as a heading, or 0."""
     masked = mask_quotes(text[:200])
-    stock = _STOCK_HEADING.match(masked)
+    stock = STOCK_HEADING.match(masked)
     if (
         stock
         and has_chinese(stock[0])
@@ -211,8 +222,8 @@ def _mark_introduction(body: list[Block]) -> list[Block]:
     elif count == len(body) or body[count].kind in ("signature", "date", "schedule"):
         count = int(count > 0 and bool(_PREAMBLE.search(body[0].text)))
     if count == 1 and all(block.kind in ("signature", "date") for block in body[1:]):
-        first, stop, rest = body[0].text.partition("。")  # a whole plan in one paragraph
-        if rest.strip():
-            prose = Block("prose", rest.strip(), is_run_in=True)
-            return [Block("introduction", first + stop), prose, *body[1:]]
+        # A whole plan in one paragraph: each sentence after the first is a piece of work.
+        first, *others = (text.strip() for text in _AFTER_SENTENCE.split(body[0].text))
+        prose = [Block("prose", text, is_run_in=True) for text in others if text]
+        return [Block("introduction", first), *prose, *body[1:]]
     return [block._replace(kind="introduction") for block in body[:count]] + body[count:]

@@ -14,29 +14,32 @@ _ENGLISH_MONTHS = (
 _NAME = "|".join(f"{name}|{name[:3]}" for name in _ENGLISH_MONTHS)
 _MONTH = "1[0-2]|0?[1-9]|十[一二]?|[一二三四五六七八九元]"
 _DAY = "(?:[0-9]{1,2}|[一二三四五六七八九十]{1,3})"
-_PART = rf"份?(?: ?{_DAY}(?:[-~至]{_DAY})?[日号]|[上中下]{{1,2}}旬|[初底末])?"
+_PART = rf"份?(?: ?{_DAY}(?: ?[-~至] ?{_DAY})? ?[日号]|[上中下]{{1,2}}旬|[初底末])?"
 _TO = " ?(?:[-~]{1,2}|至|到) ?"
 _YEAR = "(?:19|20)[0-9]{2}"
 _ORDINALS = ("first", "second", "third", "fourth")
 _PERIOD = re.compile(
     rf"(?<![0-9.一二三四五六七八九十每])(?P<by>\b(?:[Bb]y|[Bb]efore) (?:the end of )?)?"
     rf"(?:(?P<year>{_YEAR}) ?年 ?)?(?:"
-    rf"(?:(?P<first>{_MONTH}) ?(?:月{_PART})?(?P<link>{_TO}|、)"
+    rf"(?:(?P<first>{_MONTH}) ?(?:月{_PART})?(?P<link>{_TO}|[、.])"
     rf"(?:(?P<next>[次明翌来]年)|(?P<end_year>{_YEAR})年)?)?(?P<last>{_MONTH}) ?月{_PART}"
     rf"|第?(?:(?P<first_quarter>[1-4一二三四])(?:季度)?(?:{_TO}|、)第?)?(?P<quarter>[1-4一二三四])季度[末底]?"
-    rf"|(?P<half>[上下])半年|(?P<whole>全年(?![龄级])|\b(?:[Aa]ll|[Tt]hroughout the) year\b)"
+    rf"|(?P<half>[上下])半年|(?P<whole>全年(?![龄级])|常年(?![法顾])"
+    rf"|\b(?:[Aa]ll|[Tt]hroughout the) year\b)"
     rf"|(?P<year_end>(?:(?<=年)|(?<![0-9_xX])年)(?:[底末]|内(?!容)))"
     rf"|\b(?:(?P<first_name>{_NAME})(?: ?[-~] ?| to ))?(?P<name>{_NAME})\b(?: (?P<in>{_YEAR}))?"
     rf"|\bQ(?P<q>[1-4])\b|\b(?i:(?P<nth>{'|'.join(_ORDINALS)}) quarter)\b"
     rf")(?P<edge>[以之]?前(?!往)|起(?!草)|开始|以后|以来)?"
 )
+_IN_DIGITS = rf"(?:({_YEAR})[-./])?(1[0-2]|0?[1-9])(?:[-./]([0-3]?[0-9]))?"
+_DIGIT_PERIOD = re.compile(rf"{_IN_DIGITS}(?:{_TO}{_IN_DIGITS})?(前)?")
 _PAST = re.compile("(?:去|上|前|历|往)年?$")
 _LABEL = r"(?:完成|活动|实施|起止)?(?:时间|时限|期限|月份)(?:安排)?|[Ww]hen|[Dd]eadline|[Dd]ue"
 _LABELLED = re.compile(rf"(?:{_LABEL}) ?: ?$")
 _AROUND_PERIODS = re.compile(
-    rf"{_LABEL}|第.阶段|主要|重点|工作|活动|安排|计划|任务|完成|[ :()【】\[\]、,。.和及]"
+    rf"{_LABEL}|第.阶段|主要|重点|工作|活动|安排|计划|任务|完成|[ :()【】\[\]、,。.和及于]"
 )
-_ANY_YEAR = rf"(?<![0-9〔\[])({_YEAR})(?:年?{_TO}({_YEAR}))?(?![0-9〕\]])"
+_ANY_YEAR = rf"(?<![0-9〔\[])({_YEAR})(?: ?年?{_TO}({_YEAR}))?(?![0-9〕\]])"
 _TITLE_YEARS = re.compile(_ANY_YEAR)
 _PLANNED_YEARS = (
     re.compile(rf"规划期限?[为是:]?{_ANY_YEAR}"),
@@ -72,6 +75,24 @@ def find_periods(text: str) -> list[Period]:
     return periods
 
 
+def read_digit_period(text: str) -> Period | None:
+    """Read a cell of a time column that has only digits: 2026.10, 4.15-5.20.
+
+    A lone 1.5 or 3-6 is not read, because it may be a length of time.
+    """
+    if not (match := _DIGIT_PERIOD.fullmatch(fold(text[:40]))):
+        return None
+    year, month, day, end_year, end_month, end_day, edge = match.groups()
+    if not (year or (day and end_day)) or (end_month and day and not end_day):
+        return None
+    first, last = int(month), int(end_month or month)
+    ends_next_year = last < first or bool(year and end_year and end_year > year)
+    is_deadline = edge and not end_month
+    return Period(
+        *match.span(), None if is_deadline else first, last, int(year or 0) or None, ends_next_year
+    )
+
+
 def is_schedule(text: str) -> bool:
     """Return whether a text only names a time: 1~2月, （第一季度）, 完成时限：年底前."""
     if len(text) > 40:
@@ -105,6 +126,8 @@ def _years_in(block: Block, at: int, patterns: Sequence[re.Pattern[str]]) -> Yea
 def _read(match: re.Match[str]) -> Iterator[Period]:
     first, last = _read_months(match)
     year = int(match["year"] or match["in"] or 0) or None
+    if match["link"] == "." and first and last != first + 1:  # 3.8月 names no two months
+        return
     if match["link"] == "、" and first and last != first + 1:  # 3、9月 are two periods
         yield Period(*match.span(), first, first, year)
         first = last

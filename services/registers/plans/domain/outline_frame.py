@@ -1,12 +1,12 @@
-"""Recognise what surrounds a plan's body: title, addressee, signature and date."""
+"""Recognise what surrounds a plan's body: cover note, title, contents, addressee and signature."""
 
 import re
 from collections.abc import Sequence
 
-from services.registers.plans.domain.outline import Block, Paragraph
+from services.registers.plans.domain.outline import Block, BlockKind, Paragraph
 from services.registers.plans.domain.outline_dates import is_schedule
 from services.registers.plans.domain.outline_markers import leading_marker
-from services.registers.plans.domain.outline_text import fold, width_of
+from services.registers.plans.domain.outline_text import fold, is_page_number, width_of
 
 _PLAN_WORD = re.compile(
     r"计划|計劃|规划|規劃|要点|方案|安排|思路|纲要|通知|(?i:\bplan\b|programme)"
@@ -14,7 +14,8 @@ _PLAN_WORD = re.compile(
 _LETTERHEAD = re.compile(r"^附件? ?[0-9一二三四五]{0,2}:?$|文件$|[〕\])] ?第?[0-9]{1,4} ?号$")
 _SUBTITLE = re.compile(r"\([^()]{2,30}\)|--.{2,40}")
 _RUN_IN_TITLE = re.compile(
-    r"[^,。;:]{2,40}?(?:工作计划|工作要点|规划|实施方案)(?: ?\([^()]{2,20}\))?(?![,。;:、》”的如])"
+    r"[^,。;:]{2,40}?(?:工作(?:计划|要点|打算)|规划|实施方案)"
+    r"(?: ?\([^()]{2,20}\))?(?![,。;:、》”的如])"
 )
 _ADDRESSEE = re.compile(
     r"(?:各[^。:]{1,80}|[^。:,]{1,20}(?:妇联|联合会|党委|政府|单位)):|(?:To:?|Dear) [^.]{1,60}[:,]$"
@@ -31,8 +32,35 @@ _OFFICE = (
     r"|Federation|Committee|Association)(?:\([盖公]?章\))?"
 )
 _DATE_LINE, _OFFICE_LINE = re.compile(_DATE), re.compile(_OFFICE)
+_OTHER_OFFICE = re.compile(  # which counts only above a date
+    r"[^。,;:!?.、]{1,24}(?:社区|街道|支部|[团党工]委|政府|中心|小学|中学|[一二三四五附]中|[村镇乡校会局厅])"
+)
+_COVER_NOTE = re.compile("[印转下]发给?你们|现予印发")
+_CONTENTS = re.compile(r"目\s*录")
 _SIGNED = re.compile(rf"(?:^|(?<=。)) *({_OFFICE})\s*({_DATE})$")
 _AFTERWORD = re.compile(r"附件|附表|抄送|抄报|\(此件|\[[0-9]")
+
+
+def split_cover(paragraphs: Sequence[Paragraph]) -> tuple[list[Block], list[Paragraph]]:
+    """Return the blocks of a notice that issues the plan below it, and the plan's paragraphs."""
+    note = next((at for at, line in enumerate(paragraphs[:8]) if _COVER_NOTE.search(line.text)), -1)
+    for end in range(note + 1, note + 8) if note >= 0 else ():
+        lines = paragraphs[end : end + 4]
+        if not lines or leading_marker(lines[0].text) or lines[0].rows:
+            break
+        is_signed = _is_office(lines[0]) and any(map(_is_date, lines))
+        if not (is_signed or _is_date(lines[0]) or _is_aside(lines[0])) and _count_title_lines(
+            lines
+        ):
+            blocks, rest = split_opening(paragraphs[:end])
+            for part in mark_closing(rest):
+                if isinstance(part, Block):
+                    blocks.append(part)
+                else:
+                    kind: BlockKind = "prose" if _is_aside(part) else "introduction"
+                    blocks.append(Block("table" if part.rows else kind, part.text, rows=part.rows))
+            return blocks, list(paragraphs[end:])
+    return [], list(paragraphs)
 
 
 def split_opening(paragraphs: Sequence[Paragraph]) -> tuple[list[Block], list[Paragraph]]:
@@ -49,6 +77,9 @@ def split_opening(paragraphs: Sequence[Paragraph]) -> tuple[list[Block], list[Pa
             blocks.append(Block("title", _take(rest, title.end())))
     if blocks and rest[1:] and rest[0].text.endswith("日") and _is_date(rest[0]):
         blocks.append(Block("date", rest.pop(0).text))
+    count = _count_contents_lines(rest)
+    blocks += [Block("introduction", line.text) for line in rest[:count]]
+    del rest[:count]
     addressee = _ADDRESSEE.match(fold(rest[0].text[:100])) if rest else None
     if addressee and not _ANNOUNCES.search(addressee[0]) and not leading_marker(addressee[0]):
         blocks.append(Block("addressee", _take(rest, addressee.end())))
@@ -60,12 +91,15 @@ def mark_closing(paragraphs: Sequence[Paragraph]) -> list[Paragraph | Block]:
     lines = [part for paragraph in paragraphs for part in _split_signature(paragraph)]
     marked: list[Paragraph | Block] = list(lines)
     for at, line in enumerate(lines):
-        is_last = at + 1 == len(lines) or bool(_AFTERWORD.match(fold(lines[at + 1].text[:4])))
+        is_last = at + 1 == len(lines) or _is_aside(lines[at + 1])
         if _is_date(line):
             is_signed = at > 0 and _is_office(lines[at - 1])
             if not (is_last or is_signed):
                 continue
             marked[at] = Block("date", line.text)
+            name = lines[at - 1].text if at else ""
+            if _OTHER_OFFICE.fullmatch(fold(name[:60])) and not leading_marker(name):
+                marked[at - 1] = Block("signature", name)
         elif is_last and _is_office(line):
             marked[at] = Block("signature", line.text)
         else:
@@ -99,6 +133,23 @@ def _count_title_lines(lines: Sequence[Paragraph]) -> int:
         if _PLAN_WORD.search(text):
             count = at + 1
     return count
+
+
+def _count_contents_lines(lines: Sequence[Paragraph]) -> int:
+    """Return the length of a table of contents, which ends where its first entry recurs."""
+    if len(lines) < 3 or not _CONTENTS.fullmatch(lines[0].text):
+        return 0
+    first = "".join(lines[1].text.split())
+    for at, line in enumerate(lines[2:], 2):
+        if line.rows or "。" in line.text:
+            break
+        if "".join(line.text.split()) == first:
+            return at
+    return 0
+
+
+def _is_aside(line: Paragraph) -> bool:
+    return bool(_AFTERWORD.match(fold(line.text[:4]))) or is_page_number(line.text)
 
 
 def _is_date(line: Paragraph) -> bool:

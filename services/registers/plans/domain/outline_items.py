@@ -11,25 +11,33 @@ from services.registers.plans.domain.outline import (
     Months,
     Source,
 )
+from services.registers.plans.domain.outline_blocks import STOCK_HEADING
 from services.registers.plans.domain.outline_dates import find_periods, is_schedule
 from services.registers.plans.domain.outline_markers import is_contents_line
 from services.registers.plans.domain.outline_targets import find_targets
-from services.registers.plans.domain.outline_text import fold, has_chinese, mask_quotes
+from services.registers.plans.domain.outline_text import (
+    fold,
+    has_chinese,
+    is_page_number,
+    mask_quotes,
+)
 
 _REVIEW = re.compile(
     "回顾|工作总结$|(?:主要|取得的?)(?:成[绩效就])|存在的?(?:问题|不足)|发展(?:基础|现状)|基本情况|背景"
-    "|(?i:^background|^review of)"
+    "|^(?:去年|上年|过去).{0,8}工作|(?i:^background|^review of)"
 )
+_YEAR_OF_SECTION = re.compile("(20[0-9]{2}) ?年(?![-~至—])")
 _PRINCIPLES = re.compile(
-    "指导思想|指導思想|总体(?:要求|思路)|基本原则|工作(?:要求|思路)|^前 *言|^目 *录|结束语|^附 *则"
-    "|(?i:^introduction|principles)"
+    "指导思想|指導思想|(?:总体|工作)(?:要求|思路)|(?:几点|有关)要求|基本原则|结束语"
+    r"|^前\s*言|^目\s*录|^附\s*则|^附件[:：]$|(?i:^introduction|principles)"
 )
 _REMARK = re.compile(
     r"总之|综上|特此|以上|附件|附表|抄[送报]|备?注:|联系(?:人|电话)"
     r"|\(此件|\[[0-9]|-? ?[0-9]{1,3} ?-?$"
 )
 _CLOSING = re.compile(
-    "本(?:规划|计划|方案|要点|纲要|意见|办法|细则|通知)[^。]{0,30}(?:起(?:实施|施行|执行|生效)|解释)"
+    "本(?:实施|工作|行动)?(?:规划|计划|方案|要点|纲要|意见|办法|细则|通知)"
+    "[^。]{0,30}(?:起(?:实施|施行|执行|生效)|解释)"
     "|未尽事宜|[此请]?[予以]?遵照执行|This plan (?:takes effect|comes into)"
 )
 _DETAIL = re.compile(r"\(?(?:责任|牵头|配合|负责|承办|地点|对象|内容|目标)[^:。,]{0,4}:")
@@ -89,7 +97,7 @@ def find_months(sources: Sequence[Source]) -> Months | None:
     return Months(period.first, period.last, source, period.year, period.ends_next_year)
 
 
-def find_reviews(blocks: Sequence[Block]) -> set[int]:
+def find_reviews(blocks: Sequence[Block], first_year: int | None) -> set[int]:
     """Return the blocks of the sections that look back. They hold no items and no targets."""
     reviews, level = set(), 0
     for at, block in enumerate(blocks):
@@ -97,7 +105,9 @@ def find_reviews(blocks: Sequence[Block]) -> set[int]:
             level = 0
         is_short_heading = block.kind == "heading" and len(block.text) <= 20
         is_work = re.match("做好|开展|完成|搞好|进行", block.text)
-        if not level and is_short_heading and not is_work and _REVIEW.search(block.text):
+        year = _YEAR_OF_SECTION.match(block.text)
+        is_past = _REVIEW.search(block.text) or (year and int(year[1]) < (first_year or 0))
+        if not level and is_short_heading and not is_work and is_past:
             level = block.level
         if level:
             reviews.add(at)
@@ -122,7 +132,7 @@ def find_items(blocks: Sequence[Block]) -> Iterator[ItemProposal]:
                 for below in part.paragraphs
                 if not part.has_numbered_parts or _has_targets(blocks, below)
             ]
-        elif is_section and len(part.paragraphs) > 1 and not block.marker[:1].isdigit():
+        elif is_section and _only_groups(block, part.paragraphs):
             chosen = part.paragraphs
         else:
             part.last = max(below.last for below in (part, *part.paragraphs))
@@ -130,6 +140,13 @@ def find_items(blocks: Sequence[Block]) -> Iterator[ItemProposal]:
         for item in chosen:
             if (text := blocks[item.first].text) and not _CLOSING.match(text):
                 yield _propose(blocks, item)
+
+
+def _only_groups(heading: Block, paragraphs: Sequence[_Part]) -> bool:
+    """Return whether a section's work is named by its paragraphs rather than its heading."""
+    if paragraphs and STOCK_HEADING.fullmatch(heading.text.rstrip("：:")):
+        return True
+    return len(paragraphs) > 1 and not heading.marker[:1].isdigit()
 
 
 def _has_targets(blocks: Sequence[Block], part: _Part) -> bool:
@@ -144,6 +161,8 @@ def _gather_parts(blocks: Sequence[Block]) -> list[_Part]:
     schedule, schedule_depth = None, 0
     trailing = _find_trailing_schedules(blocks)
     for at, block in enumerate(blocks):
+        if is_page_number(block.text) and not block.marker:
+            continue
         if latest and (at in trailing or _continues(block, blocks[latest.first], len(above))):
             latest.last = at
         elif block.level:
@@ -199,17 +218,17 @@ def _continues(block: Block, first: Block, depth: int) -> bool:
         is_item = depth > 1 or first.marker[:1].isdigit()
         is_step = block.is_run_in and block.marker[-1] in "是要" and first.marker[-1:] not in "是要"
         return is_step and is_item and block.level > first.level > 0
-    return block.is_run_in or bool(_DETAIL.match(fold(block.text[:12])))
+    return (block.is_run_in and first.level > 0) or bool(_DETAIL.match(fold(block.text[:12])))
 
 
 def _find_trailing_schedules(blocks: Sequence[Block]) -> set[int]:
-    """Return the schedule lines that follow their work: labelled, or in a list that ends in one."""
+    """Return the schedule lines that follow their work: deadlines, or a list that ends in one."""
     trailing: set[int] = set()
     run: list[int] = []
     for at, block in enumerate([*blocks, Block("date", "")]):
         if block.kind == "schedule":
             run.append(at)
-            if _is_labelled(block.text):
+            if _is_labelled(block.text) or block.text.rstrip("。").endswith("完成"):
                 trailing.add(at)
         elif run and (
             block.kind in ("signature", "date")

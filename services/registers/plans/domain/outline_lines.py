@@ -7,7 +7,7 @@ from itertools import groupby, pairwise
 from services.registers.plans.domain.outline import Cell, Paragraph
 from services.registers.plans.domain.outline_dates import is_schedule
 from services.registers.plans.domain.outline_markers import is_contents_line, leading_marker
-from services.registers.plans.domain.outline_text import fold, width_of
+from services.registers.plans.domain.outline_text import fold, is_page_number, width_of
 
 _MIN_WRAP, _MAX_WRAP = 36, 160
 _MAX_PASTED_COLUMNS = 30
@@ -70,11 +70,12 @@ def _wrap_width(lines: Sequence[Paragraph]) -> float | None:
 
 
 def _starts_paragraph(text: str) -> bool:
-    marker = leading_marker(text)
+    marker, lead = leading_marker(text), re.split("[:：]", text[:41])[0]
     return (
         text.startswith(("\u3000", "  ", "\t", "\xa0"))
         or bool(marker and not (marker.is_doubtful and not marker.style.startswith("decimal")))
-        or is_schedule(re.split("[:：]", text[:41])[0])
+        or is_page_number(text)
+        or (is_schedule(lead) and "完成" not in lead[2:])  # 6月底前完成 ends a sentence
     )
 
 

@@ -9,6 +9,7 @@ from services.registers.plans.domain.outline_dates import find_periods, is_sched
 from services.registers.plans.domain.outline_text import (
     fold,
     has_chinese,
+    is_page_number,
     mask_quotes,
     read_whole_number,
 )
@@ -24,15 +25,15 @@ _ANYWHERE = (
     rf"(?P<han>{_HAN}) ?[、.]",
     r"(?P<digit>[0-9]{1,3}) ?(?:、|\.(?![0-9])|\.(?=[0-9]{4}|[0-9]{1,2}(?:[-~至][0-9]{1,2})?月))",
     r"(?P<circled>[①-⑳])[、.]?",
+    r"(?P<enclosed_han>[㈠-㈩])",
+    r"(?P<enclosed_digit>[⑴-⒇])",
+    r"(?P<dotted_digit>[⒈-⒛])",
+    rf"第(?P<article>{_HAN}|[0-9]{{1,2}})条",
+    r"(?P<half_bracketed>[0-9]{1,2})\)[、.]?",
 )
 _AT_START = (
     r"(?P<decimal>[0-9]{1,2}(?:\.[0-9]{1,2}){1,3})(?![0-9]|[-~至][0-9]| ?[月万亿%元倍个])[.、]?",
     *_ANYWHERE,
-    rf"第(?P<article>{_HAN}|[0-9]{{1,2}})条",
-    r"(?P<half_bracketed>[0-9]{1,2})\)[、.]?",
-    r"(?P<enclosed_han>[㈠-㈩])",
-    r"(?P<enclosed_digit>[⑴-⒇])",
-    r"(?P<dotted_digit>[⒈-⒛])",
     r"(?P<roman>[IVX]{1,4})[.、](?![A-Z]\.)",
     r"\(?(?P<letter>[a-hA-H])(?:[)、]|\.(?= |[^\x00-\x7f]))",
     r"(?P<bullet>[•·●○■□◆◇▲★☆※➢✓√]|[-*](?= )|--)",
@@ -48,6 +49,7 @@ _SAME_STYLE = {
     "loose_digit": "digit",
     "loose_han": "han",
 }
+_ALSO_IN_SENTENCES = ("article", "half_bracketed")  # 依照第三条, (见附件1)
 _NEXT_MONTH = re.compile(rf"([0-9]{{1,2}}|{_HAN})(?:、[0-9一-十]{{1,2}})?两?个?(?:月|季度)")
 _PART_OF_WORD = re.compile(r"[周期第初高统唯之件表图见级A-Za-z0-9.、/+~-]")
 _CONTENTS_LINE = re.compile(r"(?:[.·…]{3}|……|\t) ?[0-9]{1,3}$")
@@ -76,13 +78,14 @@ def leading_marker(text: str, line: int = 0) -> Marker | None:
     """Return the marker with which a line starts."""
     folded = fold(text[:30])
     match = _LEADING.match(folded)
-    if not match or is_contents_line(text):
+    if not match or is_contents_line(text) or is_page_number(text):
         return None
     name = match.lastgroup or ""
     number = _number_of(name, match[name])
     month = _NEXT_MONTH.match(folded, match.end())
+    joins_months = match[0].endswith("、") or (match[0].endswith(".") and is_schedule(text))
     is_doubtful = name.startswith("loose") or bool(  # 3、4月份 names two months
-        month and match[0].endswith("、") and read_whole_number(month[1]) == number + 1
+        month and joins_months and read_whole_number(month[1]) == number + 1
     )
     style = _SAME_STYLE.get(name, name)
     if name == "decimal":
@@ -137,14 +140,14 @@ def _candidates(text: str, line: int) -> Iterator[Marker]:
         )
         is_word = _PART_OF_WORD.match(last) or not has_chinese(text[match.end() :][:8])
         names_months = _NEXT_MONTH.match(masked, match.end()) and not ends_sentence
-        if follows_break or not (is_word or names_months):
-            number = _number_of(style, match[style])
+        if follows_break or not (is_word or names_months or style in _ALSO_IN_SENTENCES):
+            number, style = _number_of(style, match[style]), _SAME_STYLE.get(style, style)
             yield Marker(line, match.start(), match.end(), style, number, True, follows_break)
 
 
 def _are_months(marker: Marker, previous: Marker | None, lines: Sequence[str]) -> bool:
     """Return whether 3、4月份 is a schedule line, and not the third of a numbered list."""
-    if marker.start or not marker.is_doubtful or lines[marker.line][marker.end - 1] != "、":
+    if marker.start or not marker.is_doubtful or lines[marker.line][marker.end - 1] not in "、.．":
         return False
     if previous and previous.number == marker.number - 1:
         periods = find_periods(lines[previous.line][previous.end :][:20])

@@ -56,7 +56,7 @@ def read_paragraphs(paragraphs: Sequence[Paragraph], field: str) -> Outline:
     years = find_years(blocks)
     items: list[ItemProposal] = []
     targets: list[TargetProposal] = []
-    for item, own in _propose(blocks):
+    for item, own in _propose(blocks, years):
         targets += [target._replace(item=len(items) if item else None) for target in own]
         if item:
             items.append(_without_past_months(item, years))
@@ -67,10 +67,11 @@ def read_paragraphs(paragraphs: Sequence[Paragraph], field: str) -> Outline:
     return Outline(tuple(blocks), years, tuple(items), tuple(targets))
 
 
-def _propose(blocks: Sequence[Block]) -> Iterator[Row]:
+def _propose(blocks: Sequence[Block], years: Years | None) -> Iterator[Row]:
     """Yield the items with their targets, and the targets that belong to no item, in order."""
     items = {item.source.block: item for item in find_items(blocks)}
-    reviews, past = find_reviews(blocks), _find_past_paragraphs(blocks)
+    reviews = find_reviews(blocks, years.first if years else None)
+    past = _find_past_paragraphs(blocks)
     section, covered = None, -1
     for at, block in enumerate(blocks):
         if block.level == 1:

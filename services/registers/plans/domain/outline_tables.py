@@ -5,11 +5,12 @@ from collections.abc import Iterator, Sequence
 
 from services.registers.plans.domain.outline import (
     ItemProposal,
+    Months,
     Rows,
     Source,
     TargetProposal,
 )
-from services.registers.plans.domain.outline_dates import is_schedule
+from services.registers.plans.domain.outline_dates import is_schedule, read_digit_period
 from services.registers.plans.domain.outline_items import cut_title, find_months
 from services.registers.plans.domain.outline_markers import find_markers
 from services.registers.plans.domain.outline_targets import find_targets
@@ -54,11 +55,18 @@ def read_table(rows: Rows, block: int, section: int | None) -> Iterator[Row]:
             continue
         targets += _read_goals(cells, headings, cells[work].words)
         for source in _split_cell(cells[work]):
-            months = find_months(when) or find_months([source])
+            months = find_months(when) or _months_in_digits(when) or find_months([source])
             item = ItemProposal(cut_title(source.words), source, block, section, months)
             named = [target._replace(subject=target.subject or item.title) for target in targets]
             yield item, [*find_targets(source), *named]
             targets = []
+
+
+def _months_in_digits(cells: Sequence[Source]) -> Months | None:
+    for cell in cells:
+        if period := read_digit_period(cell.words):
+            return Months(period.first, period.last, cell, period.year, period.ends_next_year)
+    return None
 
 
 def _is_header(texts: Sequence[str]) -> bool:
@@ -121,4 +129,5 @@ def _read_goals(
                 cell,
                 bound="at_least" if sign in "≥>" else "at_most" if sign in "≤<" else "exact",
                 by_year=int(year[0]) if year else None,
+                quantity=cell.words + unit,
             )

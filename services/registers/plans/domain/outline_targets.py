@@ -16,7 +16,7 @@ _UNIT = (
     "%|人次|场次|户次|期次|个百分点|[学课]时|个?小时|节课|人(?![民大才员工口])|名(?!额)|位(?!一体)"
     "|户(?!籍)|家(?![庭长政风教])|个(?![案人体月]|工作日|季度)|场(?![所地])|期(?!间)|次|支(?![部持])"
     "|所(?!有)|项(?!目)|条(?!例)|件|份|册|篇|处|座|套|批|对|例|宗|堂|亩|间|元"
-    "|棵|株|本(?![村镇乡县区市级年着])|张|台(?!账)"
+    "|棵|株|本(?![村镇乡县区市级年着])|张|台(?!账)|起(?![草来到点步])|幅(?!度)|平方米"
 )
 _CHINESE = re.compile(
     rf"(?<![0-9A-Za-z.+{_HAN}])(?P<percent>百分之)?(?P<low>{_NUMBER})"
@@ -36,8 +36,9 @@ _ENGLISH = re.compile(
 _SENTENCE = re.compile(r"(?:[^。;!?\n.]|\.(?! ))+")
 _CLAUSE = re.compile(r"(?:[^,:()]|(?<=[0-9]),(?=[0-9]{3}))+")
 _BOUNDS: dict[Bound, str] = {
-    "at_least": "不少于|不低于|至少|最少|(?<!不)超过|及?以上|at least|more than|no fewer than|over",
-    "at_most": "不超过|不高于|不多于|最多|以内|以下|at most|no more than|up to",
+    "at_least": "不少于|不低于|至少|最少|(?<!不)超过|(?<![岁级及])及?以上|≥"
+    "|at least|more than|no fewer than|over",
+    "at_most": "不超过|不高于|不多于|最多|以内|(?<![岁级及])及?以下|≤|at most|no more than|up to",
     "about": "大约|(?<![预节公签])约|左右|about|around",
 }
 _EACH = "每(?:个?(?:乡镇|街道|社区|季度|[村镇乡县区月])|半年|[年周人名户期场次])|年均"
@@ -57,22 +58,27 @@ _COUNTING = re.compile(
     "|帮扶|[资救]助|发放|招募|新[增建]|结对|办好|[为达]"
 )
 _FILLER = re.compile(
-    rf"^(?:[ 、的并和及与共将要再各拟在为使对]|今年|全年|年内|计划|继续|重点"
+    rf"^(?:[\s、的并和及与共将要再各拟在为使对]|今年|全年|年内|计划|继续|重点"
     rf"|全[省市县区镇乡]|{_ACTION})+"
 )
 _LINK = re.compile(
-    r"(?:[ 的共达为各由从均]|分别|达到|(?:提高|提升|增加|下降|保持|稳定|控制)[到至在]|总数|数量)+$"
+    r"(?:[\s的共达为各由从均]|分别|达到|总数|数量|[比较][去上]年"
+    r"|(?:提高|提升|增加|发展|扩大|下降|保持|稳定|控制)[到至在])+$"
 )
 _SUBJECT_END = re.compile(f"[、 ]|并|以及|(?<!{MASK})[和及与](?![谐美])")
 _NOT_AFTER = re.compile(
-    r"(?:[第每这那同另唯统进届由从星期周的分]|以下|下列|上述|如下|现有|全[省市县区镇乡村]|[坚持绕]{2}|围绕)$"
+    r"(?:[第每这那同另唯统进届由从星期周的分]|以下|下列|上述|如下|现有)$"
+    r"|(?:[坚持绕]{2}|围绕)$"
 )
+_IN_AREA = re.compile("(?:全[省市县区镇乡村]|辖区)$")  # 全县12个乡镇 describes the area
+_CONDITION = re.compile(" ?(?:对于|凡)")
+_CONTENTS = re.compile("(?:重点|主要)?(?:工作|任务|措施)")  # 12项工作 counts the plan's own parts
 _NOT_BEFORE = re.compile(
     "方面|维护|意识|自信|确立|代表|文明|全面|一[百批体]|规定|阶段"
     "|步骤|层面|结合|到位|转变|一$|性|全会|万[户家]"
 )
 _PAST = re.compile(
-    "去年|上年|过去|年来|以来|据统计|截[至止]|目前|现有|共有|已经?[有建达]"
+    "(?<![比较])[去上]年|过去|年来|以来|据统计|截[至止]|目前|现有|共有|已经?[有建达]"
     "|[Ll]ast year|[Cc]urrently"
 )
 _REVIEW = re.compile(" ?(?:[一二三四五十近几]{1,2}年来|过去|去年|回顾)")
@@ -116,12 +122,17 @@ def find_targets(
             is_past = (is_past or bool(_PAST.search(clause[0]))) and not _FUTURE.search(clause[0])
             words = source.words[clause.start() : clause.end()]
             is_per_person = is_per_person or bool(_EACH_PERSON.match(clause[0]))
-            if not (is_past or is_per_person):
+            targets = []
+            if not (is_past or is_per_person or _CONDITION.match(clause[0])):
                 own = source._replace(start=source.start + clause.start(), words=words)
-                yield from _read_clause(clause[0], own, shared, previous)
+                targets = list(_read_clause(clause[0], own, shared, previous))
+            yield from targets
             stated = list(_QUALIFIER.finditer(clause[0]))
             shared = [match for match in stated if _is_shared(match)][:2] or shared
-            previous = words
+            if targets:
+                previous = targets[-1].subject
+            elif not _RATE.search(clause[0]):
+                previous = words
 
 
 def _is_shared(qualifier: re.Match[str]) -> bool:
@@ -135,6 +146,7 @@ def _read_clause(
     is_english = masked.replace(MASK, "").replace("’", "").isascii()
     matches = list((_ENGLISH if is_english else _CHINESE).finditer(masked))
     subject = _trim(previous[-_MAX_SUBJECT:])
+    is_area = False
     for at, match in enumerate(matches):
         start = max(matches[at - 1].end() if at else 0, match.start() - 80)
         end = min(
@@ -145,20 +157,23 @@ def _read_clause(
             amounts = _read_english(match, before)
             subject = _english_subject(match, before, after)
         else:
-            amounts = _read_chinese(match, before, after)
+            before_number = before.rstrip()
+            is_listed = is_area and before_number.endswith("、")
+            is_area = match["unit"] != "%" and bool(is_listed or _IN_AREA.search(before_number))
+            amounts = None if is_area else _read_chinese(match, before_number, after.lstrip())
             before = before.rpartition("、")[2] if at else before
             leading = source.words[match.start() - len(before) : match.start()]
             following = source.words[match.end() : end]
             is_last = at + 1 == len(matches)
             subject = _subject(match, leading, following, is_last=is_last) or subject
         if amounts:
-            around = f"{before}|{match.groupdict().get('edge') or ''}"
+            around = f"{before.rstrip()}|{match.groupdict().get('edge') or ''}"
             if is_english and (each := _ENGLISH_EACH.search(after)):
                 around += each[0]
             stated = [*_QUALIFIER.finditer(around.replace("各|", "各"))]
             yield _qualify(
                 TargetProposal(amounts[0], _unit(match), subject, source), match, [*shared, *stated]
-            )._replace(upper=amounts[1])
+            )._replace(upper=amounts[1], quantity=source.words[slice(*match.span())])
 
 
 def _unit(match: re.Match[str]) -> str:
@@ -200,24 +215,33 @@ def _read_chinese(
     if unit.endswith("小时") and not (is_qualified or "时长" in before):
         return None
     is_rate = _RATE.search(before) or (unit == "次" and _FREQUENCY.search(before))
-    if is_rate or "之一" in after[:12]:
+    if is_rate or after.startswith("/") or "之一" in after[:12]:
+        return None
+    if unit == "项" and _CONTENTS.match(after):
         return None
     if _NOT_BEFORE.match(after) and not (match["low"].isdigit() and low > 9):
         return None
     is_spelt = not match["low"][0].isdigit() and not match["percent"]
     low, high = _without_zeros(low), high and _without_zeros(high)
-    return None if is_spelt and not (is_qualified or _is_count(low, unit, before)) else (low, high)
+    return (
+        None
+        if is_spelt and not (is_qualified or _is_count(low, unit, before, after))
+        else (low, high)
+    )
 
 
 def _without_zeros(amount: Decimal) -> Decimal:
     return amount if amount % 1 else Decimal(int(amount))
 
 
-def _is_count(amount: Decimal, unit: str, before: str) -> bool:
+def _is_count(amount: Decimal, unit: str, before: str, after: str) -> bool:
     """Return whether a Chinese numeral counts something. 一个 and 一支 mostly just mean "a"."""
     if amount == 1 and unit not in ("期", "场", "次", "场次", "堂"):
-        return bool(re.search("(?:建立|建成|创建|组建|成立|新建|培育)$", before)) and unit != "批"
-    return bool(_COUNTING.search(before)) or (amount > 1 and unit in ("期", "场", "人次", "场次"))
+        is_described = "的" in after or _QUALIFIER.match(after)  # 一支有责任心的队伍
+        is_founded = re.search("(?:建立|建成|创建|组建|成立|新建|培育)$", before)
+        return bool(is_founded) and not is_described and unit != "批"
+    is_plain = unit in ("期", "场", "人次", "场次") or (len(before) > 3 and not after)
+    return bool(_COUNTING.search(before)) or (amount > 1 and is_plain)
 
 
 def _subject(match: re.Match[str], before: str, after: str, *, is_last: bool) -> str:

@@ -9,6 +9,7 @@ _HALF_WIDTH = str.maketrans(
 )
 _QUOTED = re.compile(r'“[^“”\n]{0,60}”|《[^《》\n]{0,80}》|"[^"\n]{0,60}"|「[^「」\n]{0,60}」')
 _CHINESE = re.compile("[\u3400-\u9fff]")
+_PAGE_NUMBER = re.compile(r"-+ ?[0-9]{1,3} ?-+|第 ?[0-9]{1,3} ?页(?:[ ,/]*共 ?[0-9]{1,3} ?页)?")
 MASK = "\ue000"
 
 
@@ -24,6 +25,11 @@ def mask_quotes(text: str) -> str:
 
 def has_chinese(text: str) -> bool:
     return bool(_CHINESE.search(text))
+
+
+def is_page_number(text: str) -> bool:
+    """Return whether a line is a page number that was copied from a PDF: — 3 —, 第3页."""
+    return bool(_PAGE_NUMBER.fullmatch(fold(text[:30]).strip()))
 
 
 def width_of(text: str) -> int:

@@ -33,6 +33,7 @@ from shared.refusal import Conflict, Invalid, NotFound
 MAX_PROPOSALS = 500
 """The most items, and the most targets, of one review. Its form must fit into one request."""
 _PER_UNIT = re.compile("每(?!年)|各")
+_CHANGES = {"增长", "提高", "下降", "降低"}
 _CLAUSE_END = re.compile(r"[，。；：！？\n]|[,.;:] ")
 
 
@@ -195,14 +196,25 @@ def proposals(
         if item_key in items:
             at, start, words, _ = target.source
             sentence = outline.blocks[at].text[max(start - 80, 0) : start].rpartition("。")[2]
-            own_words = words if clauses[target.source] == 1 else target.subject
+            is_named = clauses[target.source] == 1 and target.subject in words
+            own_words = words if is_named else target.subject
             measure = match_measure(target, Wording(own_words, sentence + words), indicators)
             proposed = _proposed_target(target, item_key, span, measure)
+            if not is_named:
+                proposed["words"] = _own_words(target)
             if (item_key, proposed["measure"]) in taken:  # it may be a part of the first
                 proposed["measure"] = ""
             taken.add((item_key, proposed["measure"]))
             targets[str(index)] = proposed
     return items, targets
+
+
+def _own_words(target: TargetProposal) -> str:
+    """Name a target whose clause states other targets too, or does not say what is counted."""
+    if not target.unit:  # an English quantity includes its noun
+        return target.quantity
+    qualifiers = "".join(word for word in target.qualifiers if word not in target.quantity)
+    return f"{target.subject} {qualifiers}{target.quantity}".strip()
 
 
 def _proposed_item(item: ItemProposal, block_ids: Sequence[str], span: Span | None) -> ProposedItem:
@@ -223,7 +235,9 @@ def _proposed_target(
     kind = "" if measure else new_kind(target)
     is_other_period = target.by_year not in (None, span and span.years[-1])
     is_share = any(map(_PER_UNIT.match, target.qualifiers))
-    if target.bound == "at_most" or is_share or is_other_period or (target.is_yearly and not span):
+    is_growth = unit in ("%", "个百分点") and not _CHANGES.isdisjoint(target.qualifiers)
+    is_partial = is_share or is_other_period or (target.is_yearly and not span)
+    if target.bound == "at_most" or is_growth or is_partial:
         measure, kind = None, ""
     if measure and (measure.unit, unit) == ("万元", "元"):
         amount, unit = amount / 10_000, measure.unit

@@ -37,6 +37,7 @@ HREF = "/desk/plan"
 YEAR = "/<int(min=2000, max=2100):year>"
 _END = "end"
 _MODES = ("edit", "add", "item")
+_ROW_ACTIONS = ("add_row", "remove_row")
 
 
 class Passage(NamedTuple):
@@ -197,6 +198,8 @@ def _save(plan: Plan, editor: Editor) -> Response:
     commands.edit(key, _entered(form, block), action if action in ("up", "down") else None)
     if action in _MODES:
         return done(f"{_url(plan)}&{action}={key}#editor", "已保存。", "Saved.")
+    if action in _ROW_ACTIONS:
+        return done(f"{_url(plan)}&edit={key}#editor", "已保存。", "Saved.")
     if action in ("up", "down"):
         return done(f"{_url(plan)}&edit={key}#editor", "已移动。", "Moved.")
     return done(_url(plan, key), "已保存。", "Saved.")
@@ -213,6 +216,11 @@ def _entered(form: Form, block: TextBlock) -> BlockChange:
             ]
             for top, row in enumerate(block["rows"])
         ]
+        removed = f"cells.{len(block['rows'])}."  # by a colleague, while it was still empty
+        if any(text for name, text in form.submitted.items() if name.startswith(removed)):
+            body["cells"].append([])  # which is refused, so that nothing is dropped unnoticed
+        if (action := form.submitted.get("action")) in _ROW_ACTIONS:
+            body[action] = form.submitted.get("row") or len(block["rows"]) - 1
     values: BlockChange = schema.load(body)
     return values
 
@@ -240,10 +248,20 @@ def _page(plan: Plan, form: Form, editor: Editor | None) -> Response:
         may_copy=not span.end_year and plan.by.reaches("coordinator", home["path"]),
         has_earlier_text=document.has_text(plan.stored["earlier_blocks"]),
         grid_of=grid_of,
+        row_options=_row_options,
         styles=style_options(),
         months=month_options(),
         item_options=[(key, item["title"]) for key, item in plan.items.items()],
     )
+
+
+def _row_options(block: TextBlock) -> list[tuple[str, str]]:
+    """List a table's rows by their number and first words."""
+    options = []
+    for index, row in enumerate(block["rows"]):
+        words = " ".join(cell["text"] for cell in row)[:20]
+        options.append((str(index), t(f"第{index + 1}行 {words}", f"Row {index + 1}: {words}")))
+    return options
 
 
 def _passage(paragraphs: list[list[TextBlock]], rows: dict[str, PlanRow]) -> Passage:

@@ -121,14 +121,17 @@ def item_sentence(item: Document, targets: Sequence[Progress], language: str) ->
 def plan_as_docx(plan: Plan, language: str) -> bytes:
     """Render the plan in the layout of an official paper."""
     paper, texts = OfficialDocument(plan.title(language)), plan.block_texts(language)
-    in_title = {block["id"] for block in plan.title_blocks}
-    body = document.paragraphs(block for block in plan.blocks if block["id"] not in in_title)
+    in_title = [block["id"] for block in plan.title_blocks]
+    body = document.paragraphs(block for block in plan.blocks if block["id"] not in in_title[1:])
     for is_closing, run in groupby(body, lambda blocks: blocks[0]["kind"] in CLOSING_KINDS):
         if is_closing:
             paper.closing([line for [block] in run for line in texts[block["id"]].splitlines()])
             continue
         for blocks in run:
-            _add_paragraph(paper, blocks, texts)
+            if blocks[0]["id"] in in_title:
+                paper.move_title_down()
+            else:
+                _add_paragraph(paper, blocks, texts)
     return paper.to_bytes()
 
 
@@ -145,7 +148,9 @@ def _add_paragraph(
                     paper.merge_cells(top, left, cell["rows"], cell["columns"])
     elif first["kind"] == "addressee":
         paper.addressee(texts[first["id"]])
-    elif first["kind"] in ("heading", "schedule", "title") and not blocks[1:]:
+    elif first["kind"] == "title":
+        paper.title(texts[first["id"]])
+    elif first["kind"] in ("heading", "schedule") and not blocks[1:]:
         paper.heading(texts[first["id"]], _heading_level(first))
     else:
         paper.mixed_paragraph([*_runs(blocks, texts)])

@@ -342,3 +342,49 @@ def test_the_example_gets_a_written_plan_around_its_items_and_an_indicator(call,
     ]  # fmt: skip
     assert [key for row in blocks for key in row["task_ids"]] == [*items.values()]
     assert len(call("GET", "indicators").json["items"]) == 1
+
+
+def test_the_review_names_each_target_of_a_clause_or_cell_by_its_own_words(office):
+    text = "2026年工作计划\n1、建成示范点3个、维权站5个。\n任务\t目标\n美丽庭院\t1.2万户"
+    chips = review_of(office, text).html.select(".question .chip")
+    assert [chip.text.strip() for chip in chips] == ["示范点 3个", "维权站 5个", "美丽庭院 1.2万户"]
+
+
+def test_a_bare_number_in_a_table_is_matched_by_the_work_of_its_row(call):
+    text = "2026年工作计划\n任务\t目标\n技能培训\t100人次\n两癌筛查\t800人\n志愿服务\t12次"
+    targets = call("POST", "plans/drafts", {"year": 2026, "text": text}).json["targets"]
+    assert [row["measure"] for row in targets.values()] == ["learners", "screened", "sessions"]
+
+
+def test_a_rate_of_growth_is_not_proposed_as_an_indicator(office):
+    form = review_of(office, "2026年工作计划\n1、志愿者人数增长20%。").forms["review"]
+    assert "targets.0.amount" in form.fields
+    assert "targets.0.define" not in form.fields
+
+
+def test_coordinator_adds_a_row_to_a_table_and_removes_only_an_empty_one(office, call):
+    _, table = save_plan(call, "2026年工作计划\n时间\t任务\n3月\t走访\n9月\t讲座")
+
+    def texts():
+        rows = call("GET", "plans/2026/text").json["blocks"][1]["rows"]
+        return ["".join(cell["text"] for cell in row) for row in rows]
+
+    form = office.get(f"{PLAN_PAGE}&edit={table['block_id']}").forms["edit-text"]
+    form["cells.2.1.text"], form["row"] = "宣讲", "1"
+    form = form.submit("action", value="add_row").follow().forms["edit-text"]
+    form["cells.2.0.text"], form["cells.2.1.text"] = "6月", "培训"
+    form = form.submit("action", value="add_row").follow().forms["edit-text"]
+    assert texts() == ["时间任务", "3月走访", "6月培训", "9月宣讲", ""]
+    form = form.submit("action", value="remove_row").follow().forms["edit-text"]
+    assert "Clear its cells" in form.submit("action", value="remove_row", status=422).text
+    url = f"plans/2026/blocks/{table['block_id']}"
+    assert call("PATCH", url, {"add_row": 4}).status_code == 422
+    assert texts() == ["时间任务", "3月走访", "6月培训", "9月宣讲"]
+
+
+def test_the_word_file_keeps_a_reference_number_and_a_cover_note_above_their_titles(call):
+    cover = "湖妇发〔2026〕3号\n关于印发工作计划的通知\n现将计划印发给你们。\n"
+    save_plan(call, cover + TEXT)
+    paragraphs = Document(io.BytesIO(call("GET", "plans/2026/text.docx").data)).paragraphs
+    assert [paragraph.text for paragraph in paragraphs] == (cover + TEXT).splitlines()
+    assert [at for at, line in enumerate(paragraphs) if line.style.name == "Title"] == [1, 3]

@@ -6,8 +6,10 @@ from decimal import Decimal
 
 import pytest
 
-from services.registers.plans.domain.outline import MAX_CHARACTERS, PlanUnreadable
+from services.registers.plans.domain.document import add_row, remove_row
+from services.registers.plans.domain.outline import MAX_CHARACTERS, Block, Cell, PlanUnreadable
 from services.registers.plans.domain.outline_reader import read_text
+from services.registers.plans.domain.review import stored_block
 
 PLAN = """青妇发〔2026〕3号
 青禾县妇联
@@ -356,3 +358,101 @@ def test_a_run_in_review_and_a_closing_formula_propose_nothing():
     )
     assert [item.title for item in outline.items] == ["抓好培训"]
     assert [target.amount for target in outline.targets] == [600]
+
+
+def test_a_cover_note_and_page_numbers_are_kept_but_propose_nothing():
+    text = (
+        "关于印发《工作要点》的通知\n各村妇联：\n现将《工作要点》印发给你们，请贯彻落实。\n"
+        "湖镇妇联\n2026 年 1 月 20 日\n— 1 —\n湖镇妇联 2026 年\n工作要点\n今年抓好 12 项工作。\n"
+        "1. 抓培训。举办培训班 2 期，\n第 2 页\n于 11 月 30 日前完成。\n2. 抓维权。\n- 3 -"
+    )
+    outline = read_text(text)
+    assert [block.kind for block in outline.blocks[:8]] == [
+        *["title", "addressee", "introduction", "signature", "date"],
+        *["prose", "title", "introduction"],
+    ]
+    assert items(text) == [("抓培训", (None, 11)), ("抓维权", None)]
+    assert (outline.years.first, [target.amount for target in outline.targets]) == (2026, [2])
+
+
+@pytest.mark.parametrize(
+    "text",
+    [
+        "目　录\n第一章 目标\n第二章 任务\n第一章 目标\n1.走访家庭。\n第二章 任务\n2.举办讲座。",
+        "一、2025年主要工作\n（一）培训妇女300人。\n二、2026年安排\n1、走访家庭。\n2、举办讲座。",
+        "1、走访家庭。\n2、举办讲座。\n附件：1.任务分解表\n2.报名表",
+        "1、走访家庭。\n2、举办讲座。\n本实施方案自3月1日起施行。",
+        "一、工作目标\n走访家庭。\n二、举办讲座\n三、几点要求\n要高度重视。",
+        "走访家庭。\n举办讲座。\n柳湾社区\n2026年1月5日",
+        "⑴走访家庭；⑵举办讲座。",
+        "1)走访家庭；2)举办讲座。",
+        "第一条 走访家庭。见第二条。第二条 举办讲座。",
+        "根据上级要求，做好今年工作。走访家庭。举办讲座。",
+    ],
+)
+def test_only_the_work_of_a_plan_becomes_items(text):
+    assert [title for title, _ in items(f"2026年工作计划\n{text}")] == ["走访家庭", "举办讲座"]
+
+
+def test_a_sentence_that_heads_a_subsection_is_a_heading():
+    text = "（一）加强教育。\n用好家长学校。\n（二）健全制度。\n1．走访家庭。\n（三）举办讲座。"
+    assert [kind for kind, level, _ in shape(text) if level == 1] == ["heading", "heading", "prose"]
+
+
+def test_a_phase_keeps_its_name_and_months():
+    text = "1.1 第一阶段：宣传发动（1月—2月）\n召开动员会。\n1.2 第二阶段：总结\n评选先进。"
+    assert items(text) == [("第一阶段：宣传发动（1月—2月）", (1, 2)), ("第二阶段：总结", None)]
+
+
+def test_two_months_joined_by_a_full_stop_are_not_a_numbered_line():
+    assert items("工作计划\n8月份\n走访家庭\n9.10月份\n举办讲座")[1] == ("举办讲座", (9, 10))
+
+
+@pytest.mark.parametrize(
+    ("cell", "months"),
+    [
+        *[("2026.10", (10, 10)), ("4.15-5.20", (4, 5)), ("2026.3—2026.6", (3, 6))],
+        *[("2026-06-30前", (None, 6)), ("常年", (1, 12)), ("2026.13", None), ("1.5", None)],
+    ],
+)
+def test_a_tables_time_column_may_hold_dates_in_digits(cell, months):
+    assert items(f"工作内容\t完成时间\n走访家庭\t{cell}") == [("走访家庭", months)]
+
+
+@pytest.mark.parametrize(
+    ("sentence", "expected"),
+    [
+        ("调解纠纷 50 起", [(50, "调解纠纷", "exact")]),
+        ("示范户≥50户", [(50, "示范户", "at_least")]),
+        ("为80岁以上老人送餐200份", [(200, "80岁以上老人送餐", "exact")]),
+        ("参与率比上年提高5个百分点", [(5, "参与率", "exact")]),
+        ("志愿者发展到80人，年均增长20%", [(80, "志愿者", "exact"), (20, "志愿者", "exact")]),
+        ("举办安全课堂，每周一期，共八期", [(8, "安全课堂", "exact")]),
+        ("评选先进，书香家庭十户", [(10, "书香家庭", "exact")]),
+        ("建立一支不少于15人的队伍", [(15, "队伍", "at_least")]),
+        ("建立一支有责任心的队伍", []),
+        ("按 1 万元/人救助", []),
+        ("对于投入10万元以上的项目，优先支持", []),
+        ("在全县 12 个乡镇宣传", []),
+        ("服务辖区3200户家庭、4100名妇女", []),
+    ],
+)
+def test_the_words_around_a_number_decide_whether_and_what_it_counts(sentence, expected):
+    targets = read_text(f"1、{sentence}").targets
+    assert [(target.amount, target.subject, target.bound) for target in targets] == expected
+
+
+def test_a_deadline_on_its_own_line_dates_the_work_above_it():
+    text = "工作计划\n1、走访家庭\n6月底前完成。\n2、举办讲座"
+    assert items(text) == [("走访家庭", (None, 6)), ("举办讲座", None)]
+
+
+def test_an_inserted_or_removed_row_keeps_merged_cells_whole():
+    rows = ((Cell("3月", rows=2), Cell("走访")), (Cell(""), Cell("讲座")))
+    table = stored_block("table", Block("table", "", rows=rows))
+    add_row(table, 0)
+    add_row(table, 2)
+    assert [row[0]["rows"] for row in table["rows"]] == [3, 1, 1, 1]
+    remove_row(table, 3)
+    remove_row(table, 1)
+    assert table == stored_block("table", Block("table", "", rows=rows))
