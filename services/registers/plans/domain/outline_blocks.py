@@ -26,13 +26,16 @@ _BARE = "bare"
 _MAX_HEADING, _MAX_BARE_HEADING = 90, 50  # printed widths
 STOCK_HEADING = re.compile(
     "指导思想|(?:总体|工作)(?:要求|思路|目标)|基本原则|主要(?:目标|任务|工作|措施)|目标任务"
-    "|重点(?:工作|任务)|(?:保障|工作|具体)措施|(?:具体|时间|活动|工作|月度|进度)安排"
+    "|重点(?:工作|任务)|工作重点|(?:保障|工作|具体)措施"
+    "|(?:具体|时间|活动|工作|月[度份]|[每各逐]月|进度)安排"
     "|(?i:schedule|timetable|calendar)"
 )
 _HEAD_END = re.compile(
     r"[。!]|(?<!第.阶段)(?<!第.步):|\.(?= )|(?<=[^\x00-\x7f]) (?=[^\x00-\x7f]|20)"
 )
-_SCHEDULE_LEAD = re.compile(r"(?:^|(?<=[。; ]))([^。;:,]{2,24}?)(?::|(?<=[月份度年)]) )")
+_SCHEDULE_LEAD = re.compile(
+    r"(?:^|(?<=[。; ]))([^。;:,]{2,24}?)(?::|(?<=[月份度年初底末旬日前后)]) )"
+)
 _AFTER_SENTENCE = re.compile("(?<=。)(?![”’）)])")
 _ANNOUNCES = re.compile("如下|以下|下列|(?i:as follows)")
 _ENDS_INTRODUCTION = re.compile("如下|以下(?![。，])|下列|制[定订]本|(?i:as follows)")
@@ -91,7 +94,8 @@ def divide(paragraphs: Sequence[Paragraph]) -> list[Block]:
             body.append(piece.block)
         else:
             level = levels.enter(piece)
-            is_outside = levels.is_open(following.style) or following.styled_level
+            is_next_heading = following.styled_level or _is_stock_heading(following)
+            is_outside = levels.is_open(following.style) or is_next_heading
             body += _split_heading(piece, _END if is_outside else following, level)
         if body[-1].kind in ("schedule", "heading"):
             is_scheduled = is_schedule(body[-1].text)
@@ -164,6 +168,11 @@ def _is_bare_heading(piece: _Piece, following: _Piece, *, is_scheduled: bool) ->
         return following.style not in OUTERMOST and below.marker.strip("(（")[:1] in "1１一①•·●-*"
     is_sentence = below.text.endswith(("。", ".", "；", ";")) or width_of(below.text) > _MAX_HEADING
     return below.kind == "table" or is_sentence
+
+
+def _is_stock_heading(piece: _Piece) -> bool:
+    """Return whether a line without a number is one of the usual headings."""
+    return not piece.style and bool(STOCK_HEADING.fullmatch(piece.block.text.rstrip("：:")))
 
 
 def _split_heading(piece: _Piece, following: _Piece, level: int) -> list[Block]:

@@ -29,7 +29,7 @@ _PERIOD = re.compile(
     rf"|(?P<year_end>(?:(?<=年)|(?<![0-9_xX])年)(?:[底末]|内(?!容)))"
     rf"|\b(?:(?P<first_name>{_NAME})(?: ?[-~] ?| to ))?(?P<name>{_NAME})\b(?: (?P<in>{_YEAR}))?"
     rf"|\bQ(?P<q>[1-4])\b|\b(?i:(?P<nth>{'|'.join(_ORDINALS)}) quarter)\b"
-    rf")(?P<edge>[以之]?前(?!往)|起(?!草)|开始|以后|以来)?"
+    rf")(?P<edge>前后|[以之]?前(?!往)|起(?!草)|开始|以后|以来)?"
 )
 _IN_DIGITS = rf"(?:({_YEAR})[-./])?(1[0-2]|0?[1-9])(?:[-./]([0-3]?[0-9]))?"
 _DIGIT_PERIOD = re.compile(rf"{_IN_DIGITS}(?:{_TO}{_IN_DIGITS})?(前)?")

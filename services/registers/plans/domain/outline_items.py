@@ -70,7 +70,7 @@ def cut_title(text: str) -> str:
     if periods and not periods[0].start and masked[periods[0].end :].strip(" :,。"):
         start = len(masked) - len(masked[periods[0].end :].lstrip(" :,"))
     while (lead := _LEAD_IN.match(masked, start)) and not _TITLE_END.search(lead[0]):
-        if len(masked) - lead.end() < 5:
+        if len(masked) - lead.end() < 5 or any(find_targets(Source(0, 0, lead[0]))):
             break
         start = lead.end()
     stop = _TITLE_END.search(masked, start + 1)

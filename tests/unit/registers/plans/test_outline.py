@@ -456,3 +456,23 @@ def test_an_inserted_or_removed_row_keeps_merged_cells_whole():
     remove_row(table, 3)
     remove_row(table, 1)
     assert table == stored_block("table", Block("table", "", rows=rows))
+
+
+def test_a_monthly_list_after_numbered_work_keeps_each_lines_own_month():
+    text = (
+        "工作计划\n1、抓阵地\n每月安排：\n三月 1.办运动会 2.宣传维权\n5月15日前后 评选家庭\n"
+        "12月底 总结评比\n湖镇妇联\n二〇二六年元月"
+    )
+    assert items(text) == [
+        *[("抓阵地", None), ("办运动会", (3, 3)), ("宣传维权", (3, 3))],
+        *[("评选家庭", (5, 5)), ("总结评比", (12, 12))],
+    ]
+    assert shape(text)[1:3] == [("prose", 1, "1、"), ("heading", 1, "")]
+
+
+def test_an_opening_clause_with_a_target_stays_in_the_title():
+    assert items("1、在企业新建妇联15家，实现应建尽建。")[0][0].startswith("在企业新建妇联15家")
+
+
+def test_a_target_for_each_school_is_marked_as_a_share():
+    assert read_text("1、每校开课4次。").targets[0].qualifiers == ("每校",)
