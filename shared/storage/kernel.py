@@ -86,7 +86,7 @@ def _line_of_workers(database: Db) -> list[Document]:
 
 
 def _in_line_since(heartbeat: Document) -> datetime:
-    since: datetime = heartbeat.get("since", heartbeat["at"])
+    since: datetime = heartbeat.get("since") or heartbeat["at"]
     return since
 
 
