@@ -30,7 +30,8 @@ def command(
 ) -> None:
     """Export people, teams, activities and all years' hours to FOLDER.
 
-    `kindhours import` reads the files back. Requires a coordinator's account, and is logged.
+    `kindhours import` reads the files back, except those in FOLDER/records. Requires a
+    coordinator's account, and is logged.
     """
     with new_folder(folder) as partial:
         client = Client(language=language, **sign_in)

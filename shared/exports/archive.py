@@ -37,6 +37,14 @@ class ExportTable:
     max_rows: int = MAX_ROWS
 
 
+@dataclass(frozen=True)
+class ExportFile:
+    """A finished file, for records that no import reads. ``name`` is its path in the zip."""
+
+    name: str
+    content: bytes
+
+
 def without(columns: Sequence[Column], *names: str) -> list[Column]:
     return [column for column in columns if column.name not in names]
 
@@ -54,7 +62,7 @@ def format_person(person: Mapping[str, Any]) -> str:
     return f"{person['name']} {person['number']}" if is_plain else str(person["number"])
 
 
-def write_archive(tables: Iterable[ExportTable], language: str) -> bytes:
+def write_archive(tables: Iterable[ExportTable | ExportFile], language: str) -> bytes:
     """Write name.xlsx, name-2.xlsx and so on. An empty table gives a file of headings.
 
     A mark makes an import read every line as a record, even one that says 合计 or 同上.
@@ -62,6 +70,9 @@ def write_archive(tables: Iterable[ExportTable], language: str) -> bytes:
     out = io.BytesIO()
     with ZipFile(out, "w") as archive:
         for table in tables:
+            if isinstance(table, ExportFile):
+                archive.writestr(table.name, table.content)
+                continue
             headings = [getattr(column, language) for column in table.columns]
             formats = {column.name: _formatter(column, language) for column in table.columns}
             for number, part in enumerate(_split(table), 1):

@@ -8,7 +8,7 @@ from collections.abc import Callable, Iterable, Mapping
 from dataclasses import dataclass
 from typing import Any
 
-from shared.exports.archive import ExportTable, write_archive
+from shared.exports.archive import ExportFile, ExportTable, write_archive
 from shared.parsing.identity_numbers import redact
 from shared.refusal import Invalid, NotFound
 from shared.replicas.volunteers import subtree_conditions
@@ -42,7 +42,7 @@ class Exporter:
     """Exports one service's records as a zip of spreadsheets."""
 
     service: str
-    tables: Callable[[ExportScope], Iterable[ExportTable]]
+    tables: Callable[[ExportScope], Iterable[ExportTable | ExportFile]]
     find_organisation: Callable[[str], Mapping[str, Any] | None]
     find_person: Callable[[str], Mapping[str, Any] | None]
     database: Db

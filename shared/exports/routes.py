@@ -13,7 +13,7 @@ from shared.web.files import FileName, serve_file
 from shared.web.problems import language
 from shared.web.schemas import Id, Input, Text
 
-_CONTENTS = {"volunteers": "志愿者", "activities": "活动", "hours": "时长", "registers": "阵地"}
+_CONTENTS = {"volunteers": "志愿者", "activities": "活动", "hours": "时长", "registers": "工作记录"}
 _ZIP = "application/zip"
 
 
@@ -44,7 +44,7 @@ def blueprint(exporter: Exporter, schema: type[MoveOutArgs] = MoveOutArgs) -> Bl
     @routes.arguments(schema(), location="query")
     @sends(routes, _ZIP)
     def export_all(args: dict[str, Any]) -> Response:
-        """Export all years' records as a zip of workbooks that can be imported. This is logged."""
+        """Export all years' records as a zip of files to import or keep. This is logged."""
         return download(exporter, args)
 
     return routes

@@ -132,6 +132,9 @@ class Inventory:
 
     Each collection is also either ``located`` or, if it names no organisation, ``unlocated``.
     ``move_steps`` update what is derived from the tree, and return the number of changes.
+
+    Finally, each is either ``moved_out``, by the export of docs/guide/moving.md, or
+    ``left_behind``. That page names the records that users would miss.
     """
 
     personal: tuple[Personal, ...]
@@ -141,6 +144,8 @@ class Inventory:
     located: tuple[Located, ...] = ()
     unlocated: tuple[str, ...] = ()
     move_steps: tuple[Callable[[Db], int], ...] = ()
+    moved_out: tuple[str, ...] = ()
+    left_behind: tuple[str, ...] = ()
 
     @property
     def rewritten(self) -> list[Located]:

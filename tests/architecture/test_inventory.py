@@ -77,3 +77,11 @@ def test_every_personal_collection_declares_how_it_follows_a_merge(service):
         and "on_merge" not in (keyword.arg for keyword in call.keywords)
     ]
     assert not undeclared, f"give {undeclared} an `on_merge`"
+
+
+@pytest.mark.parametrize("service", SERVICES)
+def test_every_collection_declares_once_whether_move_out_carries_it(service):
+    inventory = inventory_of(service)
+    declared = sorted((*inventory.moved_out, *inventory.left_behind))
+    own = sorted(inventory.collections - {*INFRASTRUCTURE})
+    assert declared == own, "export each collection and list it in `moved_out`, or in `left_behind`"

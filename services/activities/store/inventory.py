@@ -123,4 +123,11 @@ INVENTORY = Inventory(
         *("invitations", "merged_sign_ups", "messages", "pictures", "places"),
         *("photos", "photo_files.chunks", "photo_files.files", "photo_files.pending"),
     ),
+    moved_out=("activities",),
+    left_behind=(
+        *("agreement_acceptances", "api_keys", "cases", "invitations", "kiosk_attempts"),
+        *("kiosk_codes", "kiosks", "looks", "merged_sign_ups", "messages", "news", "people"),
+        *("photo_files.chunks", "photo_files.files", "photo_files.pending", "photos", "pictures"),
+        *("places", "roster_views", "sign_ups", "teams"),
+    ),
 )

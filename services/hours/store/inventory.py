@@ -131,4 +131,15 @@ INVENTORY = Inventory(
         *("clock_confirmations", "published_calendar", "certificate_prints"),
     ),
     move_steps=(reassign_approvals,),
+    moved_out=("honours", "journals", "trainings"),
+    left_behind=(
+        *("accounts", "activities", "api_keys", "approvals", "back_entries", "calendar"),
+        *("case_history", "certificate_prints", "certificates", "clock_confirmations"),
+        *("corrections", "currency_journals", "custody", "evaluations", "exports", "findings"),
+        *("followed", "freezes", "issuers", "knocks", "looks", "notices", "objections", "offers"),
+        *("people", "proofs", "proofs.chunks", "proofs.files", "proofs.pending"),
+        *("published_calendar", "purses", "reads", "registrations", "reminders", "reservations"),
+        *("rules", "seals", "signing_keys", "sole_decisions", "star_applications", "teams"),
+        *("traces", "trial_lines", "trials", "unidentified"),
+    ),
 )

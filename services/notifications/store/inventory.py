@@ -63,4 +63,9 @@ INVENTORY = Inventory(
         *("phones", "preferences", "retention", "sending", "deliveries_wechat", "wechat_links"),
         "webhook_log",
     ),
+    left_behind=(
+        *("alerts", "deliveries", "deliveries_group", "deliveries_sms", "deliveries_wechat"),
+        *("messages", "people", "phones", "preferences", "retention", "sending"),
+        *("webhook_deliveries", "webhook_endpoints", "webhook_log", "wechat_links"),
+    ),
 )

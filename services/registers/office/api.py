@@ -1,10 +1,11 @@
-"""API routes that import and export venues, and import families."""
+"""API routes that import venues and families, and export the service's records."""
 
 from flask_smorest import Blueprint
 
 from services.registers.context import Context
 from services.registers.families.cases.importing import FamilyImporter
-from services.registers.venues.cases.sheets import PlaceImporter, build_exporter
+from services.registers.office.cases.move_out import build_exporter
+from services.registers.venues.cases.sheets import PlaceImporter
 from shared.exports import routes as exports
 from shared.imports.replicated import import_routes
 

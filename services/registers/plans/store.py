@@ -149,6 +149,18 @@ class Plans:
         )
         return sorted({*map(Span.of, rows)})
 
+    def spans_of(self, organisation_ids: Iterable[str]) -> list[tuple[str, Span]]:
+        """List the organisation and years of each plan that has a text or items."""
+        query, fields = (
+            {"organisation_id": {"$in": [*organisation_ids]}},
+            ["organisation_id", *Span._fields],
+        )
+        rows = (
+            *self._plans.find(query | {"blocks.is_removed": False}, fields),
+            *self._tasks.find(query | {"status": {"$ne": "void"}}, fields),
+        )
+        return [*dict.fromkeys((row["organisation_id"], Span.of(row)) for row in rows)]
+
     def long_term_items(
         self, organisation_id: str, year: int, session: ClientSession | None = None
     ) -> list[Document]:

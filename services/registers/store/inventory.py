@@ -138,4 +138,17 @@ INVENTORY = Inventory(
         *("case_files.chunks", "case_files.files", "case_files.pending"),
     ),
     move_steps=(awards_store.reassign_reviews,),
+    moved_out=(
+        *("committee_duties", "committee_members", "committee_terms", "indicators"),
+        *("office_notices", "places", "plans", "reported", "returns", "tasks"),
+    ),
+    left_behind=(
+        *("activities", "alert_deliveries", "applications", "award_objections", "awards"),
+        *("calls", "case_accesses", "case_counters", "case_files.chunks", "case_files.files"),
+        *("case_files.pending", "case_history", "case_releases", "desk_members", "expenses"),
+        *("families", "forms", "gifts", "halves", "help_requests", "honours", "incidents"),
+        *("layouts", "lines", "months", "nominations", "pairings", "people", "plan_drafts"),
+        *("projects", "reports", "screenings", "sole_decisions", "teams", "throttles"),
+        *("visit_pauses", "visits"),
+    ),
 )

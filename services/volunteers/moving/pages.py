@@ -115,7 +115,13 @@ _OTHER_EXPORTS = (
         Bilingual("活动及其成果", "Activities and their results"),
         Bilingual("下载活动数据", "Download activities"),
     ),
-    ("registers", Bilingual("阵地", "Venues"), Bilingual("下载阵地数据", "Download venues")),
+    (
+        "registers",
+        Bilingual(
+            "阵地、计划、指标、通知报送和执委", "Venues, plans, indicators, returns and committees"
+        ),
+        Bilingual("下载工作记录", "Download office records"),
+    ),
 )
 """The other services that export, with each one's heading and button."""
 

@@ -107,4 +107,11 @@ INVENTORY = Inventory(
         *("setup", "sign_ins", "throttles", "trees"),
         *("api_key_uses", "pending_sign_ins", "wechat_links"),
     ),
+    moved_out=("people", "teams"),
+    left_behind=(
+        *("accesses", "api_key_uses", "api_keys", "claims", "course_passes", "credits"),
+        *("data_requests", "earlier_hours", "hour_imports", "office_messages", "own_codes"),
+        *("pending_sign_ins", "saved_searches", "sending", "sessions", "setup", "sign_ins"),
+        *("sole_decisions", "staff_invitations", "throttles", "trees", "wechat_links"),
+    ),
 )

@@ -148,7 +148,9 @@ class Installation:
             assert response.status_code == 200, response.json
             with ZipFile(io.BytesIO(response.data)) as archive:
                 files |= {
-                    name.removesuffix(".xlsx"): archive.read(name) for name in archive.namelist()
+                    name.removesuffix(".xlsx"): archive.read(name)
+                    for name in archive.namelist()
+                    if not name.startswith("records/")
                 }
         return files
 

@@ -5,7 +5,8 @@ from flask import Response, request
 from services.registers.context import Context
 from services.registers.families.cases.importing import FamilyImporter
 from services.registers.figures.views.confidential_types import REGISTERED
-from services.registers.venues.cases.sheets import PlaceImporter, build_exporter
+from services.registers.office.cases.move_out import build_exporter
+from services.registers.venues.cases.sheets import PlaceImporter
 from shared.cases import CaseRepository
 from shared.cases.retention import STAGES
 from shared.exports import routes as exports

@@ -14,7 +14,7 @@ from services.registers.context import Context
 from services.registers.venues.cases.venues import PLACES, STANDARD, position_of
 from shared.cases import SYSTEM, CaseChange, CaseRepository
 from shared.exports.archive import Cells, ExportTable, format_person
-from shared.exports.exporter import Exporter, ExportScope
+from shared.exports.exporter import ExportScope
 from shared.ids import id_from
 from shared.imports.base import BaseImporter, uploader_of
 from shared.imports.choices import SKIP, Choices
@@ -359,11 +359,11 @@ def _check_ranges(values: Mapping[str, Any], today: date) -> None:
         raise CellUnreadable(field="radius", zh=f"{low}至{high}", en=f"{low} to {high}")
 
 
-def build_exporter(context: Context) -> Exporter:
-    """Build the export of the venues in use."""
-    replicas, database = context.store.copies, context.store.database
+def export_venues(scope: ExportScope, context: Context) -> ExportTable:
+    """Build the table of the venues in use."""
+    replicas = context.store.copies
 
-    def rows(scope: ExportScope) -> Iterator[Cells]:
+    def rows() -> Iterator[Cells]:
         nodes = {node["_id"]: node for node in replicas.within([scope.path])}
         names = OrganisationNames(nodes.values(), scope.organisation_id)
         for venue in _iter_venues(context, nodes):
@@ -381,11 +381,4 @@ def build_exporter(context: Context) -> Exporter:
                 "map": venue["point"] and (venue.get("map") or "wgs84"),
             }
 
-    return Exporter(
-        "registers",
-        lambda scope: [ExportTable("places", COLUMNS, rows(scope))],
-        replicas.organisation,
-        replicas.person,
-        database,
-        context.clock,
-    )
+    return ExportTable("places", COLUMNS, rows())
