@@ -206,6 +206,9 @@ class AttendanceRecorded(Contract):
     checked_in_by = fields.String(required=True, validate=validate.OneOf(CHECK_METHODS))
     checked_out_by = fields.String(required=True, validate=validate.OneOf(CHECK_METHODS))
     recorded_by = fields.String(required=True, allow_none=True)
+    api_key = fields.String(
+        metadata={"description": "The name of the API key that acted for `recorded_by`, if any."}
+    )
     reason = fields.String(required=True, allow_none=True)
     void = fields.Boolean(required=True)
     device = fields.String(

@@ -17,7 +17,7 @@ from services.activities.programme.domain.records import (
     VoidLogEntry,
     required,
 )
-from services.activities.sign_ups.domain.intervals import first_check_in_time
+from services.activities.sign_ups.domain.intervals import first_check_in_time, key_used
 from services.activities.sign_ups.domain.records import (
     Interval,
     SignUp,
@@ -153,9 +153,10 @@ def _with_void(
     interval: Interval, is_void: bool, decision: VoidLogEntry, now: datetime
 ) -> Interval:
     """Revise an attendance, keeping its times and who recorded them."""
-    return revise_interval(
+    revised = revise_interval(
         interval, {**interval, "void": is_void}, interval["recorded_by"], decision["reason"], now
     )
+    return {**revised, **key_used(interval.get("api_key"))}
 
 
 def _replace_intervals(intervals: list[Interval], changed: list[Interval]) -> list[Interval]:

@@ -34,6 +34,10 @@ class Concerned(Schema):
     volunteer_id = fields.String()
     name = fields.String(allow_none=True)
     number = fields.String(allow_none=True)
+    api_keys = fields.List(
+        fields.String(),
+        metadata={"description": "For a recorder: the API keys that acted for them."},
+    )
 
 
 class Explanation(Schema):

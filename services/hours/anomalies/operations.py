@@ -73,6 +73,7 @@ def _build_finding(key: str, base: str, anomaly: Anomaly, now: datetime) -> Docu
         "organisation_path": anomaly.organisation_path,
         "people": list(anomaly.people),
         "recorders": list(anomaly.recorders),
+        "api_keys": dict(anomaly.api_keys),
         "evidence": list(anomaly.evidence),
         "size": anomaly.size,
         "latest": anomaly.latest,

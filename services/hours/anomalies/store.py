@@ -6,6 +6,7 @@ base             derived from the subject; ``again_after``: the previous finding
 kind, facts      see anomalies/domain/explanations.py
 organisation_id, organisation_path   the lowest organisation that contains all the evidence
 people, recorders                    the volunteers, and staff who recorded or approved the hours
+api_keys         {recorder id: the names of the API keys that acted for them}; may be absent
 evidence, size   the first journal ids, and their total number
 latest, found_at the latest check-in, and the time of detection
 status           open | dismissed | frozen
@@ -84,6 +85,7 @@ class Findings:
             "organisation_path",
             "people",
             "recorders",
+            "api_keys",
             "evidence",
             "size",
             "latest",
@@ -170,6 +172,7 @@ _PROJECTION = dict.fromkeys(
         "checked_in_by",
         "checked_out_by",
         "recorded_by",
+        "api_key",
         "evidence.approved_by",
         "at",
     ),
@@ -270,4 +273,5 @@ def _to_credit_row(row: Journal, trace: Document, places: dict[str, Location]) -
         device=trace.get("device"),
         distance=trace.get("distance"),
         place=places.get(row["activity_id"]),
+        api_key=row.get("api_key"),
     )

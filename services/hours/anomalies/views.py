@@ -77,7 +77,10 @@ def _serialise_all(rows: Sequence[Document], store: Store) -> Iterator[dict[str,
             "finding_id": row["_id"],
             "explanation": describe_anomaly(row["kind"], row["facts"]),
             "people": list(_person_summaries(row["people"], people)),
-            "recorders": list(_person_summaries(row["recorders"], people)),
+            "recorders": [
+                person | {"api_keys": row.get("api_keys", {}).get(person["volunteer_id"], [])}
+                for person in _person_summaries(row["recorders"], people)
+            ],
             "settled_by": decision.get("number"),
             "settled_at": decision.get("at"),
             "reason": decision.get("reason"),

@@ -40,6 +40,9 @@ class Line(Schema):
     check_out_at = Instant()
     checked_in_by = fields.String()
     checked_out_by = fields.String()
+    api_key = fields.String(
+        allow_none=True, metadata={"description": "The name of the API key that recorded it."}
+    )
     rules_version = fields.String()
     back_entry = fields.Nested(
         Evidence(), allow_none=True, metadata={"description": "Null unless this is a back-entry."}

@@ -280,3 +280,26 @@ def test_an_administrator_sees_a_key_once_and_is_reminded_before_it_expires(coun
     assert is_reminded()
     create_key(county)
     assert not is_reminded()
+
+
+def test_hours_and_decisions_that_a_key_recorded_name_the_key(county):
+    key, _ = create_key(county)
+    mei, chen = county.person("Mei"), county.administrator
+    shifts = [build_shift(county.from_now(minutes=10))]
+    activity = publish(county, chen, county.organisation("Hill Village"), shifts=shifts)
+    shift = f"shifts/{activity['shifts'][0]['shift_id']}"
+    for action in ("in", "out"):
+        rows = [{"action": action, "volunteer_id": mei.id, "walk_in": action == "in"}]
+        assert send(county, key, f"POST {shift}/roll-call", rows=rows).data["done"] == 1
+        county.wait_until(county.from_now(minutes=70))
+    county.bus.settle()
+    journal = county.db.hours["journals"].find_one({"activity_id": activity["activity_id"]})
+    for page in (f"/hours/{journal['_id']}", f"/office/hours/lines/{journal['_id']}"):
+        assert "镇网站" in county.read_page(chen, page)
+
+    activity = publish(county, chen, county.organisation("Hill Village"), mode="organiser_chooses")
+    applied = county.call(mei, f"POST shifts/{activity['shifts'][0]['shift_id']}/sign-ups")
+    sign_up = f"sign-ups/{applied['sign_up_id']}"
+    assert send(county, key, f"POST {sign_up}/decline", reason="名额已满").ok
+    refusal = send(county, key, f"POST {sign_up}/decline", reason="名额已满")
+    assert "陈晓兰 (API: 镇网站)" in refusal.data["detail"]

@@ -12,7 +12,7 @@ from zoneinfo import ZoneInfo
 
 from services.activities.attendance.domain.records import BACK_ENTRY
 from services.activities.sign_ups.domain.eligibility import format_local_time
-from services.activities.sign_ups.domain.intervals import check_not_own_attendance
+from services.activities.sign_ups.domain.intervals import check_not_own_attendance, key_used
 from services.activities.sign_ups.domain.records import Interval, SignUp
 from shared.refusal import Changed, Conflict, Invalid, NotFound
 
@@ -182,7 +182,8 @@ def revise_interval(
     before: dict[str, object] = {field: interval[field] for field in _HISTORY_FIELDS}
     in_changed = new["check_in_at"] != interval["check_in_at"]
     out_changed = new["check_out_at"] != interval["check_out_at"]
-    return {
+    before |= key_used(interval.get("api_key"))
+    revised: Interval = {
         **new,
         "checked_in_by": "correction" if in_changed else interval["checked_in_by"],
         "checked_out_by": "correction" if out_changed else interval["checked_out_by"],
@@ -192,3 +193,5 @@ def revise_interval(
         "corrected_at": now,
         "history": [*interval.get("history", []), before],
     }
+    revised.pop("api_key", None)  # no key can revise an attendance
+    return revised

@@ -51,6 +51,7 @@ from services.activities.programme.operations.permissions import (
 from services.activities.sign_ups.domain import rules
 from services.activities.sign_ups.domain.intervals import (
     attendance_data,
+    check_in_from_interval,
     check_not_own_attendance,
     close_interval,
     new_check_in,
@@ -94,7 +95,7 @@ def call_roll(roll: Roll, *, context: Context) -> list[Outcome]:
         timedelta(minutes=context.settings.check_in_opens_minutes),
     )
     processor = _RollCallProcessor(
-        context.store, activity["_id"], roll.shift_id, roll.by.volunteer_id, context.clock(), rules
+        context.store, activity["_id"], roll.shift_id, roll.by, context.clock(), rules
     )
     if shares_a_day(roll.shift_id, activity["shifts"], early, rules):
         return context.store.transaction(
@@ -110,7 +111,7 @@ class _RollCallProcessor:
     store: Store
     activity_id: str
     shift_id: str
-    recorder: str
+    by: Identity
     now: datetime
     rules: CheckInRules
 
@@ -186,7 +187,7 @@ class _RollCallProcessor:
         )
         try:
             is_new = needs_write(
-                call.action, row, self.recorder, self.now, self.rules, check_in_count
+                call.action, row, self.by.volunteer_id, self.now, self.rules, check_in_count
             )
         except Refusal as error:
             return refused_outcome(error)
@@ -199,10 +200,11 @@ class _RollCallProcessor:
         return Outcome("done" if attendance["attendance_id"] in written else "repeated", attendance)
 
     def _build_write(self, call: RollCallEntry, row: SignUp) -> CheckInUpdate | CheckOutUpdate:
+        recorder = (self.by.volunteer_id, self.by.key_name)
         if call.action == "out":
-            interval = close_interval(required(row["open"]), self.now, call.method, self.recorder)
+            interval = close_interval(required(row["open"]), self.now, call.method, *recorder)
             return build_check_out(row, interval, self.now)
-        opened = new_check_in(new_id(), self.now, call.method, self.recorder)
+        opened = new_check_in(new_id(), self.now, call.method, *recorder)
         marks = ("walk_in",) if call.walk_in else ()
         day = self.rules.day(self.now)
         return CheckInUpdate(row["_id"], opened, day, self.rules.pairs_a_day, marks=marks)
@@ -317,7 +319,7 @@ def undo_call(message: UndoCall, *, context: Context) -> SignUp:
 def _reopen(row: SignUp, recorder: str, now: datetime, store: Store) -> bool:
     last = row["intervals"][-1]
     voided = void_interval(last, recorder, now)
-    opened = new_check_in(new_id(), last["check_in_at"], last["checked_in_by"], last["recorded_by"])
+    opened = check_in_from_interval({**last, "attendance_id": new_id()})
     opened["until"] = last["check_out_at"]
     event = outbox_entry(AttendanceRecorded, row["_id"], attendance_data(row, voided), at=now)
     return store.on_site.undo_check_out(row, voided, opened, event)

@@ -7,7 +7,7 @@ from typing import Any, Final
 from services.activities.programme.domain.payloads import format_timestamp
 from services.activities.programme.domain.records import required
 from services.activities.programme.domain.role_credits import get_credit_type
-from services.activities.sign_ups.domain.records import Interval, OpenCheckIn, SignUp
+from services.activities.sign_ups.domain.records import Interval, KeyUsed, OpenCheckIn, SignUp
 from shared.refusal import Conflict, Forbidden
 
 FORGOTTEN = "forgotten_check_out"
@@ -49,19 +49,35 @@ def check_not_own_attendance(recorder: str, volunteer_id: str) -> None:
         raise OwnAttendance()
 
 
-def new_check_in(attendance_id: str, at: datetime, by: str, recorder: str | None) -> OpenCheckIn:
+def key_used(name: str | None) -> KeyUsed:
+    """Return the field that names an API key, or no field without one."""
+    return {"api_key": name} if name else {}
+
+
+def new_check_in(
+    attendance_id: str, at: datetime, by: str, recorder: str | None, key_name: str | None = None
+) -> OpenCheckIn:
     """Build the open check-in stored in a sign-up's ``open`` field.
 
     ``by`` is the check-in method (CHECK_WAYS). ``recorder`` is the organiser who recorded it, or
     None for a self check-in.
     """
-    return {"attendance_id": attendance_id, "at": at, "by": by, "recorded_by": recorder}
+    opened: OpenCheckIn = {
+        "attendance_id": attendance_id,
+        "at": at,
+        "by": by,
+        "recorded_by": recorder,
+    }
+    if key_name:
+        opened["api_key"] = key_name
+    return opened
 
 
 def check_in_from_interval(interval: Interval) -> OpenCheckIn:
     """Rebuild the open check-in from which a closed interval was made."""
     at, by = interval["check_in_at"], interval["checked_in_by"]
-    return new_check_in(interval["attendance_id"], at, by, interval["recorded_by"])
+    recorder, key_name = interval["recorded_by"], interval.get("api_key")
+    return new_check_in(interval["attendance_id"], at, by, recorder, key_name)
 
 
 def check_can_still_check_out(row: SignUp, at: datetime) -> None:
@@ -88,9 +104,11 @@ def may_check_out(row: SignUp, now: datetime) -> bool:
     return False
 
 
-def close_interval(opened: OpenCheckIn, at: datetime, by: str, recorder: str | None) -> Interval:
+def close_interval(
+    opened: OpenCheckIn, at: datetime, by: str, recorder: str | None, key_name: str | None = None
+) -> Interval:
     """Close an open check-in at ``at``, or at its check-in time if that is later."""
-    return {
+    interval: Interval = {
         "attendance_id": opened["attendance_id"],
         "check_in_at": opened["at"],
         "check_out_at": max(at, opened["at"]),
@@ -101,6 +119,9 @@ def close_interval(opened: OpenCheckIn, at: datetime, by: str, recorder: str | N
         "revision": 1,
         "void": False,
     }
+    if name := key_name if recorder else opened.get("api_key"):
+        interval["api_key"] = name
+    return interval
 
 
 def auto_close_interval(row: SignUp) -> Interval:
@@ -164,6 +185,7 @@ def attendance_data(row: SignUp, interval: Interval) -> dict[str, Any]:
         "checked_in_by": interval["checked_in_by"],
         "checked_out_by": interval["checked_out_by"],
         "recorded_by": interval["recorded_by"],
+        **key_used(interval.get("api_key")),
         "reason": interval["reason"],
         "void": interval["void"],
         "revision": interval["revision"],

@@ -28,7 +28,13 @@ class DeviceData(TypedDict, total=False):
     distance: int  # metres from the activity
 
 
-class OpenCheckIn(DeviceData):
+class KeyUsed(TypedDict, total=False):
+    """The name of the API key with which a program acted for the organiser, if one did."""
+
+    api_key: str
+
+
+class OpenCheckIn(DeviceData, KeyUsed):
     """A check-in that has no check-out yet."""
 
     attendance_id: str
@@ -38,7 +44,7 @@ class OpenCheckIn(DeviceData):
     until: NotRequired[datetime]  # latest automatic check-out, if not the shift's current end
 
 
-class Interval(TypedDict):
+class Interval(KeyUsed):
     """A completed attendance: a check-in with its check-out, or a back-entry."""
 
     attendance_id: str
@@ -80,7 +86,7 @@ class StandInOffer(TypedDict):
     times: int  # how often the place was offered
 
 
-class Decision(TypedDict):
+class Decision(KeyUsed):
     """An organiser's latest acceptance or refusal of a sign-up."""
 
     by: str

@@ -19,6 +19,7 @@ from services.activities.programme.operations.permissions import (
     require_activity_manager,
 )
 from services.activities.sign_ups.domain import eligibility, enrolment, families, rules, stand_ins
+from services.activities.sign_ups.domain.intervals import key_used
 from services.activities.sign_ups.domain.records import Decision, SignUp, SignUpChanges
 from services.activities.sign_ups.domain.rules import has_attendance
 from services.activities.sign_ups.domain.terminations import Termination, is_restorable, was_removed
@@ -35,7 +36,7 @@ from shared.contracts.activities_sign_ups import SignUpAccepted
 from shared.decisions import with_decision
 from shared.ids import id_from
 from shared.refusal import Changed, Refusal
-from shared.security.auth import Identity
+from shared.security.auth import Identity, name_with_key
 from shared.storage.outbox import outbox_entry
 from shared.storage.repeats import is_retry
 
@@ -235,7 +236,12 @@ def decline(message: Decline, *, context: Context) -> SignUp:
 def _record_decision(
     rows: Sequence[SignUp], status: str, by: Identity, transaction: TransactionContext
 ) -> None:
-    decision = Decision(by=by.volunteer_id, at=transaction.now, status=status)
+    decision: Decision = {
+        "by": by.volunteer_id,
+        "at": transaction.now,
+        "status": status,
+        **key_used(by.key_name),
+    }
     transaction.store.sign_ups.record_decision(rows, decision, transaction.session)
 
 
@@ -263,7 +269,8 @@ def _naming_earlier_decision(row: SignUp, context: Context) -> Iterator[None]:
     except (rules.NotAnApplication, rules.NotLive) as error:
         if decision := _current_decision(row):
             person = context.store.people.get(decision["by"])
-            with_decision(error, person, _OUTCOMES[row["status"]], decision["at"], context.zone)
+            named = person and {"name": name_with_key(person["name"], decision.get("api_key"))}
+            with_decision(error, named, _OUTCOMES[row["status"]], decision["at"], context.zone)
         raise
 
 

@@ -43,6 +43,8 @@ class CreditRow(NamedTuple):
     distance: int | None = None
     """Metres from the phone to the activity's location, for check-ins by location."""
     place: Location | None = None
+    api_key: str | None = None
+    """The name of the API key that acted for ``recorded_by``."""
 
     @property
     def attendance_id(self) -> str:
@@ -108,6 +110,8 @@ class Anomaly(NamedTuple):
     size: int
     latest: datetime
     facts: dict[str, Any]
+    api_keys: Mapping[str, list[str]]
+    """The names of the API keys that acted for a recorder, by that recorder's id."""
 
 
 def build_anomaly(
@@ -115,6 +119,7 @@ def build_anomaly(
 ) -> Anomaly:
     """Build an anomaly from the lines, owned by the lowest organisation that contains them all."""
     ordered = sorted(lines, key=lambda line: (line.check_in_at, line.journal_id))
+    by_recorder = group_by((line for line in ordered if line.api_key), lambda row: row.recorded_by)
     return Anomaly(
         kind,
         tuple(about),
@@ -125,4 +130,5 @@ def build_anomaly(
         len(ordered),
         max(line.check_in_at for line in ordered),
         facts,
+        {key: sorted({str(line.api_key) for line in group}) for key, group in by_recorder.items()},
     )

@@ -137,6 +137,8 @@ def build_claim(data: Mapping[str, Any], source: Source, zone: tzinfo) -> Claim:
         "day": day,
         "rules": rules_snapshot,
     }
+    if "api_key" in data:
+        record["api_key"] = data["api_key"]
     if "merged_from" in data:
         record["merged_from"] = data["merged_from"]
     return Claim(

@@ -129,7 +129,7 @@ def attendance_data(journal: Journal) -> dict[str, Any]:
     data = {
         name: value.isoformat() if isinstance(value, datetime) else value
         for name, value in journal.items()
-        if name in AttendanceSnapshot.__required_keys__
+        if name in AttendanceSnapshot.__required_keys__ or name == "api_key"
     }
     return data | {
         "volunteer_id": origin_of(journal),

@@ -36,6 +36,7 @@ class StatementEntry(TypedDict):
     check_out_at: datetime
     checked_in_by: str
     checked_out_by: str
+    api_key: str | None
     reason: str | None
     at: datetime
     minutes: int  # negative for a reversal
@@ -72,6 +73,7 @@ def serialise_entry(
         "check_out_at": journal["check_out_at"],
         "checked_in_by": journal["checked_in_by"],
         "checked_out_by": journal["checked_out_by"],
+        "api_key": journal.get("api_key"),
         "reason": journal["reason"],
         "at": journal["at"],
         "minutes": minutes_of(journal),

@@ -53,6 +53,15 @@ def test_finding_page_shows_the_explanation_and_evidence(
     assert "请核实时间是否属实" in chinese.text
 
 
+def test_finding_names_the_api_key_that_recorded_the_hours(office_site: OfficeSite) -> None:
+    night = ("21:00", "25:00")
+    office_site.credit_attendance(*night, shift=night, recorded_by=FILER, api_key="Town website")
+    office_site.service.clock.now = at("26:00")
+    detect(context=office_site.service.context, limits=Thresholds())
+    [row] = office_site.service.database["findings"].find({"kind": "at_night"})
+    assert "(API: Town website)" in office_site.open().get(f"/office/findings/{row['_id']}").text
+
+
 def test_dismissing_requires_a_reason(office_site: OfficeSite, finding: str) -> None:
     form = next(
         form for form in office_site.open().get(finding).forms.values()
