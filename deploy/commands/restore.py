@@ -26,6 +26,7 @@ from deploy.backup.post_restore import (
 )
 from deploy.backup.progress_bar import phase
 from deploy.backup.restored_keys import revoke_restored_keys
+from deploy.backup.restored_senders import describe_senders, pause_endpoints
 from deploy.backup.settings import backup_folder
 from deploy.commands import migrate
 from deploy.declare import delete_queues
@@ -223,11 +224,13 @@ def _load_databases(
     with MongoClient[Document](mongo_uri, appname="restore") as client:
         require_empty(client)
         with phase(console, "restoring") as on_progress:
-            load(client, manifest, parts, on_progress)
+            load(client, manifest, pause_endpoints(parts), on_progress)
         data_check.record_restore(client[f"kindhours_{SERVICE}"], system_clock())
         databases = {service: client[f"kindhours_{service}"] for service in KEY_USES}
         if count := revoke_restored_keys(databases, system_clock()):
             console.print(f"API keys revoked: {count}. Create new ones under Settings.")
+        for line in describe_senders(client):
+            console.print(line, soft_wrap=True)
     delete_queues(amqp_uri)
 
 

@@ -156,6 +156,7 @@ def test_a_nightly_backup_is_rehearsed_silently_and_restored_on_a_new_machine(
             "restore", "--secrets", str(secrets), str(*backups.glob("*.kindhours"))
         )
         assert output.count("✓") == 8, output
+        assert "Sending as set up at the time of the backup:" in output
         assert wecom.asked > 0, "the real restore decrypts the bot's key and sends"
     assert load_or_generate(new)["MONGO_ROOT"] == passwords["MONGO_ROOT"]
     assert is_own_office(new)

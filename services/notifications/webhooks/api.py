@@ -48,7 +48,9 @@ class WebhookEndpoint(Schema):
     topics = fields.List(fields.String(), required=True)
     state = fields.String(required=True, metadata={"description": "active or paused."})
     pause_reason = fields.String(
-        required=True, allow_none=True, metadata={"description": "administrator, gone or failing."}
+        required=True,
+        allow_none=True,
+        metadata={"description": "administrator, gone, failing or restore."},
     )
     created_at = Instant(required=True)
     failing_since = Instant(required=True, allow_none=True)

@@ -19,6 +19,12 @@ _PAUSE_REASONS = {
     "failing": Bilingual(
         "连续三天推送失败，已自动暂停。", "Paused after three days of failed deliveries."
     ),
+    "restore": Bilingual(
+        "系统已从备份恢复，推送已自动暂停。备份之后删除的地址和换掉的密钥也会还原，"
+        "请核实后再恢复推送，不再使用的请删除。",
+        "Paused because the system was restored from a backup, which also brings back deleted "
+        "endpoints and replaced secrets. Check this one, then resume or delete it.",
+    ),
 }
 _DROPPED = Bilingual(
     "积压已达上限，部分事件未能保留，请通知对方核对数据。",

@@ -14,7 +14,7 @@ ROTATION_OVERLAP = timedelta(days=1)
 _DROP_REPORTED_FOR = timedelta(days=7)
 
 EndpointState = Literal["active", "paused", "deleted"]
-PauseReason = Literal["administrator", "gone", "failing"]
+PauseReason = Literal["administrator", "gone", "failing", "restore"]
 DeliveryState = Literal["pending", "delivered", "failed"]
 Action = Literal["create", "pause", "resume", "rotate", "test", "resend", "resend_failed", "delete"]
 Failure = Literal[

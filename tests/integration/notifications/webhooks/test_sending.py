@@ -10,10 +10,13 @@ import time
 from dataclasses import replace
 from datetime import datetime, timedelta
 
+import bson
 import pytest
 from standardwebhooks import Webhook, WebhookVerificationError
 
+from deploy.backup.contents import DocumentBatch
 from deploy.backup.rehearsal import remove_channels
+from deploy.backup.restored_senders import pause_endpoints
 from services.notifications.webhooks import senders
 from services.notifications.webhooks.operations.queue import delete_old_deliveries
 from services.notifications.webhooks.operations.send import LEASE, WebhookSender
@@ -118,6 +121,25 @@ def test_rehearsed_restore_sends_nothing(office, receiver, settings):
     remove_channels(settings.mongo_uri, settings.mongo_database)
     office.send()
     assert receiver.requests == []
+
+
+def test_restored_endpoint_sends_nothing_until_an_administrator_resumes_it(office, receiver):
+    endpoint, secret = office.add(receiver.url)
+    office.consume(office.event())
+    rows = office.store.database["webhook_endpoints"]
+    data = bson.encode(rows.find_one_and_delete({}))
+    backed_up = DocumentBatch("kindhours_notifications.webhook_endpoints", data)
+    [restored] = pause_endpoints(iter([backed_up]))
+    rows.insert_many(restored.documents())
+    office.send()
+    assert receiver.requests == []
+    [task] = office.tasks()
+    assert "从备份恢复" in str(task)
+
+    office.call("POST", f"{endpoint}/resume")
+    office.send()
+    assert Webhook(secret).verify(*receiver.requests[0])["type"] == "hours.credited"
+    assert office.tasks() == []
 
 
 def test_full_backlog_drops_new_events_and_reports_it(office, receiver, monkeypatch):
