@@ -91,11 +91,11 @@ class Echo(BaseHTTPRequestHandler):
 
 
 @contextmanager
-def start_nginx(service: str, folder: Path, **settings: str) -> Iterator[str]:
+def start_nginx(service: str | None, folder: Path, **settings: str) -> Iterator[str]:
     """Yield the URL of an nginx with a fake ``service`` behind it; all the others are down."""
     webs = {service: ports.free_port() for service in SERVICES}
     port = ports.free_port()
-    answering = ThreadingHTTPServer(("127.0.0.1", webs[service]), Echo)
+    answering = ThreadingHTTPServer(("127.0.0.1", webs[service] if service else 0), Echo)
     Thread(target=answering.serve_forever, daemon=True).start()
     process = nginx.process(folder, folder / "log", port, webs, settings)
     process.start()
@@ -176,6 +176,18 @@ def test_nginx_error_pages_match_the_sites_style(nginx_url: str, path: str) -> N
     assert '<a class="btn btn-primary" href="/">' in reply
     normal = get(nginx_url + path, cookies={"size": '"><b>'}).content.decode()
     assert normal.startswith('<!doctype html><html lang="zh-CN"><head>')
+
+
+def test_error_pages_keep_their_style_and_logo_while_every_service_is_down(tmp_path: Path) -> None:
+    with start_nginx(None, tmp_path) as address:
+        style, logo = (
+            get(f"{address}/assets/now/{name}") for name in ("kindhours.css", "icon.svg")
+        )
+    assert (style.status_code, style.headers["Content-Type"]) == (200, "text/css")
+    assert ".btn" in style.text
+    assert style.headers["Cache-Control"] == "no-store"
+    icon = Path(__file__).parents[3] / "shared/pages/static/icon.svg"
+    assert (logo.text, logo.headers["Content-Type"]) == (icon.read_text().strip(), "image/svg+xml")
 
 
 def test_an_oversized_upload_gets_an_error_page(nginx_url: str) -> None:
