@@ -55,9 +55,11 @@ def routes(
     return blueprint
 
 
-def attachment_response(file: File, attachment_id: str) -> Response:
-    """Send a file as a download, without its name, which would stay in the browser's list."""
-    name = FileName(f"附件-{attachment_id}", f"{attachment_id}{file.extension}")
+def attachment_response(file: File, attachment_id: str, *, confidential: bool = True) -> Response:
+    """Send a file. A confidential one loses its name, which would stay in the browser's list."""
+    plain = f"{attachment_id}{file.extension}"
+    hidden = FileName(f"附件-{attachment_id}", plain)
+    name = hidden if confidential else FileName.of_upload(file.name, plain)
     return serve_file(file.content, "application/octet-stream", name)
 
 
@@ -177,7 +179,7 @@ class CaseRoutes:
         def get_attachment(attachment_id: str, **path: str) -> Response:
             """Download an attachment."""
             file = self._cases.attachment(path[self._id], attachment_id, by=current())
-            return attachment_response(file, attachment_id)
+            return attachment_response(file, attachment_id, confidential=self._type.confidential)
 
     def add_search(self) -> None:
         def post_search(body: JsonDict) -> CasePage:

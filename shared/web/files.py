@@ -25,15 +25,22 @@ class FileName(NamedTuple):
     """The name for a Chinese reader, without the extension. It may include users' text."""
     plain: str
     """The whole ASCII name, for English readers and for programs, which rely on it."""
+    is_uploaded: bool = False
+    """Whether ``zh`` is the name that a user gave the file, which every reader then gets."""
+
+    @classmethod
+    def of_upload(cls, name: str, plain: str) -> "FileName":
+        """Keep an uploaded file's name. ``plain`` must have the same extension."""
+        return cls(name.rpartition(".")[0] or name, plain, is_uploaded=True)
 
 
 def content_disposition(name: FileName, language: str, *, inline: bool = False) -> str:
-    """Build the header. A browser prefers ``filename*``, which only Chinese readers get."""
+    """Build the header. A browser prefers ``filename*``, which has the Chinese or uploaded name."""
     plain = _NOT_PLAIN.sub("_", name.plain)
     header = f'{"inline" if inline else "attachment"}; filename="{plain}"'
     words = _FORBIDDEN.sub(" ", clean_text(name.zh))
     stem = words.encode()[:_MAX_NAME_BYTES].decode(errors="ignore").strip(". ")
-    if language != "zh" or not stem:
+    if not stem or not (language == "zh" or name.is_uploaded):
         return header
     return f"{header}; filename*=UTF-8''{quote(stem, safe='')}.{plain.rpartition('.')[2]}"
 

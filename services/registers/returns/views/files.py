@@ -11,4 +11,6 @@ from shared.web.files import FileName, serve_file
 def serve_attachment(file: File) -> Response:
     path = PurePath(file.name)
     plain = path.name if path.name.isascii() else f"attachment{file.extension}"
-    return serve_file(file.content, "application/octet-stream", FileName(path.stem, plain))
+    return serve_file(
+        file.content, "application/octet-stream", FileName.of_upload(path.name, plain)
+    )

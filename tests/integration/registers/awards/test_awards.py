@@ -627,3 +627,13 @@ def test_the_name_is_required_where_no_profile_can_supply_it(office, visitor):
         browser = visitor(office.app, id_from(by), GRANTS[by])
         page = browser.get(f"/desk/nominations/new?award_id={office.award_id}")
         assert page.html.select_one("input[name=name]").has_attr("required") == is_required
+
+
+def test_a_nominations_attachment_keeps_its_uploaded_name(office):
+    office.open_round()
+    path = office.nominate()
+    office.post(f"{path}/attach", {"file": {"name": "事迹.txt", "content": "YQ=="}})
+    [entry] = [row for row in office.get(f"{path}/history")["items"] if "file" in row["values"]]
+    key = entry["values"]["file"]["attachment_id"]
+    header = office.send("GET", f"{path}/attachments/{key}").headers["Content-Disposition"]
+    assert header == f"attachment; filename=\"{key}.txt\"; filename*=UTF-8''%E4%BA%8B%E8%BF%B9.txt"

@@ -21,6 +21,7 @@ from types import SimpleNamespace
 import bson
 import pytest
 from webtest import Upload
+from werkzeug.http import parse_options_header
 
 import shared.cases
 from services.registers.figures.cases import replace_fact_rows
@@ -531,6 +532,9 @@ def test_the_api_stores_no_text_and_replays_nothing_to_a_former_member(context, 
         hidden = site.api(method, path + suffix, values, ADMINISTRATOR).json
         missing = site.api(method, f"/{'0' * 24}{suffix}", values, ADMINISTRATOR).json
         assert (hidden["status"], hidden["detail"]) == (404, missing["detail"])
+    letter = site.api("GET", f"{path}/attachments/{case['letter']['attachment_id']}", None, MEMBER)
+    saved_as = parse_options_header(letter.headers["Content-Disposition"])[1]["filename"]
+    assert case["letter"]["attachment_id"] in saved_as
     assert site.api("PUT", path, {"story": "x"}, COLLEAGUE, **{"If-Match": tag}).status_code == 412
     assert len(site.api("POST", "/search", {"index": "phone", "text": PHONE}).json["items"]) == 1
     assert site.api("GET", "?order=due").json.keys() == {"items", "next_cursor"}
