@@ -62,6 +62,7 @@ def _ask_for_alone_reason(error: Refusal) -> Response:
         status=status_of(error),
         action=request.full_path.rstrip("?"),
         submitted=submitted,
+        lost_files=[name for name, upload in request.files.items() if upload],
         problem=error.text(language()) if error.field == ALONE_REASON else "",
     )
 

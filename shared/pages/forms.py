@@ -55,10 +55,20 @@ class Form:
         is_this_form = not name or request.form.get("form") == name
         self.sent = request.method == "POST" and is_this_form
         self.errors: dict[str, list[str]] = {}
+        self.error_labels: dict[str, str] = {}
+        """Names for the error summary, where a field's own label does not identify it."""
         self.trouble: str | None = None
         self.status = 200
         self.result: Any = None
         self.seconds: int | None = None
+
+    @property
+    def lost_files(self) -> set[str]:
+        """The file fields whose files a browser has dropped because the form is shown again."""
+        if not self.sent:
+            return set()
+        chosen = {name for name, upload in request.files.items(multi=True) if upload}
+        return chosen | {*request.form.getlist("lost_files")}
 
     def load(self, schema: Schema) -> dict[str, Any]:
         """Validate the submitted data with ``schema``. Raises marshmallow's ValidationError."""

@@ -85,11 +85,6 @@ class ActivityForm(Form):
         has_error = any(name.partition(".")[0] in _COLLAPSED_FIELDS for name in self.errors)
         return has_error or (self.sent and _collapsed_values(self.first) != self._initial_settings)
 
-    @property
-    def has_lost_picture(self) -> bool:
-        """Return whether a file came with the form; a browser does not keep it on the next page."""
-        return self.sent and bool(request.files.get("picture"))
-
     def read_picture(self) -> bytes | None:
         """Return the new picture, empty bytes to remove it, or None to keep it.
 
