@@ -33,6 +33,24 @@ _FAMILIES = (
     _sizes({12: "年 year years", 1: "个月 月 month months"}),
     _sizes({1000: "公里 km", 1: "米 m metres meters"}),
 )
+# Counting words that may stand for each other. A word may be in several groups.
+_SYNONYMS = tuple(
+    words.split()
+    for words in (
+        "人 名 位 个人 个 people persons person",
+        "人次 次 times",
+        "户次 次 times",
+        "户 家 个 households household",
+        "场 次 场次 times sessions session",
+        "期 个 courses course",
+        "节 课 节课",
+        "件 份 条 项 起 例 个 pieces pcs copies cases",
+        "本 册 份 copies",
+        "所 家 间 处 座 个",
+        "棵 株",
+    )
+)
+_GENERAL_COUNTER, _PEOPLE_COUNTERS = "个", {*_SYNONYMS[0], "户", "households", "household"}
 _CONVERTIBLE = (COUNT, *COUNTERS, YUAN, MINUTES, HOURS, DAYS, MONTHS, METRES)
 _SPELLINGS = str.maketrans(
     "〇壹贰貳两兩叁參肆伍陆陸柒捌玖拾佰仟萬億圆圓", "零一二二二二三三四五六六七八九十百千万亿元元"
@@ -75,6 +93,21 @@ def number_in(text: str, unit: str = COUNT) -> Decimal | None:
     sizes = next(family for family in _FAMILIES if unit in family)
     total = _sum_terms(text, sizes)
     return None if total is None else total / sizes[unit]
+
+
+def number_in_own_unit(text: str, unit: str) -> Decimal | None:
+    """Read like ``number_in``, but refuse a word that counts something else: 5户 is not 5人."""
+    unit = _normalise(unit)
+    words = {word for group in _SYNONYMS if unit in group for word in group}
+    if not words and unit not in COUNTERS:
+        return number_in(text, unit)
+    if unit == _GENERAL_COUNTER:
+        words -= _PEOPLE_COUNTERS
+    for word in (unit, *words):
+        numeral = text.strip().casefold().removesuffix(word)
+        if _read_numeral(_normalise(numeral[: _MAX_LENGTH + 1])) is not None:
+            return number_in(numeral)
+    return None
 
 
 def _normalise(text: str) -> str:

@@ -10,7 +10,7 @@ from werkzeug.datastructures import MultiDict
 
 from services.registers.context import Context
 from services.registers.figures.cases.indicators import label_indicators
-from services.registers.figures.domain.indicators import KINDS
+from services.registers.figures.domain.indicators import KINDS, Indicator, parse_value
 from services.registers.figures.views.indicators import usable_indicators
 from services.registers.plans.api import schemas
 from services.registers.plans.cases.review import load_draft, read_plan, save_review
@@ -31,8 +31,10 @@ from services.registers.replicas.views import resolve_organisation
 from shared.pages import Form, Pages, done, show, t
 from shared.pages.form_data import form_to_json
 from shared.pages.notices import Undo
+from shared.refusal import Invalid
 from shared.storage.mongo import Document
 from shared.web import allow, current
+from shared.web.problems import language
 
 _NEW = "new"
 """The choice of measure that defines an indicator."""
@@ -109,7 +111,7 @@ def _review_page(context: Context, key: str) -> Response:
     form = Form(_proposed_values(draft))
 
     def save() -> Response:
-        decisions = _decisions(form, draft)
+        decisions = _decisions(form, draft, usable_indicators(home, context))
         url = plan_url(home["_id"], Span.of(decisions))
         if not save_review(key, decisions, by=by, context=context):
             return done(url, "计划已保存。", "Plan saved.")
@@ -161,7 +163,7 @@ def _proposed_values(draft: Draft) -> dict[str, Any]:
     }
 
 
-def _decisions(form: Form, draft: Draft) -> Decisions:
+def _decisions(form: Form, draft: Draft, indicators: Mapping[str, Indicator]) -> Decisions:
     """Load the ticked rows. Raises ValidationError, with the names of the form's fields."""
     data, errors = form.submitted, dict[str, Any]()
 
@@ -194,12 +196,26 @@ def _decisions(form: Form, draft: Draft) -> Decisions:
         if "define" in row and not row.get("measure"):
             row["measure"] = _NEW
         if "tick" in row if target["measure"] else row.get("measure"):
+            try:
+                row["amount"] = _read_amount(row, indicators)
+            except Invalid as mistake:
+                errors[f"targets.{key}.amount"] = [mistake.text(language())]
+                continue
             values = form_to_json(target_schema, row)
             values.pop("measure" if row.get("measure") == _NEW else "new_indicator", None)
             decisions["targets"][key] = load(target_schema, values, f"targets.{key}.")
     if errors:
         raise ValidationError(errors)
     return decisions
+
+
+def _read_amount(row: Mapping[str, str], indicators: Mapping[str, Indicator]) -> str:
+    """Convert a target's amount to its indicator's unit. Raises the errors of parse_value."""
+    measure, text = row.get("measure", ""), row.get("amount", "")
+    indicator = indicators.get(measure)
+    if measure == _NEW and (unit := row.get("new_indicator.unit", "").strip()):
+        indicator = Indicator("", row.get("new_indicator.name", ""), "", unit)
+    return str(parse_value(indicator, text, "amount")) if indicator and text.strip() else text
 
 
 def _rows_by_prefix(data: MultiDict[str, str]) -> defaultdict[tuple[str, str], MultiDict[str, str]]:

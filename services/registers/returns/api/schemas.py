@@ -134,6 +134,9 @@ class ReturnEntry(Input):
         validate=validate.Length(max=records.MAX_ROWS),
     )
     has_no_rows = YesNo(load_default=False)
+    is_rate_checked = YesNo(
+        load_default=False, metadata={"description": "Confirm a percentage above 100."}
+    )
     files = _files()
     note = Prose(min=0, max=1000, load_default="")
     revision = WholeNumber(

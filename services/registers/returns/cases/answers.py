@@ -14,10 +14,15 @@ from services.registers.returns.cases.writes import Uploads, Writes, attachments
 from services.registers.returns.domain import errors
 from services.registers.returns.domain.entries import EntryReader
 from services.registers.returns.domain.records import Asks, Return, Row
-from services.registers.returns.domain.sums import as_text, combine_rows, sum_figures
+from services.registers.returns.domain.sums import (
+    as_text,
+    combine_rows,
+    rates_above_100,
+    sum_figures,
+)
 from services.registers.returns.views.organisations import coordinators_of, own_organisation_ids
 from services.registers.returns.views.questions import list_questions
-from services.registers.returns.views.tally import tally_collected
+from services.registers.returns.views.tally import indicators_of, tally_collected
 from shared.cases import SYSTEM, CaseChange, CaseRepository, File
 from shared.contracts.registers_returns import ReturnRejected
 from shared.security.auth import Identity
@@ -38,6 +43,7 @@ class Entry:
     files: Sequence[File]
     note: str
     revision: int | None
+    is_rate_checked: bool = False
 
 
 def answerer_of(record: Return, by: Identity, context: Context) -> Answerer | None:
@@ -89,17 +95,27 @@ def answer_return(key: str, entry: Entry, *, by: Identity, context: Context) -> 
         asks = writes.get_notice(record["notice_id"])["asks"]
         if asks["first"] and asks["first"] > writes.today:
             raise errors.PeriodNotBegun(day=asks["first"])
-        content = _read_entry(writes, record, asks, entry, uploads, by)
+        new_files = {} if _has_files(writes, record, entry.files) else uploads
+        content = _read_entry(writes, record, asks, entry, new_files, by)
         if record["task_id"]:
             item = CaseRepository(TASKS, context, session).get(record["task_id"], by=SYSTEM)
             content |= item_answer(item, by, context)
         content["is_on_behalf"] = answerer == "on_behalf"
-        writes.save_answer(record, content, author_id=by.volunteer_id, by=by, uploads=uploads)
+        writes.save_answer(record, content, author_id=by.volunteer_id, by=by, uploads=new_files)
         if answerer == "own":
             _add_reader(writes, record, by)
 
     with uploaded(entry.files, context) as uploads:
         context.store.transaction(work)
+
+
+def _has_files(writes: Writes, record: Return, files: Sequence[File]) -> bool:
+    """Check whether the last answer has exactly these files."""
+    stored = record["answer"]["files"] if record["answer"] else []
+    return len(stored) == len(files) and all(
+        writes.returns.attachment(record["_id"], earlier["attachment_id"], by=SYSTEM) == file
+        for earlier, file in zip(stored, files, strict=True)
+    )
 
 
 def _read_entry(
@@ -119,11 +135,17 @@ def _read_entry(
     if reader.mistakes:
         raise ValidationError({error.field: [error.text(language())] for error in reader.mistakes})
     below = {item.indicator.key: str(item.collected or 0) for item in questions}
+    figures = {key: as_text(total) for key, total in sum_figures([own, below]).items()}
+    asked = indicators_of(asks, writes.context)
+    if not entry.is_rate_checked and (
+        rates := rates_above_100(own, asked) or rates_above_100(figures, asked)
+    ):
+        raise errors.RateUnchecked(field="is_rate_checked", name=rates[0].zh)
     rows: list[Row] = [
         {"organisation_id": record["organisation_id"], "cells": cells} for cells in own_rows
     ]
     return {
-        "figures": {key: as_text(total) for key, total in sum_figures([own, below]).items()},
+        "figures": figures,
         "own_figures": own,
         "counted": {
             item.indicator.key: as_text(item.counted)

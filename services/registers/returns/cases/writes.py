@@ -10,7 +10,7 @@ from pymongo.client_session import ClientSession
 
 from services.registers.context import Context
 from services.registers.returns.cases.types import NOTICES, RETURNS
-from services.registers.returns.domain import errors
+from services.registers.returns.domain import errors, status
 from services.registers.returns.domain.asks import asked_of, period_asked
 from services.registers.returns.domain.records import (
     MAX_ATTACHMENTS,
@@ -169,6 +169,9 @@ class Writes:
             "progress": [],
         }
         values = {**blank, **content, "uploads": uploads or {}}
+        is_repeat = status.is_repeat(record, values)
+        if previous and is_repeat:
+            values["changed_in"] = status.changed_in(previous)
         self.returns.apply(record["_id"], "answer", values, by=by)
         if figures := content.get("figures"):
             asks = self.get_notice(record["notice_id"])["asks"]
@@ -176,7 +179,8 @@ class Writes:
             above = organisation["path"].split("/")[1:-2]
             if has_others or store.returns.has_totals(record["original_id"], above, self.session):
                 self.restate_totals(record["original_id"])
-        self._announce_change(record, is_correction=bool(previous) and not record["task_id"])
+        if not is_repeat:
+            self._announce_change(record, is_correction=bool(previous) and not record["task_id"])
 
     def restate_totals(self, original_id: str) -> None:
         """Rewrite the report's totals for the tree of the year asked about. Idempotent."""

@@ -15,7 +15,7 @@ from services.registers.figures.domain.indicators import (
 from services.registers.returns.domain import errors
 from services.registers.returns.domain.records import Asks, Column
 from services.registers.returns.domain.sums import as_text
-from shared.parsing.numbers import COUNT, number_in
+from shared.parsing.numbers import COUNT, number_in, number_in_own_unit
 from shared.refusal import Invalid
 
 _UNIT = re.compile(r"[（(]([^（()）]+)[）)]$")
@@ -31,8 +31,10 @@ def read_number(text: str, indicator: Indicator, name: str) -> Decimal:
         plain, unit = unicodedata.normalize("NFKC", text).strip(), indicator.unit
         if plain.startswith(("-", "−")) and number_in(plain[1:], unit):
             raise errors.NumberNegative(field=name) from None
-        if number_in(text, unit):
+        if number_in_own_unit(text, unit):
             raise errors.NumberTooLarge(field=name, limit=MAX_VALUE) from None
+        if number_in(text, unit) is not None:
+            raise errors.NumberInOtherUnit(field=name, text=text, unit=unit) from None
         raise errors.NumberUnreadable(field=name, text=text, unit=unit and f" ({unit})") from None
 
 

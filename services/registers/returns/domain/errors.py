@@ -191,6 +191,20 @@ class NumberUnreadable(Invalid):
     en = "“{text}” is not one exact number{unit}. Enter it as 1200 or 1,200."
 
 
+class NumberInOtherUnit(Invalid):
+    """Raised when a number counts something other than what is asked for."""
+
+    zh = "“{text}”的单位不符，请以“{unit}”为单位填写。"
+    en = "“{text}” is in another unit. Enter the number in {unit}."
+
+
+class RateUnchecked(Invalid):
+    """Raised when a percentage exceeds 100, which is rarely meant, and is not confirmed."""
+
+    zh = "“{name}”将超过100%。请核对所填的两个数；确实如此的，请勾选“已核对”。"
+    en = "{name} would be above 100%. Check its two numbers, and confirm them if they are right."
+
+
 class NumberNegative(Invalid):
     """Raised when a number is below zero."""
 

@@ -76,6 +76,8 @@ class Answer(TypedDict):
     """One version of an answer. ``figures`` and ``rows`` include what was collected from below."""
 
     version: int
+    changed_in: NotRequired[int]
+    """The version that first had this content, if this one only repeats it."""
     revision: int
     """The return's revision just after this answer."""
     author_id: str

@@ -3,7 +3,7 @@
 from collections.abc import Mapping
 from typing import Any, Literal
 
-from services.registers.returns.domain.records import Return
+from services.registers.returns.domain.records import Answer, Return
 from services.registers.returns.domain.sums import current_answer
 
 State = Literal[
@@ -11,6 +11,7 @@ State = Literal[
 ]
 """A notice that needs no answer ends at "read". A closed organisation's return has "ended"."""
 MISSING: tuple[State, ...] = ("unread", "waiting", "sent_back", "in_progress")
+_CONTENT = ("figures", "parts", "covers", "rows", "files", "note")
 
 
 def state_of(record: Return, organisation: Mapping[str, Any], *, is_covered: bool) -> State:
@@ -39,9 +40,22 @@ def is_late(record: Return) -> bool:
 
 
 def is_corrected(record: Return) -> bool:
-    """Check whether an answer replaced an earlier one. Progress on a plan item does not."""
+    """Check whether an answer replaced a different one. Progress on a plan item does not."""
     answer = current_answer(record)
-    return answer is not None and answer["version"] > 1 and not record["task_id"]
+    return answer is not None and changed_in(answer) > 1 and not record["task_id"]
+
+
+def changed_in(answer: Answer) -> int:
+    """Return the version that first had the answer's content."""
+    return answer.get("changed_in") or answer["version"]
+
+
+def is_repeat(record: Return, answer: Mapping[str, Any]) -> bool:
+    """Check whether a new answer to a form says the same as the current one."""
+    current: Mapping[str, Any] | None = current_answer(record)
+    if current is None or record["task_id"] or record["report"]:
+        return False
+    return all(current[key] == answer[key] for key in _CONTENT)
 
 
 def is_outdated(record: Return) -> bool:

@@ -6,6 +6,7 @@ from decimal import Decimal
 from services.registers.figures.domain.indicators import Indicator, ratio_of
 from services.registers.returns.domain.errors import TableTooLarge
 from services.registers.returns.domain.records import Answer, Column, Return, Row
+from shared.parsing.numbers import PERCENT
 
 _MAX_TABLE_CHARACTERS, _CHARACTERS_PER_CELL = 1_000_000, 10
 
@@ -50,6 +51,16 @@ def with_ratios(
         else values.get(item.key)
         for item in indicators
     }
+
+
+def rates_above_100(figures: Mapping[str, str], indicators: Sequence[Indicator]) -> list[Indicator]:
+    """List the percentages whose numerator exceeds their denominator, which may be 0."""
+    return [
+        item
+        for item in indicators
+        if item.kind == "ratio" and item.unit == PERCENT and {*item.parts} <= figures.keys()
+        if Decimal(figures[item.numerator]) > Decimal(figures[item.denominator])
+    ]
 
 
 def sum_columns(columns: Sequence[Column], rows: Sequence[Row]) -> list[Decimal | None]:

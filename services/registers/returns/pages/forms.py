@@ -1,6 +1,7 @@
 """Read the forms of notices and answers into the API's schemas, and list their options."""
 
 from dataclasses import dataclass
+from http import HTTPStatus
 from typing import Any
 
 from flask import request
@@ -11,7 +12,7 @@ from services.registers.returns.api import schemas
 from services.registers.returns.cases.answers import Entry
 from services.registers.returns.cases.reading import OpenReturn
 from services.registers.returns.domain.asks import CHILDREN, CHOSEN, LEVELS
-from services.registers.returns.domain.records import MAX_COLUMNS, MAX_ROWS, ReportPeriod
+from services.registers.returns.domain.records import MAX_COLUMNS, MAX_ROWS, Asks, ReportPeriod
 from services.registers.returns.views.labels import format_value, report_label
 from services.registers.returns.views.organisations import active_below
 from shared.json_types import JsonDict
@@ -119,6 +120,21 @@ def count_rows(form: Form, opened: OpenReturn) -> int:
     return min(count + ROWS_AT_A_TIME * has_room, MAX_ROWS) or 1
 
 
+def basis_of(form: Form, opened: OpenReturn) -> str:
+    """Return the revision that the user has seen, which advances only after she is warned."""
+    is_unwarned = form.sent and form.status != HTTPStatus.CONFLICT
+    return form.value("basis") if is_unwarned else str(opened.record["revision"])
+
+
+def cell_labels(asks: Asks, row_count: int) -> dict[str, str]:
+    """Name each cell of a table with several rows by its row and column."""
+    return {
+        f"rows.{index}.{position}": t(f"第{index + 1}行，", f"Row {index + 1}, ") + column["name"]
+        for index in range(row_count if asks["has_many_rows"] else 0)
+        for position, column in enumerate(asks["columns"])
+    }
+
+
 def load_entry(form: Form, opened: OpenReturn) -> Entry:
     keys = [question.indicator.key for question in opened.questions]
     positions = range(len(opened.notice["asks"]["columns"]))
@@ -129,6 +145,7 @@ def load_entry(form: Form, opened: OpenReturn) -> Entry:
             for index in range(count_rows(form, opened))
         ],
         "has_no_rows": form.ticked("has_no_rows"),
+        "is_rate_checked": form.ticked("is_rate_checked"),
         "files": _files(),
         "note": form.value("note"),
         "revision": _integer(form.value("basis")),

@@ -2,6 +2,7 @@
 
 from dataclasses import dataclass
 from decimal import Decimal
+from http import HTTPStatus
 
 from flask import Response, request
 
@@ -23,7 +24,7 @@ from services.registers.returns.domain.records import (
     Asks,
     Notice,
 )
-from services.registers.returns.domain.sums import sum_figures, with_ratios
+from services.registers.returns.domain.sums import rates_above_100, sum_figures, with_ratios
 from services.registers.returns.pages import forms
 from services.registers.returns.pages.sent import recipient_rows
 from services.registers.returns.views import labels, sheets
@@ -60,24 +61,7 @@ def pages(context: Context) -> Pages:
     @routes.route("/<string:key>", methods=["GET", "POST"])
     @allow("coordinator")
     def show_return(key: str) -> Response:
-        by, url = current(), f"{RETURNS_URL}/{key}"
-        if request.method == "GET":
-            answers.mark_read(key, by=by, context=context)
-        opened = reading.open_return(key, by=by, context=context)
-        form, rejection = forms.answer_form(opened), Form(name="send_back")
-
-        def answer() -> None:
-            answers.answer_return(key, forms.load_entry(form, opened), by=by, context=context)
-
-        def send_back() -> None:
-            reason = rejection.load(schemas.ReturnRejection())["reason"]
-            answers.send_back(key, reason, by=by, context=context)
-
-        if form.sent and "add_rows" not in form.submitted and form.attempt(answer):
-            return done(url, "已报送。", "The answer has been sent.")
-        if rejection.sent and rejection.attempt(send_back):
-            return done(url, "已退回。", "The answer has been sent back.")
-        return _return_page(opened, form, rejection, context)
+        return _handle_return(key, context)
 
     @routes.route("/<string:key>/pass-on", methods=["GET", "POST"])
     @allow("coordinator")
@@ -92,6 +76,29 @@ def pages(context: Context) -> Pages:
         )
 
     return routes
+
+
+def _handle_return(key: str, context: Context) -> Response:
+    by, url = current(), f"{RETURNS_URL}/{key}"
+    if request.method == "GET":
+        answers.mark_read(key, by=by, context=context)
+    opened = reading.open_return(key, by=by, context=context)
+    form, rejection = forms.answer_form(opened), Form(name="send_back")
+
+    def answer() -> None:
+        answers.answer_return(key, forms.load_entry(form, opened), by=by, context=context)
+
+    def send_back() -> None:
+        reason = rejection.load(schemas.ReturnRejection())["reason"]
+        answers.send_back(key, reason, by=by, context=context)
+
+    if form.sent and "add_rows" not in form.submitted and form.attempt(answer):
+        return done(url, "已报送。", "The answer has been sent.")
+    if rejection.sent and rejection.attempt(send_back):
+        return done(url, "已退回。", "The answer has been sent back.")
+    if HTTPStatus.CONFLICT in (form.status, rejection.status):
+        opened = reading.open_return(key, by=by, context=context)  # it may have just changed
+    return _return_page(opened, form, rejection, context)
 
 
 def _pass_on_page(key: str, context: Context) -> Response:
@@ -131,6 +138,7 @@ class _ShownFigure:
     parts: str
     counted: str
     """The records' value, if the answer differs from it."""
+    is_above_100: bool
 
 
 @dataclass(frozen=True, slots=True)
@@ -187,6 +195,7 @@ def _shown_figures(answer: Answer, opened: OpenReturn) -> list[_ShownFigure]:
                 labels.format_value(values[key]),
                 parts,
                 labels.format_value(counted) if counted else "",
+                bool(rates_above_100(answer["figures"], [indicator])),
             )
         )
     return figures
@@ -230,6 +239,7 @@ def _return_page(opened: OpenReturn, form: Form, rejection: Form, context: Conte
     grid = sheets.summary_grid(asks, opened.collected)
     has_below = bool(active_below(standing.organisation, context))
     row_count = forms.count_rows(form, opened)
+    form.error_labels = forms.cell_labels(asks, row_count)
     return show(
         "returns/return.html",
         title=record["title"],
@@ -251,6 +261,8 @@ def _return_page(opened: OpenReturn, form: Form, rejection: Form, context: Conte
         current=versions[0] if standing.answer else None,
         earlier=versions[1:] if standing.answer else versions,
         form=form,
+        basis=forms.basis_of(form, opened),
+        has_rate_check="is_rate_checked" in form.errors or form.ticked("is_rate_checked"),
         rejection=rejection,
         can_answer=can_answer,
         has_form=can_answer and (is_due or form.sent or "correct" in request.args),

@@ -114,6 +114,9 @@ def remarks_of(line: Line) -> list[str]:
         remarks.append(t(f"不另计入合计，以{name}的报送为准", f"Not added: {name} answers for it"))
     if any(labels.differs_from_records(answer, key) for key in answer["counted"]):
         remarks.append(t("与系统记录不同", "Differs from the records"))
+    remarks += (
+        t(f"{rate.zh}超过100%", f"{rate.words[1]} is above 100%") for rate in line.rates_above_100
+    )
     return [*remarks, *filter(None, (labels.progress_label(answer), answer["note"]))]
 
 

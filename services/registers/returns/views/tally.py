@@ -15,6 +15,7 @@ from services.registers.returns.domain.records import Answer, Asks, Notice, Retu
 from services.registers.returns.domain.sums import (
     covering_ids,
     current_answer,
+    rates_above_100,
     sum_columns,
     sum_figures,
     with_ratios,
@@ -49,6 +50,7 @@ class Line:
     has_coordinator: bool
     reader: str
     figures: dict[str, Decimal | None]
+    rates_above_100: list[Indicator]
 
 
 @dataclass(frozen=True, slots=True)
@@ -152,7 +154,9 @@ def _tally(returns: Sequence[Return], asks: Asks, context: Context) -> Tally:
         readers = standing.record["readers"]
         reader = names.get(readers[0]["by"], "") if readers else ""
         values = with_ratios(sum_figures([figures]), asked)
-        lines.append(Line(standing, bool(staff[standing.organisation["_id"]]), reader, values))
+        has_coordinator = bool(staff[standing.organisation["_id"]])
+        rates = rates_above_100(figures, asked)
+        lines.append(Line(standing, has_coordinator, reader, values, rates))
     keys = {key for line in lines for key in line.figures}
     shown = [indicator for indicator in indicators if indicator.key in keys]
     totals = with_ratios(sum_figures(counted), shown)
