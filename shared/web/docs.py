@@ -2,39 +2,82 @@
 
 import base64
 import hashlib
-import re
+import json
+from html import escape
+from importlib.resources import files
 
-from flask import Blueprint, Response
-from flask_swagger_ui import get_swaggerui_blueprint
+from flask import Blueprint, Response, send_from_directory
 
+_ASSETS = str(files("flask_swagger_ui") / "dist")
 _POLICY = (
-    "default-src 'none'; script-src 'self' {hashes}; img-src 'self' data: blob:; "
-    "style-src 'self' 'sha256-RL3ie0nH+Lzz2YNqQN83mnU0J1ot4QL7b99vMdIX99w='; "  # the logo's colours
+    "default-src 'none'; script-src 'self' {script}; img-src 'self' data: blob:; "
+    "style-src 'self' {style}; "
     "connect-src 'self'; form-action 'none'; base-uri 'none'; frame-ancestors 'none'"
 )
+_CONFIG = {
+    "dom_id": "#swagger-ui",
+    "deepLinking": True,
+    "docExpansion": "none",
+    "defaultModelsExpandDepth": -1,
+    "displayOperationId": True,
+    "validatorUrl": None,  # by default the browser sends our URL to validator.swagger.io
+}
+# The resolver for OpenAPI 3.1 parses the whole document for each operation that it shows, which
+# blocks the tab for seconds. That for 3.0 follows only the operation's references.
+_SCRIPT = """
+const quickResolver = ({fn: {resolveSubtree}}) => ({fn: {
+  resolveSubtree: (spec, ...rest) => resolveSubtree({...spec, openapi: "3.0.3"}, ...rest),
+}});
+SwaggerUIBundle({...%s, plugins: [quickResolver]});
+"""
+_STYLE = """
+.swagger-ui .response-col_links { display: none; }
+@media (max-width: 640px) {
+  .swagger-ui .wrapper { padding: 0 12px; }
+  .swagger-ui .opblock-tag { flex-wrap: wrap; }
+  .swagger-ui .opblock-tag small { flex-basis: 100%; order: 1; padding: 0; }
+  .swagger-ui .opblock .opblock-summary-operation-id { display: none; }
+  .swagger-ui .table-container, .swagger-ui .responses-inner { overflow-x: auto; }
+}
+"""
+_PAGE = """<!DOCTYPE html>
+<html lang="en">
+<head>
+  <meta charset="utf-8">
+  <meta name="viewport" content="width=device-width, initial-scale=1">
+  <title>{title}</title>
+  <link rel="stylesheet" href="{url}/index.css">
+  <link rel="stylesheet" href="{url}/swagger-ui.css">
+  <link rel="icon" href="{url}/favicon-32x32.png">
+  <style>{style}</style>
+</head>
+<body>
+  <div id="swagger-ui"></div>
+  <script src="{url}/swagger-ui-bundle.js"></script>
+  <script>{script}</script>
+</body>
+</html>
+"""
 
 
 def blueprint(base: str, title: str) -> Blueprint:
     """Build ``<base>/docs``, which shows ``<base>/openapi.json``."""
-    config = {
-        "app_name": title,
-        "layout": "BaseLayout",  # without the bar that loads other documents
-        "docExpansion": "none",
-        "defaultModelsExpandDepth": -1,
-        "displayOperationId": True,
-        "validatorUrl": None,  # by default the browser sends our URL to validator.swagger.io
-        "oauth2RedirectUrl": "",  # by default the Host header is copied into the inline script
-    }
-    routes: Blueprint = get_swaggerui_blueprint(f"{base}/docs", f"{base}/openapi.json", config)
-    routes.after_request(_allow_inline_script)
+    url = f"{base}/docs"
+    routes = Blueprint("swagger_ui", __name__, url_prefix=url)
+    script = _SCRIPT % json.dumps({"url": f"{base}/openapi.json", **_CONFIG})
+    page = _PAGE.format(title=escape(title), url=url, style=_STYLE, script=script)
+    policy = _POLICY.format(script=_hash_source(script), style=_hash_source(_STYLE))
+
+    @routes.get("/")
+    @routes.get("/<path:path>")
+    def show(path: str = "index.html") -> Response:
+        if path == "index.html":
+            return Response(page, mimetype="text/html", headers={"Content-Security-Policy": policy})
+        return send_from_directory(_ASSETS, path)
+
     return routes
 
 
-def _allow_inline_script(response: Response) -> Response:
-    """Allow the library's start-up script by its hash. Nothing of the request is part of it."""
-    if response.mimetype == "text/html" and not response.direct_passthrough:
-        scripts = re.findall(rb"<script>(.*?)</script>", response.get_data(), re.DOTALL)
-        digests = (base64.b64encode(hashlib.sha256(script).digest()).decode() for script in scripts)
-        hashes = " ".join(f"'sha256-{digest}'" for digest in digests)
-        response.headers["Content-Security-Policy"] = _POLICY.format(hashes=hashes)
-    return response
+def _hash_source(text: str) -> str:
+    """Return the policy's source expression that allows an inline script or style."""
+    return f"'sha256-{base64.b64encode(hashlib.sha256(text.encode()).digest()).decode()}'"

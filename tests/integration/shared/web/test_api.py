@@ -247,7 +247,9 @@ def test_health_metrics_and_api_documents_are_served(client: FlaskClient, databa
     assert client.get("/activities/readyz").status_code == 200
     assert b"kindhours_request_seconds" in client.get("/activities/metrics").data
     assert client.get("/api/activities/openapi.json").json["openapi"] == "3.1.0"
-    assert client.get("/api/activities/docs/").status_code == 200
+    docs = client.get("/api/activities/docs/")
+    assert docs.status_code == 200
+    assert 'name="viewport"' in docs.text
 
 
 def test_a_request_id_is_kept_or_generated(client: FlaskClient) -> None:
