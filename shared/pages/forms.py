@@ -31,6 +31,7 @@ _PAGE_WORDING = (
     (r"Must be less than or equal to (\S+)\.", "Enter {0} or less."),
     (r"String does not match expected pattern\.", "Check the format."),
 )
+_TOO_FEW = re.compile(r"Length must be between 1 and \d+\.|Shorter than minimum length 1\.")
 
 
 def _reword(message: str) -> str:
@@ -83,7 +84,7 @@ class Form:
             raise
         except ValidationError as error:
             self.status = 422
-            for row in flat_messages(error.messages):
+            for row in flat_messages(error.messages, lang="en"):
                 self.wrong(row["field"], row["message"])
         except Refusal as refusal:
             if refusal.can_decide_alone:  # the error handler asks for the reason
@@ -99,6 +100,9 @@ class Form:
     def wrong(self, field: str, message: str) -> None:
         """Add a field error. ``message`` is already translated, or is one of marshmallow's."""
         self.status = 422
+        is_unticked = field in self.submitted.getlist("boxes") and field not in self.submitted
+        if is_unticked and _TOO_FEW.fullmatch(message):
+            message = "Tick at least one."
         self.add_error(field, _reword(translate(message, language())))
 
     def add_error(self, field: str, text: str) -> None:

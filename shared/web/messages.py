@@ -54,6 +54,7 @@ _CHINESE: tuple[tuple[str, str], ...] = (
     (r"Shorter than minimum length (\d+)\.", "至少 {0} 个。"),
     (r"Longer than maximum length (\d+)\.", "最多 {0} 个。"),
     (r"Length must be between (\d+) and (\d+)\.", "长度应在 {0} 到 {1} 之间。"),
+    (r"Tick at least one\.", "请至少勾选一项。"),
     (r"Length must be (\d+)\.", "长度应为 {0}。"),
     (r"Must be greater than or equal to (\S+?) and less than .+ (\S+)\.", "应在 {0} 到 {1} 之间。"),
     (r"Must be greater than or equal to (\S+?)\.", "不能小于 {0}。"),

@@ -136,17 +136,20 @@ def register(app: Flask) -> None:
     app.register_error_handler(Exception, on_unexpected_error)
 
 
-def flat_messages(messages: Any, path: tuple[str, ...] = ()) -> Any:
+def flat_messages(messages: Any, path: tuple[str, ...] = (), lang: str = "") -> Any:
     """Flatten marshmallow's nested errors to {field, message}, dropping the request location."""
     if isinstance(messages, dict):
         for key, inner in messages.items():
-            yield from flat_messages(inner, (*path, str(key)))
+            yield from flat_messages(inner, (*path, str(key)), lang)
     elif isinstance(messages, list):
         for inner in messages:
-            yield from flat_messages(inner, path)
+            yield from flat_messages(inner, path, lang)
     else:
         field_path = (
             path[1:] if path and path[0] in ("json", "query", "form", "files", "path") else path
         )
         parts = [part for part in field_path if part != "_schema"]
-        yield {"field": ".".join(parts) or "body", "message": translate(str(messages), language())}
+        yield {
+            "field": ".".join(parts) or "body",
+            "message": translate(str(messages), lang or language()),
+        }
