@@ -100,7 +100,15 @@ FIELDS = (
         kind="organisation",
         required=True,
     ),
-    RecordField(name="person_in_charge_id", zh="负责人", en="person in charge", kind="person"),
+    RecordField(
+        name="person_in_charge_id",
+        zh="负责人",
+        en="person in charge",
+        kind="person",
+        about="A volunteer's id; by default the caller's. An API key must send it to create an "
+        "activity: take a `volunteer_id` from `GET /rosters`, or one of the `leader_ids` from "
+        "`GET /teams`.",
+    ),
     RecordField(
         name="contact",
         zh="联系电话",

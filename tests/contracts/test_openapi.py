@@ -1,5 +1,6 @@
 """The OpenAPI documents are valid, and describe security, bodies and errors."""
 
+import re
 import warnings
 from typing import Any
 
@@ -76,6 +77,25 @@ def test_the_reference_describes_keys_and_webhooks(reference: Plain) -> None:
     assert roster["security"] == [{"bearer": []}, {"apiKey": []}]
     assert "security" not in reference["paths"]["/api/v1/help-requests"]["get"]
     assert reference["webhooks"]["hours"]["post"]["summary"] == "hours.credited, hours.corrected"
+
+
+def test_the_reference_leads_a_program_to_the_roster_by_routes_open_to_keys(
+    reference: Plain,
+) -> None:
+    steps = reference["info"]["description"].partition("with an API key")[2]
+    routes = re.findall(r"`(GET|POST) (\S+)`", steps)
+    operations = [reference["paths"][path][method.lower()] for method, path in routes]
+    assert [operation["x-api-key-permission"] for operation in operations] == [
+        "activities:write",
+        "sign-ups:write",
+        "attendance:write",
+        "rosters:read",
+        "hours:read",
+    ]
+    schemas = reference["components"]["schemas"]
+    for name in ("PersonInput", "EntriesInput"):
+        fields = schemas[name]["properties"]
+        assert {field for field in fields if "description" not in fields[field]} <= {"people"}
 
 
 def test_the_reference_names_a_stopped_service(documents: dict[str, Plain]) -> None:

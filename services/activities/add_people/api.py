@@ -27,9 +27,16 @@ class PersonInput(Input):
     new person, include gender and age: "Mary Li f 62". ``new`` ignores existing matches.
     """
 
-    written = Prose(max=100)
-    volunteer_id = Id()
-    new = YesNo()
+    written = Prose(
+        max=100,
+        metadata={
+            "description": "A name, phone or volunteer number. A key can send only a number."
+        },
+    )
+    volunteer_id = Id(metadata={"description": "A registered volunteer, instead of `written`."})
+    new = YesNo(
+        metadata={"description": "Register `written` even if someone matches it. Not for keys."}
+    )
 
     @validates_schema
     def _require_one_identifier(self, data: JsonDict, **_: Any) -> None:
@@ -43,10 +50,23 @@ class EntriesInput(Input):
     people = fields.List(
         fields.Nested(PersonInput()), required=True, validate=validate.Length(1, MAX_PEOPLE)
     )
-    word = Prose(required=True, max=100)
-    role_id = Id(load_default=None, allow_none=True)
-    here = YesNo(load_default=False)
-    over_places = YesNo(load_default=False)
+    word = Prose(
+        required=True,
+        max=100,
+        metadata={"description": "How the people agreed to come, such as `by phone`."},
+    )
+    role_id = Id(
+        load_default=None,
+        allow_none=True,
+        metadata={"description": "Required if the shift has several roles."},
+    )
+    here = YesNo(
+        load_default=False,
+        metadata={"description": "Also check them in now. A key needs `attendance:write`."},
+    )
+    over_places = YesNo(
+        load_default=False, metadata={"description": "Add them even if the role is full."}
+    )
     dry_run = YesNo(load_default=False, metadata={"description": "Preview without saving."})
 
 
@@ -95,6 +115,7 @@ def blueprint(context: Context) -> Blueprint:
         """Add people to a shift, with an outcome for each.
 
         Unregistered people are recorded by name; the office completes their profiles later.
+        A key adds only registered volunteers of its organisation.
         """
         people = [PersonLine(**person) for person in body.pop("people")]
         message = EnterPeople(shift_id, people, current(), **body)

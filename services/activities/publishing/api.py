@@ -172,7 +172,8 @@ def transition_blueprint(context: Context) -> Blueprint:
     def publish(activity_id: str) -> Any:
         """Publish a draft.
 
-        Its shifts must be in the future and its risks must be stated.
+        It needs a `description`, `risks`, an `address`, and future shifts that each have a role.
+        With `bodily_risk` it also needs `insurance`.
         """
         message = PublishActivity(activity_id, current())
         return _activity_response(publish_activity(message, context=context), context.store)

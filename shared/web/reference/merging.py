@@ -16,11 +16,21 @@ _TITLE = "Kindhours API"
 _INTRODUCTION = """\
 Coordinate volunteers and bank their hours. 组织志愿活动，记录服务时长。
 
-1. **Sign in** with `POST /api/v1/sessions`, or use an API key. Enter either under **Authorize**.
+### As a person
+1. **Sign in** with `POST /api/v1/sessions`, and enter the token under **Authorize**.
 2. **Publish** an activity: `POST /api/v1/activities`, then `…/{activity_id}/publish`.
 3. **Sign up** with `POST /api/v1/shifts/{shift_id}/sign-ups`.
 4. **Check in and out** with `POST /api/v1/check-ins` and `/api/v1/check-outs`.
 5. **Read** the roster at `GET /api/v1/rosters` and the hours at `GET /api/v1/hours/me`.
+
+### As a program, with an API key
+1. **Enter the key** under **Authorize**. It opens only the operations that name a permission.
+2. **Publish** an activity: `POST /api/v1/activities` with a `person_in_charge_id`, then \
+`…/{activity_id}/publish`.
+3. **Add volunteers** by id or number with `POST /api/v1/shifts/{shift_id}/entries`.
+4. **Check them in and out** with `POST /api/v1/shifts/{shift_id}/roll-call`.
+5. **Read** the roster at `GET /api/v1/rosters` and the hours at \
+`GET /api/v1/hours/volunteers/{volunteer_id}`.
 
 Errors are problem details (RFC 9457): `type` is stable, and `Accept-Language` selects Chinese or \
 English for `detail`. To read the next page of a list, pass its `next_cursor` as `cursor`.
