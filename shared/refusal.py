@@ -4,7 +4,11 @@ This module uses only the standard library, so domain code may import it.
 """
 
 import re
+from contextvars import ContextVar
 from typing import Any, ClassVar, Self
+
+is_key_calling: ContextVar[bool] = ContextVar("is_key_calling", default=False)
+"""Whether the request carries an API key. Errors raised meanwhile are worded for a program."""
 
 
 class Refusal(Exception):
@@ -17,6 +21,11 @@ class Refusal(Exception):
 
     zh: ClassVar[str] = "无法完成。"
     en: ClassVar[str] = "This action could not be completed."
+    for_staff: ClassVar[tuple[str, str] | None] = None
+    """Templates for staff and programs, if ``zh`` and ``en`` address the volunteer as "you"."""
+    for_key: ClassVar[tuple[str, str] | None] = None
+    """Templates for an API key, if the others can name a record outside its organisation."""
+    _templates: tuple[str, str] | None = None
     problem_type: ClassVar[str] = "refusal"
     note = ("", "")
     """A Chinese and an English addition to the message. It is left out of logs."""
@@ -34,7 +43,14 @@ class Refusal(Exception):
     def __init__(self, *, field: str | None = None, **facts: object) -> None:
         self.field = field
         self.facts = facts
+        if is_key_calling.get():
+            self._templates = self.for_key or self.for_staff
         super().__init__(self.text("en"))
+
+    def word_for_staff(self) -> Self:
+        """Word this error for someone who acts for the volunteer, and return it."""
+        self._templates = self._templates or self.for_staff
+        return self
 
     def asking(self, *questions: Any) -> Self:
         """Attach questions, and return this error."""
@@ -43,7 +59,8 @@ class Refusal(Exception):
 
     def text(self, language: str) -> str:
         """Return the message in ``language`` ("zh" or "en")."""
-        template, note = (self.zh, self.note[0]) if language == "zh" else (self.en, self.note[1])
+        zh, en = self._templates or (self.zh, self.en)
+        template, note = (zh, self.note[0]) if language == "zh" else (en, self.note[1])
         return template.format(**self.facts) + note
 
 

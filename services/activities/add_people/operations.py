@@ -122,7 +122,7 @@ class Admission:
         except _ConcurrentRegistration:
             return self.process(line, index, enter)
         except Refusal as refusal:
-            return LineOutcome("refused", refusal=refusal, details=entry.details)
+            return LineOutcome("refused", refusal=refusal.word_for_staff(), details=entry.details)
 
     def give_place(
         self,

@@ -22,6 +22,10 @@ class NotSignedUp(Conflict):
 
     zh = "您没有报名这个场次，请先报名，或请现场负责人登记。"
     en = "You have not signed up for this shift. Sign up first, or ask the organiser on site."
+    for_staff = (
+        "该志愿者没有报名这个场次。",
+        "This volunteer has not signed up for this shift.",
+    )
 
 
 class NotAccepted(Conflict):
@@ -29,6 +33,10 @@ class NotAccepted(Conflict):
 
     zh = "您的报名目前是“{status_zh}”，只有已录取的报名才能签到。"
     en = "Your sign-up status is “{status}”. You can only check in if you have been accepted."
+    for_staff = (
+        "该志愿者的报名目前是“{status_zh}”，只有已录取的报名才能签到。",
+        "This sign-up's status is “{status}”. Only accepted volunteers can be checked in.",
+    )
 
 
 class ShiftCancelled(Conflict):
@@ -57,6 +65,10 @@ class PairsUsed(Conflict):
 
     zh = "您今天在本活动已签到{limit}次，达到每天上限。"
     en = "You have reached today's check-in limit for this activity ({limit})."
+    for_staff = (
+        "该志愿者今天在本活动已签到{limit}次，达到每天上限。",
+        "This volunteer has reached today's check-in limit for this activity ({limit}).",
+    )
 
 
 class OwnCode(Forbidden):

@@ -19,10 +19,18 @@ REASON = "误点撤销 · tapped by mistake"
 
 
 class NoSuchVolunteer(NotFound):
-    """Raised for an unknown volunteer number or id."""
+    """Raised for an unknown volunteer number."""
 
     zh = "没有编号为“{number}”的志愿者。"
     en = "There is no volunteer with the number “{number}”."
+
+
+class VolunteerOutOfScope(NotFound):
+    """Raised when a key's walk-in is unknown or belongs to another organisation."""
+
+    problem_type = NoSuchVolunteer.problem_type
+    zh = "您管理的组织中没有这位志愿者。"
+    en = "This volunteer is not in any organisation you manage."
 
 
 class CalledTwice(Conflict):

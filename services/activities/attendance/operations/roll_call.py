@@ -28,6 +28,7 @@ from services.activities.attendance.domain.roll_call import (
     NothingToUndo,
     Outcome,
     RollCallEntry,
+    VolunteerOutOfScope,
     duplicate_outcome,
     needs_write,
     refused_outcome,
@@ -190,7 +191,7 @@ class _RollCallProcessor:
                 call.action, row, self.by.volunteer_id, self.now, self.rules, check_in_count
             )
         except Refusal as error:
-            return refused_outcome(error)
+            return refused_outcome(error.word_for_staff())
         assert row is not None  # noqa: S101 (needs_write refuses a missing row)
         if is_new:
             write = self._build_write(call, row)
@@ -250,7 +251,7 @@ def resolve_roll_call(
             except rules.AlreadySignedUp:  # promoted or added by a concurrent request
                 continue
             except Refusal as error:
-                resolved[index] = error
+                resolved[index] = error.word_for_staff()
     return resolved
 
 
@@ -262,7 +263,7 @@ def _sign_up_walk_in(
     if by.key:
         person = context.store.people.get(volunteer_id)
         if person is None or by.is_outside_key(person["organisation_path"]):
-            raise NoSuchVolunteer(field="number", number=call.number or volunteer_id)
+            raise VolunteerOutOfScope(field="number" if call.number else "volunteer_id")
     message = SignUpRequest(
         shift_id=shift_id,
         volunteer_id=volunteer_id,

@@ -115,7 +115,9 @@ def sync_taps(batch: Batch, *, context: Context) -> SyncResult:
                 raise deadline_error
             resolved_id = resolve_tap(tap, at, sync, batch.by, context=context)
         except Refusal as error:
-            outcomes[tap.tap_id] = TapResult(tap.tap_id, refused_outcome(error), at)
+            outcomes[tap.tap_id] = TapResult(
+                tap.tap_id, refused_outcome(error.word_for_staff()), at
+            )
         else:
             taps_by_sign_up.setdefault(resolved_id, []).append((tap, at))
     for sign_up_id, taps in taps_by_sign_up.items():
@@ -144,7 +146,7 @@ def _apply_with_retries(
             sync.store.merged_sign_ups.current_id(sync.shift_id, sign_up_id), session
         )
         if row is None or row["shift_id"] != sync.shift_id:
-            outcome = refused_outcome(NotSignedUp())
+            outcome = refused_outcome(NotSignedUp().word_for_staff())
             return outcome, outcome
         return apply_offline_visit(visit, row, sync, deadline_error, session)
 

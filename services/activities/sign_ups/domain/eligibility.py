@@ -63,16 +63,28 @@ class NotActive(Forbidden):
 
     zh = "您的志愿者资格目前不可用，不能报名。请联系所属组织。"
     en = "Your volunteer account is not active, so you cannot sign up. Ask your organisation."
+    for_staff = (
+        "该志愿者的资格目前不可用，不能报名。",
+        "This volunteer's account is not active, so they cannot be signed up.",
+    )
 
 
 class TooYoung(Conflict):
     zh = "活动当天须年满{minimum}岁。"
     en = "You must be at least {minimum} years old on the day."
+    for_staff = (
+        "活动当天须年满{minimum}岁。",
+        "The volunteer must be at least {minimum} years old on the day.",
+    )
 
 
 class TooOld(Conflict):
     zh = "活动当天年龄不能超过{maximum}岁。"
     en = "You must be aged {maximum} or under on the day."
+    for_staff = (
+        "活动当天年龄不能超过{maximum}岁。",
+        "The volunteer must be aged {maximum} or under on the day.",
+    )
 
 
 class AgeUnknown(Conflict):
@@ -88,6 +100,10 @@ class AgeUnknown(Conflict):
 class QualificationMissing(Conflict):
     zh = "此活动需要资格：{missing}。"
     en = "To take part you must be qualified in: {missing}."
+    for_staff = (
+        "此活动需要资格：{missing}。",
+        "The volunteer must be qualified in: {missing}.",
+    )
 
 
 class TeamsOnly(Conflict):

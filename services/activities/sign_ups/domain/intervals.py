@@ -20,6 +20,10 @@ class NotCheckedIn(Conflict):
 
     zh = "您还没有签到，不能签退。"
     en = "You have not checked in, so you cannot check out."
+    for_staff = (
+        "该志愿者还没有签到，不能签退。",
+        "This volunteer has not checked in, so they cannot be checked out.",
+    )
 
 
 class CheckOutForgotten(Conflict):

@@ -21,6 +21,10 @@ ACTIVE_STATUSES = ("applied", "accepted", "waitlisted")
 class AlreadySignedUp(Conflict):
     zh = "您已报名该场次。"
     en = "You have already signed up for this shift."
+    for_staff = (
+        "该志愿者已报名该场次。",
+        "This volunteer has already signed up for this shift.",
+    )
 
 
 class WasDeclined(Conflict):
@@ -73,6 +77,10 @@ class TimesOverlap(Conflict):
 
     zh = "时间与已报名的“{title}”（{start}至{end}）重叠。"
     en = "This shift clashes with an existing sign-up for “{title}” ({start} to {end})."
+    for_key = (
+        "该志愿者同一时间已报名其他场次。",
+        "This volunteer has another shift at the same time.",
+    )
 
 
 def find_clash(busy: Sequence[BusyTime], row: SignUp) -> BusyTime | None:
