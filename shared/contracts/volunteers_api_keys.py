@@ -1,8 +1,12 @@
 """Events about API keys. They never contain a key, only its hash."""
 
+from typing import Literal
+
 from marshmallow import fields
 
 from shared.contracts.envelope import Contract, Instant, integer, text
+
+Effect = Literal["read", "saved", "preview", "unchanged"]
 
 
 class ApiKeyChanged(Contract):
@@ -27,6 +31,9 @@ class KeyUse(Contract):
     key_id = text()
     method = text()
     path = text()
+    effect = fields.String(
+        metadata={"description": "read, saved, preview (a dry run) or unchanged (no row was done)."}
+    )
 
 
 class VolunteersKeyUsed(KeyUse):

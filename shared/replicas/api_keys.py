@@ -7,11 +7,12 @@ route (``reads``), and an outbox for those reports.
 
 from collections.abc import Iterable
 from datetime import datetime, timedelta
-from typing import NotRequired, TypedDict, cast
+from typing import NamedTuple, NotRequired, TypedDict, cast
 
 from pymongo import ReturnDocument
 
 from shared.contracts.catalogue import KEY_USES
+from shared.contracts.volunteers_api_keys import Effect
 from shared.replicas.volunteers import Replica, State
 from shared.security.api_keys import PresentedKey
 from shared.storage.mongo import Db, Document
@@ -40,6 +41,15 @@ class PublishedKey(TypedDict):
     is_revoked: bool
     revision: int
     requests: NotRequired[int]
+
+
+class Use(NamedTuple):
+    """A successful request with a key."""
+
+    key_id: str
+    route: str
+    path: str
+    effect: Effect
 
 
 def replicate_keys(database: Db, states: Iterable[State]) -> None:
@@ -71,12 +81,11 @@ def is_known(database: Db, key_id: str) -> bool:
     return database[COLLECTION].find_one({"_id": key_id}, ["_id"]) is not None
 
 
-def report_use(
-    database: Db, service: str, key_id: str, route: str, path: str, now: datetime
-) -> None:
+def report_use(database: Db, service: str, use: Use, now: datetime) -> None:
     """Publish a request for the key's log, unless it repeats a read within the hour."""
+    key_id, route, path, effect = use
     method = route.partition(" ")[0]
-    data = {"key_id": key_id, "method": method, "path": path}
+    data = {"key_id": key_id, "method": method, "path": path, "effect": effect}
     query: Document = {"_id": key_id}
     change: Document = {"$push": {FIELD: outbox_entry(KEY_USES[service], key_id, data, at=now)}}
     if method == "GET":

@@ -6,6 +6,8 @@ from typing import Any
 
 from flask import Response, current_app, g, request
 
+from shared.contracts.volunteers_api_keys import Effect
+from shared.refusal import is_key_calling
 from shared.replicas import api_keys as replica
 from shared.security import api_keys
 from shared.security.auth import ActingKey, Grant, Identity
@@ -26,12 +28,28 @@ def serve_with_key(text: str, view: Callable[[], Any]) -> Response:
         raise api_keys.ClosedToKeys
     kernel, presented = current_app.extensions["kindhours"], api_keys.parse_key(text)
     g.identity = _authenticate(presented, permission, kernel)
-    response = current_app.make_response(view())
+    token = is_key_calling.set(True)
+    try:
+        response = current_app.make_response(view())
+    finally:
+        is_key_calling.reset(token)
     if response.status_code < 400:
-        service, now = kernel.settings.service, kernel.clock()
-        replica.report_use(kernel.database, service, presented.key_id, route, request.path, now)
-        response.set_data(current_app.json.dumps(_withhold(response.get_json())))
+        body = response.get_json()
+        use = replica.Use(presented.key_id, route, request.path, _find_effect(body))
+        replica.report_use(kernel.database, kernel.settings.service, use, kernel.clock())
+        response.set_data(current_app.json.dumps(_withhold(body)))
     return response
+
+
+def _find_effect(body: Any) -> Effect:
+    """Return what a successful request did. One with an outcome per row may have saved nothing."""
+    if request.method == "GET":
+        return "read"
+    if "rows" not in (body or {}):
+        return "saved"
+    if request.get_json().get("dry_run"):
+        return "preview"
+    return "saved" if any(row["outcome"] == "done" for row in body["rows"]) else "unchanged"
 
 
 def _authenticate(presented: api_keys.PresentedKey, permission: str, kernel: Any) -> Identity:

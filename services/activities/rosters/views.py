@@ -8,7 +8,7 @@ from typing import Any
 from services.activities.programme.domain.records import Activity, Shift
 from services.activities.sign_ups.domain.roster_rows import RosterRow
 from services.activities.store import Store
-from shared.security.auth import Identity
+from shared.security.auth import Identity, name_with_key
 from shared.storage.mongo import Document
 
 LOOK_BACK, LOOK_AHEAD = timedelta(days=60), timedelta(days=90)
@@ -77,4 +77,15 @@ def list_access_log(
     page, next_cursor = store.access_log.page(
         identity.paths("coordinator"), by, since, cursor, limit
     )
-    return {"items": [{"id": row["_id"], **row} for row in page], "next_cursor": next_cursor}
+    names = {
+        key: row["name"] for key, row in store.people.get_many(row["by"] for row in page).items()
+    }
+    items = [
+        {
+            "id": row["_id"],
+            **row,
+            "reader": name_with_key(names.get(row["by"]) or row["number"], row.get("api_key")),
+        }
+        for row in page
+    ]
+    return {"items": items, "next_cursor": next_cursor}

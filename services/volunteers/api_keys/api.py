@@ -8,6 +8,7 @@ from marshmallow import Schema, fields, validate
 from services.volunteers.api_keys import operations, views
 from services.volunteers.api_keys.domain import Cause, Status
 from services.volunteers.context import Context
+from shared.contracts.volunteers_api_keys import Effect
 from shared.json_types import JsonDict
 from shared.security.api_keys import PERMISSIONS, READ_ONLY
 from shared.storage.mongo import Document
@@ -74,6 +75,9 @@ class ApiKeyUse(Schema):
     at = Instant(required=True)
     method = fields.String(required=True)
     path = fields.String(required=True)
+    effect = fields.String(
+        allow_none=True, metadata={"description": f"One of: {', '.join(get_args(Effect))}."}
+    )
 
 
 class ApiKeyUseList(Schema):

@@ -1,6 +1,6 @@
 """The stored form of an API key, its status and its errors."""
 
-from datetime import datetime
+from datetime import datetime, timedelta
 from typing import Literal, NotRequired, TypedDict
 
 from services.volunteers.people.domain import roles
@@ -9,6 +9,8 @@ from shared.refusal import Conflict, Invalid
 
 MAX_DAYS = 366
 MAX_ACTIVE = 50
+RENEWAL = timedelta(days=14)
+"""How long before its last day a key is due to be replaced by one of the same name."""
 Status = Literal["active", "expired", "revoked"]
 Cause = Literal["administrator", "creator", "organisation", "restore"]
 
@@ -45,10 +47,22 @@ class TooManyKeys(Conflict):
     en = "An organisation can have {most} active keys. Revoke one that is no longer used."
 
 
+class KeyNameTaken(Conflict):
+    zh = "该组织已有同名的有效密钥，访问记录将无法区分。请换一个名称，或先撤销原密钥。"
+    en = (
+        "This organisation has an active key with this name, and logs could not tell the two "
+        "apart. Choose another name, or revoke that key first."
+    )
+
+
 def status_of(key: ApiKey, now: datetime) -> Status:
     if key["is_revoked"]:
         return "revoked"
     return "active" if now < key["expires_at"] else "expired"
+
+
+def is_due_for_renewal(key: ApiKey, now: datetime) -> bool:
+    return key["expires_at"] - timedelta(days=1) - now <= RENEWAL
 
 
 def find_void_cause(key: ApiKey, creator: Volunteer, organisation: Organisation) -> Cause | None:

@@ -9,9 +9,11 @@ from services.volunteers.api_keys.domain import (
     MAX_DAYS,
     ApiKey,
     ExpiryInvalid,
+    KeyNameTaken,
     Revocation,
     TooManyKeys,
     find_void_cause,
+    is_due_for_renewal,
     status_of,
 )
 from services.volunteers.context import Context
@@ -40,7 +42,7 @@ def create_key(
 ) -> IssuedKey:
     """Create a key that works until the end of ``expires_on``.
 
-    Raises OutOfScope, OrganisationClosed, ExpiryInvalid, TooManyKeys.
+    Raises OutOfScope, OrganisationClosed, ExpiryInvalid, TooManyKeys, KeyNameTaken.
     """
     store, now, key_id = context.store, context.clock(), command_id()
     organisation = store.organisations.get_active(organisation_id, field="organisation_id")
@@ -52,12 +54,19 @@ def create_key(
     if not 0 <= (expires_on - context.today).days <= MAX_DAYS:
         raise ExpiryInvalid(field="expires_on")
     active = [row for row in store.api_keys.list_unrevoked() if status_of(row, now) == "active"]
-    if sum(row["organisation_id"] == organisation_id for row in active) >= MAX_ACTIVE:
+    siblings, name = (
+        [row for row in active if row["organisation_id"] == organisation_id],
+        redact(name),
+    )
+    if len(siblings) >= MAX_ACTIVE:
         raise TooManyKeys(most=MAX_ACTIVE)
+    namesakes = [row for row in siblings if row["name"].casefold() == name.casefold()]
+    if not all(is_due_for_renewal(row, now) for row in namesakes):
+        raise KeyNameTaken(field="name")
     text = generate_key(key_id, now)
     key = ApiKey(
         _id=key_id,
-        name=redact(name),
+        name=name,
         secret_hash=parse_key(text).secret_hash,
         organisation_id=organisation_id,
         permissions=[permission for permission in PERMISSIONS if permission in permissions],

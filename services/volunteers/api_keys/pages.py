@@ -1,7 +1,8 @@
 """The settings pages that list, create and revoke API keys."""
 
-from datetime import timedelta
-from typing import Any
+import re
+from datetime import datetime, timedelta
+from typing import Any, NamedTuple
 
 from flask import Response, request
 
@@ -12,6 +13,7 @@ from services.volunteers.context import Context
 from services.volunteers.organisations.pages import picker
 from shared.pages import Bilingual, Form, Pages, done, show, t
 from shared.security.api_keys import PERMISSIONS, READ_ONLY
+from shared.storage.mongo import Document
 from shared.web import allow, current
 from shared.web.schemas import CursorArgs
 
@@ -33,6 +35,63 @@ _LABELS = {
         "restore": Bilingual("系统已从备份恢复", "The system was restored from a backup"),
     },
 }
+_ID = re.compile("[0-9a-f]{24}")
+USE_LABELS = {
+    "GET /activities": Bilingual("查询了活动列表", "Listed activities"),
+    "GET /activities/{id}": Bilingual("查看了活动", "Read an activity"),
+    "GET /schedule": Bilingual("查看了排班", "Read the schedule"),
+    "GET /rosters": Bilingual("查看了花名册", "Read a roster"),
+    "GET /sign-ups/{id}": Bilingual("查看了报名", "Read a sign-up"),
+    "GET /hours/volunteers/{id}": Bilingual("查看了志愿者的时长", "Read a volunteer's hours"),
+    "GET /organisations": Bilingual("查询了组织列表", "Listed organisations"),
+    "GET /organisations/{id}": Bilingual("查看了组织", "Read an organisation"),
+    "GET /teams": Bilingual("查询了服务队列表", "Listed teams"),
+    "GET /teams/{id}": Bilingual("查看了服务队", "Read a team"),
+    "GET /hours/totals": Bilingual("查看了时长统计", "Read totals of hours"),
+    "GET /records/year": Bilingual("查看了年度统计", "Read a year's statistics"),
+    "POST /activities": Bilingual("新建了活动草稿", "Created a draft activity"),
+    "PATCH /activities/{id}": Bilingual("修改了活动", "Edited an activity"),
+    "POST /activities/{id}/publish": Bilingual("发布了活动", "Published an activity"),
+    "POST /activities/{id}/cancel": Bilingual("取消了活动", "Cancelled an activity"),
+    "POST /shifts/{id}/entries": Bilingual("为场次添加了人员", "Added people to a shift"),
+    "POST /sign-ups/{id}/accept": Bilingual("录取了报名", "Accepted a sign-up"),
+    "POST /sign-ups/{id}/decline": Bilingual("拒绝或移出了报名", "Declined or removed a sign-up"),
+    "POST /shifts/{id}/roll-call": Bilingual("登记了签到或签退", "Checked people in or out"),
+}
+_NOT_SAVED = {
+    ("POST /shifts/{id}/entries", "preview"): Bilingual(
+        "预览了添加人员，未保存", "Previewed adding people; nothing was saved"
+    ),
+    ("POST /shifts/{id}/entries", "unchanged"): Bilingual(
+        "尝试添加人员，没有变动", "Tried to add people to a shift; nothing changed"
+    ),
+    ("POST /shifts/{id}/roll-call", "unchanged"): Bilingual(
+        "尝试登记签到或签退，没有变动", "Tried to check people in or out; nothing changed"
+    ),
+}
+_RECORD_PAGES = {"activities": "/organise/{}", "shifts": "/office/rosters?shift_id={}"}
+
+
+class UseLine(NamedTuple):
+    """A request in words, with the page of its activity or shift, if it names one."""
+
+    text: str
+    href: str
+    at: datetime
+    is_change: bool
+
+
+def _describe_use(use: Document) -> UseLine:
+    path = use["path"].removeprefix("/api/v1")
+    route = f"{use['method']} {_ID.sub('{id}', path)}"
+    not_saved = _NOT_SAVED.get((route, use.get("effect", "")))
+    record_id, page = _ID.search(path), _RECORD_PAGES.get(path.split("/")[1])
+    return UseLine(
+        text=str(not_saved or USE_LABELS.get(route, route)),
+        href=page.format(record_id[0]) if page and record_id else "",
+        at=use["at"],
+        is_change=use["method"] != "GET" and not not_saved,
+    )
 
 
 def pages(context: Context) -> Pages:
@@ -80,7 +139,12 @@ def pages(context: Context) -> Pages:
         cursor = request.args.get("cursor")
         args = CursorArgs().load({"cursor": cursor} if cursor else {})
         uses = views.list_uses(key, args["cursor"], args["limit"], context)
-        return show_key(views.serialise_keys([key], context)[0], is_new=False, uses=uses)
+        return show_key(
+            views.serialise_keys([key], context)[0],
+            is_new=False,
+            uses=[_describe_use(use) for use in uses["items"]],
+            next_cursor=uses["next_cursor"],
+        )
 
     @routes.post("/<string:api_key_id>/revoke")
     @allow("administrator")

@@ -67,7 +67,7 @@ class ApiKeys:
             {"_id": use["key_id"]}, {"$max": {"last_used_at": at}}, ["created_by"]
         )
         if key:
-            details = {name: use[name] for name in ("key_id", "method", "path")}
+            details = {name: use.get(name) for name in ("key_id", "method", "path", "effect")}
             self.uses.append_once(event_id, key["created_by"], at, details)
 
 

@@ -4,14 +4,13 @@ from collections.abc import Sequence
 from datetime import date, datetime, timedelta
 from typing import TypedDict
 
-from services.volunteers.api_keys.domain import ApiKey, Cause, Status, status_of
+from services.volunteers.api_keys.domain import RENEWAL, ApiKey, Cause, Status, status_of
 from services.volunteers.context import Context
 from shared.security.auth import Identity
 from shared.storage.mongo import Document
 from shared.storage.paging import CursorPage
 
 URL = "/office/settings/keys"
-_NOTICE = timedelta(days=14)
 
 
 class KeyRow(TypedDict):
@@ -83,8 +82,8 @@ def _needs_replacing(row: KeyRow, context: Context) -> bool:
     if row["expires_on"] < context.today:
         return False
     if row["revoked_at"]:
-        return not row["revoked_by"] and context.clock() - row["revoked_at"] <= _NOTICE
-    return row["status"] == "active" and row["expires_on"] - context.today <= _NOTICE
+        return not row["revoked_by"] and context.clock() - row["revoked_at"] <= RENEWAL
+    return row["status"] == "active" and row["expires_on"] - context.today <= RENEWAL
 
 
 def list_uses(

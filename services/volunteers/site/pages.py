@@ -145,6 +145,7 @@ def settings_pages(context: Context) -> Pages:
             "site/index.html",
             title=t(SETTINGS.zh, SETTINGS.en),
             groups=[(tab, pages) for tab in SETTINGS.tabs if (pages := navigation.pages(tab))],
+            is_administrator=current().has("administrator"),
         )
 
     @routes.get("/office/settings/looks")

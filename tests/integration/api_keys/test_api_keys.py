@@ -6,6 +6,7 @@ from copy import deepcopy
 import pytest
 
 from deploy.backup.restored_keys import revoke_restored_keys
+from services.volunteers.api_keys.pages import USE_LABELS
 from shared.contracts.catalogue import KEY_USES, SERVICES
 from shared.security import api_keys
 from shared.security.api_keys import PERMISSIONS, route_name
@@ -48,9 +49,9 @@ def key_body(county, organisation="East Town"):
     }
 
 
-def create_key(county, organisation="East Town", by=None, permissions=tuple(PERMISSIONS)):
-    """Create a key, by default with every permission, and return its text and id."""
-    body = key_body(county, organisation) | {"permissions": list(permissions)}
+def create_key(county, organisation="East Town", by=None, name="镇网站"):
+    """Create a key with every permission, and return its text and id."""
+    body = key_body(county, organisation) | {"name": name, "permissions": list(PERMISSIONS)}
     key = county.call(by or county.administrator, "POST grants/keys", **body)
     county.bus.settle()
     return key["key"], key["key_id"]
@@ -62,6 +63,19 @@ def appoint(county, label, organisation):
     county.call(county.administrator, "POST grants", **body)
     county.expire_tokens()
     return person
+
+
+def open_as_administrator(county, service="volunteers", language="en"):
+    body = {"phone": county.administrator.number, "password": county.administrator.password}
+    token = county.call(None, "POST sessions", **body)["access_token"]
+    return open_browser(county.system.clients[service].application, token, language=language)
+
+
+def publish_shift(county, organisation, **fields):
+    """Publish an activity that starts in ten minutes, and return the route of its shift."""
+    shifts, unit = [build_shift(county.from_now(minutes=10))], county.organisation(organisation)
+    activity = publish(county, county.administrator, unit, shifts=shifts, **fields)
+    return f"shifts/{activity['shifts'][0]['shift_id']}"
 
 
 def statuses(county, key):
@@ -174,6 +188,7 @@ def test_a_key_sees_nothing_of_another_town_even_where_its_creator_is_in_charge(
         *(f"GET hours/volunteers/{lan.id}", f"GET hours/volunteers/{chen.id}"),
         *(f"GET organisations/{west.id}", f"GET organisations?under={west.id}"),
         f"GET records/year?organisation_id={west.id}&year={county.now.year}",
+        f"GET hours/totals?organisation_id={west.id}&from={county.now:%Y-%m}&to={county.now:%Y-%m}",
     ):
         assert send(county, key, route).status in (403, 404), route
     period = f"from={county.now:%F}T00:00:00Z&to={county.from_now(days=9):%F}T00:00:00Z"
@@ -181,6 +196,90 @@ def test_a_key_sees_nothing_of_another_town_even_where_its_creator_is_in_charge(
         reply = send(county, key, route)
         assert reply.ok
         assert west.id not in str(reply.data), route
+
+
+def test_a_key_learns_of_a_clash_but_not_with_which_activity(county):
+    (key, _), chen, mei = create_key(county), county.administrator, county.person("Mei")
+    west, east = (
+        publish_shift(county, "West Town", title="西镇夜校"),
+        publish_shift(county, "East Town"),
+    )
+    entry = {"people": [{"volunteer_id": mei.id}], "word": "电话"}
+    county.call(chen, f"POST {west}/entries", **entry)
+    walk_in = {"action": "in", "volunteer_id": mei.id, "walk_in": True}
+    for reply in (
+        send(county, key, f"POST {east}/entries", **entry),
+        send(county, key, f"POST {east}/entries", **entry, dry_run=True),
+        send(county, key, f"POST {east}/roll-call", rows=[walk_in]),
+    ):
+        [row] = reply.data["rows"]
+        assert (row["problem"], row["reason"]) == (
+            "times-overlap",
+            "This volunteer has another shift at the same time.",
+        )
+    assert "西镇夜校" in str(county.call(chen, f"POST {east}/entries", **entry))
+
+
+def test_a_roll_call_words_its_refusals_for_the_person_who_takes_it(county):
+    (key, _), shift = create_key(county), publish_shift(county, "East Town")
+    absent = {"action": "in", "volunteer_id": county.person("Mei").id}
+    stranger = {"action": "in", "volunteer_id": county.person("Lan").id, "walk_in": True}
+    rows = send(county, key, f"POST {shift}/roll-call", rows=[absent, stranger]).data["rows"]
+    rows += county.call(county.administrator, f"POST {shift}/roll-call", rows=[absent])["rows"]
+    not_signed_up = "This volunteer has not signed up for this shift."
+    unknown = "This volunteer is not in any organisation you manage."
+    assert [row["reason"] for row in rows] == [not_signed_up, unknown, not_signed_up]
+
+
+def test_an_administrator_reads_in_words_what_a_key_did(county):
+    (key, key_id), shift = create_key(county), publish_shift(county, "East Town")
+    entry = {"people": [{"volunteer_id": county.person("Mei").id}], "word": "电话"}
+    for is_dry_run in (True, False, False):
+        send(county, key, f"POST {shift}/entries", **entry, dry_run=is_dry_run)
+        county.wait_until(county.from_now(minutes=1))
+    county.bus.settle()
+    page = open_as_administrator(county).get(f"/office/settings/keys/{key_id}").html
+    assert [line.text for line in page.select("main .item-title")] == [
+        "Tried to add people to a shift; nothing changed",
+        "Added people to a shift",
+        "Previewed adding people; nothing was saved",
+    ]
+    log = open_as_administrator(county, "activities").get("/office/rosters/looks")
+    assert "陈晓兰 (API: 镇网站)" in log.text
+
+
+def test_every_route_for_keys_has_words_for_the_log():
+    assert USE_LABELS.keys() == {route for row in PERMISSIONS.values() for route in row.routes}
+
+
+def test_an_organisation_has_one_active_key_of_a_name(county):
+    chen, (_, key_id) = county.administrator, create_key(county, name="Kiosk")
+    body = key_body(county) | {"name": "kiosk"}
+    assert county.send(chen, "POST grants/keys", json=body).problem == "key-name-taken"
+    create_key(county, "West Town", name="Kiosk")
+    county.call(chen, f"DELETE grants/keys/{key_id}")
+    assert county.send(chen, "POST grants/keys", json=body).ok
+
+
+@pytest.mark.parametrize(
+    ("language", "error"), [("en", "Tick at least one."), ("zh", "请至少勾选一项。")]
+)
+def test_an_administrator_who_ticks_no_permission_is_asked_to_tick_one(county, language, error):
+    forms = open_as_administrator(county, language=language).get("/office/settings/keys/new").forms
+    form = next(form for form in forms.values() if "expires_on" in form.fields)
+    for name, value in (key_body(county) | {"permissions": []}).items():
+        form[name] = value
+    assert error in form.submit(status=422).text
+
+
+def test_the_pages_for_integrations_link_to_the_api_reference(county):
+    for service, page in (
+        ("volunteers", "all"),
+        ("volunteers", "keys"),
+        ("notifications", "webhooks"),
+    ):
+        response = open_as_administrator(county, service).get(f"/office/settings/{page}")
+        assert response.html.select('main a[href="/api/docs/"]'), page
 
 
 def test_an_administrator_cannot_record_her_own_attendance_with_her_key(county):
@@ -247,7 +346,7 @@ def test_a_key_ends_in_every_service(county, ending):
 
 
 def test_a_key_that_sends_too_much_waits_for_the_next_minute(county, monkeypatch):
-    (key, _), (other, _) = create_key(county), create_key(county)
+    (key, _), (other, _) = create_key(county), create_key(county, name="签到机")
     monkeypatch.setattr(api_keys, "REQUESTS_PER_MINUTE", 2)
     assert [send(county, key, "GET teams").status for _ in range(3)] == [200, 200, 429]
     assert send(county, other, "GET teams").ok
@@ -257,20 +356,20 @@ def test_a_key_that_sends_too_much_waits_for_the_next_minute(county, monkeypatch
 
 def test_an_administrator_sees_a_key_once_and_is_reminded_before_it_expires(county):
     chen = county.administrator
-    body = {"phone": chen.number, "password": chen.password}
-    token = county.call(None, "POST sessions", **body)["access_token"]
-    browser = open_browser(county.system.clients["volunteers"].application, token, language="en")
+    browser = open_as_administrator(county)
     forms = browser.get("/office/settings/keys/new").forms.values()
     form = next(form for form in forms if "expires_on" in form.fields)
     for name, value in key_body(county).items():
         form[name] = value
-    key = form.submit().html.select_one("#api-key").text
+    created = form.submit().html
+    key = created.select_one("#api-key").text
+    assert created.select('main a[href="/api/docs/"]')
     assert statuses(county, key) == {200}
     assert "It cannot be shown again" in form.submit().text
     [row] = county.call(chen, "GET grants/keys")["items"]
     assert row["permissions"] == list(api_keys.READ_ONLY)
     county.bus.settle()
-    assert "GET /api/v1/teams" in browser.get("/office/settings/keys").click("镇网站").text
+    assert "Listed teams" in browser.get("/office/settings/keys").click("镇网站").text
 
     def is_reminded():
         return "Replace the API key" in str(county.call(chen, "GET today/volunteers"))

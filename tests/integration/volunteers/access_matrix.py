@@ -9,6 +9,7 @@ import io
 from collections.abc import Callable
 from dataclasses import dataclass
 from datetime import timedelta
+from secrets import token_hex
 from typing import Any, ClassVar
 
 from services.volunteers.earlier_hours.operations.decisions import import_hours
@@ -258,7 +259,11 @@ def invite(factory: Factory) -> tuple[str, Request]:
 
 def new_key(factory: Factory) -> tuple[str, Request]:
     day = factory.service.clock.now.date() + timedelta(days=30)
-    body = {"name": "网站", "organisation_id": factory.town, "expires_on": day.isoformat()}
+    body = {
+        "name": f"网站 {token_hex(4)}",
+        "organisation_id": factory.town,
+        "expires_on": day.isoformat(),
+    }
     return "/grants/keys", {"json": body}
 
 

@@ -33,7 +33,7 @@ def create(county, turn):
     key = county.call(
         actor,
         "POST grants/keys",
-        name="网站",
+        name=f"网站 {len(county.things('key')) + 1}",
         organisation_id=organisation.id,
         permissions=list(PERMISSIONS),
         expires_on=county.from_now(days=200).date().isoformat(),
