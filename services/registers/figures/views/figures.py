@@ -110,7 +110,7 @@ class FigureScope:
             if is_plain_sum(figure):
                 rollup = rollup_for(figure, self.period)
                 batches[figure.filters["what"], figure.timing, rollup][name] = figure
-        values = {}
+        values: dict[Name, int] = {}
         for (what, timing, rollup), batch in batches.items():
             match = self.row_filter(Figure(filters={"what": what}, timing=timing))
             groups = self.context.store.lines.grouped_sums([*batch.values()], match, rollup)
