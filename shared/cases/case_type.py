@@ -94,6 +94,8 @@ class CaseType:
     description: Words = ("", "")
     list_fields: tuple[str, ...] = ()
     """The fields of a list row; by default the first five that the caller gets in a list."""
+    first_day: Callable[[Record], str] | None = None
+    """Returns the day before which pages show the initial state as "Not started"."""
     detail_rows: Callable[[Record, Any], Sequence[DetailRow]] | None = None
     """Returns extra rows for those who may read the content."""
     detail_actions: Callable[[Record, Any], Sequence[PageAction]] | None = None

@@ -1,7 +1,7 @@
 """Format case views for pages and tables, in the user's language."""
 
 from collections.abc import Callable, Iterable, Sequence
-from datetime import datetime
+from datetime import date, datetime
 from typing import Any, NamedTuple
 
 from shared.cases.case_type import CaseType, DetailRow
@@ -77,6 +77,7 @@ class Names:
                 for item in walk_values(fields, holder) if isinstance(holder, dict) else ():
                     if item.field.kind in ids:
                         ids[item.field.kind].add(item.value)
+        self.today = context.today
         self._people = context.store.copies.people(ids["person"])
         self._organisations = context.store.copies.organisations(ids["organisation"])
 
@@ -157,8 +158,13 @@ def format_value(field: CaseField, value: Any, names: Names) -> str:
             return (words.amount if field.amount else _FORMATTERS.get(kind, str))(value)
 
 
-def format_state(case_type: CaseType, record: Record) -> str:
-    return t(*case_type.states[case_type.state_of(record)])
+def format_state(case_type: CaseType, record: Record, today: date | None = None) -> str:
+    """Name the stored state or, given ``today``, say that the work has yet to begin."""
+    state = case_type.state_of(record)
+    is_dated = today and state == case_type.initial_state
+    if is_dated and case_type.first_day and str(today) < case_type.first_day(record):
+        return t("未开始", "Not started")
+    return t(*case_type.states[state])
 
 
 def format_title(case_type: CaseType, record: Record) -> str:
@@ -182,7 +188,7 @@ def list_row(case_type: CaseType, case: CaseView, names: Names, url: str) -> Lis
     return ListRow(
         heading=texts[0] if texts else t(*case_type.label()),
         summary=" · ".join(texts[1:]),
-        state=format_state(case_type, case),
+        state=format_state(case_type, case, names.today),
         at=case["at"],
         due=case.get("next_due") if case_type.deadlines else None,
         href=f"{url}/{case_type.id_of(case)}",

@@ -262,7 +262,7 @@ class CasePages:
             "case_type": case_type,
             "case": case,
             "url": url,
-            "state": format_state(case_type, case),
+            "state": format_state(case_type, case, self.context.today),
             "tone": state_tone(case_type, case_type.state_of(case)),
             "display": display,
             "attachments": display.attachments(self._file_entries(key, case, history)),

@@ -189,6 +189,13 @@ def holds_office(member: Record, first: str, last: str = "") -> bool:
     return not member["until"] or member["until"] > max(first, member["since"])
 
 
+def is_duty_of(member: Record, duty: Record) -> bool:
+    """Check whether a person's duty falls in this seat. A day of election can be in two terms."""
+    if duty["day"] in (member["since"], member["until"]):
+        return bool(duty["member_id"] == member["_id"])
+    return holds_office(member, duty["day"])
+
+
 def check_joining(member: Record, term: Record, today: str) -> None:
     """Check the date of a co-option. Raises InTheFuture, OutsideOffice."""
     if day := member["joined_on"]:

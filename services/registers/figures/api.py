@@ -88,7 +88,15 @@ class LineAnswer(Schema):
     fen = fields.Integer()
     value = fields.String(metadata={"description": "A reported value, as an exact decimal."})
     meaning = fields.String()
+    first = fields.String(metadata={"description": "The first day that a value covers."})
     is_total = fields.Boolean()
+    is_replaced = fields.Boolean(
+        metadata={"description": "Present if the row adds nothing to an indicator's value."}
+    )
+    included_in = fields.String(
+        allow_none=True,
+        metadata={"description": "The organisation whose total or later entry replaces the row."},
+    )
     url = fields.String(metadata={"description": "The page of a value that came with a return."})
     goods = fields.Dict(keys=fields.String(), values=fields.Integer())
     level = fields.String()

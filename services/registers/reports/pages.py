@@ -303,6 +303,13 @@ def _figure_label(value: float | None, clause: Clause | None) -> str:
     return t(clause.zh, agree(clause.en, value or 0)).replace("{}", number, 1)
 
 
+def _source_label(figure: JsonDict, report: Report) -> str:
+    definition = report.figures.get(figure["name"])
+    if figure["source"] == "reported" and definition and report.scope.has_returns(definition[0]):
+        return t("来自报送数据等：", "From returns and other entries: ")
+    return t(*_SOURCES[figure["source"]])
+
+
 def _pad_money(text: str) -> str:
     """Show the "1,200.5 yuan" of the API and of submitted reports as "1,200.50 yuan"."""
     return re.sub(r"(?<=\.\d)(?= yuan$)", "0", text)
@@ -319,7 +326,7 @@ def _sentence_view(
             "label": _figure_label(figure["value"], clauses.get(figure["name"])),
             "href": figure_page_url(figure["lines"]),
             "before": before[figure["name"]].value if figure["name"] in before else None,
-            "source_label": t(*_SOURCES[figure["source"]]),
+            "source_label": _source_label(figure, report),
         }
         for figure in sentence["figures"]
     }

@@ -20,6 +20,7 @@ from services.registers.search.domain import CaseNumber, parse_case_number
 from shared.cases import SYSTEM, CaseRepository
 from shared.cases.case_type import CaseLink
 from shared.cases.context import Filter
+from shared.cases.display import format_state
 from shared.cases.views import CaseView
 from shared.office.search import LONG_LIMIT, Group, Hit, Query, hit
 from shared.pages import t
@@ -70,7 +71,7 @@ def find(query: Query, user: Identity, *, context: Context) -> list[Group]:
                 t(*link.case_type.label()) if len(_TITLED[kind]) > 1 else "",
                 names.get(case["organisation_id"], ""),
                 str(case.get("year") or _years_in_office(case)),
-                status=_state(link, case),
+                status=format_state(link.case_type, case, context.today),
             )
             for link, case in pairs
         ]
@@ -117,13 +118,10 @@ def _find_by_number(number: CaseNumber, user: Identity, context: Context) -> Ite
             for case in cases.find(where, by=user, limit=LONG_LIMIT):
                 if case.has_content or not case_type.confidential:
                     href, label = f"{link.url}/{case['_id']}", t(*case_type.label())
-                    yield hit(case["number"], href, label, status=_state(link, case), is_exact=True)
+                    state = format_state(case_type, case, context.today)
+                    yield hit(case["number"], href, label, status=state, is_exact=True)
 
 
 def _years_in_office(case: CaseView) -> str:
     """Distinguish a committee member's records, of which each term has one."""
     return f"{case['since'][:4]}–{(case['until'] or '')[:4]}" if "holder_id" in case else ""
-
-
-def _state(link: CaseLink, case: CaseView) -> str:
-    return t(*link.case_type.states[link.case_type.state_of(case)])

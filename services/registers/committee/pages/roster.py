@@ -1,7 +1,7 @@
 """The roster, the villages' contacts, the change of term and the papers."""
 
 import re
-from collections import Counter
+from collections import Counter, defaultdict
 from collections.abc import Sequence
 from typing import NamedTuple
 
@@ -139,7 +139,9 @@ def _roster_page(context: Context) -> Response:
 def _roster_rows(members: Sequence[CaseView], year: int, context: Context) -> list[RosterRow]:
     holders, villages = (row["holder_id"] for row in members), village_names(members, context)
     duties = rosters.list_duties("holder_id", holders, period_of(year), current(), context)
-    counts = Counter(duty["holder_id"] for duty in duties)
+    by_holder = defaultdict(list)
+    for duty in duties:
+        by_holder[duty["holder_id"]].append(duty)
     linked = {row["_id"]: row["volunteer_id"] for row in members if not row["until"]}
     people = context.store.copies.people(filter(None, linked.values()))
     profiles = {
@@ -155,7 +157,7 @@ def _roster_rows(members: Sequence[CaseView], year: int, context: Context) -> li
             t(*domain.seat_label(member)),
             member["workplace"],
             papers.join(villages[member["_id"]]),
-            counts[member["holder_id"]],
+            sum(domain.is_duty_of(member, duty) for duty in by_holder[member["holder_id"]]),
             *office_state(member, context.today.isoformat()),
             changes=papers.describe_changes(member),
             is_listed_twice=seats[profiles.get(member["_id"])] > 1,

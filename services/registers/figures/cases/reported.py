@@ -226,8 +226,14 @@ REPORTED = CaseType(
     load_form_settings=load_form,
     policy=_ReportedPolicy(),
     description=(
-        "系统自动统计的数据无需填报。此处仅填报其他单位提供的数据，或系统启用前的数据。",
-        "Only enter figures from other bodies, or from before you used this system.",
+        (
+            "系统自动统计的数据无需填报。此处仅填报其他单位提供的数据，或系统启用前的数据。"
+            "按通知报送的数据自动计入，请在“通知与报送”中查看。"
+        ),
+        (
+            "Only enter figures from other bodies, or from before you used this system. "
+            "Answers to notices count automatically, and are under Notices and returns."
+        ),
     ),
 )
 

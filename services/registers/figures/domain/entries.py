@@ -40,6 +40,8 @@ class Entry(NamedTuple):
     """When it was entered. Of two entries for the same span, the later one counts."""
     excludes: tuple[str, ...] = ()
     """The paths of the organisations that were merged into this one after it entered a total."""
+    is_return: bool = False
+    """It answers a notice, and was not typed in as a reported figure."""
 
     def covers(self, path: str) -> bool:
         return path.startswith(self.path) and not path.startswith(self.excludes)
@@ -86,7 +88,7 @@ def entry_of(row: Line, path: str) -> Entry:
         value = Decimal(row["fen"]) / 100 if "fen" in row else Decimal(row["people"])
         return Entry(path, row["day"], value)
     details = (row["meaning"], row["first"], row["is_total"], row["at"])
-    return Entry(path, row["day"], Decimal(row["value"]), *details)
+    return Entry(path, row["day"], Decimal(row["value"]), *details, is_return=bool(row.get("url")))
 
 
 @dataclass(slots=True)
@@ -199,7 +201,14 @@ class Closure(NamedTuple):
 def combine_stocks(
     entries: Iterable[Entry], period: Period, closures: Mapping[str, Closure]
 ) -> Decimal | None:
-    """Add up the latest stock of each organisation in one subtree, on the period's last day.
+    """Add up the latest stock of each organisation in one subtree, on the period's last day."""
+    return sum_of(entry.value for entry in counted_stocks(entries, period, closures))
+
+
+def counted_stocks(
+    entries: Iterable[Entry], period: Period, closures: Mapping[str, Closure]
+) -> list[Entry]:
+    """Return the entries that make up a stock.
 
     A total lapses once an organisation below reports in a later year. A closed organisation's stock
     lapses too, but after a merger only when the successor has counted again.
@@ -229,7 +238,26 @@ def combine_stocks(
             counted += [entry for entry in covered if entry != total]
         else:
             counted.append(total)
-    return sum_of(entry.value for entry in counted)
+    return counted
+
+
+def replacing_entry(entry: Entry, others: Iterable[Entry]) -> Entry | None:
+    """Return the highest and latest entry whose figure includes all of an amount, if any."""
+    replacing = [other for other in others if _replaces(other, entry)]
+    return max(replacing, key=lambda other: (-len(other.path), _precedence(other)), default=None)
+
+
+def _replaces(span: Entry, entry: Entry) -> bool:
+    if not (span.first and span.first <= (entry.first or entry.day) and entry.day <= span.day):
+        return False
+    if (span.path, span.is_total) != (entry.path, entry.is_total):
+        return span.is_total and span.covers(entry.path)
+    return _precedence(span) > _precedence(entry) if entry.first else entry.meaning == "amount"
+
+
+def _precedence(span: Entry) -> tuple[str, int, str, Decimal]:
+    """Order spans as ``_apply_spans`` applies them."""
+    return span.day, -date.fromisoformat(span.first).toordinal(), span.at, span.value
 
 
 def has_added_entry(entries: Sequence[Entry]) -> bool:

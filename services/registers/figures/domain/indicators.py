@@ -93,9 +93,10 @@ class Indicator(NamedTuple):
 
     @property
     def suffixes(self) -> Words:
-        """The text after a value. English needs no measure word."""
+        """The text after a value. A preset's English name implies what is counted."""
         zh, en = self.unit_words
-        return zh, "" if zh in _MEASURE_WORDS else en if en == PERCENT else f" {en}"
+        is_implied = zh in _MEASURE_WORDS or (zh in _COUNTING_WORDS and not self.organisation_id)
+        return zh, "" if is_implied else en if en == PERCENT else f" {en}"
 
     @property
     def parts(self) -> tuple[str, ...]:
@@ -127,7 +128,7 @@ _ENGLISH_UNITS = {
     "元": "yuan",
     "万元": "× 10,000 yuan",
 }
-_MEASURE_WORDS = ("人", "名", "人次", "次", "个", "件")
+_MEASURE_WORDS, _COUNTING_WORDS = ("个", "件"), ("人", "名", "人次", "次")
 _WHOLE_UNITS = {*COUNTERS, *"篇起例座处笔批", "households", "sessions", "cases"}
 _PRESETS = (
     Indicator("visits", "来信来访", "help requests by letter or in person", "人次", "amount", True),

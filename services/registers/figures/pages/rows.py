@@ -19,6 +19,7 @@ from services.registers.figures.domain.indicators import (
 )
 from services.registers.figures.domain.service_rows import IMPORTED
 from services.registers.figures.pages.reported import format_value
+from services.registers.figures.views.figures import FigureScope
 from shared.language.english import agree
 from shared.pages import Bilingual, Pages, show, t
 from shared.pages.figure_definitions import DEFINITIONS, Definition
@@ -123,7 +124,7 @@ def pages(context: Context) -> Pages:
             first=args["first"],
             last=args["last"],
             organisation=scope.organisation["name"],
-            rows=[_list_row(row, scope.indicators) for row in page["items"]],
+            rows=_list_rows(page["items"], scope),
             notes=_privacy_notes(page),
             next_cursor=page["next_cursor"],
             back=("/desk/report", t("工作总结", "Work report")),
@@ -153,15 +154,48 @@ def _privacy_notes(page: dict[str, Any]) -> list[str]:
     return notes
 
 
-def _list_row(row: dict[str, Any], indicators: Mapping[str, Indicator]) -> ListedRow:
+def _list_rows(rows: list[dict[str, Any]], scope: FigureScope) -> list[ListedRow]:
+    """List the rows that count, and then those that another figure includes."""
+    has_entries = any("value" in row or "is_replaced" in row for row in rows)
+    members = scope.members if has_entries else []
+    names = {member["_id"]: member["name"] for member in members}
+    parents = {member.get("parent_id") for member in members}
+    listed = []
+    for row in sorted(rows, key=lambda row: "is_replaced" in row):
+        if "value" in row and (indicator := scope.indicators.get(row["kind"])):
+            line = _entry_row(row, indicator, has_lower=row["organisation_id"] in parents)
+        else:
+            line = _record_row(row)
+        note = [_replacement(row, names)] if "is_replaced" in row else []
+        listed.append(line._replace(details=[*line.details, *note]))
+    return listed
+
+
+def _replacement(row: dict[str, Any], names: Mapping[str, str]) -> str:
+    if not (name := names.get(row["included_in"])):
+        return t("不再计入", "no longer counted")
+    if row["included_in"] == row["organisation_id"]:
+        return t("以本单位另一次填报为准", "replaced by another of its entries")
+    return t(f"已含在{name}的数据中", f"included in {name}")
+
+
+def _entry_row(row: dict[str, Any], indicator: Indicator, *, has_lower: bool) -> ListedRow:
+    """Describe a reported value. A return has the period asked about, and its indicator's kind."""
+    value = format_value(Decimal(row["value"]), indicator)
+    if "is_replaced" in row:
+        value = t(f"（{value}）", f"({value})")
+    meaning = indicator.kind if "url" in row else row.get("meaning")
+    details = [
+        f"{row['first']} – {row['day']}" if "first" in row else row["day"],
+        f"{t(*indicator.words)} {value}",
+        t(*MEANINGS[meaning]) if meaning else "",
+        t("含下级", "includes lower organisations") if row["is_total"] and has_lower else "",
+    ]
+    return ListedRow(row["organisation"], row.get("url") or _href(row), details)
+
+
+def _record_row(row: dict[str, Any]) -> ListedRow:
     details = [row["day"] or t("日期不详", "Date unknown"), row["organisation"]]
-    if "value" in row and (indicator := indicators.get(row["kind"])):
-        details += [
-            f"{t(*indicator.words)} {format_value(Decimal(row['value']), indicator)}",
-            t(*MEANINGS[row["meaning"]]) if "meaning" in row else "",
-            t("含下级，取代同期其他数据", "a total that replaces those below") * row["is_total"],
-        ]
-        return ListedRow(row["organisation"], row.get("url") or _href(row), details)
     if people := row.get("people"):
         details.append(t(f"{people} 人次", agree(f"{people} [person|people]", people)))
     elif row.get("kind") == IMPORTED:

@@ -160,7 +160,7 @@ class Indicators:
         """Return the rows of these indicators, including confidential ones."""
         query = {"what": "reported", "kind": {"$in": [*keys]}, **organisations}
         query["day"] = {"$gte": days.first, "$lte": days.last}
-        return list(self._rows.find(query, [*_ENTRY_FIELDS, "at"], session=session))
+        return list(self._rows.find(query, [*_ENTRY_FIELDS, "at", "url"], session=session))
 
     def record_sums(self, figure: Figure, match: Document) -> list[Document]:
         """Sum a figure's rows as {path, day, value}, and by ``who`` for a distinct count."""

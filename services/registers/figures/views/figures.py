@@ -47,7 +47,12 @@ from services.registers.figures.domain.rows import organisation_id_of
 from services.registers.figures.store.rows import any_of, build_filter, only_readable
 from services.registers.figures.views.case_statistics import CaseStatistics
 from services.registers.figures.views.confidential_types import counted_types
-from services.registers.figures.views.indicators import Reading, read_indicators, usable_indicators
+from services.registers.figures.views.indicators import (
+    Reading,
+    read_indicators,
+    replaced_rows,
+    usable_indicators,
+)
 from shared.contracts.envelope import format_instant
 from shared.json_types import JsonDict
 from shared.security.auth import Identity
@@ -71,6 +76,7 @@ _ROW_FIELDS = (
     "level",
     "value",
     "meaning",
+    "first",
     "is_total",
     "url",
 )
@@ -250,7 +256,7 @@ class FigureScope:
         return {
             "value": self.compute(figure),
             "has_value": all(reading.value is not None for reading in self._readings_of(figure)),
-            "items": self._serialise_rows(items),
+            "items": self._serialise_rows(items, self._replaced(figure, items)),
             "next_cursor": next_cursor,
             "withheld": self._withheld(figure),
             "from_cases": self.from_cases(figure),
@@ -266,6 +272,21 @@ class FigureScope:
             records = recorded_figures(key, tuple(self.context.store.cases.childrens_item_ids()))
             matches += map(self.row_filter, records)
         return any_of(*matches) if matches else self._readable(figure)
+
+    def _replaced(self, figure: Figure, rows: Sequence[Document]) -> dict[str, str | None]:
+        """Map each row that adds nothing to the figure to the organisation that includes it."""
+        parts = self._definitions([key for part in self._parts(figure) for key in part.parts])
+        replaced: dict[str, str | None] = {}
+        for key, part in parts.items():
+            types = {record.filters["what"] for record in recorded_figures(key, ("",))}
+            own = [
+                row
+                for row in rows
+                if row["what"] in types or (row["what"], row.get("kind")) == ("reported", key)
+            ]
+            where = (self.organisation, self.period, self.by, self.context)
+            replaced |= replaced_rows(own, part, *where)
+        return replaced
 
     def _withheld(self, figure: Figure) -> str:
         """Name the restriction that applies. It never depends on whether hidden rows exist."""
@@ -291,6 +312,10 @@ class FigureScope:
         """Check whether an indicator's value comes from the records alone."""
         readings = self._readings_of(figure)
         return any(reading.recorded and not reading.has_entries for reading in readings)
+
+    def has_returns(self, figure: Figure) -> bool:
+        """Check whether answers to notices count in a figure."""
+        return any(reading.has_returns for reading in self._readings_of(figure))
 
     def may_count_twice(self, figure: Figure) -> bool:
         """Check whether a figure adds manually reported numbers to those counted from records."""
@@ -356,7 +381,9 @@ class FigureScope:
     def _now(self) -> str:
         return format_instant(self.context.clock())
 
-    def _serialise_rows(self, lines: list[Document]) -> list[JsonDict]:
+    def _serialise_rows(
+        self, lines: list[Document], replaced: Mapping[str, str | None]
+    ) -> list[JsonDict]:
         """Serialise fact rows, adding the organisation's name and any activity title."""
         units = self.context.store.copies.organisations(
             {organisation_id_of(line["path"]) for line in lines}
@@ -375,6 +402,11 @@ class FigureScope:
                 "organisation_id": organisation_id_of(line["path"]),
                 "volunteer_id": None if line["what"] in CARE_ROW_TYPES else line.get("who"),
                 **_activity(line, activities),
+                **(
+                    {"is_replaced": True, "included_in": replaced[line["_id"]]}
+                    if line["_id"] in replaced
+                    else {}
+                ),
             }
             for line in lines
         ]

@@ -23,8 +23,10 @@ from services.registers.figures.domain.entries import (
     Entry,
     combine_amounts,
     combine_stocks,
+    counted_stocks,
     entry_of,
     has_added_entry,
+    replacing_entry,
 )
 from services.registers.figures.domain.figures import Figure, Period, period_of
 from services.registers.figures.domain.indicators import (
@@ -37,7 +39,7 @@ from services.registers.figures.domain.indicators import (
     sum_of,
 )
 from services.registers.figures.domain.privacy import RELEASED_LEVELS, could_identify_people
-from services.registers.figures.domain.rows import organisation_id_of
+from services.registers.figures.domain.rows import Line, organisation_id_of
 from services.registers.figures.store.indicators import at_paths, spanning
 from services.registers.figures.store.rows import build_filter
 from services.registers.figures.views.case_statistics import CaseStatistics
@@ -63,6 +65,8 @@ class Reading(NamedTuple):
     """Entries were added to records, and could describe the same work."""
     from_cases: int = 0
     """The part of ``recorded`` that comes from confidential cases."""
+    has_returns: bool = False
+    """An entry is the answer to a notice."""
 
 
 def usable_indicators(
@@ -128,6 +132,28 @@ def read_indicators(
     return readings
 
 
+def replaced_rows(
+    rows: Sequence[Line],
+    indicator: Indicator,
+    organisation: Document,
+    period: Period,
+    by: Identity,
+    context: Context,
+) -> dict[str, str | None]:
+    """Map each of an indicator's rows that adds nothing to the organisation that includes it.
+
+    That is None for a stock that has lapsed.
+    """
+    last_year, replaced = int(period.last[:4]), dict[str, str | None]()
+    by_year: dict[int, list[Line]] = defaultdict(list)
+    for row in rows:
+        by_year[last_year if indicator.kind == "stock" else int(row["day"][:4])].append(row)
+    for year, own in by_year.items():
+        entries = _Year([indicator], [organisation], period, year, by, context)
+        replaced |= entries.replaced(own, indicator, organisation)
+    return replaced
+
+
 def _ratio(indicator: Indicator, numerator: Reading, denominator: Reading) -> Reading:
     return Reading(
         ratio_of(indicator, numerator.value, denominator.value),
@@ -135,6 +161,7 @@ def _ratio(indicator: Indicator, numerator: Reading, denominator: Reading) -> Re
         numerator.is_suppressed or denominator.is_suppressed,
         numerator.is_unknown or denominator.is_unknown,
         numerator.has_entries or denominator.has_entries,
+        has_returns=numerator.has_returns or denominator.has_returns,
     )
 
 
@@ -150,6 +177,7 @@ def _over_years(indicator: Indicator, organisation: Document, years: list["_Year
         has_entries=any(reading.has_entries for reading in readings),
         may_count_twice=any(reading.may_count_twice for reading in readings),
         from_cases=sum(reading.from_cases for reading in readings),
+        has_returns=any(reading.has_returns for reading in readings),
     )
 
 
@@ -193,11 +221,40 @@ class _Year:
             has_entries=bool(current),
             may_count_twice=bool(recorded) and has_added_entry(current),
             from_cases=from_cases,
+            has_returns=any(entry.is_return for entry in current),
         )
+
+    def replaced(
+        self, rows: Sequence[Line], indicator: Indicator, organisation: Document
+    ) -> Iterator[tuple[str, str | None]]:
+        """Yield the ids of the rows that add nothing, each with the organisation including it."""
+        entries = self._entries.get((indicator.key, self._path_then(organisation["path"])), [])
+        if indicator.confidential:  # a hidden entry must not show through the rows below it
+            own_paths = {*map(self._path_then, self.by.paths("coordinator"))}
+            entries = [entry for entry in entries if entry.path in own_paths]
+        is_stock = indicator.kind == "stock"
+        if is_stock:
+            entries = counted_stocks(entries, self.whole_period, self._closures)
+        entries = [entry for entry in entries if entry.day <= self._period.last]
+        for row in rows:
+            path = self._path_then(row["path"])
+            if row["what"] == "reported":
+                entry = entry_of(row, path)
+            else:
+                entry = Entry(path, _day_within(row["day"], self._period), Decimal(0), RECORDED)
+            above = [other for other in entries if other.covers(path)]
+            if not is_stock:
+                if including := replacing_entry(entry, above):
+                    yield row["_id"], organisation_id_of(including.path)
+            elif entry not in [other._replace(excludes=()) for other in above]:
+                paths = [other.path for other in above if other.is_total or other.path == path]
+                yield row["_id"], organisation_id_of(min(paths)) if paths else None
 
     def _stock(self, entries: Sequence[Entry]) -> Reading:
         stock = combine_stocks(entries, self.whole_period, self._closures)
-        return Reading(stock, has_entries=bool(_within(self.whole_period, entries)))
+        current = _within(self.whole_period, entries)
+        has_returns = any(entry.is_return for entry in current)
+        return Reading(stock, has_entries=bool(current), has_returns=has_returns)
 
     @cached_property
     def _period(self) -> Period:

@@ -34,6 +34,15 @@ class HandedTo(Input):
     """A request naming the lower organisations to assign a plan item to."""
 
     organisation_ids = fields.List(Id(), required=True, validate=validate.Length(min=1, max=200))
+    shares = fields.Dict(
+        keys=fields.String(),
+        values=fields.Float(),
+        load_default=dict,
+        metadata={
+            "description": "Each organisation's target by measure, or 0 for none. "
+            "By default they share equally what is not yet assigned."
+        },
+    )
 
 
 class MadeItem(Schema):
@@ -167,7 +176,7 @@ def blueprint(context: Context) -> Blueprint:
     @routes.response(201, MadeItems())
     def assign_plan_item(body: dict[str, Any], key: str) -> dict[str, Any]:
         """Assign a plan item to lower organisations, splitting its targets."""
-        created = assign_item(key, body["organisation_ids"], by=current(), context=context)
+        created = assign_item(key, **body, by=current(), context=context)
         return {"items": created}
 
     @routes.put("/<string:key>/targets")

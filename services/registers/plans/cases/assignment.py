@@ -1,6 +1,6 @@
 """Assign a plan item to lower organisations."""
 
-from collections.abc import Callable, Sequence
+from collections.abc import Callable, Mapping, Sequence
 
 from pymongo.client_session import ClientSession
 
@@ -10,9 +10,9 @@ from services.registers.plans.domain import (
     HandedDown,
     NobodyChosen,
     NotBelow,
-    split_targets,
 )
-from services.registers.plans.domain.targets import indicator_targets, split_indicator_targets
+from services.registers.plans.domain.shares import Allocation, allocations, share_fields
+from services.registers.plans.domain.targets import indicator_targets
 from services.registers.plans.store import copy_id, position_of
 from shared.cases import (
     CaseRepository,
@@ -30,10 +30,16 @@ ASSIGNMENT_LISTENERS: list[
 
 
 def assign_item(
-    key: str, organisation_ids: Sequence[str], *, by: Identity, context: Context
+    key: str,
+    organisation_ids: Sequence[str],
+    shares: Mapping[str, str | float],
+    *,
+    by: Identity,
+    context: Context,
 ) -> list[CaseView]:
     """Create a copy of the item, with a share of its targets, in each given lower organisation.
 
+    ``shares`` gives each one's targets by measure. For the others they divide what is left.
     An organisation that cancelled its copy can be assigned it again. Raises StepTaken if the item
     is no longer open, NobodyChosen for an empty list, NotBelow for a non-descendant, HandedDown if
     already assigned, and NoSuchCase, NoOrganisation or OutOfScope.
@@ -61,11 +67,10 @@ def assign_item(
             child_path = copies.known_organisation(organisation_id, "organisation_ids")["path"]
             if child_path == path or not child_path.startswith(path):
                 raise NotBelow(field="organisation_ids")
-        indicators = context.store.indicators.get_many(indicator_targets(item))
+        context.store.indicators.lock(f"shares-{key}", session)
         values = {
             **field_values(item, context),
-            **split_targets(item, len(keys)),
-            "indicator_targets": split_indicator_targets(item, indicators.values(), len(keys)),
+            **share_fields(allocations_of(item, context), shares, len(keys)),
             "unit": "",
             "owner_id": None,
         }
@@ -88,6 +93,12 @@ def assign_item(
 
     created: list[CaseView] = context.store.transaction(write)
     return created
+
+
+def allocations_of(item: Record, context: Context) -> list[Allocation]:
+    """Return an item's targets with the amounts that are already assigned."""
+    indicators = context.store.indicators.get_many(indicator_targets(item))
+    return allocations(item, context.store.cases.direct_assignments(item["_id"]), indicators)
 
 
 def _assignment_ids(

@@ -259,6 +259,7 @@ TASKS = CaseType(
         reopen_transition(),
     ),
     on_save=_on_save,
+    first_day=lambda item: f"{item['year']}-{item['first_month']:02}-01",
     detail_rows=_detail_rows,
     detail_actions=_detail_actions,
     **OFFICE_RECORD,

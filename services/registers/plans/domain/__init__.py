@@ -129,11 +129,6 @@ def pro_rata_goal(item: Mapping[str, Any], goal: int, today: date) -> int:
     return goal * min(max((today - first).days, 0), total_days) // total_days
 
 
-def split_targets(item: Mapping[str, Any], among: int) -> dict[str, int | None]:
-    """Divide the item's targets between ``among`` organisations, rounding up."""
-    return {name: item[name] and -(-item[name] // among) for name in TARGETS}
-
-
 def suggested_points(item: Mapping[str, Any], progress: Iterable[Progress]) -> float | None:
     """Suggest assessment points: weight × mean completion, with each target capped at 100%.
 

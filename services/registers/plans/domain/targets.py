@@ -1,7 +1,7 @@
 """Rules for a plan item's targets in indicators, and for its link to a plan of several years."""
 
-from collections.abc import Iterable, Mapping
-from decimal import ROUND_CEILING, Decimal
+from collections.abc import Mapping
+from decimal import Decimal
 from typing import Any
 
 from services.registers.figures.domain.indicators import Indicator, parse_value
@@ -63,17 +63,3 @@ def indicator_target(indicator: Indicator, amount: float, field: str) -> str:
 def indicator_targets(item: Mapping[str, Any]) -> dict[str, Decimal]:
     """Return an item's goals by indicator."""
     return {key: Decimal(amount) for key, amount in item.get("indicator_targets", {}).items()}
-
-
-def split_indicator_targets(
-    item: Mapping[str, Any], indicators: Iterable[Indicator], among: int
-) -> dict[str, str]:
-    """Divide an item's goals between organisations, rounding up. A rate applies to each."""
-    goals, shares = indicator_targets(item), {}
-    for indicator in (row for row in indicators if row.key in goals):
-        is_rate = indicator.kind == "ratio" or indicator.unit == "%"
-        step = Decimal(10) ** -indicator.decimal_places
-        goal = goals[indicator.key]
-        share = goal if is_rate else (goal / among).quantize(step, ROUND_CEILING)
-        shares[indicator.key] = f"{share.normalize():f}"
-    return shares

@@ -1,15 +1,23 @@
 """The pages that assign a plan item, and set its indicator targets and long-term item."""
 
+from typing import NamedTuple
+
 from flask import Response
 
 from services.registers.context import Context
 from services.registers.figures.cases.indicators import label_indicators
+from services.registers.figures.domain.indicators import Indicator
 from services.registers.figures.views.indicators import usable_indicators
 from services.registers.plans.api.schemas import PlanItemTargets
-from services.registers.plans.cases.assignment import assign_item, assignable_children
+from services.registers.plans.cases.assignment import (
+    allocations_of,
+    assign_item,
+    assignable_children,
+)
 from services.registers.plans.cases.items import TASKS
 from services.registers.plans.cases.targets import set_targets
 from services.registers.plans.domain.document import Span
+from services.registers.plans.domain.shares import Allocation
 from services.registers.plans.domain.targets import indicator_targets
 from services.registers.plans.pages.document import HREF
 from shared.cases import CaseRepository, CaseView
@@ -20,6 +28,12 @@ from shared.web import allow, current
 from shared.web.revisions import lock_for_edit
 
 _SPARE_ROWS = 2
+
+
+class ShareField(NamedTuple):
+    name: str
+    label: str
+    hint: str
 
 
 def pages(context: Context) -> Pages:
@@ -44,7 +58,11 @@ def _assign_page(context: Context, key: str) -> Response:
     by, form = current(), Form()
     item = CaseRepository(TASKS, context).get(key, by=by)
     selected = form.list("organisation_ids")
-    if form.sent and form.attempt(lambda: assign_item(key, selected, by=by, context=context)):
+    targets = allocations_of(item, context)
+    shares = {row.key: text for row in targets if (text := form.value(f"shares.{row.key}").strip())}
+    if form.sent and form.attempt(
+        lambda: assign_item(key, selected, shares, by=by, context=context)
+    ):
         count = len(form.result)
         return done(
             f"/desk/tasks/{key}",
@@ -56,10 +74,27 @@ def _assign_page(context: Context, key: str) -> Response:
         title=t("下达工作", "Assign plan item"),
         form=form,
         status=form.status,
-        item=item,
+        shares=[*map(_share_field, targets)],
+        is_used_up=any(not target.left for target in targets),
         below=assignable_children(item, context),
         back=(f"/desk/tasks/{key}", item["title"]),
     )
+
+
+def _share_field(target: Allocation) -> ShareField:
+    measure = target.measure
+    unit = measure.suffixes[1].strip() if isinstance(measure, Indicator) else ""
+    english = measure.en[:1].upper() + measure.en[1:] + (f" ({unit})" if unit else "")
+    goal, assigned, left = (
+        f"{amount.normalize():,f}" for amount in (target.goal, target.assigned, target.left)
+    )
+    hint = t(
+        f"目标{goal}，已下达{assigned}，尚余{left}。",
+        f"Target {goal}, assigned {assigned}, {left} left.",
+    )
+    if target.is_rate:
+        hint = t(f"不填则各为{goal}。", f"Leave blank to give each {goal}.")
+    return ShareField(f"shares.{target.key}", t(f"{measure.zh}（{measure.unit}）", english), hint)
 
 
 def _targets_page(context: Context, key: str) -> Response:

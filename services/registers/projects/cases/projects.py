@@ -145,6 +145,7 @@ PROJECTS: CaseType = CaseType(
         CaseField(name="partner", zh="合作单位", en="partner", required=False, maximum=100),
         CaseField(name="purpose", zh="项目目标", en="purpose", required=False, maximum=1000),
     ),
+    first_day=lambda project: project.get("starts", ""),
     states={
         "open": ("进行中", "In progress"),
         "midway": ("已中期检查", "Mid-term review passed"),

@@ -13,6 +13,7 @@ from itertools import chain, groupby
 from typing import NamedTuple
 
 from services.registers.plans.domain import Progress
+from services.registers.plans.domain.stated_targets import is_stated, stated_targets
 from services.registers.reports.domain.headings import is_list_of_tasks, theme_of, unnumbered
 from services.registers.reports.domain.indicators import wording_of
 from services.registers.reports.domain.material import (
@@ -25,6 +26,7 @@ from services.registers.reports.domain.material import (
     Project,
 )
 from services.registers.reports.domain.outline import (
+    BESIDES,
     OPENING,
     OUTLOOK,
     SECTIONS,
@@ -32,6 +34,7 @@ from services.registers.reports.domain.outline import (
     topic_of,
 )
 from services.registers.reports.domain.sentences import Number, Piece, Sentence, generate_sentence
+from services.registers.reports.domain.yearly import OTHERS_FROM_RETURNS
 from shared.language.english import agree
 
 Text = list[Piece]
@@ -196,7 +199,9 @@ class Draft:
         return clause + self._clause(f"{name}.before", zh, en)
 
     def _plan_item(self, item: PlanItem, turn: int) -> DraftParagraph:
-        lead = self._lead(item.title)
+        lead, has_numbers = self._lead(item.title), bool(stated_targets(item.title))
+        if has_numbers:  # on their own they would read as results
+            lead = self._t("年度计划提出{}。", "Planned: {}. ").format(_quote(_bare(item.title)))
         wording = {"sessions": _rotate(_SESSIONS, turn), "courses": _GOALS["courses"][0]}
         clauses = {
             clause.name: self._clause(
@@ -224,7 +229,8 @@ class Draft:
         totals = self._sentence(*clauses.values(), *results)
         examples, records = self._examples(item.id, turn)
         text: Text = [lead, *totals, *note] if totals else []
-        if item.title.endswith(_COUNTABLE) and self._value(f"{item.id}.sessions") and not classes:
+        is_countable = item.title.endswith(_COUNTABLE) and not (classes or has_numbers)
+        if is_countable and self._value(f"{item.id}.sessions"):
             text = [*self._standard(item.id), *self._sentence(*results)]
         if text:
             text += [*self._completion(item, turn), *examples]
@@ -346,6 +352,8 @@ class Draft:
 
     def _topic(self, name: str) -> DraftParagraph:
         topic, text = topic_of(name), self._standard(name)
+        if self._sentences[name] is OTHERS_FROM_RETURNS:
+            topic = topic._replace(lead="关注妇女民生。据统计，")
         if name == "teams":
             text = self._sentence(
                 self._clause(
@@ -425,29 +433,46 @@ class Draft:
         ]
 
     def _outlook(self) -> Iterator[DraftParagraph]:
-        """Write a paragraph per theme of next year's plan, or of the rest of this year's."""
-        chapters: dict[str, list[PlanItem]] = {}
+        """Write a paragraph per theme of next year's plan, or of the rest of this year's.
+
+        The items of a schedule follow the themes, as an addition.
+        """
+        groups: dict[str, list[PlanItem]] = {}
+        titles = {}
         for item in self._material.next_plan:
-            name = _digest(unnumbered(item.chapter))
-            if is_list_of_tasks(item.chapter) and f"{OUTLOOK}-{name}" not in self._customised:
-                name = item.id
-            chapters.setdefault(name, []).append(item)
-        for name, items in chapters.items():
-            title = theme_of(items[0].chapter)
-            text: Text = [self._lead(title, ". ")] if title else []
-            text += chain.from_iterable(map(self._intention, items))
-            yield DraftParagraph(f"{OUTLOOK}-{name}", OUTLOOK, text, [*map(_cite, items)])
+            name, title = self._theme(item)
+            groups.setdefault(name, []).append(item)
+            titles[name] = title
+        additions = [name for name, items in groups.items() if _is_arrangement(items[0].chapter)]
+        for name in sorted(groups, key=additions.__contains__):
+            text: Text = [self._lead(titles[name], ". ")] if titles[name] else []
+            if name in additions and len(additions) < len(groups):
+                text = [self._t(*BESIDES)]
+            text += chain.from_iterable(map(self._intention, groups[name]))
+            yield DraftParagraph(f"{OUTLOOK}-{name}", OUTLOOK, text, [*map(_cite, groups[name])])
+
+    def _theme(self, item: PlanItem) -> tuple[str, str]:
+        """Return the name and the title of an item's paragraph in the outlook."""
+        name = _digest(unnumbered(item.chapter))
+        if not is_list_of_tasks(item.chapter) or f"{OUTLOOK}-{name}" in self._customised:
+            return name, theme_of(item.chapter)
+        if item.subheading and f"{OUTLOOK}-{item.id}" not in self._customised:
+            return _digest(item.subheading), item.subheading
+        return item.id, ""
 
     def _intention(self, item: PlanItem) -> Text:
         month = item.last_month
+        targets = [target for target in item.targets if not is_stated(target, item.title)]
         goals = [
             self._figure(
                 f"{item.id}.{target.name}.goal",
                 *(_GOALS.get(target.name) or wording_of(target.target).templates),
             )
-            for target in item.targets
+            for target in targets
         ]
-        aim = self._t("全年计划" if month == 12 else "计划", "aiming for a total of ")
+        # An indicator's name may be a noun, which cannot follow 计划.
+        verb = "目标为" if any(target.indicator for target in targets) else "计划"
+        aim = self._t(f"全年{verb}" if month == 12 else verb, "aiming for a total of ")
         return self._sentence(
             [_bare(item.title)],
             [self._t("由{}负责", "led by {}").format(item.responsible)] if item.responsible else [],
@@ -498,6 +523,11 @@ class Draft:
 
 def _digest(title: str) -> str:
     return sha256(title.encode()).hexdigest()[:12]
+
+
+def _is_arrangement(chapter: str) -> bool:
+    """Check whether a chapter is a schedule or a list of requirements."""
+    return bool(chapter) and not theme_of(chapter) and not is_list_of_tasks(chapter)
 
 
 def _bare(title: str) -> str:

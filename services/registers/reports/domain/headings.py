@@ -1,6 +1,9 @@
 """A plan's headings as the report uses them: only one that names a theme is repeated."""
 
 import re
+from collections.abc import Iterable
+
+from services.registers.plans.domain.document import ITEM, TextBlock, visible
 
 _NUMBERING = re.compile(
     r"^(?:[(（][一二三四五六七八九十\d]+[)）]|(?:[一二三四五六七八九十]+|\d+)(?:、|[.．](?!\d)))\s*(?=\S)"
@@ -34,6 +37,20 @@ def is_list_of_tasks(heading: str) -> bool:
     """Check whether a heading only announces the work, like 重点工作. Its items are the themes."""
     words = f"{_QUALIFIERS}|{_TASKS}|{_ENGLISH_TASKS}"
     return bool(heading) and _consists_of(words, heading)
+
+
+def subheadings(blocks: Iterable[TextBlock]) -> dict[str, str]:
+    """Return by item id the second-level heading above it in a plan's text, if it names a theme."""
+    above: list[TextBlock] = []
+    themes = {}
+    for block in visible(blocks):
+        if block["kind"] == "heading":
+            above = [heading for heading in above if heading["level"] < block["level"]]
+        if above[1:] and block["item_ids"] and block["kind"] != ITEM:
+            themes |= dict.fromkeys(block["item_ids"], theme_of(above[1]["text"]))
+        if block["kind"] == "heading":
+            above.append(block)
+    return themes
 
 
 def _wording(heading: str) -> str:

@@ -84,6 +84,8 @@ class PlanItem:
     is_done: bool
     is_due: bool
     targets: Sequence[Progress]
+    subheading: str = ""
+    """The heading between its chapter and the item in the plan's text, for the outlook."""
 
 
 class Project(NamedTuple):

@@ -17,6 +17,10 @@ _DIGITS = "零一二三四五六七八九"
 _NUMBERED = re.compile(
     r"[一二三四五六七八九十]+[是、]|[(（][一二三四五六七八九十\d]+[)）]|\d+(、|[.．](?!\d))"
 )
+_MAX_POINTS = 10
+"""The most paragraphs that are numbered 一是, 二是. Offices do not write 十一是."""
+BESIDES = ("此外，", "In addition: ")
+"""The opening of a paragraph that is not one of a section's numbered points."""
 
 OPENING, OTHER, SHORTCOMINGS, OUTLOOK = "opening", "other", "shortcomings", "outlook"
 SECTIONS: dict[str, Words] = {
@@ -98,13 +102,11 @@ def add_numbering(sections: Sequence[Section], language: str) -> None:
         if not _NUMBERED.match(section["title"]):
             prefix = f"{number}. " if language == "en" else f"{chinese_numeral(number)}、"
             by_name[section["name"]]["heading"] = prefix + section["title"]
-        for index, paragraph in enumerate(section["paragraphs"], 1):
-            if (
-                language != "en"
-                and section["paragraphs"][1:]
-                and not _NUMBERED.match(paragraph["text"])
-            ):
-                paragraph["marker"] = f"{chinese_numeral(index)}是"
+        points = [row for row in section["paragraphs"] if not row["text"].startswith(BESIDES[0])]
+        form = "{}是" if len(points) <= _MAX_POINTS else "（{}）"
+        for index, paragraph in enumerate(points, 1):
+            if language != "en" and points[1:] and not _NUMBERED.match(paragraph["text"]):
+                paragraph["marker"] = form.format(chinese_numeral(index))
 
 
 def chinese_numeral(number: int) -> str:

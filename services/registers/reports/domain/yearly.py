@@ -345,6 +345,8 @@ OTHERS = Sentence(
     ),
     ("", "Reported by other bodies: "),
 )
+OTHERS_FROM_RETURNS = Sentence(OTHERS.name, OTHERS.clauses, ("", "Reported: "))
+"""The wording for figures that the federation's own organisations sent in."""
 BEFORE_THE_PLAN = (HELD, VOLUNTEERS)
 AFTER_THE_PLAN = (
     COURSES,

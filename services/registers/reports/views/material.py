@@ -17,7 +17,9 @@ from services.registers.plans.domain import (
     last_day,
     pro_rata_goal,
 )
+from services.registers.plans.domain.document import Span
 from services.registers.plans.views.progress import indicator_progress
+from services.registers.reports.domain.headings import is_list_of_tasks, subheadings
 from services.registers.reports.domain.material import (
     LABELS,
     LEVELS,
@@ -70,7 +72,7 @@ class MaterialLoader:
             half=self.half,
             as_of=today if today.isoformat() < self.scope.period.last else None,
             plan=plan,
-            next_plan=next_plan,
+            next_plan=self._with_subheadings(next_plan),
             projects=[
                 Project(row["_id"], *(row.get(name) or "" for name in Project._fields[1:]))
                 for row in self.projects
@@ -92,6 +94,14 @@ class MaterialLoader:
             ),
             highlights=self._highlights(),
         )
+
+    def _with_subheadings(self, items: list[PlanItem]) -> list[PlanItem]:
+        """Add the themes that the plan's text has below a chapter such as 重点工作."""
+        if not any(is_list_of_tasks(item.chapter) for item in items):
+            return items
+        span = Span(self.year if self.half == 1 else self.year + 1)
+        themes = subheadings(self._store.plans.get(self.scope.organisation, span)["blocks"])
+        return [replace(item, subheading=themes.get(item.id, "")) for item in items]
 
     @cached_property
     def former(self) -> tuple[list[Document], list[Document]]:

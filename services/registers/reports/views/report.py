@@ -124,9 +124,12 @@ class Report:
         ]
         projects = [yearly.project_sentence(row["_id"], row["title"]) for row in self._projects]
         written = [*yearly.BEFORE_THE_PLAN, *planned, *projects, *yearly.AFTER_THE_PLAN]
+        readings = self.scope.readings(self.scope.indicators)
+        if any(readings[clause.name].has_returns for clause in yearly.OTHERS.clauses):
+            written[written.index(yearly.OTHERS)] = yearly.OTHERS_FROM_RETURNS
         answers = {
             key: Answer(row.value is not None, row.value == 0, row.is_suppressed, row.has_entries)
-            for key, row in self.scope.readings(self.scope.indicators).items()
+            for key, row in readings.items()
         }
         return [*written, indicator_sentence(self.scope.indicators.values(), answers, written)]
 

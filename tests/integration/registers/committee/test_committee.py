@@ -140,6 +140,17 @@ def test_coordinator_changes_the_term_on_one_page_and_undoes_it(office):
     )
 
 
+def test_each_terms_roster_counts_only_the_duties_of_that_term(office):
+    member_id = office.add("王芳")
+    office.record(member_id, "2026-03-08")
+    office.post(f"{office.term}/handover", **SIXTH_TERM, continuing=[{"member_id": member_id}])
+    for day in ("2026-09-10", "2026-09-20"):
+        office.record(member_id, day)
+    browser = office.village.browser(office.village.county)
+    pages = [browser.get(f"/desk/committee{query}") for query in (f"?term_id={office.term_id}", "")]
+    assert [page.html.select_one("td[data-label=履职次数]").text for page in pages] == ["1", "2"]
+
+
 def test_refused_change_of_term_writes_nothing_and_duties_block_its_undo(office):
     continuing = [{"member_id": office.add("王芳")}]
     body = SIXTH_TERM | {"continuing": continuing, "newcomers": [{"name": "赵兰"}]}

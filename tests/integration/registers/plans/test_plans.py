@@ -82,6 +82,18 @@ def test_progress_includes_the_activities_of_assigned_items(
     assert "2 / 40" in details
 
 
+def test_an_item_is_not_in_progress_before_its_first_month(
+    app: Flask, visitor: Any, send: Send, clock: SettableClock
+) -> None:
+    body = {**TASK, "organisation_id": TOWN, "year": 2027, "first_month": 3, "last_month": 6}
+    key = send("", body).json["task_id"]
+    for month, state in ((2, "Not started"), (3, "In progress")):
+        clock.now = datetime(2027, month, 1, tzinfo=UTC)
+        browser = visitor(app, USER_ID, COORDINATOR, language="en")
+        for url in ("/desk/tasks", f"/desk/tasks/{key}"):
+            assert state in [badge.text.strip() for badge in browser.get(url).html.select(".badge")]
+
+
 def test_chapters_are_sorted_by_their_chinese_numerals(
     app: Flask, visitor: Any, send: Send
 ) -> None:

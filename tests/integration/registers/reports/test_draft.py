@@ -150,7 +150,47 @@ def test_a_plans_structural_headings_are_neither_chapters_nor_leads(call):
     assert sections["主要工作开展情况"] == {"建强组织。该项工作已完成。"}
     outlook = sections["2027年工作打算"]
     assert {"强化思想引领。", "服务妇女发展。", "家庭工作。寻找最美家庭。"} < outlook
-    assert outlook & {"召开执委会议。举办家庭文化节。", "举办家庭文化节。召开执委会议。"}
+    assert outlook & {
+        "此外，召开执委会议。举办家庭文化节。",
+        "此外，举办家庭文化节。召开执委会议。",
+    }
+
+
+def test_the_outlook_follows_the_plans_themes_and_states_each_target_once(call):
+    call("/api/v1/plans/2027/blocks", {"text": "重点工作", "style": "heading1"}, status=201)
+    body = {"organisation_id": VILLAGE, "first_month": 1, "last_month": 12, "year": 2027}
+    call("/api/v1/tasks", body | {"chapter": "时间安排", "title": "召开执委会议"}, status=201)
+    for text, style, targets in (
+        ("深化家庭建设", "heading2", None),
+        ("开展家庭教育讲座24场", "prose", {"sessions": 24, "people": 900}),
+        ("举办两期家长培训班", "prose", {"courses": 2}),
+    ):
+        call("/api/v1/plans/2027/blocks", {"text": text, "style": style}, status=201)
+        if targets:
+            item = body | targets | {"chapter": "重点工作", "title": text}
+            choice = {"task_id": call("/api/v1/tasks", item, status=201)["task_id"]}
+            blocks = call("/api/v1/plans/2027/text")["blocks"]
+            key = next(row["block_id"] for row in blocks if row["text"] == text)
+            call(f"/api/v1/plans/2027/blocks/{key}/items", choice, status=201)
+    outlook = [row["marker"] + row["text"] for row in call()["sections"][-1]["paragraphs"]]
+    assert [text[2:] for text in outlook if "家庭" in text] == [
+        "深化家庭建设。开展家庭教育讲座24场，全年计划服务群众900人次。举办两期家长培训班。"
+    ]
+    assert outlook[2:] == ["此外，召开执委会议。"]
+
+
+def test_more_than_ten_paragraphs_are_numbered_in_brackets(call):
+    body = {"organisation_id": VILLAGE, "first_month": 1, "last_month": 12, "year": 2027}
+    for letter in "ABCDEFGHIJ":
+        call("/api/v1/tasks", body | {"chapter": "重点工作", "title": letter}, status=201)
+    assert call()["sections"][-1]["paragraphs"][-1]["marker"] == "（十一）"
+
+
+def test_a_target_in_a_title_does_not_read_as_a_result(call, deliver):
+    body = {"organisation_id": VILLAGE, "first_month": 1, "last_month": 12, "year": 2026}
+    key = call("/api/v1/tasks", body | {"title": "开展讲座24场"}, status=201)["task_id"]
+    deliver([talk("家教", 30, belongs_to=[key])])
+    assert paragraphs(call())[key]["text"].startswith("年度计划提出“开展讲座24场”。")
 
 
 def test_a_paragraph_typed_under_a_structural_heading_still_replaces_its_items(call, store):

@@ -150,4 +150,4 @@ def test_the_report_states_progress_towards_a_target_in_an_indicator(call):
     text = "".join(row["text"] for row in paragraphs(call()).values())
     assert "两癌筛查。两癌普查600人次。" in text
     assert "两癌普查目标为800人次，完成率75%，尚差200人次" in text
-    assert "全年计划两癌普查800人次" in text
+    assert "全年目标为两癌普查800人次" in text

@@ -192,6 +192,25 @@ def test_assigned_plan_item_goes_down_as_a_notice_and_its_completion_comes_back(
     assert county.ok("East", east)["state"] == "withdrawn"
 
 
+def test_towns_assigned_one_at_a_time_share_the_target(county):
+    item = {"title": "Courses", "year": 2026, "first_month": 1, "last_month": 11, "courses": 2}
+    item |= {"learners": 200, "organisation_id": county.ids["County"]}
+    task = county.ok("County", "tasks", item)["task_id"]
+    browser, url = county.browser("County"), f"/desk/plan/items/{task}/hand-down"
+    form = next(row for row in browser.get(url).forms.values() if "organisation_ids" in row.fields)
+    form["organisation_ids"], form["shares.learners"] = [county.ids["East"]], "1.5"
+    form.submit(status=422)
+    form["shares.learners"] = "120人次"
+    form.submit().follow()
+    browser.get(url).mustcontain("Target 200, assigned 120, 80 left", "already fully assigned")
+    body = {"organisation_ids": [county.ids["West"]]}
+    unknown = body | {"shares": {"sessions": 1}}
+    assert county.refusal("County", f"tasks/{task}/hand-down", unknown) == "unknown-measure"
+    county.ok("County", f"tasks/{task}/hand-down", body)
+    shares = county.database.tasks.find({"above": task}).sort("at")
+    assert [(row["courses"], row["learners"]) for row in shares] == [(2, 120), (None, 80)]
+
+
 def test_assignees_see_their_targets_and_the_items_section_of_the_plan(county):
     def add(text, style):
         county.ok("County", "plans/2026/blocks", {"text": text, "style": style})
