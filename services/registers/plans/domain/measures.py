@@ -100,8 +100,13 @@ def _score(indicator: Measure, wording: Wording) -> int:
         return 0
     if name and (name in wording.own or is_split):
         return len(name)
-    synonyms = _SYNONYMS.get(indicator.key)
-    return int(bool(synonyms and re.search(synonyms, wording.own)))
+    if not (synonyms := _SYNONYMS.get(indicator.key)):
+        return 0
+    # A later clause may repeat only the last word: 推进两癌免费筛查，完成筛查8000人.
+    is_resumed = any(
+        used[0][-2:] in wording.own for used in re.finditer(synonyms, wording.sentence)
+    )
+    return int(is_resumed or bool(re.search(synonyms, wording.own)))
 
 
 def _counted_measure(target: TargetProposal) -> Measure | None:

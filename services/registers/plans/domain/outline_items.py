@@ -45,6 +45,10 @@ _LEAD_IN = re.compile(
     r"(?:为了?|结合|围绕|按照|根据|依托|通过|利用|针对|在|以|到20|今年|In |By )"
     r"[^,]{0,40}, ?|要(?!求)"
 )
+_TASK_AFTER_LEAD = re.compile(  # 在社区新建妇女之家 is the work itself
+    "(?:在|结合|围绕|依托|利用|针对).+(?:开展|举办|召开|新建|建立|成立|设立|组建|创建|发放)"
+    "[^,的]{2,}(?<![中上下时后]),"
+)
 _TITLE_END = re.compile(r"[。;!?\n]|\.(?= |$)|\((?=责任|牵头|完成|时间)|:$")
 _SHORT_TITLE = 30
 
@@ -70,7 +74,7 @@ def cut_title(text: str) -> str:
     if periods and not periods[0].start and masked[periods[0].end :].strip(" :,。"):
         start = len(masked) - len(masked[periods[0].end :].lstrip(" :,"))
     while (lead := _LEAD_IN.match(masked, start)) and not _TITLE_END.search(lead[0]):
-        if len(masked) - lead.end() < 5 or any(find_targets(Source(0, 0, lead[0]))):
+        if len(masked) - lead.end() < 5 or not _only_leads_in(lead[0]):
             break
         start = lead.end()
     stop = _TITLE_END.search(masked, start + 1)
@@ -80,9 +84,19 @@ def cut_title(text: str) -> str:
         cuts = [at for at in range(start + 6, min(end, start + length)) if masked[at] in separators]
         if end - start > length and cuts:
             end = cuts[-1] if length == limit else cuts[0 if "," in separators else -1]
+    while masked[end : end + 1] == "," and (comma := masked.rfind(",", start, end)) > start:
+        if not _only_leads_in(masked[comma + 1 : end + 1].lstrip()):
+            break
+        end = comma  # the clause leads into words that were cut off
     return (
         text[start : min(end, start + MAX_TITLE_LENGTH)].strip(" ,，、") or text[:MAX_TITLE_LENGTH]
     )
+
+
+def _only_leads_in(clause: str) -> bool:
+    """Return whether a clause gives a purpose, a means or a place, but no work."""
+    is_work = _TASK_AFTER_LEAD.match(clause) or any(find_targets(Source(0, 0, clause)))
+    return bool(_LEAD_IN.fullmatch(clause)) and not is_work
 
 
 def find_months(sources: Sequence[Source]) -> Months | None:

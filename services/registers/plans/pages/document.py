@@ -1,5 +1,6 @@
 """The plan's page: its text with each item's progress, and the editor of one block."""
 
+from dataclasses import replace
 from typing import NamedTuple, cast
 
 from flask import Response, request
@@ -11,11 +12,14 @@ from services.registers.plans.cases.copying import copy_plan
 from services.registers.plans.cases.document import BlockChange, ItemChoice
 from services.registers.plans.domain import document
 from services.registers.plans.domain.document import ITEM, NoSuchBlock, Span, TextBlock
+from services.registers.plans.domain.item_text import text_of_item
 from services.registers.plans.domain.review import short_title
+from services.registers.plans.domain.stated_targets import is_stated
 from services.registers.plans.pages.rows import (
     Line,
     PlanRow,
     english_unit,
+    format_targets,
     grid_of,
     month_options,
     plan_rows,
@@ -195,14 +199,32 @@ def _save(plan: Plan, editor: Editor) -> Response:
             )
             return done(_url(plan), zh, en, undo=undo)
         return done(_url(plan), "已删除该段。", "Paragraph removed.", undo=undo)
+    before = plan.blocks
     commands.edit(key, _entered(form, block), action if action in ("up", "down") else None)
+    saved = _confirmation(replace(plan), before)
     if action in _MODES:
-        return done(f"{_url(plan)}&{action}={key}#editor", "已保存。", "Saved.")
+        return done(f"{_url(plan)}&{action}={key}#editor", *saved)
     if action in _ROW_ACTIONS:
-        return done(f"{_url(plan)}&edit={key}#editor", "已保存。", "Saved.")
+        return done(f"{_url(plan)}&edit={key}#editor", *saved)
     if action in ("up", "down"):
         return done(f"{_url(plan)}&edit={key}#editor", "已移动。", "Moved.")
-    return done(_url(plan, key), "已保存。", "Saved.")
+    return done(_url(plan, key), *saved)
+
+
+def _confirmation(plan: Plan, before: list[TextBlock]) -> tuple[str, str]:
+    """Confirm an edit, and name the first item with targets that its text no longer states."""
+    for item, targets in plan.rows:
+        old, new = text_of_item(before, item), text_of_item(plan.blocks, item)
+        changed = targets if old != new else []
+        if dropped := [
+            goal for goal in changed if is_stated(goal, old) and not is_stated(goal, new)
+        ]:
+            goals, title = format_targets(dropped, "wanted"), item["title"]
+            return (
+                f"已保存。“{title}”仍按原目标（{goals}）跟踪；如需调整，请打开该事项修改。",
+                f"Saved. The old target is still tracked ({goals}). Open “{title}” to change it.",
+            )
+    return "已保存。", "Saved."
 
 
 def _entered(form: Form, block: TextBlock) -> BlockChange:

@@ -388,3 +388,31 @@ def test_the_word_file_keeps_a_reference_number_and_a_cover_note_above_their_tit
     paragraphs = Document(io.BytesIO(call("GET", "plans/2026/text.docx").data)).paragraphs
     assert [paragraph.text for paragraph in paragraphs] == (cover + TEXT).splitlines()
     assert [at for at, line in enumerate(paragraphs) if line.style.name == "Title"] == [1, 3]
+
+
+def test_changing_a_number_in_the_text_says_that_the_target_is_unchanged(call, office):
+    blocks = save_plan(call)
+    block = next(row for row in blocks if "两期" in row["text"])
+    item = {**TASK, "organisation_id": TOWN, "courses": 2}
+    choice = {"task_id": call("POST", "tasks", item).json["task_id"]}
+    call("POST", f"plans/2026/blocks/{block['block_id']}/items", choice)
+    for text, is_warned in (("举办两期电商培训班。", False), ("举办三期电商培训班。", True)):
+        page = office.get(f"{PLAN_PAGE}&edit={block['block_id']}")
+        form = next(form for form in page.forms.values() if "marker" in form.fields)
+        form["text"] = text
+        assert ("still tracked (courses held: 2)" in form.submit().follow()) is is_warned
+
+
+def test_review_titles_name_the_task_and_an_earlier_clause_names_the_indicator(call):
+    text = """一、重点工作
+1、在新经济组织、新社会组织中新建妇联组织，不断扩大组织覆盖和工作覆盖。
+2、开展“美丽庭院”创建，按照成熟一个、发展一个的原则，年底前为100户挂牌。
+3、在巩固创建成果的基础上，推进“两癌”免费筛查，完成筛查8,000人，救助患病妇女20人。
+4、开展“两癌”筛查宣传，覆盖妇女500人。"""
+    draft = call("POST", "plans/drafts", {"year": 2026, "text": text}).json
+    titles = [item["title"] for item in draft["items"].values()]
+    assert titles[0].startswith("在新经济组织、新社会组织中新建妇联组织")
+    assert titles[1] == "开展“美丽庭院”创建"
+    assert titles[2].startswith("推进“两癌”免费筛查")
+    screened = [row["amount"] for row in draft["targets"].values() if row["measure"] == "screened"]
+    assert screened == [8000]
