@@ -42,7 +42,7 @@ def is_list_of_tasks(heading: str) -> bool:
 def subheadings(blocks: Iterable[TextBlock]) -> dict[str, str]:
     """Return by item id the second-level heading above it in a plan's text, if it names a theme."""
     above: list[TextBlock] = []
-    themes = {}
+    themes: dict[str, str] = {}
     for block in visible(blocks):
         if block["kind"] == "heading":
             above = [heading for heading in above if heading["level"] < block["level"]]
