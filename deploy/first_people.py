@@ -167,7 +167,8 @@ def _person(account: Account, password: str | None, initial: InitialData) -> Ini
 def create_initial_accounts(passwords_json: str, office: str = "") -> str:
     """Create the initial accounts unless they exist, and return them as JSON.
 
-    Trial accounts are never added beside a real administrator. Raises BadSetting.
+    A password is empty if the account has another one, after a change or a restore. Trial accounts
+    are never added beside a real administrator. Raises BadSetting.
     """
     with _refusals_as_bad_settings(office):
         initial = parse_first_office(office)
@@ -179,7 +180,10 @@ def create_initial_accounts(passwords_json: str, office: str = "") -> str:
         people = [
             _person(account, passwords[account.role], initial) for account in initial.accounts
         ]
-        bootstrap_installation(BootstrapPlan(initial.tree, people), context=context)
+        result = bootstrap_installation(BootstrapPlan(initial.tree, people), context=context)
+    for role, person in zip(roles, result.people, strict=True):
+        if not context.store.passwords.verify(passwords[role], person["password_hash"]):
+            passwords[role] = ""
     accounts = [
         {**account._asdict(), "password": passwords[account.role]} for account in initial.accounts
     ]

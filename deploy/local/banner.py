@@ -11,10 +11,12 @@ from rich.table import Table
 from deploy.local.network import LOOPBACK, Network, with_port
 from deploy.local.service_environment import ROOT
 
+_UNKNOWN_PASSWORD = "(as set earlier)"  # noqa: S105 - a label
+
 
 @dataclass(frozen=True)
 class SignIn:
-    """The credentials of an initial account."""
+    """The credentials of an initial account. ``password`` is empty if it is not known here."""
 
     role: str
     name: str
@@ -60,7 +62,11 @@ def print_banner(
             table.add_column(title)
         for account in sign_ins:
             table.add_row(
-                account.role, account.name, account.organisation, account.phone, account.password
+                account.role,
+                account.name,
+                account.organisation,
+                account.phone,
+                account.password or _UNKNOWN_PASSWORD,
             )
         console.print(Panel(table, title=f"Kindhours 爱心计时  [bold]{url}[/]", expand=False))
     else:
@@ -68,7 +74,7 @@ def print_banner(
         for account in sign_ins:
             line = (
                 f"{account.role:14} {account.name} {account.organisation}  "
-                f"{account.phone}  {account.password}"
+                f"{account.phone}  {account.password or _UNKNOWN_PASSWORD}"
             )
             console.print(line, soft_wrap=True)
     console.print(

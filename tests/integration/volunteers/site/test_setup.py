@@ -7,6 +7,7 @@ settings FIRST_PASSWORDS and FIRST_OFFICE; without the latter it creates trial a
 ``counts(service)`` is the number of [organisations, people, site settings records].
 """
 
+import io
 import json
 import re
 from concurrent.futures import ThreadPoolExecutor
@@ -15,8 +16,10 @@ from urllib.parse import urlencode
 
 import pytest
 from pymongo.errors import AutoReconnect
+from rich.console import Console
 
 from deploy import first_people
+from deploy.local.banner import SignIn, print_banner
 from deploy.local.keys import FIRST_ROLES
 from services.volunteers.organisations.operations import new_node
 from services.volunteers.site.operations import issue_setup_link
@@ -186,6 +189,22 @@ def test_first_people_adds_nobody_after_setup(service, link):
     with pytest.raises(first_people.BadSetting, match="already set up"):
         first_people.create_initial_accounts(FIRST_PASSWORDS, FIRST_OFFICE)
     assert counts(service) == [1, 1, 1]
+
+
+def test_banner_prints_only_passwords_that_work(service, link):
+    first_people.create_initial_accounts(FIRST_PASSWORDS)
+    # A restore into a new folder brings the accounts, but that folder has passwords of its own.
+    passwords = dict.fromkeys(FIRST_ROLES, "of-the-new-folder") | {"organiser": PASSWORD}
+    accounts = json.loads(first_people.create_initial_accounts(json.dumps(passwords)))
+    sign_ins = [
+        SignIn(row["role"], row["name"], row["phone"], row["password"], row["organisation"])
+        for row in accounts
+    ]
+    console = Console(file=io.StringIO())
+    print_banner(console, "", sign_ins, None)
+    output = console.file.getvalue()
+    assert "of-the-new-folder" not in output
+    assert (output.count(PASSWORD), output.count("(as set earlier)")) == (1, 3)
 
 
 def test_first_office_is_atomic_and_gets_no_trial_accounts_later(service, link):
