@@ -11,6 +11,7 @@ It listens on the loopback address only: put your HTTPS server in front of it.
 # ruff: noqa: T201
 
 import os
+import sys
 from http.server import BaseHTTPRequestHandler, HTTPServer
 
 import requests
@@ -31,6 +32,10 @@ def print_total(volunteer_id: str) -> None:
     if response.status_code in (403, 404):  # such as a guest from another town: do not retry
         print(f"{volunteer_id}: this key cannot read the total", flush=True)
         return
+    if response.status_code == 401:
+        raise requests.HTTPError(
+            "KINDHOURS_KEY is wrong, expired or revoked, as after a restore. Create a new key."
+        )
     response.raise_for_status()
     print(f"{volunteer_id}: {response.json()['minutes']} minutes", flush=True)
 
@@ -47,12 +52,17 @@ class Receiver(BaseHTTPRequestHandler):
         length = min(int(self.headers.get("Content-Length", 0)), MAX_BODY_BYTES)
         try:
             event = webhook.verify(self.rfile.read(max(length, 0)), dict(self.headers))
-        except WebhookVerificationError:
+        except WebhookVerificationError as error:
+            print(
+                f"Refused a request: {error}. If Kindhours sent it, check WEBHOOK_SECRET.",
+                file=sys.stderr,
+            )
             return 401
         if event["type"].startswith("hours.") and self.headers["webhook-id"] not in handled_ids:
             try:
                 print_total(event["data"]["volunteer_id"])
-            except requests.RequestException:
+            except requests.RequestException as error:
+                print(f"Could not read the total: {error}", file=sys.stderr)
                 return 503
             handled_ids.add(self.headers["webhook-id"])
         return 204

@@ -38,11 +38,14 @@ class Receiver(ThreadingHTTPServer):
 
 class _Handler(BaseHTTPRequestHandler):
     def do_POST(self) -> None:
-        body = self.rfile.read(int(self.headers["Content-Length"]))
+        body = self.rfile.read(int(self.headers.get("Content-Length", 0)))
         self.server.requests.append((body, dict(self.headers)))
         response = self.server.response
         with suppress(OSError):
             response(self.wfile) if callable(response) else self.wfile.write(response)
+
+    def do_GET(self) -> None:
+        self.do_POST()
 
 
 @pytest.fixture
