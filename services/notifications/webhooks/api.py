@@ -3,6 +3,7 @@
 from functools import partial
 from typing import get_args
 
+from flask import request
 from flask_smorest import Blueprint
 from marshmallow import Schema, fields, validate
 
@@ -17,9 +18,12 @@ from services.notifications.webhooks.domain.records import (
     Failure,
 )
 from services.notifications.webhooks.operations import manage
+from services.notifications.webhooks.store import ENDPOINTS, secret_revision
 from shared.json_types import JsonDict
 from shared.storage.paging import CursorPage
 from shared.web import allow, current
+from shared.web.openapi import documents_if_match
+from shared.web.revisions import Tagged, etag, lock_for_edit
 from shared.web.schemas import CursorArgs, Id, Input, Instant, Prose, Text
 
 _STATES = validate.OneOf(get_args(DeliveryState))
@@ -58,6 +62,11 @@ class WebhookEndpoint(Schema):
         required=True,
         allow_none=True,
         metadata={"description": "When an event was last dropped because the backlog was full."},
+    )
+    previous_secret_until = Instant(
+        required=True,
+        allow_none=True,
+        metadata={"description": "When the secret before the current one ends, if it still works."},
     )
     pending = fields.Integer(required=True)
     failed = fields.Integer(required=True)
@@ -125,11 +134,20 @@ class WebhookLog(Schema):
 
 
 def _serialise(view: views.EndpointView) -> JsonDict:
-    return {**view.endpoint, "pending": view.pending, "failed": view.failed}
+    return {
+        **view.endpoint,
+        "pending": view.pending,
+        "failed": view.failed,
+        "previous_secret_until": view.previous_secret_until,
+    }
 
 
 def _describe(endpoint: Endpoint, context: Context) -> JsonDict:
     return _serialise(views.describe_endpoint(endpoint, context))
+
+
+def _etag(endpoint: Endpoint) -> dict[str, str]:
+    return etag({"revision": secret_revision(endpoint)})
 
 
 def describe_webhooks() -> JsonDict:
@@ -175,10 +193,11 @@ def blueprint(context: Context) -> Blueprint:
     @allow("administrator", secret=True)
     @routes.arguments(WebhookInput())
     @routes.response(201, WebhookWithSecret())
-    def add_webhook(body: JsonDict) -> JsonDict:
+    def add_webhook(body: JsonDict) -> Tagged:
         """Add an endpoint for an organisation and those below it."""
+        lock_for_edit(ENDPOINTS)
         issued = manage.add_endpoint(manage.NewEndpoint(**body), by=current(), context=context)
-        return {**describe(issued.endpoint), "secret": issued.secret}
+        return {**describe(issued.endpoint), "secret": issued.secret}, _etag(issued.endpoint)
 
     @routes.get("/log")
     @allow("administrator")
@@ -191,9 +210,10 @@ def blueprint(context: Context) -> Blueprint:
     @routes.get("/<string:endpoint_id>")
     @allow("administrator")
     @routes.response(200, WebhookEndpoint())
-    def get_webhook(endpoint_id: str) -> JsonDict:
-        """Get an endpoint."""
-        return describe(manage.get_endpoint(endpoint_id, current(), context))
+    def get_webhook(endpoint_id: str) -> Tagged:
+        """Get an endpoint. Its ETag changes when the secret is replaced."""
+        endpoint = manage.get_endpoint(endpoint_id, current(), context)
+        return describe(endpoint), _etag(endpoint)
 
     @routes.delete("/<string:endpoint_id>")
     @allow("administrator")
@@ -207,7 +227,7 @@ def blueprint(context: Context) -> Blueprint:
     @routes.response(200, WebhookEndpoint())
     def pause_webhook(endpoint_id: str) -> JsonDict:
         """Stop sending. Events are still queued."""
-        return describe(manage.pause_endpoint(endpoint_id, by=current(), context=context))
+        return describe(manage.pause_endpoint(endpoint_id, by=current(), context=context).endpoint)
 
     @routes.post("/<string:endpoint_id>/resume")
     @allow("administrator")
@@ -218,11 +238,16 @@ def blueprint(context: Context) -> Blueprint:
 
     @routes.post("/<string:endpoint_id>/rotate")
     @allow("administrator", secret=True)
+    @documents_if_match
     @routes.response(200, WebhookWithSecret())
-    def rotate_webhook_secret(endpoint_id: str) -> JsonDict:
-        """Replace the secret. For a day, requests are also signed with the one before it."""
-        issued = manage.rotate_secret(endpoint_id, by=current(), context=context)
-        return {**describe(issued.endpoint), "secret": issued.secret}
+    def rotate_webhook_secret(endpoint_id: str) -> Tagged:
+        """Replace the secret. For a day, requests are also signed with the one before it.
+
+        Another replacement within that day ends the older secret at once, and requires If-Match.
+        """
+        revision = request.headers.get("If-Match", "").strip().removeprefix("W/").strip('"')
+        issued = manage.rotate_secret(endpoint_id, revision or None, by=current(), context=context)
+        return {**describe(issued.endpoint), "secret": issued.secret}, _etag(issued.endpoint)
 
     return routes
 

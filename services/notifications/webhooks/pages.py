@@ -11,11 +11,14 @@ from services.notifications.webhooks.api import WebhookDeliveryQuery, WebhookInp
 from services.notifications.webhooks.domain.payloads import TOPICS, topic_of
 from services.notifications.webhooks.domain.records import Attempt, Delivery, Endpoint
 from services.notifications.webhooks.operations import manage
+from services.notifications.webhooks.store import ENDPOINTS, secret_revision
 from services.notifications.webhooks.views import PAGE
 from shared.office.task_lists import Badge
 from shared.pages import Bilingual, Form, Pages, Undo, done, show, t
 from shared.pages.form_data import load_query
+from shared.refusal import Changed
 from shared.web import allow, current
+from shared.web.revisions import lock_for_edit
 
 _TITLE = Bilingual("事件推送", "Webhooks")
 _ROWS = 25
@@ -87,6 +90,7 @@ def pages(context: Context) -> Pages:
 
         def add() -> manage.IssuedSecret:
             new = manage.NewEndpoint(**form.load(WebhookInput()))
+            lock_for_edit(ENDPOINTS)
             return manage.add_endpoint(new, by=current(), context=context)
 
         if form.sent and form.attempt(add):
@@ -121,6 +125,7 @@ def pages(context: Context) -> Pages:
             title=endpoint["name"],
             back=(PAGE, _TITLE),
             row=_endpoint_row(view),
+            secret_revision=secret_revision(endpoint),
             query=query,
             chips=[(name, label, counts.get(name)) for name, (label, _) in _STATES.items()],
             deliveries=[_delivery_row(delivery, endpoint) for delivery in page["items"]],
@@ -128,6 +133,7 @@ def pages(context: Context) -> Pages:
         )
 
     _add_commands(routes, context)
+    _add_resend_commands(routes, context)
     return routes
 
 
@@ -145,8 +151,9 @@ def _add_commands(routes: Pages, context: Context) -> None:
     @routes.post("/<string:endpoint_id>/pause")
     @allow("administrator")
     def pause(endpoint_id: str) -> Response:
-        manage.pause_endpoint(endpoint_id, by=current(), context=context)
         href = f"{PAGE}/{endpoint_id}"
+        if manage.pause_endpoint(endpoint_id, by=current(), context=context).was_paused:
+            return done(href, "该接收地址此前已暂停。", "This endpoint was already paused.")
         zh, en = "已暂停。新的事件将在恢复后发送。", "Paused. New events wait until you resume."
         return done(href, zh, en, undo=Undo(f"{href}/resume"))
 
@@ -159,9 +166,27 @@ def _add_commands(routes: Pages, context: Context) -> None:
     @routes.post("/<string:endpoint_id>/rotate")
     @allow("administrator", secret=True)
     def rotate_secret(endpoint_id: str) -> Response:
-        issued = manage.rotate_secret(endpoint_id, by=current(), context=context)
+        revision = request.form.get("secret_revision", "")
+        try:
+            issued = manage.rotate_secret(endpoint_id, revision, by=current(), context=context)
+        except Changed:
+            return done(
+                f"{PAGE}/{endpoint_id}",
+                "您打开页面后，密钥已被更换，本次未再更换。操作人见“操作记录”。",
+                "The secret has been replaced since you opened the page, so nothing was changed. "
+                "The audit log shows who replaced it.",
+                is_refusal=True,
+            )
         return _show_secret(issued, is_rotation=True)
 
+    @routes.post("/<string:endpoint_id>/delete")
+    @allow("administrator")
+    def delete(endpoint_id: str) -> Response:
+        manage.delete_endpoint(endpoint_id, by=current(), context=context)
+        return done(PAGE, "接收地址已删除。", "The endpoint has been deleted.")
+
+
+def _add_resend_commands(routes: Pages, context: Context) -> None:
     @routes.post("/<string:endpoint_id>/resend-failed")
     @allow("administrator")
     def resend_failed(endpoint_id: str) -> Response:
@@ -173,12 +198,6 @@ def _add_commands(routes: Pages, context: Context) -> None:
     def resend(endpoint_id: str, delivery_id: str) -> Response:
         manage.resend(endpoint_id, delivery_id, by=current(), context=context)
         return done(f"{PAGE}/{endpoint_id}", "已加入待发送队列。", "Queued to be sent again.")
-
-    @routes.post("/<string:endpoint_id>/delete")
-    @allow("administrator")
-    def delete(endpoint_id: str) -> Response:
-        manage.delete_endpoint(endpoint_id, by=current(), context=context)
-        return done(PAGE, "接收地址已删除。", "The endpoint has been deleted.")
 
 
 def _show_secret(issued: manage.IssuedSecret, *, is_rotation: bool) -> Response:

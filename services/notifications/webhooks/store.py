@@ -4,6 +4,7 @@ Deliveries need only one index, because their ids sort by time and so serve for 
 """
 
 from collections.abc import Mapping, Sequence
+from contextlib import suppress
 from datetime import datetime
 from typing import cast
 
@@ -14,6 +15,7 @@ from services.notifications.channels.store.configuration import Vault
 from services.notifications.webhooks.domain.payloads import Payload
 from services.notifications.webhooks.domain.records import (
     MAX_PENDING,
+    ROTATION_OVERLAP,
     Attempt,
     Delivery,
     DeliveryState,
@@ -22,6 +24,7 @@ from services.notifications.webhooks.domain.records import (
 )
 from services.notifications.webhooks.domain.retries import LONGEST_WAIT
 from shared.ids import id_from, new_id
+from shared.security.keyring import KeyMissing
 from shared.settings import Keys
 from shared.storage import paging
 from shared.storage.audit import AuditLog
@@ -54,6 +57,15 @@ class Endpoints:
     def list_all(self, *, with_deleted: bool = False) -> list[Endpoint]:
         rows = self._rows.find({} if with_deleted else _EXISTS).sort("created_at")
         return cast(list[Endpoint], list(rows))
+
+    def previous_secret_until(self, endpoint: Endpoint, now: datetime) -> datetime | None:
+        """Return when the secret before the current one stops signing, if it still does."""
+        until = endpoint["secret_at"] + ROTATION_OVERLAP
+        with suppress(KeyMissing):
+            secrets = self.vault.decrypt(endpoint, endpoint["_id"]) if "cipher" in endpoint else {}
+            if now < until and "previous" in secrets:
+                return until
+        return None
 
     def insert(self, endpoint: Endpoint, session: ClientSession) -> None:
         self._rows.insert_one({**endpoint, **command_id_field()}, session=session)
@@ -97,6 +109,11 @@ class Endpoints:
         """Return a page of these endpoints' audit entries. Raises CursorInvalid."""
         rows, next_cursor = self.log.newest({"endpoint_id": {"$in": endpoint_ids}}, cursor, limit)
         return {"items": rows, "next_cursor": next_cursor}
+
+
+def secret_revision(endpoint: Endpoint) -> str:
+    """Identify the current secret. Unlike a counter, this cannot repeat after a restore."""
+    return id_from("webhook secret", endpoint["secret_command"])
 
 
 def _time_prefix(at: datetime) -> str:
@@ -191,9 +208,9 @@ class WebhookDeliveries:
     def requeue_failed(self, endpoint_id: str, now: datetime) -> None:
         self._rows.update_many({"endpoint_id": endpoint_id, "state": "failed"}, _restart(now))
 
-    def requeue_postponed(self, endpoint_id: str, now: datetime) -> None:
+    def requeue_postponed(self, endpoint_id: str, now: datetime) -> int:
         query = {"endpoint_id": endpoint_id, "state": "pending", "due_at": {"$gt": now}}
-        self._rows.update_many({**query, "claim": None}, _restart(now))
+        return self._rows.update_many({**query, "claim": None}, _restart(now)).modified_count
 
     def delete_of(self, endpoint_id: str) -> None:
         delete_in_batches(self._rows, {"endpoint_id": endpoint_id})

@@ -1,5 +1,6 @@
 """Endpoints and their audit log as an administrator sees them, and the tasks for Today."""
 
+from datetime import datetime
 from typing import NamedTuple
 
 from services.notifications.context import Context
@@ -39,6 +40,7 @@ class EndpointView(NamedTuple):
     pending: int
     failed: int
     problems: list[str]
+    previous_secret_until: datetime | None
 
 
 def describe_endpoint(endpoint: Endpoint, context: Context) -> EndpointView:
@@ -50,6 +52,9 @@ def describe_endpoint(endpoint: Endpoint, context: Context) -> EndpointView:
         pending=context.store.webhook_deliveries.count(endpoint["_id"], "pending"),
         failed=context.store.webhook_deliveries.count(endpoint["_id"], "failed"),
         problems=_list_problems(endpoint, context),
+        previous_secret_until=context.store.webhook_endpoints.previous_secret_until(
+            endpoint, context.clock()
+        ),
     )
 
 

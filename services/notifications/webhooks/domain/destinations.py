@@ -82,6 +82,11 @@ def check_destination(url: str, allowed: Sequence[Network], resolve: Resolver) -
     return destination._replace(addresses=addresses)
 
 
+def is_same_url(first: str, second: str) -> bool:
+    """Compare two valid URLs, ignoring spellings such as the host's case or a default port."""
+    return _parse(first) == _parse(second)
+
+
 def _parse(url: str) -> Destination:
     """Split a URL. Only a literal IP address fills ``addresses``. Raises ValueError."""
     parts = urlsplit(url)

@@ -86,6 +86,21 @@ class WebhookDeliveryNotFound(NotFound):
     en = "This delivery could not be found."
 
 
+class WebhookUrlInUse(Conflict):
+    zh = "该组织已添加过这个网址（“{name}”）。请使用原有的接收地址，或先将其删除。"
+    en = (
+        "This organisation already has an endpoint with this URL, “{name}”. Use or delete that one."
+    )
+
+
+class PreviousSecretInUse(Conflict):
+    zh = "上一个密钥仍然有效，再次更换会使其立即失效。如确需更换，请在 If-Match 中提交 ETag。"
+    en = (
+        "The previous secret still works, and another replacement ends it at once. To confirm, "
+        "send the endpoint's ETag as If-Match."
+    )
+
+
 class TooManyWebhooks(Conflict):
     zh = f"本系统最多可有 {MAX_ENDPOINTS} 个接收地址，请先删除不再使用的。"
     en = f"This site can have at most {MAX_ENDPOINTS} endpoints. Delete one that is not in use."

@@ -10,7 +10,7 @@ from urllib.parse import urlsplit
 from pymongo.client_session import ClientSession
 
 from services.notifications.context import Context
-from services.notifications.webhooks.domain.destinations import check_destination
+from services.notifications.webhooks.domain.destinations import check_destination, is_same_url
 from services.notifications.webhooks.domain.payloads import TEST_TYPE, TOPICS, Payload
 from services.notifications.webhooks.domain.records import (
     MAX_ENDPOINTS,
@@ -18,16 +18,19 @@ from services.notifications.webhooks.domain.records import (
     Attempt,
     Delivery,
     Endpoint,
+    PreviousSecretInUse,
     TooManyWebhooks,
     WebhookDeliveryNotFound,
     WebhookNotFound,
+    WebhookUrlInUse,
 )
 from services.notifications.webhooks.operations.send import attempt_delivery
 from services.notifications.webhooks.senders import new_secret, resolve_host
-from services.notifications.webhooks.store import HEALTHY, new_delivery
+from services.notifications.webhooks.store import HEALTHY, new_delivery, secret_revision
 from shared.contracts.envelope import format_instant
 from shared.ids import command_id
 from shared.json_types import JsonDict
+from shared.refusal import Changed
 from shared.security.auth import Identity
 from shared.security.keyring import KeyMissing
 from shared.storage.mongo import transaction
@@ -51,16 +54,27 @@ class IssuedSecret(NamedTuple):
     secret: str | None
 
 
+class Pause(NamedTuple):
+    endpoint: Endpoint
+    was_paused: bool
+
+
 def add_endpoint(new: NewEndpoint, *, by: Identity, context: Context) -> IssuedSecret:
-    """Add an endpoint. Raises NotFound, OutOfScope, TooManyWebhooks and the errors of the URL."""
+    """Add an endpoint. The caller holds the edit lock of ``ENDPOINTS``.
+
+    Raises NotFound, OutOfScope, TooManyWebhooks, WebhookUrlInUse and the errors of the URL.
+    """
     endpoints, key, now = context.store.webhook_endpoints, command_id(), context.clock()
     organisation = context.store.copies.known_organisation(new.organisation_id)
     by.must_reach("administrator", organisation["path"])
     if endpoints.get(key):
         return _issued(get_endpoint(key, by, context), key, context)
-    if len(endpoints.list_all()) >= MAX_ENDPOINTS:
+    if len(existing := endpoints.list_all()) >= MAX_ENDPOINTS:
         raise TooManyWebhooks
     check_destination(new.url, context.settings.webhook_networks, resolve_host)
+    for other in existing:
+        if other["organisation_id"] == new.organisation_id and is_same_url(other["url"], new.url):
+            raise WebhookUrlInUse(field="url", name=other["name"])
     encrypted = endpoints.vault.encrypt({"current": new_secret()}, key)
     endpoint = Endpoint(
         _id=key,
@@ -91,11 +105,22 @@ def add_endpoint(new: NewEndpoint, *, by: Identity, context: Context) -> IssuedS
     return _issued(get_endpoint(key, by, context), key, context)
 
 
-def rotate_secret(endpoint_id: str, *, by: Identity, context: Context) -> IssuedSecret:
-    """Replace the secret. The one before it also signs for a day."""
-    vault, key = context.store.webhook_endpoints.vault, command_id()
+def rotate_secret(
+    endpoint_id: str, revision: str | None, *, by: Identity, context: Context
+) -> IssuedSecret:
+    """Replace the secret. The one before it also signs for a day, and any earlier one ends.
+
+    ``revision`` is the ``secret_revision`` that the caller saw. Raises Changed if it is stale, and
+    PreviousSecretInUse if it is missing although a secret would end.
+    """
+    endpoints, key = context.store.webhook_endpoints, command_id()
+    vault = endpoints.vault
 
     def change(endpoint: Endpoint, _: ClientSession) -> JsonDict:
+        if revision not in (None, secret_revision(endpoint)):
+            raise Changed
+        if revision is None and endpoints.previous_secret_until(endpoint, context.clock()):
+            raise PreviousSecretInUse
         secrets = {"current": new_secret()}
         with suppress(KeyMissing):
             secrets["previous"] = vault.decrypt(endpoint, endpoint_id)["current"]
@@ -105,18 +130,30 @@ def rotate_secret(endpoint_id: str, *, by: Identity, context: Context) -> Issued
     return _issued(_apply("rotate", endpoint_id, change, by, context), key, context)
 
 
-def pause_endpoint(endpoint_id: str, *, by: Identity, context: Context) -> Endpoint:
-    """Stop sending. Events are still queued."""
-    changes = {"state": "paused", "pause_reason": "administrator"}
-    return _apply("pause", endpoint_id, lambda *_: changes, by, context)
+def pause_endpoint(endpoint_id: str, *, by: Identity, context: Context) -> Pause:
+    """Stop sending. Events are still queued. A paused endpoint keeps its reason."""
+    was_paused = False
+
+    def change(endpoint: Endpoint, _: ClientSession) -> JsonDict | None:
+        nonlocal was_paused
+        was_paused = endpoint["state"] == "paused"
+        return None if was_paused else {"state": "paused", "pause_reason": "administrator"}
+
+    endpoint = _apply("pause", endpoint_id, change, by, context)
+    return Pause(endpoint, was_paused)
 
 
 def resume_endpoint(endpoint_id: str, *, by: Identity, context: Context) -> Endpoint:
     """Send all pending deliveries now, also those that wait for a retry."""
-    if not is_retry(get_endpoint(endpoint_id, by, context)):
-        context.store.webhook_deliveries.requeue_postponed(endpoint_id, context.clock())
-    changes = {"state": "active", "pause_reason": None, **HEALTHY}
-    return _apply("resume", endpoint_id, lambda *_: changes, by, context)
+    if is_retry(endpoint := get_endpoint(endpoint_id, by, context)):
+        return endpoint
+    requeued = context.store.webhook_deliveries.requeue_postponed(endpoint_id, context.clock())
+
+    def change(current: Endpoint, _: ClientSession) -> JsonDict | None:
+        has_effect = current["state"] == "paused" or current["failures"] or requeued
+        return {"state": "active", "pause_reason": None, **HEALTHY} if has_effect else None
+
+    return _apply("resume", endpoint_id, change, by, context)
 
 
 def resend_failed(endpoint_id: str, *, by: Identity, context: Context) -> Endpoint:
@@ -188,17 +225,17 @@ def _get_delivery(endpoint_id: str, delivery_id: str, context: Context) -> Deliv
 def _apply(
     action: Action,
     endpoint_id: str,
-    change: Callable[[Endpoint, ClientSession], JsonDict],
+    change: Callable[[Endpoint, ClientSession], JsonDict | None],
     by: Identity,
     context: Context,
 ) -> Endpoint:
-    """Save the fields that ``change`` returns, with the audit entry. A retry changes nothing."""
+    """Save the fields that ``change`` returns, if any, with an audit entry. A retry saves none."""
     endpoints = context.store.webhook_endpoints
 
     def work(session: ClientSession) -> Endpoint:
         endpoint = get_endpoint(endpoint_id, by, context, session)
-        if not is_retry(endpoint):
-            endpoints.update(endpoint_id, change(endpoint, session), session)
+        if not is_retry(endpoint) and (changes := change(endpoint, session)):
+            endpoints.update(endpoint_id, changes, session)
             _log(action, endpoint, by, context, session)
         return endpoints.get(endpoint_id, session) or endpoint
 

@@ -5,6 +5,7 @@ endpoint's path there and its secret. ``receiver`` is a mock on the loopback add
 """
 
 from dataclasses import replace
+from datetime import datetime, timedelta
 
 import pytest
 from standardwebhooks import Webhook
@@ -20,6 +21,11 @@ COMMANDS = (*(("POST", f"/{action}") for action in ACTIONS), ("DELETE", ""))
 
 def fields(url, organisation_id=EAST):
     return {"name": "县平台", "url": url, "organisation_id": organisation_id, "topics": ["hours"]}
+
+
+def press(page, action):
+    form = next(form for form in page.forms.values() if form.action.endswith(action))
+    return form.submit().maybe_follow()
 
 
 @pytest.fixture
@@ -78,10 +84,6 @@ def test_secret_is_stored_only_encrypted_and_follows_a_key_rotation(office, rece
 
 
 def test_administrator_adds_tests_pauses_and_resends_on_the_pages(office, receiver, app, visitor):
-    def press(page, action):
-        form = next(form for form in page.forms.values() if form.action.endswith(action))
-        return form.submit().maybe_follow()
-
     browser = visitor(app, "a" * 24, [("administrator", PATHS[COUNTY])], language="en")
     page = browser.get("/office/settings/webhooks").click("Add an endpoint")
     form = next(form for form in page.forms.values() if "url" in form.fields)
@@ -105,3 +107,68 @@ def test_administrator_adds_tests_pauses_and_resends_on_the_pages(office, receiv
     office.send()
     assert Webhook(secret).verify(*receiver.requests[1])["type"] == "webhook.test"
     assert "Resent a delivery" in press(page, "/delete").click("Audit log").text
+
+
+def test_second_administrator_cannot_replace_the_secret_from_a_stale_page(
+    office, receiver, app, visitor
+):
+    endpoint, original = office.add(receiver.url)
+    first, stale = (
+        visitor(app, key * 24, [("administrator", PATHS[COUNTY])], language="en").get(
+            f"/office/settings/webhooks{endpoint}"
+        )
+        for key in "ab"
+    )
+    assert "at once" not in first.text
+    replaced = press(first, "/rotate").html.find(id="secret").text
+    page = press(stale, "/rotate")
+    assert "The secret has been replaced since you opened the page" in page.text
+    office.call("POST", f"{endpoint}/test")
+    for secret in (original, replaced):
+        assert Webhook(secret).verify(*receiver.requests[0])["type"] == "webhook.test"
+
+    assert "Replacing the secret again ends that one at once" in page.text
+    assert press(page, "/rotate").html.find(id="secret").text != replaced
+
+
+def test_api_ends_a_working_secret_only_with_the_current_etag(office, receiver):
+    endpoint, _ = office.add(receiver.url)
+    rotate = f"{endpoint}/rotate"
+    stale = {"If-Match": office.call("GET", endpoint).headers["ETag"]}
+    first = office.call("POST", rotate, stale)
+    until = datetime.fromisoformat(first.json["previous_secret_until"])
+    assert until == office.clock.now + timedelta(days=1)
+    before = state(office.store.database)
+    assert office.call("POST", rotate, stale).status_code == 412
+    assert office.call("POST", rotate).status_code == 409
+    assert state(office.store.database) == before
+
+    assert office.call("POST", rotate, {"If-Match": first.headers["ETag"]}).status_code == 200
+    office.clock.advance(days=1)
+    assert office.call("POST", rotate).status_code == 200
+
+
+def test_organisation_cannot_add_the_same_url_twice(office, receiver):
+    endpoint, _ = office.add(receiver.url, EAST)
+    office.call("POST", f"{endpoint}/pause")
+    for url in (receiver.url, receiver.url.replace("http", "HTTP"), f"{receiver.url}?"):
+        refused = office.call("POST", **fields(url, EAST))
+        assert (refused.status_code, "县平台" in refused.json["detail"]) == (409, True)
+    assert office.call("POST", **fields(receiver.url, WEST)).status_code == 201
+    assert office.call("POST", **fields(f"{receiver.url}?v=2", EAST)).status_code == 201
+
+
+def test_pausing_or_resuming_twice_is_logged_once_and_offers_no_undo(
+    office, receiver, app, visitor
+):
+    endpoint, _ = office.add(receiver.url)
+    browser = visitor(app, "a" * 24, [("administrator", PATHS[COUNTY])], language="en")
+    first, stale = (browser.get(f"/office/settings/webhooks{endpoint}") for _ in range(2))
+    assert "Undo" in press(first, "/pause").text
+    page = press(stale, "/pause")
+    assert "already paused" in page.text
+    assert "Undo" not in page.text
+    for _ in range(2):
+        assert office.call("POST", f"{endpoint}/resume").json["state"] == "active"
+    log = office.call("GET", "/log").json["items"]
+    assert [entry["action"] for entry in log] == ["resume", "pause", "create"]
