@@ -400,7 +400,7 @@ class CasePages:
 
     def download(self, key: str, attachment_id: str) -> Response:
         file = self.cases.attachment(key, attachment_id, by=current())
-        return attachment_response(file, attachment_id)
+        return attachment_response(file, attachment_id, confidential=self.case_type.confidential)
 
     def show_form(
         self, form: Form, title: str, fields: Sequence[CaseField], key: str = "", **variables: Any

@@ -118,6 +118,17 @@ def test_merged_villages_stock_counts_until_its_successor_counts_again():
         ("元", "1.0051", None),
         ("万元", "5万", None),
         ("人", "3千多", None),
+        ("户", "１２ 人", None),
+        ("人", "5户", None),
+        ("人", "5人次", None),
+        ("场", "5期", None),
+        ("个", "5人", None),
+        ("人", "5位", "5"),
+        ("名", "5个人", "5"),
+        ("场", "1.2万场次", "12000"),
+        ("次", "5场", "5"),
+        ("户", "5 households", "5"),
+        ("个", "5家", "5"),
     ],
 )
 def test_a_value_is_read_exactly_in_its_unit_or_refused(unit, text, expected):

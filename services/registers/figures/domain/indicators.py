@@ -17,7 +17,7 @@ from typing import Literal, NamedTuple
 
 from services.registers.figures.domain.figures import Figure
 from shared.fields import Words
-from shared.parsing.numbers import COUNTERS, PERCENT, YUAN, number_in
+from shared.parsing.numbers import COUNTERS, PERCENT, YUAN, number_in, number_in_own_unit
 from shared.refusal import Invalid
 
 IndicatorKind = Literal["amount", "running", "stock", "ratio"]
@@ -174,8 +174,8 @@ class ValueUnreadable(Invalid):
 class ValueNotWhole(Invalid):
     """Raised when something that is counted has a fraction."""
 
-    zh = "“{name}”请填整数。"
-    en = "Enter a whole number for this indicator."
+    zh = "请填整数。"
+    en = "Enter a whole number."
 
 
 class ValueTooPrecise(Invalid):
@@ -196,13 +196,13 @@ def parse_value(indicator: Indicator, value: str | float | Decimal, field: str) 
     if number != round(number, places := indicator.decimal_places):
         if places:
             raise ValueTooPrecise(field=field, places=places)
-        raise ValueNotWhole(field=field, name=indicator.zh)
+        raise ValueNotWhole(field=field)
     return Decimal(f"{abs(number).normalize():f}")
 
 
 def _read(text: str, unit: str) -> Decimal | None:
     """Read an amount. For 万元, one that names another unit of money is converted."""
-    number = number_in(text, unit)
+    number = number_in_own_unit(text, unit)
     if number is None and unit == "万元" and text.strip().endswith(YUAN):
         yuan = number_in(text, YUAN)
         return None if yuan is None else yuan / 10_000

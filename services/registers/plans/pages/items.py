@@ -6,7 +6,7 @@ from flask import Response
 
 from services.registers.context import Context
 from services.registers.figures.cases.indicators import label_indicators
-from services.registers.figures.domain.indicators import Indicator
+from services.registers.figures.domain.indicators import Indicator, parse_value
 from services.registers.figures.views.indicators import usable_indicators
 from services.registers.plans.api.schemas import PlanItemTargets
 from services.registers.plans.cases.assignment import (
@@ -105,15 +105,20 @@ def _targets_page(context: Context, key: str) -> Response:
     rows = [{"indicator": name, "amount": amount} for name, amount in goals.items()]
     form = EditForm({"targets": rows, "part_of": item.get("part_of")}, record=item)
 
+    usable = usable_indicators(home, context, with_retired=True)
+
     def save() -> CaseView:
-        schema = PlanItemTargets()
-        body = form_to_json(schema, form.submitted)
+        schema, typed = PlanItemTargets(), form.submitted.copy()
+        for name, text in form.submitted.items():
+            indicator = usable.get(typed.get(name.removesuffix("amount") + "indicator", ""))
+            if indicator and text.strip():
+                typed[name] = str(parse_value(indicator, text, name))
+        body = form_to_json(schema, typed)
         body["targets"] = [*filter(None, body.get("targets", ()))]
         return set_targets(key, **schema.load(body), by=by, context=context)
 
     if form.sent and form.attempt(save):
         return done(f"/desk/tasks/{key}", "已修改。", "Changes saved.")
-    indicators = usable_indicators(home, context, with_retired=True).values()
     long_term = (
         [] if item.get("end_year") else store.plans.long_term_items(home["_id"], item["year"])
     )
@@ -124,7 +129,7 @@ def _targets_page(context: Context, key: str) -> Response:
         status=form.status,
         row_count=len(rows) + _SPARE_ROWS,
         indicators=label_indicators(
-            [row for row in indicators if row.key in goals or not row.is_retired], context
+            [row for row in usable.values() if row.key in goals or not row.is_retired], context
         ),
         long_term=[(row["_id"], f"{Span.of(row).label} {row['title']}") for row in long_term],
         back=(f"/desk/tasks/{key}", item["title"]),
