@@ -87,7 +87,7 @@ def _describe_use(use: Document) -> UseLine:
     not_saved = _NOT_SAVED.get((route, use.get("effect", "")))
     record_id, page = _ID.search(path), _RECORD_PAGES.get(path.split("/")[1])
     return UseLine(
-        text=str(not_saved or USE_LABELS.get(route, route)),
+        text=str(not_saved or USE_LABELS.get(route) or route),
         href=page.format(record_id[0]) if page and record_id else "",
         at=use["at"],
         is_change=use["method"] != "GET" and not not_saved,
