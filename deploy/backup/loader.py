@@ -71,11 +71,16 @@ def require_empty(client: Client) -> None:
 
 
 def load(
-    client: Client, manifest: Manifest, parts: Iterator[DocumentBatch], progress: Progress
+    client: Client,
+    manifest: Manifest,
+    parts: Iterator[DocumentBatch],
+    progress: Progress,
+    before_release: Callable[[], object] = lambda: None,
 ) -> None:
     """Insert all documents into an empty installation.
 
     Reading the next batch, inserting, and indexing the finished collections happen side by side.
+    The services stay blocked until ``before_release`` has returned.
     """
     _update_markers(
         client,
@@ -102,6 +107,7 @@ def load(
         builds += [indexer.submit(_build_indexes, client, *empty) for empty in indexes.items()]
         for build in builds:
             build.result()
+    before_release()
     _update_markers(
         client, lambda rows, session: rows.delete_one({"_id": _RESTORE_MARKER}, session=session)
     )

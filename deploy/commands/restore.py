@@ -2,6 +2,7 @@
 
 import os
 from collections.abc import Iterator, Mapping
+from functools import partial
 from typing import BinaryIO
 
 import click
@@ -224,14 +225,19 @@ def _load_databases(
     with MongoClient[Document](mongo_uri, appname="restore") as client:
         require_empty(client)
         with phase(console, "restoring") as on_progress:
-            load(client, manifest, pause_endpoints(parts), on_progress)
-        data_check.record_restore(client[f"kindhours_{SERVICE}"], system_clock())
-        databases = {service: client[f"kindhours_{service}"] for service in KEY_USES}
-        if count := revoke_restored_keys(databases, system_clock()):
-            console.print(f"API keys revoked: {count}. Create new ones under Settings.")
+            finish = partial(_record_restore, client, console)
+            load(client, manifest, pause_endpoints(parts), on_progress, finish)
         for line in describe_senders(client):
             console.print(line, soft_wrap=True)
     delete_queues(amqp_uri)
+
+
+def _record_restore(client: MongoClient[Document], console: Console) -> None:
+    """Request the full check and revoke the API keys."""
+    data_check.record_restore(client[f"kindhours_{SERVICE}"], system_clock())
+    databases = {service: client[f"kindhours_{service}"] for service in KEY_USES}
+    if count := revoke_restored_keys(databases, system_clock()):
+        console.print(f"API keys revoked: {count}. Create new ones under Settings.")
 
 
 def _drain_and_verify(

@@ -186,6 +186,18 @@ def test_an_interrupted_restore_can_be_repeated(office: Client) -> None:
     assert before.items() <= dump_databases(office).items()
 
 
+def test_services_stay_blocked_if_a_restore_stops_before_revoking_keys(office: Client) -> None:
+    def stop() -> None:
+        raise KeyboardInterrupt
+
+    data = backup(office)
+    clear(office)
+    with pytest.raises(KeyboardInterrupt):
+        load(office, *read(decrypt_blocks(io.BytesIO(data), KEYS)), ignore, stop)
+    assert office["kindhours_volunteers"]["format"].find_one("restore")
+    restore(office, data)
+
+
 def raise_interrupt(out: BinaryIO) -> None:
     out.write(b"half")
     raise KeyboardInterrupt
