@@ -25,7 +25,8 @@ def create(
 ) -> Flask:
     """Create the Flask app. Tests can pass a clock and the service's own settings."""
     own = own or read_own()
-    context = Context.from_settings(settings, Store(connect(settings)), own, clock)
+    database = connect(settings, snapshot_reads=True)
+    context = Context.from_settings(settings, Store(database), own, clock)
     app = create_app(
         settings,
         title="Activities",

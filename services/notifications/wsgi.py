@@ -31,7 +31,8 @@ def create(
 ) -> Flask:
     """Create the Flask app. Tests pass a clock and the service's settings."""
     own = own or read_own()
-    context = Context.from_settings(settings, Store(connect(settings), own), own, clock)
+    database = connect(settings, snapshot_reads=True)
+    context = Context.from_settings(settings, Store(database, own), own, clock)
     app = create_app(
         settings,
         title="Notifications",

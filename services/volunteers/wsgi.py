@@ -25,7 +25,8 @@ def create(
 ) -> Flask:
     """Create the Flask app. Tests can inject a clock and service settings (``own``)."""
     own = own or read_own()
-    context = Context.from_settings(settings, Store(connect(settings), own), own, clock)
+    database = connect(settings, snapshot_reads=True)
+    context = Context.from_settings(settings, Store(database, own), own, clock)
     app = create_app(
         settings,
         title="Volunteers",

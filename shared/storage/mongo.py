@@ -8,6 +8,7 @@ from typing import Any, NamedTuple, TypeVar
 
 from pymongo import MongoClient, ReadPreference, WriteConcern, network_layer
 from pymongo.client_session import ClientSession
+from pymongo.collection import Collection
 from pymongo.database import Database
 from pymongo.errors import ConnectionFailure, OperationFailure
 from pymongo.read_concern import ReadConcern
@@ -51,11 +52,15 @@ class Busy(TooMany):
     en = "The system is busy. Please try again in a moment."
 
 
-def connect(settings: Settings) -> Db:
+def connect(settings: Settings, *, snapshot_reads: bool = False) -> Db:
     """Return the service's database, with UTC datetimes. Requests wait 5 seconds for a primary.
 
     Reads and writes use majority concern, so a failover cannot roll back data that has already
     appeared in events, emails or pages.
+
+    With ``snapshot_reads``, each query also sees one moment, so a record that changes during a scan
+    is neither repeated nor skipped. Web applications use it. Workers cannot: it rules out change
+    streams and cursors that outlast MongoDB's snapshot history of five minutes.
     """
     monitoring = _CLUSTER if _CLUSTER_URI.match(settings.mongo_uri) else _SINGLE_SERVER
     network_layer._POLL_TIMEOUT = monitoring.between_wake_ups
@@ -63,7 +68,7 @@ def connect(settings: Settings) -> Db:
         settings.mongo_uri,
         tz_aware=True,
         w="majority",
-        readConcernLevel="majority",
+        readConcernLevel="snapshot" if snapshot_reads else "majority",
         serverSelectionTimeoutMS=5000,
         heartbeatFrequencyMS=monitoring.between_checks * 1000,
         connectTimeoutMS=monitoring.for_reply * 1000,
@@ -74,6 +79,11 @@ def connect(settings: Settings) -> Db:
         connect=False,
     )
     return client[settings.mongo_database]
+
+
+def estimate_count(collection: Collection[Document]) -> int:
+    """Estimate the number of documents without reading any, also on a snapshot connection."""
+    return collection.with_options(read_concern=ReadConcern()).estimated_document_count()
 
 
 def transaction(

@@ -6,7 +6,7 @@ from typing import cast
 from services.activities.programme.domain.records import Activity
 from services.activities.programme.store import activities, places
 from services.activities.sign_ups.store import sign_ups
-from shared.storage.mongo import Db, Document
+from shared.storage.mongo import Db, Document, estimate_count
 
 _ACTIVITY_FIELDS = (
     "status",
@@ -29,7 +29,7 @@ class Turnout:
 
     def count_sign_ups(self) -> int:
         """Estimate the number of sign-ups, without reading any."""
-        return self._sign_ups.estimated_document_count()
+        return estimate_count(self._sign_ups)
 
     def list_activities(self, paths: list[str], since: datetime, until: datetime) -> list[Activity]:
         """Return the published, unvoided activities at these paths with a shift in the period."""

@@ -7,7 +7,7 @@ from services.registers.figures.store.rollups import HALVES
 from services.registers.figures.store.rows import COLLECTION
 from services.registers.overview.domain import Newcomer
 from shared.storage.aggregation import aggregate_in_memory
-from shared.storage.mongo import Db, Document
+from shared.storage.mongo import Db, Document, estimate_count
 
 
 class Participation:
@@ -18,7 +18,7 @@ class Participation:
 
     def count_rows(self) -> int:
         """Estimate the number of fact rows, without reading any."""
-        return self._rows.estimated_document_count()
+        return estimate_count(self._rows)
 
     def count_by_month(self, match: Document) -> dict[str, int]:
         """Count the distinct volunteers of the matching rows by month, such as "2026-11"."""

@@ -12,7 +12,7 @@ from services.hours.ledger.domain.journal_types import Journal
 from services.hours.ledger.domain.times import to_epoch_minute, volume_of
 from services.hours.ledger.store.journals import COLLECTION, journal_collection
 from shared.storage.aggregation import aggregate_in_memory
-from shared.storage.mongo import Db, Document
+from shared.storage.mongo import Db, Document, estimate_count
 
 _A_DAY = timedelta(days=1)
 _PROJECTION = dict.fromkeys(
@@ -107,7 +107,7 @@ class ServiceQueries:
 
     def count_journals(self) -> int:
         """Estimate the number of journals, without reading any."""
-        return self._journals.estimated_document_count()
+        return estimate_count(self._journals)
 
 
 _FIRST = {"$first": "$lines.minutes"}

@@ -1,0 +1,50 @@
+"""A request's query returns each record once, even if the record changes while the query runs.
+
+MongoDB releases its view of the data between batches, and on a busy machine within one. A record
+whose indexed field changes can then move past the scan's position, in either direction.
+"""
+
+from importlib import import_module
+
+import pytest
+
+from deploy.local import keys
+from deploy.local.service_environment import ServiceEnvironments
+from shared.contracts.catalogue import SERVICES
+from shared.storage.mongo import estimate_count
+from tests.architecture.sources import files, name_of
+
+
+@pytest.fixture(params=SERVICES)
+def shifts(request, make_settings, tmp_path, monkeypatch):
+    """Five records, on the connection of a service's web application."""
+    service, nobody = request.param, dict.fromkeys(SERVICES, "")
+    around = ServiceEnvironments(keys.load_or_generate(tmp_path), nobody, nobody, "http://here", {})
+    for name, value in around.for_service(service).items():
+        monkeypatch.setenv(name, value)
+    app = import_module(f"services.{service}.wsgi").create(make_settings(service))
+    database = app.extensions["kindhours"].database
+    database["shifts"].create_index("start")
+    database["shifts"].insert_many({"_id": name, "start": at} for at, name in enumerate("abcde"))
+    yield database["shifts"]
+    database.client.close()
+
+
+def test_records_that_move_during_a_query_are_neither_repeated_nor_skipped(shifts):
+    rows = shifts.find({"start": {"$gte": -9}}, batch_size=2).sort("start")
+    first = next(rows)
+    shifts.update_one({"_id": "a"}, {"$set": {"start": 9}})
+    shifts.update_one({"_id": "e"}, {"$set": {"start": -1}})
+    assert [row["_id"] for row in (first, *rows)] == list("abcde")
+    assert [row["_id"] for row in shifts.find().sort("start")] == list("ebcda")
+    assert estimate_count(shifts) == 5
+
+
+def test_estimates_go_through_one_function():
+    """MongoDB refuses to estimate a count in a snapshot."""
+    modules = {
+        name_of(path)
+        for path in files("services", "shared")
+        if "estimated_document_count(" in path.read_text()
+    }
+    assert modules == {"shared/storage/mongo.py"}
