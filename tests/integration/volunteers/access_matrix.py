@@ -9,7 +9,6 @@ import io
 from collections.abc import Callable
 from dataclasses import dataclass
 from datetime import timedelta
-from secrets import token_hex
 from typing import Any, ClassVar
 
 from services.volunteers.earlier_hours.operations.decisions import import_hours
@@ -258,9 +257,10 @@ def invite(factory: Factory) -> tuple[str, Request]:
 
 
 def new_key(factory: Factory) -> tuple[str, Request]:
+    Factory._count += 1
     day = factory.service.clock.now.date() + timedelta(days=30)
     body = {
-        "name": f"网站 {token_hex(4)}",
+        "name": f"网站 {Factory._count}",
         "organisation_id": factory.town,
         "expires_on": day.isoformat(),
     }
@@ -269,8 +269,9 @@ def new_key(factory: Factory) -> tuple[str, Request]:
 
 def existing_key(factory: Factory) -> tuple[str, Request]:
     path, request = new_key(factory)
-    key_id = factory.service.call("POST", path, "root", **request).get_json()["key_id"]
-    return f"{path}/{key_id}", {}
+    response = factory.service.call("POST", path, "root", **request)
+    assert response.status_code == 201, response.text
+    return f"{path}/{response.get_json()['key_id']}", {}
 
 
 def key_uses(factory: Factory) -> tuple[str, Request]:
