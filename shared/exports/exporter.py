@@ -14,7 +14,7 @@ from shared.refusal import Invalid, NotFound
 from shared.replicas.volunteers import subtree_conditions
 from shared.security.auth import Identity
 from shared.storage.audit import AuditLog
-from shared.storage.mongo import Db, Document
+from shared.storage.mongo import Db, Document, long_scans
 from shared.time.clock import Clock
 
 MOVE_OUTS = "move_outs"
@@ -73,7 +73,8 @@ class Exporter:
         scope = ExportScope(
             organisation_id, organisation["path"], by.volunteer_id, identity_numbers
         )
-        return write_archive(self.tables(scope), language)
+        with long_scans():
+            return write_archive(self.tables(scope), language)
 
     def list_recent(self, reader: Identity) -> list[Document]:
         """List the latest exports in the reader's scope, each with its user's ``name``."""

@@ -3,7 +3,9 @@
 import random
 import re
 import time
-from collections.abc import Callable
+from collections.abc import Callable, Iterator
+from contextlib import contextmanager
+from contextvars import ContextVar
 from typing import Any, NamedTuple, TypeVar
 
 from pymongo import MongoClient, ReadPreference, WriteConcern, network_layer
@@ -24,6 +26,7 @@ RETRY_TIMEOUT_SECONDS = 8.0
 # TransactionExceededLifetimeLimitSeconds and TransactionTooLargeForCache: a retry would fail too.
 _TOO_LARGE_CODES = {290, 388}
 _MAX_BACKOFF_SECONDS = 0.1
+_in_long_scan = ContextVar("in_long_scan", default=False)
 
 
 class _Monitoring(NamedTuple):
@@ -40,6 +43,14 @@ class _Monitoring(NamedTuple):
 _SINGLE_SERVER, _CLUSTER = _Monitoring(10, 5, 5), _Monitoring(2, 3, 1)
 _CLUSTER_URI = re.compile(r"mongodb\+srv://|mongodb://(?:[^/@]*@)?[^/@?]*,[^/@?]*(?:[/?]|$)")
 network_layer._POLL_TIMEOUT = _SINGLE_SERVER.between_wake_ups
+
+
+class _SnapshotReads(ReadConcern):
+    """A read concern that is chosen when a query is sent, because stores keep their collections."""
+
+    @property
+    def level(self) -> str | None:
+        return "majority" if _in_long_scan.get() else super().level
 
 
 class Busy(TooMany):
@@ -59,8 +70,8 @@ def connect(settings: Settings, *, snapshot_reads: bool = False) -> Db:
     appeared in events, emails or pages.
 
     With ``snapshot_reads``, each query also sees one moment, so a record that changes during a scan
-    is neither repeated nor skipped. Web applications use it. Workers cannot: it rules out change
-    streams and cursors that outlast MongoDB's snapshot history of five minutes.
+    is neither repeated nor skipped. Web applications use it. Workers cannot, because it rules out
+    change streams. See also ``long_scans``.
     """
     monitoring = _CLUSTER if _CLUSTER_URI.match(settings.mongo_uri) else _SINGLE_SERVER
     network_layer._POLL_TIMEOUT = monitoring.between_wake_ups
@@ -68,7 +79,7 @@ def connect(settings: Settings, *, snapshot_reads: bool = False) -> Db:
         settings.mongo_uri,
         tz_aware=True,
         w="majority",
-        readConcernLevel="snapshot" if snapshot_reads else "majority",
+        readConcernLevel="majority",
         serverSelectionTimeoutMS=5000,
         heartbeatFrequencyMS=monitoring.between_checks * 1000,
         connectTimeoutMS=monitoring.for_reply * 1000,
@@ -78,7 +89,18 @@ def connect(settings: Settings, *, snapshot_reads: bool = False) -> Db:
         appname=settings.service,
         connect=False,
     )
-    return client[settings.mongo_database]
+    read_concern = _SnapshotReads("snapshot") if snapshot_reads else None
+    return client.get_database(settings.mongo_database, read_concern=read_concern)
+
+
+@contextmanager
+def long_scans() -> Iterator[None]:
+    """Suspend snapshot reads, whose cursors fail after MongoDB's five minutes of history."""
+    token = _in_long_scan.set(True)
+    try:
+        yield
+    finally:
+        _in_long_scan.reset(token)
 
 
 def estimate_count(collection: Collection[Document]) -> int:

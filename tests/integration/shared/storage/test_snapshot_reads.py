@@ -4,15 +4,23 @@ MongoDB releases its view of the data between batches, and on a busy machine wit
 whose indexed field changes can then move past the scan's position, in either direction.
 """
 
+import io
+import time
 from importlib import import_module
+from zipfile import ZipFile
 
 import pytest
 
 from deploy.local import keys
 from deploy.local.service_environment import ServiceEnvironments
 from shared.contracts.catalogue import SERVICES
+from shared.exports.archive import ExportFile
+from shared.exports.exporter import Exporter
+from shared.security.auth import Grant, Identity
 from shared.storage.mongo import estimate_count
+from shared.time.clock import system_clock
 from tests.architecture.sources import files, name_of
+from tests.integration.backup.test_backup import short_snapshot_history
 
 
 @pytest.fixture(params=SERVICES)
@@ -38,6 +46,25 @@ def test_records_that_move_during_a_query_are_neither_repeated_nor_skipped(shift
     assert [row["_id"] for row in (first, *rows)] == list("abcde")
     assert [row["_id"] for row in shifts.find().sort("start")] == list("ebcda")
     assert estimate_count(shifts) == 5
+
+
+@pytest.mark.system
+@pytest.mark.parametrize("shifts", ["hours"], indirect=True)
+def test_a_full_export_may_outlast_the_snapshot_history(shifts):
+    def read_slowly(_scope):
+        for row in shifts.find(batch_size=2):
+            time.sleep(2)
+            shifts.database["other"].insert_one({})  # history expires only while there are writes
+            yield ExportFile(row["_id"], b"")
+
+    county = {"name": "东区", "path": "/county/"}
+    exporter = Exporter(
+        "hours", read_slowly, {"county": county}.get, {}.get, shifts.database, system_clock
+    )
+    by = Identity("0" * 24, "V1", (Grant("coordinator", county["path"]),))
+    with short_snapshot_history(shifts.database.client):
+        archive = exporter.run(by, "zh", "county")
+    assert ZipFile(io.BytesIO(archive)).namelist() == list("abcde")
 
 
 def test_estimates_go_through_one_function():
