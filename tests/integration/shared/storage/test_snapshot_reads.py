@@ -32,9 +32,10 @@ def shifts(request, make_settings, tmp_path, monkeypatch):
         monkeypatch.setenv(name, value)
     app = import_module(f"services.{service}.wsgi").create(make_settings(service))
     database = app.extensions["kindhours"].database
-    database["shifts"].create_index("start")
-    database["shifts"].insert_many({"_id": name, "start": at} for at, name in enumerate("abcde"))
-    yield database["shifts"]
+    database["samples"].create_index("start")
+    database["samples"].insert_many({"_id": name, "start": at} for at, name in enumerate("abcde"))
+    yield database["samples"]
+    database.drop_collection("samples")  # other tests reuse the database
     database.client.close()
 
 
@@ -54,7 +55,7 @@ def test_a_full_export_may_outlast_the_snapshot_history(shifts):
     def read_slowly(_scope):
         for row in shifts.find(batch_size=2):
             time.sleep(2)
-            shifts.database["other"].insert_one({})  # history expires only while there are writes
+            shifts.update_many({}, {"$inc": {"start": 1}})  # history expires only with writes
             yield ExportFile(row["_id"], b"")
 
     county = {"name": "东区", "path": "/county/"}
