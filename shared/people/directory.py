@@ -45,7 +45,10 @@ class Directory:
         match = self.match_exact(details)
         if match.person or match.candidates:
             return match
-        return Match(candidates=self._find_in_scope(_similar_names(details), MAX_CANDIDATES))
+        similar = self._find_in_scope(_similar_names(details), MAX_CANDIDATES)
+        if any(not differences(details, row, self.today) for row in similar):
+            match = self.match_exact(details)  # the person was registered since the first query
+        return match if match.person else Match(candidates=similar)
 
     def match_exact(self, details: PersonDetails) -> Match:
         """Match among those who have the given number, name or phone."""
