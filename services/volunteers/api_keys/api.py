@@ -7,6 +7,7 @@ from marshmallow import Schema, fields, validate
 
 from services.volunteers.api_keys import operations, views
 from services.volunteers.api_keys.domain import Cause, Status
+from services.volunteers.api_keys.store import COLLECTION
 from services.volunteers.context import Context
 from shared.contracts.volunteers_api_keys import Effect
 from shared.json_types import JsonDict
@@ -14,6 +15,7 @@ from shared.security.api_keys import PERMISSIONS, READ_ONLY
 from shared.storage.mongo import Document
 from shared.storage.paging import CursorPage
 from shared.web import allow, current
+from shared.web.revisions import lock_for_edit
 from shared.web.schemas import CursorArgs, Id, Input, Instant, Prose
 
 
@@ -102,6 +104,7 @@ def blueprint(context: Context) -> Blueprint:
     @routes.response(201, NewApiKey())
     def create_api_key(body: JsonDict) -> JsonDict:
         """Create an API key for a program, within an organisation that you administer."""
+        lock_for_edit(COLLECTION)
         key, text = operations.create_key(**body, actor=current(), context=context)
         return {**views.serialise_keys([key], context)[0], "key": text}
 

@@ -42,6 +42,8 @@ def create_key(
 ) -> IssuedKey:
     """Create a key that works until the end of ``expires_on``.
 
+    The caller holds the edit lock of ``COLLECTION``.
+
     Raises OutOfScope, OrganisationClosed, ExpiryInvalid, TooManyKeys, KeyNameTaken.
     """
     store, now, key_id = context.store, context.clock(), command_id()

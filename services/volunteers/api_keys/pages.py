@@ -8,6 +8,7 @@ from flask import Response, request
 
 from services.volunteers.api_keys import operations, views
 from services.volunteers.api_keys.api import ApiKeyInput
+from services.volunteers.api_keys.store import COLLECTION
 from services.volunteers.api_keys.views import URL
 from services.volunteers.context import Context
 from services.volunteers.organisations.pages import picker
@@ -15,6 +16,7 @@ from shared.pages import Bilingual, Form, Pages, done, show, t
 from shared.security.api_keys import PERMISSIONS, READ_ONLY
 from shared.storage.mongo import Document
 from shared.web import allow, current
+from shared.web.revisions import lock_for_edit
 from shared.web.schemas import CursorArgs
 
 _TITLE = Bilingual("API 密钥", "API keys")
@@ -117,6 +119,7 @@ def pages(context: Context) -> Pages:
         form = Form({"permissions": list(READ_ONLY), "expires_on": expires_on.isoformat()})
 
         def create() -> operations.IssuedKey:
+            lock_for_edit(COLLECTION)
             return operations.create_key(**form.load(ApiKeyInput()), actor=by, context=context)
 
         if picker.submit_unless_search(form, create):

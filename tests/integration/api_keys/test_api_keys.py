@@ -1,12 +1,15 @@
 """API keys across all five services, in the simulator's starting county."""
 
-from contextlib import ExitStack
+from concurrent.futures import ThreadPoolExecutor
+from contextlib import ExitStack, suppress
 from copy import deepcopy
+from threading import Barrier, BrokenBarrierError
 
 import pytest
 
 from deploy.backup.restored_keys import revoke_restored_keys
 from services.volunteers.api_keys.pages import USE_LABELS
+from services.volunteers.api_keys.store import ApiKeys
 from shared.contracts.catalogue import KEY_USES, SERVICES
 from shared.security import api_keys
 from shared.security.api_keys import PERMISSIONS, route_name
@@ -231,6 +234,24 @@ def test_a_roll_call_words_its_refusals_for_the_person_who_takes_it(county):
     assert [row["reason"] for row in rows] == [not_signed_up, unknown, not_signed_up]
 
 
+@pytest.mark.parametrize(
+    "call", [{"action": "in"}, {"action": "out"}, {"action": "in", "walk_in": True}]
+)
+def test_a_roll_call_does_not_show_a_key_which_numbers_exist_elsewhere(county, call):
+    (key, _), shift = create_key(county), publish_shift(county, "East Town")
+    lan = county.person("Lan")
+
+    def call_roll(number):
+        rows = [call | {"number": number}]
+        [row] = send(county, key, f"POST {shift}/roll-call", rows=rows).data["rows"]
+        return row
+
+    assert call_roll(lan.number) == call_roll("999999999999")
+    entry = {"people": [{"volunteer_id": lan.id}], "word": "电话"}
+    county.call(county.administrator, f"POST {shift}/entries", **entry, here=True)
+    assert call_roll(lan.number)["outcome"] in ("done", "repeated")
+
+
 def test_an_administrator_reads_in_words_what_a_key_did(county):
     (key, key_id), shift = create_key(county), publish_shift(county, "East Town")
     entry = {"people": [{"volunteer_id": county.person("Mei").id}], "word": "电话"}
@@ -259,6 +280,26 @@ def test_an_organisation_has_one_active_key_of_a_name(county):
     create_key(county, "West Town", name="Kiosk")
     county.call(chen, f"DELETE grants/keys/{key_id}")
     assert county.send(chen, "POST grants/keys", json=body).ok
+
+
+def test_two_requests_at_once_cannot_give_two_keys_one_name(county, monkeypatch):
+    signed_in = {"phone": county.administrator.number, "password": county.administrator.password}
+    token = county.call(None, "POST sessions", **signed_in)["access_token"]
+    app, body = county.system.clients["volunteers"].application, key_body(county)
+    add, both_checked = ApiKeys.add, Barrier(2)
+
+    def wait_then_add(keys, key):
+        with suppress(BrokenBarrierError):  # the other request has to wait for this one
+            both_checked.wait(0.5)
+        return add(keys, key)
+
+    def create(_):
+        headers = {"Authorization": f"Bearer {token}"}
+        return app.test_client().post("/api/v1/grants/keys", json=body, headers=headers).status_code
+
+    monkeypatch.setattr(ApiKeys, "add", wait_then_add)
+    with ThreadPoolExecutor(2) as pool:
+        assert sorted(pool.map(create, range(2))) == [201, 409]
 
 
 @pytest.mark.parametrize(

@@ -26,7 +26,7 @@ class NoSuchVolunteer(NotFound):
 
 
 class VolunteerOutOfScope(NotFound):
-    """Raised when a key's walk-in is unknown or belongs to another organisation."""
+    """Raised when a key names a volunteer who is unknown or belongs to another organisation."""
 
     problem_type = NoSuchVolunteer.problem_type
     zh = "您管理的组织中没有这位志愿者。"

@@ -224,7 +224,7 @@ def resolve_roll_call(
 ) -> list[str | Refusal]:
     """Return a sign-up id or an error for each entry."""
     numbers = [call.number for call in calls if call.number]
-    ids_by_number = context.store.attendance.volunteer_ids_by_number(numbers) if numbers else {}
+    ids_by_number = _find_by_number(numbers, shift_id, by, context.store) if numbers else {}
     resolved: list[str | Refusal] = []
     for call in calls:
         volunteer_id = call.volunteer_id or ids_by_number.get(call.number or "")
@@ -232,6 +232,8 @@ def resolve_roll_call(
             resolved.append(call.sign_up_id)
         elif volunteer_id:
             resolved.append(id_from(shift_id, volunteer_id))
+        elif by.key:
+            resolved.append(VolunteerOutOfScope(field="number"))
         else:
             resolved.append(NoSuchVolunteer(field="number", number=call.number))
     walk_ins = [index for index, call in enumerate(calls) if call.walk_in and call.action == "in"]
@@ -253,6 +255,19 @@ def resolve_roll_call(
             except Refusal as error:
                 resolved[index] = error.word_for_staff()
     return resolved
+
+
+def _find_by_number(
+    numbers: Sequence[str], shift_id: str, by: Identity, store: Store
+) -> dict[str, str]:
+    """Map numbers to volunteer ids. A key finds only people in its scope or on the roster."""
+    ids = store.attendance.volunteer_ids_by_number(numbers)
+    if not by.key:
+        return ids
+    visible = set(store.sign_ups.volunteer_ids_for_shift(shift_id))
+    people = store.people.get_many(list(ids.values())).values()
+    visible |= {row["_id"] for row in people if not by.is_outside_key(row["organisation_path"])}
+    return {number: person_id for number, person_id in ids.items() if person_id in visible}
 
 
 def _sign_up_walk_in(
