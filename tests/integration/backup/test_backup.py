@@ -87,6 +87,7 @@ def concurrent_transfers(client: Client) -> Iterator[None]:
 
     for name in ("kindhours_hours", "kindhours_activities"):
         client[name]["sums"].insert_one({"_id": 1, "minutes": 0})
+    give(None)  # even a backup that starts before the thread sees a transfer
     thread = threading.Thread(target=go_on)
     thread.start()
     try:
