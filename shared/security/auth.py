@@ -1,12 +1,21 @@
 """Roles, the caller's identity and permission checks."""
 
 from dataclasses import dataclass, field
+from typing import Literal
 
 from shared.refusal import Forbidden
 
 ROLES = ("volunteer", "organiser", "coordinator", "administrator")
 ALONE_REASON = "alone_reason"
 """The field of any command's body or form that asks to decide without a second person."""
+
+Proof = Literal["password", "phone", "staff"]
+"""The evidence behind a session.
+
+password  a secret that nobody but the owner could have set; only this proof opens powers
+phone     an SMS code, WeChat, or a password that was set with a code sent by SMS or email
+staff     one member of staff handed the account over, and no second person has confirmed that
+"""
 
 ROLE_NAMES_ZH = {
     "volunteer": "志愿者",
@@ -62,6 +71,16 @@ class PasswordSignInNeeded(Forbidden):
     en = "To do this, choose “Sign in with password” in the menu."
 
 
+class ConfirmationNeeded(Forbidden):
+    """Raised when a recovered or handed-over account attempts more than its evidence allows."""
+
+    zh = "办理此事前，请先找管理员当面确认是您本人。如已确认，请退出后重新登录。"
+    en = (
+        "Before you can do this, ask a coordinator to confirm your identity in person. "
+        "If it has been confirmed, sign out and in again."
+    )
+
+
 @dataclass(frozen=True, slots=True)
 class Grant:
     """A role within the subtree of one organisation; ``/`` is the whole tree."""
@@ -98,15 +117,26 @@ class Identity:
     child_ids: tuple[str, ...] = field(default=(), compare=False, repr=False)
     """The children whom a coordinator linked to this person. Guardians are never part of events."""
     limited: bool = False
-    """Signed in without the password: no roles, confidential cases or changes to the account."""
+    """Signed in without a password: no powers and no changes to the account."""
     alone_reason: str | None = field(default=None, compare=False, repr=False)
     """The current request's ``ALONE_REASON``, as sent. It is never part of a token."""
     key: ActingKey | None = None
     """Set if a program is calling. The person is then the key's creator, with the key's grant."""
+    proof: Proof = "password"
+
+    @property
+    def opens_powers(self) -> bool:
+        """Whether the session may use anything that opens or changes another person's data."""
+        return self.proof == "password" and not (self.limited or self.provisional)
+
+    @property
+    def holder_id(self) -> str | None:
+        """The id to compare with a power's holder, such as a team's leader. A key has none."""
+        return self.own_id if self.opens_powers else None
 
     @property
     def own_id(self) -> str | None:
-        """The id whose own records and duties the caller may use. A key has none."""
+        """The id whose own records the caller may use. A key has none."""
         return None if self.key else self.volunteer_id
 
     @property
@@ -121,6 +151,14 @@ class Identity:
         """Raise PasswordSignInNeeded in a limited session."""
         if self.limited:
             raise PasswordSignInNeeded
+
+    def require_powers(self) -> None:
+        """Raise the error that says how to open powers, whether or not the person has any."""
+        self.require_password_sign_in()
+        if self.provisional:
+            raise NotVouched
+        if not self.opens_powers:
+            raise ConfirmationNeeded
 
     def has(self, role: str) -> bool:
         """Return whether the person has ``role`` anywhere. Everyone signed in is a volunteer."""

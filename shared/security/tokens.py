@@ -61,6 +61,8 @@ def sign(identity: Identity, private_key: str, *, at: datetime, minutes: int) ->
         claims["provisional"] = True
     if identity.limited:
         claims["limited"] = True
+    if identity.proof != "password":
+        claims["proof"] = identity.proof
     if identity.session_id:
         claims["sid"] = identity.session_id
     if identity.child_ids:
@@ -106,6 +108,7 @@ def _decode_token(token: str, public_keys: str) -> tuple[Identity, int]:
         claims["lang"],
         provisional="provisional" in claims,
         limited="limited" in claims,
+        proof=claims.get("proof", "password"),
         session_id=str(claims.get("sid", "")),
         since=int(claims.get("iat", 0)),
         name=str(claims.get("name", "")),
