@@ -10,6 +10,7 @@ from dataclasses import KW_ONLY, dataclass, field
 from typing import Literal
 
 from shared.storage.mongo import Db, Document
+from shared.storage.powers import Power
 
 Erasure = Literal["delete", "retain", "pseudonymous"]
 OnMove = Literal["rewrite", "lookup", "replicate", "custom", "stay"]
@@ -135,6 +136,8 @@ class Inventory:
 
     Finally, each is either ``moved_out``, by the export of docs/guide/moving.md, or
     ``left_behind``. That page names the records that users would miss.
+
+    ``powers`` are the fields whose person may open or change other people's data.
     """
 
     personal: tuple[Personal, ...]
@@ -146,6 +149,7 @@ class Inventory:
     move_steps: tuple[Callable[[Db], int], ...] = ()
     moved_out: tuple[str, ...] = ()
     left_behind: tuple[str, ...] = ()
+    powers: tuple[Power, ...] = ()
 
     @property
     def rewritten(self) -> list[Located]:

@@ -21,6 +21,7 @@ from services.volunteers.records.domain.types import Volunteer, VolunteerChanges
 from services.volunteers.store import Store
 from shared.contracts.envelope import Event
 from shared.security.auth import Identity
+from shared.storage.powers import HeldPower
 from shared.storage.repeats import is_retry
 
 _VISIT = timedelta(minutes=10)  # one log entry covers the tabs opened within this time
@@ -32,6 +33,18 @@ def get_holder(person: Volunteer, store: Store, session: ClientSession | None = 
     """Return the profile that this one is merged into, or else itself."""
     holder_id = person.get("merged_into")
     return store.people.get(holder_id, session) if holder_id else person
+
+
+def list_powers(
+    person: Volunteer, store: Store, session: ClientSession | None = None
+) -> list[HeldPower]:
+    """Return the profile's powers in every service, without those of profiles merged into it."""
+    return store.powers.by_holder([person["_id"]], session).get(person["_id"], [])
+
+
+def has_powers(person: Volunteer, store: Store, session: ClientSession | None = None) -> bool:
+    """Return whether the profile may open or change another person's data, in any service."""
+    return bool(list_powers(person, store, session))
 
 
 def give_to_duplicate(

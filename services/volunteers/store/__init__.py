@@ -25,6 +25,7 @@ from services.volunteers.people.store.accesses import AccessLog
 from services.volunteers.people.store.encryption import Vault
 from services.volunteers.people.store.former_identities import FormerIdentities
 from services.volunteers.people.store.people import People
+from services.volunteers.people.store.powers import Powers
 from services.volunteers.people.store.service_records import ServiceRecords
 from services.volunteers.people.store.staff import ProfileStaff
 from services.volunteers.privacy.store import DataRequests
@@ -66,6 +67,7 @@ class Store:
         self.passwords = Passwords(settings.password_profile, settings.password_workers)
         self.people = People(database)
         self.staff = ProfileStaff(database)
+        self.powers = Powers(database, INVENTORY.powers)
         self.merges = Merges(database, INVENTORY)
         self.earlier_hours = earlier_hours_store.EarlierHours(database)
         self.import_lookups = ImportLookups(database)

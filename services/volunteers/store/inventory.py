@@ -1,6 +1,7 @@
 """The collections of the volunteers service, by the people and organisations they name."""
 
 from shared.storage.inventory import Inventory, Personal, derived, located
+from shared.storage.powers import Power
 
 _SECRETS = (
     *("identity", "password_hash", "sign_in_code", "second_factor", "second_factor_offered"),
@@ -8,7 +9,39 @@ _SECRETS = (
 )
 _SEARCH_FIELDS = ("sort_name", "name_pieces", "phone_reversed", "ancestors")
 
+_POWERS = (
+    Power(
+        "role",
+        "工作角色",
+        "Staff role",
+        collection="people",
+        holder="_id",
+        in_force={"grants.0": {"$exists": True}},
+        organisation="grants.organisation_id",
+        page="/office/grants",
+    ),
+    Power(
+        "team_leader",
+        "服务队队长",
+        "Team leader",
+        collection="teams",
+        holder="leader_ids",
+        in_force={"status": "active"},
+        page="/office/teams/{id}",
+    ),
+    Power(
+        "guardian",
+        "儿童的监护人",
+        "Guardian of a child",
+        collection="people",
+        holder="guardian_links.guardian_id",
+        in_force={"status": {"$ne": "left"}},
+        page="/office/people/{id}/guardians",
+    ),
+)
+
 INVENTORY = Inventory(
+    powers=_POWERS,
     personal=(
         Personal(
             "people",
@@ -53,6 +86,7 @@ INVENTORY = Inventory(
             on_merge="stay",
         ),
         derived("credits"),
+        derived("held_powers", erasure="delete"),
         derived("course_passes"),
         Personal(
             "saved_searches",
@@ -101,6 +135,7 @@ INVENTORY = Inventory(
         *located("lookup", "api_keys"),
         *located("custom", "people", "teams"),  # reorganisation/operations.py publishes the change
         *located("stay", "accesses", "claims", "earlier_hours", "office_messages"),
+        *located("replicate", "held_powers"),
     ),
     unlocated=(
         *("course_passes", "credits", "data_requests", "own_codes", "sending", "sessions"),
@@ -113,5 +148,6 @@ INVENTORY = Inventory(
         *("data_requests", "earlier_hours", "hour_imports", "office_messages", "own_codes"),
         *("pending_sign_ins", "saved_searches", "sending", "sessions", "setup", "sign_ins"),
         *("sole_decisions", "staff_invitations", "throttles", "trees", "wechat_links"),
+        "held_powers",
     ),
 )
