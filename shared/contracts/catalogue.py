@@ -278,7 +278,7 @@ REPLAY_HANDLERS = (
 )
 
 # Events that are stored in the outbox history but have no consumer.
-UNSUBSCRIBED: tuple[type[Contract], ...] = ()
+UNSUBSCRIBED: tuple[type[Contract], ...] = (volunteers.GenerationStarted,)
 
 CONTRACTS: dict[str, Contract] = {
     kind.type: kind() for kinds in (*SUBSCRIPTIONS.values(), UNSUBSCRIBED) for kind in kinds

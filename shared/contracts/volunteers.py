@@ -260,6 +260,23 @@ class AccessEnded(Contract):
     until = Instant(required=True, metadata={"description": "When the last revoked token expires."})
 
 
+class GenerationStarted(Contract):
+    """An account may have changed hands, so the links and codes that it handed out have ended."""
+
+    type = "volunteers.generation_started"
+    volunteer_id = text()
+    generation = fields.Integer(
+        required=True,
+        strict=True,
+        metadata={"description": "Only ever grows. Links and codes of a lower one have ended."},
+    )
+    not_before = Instant(
+        required=True,
+        allow_none=True,
+        metadata={"description": "Earlier access tokens are revoked; null if none ever was."},
+    )
+
+
 class FormerParent(Schema):
     """An organisation's parent up to and including ``last_year``."""
 

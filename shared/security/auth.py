@@ -123,6 +123,8 @@ class Identity:
     key: ActingKey | None = None
     """Set if a program is calling. The person is then the key's creator, with the key's grant."""
     proof: Proof = "password"
+    generation: int = field(default=0, compare=False)
+    """The account's generation when the token was issued: see shared/security/generations.py."""
 
     @property
     def opens_powers(self) -> bool:

@@ -63,6 +63,8 @@ def sign(identity: Identity, private_key: str, *, at: datetime, minutes: int) ->
         claims["limited"] = True
     if identity.proof != "password":
         claims["proof"] = identity.proof
+    if identity.generation:
+        claims["gen"] = identity.generation
     if identity.session_id:
         claims["sid"] = identity.session_id
     if identity.child_ids:
@@ -109,6 +111,7 @@ def _decode_token(token: str, public_keys: str) -> tuple[Identity, int]:
         provisional="provisional" in claims,
         limited="limited" in claims,
         proof=claims.get("proof", "password"),
+        generation=int(claims.get("gen", 0)),
         session_id=str(claims.get("sid", "")),
         since=int(claims.get("iat", 0)),
         name=str(claims.get("name", "")),

@@ -218,6 +218,11 @@ EXAMPLES: dict[str, dict[str, Any]] = {
         "open_id": "oLVPpjqs9BhvzwPj5A-vTYAX3GLc",
         "revision": 1,
     },
+    "volunteers.generation_started": {
+        "volunteer_id": "v1",
+        "generation": 1795222800,
+        "not_before": "2026-11-21T01:00:02.000+00:00",
+    },
     "volunteers.access_ended": {
         "volunteer_id": "v1",
         "session_id": None,

@@ -97,7 +97,7 @@ def apply_merge(
         chain = duplicates_domain.chain_changes(person, [*person["merge_chain"], into])
         store.people.change(person, chain, told="details", at=at, session=session)
     # Its WeChat link opens nothing until an undo: the two may be different people.
-    store.sessions.end_all(duplicate_id, at, session, keeps_link=True)
+    store.sessions.start_generation(duplicate_id, at, session, keeps_link=True)
     step = MergeStep(step="absorbed", other_id=duplicate_id, by=by, reason=reason, at=at)
     changes = inheritance.inherit(survivor, duplicate)
     duplicates_domain.check_size({**survivor, **changes})

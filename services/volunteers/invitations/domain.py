@@ -1,7 +1,7 @@
 """The stored form of an invitation, its status and its errors."""
 
 from datetime import datetime, timedelta
-from typing import Literal, TypedDict
+from typing import Literal, NotRequired, TypedDict
 
 from services.volunteers.people.domain import roles
 from services.volunteers.records.domain.types import Organisation, Volunteer
@@ -22,6 +22,7 @@ class Invitation(TypedDict):
     used_by: str | None
     revoked_by: str | None
     ended_at: datetime | None  # when it was used or revoked
+    generation: NotRequired[int]  # of the inviter's account
 
 
 class InvitationInvalid(Forbidden):
@@ -68,6 +69,7 @@ def status_of(
         organisation["status"] == inviter["status"] == "active"
         and not inviter.get("provisional_by")
         and all(step["at"] <= issued_at for step in inviter["standings"])
+        and invitation.get("generation", 0) >= inviter.get("generation", 0)
         and roles.can_grant(grants, invitation["role"], organisation["path"])
     )
     return "open" if is_valid else "void"

@@ -25,6 +25,7 @@ from services.volunteers.teams.domain import NotActive
 from shared.ids import command_id
 from shared.refusal import NotFound
 from shared.security.auth import Identity
+from shared.security.generations import get_generation
 from shared.storage.repeats import is_retry
 
 PAGE = "/register/colleague"
@@ -47,8 +48,8 @@ def invite(
     """Create an invitation and its link. Raises RoleNotYours, OrganisationClosed."""
     store, at, invitation_id = context.store, context.clock(), command_id()
     organisation = store.organisations.get_active(organisation_id, field="organisation_id")
-    grants = store.people.get_actor(actor.volunteer_id)["grants"]
-    roles.check_can_grant(grants, role, organisation["path"])
+    inviter = store.people.get_actor(actor.volunteer_id)
+    roles.check_can_grant(inviter["grants"], role, organisation["path"])
     token = store.invitations.derive_token(invitation_id)
     invitation = Invitation(
         _id=invitation_id,
@@ -61,6 +62,7 @@ def invite(
         used_by=None,
         revoked_by=None,
         ended_at=None,
+        generation=get_generation(actor, inviter.get("generation", 0), inviter.get("not_before")),
     )
     url = f"{context.url.rstrip('/')}{PAGE}?token={token}"
     return IssuedInvitation(store.invitations.add(invitation), url)

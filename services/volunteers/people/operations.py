@@ -147,7 +147,7 @@ def change_status(
             _check_organisation_active(person, context.store, session)
         else:
             check_not_last_administrator(person, context.store, session)
-            context.store.sessions.end_all(volunteer_id, context.clock(), session)
+            context.store.sessions.start_generation(volunteer_id, context.clock(), session)
         if step == "left":
             _remove_as_team_leader(person, context, session)
         context.store.accesses.record(actor.volunteer_id, [volunteer_id], "change", at, session)
@@ -164,7 +164,7 @@ def prepare_leaving(
         return {}
     at = context.clock()
     check_not_last_administrator(person, context.store, session)
-    context.store.sessions.end_all(person["_id"], at, session)
+    context.store.sessions.start_generation(person["_id"], at, session)
     _remove_as_team_leader(person, context, session)
     return volunteers.status_changes(person, "left", by=actor.volunteer_id, reason=None, at=at)
 

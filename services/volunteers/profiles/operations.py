@@ -10,7 +10,6 @@ from services.volunteers.accounts.operations.passwords import (
     confirm_password,
     credential_changed_event,
 )
-from services.volunteers.accounts.store.sessions import SMS
 from services.volunteers.context import Context
 from services.volunteers.organisations.domain.tree import parse_residence_code
 from services.volunteers.organisations.store.queries import changed_fields, retry_on_conflict
@@ -144,7 +143,7 @@ def _save(
             person, changes, told=change_type, at=at, session=session, events=events
         )
         if session:  # the old number may be lost, or somebody else's
-            store.sessions.end_by_method(person["_id"], SMS, at, session)
+            store.sessions.end_phone_access(person["_id"], at, session)
         return saved
 
     try:

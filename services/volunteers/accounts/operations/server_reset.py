@@ -53,7 +53,7 @@ def reset_from_server(
         events = [credential_changed_event(person, name, at) for name in credentials]
         people.change_silently(person, changes, session, events)
         ResetCodes(database).invalidate(volunteer_id, session)
-        sessions.end_all(volunteer_id, at, session)
+        sessions.start_generation(volunteer_id, at, session)
         for name in credentials:
             entry = {"about": [volunteer_id], "what": f"server_reset_{name}"}
             AccessLog(database).append(volunteer_id, at, entry, session)

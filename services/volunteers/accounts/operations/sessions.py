@@ -218,6 +218,7 @@ def build_identity(person: Volunteer) -> Identity:
         provisional,
         since=int(person["not_before"].timestamp()) if "not_before" in person else 0,
         name=person["name"],
+        generation=person.get("generation", 0),
     )
 
 
@@ -334,10 +335,10 @@ def end_session(session_id: str, *, actor: Identity, context: Context) -> None:
 
 
 def sign_out_everywhere(*, actor: Identity, context: Context) -> None:
-    """End all sessions of the actor."""
+    """End all sessions of the actor, and the links and codes of her account."""
 
     def work(session: ClientSession) -> None:
         if not is_retry(context.store.people.get(actor.volunteer_id, session)):
-            context.store.sessions.end_all(actor.volunteer_id, context.clock(), session)
+            context.store.sessions.start_generation(actor.volunteer_id, context.clock(), session)
 
     context.store.transaction(work)

@@ -18,8 +18,9 @@ from services.volunteers.accounts.store.wechat_links import WeChatLinks
 from services.volunteers.people.store.people import People
 from shared.context import command_key
 from shared.contracts.envelope import format_instant
-from shared.contracts.volunteers import AccessEnded
+from shared.contracts.volunteers import AccessEnded, GenerationStarted
 from shared.ids import new_id
+from shared.security.generations import next_generation
 from shared.storage import revocations
 from shared.storage.expiry import ExpiryIndex
 from shared.storage.mongo import Db, Document
@@ -84,6 +85,7 @@ class Sessions:
         self._revocations = revocations
         self._links = WeChatLinks(database)
         self._pending = PendingSignIns(database)
+        self._people = People(database)
 
     def begin(self, volunteer_id: str, device: str, at: datetime, method: str | None = None) -> str:
         """Create a session and return its first refresh token. With ``method`` it is limited."""
@@ -175,6 +177,35 @@ class Sessions:
         self._pending.withdraw(volunteer_id, session)
         self.collection.delete_many({"volunteer_id": volunteer_id}, session=session)
         self._revocations.revoke(volunteer_id, at, session)
+
+    def start_generation(
+        self, volunteer_id: str, at: datetime, session: ClientSession, *, keeps_link: bool = False
+    ) -> None:
+        """End all sessions, and the account's links and codes in every service.
+
+        Call this whenever the account may have changed hands. It does not raise the record's
+        revision, so the caller may save its own changes before or afterwards.
+        """
+        self.end_all(volunteer_id, at, session, keeps_link=keeps_link)
+        self._advance_generation(volunteer_id, at, session)
+
+    def end_phone_access(self, volunteer_id: str, at: datetime, session: ClientSession) -> None:
+        """End the sessions that a replaced phone number opened, and the links they could copy."""
+        self.end_by_method(volunteer_id, SMS, at, session)
+        self._pending.withdraw(volunteer_id, session)
+        self._advance_generation(volunteer_id, at, session)
+
+    def _advance_generation(self, volunteer_id: str, at: datetime, session: ClientSession) -> None:
+        person = self._people.get(volunteer_id, session)
+        generation = next_generation(person.get("generation", 0), at)
+        not_before = person.get("not_before")
+        payload = {
+            "volunteer_id": volunteer_id,
+            "generation": generation,
+            "not_before": format_instant(not_before) if not_before else None,
+        }
+        event = outbox_entry(GenerationStarted, volunteer_id, payload, at=at)
+        self._people.append_event(volunteer_id, event, session, generation=generation)
 
     def end_others(
         self, volunteer_id: str, kept_id: str, at: datetime, session: ClientSession

@@ -21,7 +21,14 @@ RETAINED_FIELDS = frozenset(
         *("_id", "number", "sex", "birth_date", "language", "status", "revision", "commands"),
         *("organisation_id", "organisation_path", "ancestors", "team_ids", "handover", "standings"),
         *("created_at", "created_by", "consents", "grants", "role_history", "not_before"),
-        *("by_name_only", "merged_into", "merged_ids", "merge_chain", "merge_targets"),
+        *(
+            "by_name_only",
+            "merged_into",
+            "merged_ids",
+            "merge_chain",
+            "merge_targets",
+            "generation",
+        ),
         *("service", "service_days", "former_homes", "former_identities", "former_account_ids"),
     }
 )

@@ -337,9 +337,13 @@ class People:
         return save(self.collection, person, updates, [*events, event], session)
 
     def append_event(
-        self, volunteer_id: str, event: OutboxEntry, session: ClientSession, **latest: datetime
+        self,
+        volunteer_id: str,
+        event: OutboxEntry,
+        session: ClientSession,
+        **latest: datetime | int,
     ) -> None:
-        """Append an event to the outbox. Timestamps in ``latest`` only ever move forward."""
+        """Append an event to the outbox. The values in ``latest`` only ever move forward."""
         self.collection.update_one(
             {"_id": volunteer_id},
             {

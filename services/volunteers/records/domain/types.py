@@ -234,6 +234,7 @@ class AccountState(MergeFields, SearchFields):
     died_on: NotRequired[str | None]  # ISO 8601; None if unknown
     before_death: NotRequired[StatusBeforeDeath]
     not_before: NotRequired[datetime]  # access tokens issued earlier are revoked
+    generation: NotRequired[int]  # see shared/security/generations.py
 
 
 class Volunteer(AccountState, ProfileFields):

@@ -110,3 +110,27 @@ def test_sign_in_that_races_with_a_password_change_fails(
     body = {"phone": service.person("organiser")["phone"], "password": PASSWORD}
     assert service.call("POST", "/sessions", json=body).status_code == 401
     assert service.store.sessions.collection.count_documents({}) == 0
+
+
+@pytest.mark.parametrize(
+    ("cause", "count"),
+    {
+        "password": 0,
+        "signed out": 0,
+        "dismissed": 0,
+        "everywhere": 1,
+        "suspend": 1,
+        "leave": 1,
+    }.items(),
+)
+def test_generation_starts_only_if_the_account_may_have_changed_hands(
+    service: VolunteersService, cause: str, count: int
+) -> None:
+    end_access(service, cause, *start_session(service, "organiser"))
+    started = [
+        event["data"]["generation"]
+        for event in service.events()
+        if event["type"] == "volunteers.generation_started"
+    ]
+    stored = service.store.people.get(service.person("organiser")["_id"])
+    assert started == [stored.get("generation")] * count

@@ -127,3 +127,10 @@ def test_link_stops_working(service, end):
         assert service.call(method, path, "root", json=body).status_code < 300
     assert accept(service, invitation).json["type"] == "/problems/invitation-invalid"
     assert statuses(service) == [end if end in ("revoked", "expired") else "void"]
+
+
+def test_signing_out_everywhere_ends_the_inviters_open_invitations(service):
+    invitation = invite(service)
+    assert service.call("DELETE", "/sessions", "administrator").status_code == 204
+    assert statuses(service) == ["void"]
+    assert accept(service, invitation).status_code == 403
