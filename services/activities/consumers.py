@@ -84,6 +84,9 @@ def handlers(context: Context, amqp_uri: str = "") -> dict[str, Handler]:
         "activities.end_access": replication_handler(
             partial(revocations.save_revocations, context.store.database)
         ),
+        "activities.end_links": Handler(
+            lambda batch: context.store.generations.replicate(batch.events)
+        ),
         "activities.keep_volunteer": Handler(on_volunteers),
         "activities.keep_organisation": Handler(on_organisations),
         "activities.keep_site": replication_handler(

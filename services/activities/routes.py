@@ -11,6 +11,7 @@ from services.activities.applicants import pages as applicants_pages
 from services.activities.attendance.api import check_ins
 from services.activities.attendance.pages import check_in, correction, dashboard, roll_call
 from services.activities.browsing import pages as browsing_pages
+from services.activities.calendar_feed import api as calendar_api
 from services.activities.calendar_feed.pages import feed
 from services.activities.closing import api as closing_api
 from services.activities.closing.pages import archive, closing
@@ -31,6 +32,7 @@ from services.activities.my_shifts import pages as my_shifts_pages
 from services.activities.news import pages as news_pages
 from services.activities.office import pages as office_pages
 from services.activities.offline_roll_call import pages as offline_roll_call_pages
+from services.activities.own_links import pages as own_links_pages
 from services.activities.past_activities import api as past_activities_api
 from services.activities.past_activities import pages as past_activities_pages
 from services.activities.posters import api as posters_api
@@ -93,6 +95,7 @@ def api_blueprints(context: Context) -> list[Blueprint]:
         courses_api.blueprint(context),
         check_ins.blueprint(context),
         kiosks_api.blueprint(context),
+        calendar_api.blueprint(context),
         rosters_api.blueprint(context),
         schedule_api.blueprint(context),
         turnout_api.blueprint(context),
@@ -126,6 +129,7 @@ def page_blueprints(context: Context) -> list[Pages]:
         my_shifts_pages.pages(context),
         courses_pages.pages(context),
         feed.pages(context),
+        own_links_pages.pages(context),
         check_in.pages(context),
         office_pages.person_pages(context),
         office_pages.team_pages(context),
@@ -176,6 +180,7 @@ _HANDLER_LABELS = {
     "activities.confirm_clock": Bilingual("接收服务器时间确认", "Receiving clock confirmations"),
     "activities.keep_api_key": Bilingual("更新 API 密钥", "Updating API keys"),
     "activities.end_access": Bilingual("结束已失效的登录", "Revoking access"),
+    "activities.end_links": Bilingual("停用旧的日历链接和签到号", "Ending old links and codes"),
     "activities.keep_volunteer": Bilingual("更新志愿者资料", "Updating volunteers"),
     "activities.keep_organisation": Bilingual("更新组织资料", "Updating organisations"),
     "activities.keep_site": Bilingual("更新网站名称和标志", "Updating the site name and logo"),

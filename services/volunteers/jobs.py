@@ -1,5 +1,6 @@
 """Scheduled jobs of the volunteers service."""
 
+from services.volunteers.accounts.store.generation_checks import confirm_generations
 from services.volunteers.api_keys.operations import revoke_void_keys
 from services.volunteers.context import Context
 from services.volunteers.earlier_hours.operations.decisions import import_hours
@@ -8,6 +9,7 @@ from services.volunteers.people.operations import forget_past_states, renew_iden
 from services.volunteers.privacy.operations import hash_deleted_accounts
 from services.volunteers.reorganisation.operations import follow_moves
 from shared.background.jobs import Job
+from shared.time.clock import system_clock
 
 
 def jobs(context: Context) -> tuple[Job, ...]:
@@ -18,6 +20,13 @@ def jobs(context: Context) -> tuple[Job, ...]:
             "revoke_void_keys",
             1,
             lambda: revoke_void_keys(context=context),
+            rest=60,
+            on_any_clock=True,
+        ),
+        Job(
+            "confirm_generations",
+            2,
+            lambda: confirm_generations(context.store.database, system_clock()),
             rest=60,
             on_any_clock=True,
         ),

@@ -4,6 +4,7 @@ from functools import partial
 
 from flask_smorest import Blueprint
 
+from services.volunteers.account_access import pages as account_access_pages
 from services.volunteers.accounts import api as accounts_api
 from services.volunteers.accounts.pages import choose, consent, security, sign_in, tour, wechat
 from services.volunteers.api_keys import api as api_keys_api
@@ -114,6 +115,7 @@ def page_blueprints(context: Context) -> list[Pages]:
         consent.pages(context),
         privacy_pages.pages(context),
         security.my_account_pages(context),
+        account_access_pages.pages(context),
         security.second_factor_pages(context),
         directory_pages.directory_pages(context),
         directory_pages.action_pages(context),

@@ -164,6 +164,7 @@ SUBSCRIPTIONS: dict[str, tuple[type[Contract], ...]] = {
     "activities.handle_data_request": privacy.REQUESTS,
     "activities.confirm_clock": (hours.ClockConfirmed,),
     "activities.end_access": (volunteers.AccessEnded,),
+    "activities.end_links": (volunteers.GenerationStarted, volunteers.GenerationsPublished),
     "activities.keep_api_key": (volunteers_api_keys.ApiKeyChanged,),
     "activities.keep_organisation": (volunteers.OrganisationChanged,),
     "activities.keep_site": (volunteers.SiteChanged,),
@@ -278,7 +279,7 @@ REPLAY_HANDLERS = (
 )
 
 # Events that are stored in the outbox history but have no consumer.
-UNSUBSCRIBED: tuple[type[Contract], ...] = (volunteers.GenerationStarted,)
+UNSUBSCRIBED: tuple[type[Contract], ...] = ()
 
 CONTRACTS: dict[str, Contract] = {
     kind.type: kind() for kinds in (*SUBSCRIPTIONS.values(), UNSUBSCRIBED) for kind in kinds

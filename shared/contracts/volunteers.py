@@ -277,6 +277,13 @@ class GenerationStarted(Contract):
     )
 
 
+class GenerationsPublished(Contract):
+    """Every `generation_started` so far has been published. Sent every ten minutes."""
+
+    type = "volunteers.generations_published"
+    as_of = Instant(required=True, metadata={"description": "By the machine's clock."})
+
+
 class FormerParent(Schema):
     """An organisation's parent up to and including ``last_year``."""
 

@@ -223,6 +223,7 @@ EXAMPLES: dict[str, dict[str, Any]] = {
         "generation": 1795222800,
         "not_before": "2026-11-21T01:00:02.000+00:00",
     },
+    "volunteers.generations_published": {"as_of": "2026-11-21T01:00:00.000+00:00"},
     "volunteers.access_ended": {
         "volunteer_id": "v1",
         "session_id": None,

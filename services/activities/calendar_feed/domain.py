@@ -1,16 +1,33 @@
 """Signed keys that give read-only access to a volunteer's calendar feed.
 
-A key signs the volunteer's id and a renewal count, so nothing is stored for those who never use the
-feed. Renewing invalidates all earlier keys.
+A key signs the volunteer's id, a renewal count and the account's generation, so nothing is stored
+for those who never use the feed. A renewal or a new generation invalidates all earlier keys.
 """
 
 import base64
 import binascii
 import hmac
+from datetime import timedelta
+from typing import NamedTuple
 
-from shared.refusal import NotFound
+from shared.refusal import NotFound, NotYet
 
-_ID_BYTES, _RENEWAL_BYTES, _MAC_BYTES = 12, 4, 20
+FEED_PATH = "/my/shifts/calendar.ics"
+MAX_REVOCATION_DELAY = timedelta(minutes=30)
+_ID_BYTES, _RENEWAL_BYTES, _GENERATION_BYTES, _MAC_BYTES = 12, 4, 6, 20
+
+
+class CalendarKey(NamedTuple):
+    volunteer_id: str
+    renewal_count: int
+    generation: int
+
+
+class CalendarPaused(NotYet):
+    """Raised while this service cannot know whether a link has ended."""
+
+    zh = "日历暂时无法更新，请稍后再试。"
+    en = "The calendar cannot be updated at the moment. Try again later."
 
 
 class NoSuchCalendar(NotFound):
@@ -20,22 +37,29 @@ class NoSuchCalendar(NotFound):
     en = "This calendar link is invalid or has been reset. Copy it again from “My shifts”."
 
 
-def calendar_key(secret: bytes, volunteer_id: str, renewal_count: int) -> str:
-    """Return a URL-safe key of 48 characters. ``volunteer_id`` is 24 hex digits."""
+def calendar_key(secret: bytes, volunteer_id: str, renewal_count: int, generation: int = 0) -> str:
+    """Return a URL-safe key of 48 characters, or 56 after generation 0. The id is 24 hex digits."""
     body = bytes.fromhex(volunteer_id) + renewal_count.to_bytes(_RENEWAL_BYTES, "big")
+    if generation:
+        body += generation.to_bytes(_GENERATION_BYTES, "big")
     return base64.urlsafe_b64encode(body + _mac(secret, body)).decode()
 
 
-def read_calendar_key(secret: bytes, key: str) -> tuple[str, int]:
-    """Verify a key and return its volunteer id and renewal count. Raises NoSuchCalendar."""
+def read_calendar_key(secret: bytes, key: str) -> CalendarKey:
+    """Verify a key and return what it signs. Raises NoSuchCalendar."""
     try:
         raw = base64.b64decode(key, altchars=b"-_", validate=True)
     except (binascii.Error, ValueError):
         raise NoSuchCalendar() from None
-    body, mac = raw[: _ID_BYTES + _RENEWAL_BYTES], raw[_ID_BYTES + _RENEWAL_BYTES :]
+    body, mac = raw[:-_MAC_BYTES], raw[-_MAC_BYTES:]
     if not hmac.compare_digest(mac, _mac(secret, body)):
         raise NoSuchCalendar()
-    return body[:_ID_BYTES].hex(), int.from_bytes(body[_ID_BYTES:], "big")
+    counters = body[_ID_BYTES:]
+    return CalendarKey(
+        body[:_ID_BYTES].hex(),
+        int.from_bytes(counters[:_RENEWAL_BYTES], "big"),
+        int.from_bytes(counters[_RENEWAL_BYTES:], "big"),
+    )
 
 
 def _mac(secret: bytes, body: bytes) -> bytes:

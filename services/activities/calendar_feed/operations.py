@@ -1,9 +1,65 @@
-"""Reset the URL of a volunteer's calendar feed, invalidating the old one."""
+"""Hand out, check and reset the link to a volunteer's calendar feed."""
 
 from dataclasses import dataclass
+from datetime import datetime, timedelta
+from typing import TypedDict
 
+from services.activities.attendance.domain.codes import read_with_any_key
+from services.activities.calendar_feed import domain
+from services.activities.context import Context
 from services.activities.sign_ups.operations.sign_up import PersonNotYet
 from services.activities.store import Store
+from shared.security.auth import Identity
+
+_FETCH_PRECISION = timedelta(minutes=10)
+
+
+class CalendarLink(TypedDict):
+    url: str
+    last_fetched_at: datetime | None
+    replaces_ended_link: bool  # a calendar fetched an earlier generation's link, and not yet this
+
+
+def get_link(by: Identity, *, context: Context) -> CalendarLink:
+    """Return the caller's link. Raises TokenOutdated."""
+    generation = context.store.generations.get_for_caller(by)
+    person = context.store.people.get(by.volunteer_id) or {}
+    key = domain.calendar_key(
+        context.settings.code_keys[0], by.volunteer_id, person.get("calendar_turn", 0), generation
+    )
+    fetch = person.get("calendar_fetch")
+    has_ended = fetch is not None and fetch["generation"] < generation
+    return {
+        "url": f"{context.url}{domain.FEED_PATH}?key={key}",
+        "last_fetched_at": fetch["at"] if fetch and not has_ended else None,
+        "replaces_ended_link": has_ended,
+    }
+
+
+def open_feed(text: str, *, context: Context) -> str:
+    """Record a fetch with this key and return its owner's id.
+
+    Raises NoSuchCalendar, also for an inactive or merged profile, and CalendarPaused.
+    """
+    store, now = context.store, context.clock()
+    key = read_with_any_key(
+        context.settings.code_keys, lambda secret: domain.read_calendar_key(secret, text)
+    )
+    person = store.people.get(key.volunteer_id)
+    if (
+        not person
+        or person["status"] != "active"
+        or person.get("merged_into")
+        or person.get("calendar_turn", 0) != key.renewal_count
+        or key.generation < store.generations.get(key.volunteer_id)
+    ):
+        raise domain.NoSuchCalendar()
+    if store.generations.is_stale(domain.MAX_REVOCATION_DELAY):
+        raise domain.CalendarPaused()
+    last = person.get("calendar_fetch")
+    if not last or last["generation"] != key.generation or now - last["at"] >= _FETCH_PRECISION:
+        store.people.record_calendar_fetch(person, {"at": now, "generation": key.generation})
+    return key.volunteer_id
 
 
 @dataclass(frozen=True, slots=True)
@@ -12,7 +68,7 @@ class RenewCalendar:
 
 
 def renew_calendar(message: RenewCalendar, *, store: Store) -> None:
-    """Reset the URL. A retry resets it again, which is harmless.
+    """Reset the URL.
 
     Raises PersonNotYet if this service has not yet received the volunteer's profile.
     """

@@ -82,6 +82,10 @@ class KioskCodeAnswer(Schema):
     volunteer_id = fields.String(required=True)
     name = fields.String(required=True)
     code = fields.String(required=True, allow_none=True)
+    has_ended = fields.Boolean(
+        required=True,
+        metadata={"description": "The last code ended because the account may have changed hands."},
+    )
 
 
 def blueprint(context: Context) -> Blueprint:
@@ -133,6 +137,13 @@ def blueprint(context: Context) -> Blueprint:
     def get_kiosk_code(volunteer_id: str) -> codes.CodeView:
         """Get a kiosk code, as its owner or her coordinator."""
         return codes.get_code(volunteer_id, current(), context=context)
+
+    @routes.delete("/own-code")
+    @allow("volunteer", provisional=True)
+    @routes.response(204)
+    def end_kiosk_code() -> None:
+        """End your own kiosk code without getting a new one."""
+        codes.end_own_code(current(), context=context)
 
     @routes.post("/codes/<string:volunteer_id>")
     @allow("volunteer", secret=True)

@@ -19,6 +19,8 @@ MAX_WRONG_CODES = 10
 WRONG_CODES_WINDOW = timedelta(minutes=2)
 REPEAT_WINDOW = timedelta(minutes=2)
 """A second scan within this time repeats the first instead of reversing it."""
+MAX_REVOCATION_DELAY = timedelta(hours=24)
+"""Longer than a calendar link's, so that check-in outlasts an outage of other services."""
 _NEXT_SHIFT_PAUSE = timedelta(seconds=15)
 
 Action = Literal["in", "out"]
@@ -49,6 +51,14 @@ class KioskCode(TypedDict):
     code_hash: str  # keyed, to find the owner
     key_id: str
     created_at: datetime
+    generation: NotRequired[int]  # of the owner's account
+
+
+class CodeState(NamedTuple):
+    """A person's valid kiosk code, if any, and whether hers ended with an earlier generation."""
+
+    digits: str | None
+    has_ended: bool
 
 
 class NoSuchKiosk(NotFound):
@@ -77,6 +87,13 @@ class KioskPaused(Conflict):
 
     zh = "该阵地已停用，签到机暂停使用。请找负责人签到、签退。"
     en = "This venue is out of use, so the kiosk is paused. Please ask the organiser."
+
+
+class KioskCodesPaused(Conflict):
+    """Raised while this service cannot know whether a kiosk code has ended."""
+
+    zh = "签到号暂时不能使用，请扫描手机上的个人码，或找负责人签到、签退。"
+    en = "Kiosk codes are paused. Scan the personal code on your phone, or ask the organiser."
 
 
 class NoShiftAtKiosk(Conflict):

@@ -7,7 +7,7 @@ from typing import cast
 from pymongo import DESCENDING, IndexModel
 from pymongo.client_session import ClientSession
 
-from services.activities.kiosks.domain import Kiosk, KioskCode, hash_digits
+from services.activities.kiosks.domain import CodeState, Kiosk, KioskCode, hash_digits
 from services.activities.sign_ups.domain.records import SignUp
 from shared.security.keyring import decrypt, encrypt, keyed_hash
 from shared.storage.expiry import ExpiryIndex
@@ -61,6 +61,11 @@ class Kiosks:
         rows = self.rows.find({"place_id": {"$in": list(place_ids)}})
         return cast(list[Kiosk], list(rows.sort("created_at", DESCENDING)))
 
+    def list_added_by(self, volunteer_id: str) -> list[Kiosk]:
+        """Return the paired kiosks that this person added, the newest first."""
+        query = {"created_by": volunteer_id, "token_hash": {"$exists": True}, **_NOT_REVOKED}
+        return cast(list[Kiosk], list(self.rows.find(query).sort("created_at", DESCENDING)))
+
     def insert_if_missing(self, kiosk: Kiosk) -> None:
         self.rows.update_one({"_id": kiosk["_id"]}, {"$setOnInsert": dict(kiosk)}, upsert=True)
 
@@ -104,6 +109,16 @@ class KioskCodes:
         row = self.get(volunteer_id, session)
         return _decrypt(row, keys) if row else None
 
+    def get_state(self, volunteer_id: str, generation: int, keys: Sequence[bytes]) -> CodeState:
+        """Return the code as it stands in this generation of the account."""
+        row = self.get(volunteer_id)
+        if row and row.get("generation", 0) < generation:
+            return CodeState(None, has_ended=True)
+        return CodeState(_decrypt(row, keys) if row else None, has_ended=False)
+
+    def delete(self, volunteer_id: str) -> None:
+        self.rows.delete_one({"_id": volunteer_id})
+
     def find_owner(
         self, code: str, keys: Sequence[bytes], session: ClientSession | None = None
     ) -> str | None:
@@ -112,9 +127,20 @@ class KioskCodes:
         return row["_id"] if row else None
 
     def replace(
-        self, volunteer_id: str, code: str, key: bytes, now: datetime, session: ClientSession
+        self,
+        volunteer_id: str,
+        code: str,
+        generation: int,
+        key: bytes,
+        now: datetime,
+        session: ClientSession,
     ) -> None:
-        document = {**_protect(volunteer_id, code, key), "created_at": now, **command_id_field()}
+        document = {
+            **_protect(volunteer_id, code, key),
+            "generation": generation,
+            "created_at": now,
+            **command_id_field(),
+        }
         self.rows.replace_one({"_id": volunteer_id}, document, upsert=True, session=session)
 
     def reencrypt(self, keys: Sequence[bytes]) -> None:

@@ -221,8 +221,9 @@ def personal_code_pages(context: Context) -> Pages:
     def show_my_code() -> Response:
         """Show the code with the volunteer's name and number."""
         volunteer = context.store.people.get(current().volunteer_id)
-        kiosk_code = context.store.kiosk_codes.get_digits(
-            current().volunteer_id, context.settings.code_keys
+        generation = context.store.generations.get_for_caller(current())
+        kiosk_code = context.store.kiosk_codes.get_state(
+            current().volunteer_id, generation, context.settings.code_keys
         )
         return show(
             "offline_roll_call/personal_code.html",
@@ -230,7 +231,8 @@ def personal_code_pages(context: Context) -> Pages:
             back=("/my/shifts", t("我的报名", "My shifts")),
             name=volunteer["name"] if volunteer else "",
             number=current().number,
-            kiosk_code=kiosk_code,
+            kiosk_code=kiosk_code.digits,
+            has_ended=kiosk_code.has_ended,
             today=context.clock(),
         )
 
@@ -238,7 +240,7 @@ def personal_code_pages(context: Context) -> Pages:
     @allow("volunteer")
     def serve_qr_image() -> Response:
         """Serve the QR code as SVG."""
-        day = context.today
-        return qr_response(codes.generate(current().volunteer_id, day))
+        generation = context.store.generations.get_for_caller(current())
+        return qr_response(codes.generate(current().volunteer_id, context.today, generation))
 
     return routes

@@ -14,6 +14,13 @@ class BusyTime(TypedDict):
     title: str
 
 
+class CalendarFetch(TypedDict):
+    """The latest use of a calendar link since its owner last reset it."""
+
+    at: datetime
+    generation: int
+
+
 class VolunteerReplica(TypedDict, total=False):
     """A document of the ``people`` collection."""
 
@@ -53,4 +60,6 @@ class VolunteerReplica(TypedDict, total=False):
     death_revision: int  # the latest revision seen with a recorded death
     reopened_revision: int  # the revision at which sign-ups were announced after its undoing
     calendar_turn: int  # how often the calendar key was rotated
+    calendar_command: str  # the command that last rotated it
+    calendar_fetch: CalendarFetch
     earned: list[dict[str, Any]]  # course results; see courses/store.py

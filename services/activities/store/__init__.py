@@ -25,6 +25,7 @@ from services.activities.programme.store.activities import Activities
 from services.activities.programme.store.places import Places
 from services.activities.programme.store.series import SeriesQueries
 from services.activities.replicas.store import people
+from services.activities.replicas.store.generations import Generations
 from services.activities.replicas.store.organisations import Replicas
 from services.activities.replicas.store.people import People
 from services.activities.rosters.store.access_log import AccessLog
@@ -91,6 +92,7 @@ class Store:
         self.kiosks = Kiosks(database)
         self.kiosk_codes = KioskCodes(database)
         self.people = People(database)
+        self.generations = Generations(database)
         self.learners = Learners(database)
         self.copies = Replicas(database)
         self.merges = Merges(database, INVENTORY)

@@ -48,7 +48,7 @@ INVENTORY = Inventory(
             "课程资格",
             "Course qualifications",
             "pseudonymous",
-            drop=("invited_at", "availability", "qualification_expiry"),
+            drop=("invited_at", "availability", "qualification_expiry", "calendar_fetch"),
             owner=("_id",),
             on_merge="stay",
         ),
@@ -96,6 +96,7 @@ INVENTORY = Inventory(
             hidden=("encrypted", "code_hash", "key_id"),
             on_merge="stay",
         ),
+        derived("generations", "_id"),
         derived("activities", "person_in_charge_id"),
         derived("merged_sign_ups"),
         derived("teams", "leader_ids"),
@@ -118,7 +119,7 @@ INVENTORY = Inventory(
         *located("replicate", "people", "teams"),
     ),
     unlocated=(
-        *("kiosk_attempts", "kiosk_codes", "kiosks"),
+        *("generations", "kiosk_attempts", "kiosk_codes", "kiosks"),
         "agreement_acceptances",
         *("invitations", "merged_sign_ups", "messages", "pictures", "places"),
         *("photos", "photo_files.chunks", "photo_files.files", "photo_files.pending"),
@@ -128,6 +129,6 @@ INVENTORY = Inventory(
         *("agreement_acceptances", "api_keys", "cases", "invitations", "kiosk_attempts"),
         *("kiosk_codes", "kiosks", "looks", "merged_sign_ups", "messages", "news", "people"),
         *("photo_files.chunks", "photo_files.files", "photo_files.pending", "photos", "pictures"),
-        *("places", "roster_views", "sign_ups", "teams"),
+        *("generations", "places", "roster_views", "sign_ups", "teams"),
     ),
 )

@@ -51,6 +51,9 @@ class SignedAnswer(Schema):
 class SessionAnswer(Schema):
     session_id = fields.String(required=True)
     device = fields.String(required=True)
+    method = fields.String(
+        required=True, metadata={"description": "How it signed in: password, sms or wechat."}
+    )
     began_at = Instant(required=True)
     used_at = Instant(required=True)
     current = fields.Boolean(required=True)

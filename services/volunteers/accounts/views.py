@@ -1,19 +1,29 @@
 """List a user's active sessions and recent sign-in attempts."""
 
 from datetime import datetime
-from typing import Any
+from typing import Any, TypedDict
 
 from services.volunteers.accounts.domain import device_name
 from services.volunteers.store import Store
 from shared.security.auth import Identity
 
 
-def list_sessions(user: Identity, store: Store, at: datetime) -> list[dict[str, Any]]:
+class SessionRow(TypedDict):
+    session_id: str
+    device: str
+    method: str  # "password", "sms" or "wechat"
+    began_at: datetime
+    used_at: datetime
+    current: bool
+
+
+def list_sessions(user: Identity, store: Store, at: datetime) -> list[SessionRow]:
     """Return the user's sessions, most recently used first. ``current`` marks the caller's."""
     return [
         {
             "session_id": session["_id"],
             "device": device_name(session.get("device", "")),
+            "method": session.get("method", "password"),
             "began_at": session["began_at"],
             "used_at": session["rotated_at"],
             "current": session["_id"] == user.session_id,

@@ -5,6 +5,7 @@ from typing import TypeVar
 
 from pymongo.client_session import ClientSession
 
+from services.volunteers.accounts.store import generation_checks
 from services.volunteers.accounts.store.codes import ChannelReplica, ResetCodes, SecondFactors
 from services.volunteers.accounts.store.passwords import Passwords
 from services.volunteers.accounts.store.pending import PendingSignIns
@@ -53,6 +54,7 @@ OUTBOXES = (
     teams_store.COLLECTION,
     site.COLLECTION,
     api_keys_store.COLLECTION,
+    generation_checks.COLLECTION,
 )
 
 

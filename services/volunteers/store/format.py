@@ -5,6 +5,7 @@ See CONTRIBUTING.md for how to add a migration.
 
 from services.volunteers.accounts.store import (
     codes,
+    generation_checks,
     pending,
     sessions,
     sign_ins,
@@ -58,6 +59,7 @@ def build_format(accesses_days: int) -> Format:
     indexes |= service_records.INDEXES | earlier_hours_store.INDEXES | api_keys_store.INDEXES
     indexes[directory_store.COLLECTION] = directory_store.INDEXES
     indexes[invitations_store.COLLECTION] = invitations_store.INDEXES
+    indexes[generation_checks.COLLECTION] = generation_checks.INDEXES
     indexes[powers.COLLECTION] = powers.INDEXES
     indexes["saved_searches"] = saved_views.INDEXES
     return Format(

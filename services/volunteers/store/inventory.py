@@ -129,7 +129,7 @@ INVENTORY = Inventory(
         "sole_decisions",
         "hour_imports",
     ),
-    exempt=("data_requests", "sending", "setup", "throttles", "trees"),
+    exempt=("data_requests", "generation_checks", "sending", "setup", "throttles", "trees"),
     located=(
         *located("lookup", "sole_decisions", "staff_invitations", "hour_imports", "saved_searches"),
         *located("lookup", "api_keys"),
@@ -140,10 +140,11 @@ INVENTORY = Inventory(
     unlocated=(
         *("course_passes", "credits", "data_requests", "own_codes", "sending", "sessions"),
         *("setup", "sign_ins", "throttles", "trees"),
-        *("api_key_uses", "pending_sign_ins", "wechat_links"),
+        *("api_key_uses", "generation_checks", "pending_sign_ins", "wechat_links"),
     ),
     moved_out=("people", "teams"),
     left_behind=(
+        "generation_checks",
         *("accesses", "api_key_uses", "api_keys", "claims", "course_passes", "credits"),
         *("data_requests", "earlier_hours", "hour_imports", "office_messages", "own_codes"),
         *("pending_sign_ins", "saved_searches", "sending", "sessions", "setup", "sign_ins"),

@@ -484,3 +484,7 @@ def log_past_activity(service: ActivitiesService) -> Call:
     }
     body = {"title": "讲座", "kind": "宣讲", "organisation_id": COUNTY, **times}
     return Call("/activities/held", body, service.organiser_headers())
+
+
+def reset_calendar_link(service: ActivitiesService) -> Call:
+    return Call("/sign-ups/mine/calendar-link", None, service.put_volunteer())

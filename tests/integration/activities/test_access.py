@@ -99,6 +99,9 @@ TABLE = {
     "POST /kiosks/pairings": "ooooooo",
     "POST /kiosks/scans": "xxxxxxx",  # a kiosk's token only
     "GET /kiosks/codes/{person}": "-oxxxoo",
+    "DELETE /kiosks/own-code": "-oooooo",
+    "GET /sign-ups/mine/calendar-link": "-oooooo",
+    "DELETE /sign-ups/mine/calendar-link": "-oooooo",
     "POST /kiosks/codes/{person}": "-oxxxoo",
     "POST /check-ins": "-oooooo",
     "POST /check-outs": "-oooooo",

@@ -1,18 +1,19 @@
 """A volunteer's iCalendar feed at a secret URL, and the page for subscribing to it."""
 
 import hashlib
-from collections.abc import Sequence
 from datetime import timedelta
 from typing import Any
 
 from flask import Response, redirect, request
 
-from services.activities.attendance.domain.codes import read_with_any_key
-from services.activities.calendar_feed.domain import NoSuchCalendar, calendar_key, read_calendar_key
-from services.activities.calendar_feed.operations import RenewCalendar, renew_calendar
+from services.activities.calendar_feed.domain import CalendarPaused
+from services.activities.calendar_feed.operations import (
+    RenewCalendar,
+    get_link,
+    open_feed,
+    renew_calendar,
+)
 from services.activities.context import Context
-from services.activities.replicas.domain import VolunteerReplica
-from services.activities.store import Store
 from shared.pages import Pages, done, show, t
 from shared.refusal import NotFound
 from shared.web import allow, current
@@ -20,25 +21,23 @@ from shared.web.files import FileName, serve_file
 
 _HISTORY = timedelta(days=60)
 _MAX_EVENTS = 500
-_FEED_PATH = "/my/shifts/calendar.ics"
 
 
 def pages(context: Context) -> Pages:
     routes = Pages("calendar_feed", __name__, url_prefix="/my/shifts")
-    secret = context.settings.code_keys[0]
 
     @routes.get("/calendar.ics")
     @allow("public")
     def serve_feed() -> Response:
         """Serve the feed, authenticated by its key. Returns 304 if unchanged."""
         try:
-            person = _get_key_owner(
-                request.args.get("key", ""), context.settings.code_keys, context.store
-            )
+            volunteer_id = open_feed(request.args.get("key", ""), context=context)
+        except CalendarPaused as error:
+            return Response(error.text("en"), 503, {"Retry-After": "600"}, mimetype="text/plain")
         except NotFound as error:
             return Response(error.text("en"), 404, mimetype="text/plain")
         rows = context.store.own_sign_ups.list_since(
-            person["_id"], context.clock() - _HISTORY, _MAX_EVENTS
+            volunteer_id, context.clock() - _HISTORY, _MAX_EVENTS
         )
         english = request.args.get("lang") == "en"
         from services.activities.calendar_feed.pages.calendar_file import (
@@ -57,14 +56,14 @@ def pages(context: Context) -> Pages:
     @routes.get("/calendar")
     @allow("volunteer")
     def show_feed_url() -> Response:
-        person = context.store.people.get(current().volunteer_id) or {}
-        key = calendar_key(secret, current().volunteer_id, person.get("calendar_turn", 0))
-        url = f"{context.url}{_FEED_PATH}?key={key}" + t("", "&lang=en")
+        link = get_link(current(), context=context)
+        url = link["url"] + t("", "&lang=en")
         return show(
             "calendar_feed/subscribe.html",
             title=t("将报名同步到手机日历", "Add your shifts to your calendar"),
             back=("/my/shifts", t("我的报名", "My shifts")),
             url=url,
+            replaces_ended_link=link["replaces_ended_link"],
             subscribe="webcal:" + url.partition(":")[2],
         )
 
@@ -83,14 +82,3 @@ def pages(context: Context) -> Pages:
         return redirect("/my/shifts/calendar", 303)
 
     return routes
-
-
-def _get_key_owner(key: str, secrets: Sequence[bytes], store: Store) -> VolunteerReplica:
-    """Return the volunteer who owns a feed key. Raises NoSuchCalendar, also if inactive."""
-    volunteer_id, key_version = read_with_any_key(
-        secrets, lambda secret: read_calendar_key(secret, key)
-    )
-    person = store.people.get(volunteer_id)
-    if not person or person["status"] != "active" or person.get("calendar_turn", 0) != key_version:
-        raise NoSuchCalendar()
-    return person

@@ -1,4 +1,4 @@
-"""Show and replace a kiosk code, for its owner or a coordinator, whose access is logged."""
+"""Show, replace and end a kiosk code, for its owner or a coordinator, whose access is logged."""
 
 from typing import TypedDict
 
@@ -17,21 +17,25 @@ class CodeView(TypedDict):
     volunteer_id: str
     name: str
     code: str | None
+    has_ended: bool
 
 
 def get_code(volunteer_id: str, by: Identity, *, context: Context) -> CodeView:
     """Return the person's code. Raises OutOfScope, NoCodeForInactive."""
     person = _get_owner(volunteer_id, by, context)
-    code = context.store.kiosk_codes.get_digits(volunteer_id, context.settings.code_keys)
-    if code:
+    generation = _get_generation(volunteer_id, by, context)
+    state = context.store.kiosk_codes.get_state(
+        volunteer_id, generation, context.settings.code_keys
+    )
+    if state.digits:
         _log_access("kiosk_code", person, by, context)
-    return _serialise(person, code)
+    return _serialise(person, state.digits, has_ended=state.has_ended)
 
 
 def issue_code(volunteer_id: str, by: Identity, *, context: Context) -> CodeView:
     """Issue a code, which ends the previous one. Raises OutOfScope, NoCodeForInactive."""
     person, codes = _get_owner(volunteer_id, by, context), context.store.kiosk_codes
-    keys = context.settings.code_keys
+    keys, generation = context.settings.code_keys, _get_generation(volunteer_id, by, context)
 
     def issue(session: ClientSession) -> str | None:
         if (stored := codes.get(volunteer_id, session)) and is_retry(stored):
@@ -39,11 +43,16 @@ def issue_code(volunteer_id: str, by: Identity, *, context: Context) -> CodeView
         code = new_kiosk_code()
         while codes.find_owner(code, keys, session):
             code = new_kiosk_code()
-        codes.replace(volunteer_id, code, keys[0], context.clock(), session)
+        codes.replace(volunteer_id, code, generation, keys[0], context.clock(), session)
         _log_access("new_kiosk_code", person, by, context, session)
         return code
 
     return _serialise(person, context.store.transaction(issue))
+
+
+def end_own_code(by: Identity, *, context: Context) -> None:
+    """End the caller's code without issuing another. Idempotent."""
+    context.store.kiosk_codes.delete(by.volunteer_id)
 
 
 def reencrypt_codes(*, context: Context) -> None:
@@ -60,6 +69,12 @@ def _get_owner(volunteer_id: str, by: Identity, context: Context) -> VolunteerRe
     if person["status"] != "active" or person.get("merged_into"):
         raise NoCodeForInactive
     return person
+
+
+def _get_generation(volunteer_id: str, by: Identity, context: Context) -> int:
+    generations = context.store.generations
+    is_own = volunteer_id == by.volunteer_id
+    return generations.get_for_caller(by) if is_own else generations.get(volunteer_id)
 
 
 def _log_access(
@@ -82,5 +97,10 @@ def _log_access(
     context.store.access_log.append(by.volunteer_id, context.clock(), details, session)
 
 
-def _serialise(person: VolunteerReplica, code: str | None) -> CodeView:
-    return {"volunteer_id": person["_id"], "name": person["name"], "code": code}
+def _serialise(person: VolunteerReplica, code: str | None, *, has_ended: bool = False) -> CodeView:
+    return {
+        "volunteer_id": person["_id"],
+        "name": person["name"],
+        "code": code,
+        "has_ended": has_ended,
+    }

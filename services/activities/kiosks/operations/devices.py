@@ -78,6 +78,16 @@ def list_kiosks(by: Identity, *, context: Context) -> list[KioskView]:
     return _serialise(store.kiosks.list_at(own), by, context)
 
 
+def list_own_kiosks(by: Identity, *, context: Context) -> list[KioskView]:
+    """Return the paired kiosks that the caller added and may still revoke."""
+    if not by.has("organiser"):
+        return []
+    added = context.store.kiosks.list_added_by(by.volunteer_id)
+    venues = context.store.copies.cases({kiosk["place_id"] for kiosk in added})
+    own = [key for key, row in venues.items() if by.reaches("organiser", row["organisation_path"])]
+    return _serialise([kiosk for kiosk in added if kiosk["place_id"] in own], by, context)
+
+
 def revoke_kiosk(kiosk_id: str, by: Identity, *, context: Context) -> KioskView:
     """End a kiosk's token or pairing code for good. Raises NoSuchKiosk, OutOfScope."""
     _get_in_scope(kiosk_id, by, context)

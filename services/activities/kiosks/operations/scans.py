@@ -36,7 +36,7 @@ def record_scan(token: str, code: str, *, context: Context) -> Confirmation:
 
     Only kiosk codes can be guessed, so personal QR codes work even while the kiosk is throttled.
     Raises the errors of authenticate_kiosk, check_in and check_out, and NoShiftAtKiosk, OwnKiosk,
-    NotAKioskCode, PersonalCodeOver, TooManyWrongCodes.
+    KioskCodesPaused, NotAKioskCode, PersonalCodeOver, TooManyWrongCodes.
     """
     store, now = context.store, context.clock()
     kiosk, digits = authenticate_kiosk(token, context=context).kiosk, clean_code(code)
@@ -65,13 +65,23 @@ def _identify(code: str, context: Context, *, is_kiosk_code: bool) -> VolunteerR
     """Return the code's owner, unless that profile is suspended, closed or merged into another."""
     volunteer_id = None
     if is_kiosk_code:
-        volunteer_id = context.store.kiosk_codes.find_owner(code, context.settings.code_keys)
+        volunteer_id = _find_kiosk_code_owner(code, context)
     else:
         with suppress(PersonalCodeNotOurs):
-            volunteer_id = read_personal_code(code, context.clock(), context.settings)
+            volunteer_id = read_personal_code(code, context.clock(), context)
     person = context.store.people.get(volunteer_id) if volunteer_id else None
     is_active = person and person["status"] == "active" and not person.get("merged_into")
     return person if is_active else None
+
+
+def _find_kiosk_code_owner(code: str, context: Context) -> str | None:
+    store, keys = context.store, context.settings.code_keys
+    if store.generations.is_stale(domain.MAX_REVOCATION_DELAY):
+        raise domain.KioskCodesPaused
+    owner = store.kiosk_codes.find_owner(code, keys)
+    if owner and store.kiosk_codes.get_state(owner, store.generations.get(owner), keys).has_ended:
+        return None
+    return owner
 
 
 def _find_shifts(

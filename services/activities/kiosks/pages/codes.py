@@ -7,7 +7,7 @@ from flask import Response, request
 from services.activities.attendance.pages.dashboard import qr_response
 from services.activities.context import Context
 from services.activities.kiosks.domain import group_digits
-from services.activities.kiosks.operations.codes import get_code, issue_code
+from services.activities.kiosks.operations.codes import end_own_code, get_code, issue_code
 from shared.pages import Pages, done, show, t
 from shared.web import allow, current
 
@@ -23,6 +23,7 @@ def pages(context: Context) -> Pages:
             title=title,
             back=back,
             name=view["name"],
+            has_ended=view["has_ended"],
             digits=code and group_digits(code),
             picture=code and _to_data_url(code),
         )
@@ -41,6 +42,12 @@ def pages(context: Context) -> Pages:
     @allow("volunteer")
     def issue_own_code() -> Response:
         return issue(current().volunteer_id)
+
+    @routes.post("/my/code/kiosk/end")
+    @allow("volunteer", provisional=True)
+    def end_code() -> Response:
+        end_own_code(current(), context=context)
+        return done("/my/code/kiosk", "签到号已停用。", "Your kiosk code no longer works.")
 
     @routes.get("/office/activities/kiosks/codes/<string:volunteer_id>")
     @allow("coordinator")

@@ -1,14 +1,15 @@
 """Personal QR codes, which identify a volunteer to an organiser's phone even offline.
 
-A code is a signed volunteer id and local date. The offline roster holds only hashes of the codes,
-so the phone can recognise them but not generate them. A code only identifies the volunteer; the
-organiser records the attendance.
+A code is a volunteer id and local date, signed together with the account's generation. The offline
+roster holds only hashes of the codes, so the phone can recognise them but not generate them. A code
+only identifies the volunteer; the organiser records the attendance.
 """
 
 import base64
 import binascii
 import hashlib
 import hmac
+from collections.abc import Callable, Iterable
 from dataclasses import dataclass
 from datetime import date, datetime, timedelta
 from zoneinfo import ZoneInfo
@@ -43,21 +44,29 @@ class PersonalCodes:
     secret: bytes
     zone: ZoneInfo
 
-    def generate(self, volunteer_id: str, day: date) -> str:
+    def generate(self, volunteer_id: str, day: date, generation: int = 0) -> str:
         """Return a volunteer's 40-character code for a local date. The id is 24 hex digits."""
         body = bytes.fromhex(volunteer_id) + day.toordinal().to_bytes(_DAY_BYTES, "big")
-        raw = body + self._mac(body)
+        raw = body + self._mac(body, generation)
         return PREFIX + base64.urlsafe_b64encode(raw).decode()
 
-    def daily_hashes(self, volunteer_id: str, opens: datetime, closes: datetime) -> list[str]:
+    def daily_hashes(
+        self, volunteer_id: str, opens: datetime, closes: datetime, generation: int = 0
+    ) -> list[str]:
         """Return the hash of the volunteer's code for each day from ``opens`` to ``closes``."""
         first, last = (moment.astimezone(self.zone).date() for moment in (opens, closes))
         days = (first + timedelta(days=n) for n in range((last - first).days + 1))
-        return [hash_code(self.generate(volunteer_id, day)) for day in days]
+        return [hash_code(self.generate(volunteer_id, day, generation)) for day in days]
 
-    def read(self, code: str, at: datetime) -> str:
+    def read(
+        self,
+        code: str,
+        at: datetime,
+        list_generations: Callable[[str], Iterable[int]] = lambda _: [0],
+    ) -> str:
         """Verify a code presented at ``at`` and return the volunteer id.
 
+        ``list_generations`` returns the generations to accept for a volunteer id.
         Raises PersonalCodeNotOurs, PersonalCodeOver.
         """
         try:
@@ -65,15 +74,20 @@ class PersonalCodes:
         except (binascii.Error, ValueError):
             raise PersonalCodeNotOurs(field="code") from None
         body, mac = raw[:_BODY_BYTES], raw[_BODY_BYTES:]
-        if not (code.startswith(PREFIX) and hmac.compare_digest(mac, self._mac(body))):
+        volunteer_id = body[:_PERSON_BYTES].hex()
+        if not code.startswith(PREFIX) or not any(
+            hmac.compare_digest(mac, self._mac(body, generation))
+            for generation in list_generations(volunteer_id)
+        ):
             raise PersonalCodeNotOurs(field="code")
         day = date.fromordinal(int.from_bytes(body[_PERSON_BYTES:], "big"))
         if day != at.astimezone(self.zone).date():
             raise PersonalCodeOver(field="code", day=day.isoformat())
-        return body[:_PERSON_BYTES].hex()
+        return volunteer_id
 
-    def _mac(self, body: bytes) -> bytes:
-        return hmac.digest(self.secret, b"person\x1f" + body, "sha256")[:_MAC_BYTES]
+    def _mac(self, body: bytes, generation: int) -> bytes:
+        suffix = str(generation).encode() if generation else b""
+        return hmac.digest(self.secret, b"person\x1f" + body + suffix, "sha256")[:_MAC_BYTES]
 
 
 def hash_code(code: str) -> str:

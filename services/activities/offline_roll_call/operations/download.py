@@ -76,6 +76,11 @@ def prepare_roster(shift_id: str, identity: Identity, *, context: Context) -> Of
     download = RosterDownload(shift_id, identity.volunteer_id, now)
     codes = personal_codes(context.settings)
     opens, closes = context.settings.window_of(shift)
+    generations = context.store.generations.get_many(row["volunteer_id"] for row in rows)
+
+    def list_hashes(volunteer_id: str) -> list[str]:
+        return codes.daily_hashes(volunteer_id, opens, closes, generations.get(volunteer_id, 0))
+
     return {
         "prepared": sign_roster_token(download, context.settings.code_keys[0]),
         "at": now,
@@ -87,10 +92,7 @@ def prepare_roster(shift_id: str, identity: Identity, *, context: Context) -> Of
         "opens_at": opens,
         "until": context.settings.offline_deadline(shift),
         "day": get_check_in_rules(context.settings).day(shift["start"]),
-        "people": [
-            _serialise_volunteer(row, codes.daily_hashes(row["volunteer_id"], opens, closes))
-            for row in rows
-        ],
+        "people": [_serialise_volunteer(row, list_hashes(row["volunteer_id"])) for row in rows],
     }
 
 

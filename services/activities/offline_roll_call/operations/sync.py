@@ -7,6 +7,7 @@ idempotency key is saved in the same write, so resending it changes nothing.
 from collections.abc import Sequence
 from dataclasses import dataclass
 from datetime import datetime, timedelta
+from functools import partial
 
 from pymongo.client_session import ClientSession
 
@@ -35,7 +36,6 @@ from services.activities.offline_roll_call.operations.visits import (
 )
 from services.activities.programme.domain.lifecycle import find_shift
 from services.activities.programme.operations.permissions import get_managed_activity_by_shift
-from services.activities.settings import ActivitySettings
 from shared.context import command_key
 from shared.ids import id_from
 from shared.refusal import Refusal
@@ -165,9 +165,7 @@ def resolve_tap(
     Raises PersonalCodeNotOurs, PersonalCodeOver, NotSignedUp, NoSuchVolunteer and, for a walk-in,
     the errors of sign_up.
     """
-    volunteer_id = (
-        read_personal_code(tap.code, at, context.settings) if tap.code else tap.volunteer_id
-    )
+    volunteer_id = read_personal_code(tap.code, at, context) if tap.code else tap.volunteer_id
     sign_up_id = id_from(sync.shift_id, volunteer_id) if volunteer_id else tap.sign_up_id
     if tap.sign_up_id and tap.sign_up_id != sign_up_id:
         raise PersonalCodeNotOurs(field="code")  # valid, but another volunteer's
@@ -186,10 +184,16 @@ def resolve_tap(
     return resolved
 
 
-def read_personal_code(code: str, at: datetime, settings: ActivitySettings) -> str:
-    """Return the code's volunteer id. Raises PersonalCodeNotOurs, PersonalCodeOver."""
+def read_personal_code(code: str, at: datetime, context: Context) -> str:
+    """Return the owner of a code presented at ``at``, even if the code has ended since.
+
+    Raises PersonalCodeNotOurs, PersonalCodeOver.
+    """
+    settings = context.settings
+    generations = partial(context.store.generations.list_since, at=at, now=context.clock())
     return read_with_any_key(
-        settings.code_keys, lambda key: PersonalCodes(key, settings.zone).read(code, at)
+        settings.code_keys,
+        lambda key: PersonalCodes(key, settings.zone).read(code, at, generations),
     )
 
 

@@ -11,7 +11,8 @@ from pymongo import ASCENDING, IndexModel, UpdateOne
 from pymongo.client_session import ClientSession
 
 from services.activities.programme.domain.records import Activity
-from services.activities.replicas.domain import BusyTime, VolunteerReplica
+from services.activities.replicas.domain import BusyTime, CalendarFetch, VolunteerReplica
+from shared.context import command_key
 from shared.contracts.volunteer_fields import MERGE_FIELDS, ON_ROSTER
 from shared.replicas.volunteers import TypedReplica
 from shared.storage.mongo import Db, Document
@@ -135,9 +136,22 @@ class People(TypedReplica[VolunteerReplica]):
         self.rows.update_one({"_id": person["_id"]}, change, session=session)
 
     def rotate_calendar_key(self, volunteer_id: str) -> bool:
-        """Rotate the volunteer's calendar key. Return False if the volunteer is unknown."""
-        result = self.rows.update_one({"_id": volunteer_id}, {"$inc": {"calendar_turn": 1}})
-        return result.matched_count == 1
+        """Rotate the calendar key, once per command. Return False if the volunteer is unknown."""
+        command = command_key.get()
+        if command and self.rows.count_documents(
+            {"_id": volunteer_id, "calendar_command": command}
+        ):
+            return True
+        change = {
+            "$inc": {"calendar_turn": 1},
+            "$set": {"calendar_command": command},
+            "$unset": {"calendar_fetch": ""},
+        }
+        return self.rows.update_one({"_id": volunteer_id}, change).matched_count == 1
+
+    def record_calendar_fetch(self, person: VolunteerReplica, fetch: CalendarFetch) -> None:
+        same_key = {"_id": person["_id"], "calendar_turn": person.get("calendar_turn")}
+        self.rows.update_one(same_key, {"$set": {"calendar_fetch": fetch}})
 
     def mark_code_presenter(self, volunteer_id: str, shift_id: str) -> None:
         """Record that the volunteer displayed a shift's check-in code.

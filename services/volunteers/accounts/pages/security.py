@@ -7,7 +7,6 @@ import segno
 from flask import Response, make_response, redirect, request
 from markupsafe import Markup
 
-from services.volunteers.accounts import views as accounts_views
 from services.volunteers.accounts.api import (
     OneTimeCodeInput,
     PasswordAgainInput,
@@ -45,7 +44,7 @@ class PasswordPage(PasswordInput):
 
 
 def my_account_pages(context: Context) -> Pages:
-    """Build the blueprint for /me/password, /me/sessions and /me/sign-out."""
+    """Build the blueprint for /me/password, /me/sessions/end and /me/sign-out."""
     routes = Pages("my_account", __name__, url_prefix="/me")
 
     @routes.route("/password", methods=["GET", "POST"])
@@ -77,19 +76,6 @@ def my_account_pages(context: Context) -> Pages:
         old, new = fields["old_password"], fields["new_password"]
         change_password(old, new, actor=current(), context=context)
         return sign_in_with_password(current().number, new, context, skip_second_factor=True)
-
-    @routes.get("/sessions")
-    @allow("volunteer")
-    def list_devices() -> Response:
-        """List the caller's sessions and recent sign-in attempts."""
-        actor = current()
-        return show(
-            "accounts/sessions.html",
-            title=t("登录设备", "Signed-in devices"),
-            back=("/me", t("我的资料", "My profile")),
-            sessions=accounts_views.list_sessions(actor, context.store, context.clock()),
-            tries=accounts_views.list_sign_in_attempts(actor, context.store),
-        )
 
     @routes.post("/sessions/end")
     @allow("volunteer", secret=True, provisional=True)

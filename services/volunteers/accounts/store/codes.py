@@ -163,6 +163,10 @@ class ResetCodes:
             return bool(self._codes.update_one(unused, {"$set": {"used_by": key}}).matched_count)
         return bool(self._codes.delete_one(unused).deleted_count)
 
+    def withdraw_unused(self, volunteer_id: str, session: ClientSession) -> None:
+        """Delete a volunteer's unused codes. A used one stays for its command's retry."""
+        self._codes.delete_many({"volunteer_ids": volunteer_id, "used_by": None}, session=session)
+
     def invalidate(self, volunteer_id: str, session: ClientSession | None = None) -> None:
         """Invalidate a volunteer's codes after a change of password, phone or email."""
         self._codes.delete_many({"volunteer_ids": volunteer_id}, session=session)

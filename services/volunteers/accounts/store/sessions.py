@@ -13,6 +13,7 @@ from datetime import datetime, timedelta
 from pymongo import ASCENDING, IndexModel
 from pymongo.client_session import ClientSession
 
+from services.volunteers.accounts.store.codes import ResetCodes
 from services.volunteers.accounts.store.pending import PendingSignIns
 from services.volunteers.accounts.store.wechat_links import WeChatLinks
 from services.volunteers.people.store.people import People
@@ -25,6 +26,7 @@ from shared.storage import revocations
 from shared.storage.expiry import ExpiryIndex
 from shared.storage.mongo import Db, Document
 from shared.storage.outbox import outbox_entry
+from shared.time.clock import TOLERANCE
 
 COLLECTION = "sessions"
 INDEXES = [
@@ -86,6 +88,7 @@ class Sessions:
         self._links = WeChatLinks(database)
         self._pending = PendingSignIns(database)
         self._people = People(database)
+        self._codes = ResetCodes(database)
 
     def begin(self, volunteer_id: str, device: str, at: datetime, method: str | None = None) -> str:
         """Create a session and return its first refresh token. With ``method`` it is limited."""
@@ -186,12 +189,21 @@ class Sessions:
         Call this whenever the account may have changed hands. It does not raise the record's
         revision, so the caller may save its own changes before or afterwards.
         """
+        last_cutoff = self._people.get(volunteer_id, session).get("not_before")
+        if last_cutoff and at < last_cutoff < at + TOLERANCE:
+            # Tokens issued since that revocation bear its cutoff as their date, and must end too.
+            at = max(at, last_cutoff - _COMMIT_MARGIN + timedelta(seconds=1))
         self.end_all(volunteer_id, at, session, keeps_link=keeps_link)
+        self._codes.withdraw_unused(volunteer_id, session)
         self._advance_generation(volunteer_id, at, session)
 
     def end_phone_access(self, volunteer_id: str, at: datetime, session: ClientSession) -> None:
-        """End the sessions that a replaced phone number opened, and the links they could copy."""
-        self.end_by_method(volunteer_id, SMS, at, session)
+        """After a change of number, end the phone's sessions and the links that they could copy.
+
+        WeChat stays linked, and signs its owner in again by itself.
+        """
+        for method in (SMS, WECHAT):
+            self.end_by_method(volunteer_id, method, at, session)
         self._pending.withdraw(volunteer_id, session)
         self._advance_generation(volunteer_id, at, session)
 

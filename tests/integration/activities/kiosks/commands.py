@@ -34,3 +34,7 @@ def scan_out(service: ActivitiesService) -> Call:
 def replace_code(service: ActivitiesService) -> Call:
     volunteer_id = service.put_volunteer()
     return Call(f"/kiosks/codes/{volunteer_id}", None, volunteer_id)
+
+
+def end_code(service: ActivitiesService) -> Call:
+    return Call("/kiosks/own-code", None, KioskScenario(service).people[0])

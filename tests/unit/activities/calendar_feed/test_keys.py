@@ -12,7 +12,7 @@ KEY = calendar_key(b"secret", VOLUNTEER, 3)
 
 def test_key_contains_the_volunteer_and_the_renewal_number() -> None:
     assert len(KEY) == 48
-    assert read_calendar_key(b"secret", KEY) == (VOLUNTEER, 3)
+    assert read_calendar_key(b"secret", KEY) == (VOLUNTEER, 3, 0)
 
 
 def test_key_differs_by_volunteer_renewal_and_secret() -> None:

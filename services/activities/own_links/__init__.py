@@ -1,0 +1,1 @@
+"""This service's part of /me/sessions: the caller's calendar link, kiosk code and kiosks."""
