@@ -26,7 +26,10 @@ def add_casework(office: SampleOffice) -> None:
     }
     family_id = office.post("families", family | unit, office.coordinator)["family_id"]
     duplicate, survivor = office.register_volunteer(), office.register_volunteer()
-    pairing = {"family_id": family_id, "volunteer_id": duplicate.volunteer_id}
+    helper = {"volunteer_id": duplicate.volunteer_id}
+    screening = {"checked_on": str(office.clock.now().date()), "source": "Police"}
+    office.post("screenings", screening | helper | unit, office.coordinator)
+    pairing = {"family_id": family_id, "guardian_consent": True} | helper
     pairing_id = office.post("pairings", pairing, office.coordinator)["pairing_id"]
     visit_id = office.post("visits/start", {"pairing_id": pairing_id}, duplicate)["visit_id"]
     office.advance_clock(minutes=50)

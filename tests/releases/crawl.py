@@ -120,6 +120,8 @@ _SECRET = {
         f"/desk/{cases}/<string:key>/attachments/<string:attachment_id>"
         for cases in ("award-objections", "requests", "incidents", "nominations")
     ),
+    "/api/v1/office-notices/{key}/attachments/{attachment_id}",  # nor those of notices and returns
+    "/api/v1/returns/{key}/attachments/{attachment_id}",
     "/api/v1/figures/cases",  # a running year is for the desk alone
 }
 

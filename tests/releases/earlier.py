@@ -1,8 +1,8 @@
 """The fixtures of earlier releases: one folder each, written by ``tests.releases.make``.
 
 ``data.kindhours`` is a backup of a small installation. ``set.json`` has its clock time (``now``),
-and its secrets and users' passwords (``secrets``). ``promises.json.gz`` has its public interfaces;
-see interfaces.py.
+its secrets and users' passwords (``secrets``) and, from 0.4 on, the links, codes and keys that
+people hold (``credentials``). ``promises.json.gz`` has its public interfaces; see interfaces.py.
 """
 
 import gzip

@@ -1,4 +1,4 @@
-"""Record a release's data and interfaces: ``python -m tests.releases.make 0.4``.
+"""Record a release's data and interfaces: ``python -m tests.releases.make 0.5``.
 
 Run it in the release's checkout. It simulates a small season and an office with every kind of
 record, and takes some minutes.
@@ -23,10 +23,13 @@ from shared.settings import parse_keys
 from tests.browser.sample_history import add_history
 from tests.browser.sample_office import SampleOffice
 from tests.releases.casework import add_casework
+from tests.releases.credentials import Credentials, add_credentials
 from tests.releases.interfaces import current_interfaces
+from tests.releases.office_work import add_claims, add_plan_text, answer_return
 
 _VOLUNTEERS = 120
 _STRICT_DETECTORS = '{"night_from": 0, "night_until": 23, "night_minutes": 1}'
+_SETTINGS = {"HOURS_FINDINGS": _STRICT_DETECTORS, "WEBHOOK_ALLOWED_NETWORKS": "127.0.0.1"}
 
 
 def make(release: Path, console: Console) -> None:
@@ -34,26 +37,30 @@ def make(release: Path, console: Console) -> None:
     release.mkdir()
     promised = json.dumps(current_interfaces(), ensure_ascii=False, sort_keys=True).encode()
     (release / "promises.json.gz").write_bytes(gzip.compress(promised, mtime=0))
-    with open_demo_stack(
-        _VOLUNTEERS, console, settings={"HOURS_FINDINGS": _STRICT_DETECTORS}
-    ) as live_system:
+    with open_demo_stack(_VOLUNTEERS, console, settings=_SETTINGS) as live_system:
         amqp_uri = live_system.stack.run.amqp_uri
         play_season(live_system.county)
         office = SampleOffice(live_system)
         add_history(office)
         add_casework(office)
+        add_claims(office)
+        add_plan_text(office)
+        answer_return(office)
+        credentials = add_credentials(office)
         verdict, _ = verify_when_idle(live_system.county.databases, amqp_uri, Evidence())
         if not verdict.exact:
             raise SystemExit(f"not exact: {verdict.findings}")
-        _save(release, live_system)
+        _save(release, live_system, credentials)
 
 
-def _save(release: Path, live_system: DemoStack) -> None:
+def _save(release: Path, live_system: DemoStack, credentials: Credentials) -> None:
     known = keys.load_or_generate(live_system.stack.folder)
     of_data = {mark.partition(" ")[0] for mark in secret_store.fingerprints(known)}
-    needed = [*sorted(of_data), "BACKUP_KEYS", *(f"FIRST_{role}" for role in keys.FIRST_ROLES)]
+    passwords = [f"FIRST_{role}" for role in keys.FIRST_ROLES]
+    needed = [*sorted(of_data), "BACKUP_KEYS", "CODE_SECRET", *passwords]
     secrets = {name: known[name] for name in needed}
-    about = {"now": live_system.county.clock.now().isoformat(), "secrets": secrets}
+    now = live_system.county.clock.now().isoformat()
+    about = {"now": now, "secrets": secrets, "credentials": credentials}
     (release / "set.json").write_text(json.dumps(about, indent=1) + "\n")
     with (
         MongoClient(live_system.stack.run.mongo_uri) as client,
