@@ -1,7 +1,7 @@
 """Event consumers of the volunteers service.
 
-They create profiles for people whom an organiser entered by name, log staff views of volunteers'
-hours, and replicate credits, course passes and the email and SMS settings.
+They create profiles for people whom an organiser entered by name, log who viewed or looked up a
+volunteer, and replicate credits, course passes and the email and SMS settings.
 """
 
 from functools import partial
@@ -9,7 +9,7 @@ from functools import partial
 from services.volunteers.api_keys.operations import log_key_uses
 from services.volunteers.context import Context
 from services.volunteers.directory.operations import replicate_service
-from services.volunteers.people.operations import log_hours_read
+from services.volunteers.people.operations import log_reads
 from services.volunteers.privacy.consumers import collect_replies
 from services.volunteers.registration.operations.register import register_entered
 from services.volunteers.reorganisation.operations import merge_organisation
@@ -34,7 +34,10 @@ def handlers(context: Context, amqp_uri: str = "") -> dict[str, Handler]:
             partial(save_confirmations, context.store.database)
         ),
         "volunteers.log_hours_read": Handler(
-            lambda batch: log_hours_read(batch.events, context=context)
+            lambda batch: log_reads(batch.events, "hours", context=context)
+        ),
+        "volunteers.log_look_up": Handler(
+            lambda batch: log_reads(batch.events, "look_up", context=context)
         ),
         "volunteers.log_key_use": Handler(
             lambda batch: log_key_uses(batch.events, context=context)

@@ -52,6 +52,7 @@ _HANDLER_LABELS = {
     ),
     "volunteers.confirm_clock": Bilingual("接收服务器时间确认", "Receiving clock confirmations"),
     "volunteers.log_hours_read": Bilingual("记录时长查阅日志", "Logging who viewed hours"),
+    "volunteers.log_look_up": Bilingual("记录人员查找日志", "Logging who looked people up"),
     "volunteers.log_key_use": Bilingual("记录 API 密钥的使用", "Logging the use of API keys"),
     "volunteers.keep_sending": Bilingual("更新邮件与短信设置", "Updating email and SMS settings"),
     "volunteers.collect_data_replies": Bilingual(
@@ -127,6 +128,7 @@ def page_blueprints(context: Context) -> list[Pages]:
         office.guardians_pages(context),
         teams_pages.team_list_pages(context),
         teams_pages.team_pages(context),
+        teams_pages.own_team_pages(context),
         tree.pages(context),
         roles_pages.pages(context),
         roles_pages.sole_decision_pages(),

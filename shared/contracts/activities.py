@@ -237,3 +237,12 @@ class ActivitiesDataProcessed(DataReply):
     """The activities service completed its part of a data download or erasure."""
 
     type = "activities.activities_data_processed"
+
+
+class PeopleSearched(Contract):
+    """Somebody who manages an activity looked these people up, or learned whether they are free."""
+
+    type = "activities.people_searched"
+    reader_id = text()
+    volunteer_ids = fields.List(fields.String(), required=True)
+    api_key = fields.String(metadata={"description": "The name of the reader's API key, if used."})

@@ -4,7 +4,7 @@ from typing import ClassVar
 
 from marshmallow import Schema, fields, validate
 
-from shared.contracts.envelope import Contract, Instant, integer, text
+from shared.contracts.envelope import Contract, Instant, integer, merge_origin, text
 from shared.contracts.volunteer_fields import ON_ROSTER
 
 LANGUAGES = ("zh", "en")
@@ -174,6 +174,17 @@ class OfficeMessageSent(Contract):
     title = text()
     message = text(metadata={"description": "The coordinator's text, untranslated."})
     organisation = text(metadata={"description": "The name of the sender's organisation."})
+
+
+class TeamMemberAdded(Contract):
+    """Somebody else added a volunteer to a team. Addressed to that volunteer."""
+
+    type = "volunteers.team_member_added"
+    volunteer_id = text()
+    merged_from = merge_origin()
+    team_id = text()
+    team_name = text()
+    added_by_name = text()
 
 
 class ProfilesMerged(Contract):

@@ -14,8 +14,8 @@ from shared.security.auth import ActingKey, Grant, Identity
 
 _ARRIVAL = timedelta(hours=1)
 """How long after its issue an unknown key may still be on its way to this service."""
-_WITHHELD = frozenset({"phone", "email", "contact", "overlaps"})
-"""Fields that are null for a key. ``overlaps`` may name a shift of another organisation."""
+_WITHHELD = frozenset({"phone", "email", "contact"})
+"""Fields that are null for a key."""
 
 
 def serve_with_key(text: str, view: Callable[[], Any]) -> Response:

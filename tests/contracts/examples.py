@@ -254,6 +254,13 @@ EXAMPLES: dict[str, dict[str, Any]] = {
         "reason": "欢迎",
     },
     "hours.offer_reserved": {**_RESERVATION, "code": "7K3M9Q", "last_day": "2026-11-28"},
+    "activities.people_searched": {"reader_id": "v2", "volunteer_ids": ["v1"]},
+    "volunteers.team_member_added": {
+        "volunteer_id": "v1",
+        "team_id": "t1",
+        "team_name": "巾帼队",
+        "added_by_name": "陈秀英",
+    },
     "volunteers.office_message_sent": {
         "message_id": "m1",
         "volunteer_id": "v1",

@@ -70,6 +70,7 @@ class LineOutcome:
     refusal: Refusal | None = None
     details: PersonDetails | None = None
     is_new: bool = False
+    refused_id: str | None = None  # the registered volunteer whom the refusal is about
 
 
 class _RollBack(Exception):
@@ -122,7 +123,12 @@ class Admission:
         except _ConcurrentRegistration:
             return self.process(line, index, enter)
         except Refusal as refusal:
-            return LineOutcome("refused", refusal=refusal.word_for_staff(), details=entry.details)
+            return LineOutcome(
+                "refused",
+                refusal=refusal.word_for_staff(),
+                details=entry.details,
+                refused_id=entry.person["_id"] if entry.person and not entry.is_new else None,
+            )
 
     def give_place(
         self,
@@ -155,12 +161,13 @@ class Admission:
                 self._store.transaction(work, lock_key=request.shift_id)
 
     def log_access(self, shift_id: str, entries: Sequence[LineOutcome]) -> None:
-        """Log how many people the response shows without putting them on the roster."""
-        count = sum(len(entry.candidates) for entry in entries)
+        """Log the people whom the response shows or refuses without putting them on the roster."""
+        ids = [person["_id"] for entry in entries for person in entry.candidates]
+        ids += [entry.refused_id for entry in entries if entry.refused_id]
         if self._dry_run:
-            count += sum(bool(entry.person) and not entry.is_new for entry in entries)
-        if count:
-            log_search(shift_id, "", count, self._activity, self._by, self._context)
+            ids += [entry.person["_id"] for entry in entries if entry.person and not entry.is_new]
+        if ids:
+            log_search(shift_id, "", ids, self._activity, self._by, self._context)
 
     def _identify(self, line: PersonLine, index: int) -> LineOutcome:
         if self._by.key:
@@ -303,9 +310,8 @@ def _sign_up(person: Document, message: EnterPeople, admission: Admission, conte
         shift_id=message.shift_id,
         volunteer_id=person["_id"],
         role_id=message.role_id,
-        signed_up_by=message.by.volunteer_id,
+        organiser=message.by,
         entered=message.word,
-        key_name=message.by.key_name,
         over_places=message.over_places,
     )
     before = context.store.sign_ups.get_for_shift(message.shift_id, person["_id"])

@@ -30,6 +30,7 @@ from services.activities.replicas.domain import VolunteerReplica
 from services.activities.sign_ups.domain import eligibility
 from services.activities.sign_ups.domain.rules import ACTIVE_STATUSES, AlreadySignedUp
 from services.activities.sign_ups.operations.requirements import load_requirements
+from services.activities.sign_ups.operations.whereabouts import log_look_up
 from shared.contracts.activities_invitations import InvitationSent
 from shared.ids import command_id, id_from
 from shared.security.auth import Identity
@@ -163,7 +164,7 @@ def preview_invitations(
     """Screen and rank the given people without inviting them. Raises the errors of check_open."""
     check_open(vacancy, context)
     suitable, skipped = screen_people(vacancy, volunteer_ids, context)
-    _log_access(vacancy.caller, vacancy.activity, len(suitable) + len(skipped), context)
+    _log_screening(vacancy, [person["_id"] for person in suitable], skipped, context)
     return _rank(suitable, vacancy.activity, context), skipped
 
 
@@ -207,6 +208,16 @@ def _rank(people: list[VolunteerReplica], activity: Activity, context: Context) 
         for person in sorted(people, key=lambda row: (row.get("invited_at", [])[-1:], row["_id"]))
     ]
     return sorted(suggestions, key=lambda row: -suitability(row["reasons"]))
+
+
+def _log_screening(
+    vacancy: Vacancy, suitable_ids: Sequence[str], skipped: Sequence[Skipped], context: Context
+) -> None:
+    """Log the chosen people of whom the caller learns whether they are free."""
+    activity = vacancy.activity
+    if ids := [*suitable_ids, *(row["volunteer_id"] for row in skipped if row["name"])]:
+        filters = {"activity_id": activity["_id"], "list": "invitations"}
+        log_look_up(ids, "page", filters, activity, vacancy.caller, context)
 
 
 def _log_access(caller: Identity, activity: Activity, rows: int, context: Context) -> None:
@@ -265,7 +276,10 @@ def invite_people(
         store.invitations.insert([(row, _build_event(row, vacancy)) for row in rows], session)
         return {"invited": sorted(row["volunteer_id"] for row in rows), "skipped": skipped}
 
-    return store.transaction(work)
+    result = store.transaction(work)
+    busy = [row for row in result["skipped"] if row["reason"] == "busy"]
+    _log_screening(vacancy, [], busy, context)
+    return result
 
 
 def _build_event(invitation: Invitation, vacancy: Vacancy) -> OutboxEntry:

@@ -304,7 +304,9 @@ class ActivitiesAnswer(Schema):
 
 
 class OverlappedAnswer(Schema):
-    """A volunteer and their other shift that would overlap."""
+    """A volunteer and their other shift that would overlap. If you may not see that shift,
+    ``activity_title`` is empty and the times are those of your own shift.
+    """
 
     sign_up_id = fields.String(required=True)
     name = fields.String(required=True)

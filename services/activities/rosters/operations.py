@@ -44,7 +44,7 @@ def read_roster_page(
     Raises ChooseRoster if no roster is specified, TailTooLong if a phone search would reveal masked
     digits, and NoSuchRoster, OutOfScope, CursorInvalid.
     """
-    access = authorise_roster(criteria, identity, store=context.store)
+    access = authorise_roster(criteria, identity, context=context)
     after = paging.decode(cursor, len(parse_sort(sort)[0])) if cursor else None
     rows, last = context.store.rosters.page(access.query, sort, after, limit)
     guardian_ids = {key for row in rows if (key := row.get("guardian_id"))}
@@ -79,7 +79,7 @@ def export_roster(
     criteria: Criteria, sort: str, form: str, identity: Identity, language: str, *, context: Context
 ) -> bytes:
     """Return the file; ``form`` is "csv" or "xlsx". Raises RosterTooLong and access errors."""
-    access = authorise_roster(criteria, identity, store=context.store)
+    access = authorise_roster(criteria, identity, context=context)
     row_count = context.store.rosters.count(access.query, context.settings.export_rows + 1)
     if row_count > context.settings.export_rows:
         raise RosterTooLong(most=context.settings.export_rows)

@@ -105,7 +105,7 @@ def read_rota(activity_id: str, by: Identity, form: str = "page", *, context: Co
             people[key].total += 1
             shifts[column].taken += 1
     criteria = Criteria(activity_id=activity_id)
-    access = authorise_roster(criteria, by, store=store)
+    access = authorise_roster(criteria, by, context=context)
     log_roster_access(criteria, access, by, form, len(people), 0, context)
     by_name = sorted(people.values(), key=lambda person: (person.name_key, person.number))
     return Rota(activity["title"], shifts, by_name, later[0]["_id"] if later else None)

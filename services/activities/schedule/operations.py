@@ -40,7 +40,7 @@ class ShiftPeople(NamedTuple):
 def read_shift_people(shift_id: str, caller: Identity, *, context: Context) -> ShiftPeople:
     """Return a shift's people. Raises NoSuchRoster, OutOfScope."""
     store, criteria = context.store, Criteria(shift_id=shift_id)
-    access = authorise_roster(criteria, caller, store=store)
+    access = authorise_roster(criteria, caller, context=context)
     groups = [
         store.schedule.list_people(shift_id, EXPECTED_STATUSES, "name_key", MAX_PEOPLE),
         store.schedule.list_people(shift_id, ["applied"], "signed_up_at", MAX_PEOPLE),

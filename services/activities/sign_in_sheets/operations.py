@@ -85,7 +85,7 @@ def print_sheet(
     check_status(activity, "published", "ended", "closed")
     shift = find_shift(activity, shift_id)
     criteria = Criteria(shift_id=shift_id, statuses=_STATUSES)
-    access = authorise_roster(criteria, identity, store=context.store)
+    access = authorise_roster(criteria, identity, context=context)
     rows = context.store.on_site.list_for_print(shift_id, _STATUSES, MAX_SHEET_ROWS)
     form = PAPER if printed else "page"
     log_roster_access(criteria, access, identity, form, len(rows), 0, context)
@@ -215,7 +215,7 @@ def _walk_in_request(row: SheetLine, person: Document, message: RecordSignInShee
         shift_id=message.shift_id,
         volunteer_id=person["_id"],
         role_id=row.role_id,
-        signed_up_by=message.by.volunteer_id,
+        organiser=message.by,
         walk_in=True,
         over_places=True,
         came_at=row.came_at,

@@ -59,19 +59,6 @@ def list_own_sign_ups(
     return {"items": serialise_sign_ups(page, context=context, now=now), "next_cursor": next_cursor}
 
 
-def get_sign_up_view(
-    sign_up_id: str, identity: Identity, *, context: Context, now: datetime
-) -> SignUpView:
-    """Return a sign-up. Raises NoSuchSignUp, also if the caller may not see it."""
-    row = context.store.sign_ups.get(sign_up_id)
-    if row is None:
-        raise NoSuchSignUp()
-    is_own = row["volunteer_id"] == identity.own_id
-    if not is_own and not identity.reaches("organiser", row["organisation_path"]):
-        raise NoSuchSignUp()
-    return serialise_sign_up(row, context=context, now=now)
-
-
 def serialise_sign_up(row: SignUp, *, context: Context, now: datetime) -> SignUpView:
     """Serialise one sign-up for a response. Concurrent requests for a shift share the reads."""
 

@@ -28,6 +28,7 @@ from services.activities.replicas.store import people
 from services.activities.replicas.store.generations import Generations
 from services.activities.replicas.store.organisations import Replicas
 from services.activities.replicas.store.people import People
+from services.activities.rosters.store import access_log
 from services.activities.rosters.store.access_log import AccessLog
 from services.activities.rosters.store.rosters import Rosters
 from services.activities.schedule.store import Schedule
@@ -60,6 +61,7 @@ OUTBOXES = (
     messages_store.COLLECTION,
     people.COLLECTION,
     api_keys.COLLECTION,
+    access_log.COLLECTION,
     DATA_REPLIES,
 )
 

@@ -105,15 +105,15 @@ def log_list_access(volunteer_ids: Sequence[str], *, actor: Identity, context: C
     context.store.accesses.record(actor.volunteer_id, volunteer_ids, "list", context.clock())
 
 
-def log_hours_read(events: Iterable[Event], *, context: Context) -> None:
-    """Store each event under its own id, so that a redelivery adds nothing."""
+def log_reads(events: Iterable[Event], action: str, *, context: Context) -> None:
+    """Store other services' reads, each under its event's id, so that a redelivery adds nothing."""
     for event in events:
         data, at = event["data"], datetime.fromisoformat(event["time"])
         context.store.accesses.record_once(
             event["id"],
             data["reader_id"],
             data["volunteer_ids"],
-            data.get("action", "hours"),
+            data.get("action", action),
             at,
             data.get("api_key"),
         )

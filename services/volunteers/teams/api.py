@@ -14,6 +14,7 @@ from services.volunteers.teams.operations import (
     create_team,
     join_team,
     leave_team,
+    step_down_and_leave,
 )
 from services.volunteers.teams.views import TeamView
 from shared.json_types import JsonDict
@@ -79,6 +80,13 @@ class TeamInput(Input):
     status = fields.String(validate=validate.OneOf(("dissolved", "active")))
 
 
+class LeaveArgs(Input):
+    step_down = fields.Boolean(
+        load_default=False,
+        metadata={"description": "Also stop leading the team. Only for the member herself."},
+    )
+
+
 def blueprint(context: Context) -> Blueprint:
     """Build the /teams blueprint."""
     routes = Blueprint("teams", __name__, url_prefix="/api/v1/teams")
@@ -131,14 +139,16 @@ def blueprint(context: Context) -> Blueprint:
     @allow("volunteer")
     @routes.response(204)
     def add_member(team_id: str, volunteer_id: str) -> None:
-        """Add a volunteer to a team that you manage or lead."""
+        """Add a volunteer to a team that you manage or lead. The volunteer is notified."""
         join_team(team_id, volunteer_id, actor=current(), context=context)
 
     @routes.delete("/<string:team_id>/members/<string:volunteer_id>")
     @allow("volunteer")
+    @routes.arguments(LeaveArgs(), location="query")
     @routes.response(204)
-    def remove_member(team_id: str, volunteer_id: str) -> None:
+    def remove_member(args: JsonDict, team_id: str, volunteer_id: str) -> None:
         """Remove a member, or leave the team yourself."""
-        leave_team(team_id, volunteer_id, actor=current(), context=context)
+        leave = step_down_and_leave if args["step_down"] else leave_team
+        leave(team_id, volunteer_id, actor=current(), context=context)
 
     return routes

@@ -1,6 +1,9 @@
-"""Create, edit, dissolve and restore teams, and add and remove their members."""
+"""Create, edit, dissolve and restore teams, and add and remove their members.
 
-from collections.abc import Sequence
+Whatever adds a member saves ``build_added_events`` in the same write or transaction.
+"""
+
+from collections.abc import Iterable, Sequence
 from dataclasses import dataclass
 from datetime import date, datetime
 
@@ -16,9 +19,11 @@ from services.volunteers.records.domain.types import Team, TeamChanges, Voluntee
 from services.volunteers.store import Store
 from services.volunteers.teams import domain as teams_domain
 from services.volunteers.teams.domain import MAX_LEADERS
+from shared.contracts.volunteers import TeamMemberAdded
 from shared.ids import command_id
 from shared.refusal import Invalid
-from shared.security.auth import Identity
+from shared.security.auth import Identity, OutOfScope
+from shared.storage.outbox import OutboxEntry, outbox_entry
 from shared.storage.repeats import is_retry
 
 
@@ -119,7 +124,30 @@ def _add_leaders_as_members(
         team_ids = _check_joining(team, person, actor)
         if team_ids != person["team_ids"]:
             changes: VolunteerChanges = {"team_ids": team_ids}
-            store.people.change(person, changes, told="teams", at=at, session=session)
+            events = build_added_events(team, [person], actor.volunteer_id, store, at)
+            store.people.change(
+                person, changes, told="teams", at=at, session=session, events=events
+            )
+
+
+def build_added_events(
+    team: Team, people: Iterable[Volunteer], actor_id: str, store: Store, at: datetime
+) -> list[OutboxEntry]:
+    """Build the events that notify new members, except one who adds herself.
+
+    The message about a merged duplicate goes to the kept profile, and follows an undo.
+    """
+    actor = store.people.find(actor_id)
+    actor_name = actor.get("name", "") if actor else ""
+    data = {"team_id": team["_id"], "team_name": team["name"], "added_by_name": actor_name}
+    events = []
+    for person in people:
+        holder_id = person.get("merged_into") or person["_id"]
+        origin = {} if holder_id == person["_id"] else {"merged_from": person["_id"]}
+        if holder_id != actor_id:
+            addressed = {**data, "volunteer_id": holder_id, **origin}
+            events.append(outbox_entry(TeamMemberAdded, holder_id, addressed, at=at))
+    return events
 
 
 def join_team(team_id: str, volunteer_id: str, *, actor: Identity, context: Context) -> Volunteer:
@@ -136,7 +164,9 @@ def join_team(team_id: str, volunteer_id: str, *, actor: Identity, context: Cont
         team_ids = _check_joining(team, person, actor)
         if adopted := adopt(person, [("team_ids", team_id)]):
             return context.store.people.change_silently(person, adopted)
-        return _save(person, team_ids, context)
+        at = context.clock()
+        events = build_added_events(team, [person], actor.volunteer_id, context.store, at)
+        return _save(person, team_ids, context, events=events)
 
     return retry_on_conflict(work)
 
@@ -150,7 +180,12 @@ def join_team_as_duplicate(
         team = context.store.teams.get(team_id, session)
         _check_actor(team, actor)
         duplicate = context.store.people.get(duplicate_id, session)
-        _check_joining(team, get_holder(duplicate, context.store, session), actor)
+        holder = get_holder(duplicate, context.store, session)
+        _check_joining(team, holder, actor)
+        if team_id not in holder["team_ids"]:
+            at = context.clock()
+            events = build_added_events(team, [duplicate], actor.volunteer_id, context.store, at)
+            context.store.teams.append_events(team_id, events, session)
         return give_to_duplicate(duplicate, ("team_ids", team_id), None, context, session)
 
     return context.store.transaction(work)
@@ -172,6 +207,30 @@ def leave_team(team_id: str, volunteer_id: str, *, actor: Identity, context: Con
     return retry_on_conflict(work)
 
 
+def step_down_and_leave(
+    team_id: str, volunteer_id: str, *, actor: Identity, context: Context
+) -> Volunteer:
+    """Leave a team that the actor may lead; nobody has to stay because she was made its leader.
+
+    Raises OutOfScope for anybody but the member herself, and for a leader what
+    ``require_powers`` raises.
+    """
+    if actor.volunteer_id != volunteer_id:
+        raise OutOfScope
+
+    def work(session: ClientSession) -> Volunteer:
+        teams = context.store.teams
+        team = teams.get(team_id, session)
+        if volunteer_id in team["leader_ids"]:
+            actor.require_powers()
+            others = [key for key in team["leader_ids"] if key != volunteer_id]
+            team = teams.change(team, {"leader_ids": others}, at=context.clock(), session=session)
+        person = context.store.people.get(volunteer_id, session)
+        return _save(person, teams_domain.leave(team, person), context, session=session)
+
+    return context.store.transaction(work)
+
+
 def _check_joining(team: Team, person: Volunteer, actor: Identity) -> list[str]:
     """Return the person's team ids after joining. Raises Outsider and the errors of ``join``."""
     in_charge = actor.reaches("organiser", person["organisation_path"])
@@ -184,11 +243,23 @@ def _check_actor(team: Team, actor: Identity) -> None:
         actor.must_reach("organiser", team["organisation_path"])
 
 
-def _save(person: Volunteer, team_ids: list[str], context: Context) -> Volunteer:
+def _save(
+    person: Volunteer,
+    team_ids: list[str],
+    context: Context,
+    *,
+    events: Sequence[OutboxEntry] = (),
+    session: ClientSession | None = None,
+) -> Volunteer:
     if team_ids == person["team_ids"]:
         return person
     return context.store.people.change(
-        person, {"team_ids": team_ids}, told="teams", at=context.clock()
+        person,
+        {"team_ids": team_ids},
+        told="teams",
+        at=context.clock(),
+        session=session,
+        events=events,
     )
 
 

@@ -28,6 +28,7 @@ from services.volunteers.teams.operations import (
     join_team,
     join_team_as_duplicate,
     leave_team,
+    step_down_and_leave,
 )
 from shared.pages import EditForm, Form, Pages, Undo, done, show, t
 from shared.pages.navigation import Link
@@ -43,11 +44,44 @@ class WhoPage(Input):
     who = Text(required=True, max=60)
 
 
+class TeamPage(Input):
+    """The form with which a volunteer leaves a team."""
+
+    team_id = Id(required=True)
+
+
 class MemberPage(Input):
     """The form that selects a volunteer by ID and sets whether they lead the team."""
 
     volunteer_id = Id(required=True)
     leads = fields.Boolean(load_default=False)
+
+
+def own_team_pages(context: Context) -> Pages:
+    """Build the /me/teams blueprint, where a volunteer sees her teams and leaves them."""
+    routes = Pages("own_teams", __name__, url_prefix="/me/teams")
+
+    @routes.route("", methods=["GET", "POST"])
+    @allow("volunteer")
+    def show_own_teams() -> Response:
+        caller, form = current(), Form()
+
+        def leave() -> Volunteer:
+            team_id = form.load(TeamPage())["team_id"]
+            return step_down_and_leave(team_id, caller.volunteer_id, actor=caller, context=context)
+
+        if form.sent and form.attempt(leave):
+            return done("/me/teams", "您已退出服务队。", "You have left the team.")
+        return show(
+            "teams/own_teams.html",
+            title=t("我的服务队", "My teams"),
+            status=form.status,
+            back=("/me", t("我的资料", "My profile")),
+            form=form,
+            teams=teams_views.list_own_teams(caller.volunteer_id, context.store),
+        )
+
+    return routes
 
 
 def team_pages(context: Context) -> Pages:

@@ -25,7 +25,7 @@ from shared.contracts.volunteers import TeamChanged
 from shared.refusal import NotFound
 from shared.storage import paging
 from shared.storage.mongo import Db
-from shared.storage.outbox import outbox_entry, outbox_index
+from shared.storage.outbox import OutboxEntry, outbox_entry, outbox_index
 
 COLLECTION = "teams"
 INDEXES = [
@@ -65,6 +65,11 @@ class Teams:
     def find(self, team_id: str, session: ClientSession | None = None) -> Team | None:
         """Return the team without its outbox, or None."""
         return self.collection.find_one({"_id": team_id}, WITHOUT_OUTBOX, session=session)
+
+    def find_active(self, ids: Iterable[str]) -> list[Team]:
+        """Return those of the teams that are not dissolved, by name."""
+        query = {"_id": {"$in": list(ids)}, "status": "active"}
+        return list(self.collection.find(query, WITHOUT_OUTBOX).sort("name"))
 
     def led_by(self, volunteer_id: str, session: ClientSession | None = None) -> list[Team]:
         """Return the teams that a volunteer leads."""
@@ -127,6 +132,14 @@ class Teams:
             self.collection.insert_one(with_event(record, event), session=session)
         except DuplicateKeyError:
             raise TeamExists(field="name") from None
+
+    def append_events(
+        self, team_id: str, events: Sequence[OutboxEntry], session: ClientSession
+    ) -> None:
+        """Publish events about the team's members with the caller's transaction."""
+        if events:
+            update = {"$push": {"outbox": {"$each": list(events)}}}
+            self.collection.update_one({"_id": team_id}, update, session=session)
 
     def change(
         self,

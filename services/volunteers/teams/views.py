@@ -32,6 +32,30 @@ def serialise_team(team: Team) -> TeamView:
     }
 
 
+class OwnTeam(TypedDict):
+    """A team as its member sees it."""
+
+    team_id: str
+    name: str
+    leader_names: list[str]
+    is_leader: bool
+
+
+def list_own_teams(volunteer_id: str, store: Store) -> list[OwnTeam]:
+    """Return the active teams of which the volunteer is a member."""
+    teams = store.teams.find_active(store.people.get(volunteer_id)["team_ids"])
+    names = store.people.names(key for team in teams for key in team["leader_ids"])
+    return [
+        {
+            "team_id": team["_id"],
+            "name": team["name"],
+            "leader_names": [names[key] for key in team["leader_ids"] if key in names],
+            "is_leader": volunteer_id in team["leader_ids"],
+        }
+        for team in teams
+    ]
+
+
 def list_teams(
     store: Store,
     *,

@@ -15,6 +15,7 @@ import pytest
 from services.volunteers.organisations.operations import move_changes
 from shared.imports.choices import Choices
 from shared.storage.mongo import Document
+from shared.storage.outbox import unpack_events
 from shared.tables import write_xlsx
 from tests.contexts import make_context
 from tests.integration.imports.conftest import ImportClient
@@ -139,6 +140,21 @@ def test_later_lists_complete_the_people_of_a_team_list(volunteers: ImportClient
     assert zhao["by_name_only"]
     assert counts(load(volunteers, team_list, kind="teams")) == ("done", 0, 2, 0)
     assert counts(load(volunteers, details, CONSENT)) == ("done", 0, 2, 0)
+
+
+def test_every_list_notifies_its_new_team_members_once(volunteers: ImportClient) -> None:
+    load(volunteers, numbered(ROWS), CONSENT, CREATE, OTHER)
+    for _ in range(2):
+        load(volunteers, "队名,队长,队员\n巡逻队,李梅,赵兰、孙红\n", "添加为", kind="teams")
+        load(volunteers, numbered(["李梅,,1965,,和平村,助老队,"]), CONSENT, SAME)
+    events = unpack_events(entry for team in teams(volunteers).values() for entry in team["outbox"])
+    notified = [
+        (event["data"]["volunteer_id"], event["data"]["team_id"])
+        for event in events
+        if event["type"] == "volunteers.team_member_added"
+    ]
+    members = [(row["_id"], key) for row in people(volunteers) for key in row["team_ids"]]
+    assert (sorted(notified), len(members)) == (sorted(members), 7)
 
 
 def test_a_team_list_can_leave_its_unknown_people_out(volunteers: ImportClient) -> None:

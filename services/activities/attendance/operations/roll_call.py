@@ -7,7 +7,7 @@ Only the last action can be undone. A check-in has published no event, so it is 
 a check-out, the interval is voided and the check-in reopened at its original time. A later
 automatic check-out is capped at the undone one's time, so undoing never adds minutes.
 
-A search for a walk-in is recorded in the access log.
+A search for a walk-in is recorded in the access log, and in those of the people found.
 """
 
 from collections.abc import Sequence
@@ -19,7 +19,6 @@ from pymongo.client_session import ClientSession
 
 from services.activities.attendance.domain.check_in_rules import (
     CheckInRules,
-    NotSignedUp,
     shares_a_day,
 )
 from services.activities.attendance.domain.records import CheckInView
@@ -47,7 +46,6 @@ from services.activities.context import Context
 from services.activities.programme.domain.records import Activity, required
 from services.activities.programme.operations.permissions import (
     get_managed_activity_by_shift,
-    require_activity_manager,
 )
 from services.activities.sign_ups.domain import rules
 from services.activities.sign_ups.domain.intervals import (
@@ -60,6 +58,7 @@ from services.activities.sign_ups.domain.intervals import (
 from services.activities.sign_ups.domain.records import SignUp
 from services.activities.sign_ups.domain.roster_rows import format_phone
 from services.activities.sign_ups.operations.sign_up import SignUpRequest, sign_up
+from services.activities.sign_ups.operations.whereabouts import get_managed_sign_up, log_look_up
 from services.activities.store import Store
 from shared.contracts.activities import AttendanceRecorded
 from shared.ids import id_from, new_id
@@ -283,13 +282,17 @@ def _sign_up_walk_in(
         shift_id=shift_id,
         volunteer_id=volunteer_id,
         role_id=call.role_id,
-        signed_up_by=by.volunteer_id,
+        organiser=by,
         walk_in=True,
         over_places=call.over_places,
         came_at=call.came_at,
-        key_name=by.key_name,
     )
-    sign_up(message, context=context)
+    try:
+        sign_up(message, context=context)
+    except rules.TimesOverlap:  # the caller learns that the volunteer is not free
+        activity = get_managed_activity_by_shift(shift_id, by, context.store)
+        log_search(shift_id, "", [volunteer_id], activity, by, context)
+        raise
 
 
 @dataclass(frozen=True, slots=True)
@@ -303,14 +306,10 @@ class UndoCall:
 def undo_call(message: UndoCall, *, context: Context) -> SignUp:
     """Undo the last action and return the sign-up as it was before the undo.
 
-    Raises NotSignedUp, OutOfScope, OwnAttendance, NothingToUndo, Changed.
+    Raises NoSuchSignUp, OutOfScope, OwnAttendance, NothingToUndo, Changed.
     """
     now, recorder = context.clock(), message.by.volunteer_id
-    row = context.store.sign_ups.get(message.sign_up_id)
-    activity = context.store.activities.get(row["activity_id"]) if row else None
-    if not row or not activity:
-        raise NotSignedUp()
-    require_activity_manager(message.by, activity)
+    row, _ = get_managed_sign_up(message.sign_up_id, message.by, context)
     check_not_own_attendance(recorder, row["volunteer_id"])
     if is_retry(row):
         return row
@@ -377,7 +376,7 @@ def find_walk_in(
     )
     ids = {person["_id"]: id_from(shift_id, person["_id"]) for person in people}
     rows = context.store.attendance.get_many_in_shift(shift_id, ids.values())
-    log_search(shift_id, query, len(people), activity, identity, context)
+    log_search(shift_id, query, list(ids), activity, identity, context)
     return [_serialise_match(person, rows.get(ids[person["_id"]])) for person in people]
 
 
@@ -395,25 +394,14 @@ def _serialise_match(person: Document, row: SignUp | None) -> WalkInMatch:
 def log_search(
     shift_id: str,
     query: str,
-    result_count: int,
+    volunteer_ids: Sequence[str],
     activity: Activity,
     identity: Identity,
     context: Context,
 ) -> None:
-    """Write an access-log entry. Call this before returning the results."""
-    context.store.access_log.append(
-        identity.volunteer_id,
-        context.clock(),
-        {
-            "number": identity.number,
-            "scope": activity["organisation_path"],
-            "filter": {"shift_id": shift_id, "text": redact(query)},
-            "form": "walk_in",
-            "rows": result_count,
-            "whole_phones": 0,
-            **({"api_key": identity.key_name} if identity.key else {}),
-        },
-    )
+    """Log a search for people to add to a shift. Call this before returning the results."""
+    filters = {"shift_id": shift_id, "text": redact(query)}
+    log_look_up(volunteer_ids, "walk_in", filters, activity, identity, context)
 
 
 def _phone_variants(text: str) -> list[str]:

@@ -32,7 +32,7 @@ def export_learners(activity_id: str, by: Identity, language: str, *, context: C
     Raises NoSuchRoster, OutOfScope.
     """
     criteria = Criteria(activity_id=activity_id, statuses=_ENROLLED_STATUSES)
-    access, label_index = authorise_roster(criteria, by, store=context.store), int(language == "en")
+    access, label_index = authorise_roster(criteria, by, context=context), int(language == "en")
     rows: dict[str, SignUp] = {}
     for row in context.store.learners.list_sign_ups(activity_id):
         if row["status"] in _ENROLLED_STATUSES:

@@ -12,9 +12,7 @@ from pymongo.client_session import ClientSession
 from services.activities.context import Context
 from services.activities.courses.domain import has_missed_lesson
 from services.activities.programme.domain import courses
-from services.activities.programme.domain.not_found import NoSuchSignUp
 from services.activities.programme.domain.records import Activity
-from services.activities.programme.operations.permissions import require_activity_manager
 from services.activities.sign_ups.domain import (
     edit_effects,
     eligibility,
@@ -42,6 +40,7 @@ from services.activities.sign_ups.operations.placement import (
 )
 from services.activities.sign_ups.operations.sign_up import EVENTS
 from services.activities.sign_ups.operations.waitlist import placement_event_data
+from services.activities.sign_ups.operations.whereabouts import get_managed_sign_up
 from services.activities.sign_ups.store.bookings import Bookings
 from services.activities.sign_ups.store.sign_ups import Change
 from shared.contracts.activities import AttendanceRecorded
@@ -181,10 +180,7 @@ def get_absent_sign_up(sign_up_id: str, by: Identity, *, context: Context) -> Si
 
     Raises NoSuchSignUp, OutOfScope, NotAbsent.
     """
-    row = context.store.sign_ups.get(sign_up_id)
-    if row is None:
-        raise NoSuchSignUp()
-    require_activity_manager(by, context.store.activities.require(row["activity_id"]))
+    row, _ = get_managed_sign_up(sign_up_id, by, context)
     if not (is_retry(row) or has_missed_lesson(row, context.clock())):
         raise NotAbsent()
     return row

@@ -70,7 +70,7 @@ def prepare_roster(shift_id: str, identity: Identity, *, context: Context) -> Of
     check_status(activity, "published", "ended")
     shift = find_shift(activity, shift_id)
     criteria = Criteria(shift_id=shift_id, statuses=_STATUSES)
-    access = authorise_roster(criteria, identity, store=context.store)
+    access = authorise_roster(criteria, identity, context=context)
     rows = context.store.on_site.list_for_offline(shift_id, _STATUSES, MAX_ROSTER_SIZE)
     log_roster_access(criteria, access, identity, "offline", len(rows), 0, context)
     download = RosterDownload(shift_id, identity.volunteer_id, now)

@@ -13,12 +13,14 @@ from services.activities.programme.domain.records import Activity
 from services.activities.programme.operations import series
 from services.activities.programme.operations.permissions import get_activity_in_scope
 from services.activities.publishing.operations.editing import ChangeActivity, validate_edit
-from services.activities.replicas.domain import VolunteerReplica
+from services.activities.replicas.domain import BusyTime, VolunteerReplica
 from services.activities.settings import ActivitySettings
 from services.activities.sign_ups.domain import edit_effects, payloads, rules
 from services.activities.sign_ups.domain.records import SignUp, SignUpChanges
 from services.activities.sign_ups.operations.requirements import load_requirements
+from services.activities.sign_ups.operations.whereabouts import can_see_clash, log_look_up
 from shared.refusal import Refusal
+from shared.security.auth import Identity
 from shared.storage.repeats import is_retry
 
 _MAX_LISTED = 50
@@ -35,7 +37,10 @@ class Affected:
 
 
 class Overlap(TypedDict):
-    """A volunteer whom the edit would double-book, with the other activity's title and times."""
+    """A volunteer whom the edit would double-book, with the other activity's title and times.
+
+    If the caller may not see that shift, the title is empty and the times are the edited shift's.
+    """
 
     sign_up_id: str
     name: str
@@ -65,8 +70,8 @@ def preview_activity_edit(
 ) -> Effects:
     """Return who would be notified, become ineligible or be double-booked.
 
-    Nothing is written. Raises the errors of change_activity, except those specific to published
-    activities.
+    Nothing is written but an access-log entry for those who would be double-booked. Raises the
+    errors of change_activity, except those specific to published activities.
     """
     old = get_activity_in_scope(message.activity_id, message.by, context.store)
     if is_retry(old):
@@ -79,7 +84,10 @@ def preview_activity_edit(
             message.by.must_reach("organiser", week["organisation_path"])
             weeks.append(validate_edit(week, change, context))
     effects = [effect for week in weeks for effect in _effects_on(week, context)]
-    overlaps = [overlap for _, _, overlap in effects if overlap]
+    clashes = [(row, clash) for row, _, clash in effects if clash]
+    if ids := {row["volunteer_id"] for row, _ in clashes}:
+        filters = {"activity_id": old["_id"], "list": "clashes"}
+        log_look_up(ids, "page", filters, old, message.by, context)
     people: dict[str, Affected] = {}
     for row, unmet, _ in sorted(effects, key=lambda effect: (not effect[1], effect[0]["start"])):
         affected = Affected(row["_id"], row["name"], row["start"], unmet)
@@ -88,14 +96,14 @@ def preview_activity_edit(
         people=len(people),
         ineligible=sum(bool(person.unmet) for person in people.values()),
         affected=[*people.values()][:_MAX_LISTED],
-        overlapping=len(overlaps),
-        named=overlaps[:_MAX_LISTED],
+        overlapping=len(clashes),
+        named=[_describe(row, clash, message.by, context) for row, clash in clashes[:_MAX_LISTED]],
     )
 
 
 def _effects_on(
     new: Activity, context: Context
-) -> Iterator[tuple[SignUp, list[str], Overlap | None]]:
+) -> Iterator[tuple[SignUp, list[str], BusyTime | None]]:
     """Yield each affected sign-up with its newly unmet requirements and its new overlap."""
     rows = list(context.store.sign_up_sync.list_live(new["_id"]))
     people = context.store.people.get_many({row["volunteer_id"] for row in rows})
@@ -133,18 +141,21 @@ def _fields_after_edit(row: SignUp, new: Activity, settings: ActivitySettings) -
 
 def _new_overlap(
     row: SignUp, target: SignUpChanges, new: Activity, people: Mapping[str, VolunteerReplica]
-) -> Overlap | None:
+) -> BusyTime | None:
     person = people.get(row["volunteer_id"])
     if row["status"] != "accepted" or person is None:
         return None
     busy = edit_effects.reschedule_busy_times(person["busy"], new)
     other = rules.find_clash(busy, {**row, **target})
-    if other is None or rules.find_clash(person["busy"], row):
-        return None
+    return None if rules.find_clash(person["busy"], row) else other
+
+
+def _describe(row: SignUp, clash: BusyTime, caller: Identity, context: Context) -> Overlap:
+    is_visible = can_see_clash(caller, row["volunteer_id"], clash, context)
     return {
         "sign_up_id": row["_id"],
         "name": row["name"],
-        "activity_title": other["title"],
-        "start": other["start"],
-        "end": other["end"],
+        "activity_title": clash["title"] if is_visible else "",
+        "start": clash["start"] if is_visible else row["start"],
+        "end": clash["end"] if is_visible else row["end"],
     }

@@ -8,6 +8,7 @@ scope     str, path of the organisation that owns the roster
 filter    {parameter: text}, the filters applied
 form      page | csv | xlsx | paper | offline | walk_in | emergency | kiosk_code | new_kiosk_code
 rows      int, rows displayed; ``whole_phones`` of them had an unmasked phone number
+outbox    the event that enters a look-up in the volunteers' own access logs
 """
 
 from datetime import datetime
@@ -18,12 +19,14 @@ from pymongo import ASCENDING, DESCENDING, IndexModel
 from shared.storage.audit import RETENTION_SECONDS, AuditLog
 from shared.storage.expiry import ExpiryIndex
 from shared.storage.mongo import Db, Document
+from shared.storage.outbox import outbox_index
 
 COLLECTION = "looks"
 INDEXES = [
     ExpiryIndex("at", RETENTION_SECONDS),
     IndexModel([("by", ASCENDING), ("_id", DESCENDING)]),
     IndexModel("scope", name="moves"),
+    outbox_index(),
     IndexModel(
         [("filter.shift_id", ASCENDING), ("_id", ASCENDING)],
         name="printed",

@@ -5,13 +5,15 @@ and for name within an organisation, so later pages cost the same as the first.
 """
 
 from collections.abc import Iterator
+from datetime import datetime
 from typing import Any, cast
 
 from pymongo import ASCENDING, DESCENDING, IndexModel
 
 from services.activities.sign_ups.domain.records import SignUp
 from services.activities.sign_ups.store.count_cache import LIVE_COUNTS_TTL, CountCache
-from services.activities.sign_ups.store.roster_query import RosterQuery
+from services.activities.sign_ups.store.roster_query import RosterQuery, finished_condition
+from services.activities.sign_ups.store.sign_ups import LONGEST_SHIFT
 from shared.storage.mongo import Db, Document
 from shared.time.clock import Clock, system_clock
 
@@ -95,6 +97,12 @@ class Rosters:
         fields, direction = parse_sort(sort)
         cursor = self._rows.find(query.filter(), {"outbox": 0}, batch_size=1000)
         yield from cast(Iterator[SignUp], cursor.sort([(field, direction) for field in fields]))
+
+    def list_unfinished(self, query: RosterQuery, now: datetime) -> list[SignUp]:
+        """Return the volunteer and activity of each matching row that has not finished."""
+        recent = {"start": {"$gt": now - 2 * LONGEST_SHIFT}, "$nor": [finished_condition(now)]}
+        rows = self._rows.find({"$and": [query.filter(), recent]}, ["volunteer_id", "activity_id"])
+        return cast(list[SignUp], list(rows.max_time_ms(_TIMEOUT_MS).hint(query.index("start"))))
 
     def count(self, query: RosterQuery, limit: int) -> int:
         """Count the matching rows, stopping at ``limit``."""

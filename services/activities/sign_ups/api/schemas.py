@@ -180,7 +180,8 @@ class OverlapAnswer(Schema):
 
 class SignUpAnswer(Schema):
     """A sign-up. ``position`` is the waitlist position, from 1. ``withdraw_until`` is null after
-    the cancellation deadline. ``overlaps`` is null unless rescheduling caused a clash.
+    the cancellation deadline. ``overlaps`` is null unless rescheduling caused a clash with a shift
+    that you may see.
     """
 
     sign_up_id = fields.String(required=True)

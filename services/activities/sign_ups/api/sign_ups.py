@@ -26,6 +26,7 @@ from services.activities.sign_ups.operations.emergency_contacts import list_emer
 from services.activities.sign_ups.operations.form import list_children, save_form, save_responses
 from services.activities.sign_ups.operations.moves import MoveSignUp, move_sign_up
 from services.activities.sign_ups.operations.sign_up import sign_up
+from services.activities.sign_ups.operations.whereabouts import can_see_clash, get_visible_sign_up
 from services.activities.sign_ups.operations.withdrawal import Withdraw, withdraw
 from services.activities.sign_ups.views import get_own_sign_up
 from shared.json_types import JsonDict
@@ -65,10 +66,8 @@ def sign_up_blueprint(context: Context) -> Blueprint:
     @allow("volunteer")
     @routes.response(200, SignUpAnswer())
     def get_sign_up(sign_up_id: str) -> sign_ups_views.SignUpView:
-        """Get a sign-up, as its volunteer or organiser."""
-        return sign_ups_views.get_sign_up_view(
-            sign_up_id, current(), context=context, now=context.clock()
-        )
+        """Get a sign-up, as its volunteer, her guardian or coordinator, or its organiser."""
+        return _serialise_for_caller(get_visible_sign_up(sign_up_id, current(), context), context)
 
     @routes.post("/sign-ups/<string:sign_up_id>/withdraw")
     @allow("volunteer", provisional=True)
@@ -83,7 +82,7 @@ def sign_up_blueprint(context: Context) -> Blueprint:
         """
         message = Withdraw(sign_up_id, current(), body["reason"])
         row = withdraw(message, context=context)
-        return sign_ups_views.serialise_sign_up(row, context=context, now=context.clock())
+        return _serialise_for_caller(row, context)
 
     # The routes below require only sign-in, as a person in charge may have no role.
     @routes.post("/sign-ups/<string:sign_up_id>/accept")
@@ -93,7 +92,7 @@ def sign_up_blueprint(context: Context) -> Blueprint:
         """Accept an application."""
         message = Accept(sign_up_id, current())
         row = accept(message, context=context)
-        return sign_ups_views.serialise_sign_up(row, context=context, now=context.clock())
+        return _serialise_for_caller(row, context)
 
     @routes.post("/sign-ups/<string:sign_up_id>/decline")
     @allow("volunteer")
@@ -106,7 +105,7 @@ def sign_up_blueprint(context: Context) -> Blueprint:
         """
         message = Decline(sign_up_id, current(), body["reason"], body["again"])
         row = decline(message, context=context)
-        return sign_ups_views.serialise_sign_up(row, context=context, now=context.clock())
+        return _serialise_for_caller(row, context)
 
     @routes.post("/sign-ups/<string:sign_up_id>/move")
     @allow("volunteer")
@@ -119,9 +118,18 @@ def sign_up_blueprint(context: Context) -> Blueprint:
         """
         message = MoveSignUp(sign_up_id, current(), **body)
         row = move_sign_up(message, context=context)
-        return sign_ups_views.serialise_sign_up(row, context=context, now=context.clock())
+        return _serialise_for_caller(row, context)
 
     return routes
+
+
+def _serialise_for_caller(row: SignUp, context: Context) -> sign_ups_views.SignUpView:
+    """Serialise a sign-up that may be someone else's, without a clash hidden from the caller."""
+    view = sign_ups_views.serialise_sign_up(row, context=context, now=context.clock())
+    clash = view["overlaps"]
+    if clash and not can_see_clash(current(), row["volunteer_id"], clash, context):
+        return {**view, "overlaps": None}
+    return view
 
 
 class ChildResponse(Schema):

@@ -77,10 +77,14 @@ class TimesOverlap(Conflict):
 
     zh = "时间与已报名的“{title}”（{start}至{end}）重叠。"
     en = "This shift clashes with an existing sign-up for “{title}” ({start} to {end})."
-    for_key = (
-        "该志愿者同一时间已报名其他场次。",
-        "This volunteer has another shift at the same time.",
-    )
+
+
+class NotFree(TimesOverlap):
+    """Raised instead of TimesOverlap for a caller who may not see the other shift."""
+
+    problem_type = TimesOverlap.problem_type
+    zh = "该志愿者同一时间已报名其他场次。"
+    en = "This volunteer has another shift at the same time."
 
 
 def find_clash(busy: Sequence[BusyTime], row: SignUp) -> BusyTime | None:
@@ -178,17 +182,28 @@ def check_application(row: SignUp) -> None:
         raise NotAnApplication()
 
 
+def was_added_by_organiser(row: SignUp) -> bool:
+    """Return whether an organiser, not the volunteer or her guardian, put her on this shift."""
+    family = (row.get("guardian_id"), row.get("guardian_origin"), row.get("answered_by"))
+    merged = (original["origin"] for original in row.get("originals", ()))
+    own = (row.get("volunteer_id"), row.get("merged_from"), *merged)
+    return "signed_up_by" in row and row["signed_up_by"] not in (*own, *family)
+
+
 def withdraw_until(
     activity: Activity, row: SignUp, grace: timedelta, busy: Sequence[BusyTime] = ()
 ) -> datetime | None:
     """Return the sign-up's cancellation deadline, or None if it cannot be cancelled.
 
-    Pending, waitlisted and clashing sign-ups can be cancelled until the shift starts. A volunteer
-    who was accepted or rescheduled late has ``grace`` to cancel, up to the start.
+    Pending, waitlisted and clashing sign-ups can be cancelled until the shift starts. So can one
+    that an organiser made, or until the shift ends if it had started by then. A volunteer who was
+    accepted or rescheduled late has ``grace`` to cancel, up to the start.
     """
     if not may_be_released(row):
         return None
     start: datetime = row["start"]
+    if was_added_by_organiser(row):
+        return start if row["signed_up_at"] < start else row["end"]
     if row["status"] != "accepted" or find_clash(busy, row):
         return start
     minutes = row.get("withdrawal_minutes", activity["withdrawal_minutes"])

@@ -1,9 +1,9 @@
 """Let an organiser accept, decline or withdraw sign-ups, one or several at a time."""
 
-from collections.abc import Collection, Iterator, Sequence
+from collections.abc import Callable, Collection, Iterator, Sequence
 from contextlib import contextmanager
 from dataclasses import dataclass
-from datetime import tzinfo
+from functools import partial
 from typing import Any
 
 from pymongo.client_session import ClientSession
@@ -16,8 +16,9 @@ from services.activities.programme.domain.records import Activity
 from services.activities.programme.domain.role_credits import TRAINING, get_credit_type
 from services.activities.programme.operations.permissions import (
     organiser_attribution,
-    require_activity_manager,
+    require_managed_activity,
 )
+from services.activities.replicas.domain import BusyTime
 from services.activities.sign_ups.domain import eligibility, enrolment, families, rules, stand_ins
 from services.activities.sign_ups.domain.intervals import key_used
 from services.activities.sign_ups.domain.records import Decision, SignUp, SignUpChanges
@@ -28,6 +29,7 @@ from services.activities.sign_ups.operations.handovers import find_giver, hand_o
 from services.activities.sign_ups.operations.requirements import load_requirements
 from services.activities.sign_ups.operations.transaction import TransactionContext
 from services.activities.sign_ups.operations.waitlist import placement_event_data
+from services.activities.sign_ups.operations.whereabouts import get_managed_sign_up, reserve_time
 from services.activities.sign_ups.operations.withdrawal import Withdraw, release, withdraw
 from services.activities.sign_ups.store.bookings import Bookings
 from services.activities.sign_ups.store.sign_ups import Change
@@ -42,6 +44,7 @@ from shared.storage.repeats import is_retry
 
 VERDICTS = ("accept", "decline", "withdraw")
 _OUTCOMES = {"accepted": ("已录取", "Accepted"), "declined": ("未录取", "Declined")}
+_ReserveTime = Callable[[Sequence[BusyTime], SignUp], list[BusyTime]]
 
 
 @dataclass(frozen=True, slots=True)
@@ -84,7 +87,7 @@ def accept(message: Accept, *, context: Context) -> SignUp:
 
     def work(session: ClientSession) -> SignUp:
         transaction = TransactionContext(context.store, context.settings, context.clock(), session)
-        row, activity = _get_managed_sign_up(message, context.store, session)
+        row, activity = get_managed_sign_up(message.sign_up_id, message.by, context, session)
         if is_retry(row):
             return row
         with _naming_earlier_decision(row, context):
@@ -94,10 +97,11 @@ def accept(message: Accept, *, context: Context) -> SignUp:
             rules.check_application(row)
         family = context.store.sign_ups.list_family(row, session)
         together = {member["volunteer_id"] for member in family}
-        _accept_relatives(family[1:], together, activity, transaction, context.zone)
+        reserve = partial(reserve_time, organiser=message.by, context=context)
+        _accept_relatives(family[1:], together, activity, transaction, reserve)
         others = _other_lessons(row, activity, transaction)
-        lessons = 1 + _accept_other_lessons(row, others, activity, transaction, context.zone)
-        accepted = _accept(row, activity, lessons, transaction, context.zone, together)
+        lessons = 1 + _accept_other_lessons(row, others, activity, transaction, reserve)
+        accepted = _accept(row, activity, lessons, transaction, reserve, together)
         _record_decision([*family, *others], "accepted", message.by, transaction)
         return accepted
 
@@ -109,13 +113,13 @@ def _accept_relatives(
     together: Collection[str],
     activity: Activity,
     transaction: TransactionContext,
-    zone: tzinfo,
+    reserve: _ReserveTime,
 ) -> None:
     """Accept the rest of the family. Raises ShiftFull, MemberRefused."""
     for member in relatives:
         try:
             rules.check_application(member)
-            _accept(member, activity, 1, transaction, zone, together)
+            _accept(member, activity, 1, transaction, reserve, together)
         except (Changed, rules.ShiftFull):
             raise
         except Refusal as refusal:
@@ -127,13 +131,13 @@ def _accept_other_lessons(
     others: Sequence[SignUp],
     activity: Activity,
     transaction: TransactionContext,
-    zone: tzinfo,
+    reserve: _ReserveTime,
 ) -> int:
     """Return how many were accepted. Raise a lesson's refusal if too few are left to pass."""
     refusals = []
     for other in others:
         try:
-            _accept(other, activity, 0, transaction, zone)
+            _accept(other, activity, 0, transaction, reserve)
         except Changed:
             raise
         except Refusal as refusal:  # this lesson stays an application
@@ -154,7 +158,7 @@ def _accept(
     activity: Activity,
     lessons: int,
     transaction: TransactionContext,
-    zone: tzinfo,
+    reserve: _ReserveTime,
     together: Collection[str] = (),
 ) -> SignUp:
     """Accept one sign-up. Its notification covers ``lessons`` lessons; 0 sends none."""
@@ -166,7 +170,7 @@ def _accept(
     load_requirements(activity, transaction).check(person, row)
     marks = _relieve_giver(row, activity, transaction)
     guardian = require_guardian(row, "accepted", Bookings(store, session), together)
-    busy = rules.reserve_busy_time(person["busy"], row, now, zone)
+    busy = reserve(person["busy"], row)
     place_id = records.counter_id(row["shift_id"], row["role_id"])
     decrement = {"applied": -1} if row["status"] == "applied" else {}
     if not store.places.take(place_id, session, **decrement):
@@ -212,7 +216,7 @@ def decline(message: Decline, *, context: Context) -> SignUp:
 
     def work(session: ClientSession) -> SignUp:
         transaction = TransactionContext(context.store, context.settings, context.clock(), session)
-        row, activity = _get_managed_sign_up(message, context.store, session)
+        row, activity = get_managed_sign_up(message.sign_up_id, message.by, context, session)
         if is_retry(row):
             return row
         with _naming_earlier_decision(row, context):
@@ -302,18 +306,6 @@ def _is_application(row: SignUp) -> bool:
     return row["status"] == "applied" or is_declined
 
 
-def _get_managed_sign_up(
-    message: Accept | Decline, store: Store, session: ClientSession
-) -> tuple[SignUp, Activity]:
-    """Return the sign-up and its activity, if the caller manages it."""
-    row = store.sign_ups.get(message.sign_up_id, session)
-    if row is None:
-        raise NoSuchSignUp()
-    activity = store.activities.require(row["activity_id"], session)
-    require_activity_manager(message.by, activity)
-    return row, activity
-
-
 @dataclass(frozen=True, slots=True)
 class DecideSeveral:
     """A bulk decision; ``verdict`` is one of VERDICTS.
@@ -335,9 +327,10 @@ def decide_several(
 ) -> tuple[int, list[tuple[str, Refusal]]]:
     """Decide the sign-ups, oldest first; return the success count and (name, error) per failure.
 
-    One failure does not stop the rest. Raises NoSuchSignUp, before deciding any, if a sign-up is
-    not in this activity.
+    One failure does not stop the rest. Raises NoSuchActivity, OutOfScope and, before deciding any,
+    NoSuchSignUp if a sign-up is not in this activity.
     """
+    require_managed_activity(message.activity_id, message.by, store=context.store)
     rows = [
         _get_sign_up(key, message.activity_id, context.store)
         for key in dict.fromkeys(message.sign_up_ids)

@@ -29,7 +29,7 @@ def list_emergency_contacts(activity_id: str, by: Identity, *, context: Context)
     if activity["person_in_charge_id"] != by.volunteer_id:
         raise NotInCharge()
     criteria = Criteria(activity_id=activity_id)
-    access = authorise_roster(criteria, by, store=context.store)
+    access = authorise_roster(criteria, by, context=context)
     cutoff = context.clock() - CONTACT_RETENTION
     rows: list[SignUp] = [
         {**row, "emergency_contact": contact}

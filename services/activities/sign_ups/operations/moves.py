@@ -13,11 +13,10 @@ from pymongo.client_session import ClientSession
 from services.activities.context import Context
 from services.activities.programme.domain import records, role_credits
 from services.activities.programme.domain.lifecycle import find_shift
-from services.activities.programme.domain.not_found import NoSuchShift, NoSuchSignUp
+from services.activities.programme.domain.not_found import NoSuchShift
 from services.activities.programme.domain.records import Activity, Role, Shift
 from services.activities.programme.operations.permissions import (
     organiser_attribution,
-    require_activity_manager,
 )
 from services.activities.sign_ups.domain import eligibility, families, originals, rules
 from services.activities.sign_ups.domain.intervals import (
@@ -38,6 +37,7 @@ from services.activities.sign_ups.operations.placement import build_sign_up, car
 from services.activities.sign_ups.operations.requirements import load_requirements
 from services.activities.sign_ups.operations.transaction import TransactionContext
 from services.activities.sign_ups.operations.waitlist import placement_event_data, promote_next
+from services.activities.sign_ups.operations.whereabouts import get_managed_sign_up, reserve_time
 from services.activities.sign_ups.operations.withdrawal import list_party, release
 from services.activities.sign_ups.store.bookings import Bookings
 from services.activities.sign_ups.store.sign_ups import Change
@@ -83,11 +83,7 @@ def move_sign_up(message: MoveSignUp, *, context: Context) -> SignUp:
 
     def work(session: ClientSession) -> SignUp:
         transaction = TransactionContext(context.store, context.settings, context.clock(), session)
-        row = context.store.sign_ups.get(message.sign_up_id, session)
-        if row is None:
-            raise NoSuchSignUp()
-        activity = context.store.activities.require(row["activity_id"], session)
-        require_activity_manager(message.by, activity)
+        row, activity = get_managed_sign_up(message.sign_up_id, message.by, context, session)
         shift_id = message.shift_id or row["shift_id"]
         target_row = context.store.sign_ups.get(id_from(shift_id, row["volunteer_id"]), session)
         if target_row and is_retry(target_row):
@@ -102,7 +98,7 @@ def move_sign_up(message: MoveSignUp, *, context: Context) -> SignUp:
         if any(map(families.is_guardian, family)):
             families.check_not_course(role)
         moved = {
-            member["_id"]: _move_one(member, shift, role, activity, message, transaction)
+            member["_id"]: _move_one(member, shift, role, activity, message, transaction, context)
             for member in sorted(family, key=families.needs_guardian)  # the guardian first
         }
         if shift_id != row["shift_id"]:
@@ -123,6 +119,7 @@ def _move_one(
     activity: Activity,
     message: MoveSignUp,
     transaction: TransactionContext,
+    context: Context,
 ) -> SignUp:
     store, session, shift_id = transaction.store, transaction.session, shift["shift_id"]
     place_id = records.counter_id(shift_id, role["role_id"])
@@ -132,7 +129,7 @@ def _move_one(
     if shift_id == row["shift_id"]:
         return _move_to_role(row, role, activity, message, transaction)
     target_row = store.sign_ups.get(id_from(shift_id, row["volunteer_id"]), session)
-    return _move_to_shift(row, target_row, shift, role, activity, message, transaction)
+    return _move_to_shift(row, target_row, shift, role, activity, message, transaction, context)
 
 
 def _resolve_target(
@@ -196,6 +193,7 @@ def _move_to_shift(
     activity: Activity,
     message: MoveSignUp,
     transaction: TransactionContext,
+    context: Context,
 ) -> SignUp:
     store, session, now = transaction.store, transaction.session, transaction.now
     organiser_id = message.by.volunteer_id
@@ -221,9 +219,7 @@ def _move_to_shift(
                 "open": new_check_in(new_id(), now, _CHECK_IN_METHOD, organiser_id),
                 "first_in_at": _first_check_in(old, now),
             }
-    busy = rules.reserve_busy_time(
-        rules.remove_busy_time(person["busy"], row), new, now, transaction.settings.zone
-    )
+    busy = reserve_time(rules.remove_busy_time(person["busy"], row), new, message.by, context)
     store.people.set_busy(person["_id"], busy, session)
     termination = Termination("withdrawn", "organiser", MOVED_REASON)
     if not store.sign_ups.save(

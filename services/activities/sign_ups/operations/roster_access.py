@@ -1,6 +1,7 @@
 """Authorise and log access to other people's sign-ups.
 
-People in charge, team leaders and organisers may read the rosters in their scope.
+People in charge, team leaders and organisers may read the rosters in their scope. A team's roster
+spans other people's activities, so its coming shifts are limited by ``whereabouts``.
 """
 
 from collections.abc import Callable
@@ -12,6 +13,7 @@ from services.activities.programme.domain.records import Activity
 from services.activities.programme.operations.permissions import can_manage_activity
 from services.activities.sign_ups.domain.records import SignUp
 from services.activities.sign_ups.domain.roster_rows import VISIBLE_PHONE_DIGITS
+from services.activities.sign_ups.operations.whereabouts import limit_to_visible
 from services.activities.sign_ups.store.roster_query import RosterQuery
 from services.activities.store import Store
 from shared.refusal import Invalid, NotFound
@@ -65,12 +67,14 @@ class AuthorisedRoster:
     whole_phone: Callable[[SignUp], bool]
 
 
-def authorise_roster(criteria: Criteria, identity: Identity, *, store: Store) -> AuthorisedRoster:
+def authorise_roster(
+    criteria: Criteria, identity: Identity, *, context: Context
+) -> AuthorisedRoster:
     """Turn the filters into a query limited to what the caller may see.
 
     Raises NoSuchRoster, ChooseRoster, OutOfScope, TailTooLong, ClosedToKeys.
     """
-    criteria = _limit_for_key(criteria, identity)
+    store, criteria = context.store, _limit_for_key(criteria, identity)
     activity = _find_activity(criteria, store)
     organisation_ids: tuple[str, ...] | None = None
     is_manager = activity is not None and can_manage_activity(identity, activity)
@@ -102,6 +106,8 @@ def authorise_roster(criteria: Criteria, identity: Identity, *, store: Store) ->
     query = RosterQuery(**filters)
     if search := query.person_filter():
         query = replace(query, kept_ids=tuple(store.people.find_kept_ids(search)))
+    if not is_manager and organisation_ids is None:  # no host limits the rows
+        query = limit_to_visible(query, identity, context)
     return AuthorisedRoster(query, scope, whole_phone)
 
 

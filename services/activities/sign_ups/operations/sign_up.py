@@ -44,6 +44,7 @@ from services.activities.sign_ups.operations.waitlist import (
     placement_event_data,
     promote_waitlisted,
 )
+from services.activities.sign_ups.operations.whereabouts import reserve_time
 from services.activities.sign_ups.store.bookings import Bookings
 from services.activities.store import Store
 from shared.contracts.activities_sign_ups import (
@@ -54,6 +55,7 @@ from shared.contracts.activities_sign_ups import (
 )
 from shared.ids import id_from
 from shared.refusal import Conflict, Forbidden, NotYet
+from shared.security.auth import Identity
 from shared.storage.batching import Call
 from shared.storage.faults import is_data_error
 from shared.storage.mongo import Busy
@@ -80,7 +82,7 @@ class _AllRefused(Exception):
 
 @dataclass(frozen=True, slots=True)
 class SignUpRequest:
-    """A sign-up request. ``signed_up_by`` is the organiser acting for the volunteer, if any.
+    """A sign-up request. ``organiser`` is the caller who acts for the volunteer, if any.
 
     A ``walk_in`` bypasses the sign-up window, team restriction and waitlist, but needs a free place
     unless ``over_places`` is set. ``came_at`` is the arrival time when it is recorded later.
@@ -93,7 +95,7 @@ class SignUpRequest:
     shift_id: str
     volunteer_id: str
     role_id: str | None = None
-    signed_up_by: str | None = None
+    organiser: Identity | None = None
     walk_in: bool = False
     over_places: bool = False
     came_at: datetime | None = None
@@ -102,7 +104,6 @@ class SignUpRequest:
     children: dict[str, str] = field(default_factory=dict)  # from choose_children
     previewed_ids: frozenset[str] = frozenset()
     agreement_version: int | None = None  # accepted by the volunteer, also for the children
-    key_name: str | None = None  # the API key with which ``signed_up_by`` acts
     stands_in_for: str | None = None  # an offer's id; see stand_ins.py
 
 
@@ -212,7 +213,7 @@ def prepare_sign_ups(
                 raise families.MemberRefused.because(name, refusal) from refusal
             raise
     fields: SignUpChanges = {}
-    if not message.signed_up_by:  # people added by an organiser can answer later
+    if not message.organiser:  # people added by an organiser can answer later
         fields = _response_fields(message, activity, unsaved[0].old)
         _accept_agreement(message, activity, context, bookings)
     if children:
@@ -319,9 +320,9 @@ def _prepare_sign_up(
     current_role_id = old["role_id"] if old and old["status"] in rules.ACTIVE_STATUSES else None
     role = eligibility.choose_role(shift, message.role_id or current_role_id)
     _check_time(message, activity, shift, message.came_at or now, context.settings)
-    row = build_sign_up(
-        message.signed_up_by, activity, shift, role, person, old, now, context.settings
-    )
+    organiser = message.organiser
+    organiser_id = organiser.volunteer_id if organiser else None
+    row = build_sign_up(organiser_id, activity, shift, role, person, old, now, context.settings)
     is_admitted = message.walk_in or message.entered is not None
     requirements = load_requirements(activity, context)
     row["team_waived"] = is_admitted and not requirements.is_in_team(person)
@@ -332,11 +333,7 @@ def _prepare_sign_up(
     row |= {"shows_code": True} if message.shift_id in person.get("shown", ()) else {}
     placement = allocate_place(row, old, mode, bookings.counters)
     is_accepted = placement.status == "accepted"
-    busy = (
-        rules.reserve_busy_time(person["busy"], row, now, context.zone)
-        if is_accepted
-        else person["busy"]
-    )
+    busy = reserve_time(person["busy"], row, organiser, context) if is_accepted else person["busy"]
     bookings.set_busy(person["_id"], busy)
     row |= {"status": placement.status, "queue": placement.queue}
     row |= {"word": message.entered} if message.entered else {}
@@ -344,11 +341,8 @@ def _prepare_sign_up(
         mark for mark in placement.marks if not (message.entered and mark == "walk_in")
     ]
     extra: dict[str, Any] = {} if placement.position is None else {"position": placement.position}
-    extra |= (
-        organiser_attribution(message.signed_up_by, context.store, message.key_name)
-        if message.signed_up_by
-        else {}
-    )
+    if organiser:
+        extra |= organiser_attribution(organiser.volunteer_id, context.store, organiser.key_name)
     return UnsavedSignUp(row, old, extra, activity)
 
 

@@ -18,6 +18,22 @@ PRESENCE: dict[str, Document] = {
 }
 
 
+def finished_condition(now: datetime) -> Document:
+    """Build the condition for a sign-up whose shift is over and whose volunteer has left."""
+    return {"end": {"$lte": now}, "open": None}
+
+
+@dataclass(frozen=True, slots=True)
+class VisibleRows:
+    """The sign-ups that had finished by ``now``, and the listed ones."""
+
+    now: datetime
+    sign_up_ids: tuple[str, ...]
+
+    def condition(self) -> Document:
+        return {"$or": [finished_condition(self.now), {"_id": {"$in": list(self.sign_up_ids)}}]}
+
+
 @dataclass(frozen=True, slots=True)
 class RosterQuery:
     """Roster filters; None means no restriction.
@@ -37,6 +53,7 @@ class RosterQuery:
     text: str | None = None
     phone_tail: str | None = None
     kept_ids: tuple[str, ...] = ()
+    visible: VisibleRows | None = None
 
     def index(self, sort: str) -> str | None:
         """Return the best index for these filters and the ``sort`` order.
@@ -70,10 +87,12 @@ class RosterQuery:
         if self.presence:
             query |= PRESENCE[self.presence]
         if self.kept_ids:
-            return query | {
-                "$or": [self.person_filter(), {"volunteer_id": {"$in": list(self.kept_ids)}}]
-            }
-        return query | self.person_filter()
+            query["$or"] = [self.person_filter(), {"volunteer_id": {"$in": list(self.kept_ids)}}]
+        else:
+            query |= self.person_filter()
+        if self.visible:
+            query["$and"] = [*query.get("$and", ()), self.visible.condition()]
+        return query
 
     def person_filter(self) -> Document:
         """Build the filter by name, number and phone, which fits sign-ups and volunteers alike."""

@@ -35,6 +35,7 @@ _NOMINATIONS = ("/desk/nominations", Bilingual("查看推荐", "View nominations
 _VISITS = ("/pairings", Bilingual("查看我的走访", "View my visits"))
 _COURSES = ("/my/courses", Bilingual("查看我的课程", "View my courses"))
 _ME = ("/me", Bilingual("查看我的资料", "View my profile"))
+_TEAMS = ("/me/teams", Bilingual("查看或退出服务队", "View or leave my teams"))
 _CERTIFICATES = ("/my/certificates", Bilingual("查看我的证明", "View my certificates"))
 _PLAN = ("/desk/plan", Bilingual("查看工作计划", "View work plan"))
 _PLACES = ("/desk/places", Bilingual("查看阵地", "View venues"))
@@ -128,6 +129,7 @@ CATEGORIES: Mapping[str, tuple[Bilingual, Mapping[str, Kind]]] = {
         Bilingual("我的账号", "My account"),
         {
             "office_message_sent": _kind("群发通知", "Messages from the office", _AVAILABILITY),
+            "team_member_added": _kind("被加入服务队", "Added to a team", _TEAMS),
             "sign_in_code_issued": _kind("登录码已开具", "Sign-in code issued", _ME),
             "sign_in_changed": _kind("联系方式或密码已更改", "Contact or password changed", _ME),
             "profiles_merged": _kind("资料已合并", "Profiles merged", _ME),

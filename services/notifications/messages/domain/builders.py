@@ -59,6 +59,8 @@ _VERBATIM_FIELDS = (
     "number",
     "days",
     "counts",
+    "team_name",
+    "added_by_name",
 )
 
 

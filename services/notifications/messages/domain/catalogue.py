@@ -34,6 +34,18 @@ TEMPLATES: dict[str, dict[str, MessageTemplate]] = {
         "zh": MessageTemplate("通知：{title}", "来自{organisation}：\n{message}"),
         "en": MessageTemplate("From the office: {title}", "Sent by {organisation}:\n{message}"),
     },
+    "team_member_added": {
+        "zh": MessageTemplate(
+            "您已被加入服务队：{team_name}",
+            "{added_by_name}将您加入了「{team_name}」。队长可以查看您以往的服务场次。"
+            "如不愿加入，可在“我的资料”中退出。",
+        ),
+        "en": MessageTemplate(
+            "You were added to a team: {team_name}",
+            "{added_by_name} added you to “{team_name}”. Its leaders can see your past shifts. "
+            "You can leave the team under My profile.",
+        ),
+    },
     "invitation_sent": {
         "zh": MessageTemplate(
             "活动邀请：{activity}",

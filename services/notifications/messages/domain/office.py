@@ -193,12 +193,12 @@ ACCOUNT_TEMPLATES: dict[str, dict[str, MessageTemplate]] = {
     "profiles_merged": {
         "zh": MessageTemplate(
             "您的两份资料已合并",
-            "编号{number}的资料已并入您的账号，其时长和报名一并转入，重叠的时间只计一次。"
+            "编号{number}的资料已并入您的账号，其时长、报名和服务队一并转入，重叠的时间只计一次。"
             "如该资料不属于您，请联系所在村（社区）妇联。",
         ),
         "en": MessageTemplate(
             "Your two profiles were merged",
-            "Profile {number} was merged into your account with its hours and sign-ups. "
+            "Profile {number} was merged into your account with its hours, sign-ups and teams. "
             "Overlapping time counts once. If it is not yours, contact your local women's "
             "federation.",
         ),

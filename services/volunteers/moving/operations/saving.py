@@ -21,6 +21,7 @@ from services.volunteers.records.domain.types import (
 from services.volunteers.registration.operations.listed import list_additions
 from services.volunteers.registration.operations.newcomers import add_newcomer, insert_people
 from services.volunteers.teams import domain as teams_domain
+from services.volunteers.teams.operations import build_added_events
 from shared.ids import new_id
 from shared.imports.jobs import record_outdated
 from shared.refusal import Refusal
@@ -99,6 +100,9 @@ class ListWriter:
             else:
                 new.append(person)
         insert_people(new, self._context, self._session)
+        for team_id in {team_id for person in new for team_id in person["team_ids"]}:
+            members = [person for person in new if team_id in person["team_ids"]]
+            self._notify_added(self._store.teams.get(team_id, self._session), members)
         for listed, additions in known:
             self._complete(listed, additions)
 
@@ -162,6 +166,12 @@ class ListWriter:
         all_leader_ids = teams_domain.check_leaders([*team["leader_ids"], *leaders])
         joined = {key: teams_domain.join(team, holder) for key, holder in holders.items()}
         self.save_team(team, all_leader_ids, founded_on)
+        added = {
+            holder["_id"]: named
+            for named in people
+            if team["_id"] not in (holder := holders[named["_id"]])["team_ids"]
+        }
+        self._notify_added(team, list(added.values()))
         # Kept profiles come first, since giving a team to a duplicate rewrites them too.
         for named in sorted(people, key=lambda person: bool(person.get("merged_into"))):
             if is_member(named, holders[named["_id"]], team):
@@ -174,6 +184,10 @@ class ListWriter:
 
     def report_outdated(self, subject: str) -> None:
         record_outdated(self._store.database, self._job["_id"], subject, self._session)
+
+    def _notify_added(self, team: Team, people: Sequence[Volunteer]) -> None:
+        events = build_added_events(team, people, self._job["by"], self._store, self._at)
+        self._store.teams.append_events(team["_id"], events, self._session)
 
     def _place(self, person: Volunteer, listing: Listing) -> None:
         """Create the row's places and, for a new person, her teams."""

@@ -35,7 +35,7 @@ def moved_shift(
     }
 
 
-def test_preview_counts_affected_volunteers_and_writes_nothing(service: ActivitiesService) -> None:
+def test_preview_counts_affected_volunteers_and_changes_nothing(service: ActivitiesService) -> None:
     moving = service.publish_activity(shifts=[shift_fields(service, 49, 2, 2)])
     reading = service.publish_activity(title="讲座", shifts=[shift_fields(service, 60, 2)])
     both, free = service.put_volunteer(name="赵两处"), service.put_volunteer()
@@ -59,7 +59,8 @@ def test_preview_counts_affected_volunteers_and_writes_nothing(service: Activiti
     assert effects(shifts=[moved_shift(service, moving, 50)])["overlapping"] == 0
     assert effects(description="另有午餐。")["people"] == 0
     assert service.sign_ups() == before
-    assert service.publish_events()[-1]["type"].endswith("sign_up_accepted")
+    last_types = [event["type"] for event in service.publish_events()[-2:]]
+    assert last_types == ["activities.sign_up_accepted", "activities.people_searched"]
 
 
 def test_correcting_a_wrong_date_keeps_places_and_waitlist_order(

@@ -68,6 +68,7 @@ def test_xlsx_has_english_headings_and_no_formulas(scenario: ShiftScenario) -> N
 
 def test_export_masks_phones_and_checks_access(scenario: ShiftScenario) -> None:
     path = f"/rosters/export?format=csv&team_id={TEAM}"
+    scenario.advance(hours=12)  # a leader sees the members' shifts once they are over
     response = scenario.service.request("GET", path, by=scenario.people[3])
     assert [line[2] for line in table(response)[1:]] == ["138****0002", "138****0001"]
     assert export(scenario, "csv", by=scenario.people[1]).status_code == 403

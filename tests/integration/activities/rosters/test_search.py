@@ -146,6 +146,7 @@ def test_role_decides_roster_access_and_phone_masking(scenario: ShiftScenario) -
     town = service.bearer("8" * 24, [("organiser", PATHS[TOWN])])
     assert phones(ORGANISER, **here)[:1] == whole[:1]  # the person in charge
     assert phones(town, **here)[:1] == whole[:1]
+    scenario.advance(hours=12)  # a leader sees the members' shifts once they are over
     assert phones(leader, team_id=TEAM) == masked
     assert phones(leader, team_id=TEAM, **here) == masked
     assert phones(town, team_id=TEAM) == whole
@@ -165,6 +166,7 @@ def test_role_decides_roster_access_and_phone_masking(scenario: ShiftScenario) -
 
 def test_masked_digits_cannot_be_discovered_by_search(scenario: ShiftScenario) -> None:
     leader = scenario.people[3]
+    scenario.advance(hours=12)
     assert names(search(scenario, leader, team_id=TEAM, phone_tail="0001")) == ["王小芳"]
     response = search(scenario, leader, team_id=TEAM, phone_tail="40001")
     assert (response.status_code, problem_type(response)) == (422, "tail-too-long")
@@ -173,6 +175,7 @@ def test_masked_digits_cannot_be_discovered_by_search(scenario: ShiftScenario) -
 def test_each_access_is_logged_and_coordinators_read_the_log(scenario: ShiftScenario) -> None:
     since = "2026-11-23T01:00:00Z"
     search(scenario, activity_id=scenario.activity_id, q="wang", limit=1, **{"from": since})
+    scenario.advance(hours=12)
     search(scenario, scenario.people[3], team_id=TEAM)
     search(scenario, scenario.people[0], team_id=TEAM)  # refused, so not logged
     service = scenario.service

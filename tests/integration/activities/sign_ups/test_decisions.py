@@ -11,6 +11,7 @@ import pytest
 
 from services.activities.sign_ups.domain.rules import ShiftFull, TimesOverlap
 from services.activities.sign_ups.operations.sign_up import SignUpRequest, sign_up
+from shared.security.auth import Identity
 from tests.integration.activities.harness import ActivitiesService
 from tests.integration.activities.samples import (
     ORGANISER,
@@ -88,7 +89,9 @@ def test_walk_in_needs_a_free_place_or_the_organisers_override(
     shift_id, _ = shift_and_role_ids(activity)
 
     def enter(person: str, **overrides: Any) -> Any:
-        message = SignUpRequest(shift_id, person, signed_up_by=ORGANISER, walk_in=True, **overrides)
+        message = SignUpRequest(
+            shift_id, person, organiser=Identity(ORGANISER, ""), walk_in=True, **overrides
+        )
         return sign_up(message, context=service.context)
 
     row = enter(first)
@@ -109,6 +112,8 @@ def test_walk_in_with_a_clashing_shift_is_refused(
     person = service.put_volunteer()
     service.sign_up(shift_id_of(other), person)
     service.clock.advance(hours=49)
-    message = SignUpRequest(shift_id_of(activity), person, signed_up_by=ORGANISER, walk_in=True)
+    message = SignUpRequest(
+        shift_id_of(activity), person, organiser=Identity(ORGANISER, ""), walk_in=True
+    )
     with pytest.raises(TimesOverlap):
         sign_up(message, context=service.context)

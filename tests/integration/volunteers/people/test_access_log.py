@@ -1,4 +1,4 @@
-"""Reads in the hours service appear in the access log.
+"""Reads in other services appear in the access log.
 
 A volunteer's access log tells her who has looked at her data.
 
@@ -8,6 +8,7 @@ account that sends the request.
 """
 
 from services.volunteers.consumers import handlers
+from shared.contracts.activities import PeopleSearched
 from shared.contracts.hours_people import HoursViewed
 from shared.messaging.batch import process_events
 from shared.messaging.outcomes import Done
@@ -25,3 +26,14 @@ def test_coordinators_read_is_logged_once_although_its_event_is_delivered_twice(
     [entry] = service.call("GET", "/volunteers/me/accesses", "volunteer").json["items"]
     assert (entry["what"], entry["by"]) == ("hours", "陈秀英")
     assert "Viewed your hours" in browser_as(service, "volunteer", "en").get("/me/accesses").text
+
+
+def test_look_up_for_a_shift_names_the_person_who_looked(service):
+    reader, owner = (service.person(role)["_id"] for role in ("stranger", "volunteer"))
+    data = {"reader_id": reader, "volunteer_ids": [owner]}
+    events = unpack_events([outbox_entry(PeopleSearched, reader, data, at=service.clock())])
+    name = "volunteers.log_look_up"
+    assert process_events(name, handlers(service.context)[name], events * 2) == [Done()] * 2
+    [entry] = service.call("GET", "/volunteers/me/accesses", "volunteer").json["items"]
+    assert (entry["what"], entry["by"]) == ("look_up", "赵倩")
+    assert "Looked you up" in browser_as(service, "volunteer", "en").get("/me/accesses").text

@@ -10,6 +10,7 @@ from tests.integration.volunteers.browsing import (
 )
 from tests.integration.volunteers.conftest import VolunteersService
 from tests.integration.volunteers.duplicates.test_merges import merge, undo, walk_in
+from tests.integration.volunteers.teams.test_teams import added_events
 
 
 def create_team(service: VolunteersService, browser: Any) -> str:
@@ -68,6 +69,8 @@ def test_a_member_added_by_a_duplicates_number_is_the_duplicate_after_an_undo(
     form = form_with(browser.get(create_team(service, browser)), "who")
     form["who"] = service.store.people.get(duplicate)["number"]
     assert "王小芳" in form.submit().follow().text
+    [added] = added_events(service)
+    assert (added["volunteer_id"], added["merged_from"]) == (survivor, duplicate)
     undo(service, duplicate)
     assert [len(service.store.people.get(key)["team_ids"]) for key in (duplicate, survivor)] == [
         1,
@@ -112,3 +115,14 @@ def test_duplicate_team_name_shows_a_field_error(service: VolunteersService) -> 
     invalid = form.submit(expect_errors=True)
     assert invalid.status_int == 409
     assert field_errors(invalid) == {"name": "该组织已有同名服务队。"}
+
+
+def test_a_member_sees_her_team_and_leaves_it(service: VolunteersService) -> None:
+    office = browser_as(service, "coordinator")
+    form = form_with(office.get(create_team(service, office)), "who")
+    form["who"] = "王小芳"
+    form.submit()
+    page = browser_as(service, "volunteer").get("/me").click(href="^/me/teams$")
+    assert "法律援助队" in page.text
+    assert "您尚未加入服务队" in form_with(page, "team_id").submit().follow().text
+    assert service.person("volunteer")["team_ids"] == []

@@ -112,3 +112,31 @@ def test_team_list_is_paginated(service: VolunteersService) -> None:
     assert below.get_json()["items"] == []
     detail = service.call("GET", f"/teams/{first['items'][0]['team_id']}", "volunteer")
     assert detail.get_json()["name"] == "第0队"
+
+
+def added_events(service: VolunteersService) -> list[Any]:
+    events = [*service.events(), *service.events("teams")]
+    return [row["data"] for row in events if row["type"] == "volunteers.team_member_added"]
+
+
+def test_whoever_is_added_by_another_is_notified_once(service: VolunteersService) -> None:
+    leader, member = (service.person(role)["_id"] for role in ("volunteer", "organiser"))
+    team = create_team(service, leader_ids=[leader]).get_json()["team_id"]
+    for _ in range(2):
+        assert change_membership(service, "PUT", team, "organiser", "volunteer") == 204
+    assert change_membership(service, "PUT", team, "coordinator", "coordinator") == 204
+    assert [
+        (data["volunteer_id"], data["team_name"], data["added_by_name"])
+        for data in added_events(service)
+    ] == [(leader, "巾帼队", "陈秀英"), (member, "巾帼队", "王小芳")]
+
+
+def test_only_the_leader_herself_steps_down_and_leaves(service: VolunteersService) -> None:
+    leader = service.person("volunteer")["_id"]
+    team = create_team(service, leader_ids=[leader]).get_json()["team_id"]
+    path = f"/teams/{team}/members/{leader}?step_down=true"
+    assert service.call("DELETE", path, "organiser").status_code == 403
+    for _ in range(2):
+        assert service.call("DELETE", path, "volunteer").status_code == 204
+    assert service.store.teams.get(team)["leader_ids"] == []
+    assert service.person("volunteer")["team_ids"] == []
