@@ -6,7 +6,15 @@ from flask_smorest import Blueprint
 
 from services.volunteers.account_access import pages as account_access_pages
 from services.volunteers.accounts import api as accounts_api
-from services.volunteers.accounts.pages import choose, consent, security, sign_in, tour, wechat
+from services.volunteers.accounts.pages import (
+    choose,
+    consent,
+    phone,
+    security,
+    sign_in,
+    tour,
+    wechat,
+)
 from services.volunteers.api_keys import api as api_keys_api
 from services.volunteers.api_keys import pages as api_keys_pages
 from services.volunteers.checklist import api as checklist_api
@@ -80,6 +88,7 @@ def api_blueprints(context: Context) -> list[Blueprint]:
         profiles_api.people_blueprint(context),
         privacy_api.blueprint(context),
         accounts_api.recovery_blueprint(context),
+        accounts_api.phone_proof_blueprint(context),
         accounts_api.sessions_blueprint(context),
         accounts_api.second_factors_blueprint(context),
         accounts_api.wechat_blueprint(context),
@@ -115,6 +124,7 @@ def page_blueprints(context: Context) -> list[Pages]:
         own.me_pages(context),
         consent.pages(context),
         privacy_pages.pages(context),
+        phone.pages(context),
         security.my_account_pages(context),
         account_access_pages.pages(context),
         security.second_factor_pages(context),

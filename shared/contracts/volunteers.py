@@ -99,6 +99,14 @@ class VolunteerState(Contract):
             )
         }
     )
+    handed_over = fields.Boolean(
+        metadata={
+            "description": (
+                "True while only one coordinator has confirmed a claim or merge into this account. "
+                "Its time credits cannot be spent meanwhile."
+            )
+        }
+    )
     guardian_ids = fields.List(
         fields.String(), metadata={"description": "A child's linked guardians, if ever any."}
     )

@@ -54,11 +54,11 @@ class NotVouched(Forbidden):
     """
 
     zh = (
-        "您的密码是用管理员开具的登录码设置的。请另一位管理员当面确认是您本人，之后才能办理此事；"
+        "您的密码或手机号是经管理员办理设置的。请另一位管理员当面确认是您本人，之后才能办理此事；"
         "报名、签到、签退和查看不受影响。如已确认，请退出后重新登录。"
     )
     en = (
-        "Your password was set with a code from a coordinator. Ask another coordinator "
+        "A coordinator helped to set your password or phone number. Ask another coordinator "
         "to confirm your identity in person. Until then you can only sign up, check in "
         "and out, and view pages. If it has been confirmed, sign out and in again."
     )

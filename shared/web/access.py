@@ -60,7 +60,8 @@ def allow(role: str, *, secret: bool = False, provisional: bool = False) -> Call
 def _authorise(role: str, provisional: bool) -> None:
     identity = current()
     if not identity.has(role):
-        identity.require_password_sign_in()
+        if identity.limited or not identity.provisional:
+            identity.require_powers()
         raise RoleMissing(role=role)
     if request.method in _WRITE_METHODS:
         if identity.provisional and not provisional:

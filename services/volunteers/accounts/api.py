@@ -12,6 +12,11 @@ from services.volunteers.accounts.operations.limited_sessions import (
     choose_profile,
     get_offer,
 )
+from services.volunteers.accounts.operations.phone_proofs import (
+    is_phone_proved,
+    prove_phone,
+    request_phone_code,
+)
 from services.volunteers.accounts.operations.recovery import recover_password, request_reset_code
 from services.volunteers.accounts.operations.second_factors import (
     reset_second_factor,
@@ -32,11 +37,15 @@ from services.volunteers.accounts.operations.wechat import find_link, unlink_wec
 from services.volunteers.accounts.views import list_sessions
 from services.volunteers.context import Context
 from shared.json_types import JsonDict
-from shared.web import allow, current
+from shared.web import allow, current, current_or_none
 from shared.web.caller import client_network, device
 from shared.web.schemas import Input, Instant, Text, TypedCode
 
 _ID_ENDING = "The last six characters of the ID number"
+_FIRST_CODE = (
+    "Without it, the first code for an account sets its password aside and ends its sessions. "
+    "Sending it with a later code restores the password."
+)
 
 
 class SignedAnswer(Schema):
@@ -149,6 +158,15 @@ class OneTimeCodeInput(Input):
     one_time_code = TypedCode(required=True, max=12)
 
 
+def build_sign_in_request(credentials: JsonDict) -> SignInRequest:
+    """Add the current request's address, device and session to the submitted credentials."""
+    caller = current_or_none()
+    session_id = caller.session_id if caller else ""
+    return SignInRequest(
+        **credentials, address=client_network(), device=device(), session_id=session_id
+    )
+
+
 def sessions_blueprint(context: Context) -> Blueprint:
     """Build the /sessions blueprint."""
     routes = Blueprint("sessions", __name__, url_prefix="/api/v1/sessions")
@@ -160,8 +178,7 @@ def sessions_blueprint(context: Context) -> Blueprint:
     @routes.response(201, SignedAnswer())
     def create_session(fields: JsonDict) -> JsonDict:
         """Sign in with phone (or volunteer number) and password."""
-        credentials = SignInRequest(**fields, address=client_network(), device=device())
-        return asdict(sign_in(credentials, context=context))
+        return asdict(sign_in(build_sign_in_request(fields), context=context))
 
     @routes.post("/refresh")
     @allow("public", secret=True)
@@ -275,6 +292,45 @@ def recovery_blueprint(context: Context) -> Blueprint:
     return routes
 
 
+class PhoneCodeInput(Input):
+    code = TypedCode(required=True, max=12)
+
+
+class PhoneProofAnswer(Schema):
+    proved = fields.Boolean(required=True)
+
+
+def phone_proof_blueprint(context: Context) -> Blueprint:
+    """Build the /volunteers/me/phone-proof blueprint."""
+    routes = Blueprint("phone_proof", __name__, url_prefix="/api/v1/volunteers/me/phone-proof")
+
+    @routes.get("")
+    @allow("volunteer")
+    @routes.response(200, PhoneProofAnswer())
+    def get_phone_proof() -> JsonDict:
+        """Get whether a code sent to your phone number was entered in your account."""
+        return {
+            "proved": is_phone_proved(context.store.people.get(current().volunteer_id), context)
+        }
+
+    @routes.post("")
+    @allow("volunteer", secret=True)
+    @routes.response(204)
+    def request_proof_code() -> None:
+        """Request a code by SMS to verify your phone number."""
+        request_phone_code(address=client_network(), actor=current(), context=context)
+
+    @routes.put("")
+    @allow("volunteer", secret=True)
+    @routes.arguments(PhoneCodeInput())
+    @routes.response(204)
+    def enter_proof_code(fields: JsonDict) -> None:
+        """Verify your phone number with the code."""
+        prove_phone(fields["code"], actor=current(), context=context)
+
+    return routes
+
+
 class WeChatLinkAnswer(Schema):
     linked_at = Instant(required=True, allow_none=True)
 
@@ -307,6 +363,7 @@ class SmsCodeRequestInput(Input):
 
 class SmsCodeInput(SmsCodeRequestInput):
     code = TypedCode(required=True, max=12)
+    password = Secret(metadata={"description": _FIRST_CODE})
 
 
 class IdEndingInput(Input):
@@ -319,6 +376,7 @@ class ProfileChoiceInput(Input):
     choice_token = Secret(required=True)
     volunteer_id = Text(max=40)
     id_ending = TypedCode(max=20, metadata={"description": f"{_ID_ENDING}."})
+    password = Secret(metadata={"description": _FIRST_CODE})
 
     @validates_schema
     def _require_one(self, data: JsonDict, **_: Any) -> None:
@@ -362,9 +420,10 @@ def _add_sms_routes(routes: Blueprint, context: Context) -> None:
     @routes.arguments(SmsCodeInput())
     @routes.response(200, SmsSignInAnswer())
     def enter_sign_in_code(fields: JsonDict) -> JsonDict:
-        """Sign in with the code. The session is limited: it has no roles."""
+        """Sign in with the code. The session is limited: it opens no powers."""
         client = Client(client_network(), device())
-        result = sign_in_with_sms(fields["phone"], fields["code"], "/", client, context=context)
+        phone, code, password = fields["phone"], fields["code"], fields.get("password")
+        result = sign_in_with_sms(phone, code, "/", client, password=password, context=context)
         if not isinstance(result, Choice):
             return asdict(result)
         offer = get_offer(result.secret, context=context)

@@ -8,6 +8,7 @@ from typing import Any
 from services.volunteers.context import Context
 from services.volunteers.people.domain.search import RangeReversed, resolve_period
 from services.volunteers.people.store.search import QualificationFilter, Search
+from services.volunteers.people.views import list_with_closed_powers
 from services.volunteers.records.domain.formats import is_volunteer_number
 from shared.pages.example_texts import stored_phrases
 from shared.parsing.cells import split_list
@@ -81,6 +82,9 @@ def build_search(args: Mapping[str, Any], actor: Identity, context: Context) -> 
     if "inactive_months" in given:
         cutoff = add_months(today, -given["inactive_months"])
         filters["inactive_since"] = datetime.combine(cutoff, time.min, context.zone)
+    if given.get("provisional"):
+        paths = actor.paths("coordinator")
+        filters["closed_power_ids"] = list_with_closed_powers(paths, context.store)
     dates = given.get("period_from"), given.get("period_to")
     return Search(
         paths=actor.paths("coordinator"),

@@ -125,6 +125,16 @@ class VolunteerAnswer(PersonFields):
     can_sign_in = fields.Boolean(required=True)
     second_factor = fields.Boolean(required=True)
     provisional = fields.Boolean(required=True)
+    unconfirmed = fields.List(
+        fields.String(),
+        required=True,
+        metadata={
+            "description": (
+                "The steps that no second person has confirmed with `vouch`: reset, claim, "
+                "handover, merge, phone, identity."
+            )
+        },
+    )
     created_at = Instant(required=True)
     revision = fields.Integer(required=True)
 

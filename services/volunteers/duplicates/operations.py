@@ -4,13 +4,12 @@ Each is one transaction that writes both records, so concurrent merges conflict 
 checked again. The other services follow the published states (shared/replicas/merges.py).
 """
 
-from datetime import datetime
-
 from pymongo.client_session import ClientSession
 
 from services.volunteers.context import Context
 from services.volunteers.duplicates import domain as duplicates_domain
-from services.volunteers.people.domain import inheritance, roles
+from services.volunteers.people.domain import evidence, inheritance, roles
+from services.volunteers.people.operations import has_powers, remove_as_team_leader
 from services.volunteers.records.domain.types import (
     BeforeMerge,
     MergeStep,
@@ -18,7 +17,7 @@ from services.volunteers.records.domain.types import (
     VolunteerChanges,
 )
 from services.volunteers.store import Store
-from services.volunteers.teams.operations import hand_back_leadership, hand_over_leadership
+from services.volunteers.teams.operations import hand_back_leadership, restore_leadership
 from shared.contracts.envelope import Contract
 from shared.contracts.volunteers import ProfilesMerged, ProfilesSeparated
 from shared.security.auth import Identity
@@ -38,7 +37,7 @@ def check_merge(
 ) -> Waiver | None:
     """Raise the reason why the actor cannot merge these records, if there is one.
 
-    Only a claim passes on the leadership of a team, and only if the actor could appoint its leader.
+    Only a claim may leave a team without its leader, and only if the actor could appoint another.
     """
     waiver = _authorise(duplicate, survivor, actor, context, session)
     teams = context.store.teams.led_by(duplicate["_id"], session)
@@ -80,12 +79,16 @@ def merge_volunteers(
 def apply_merge(
     duplicate: Volunteer,
     survivor: Volunteer,
-    by: str,
+    by: str | None,
     reason: str,
     context: Context,
     session: ClientSession,
 ) -> Volunteer:
-    """Write a merge that is checked and authorised; return the duplicate. Raises MergeTooLarge."""
+    """Write a merge that is checked and authorised, and return the duplicate.
+
+    ``by`` is the coordinator, or None if a code proved a claim. None of the duplicate's powers pass
+    to the survivor. Raises MergeTooLarge.
+    """
     store, at, duplicate_id, into = (
         context.store,
         context.clock(),
@@ -96,17 +99,17 @@ def apply_merge(
     for person in (store.people.get(key, session) for key in absorbed):
         chain = duplicates_domain.chain_changes(person, [*person["merge_chain"], into])
         store.people.change(person, chain, told="details", at=at, session=session)
-    # Its WeChat link opens nothing until an undo: the two may be different people.
-    store.sessions.start_generation(duplicate_id, at, session, keeps_link=True)
-    step = MergeStep(step="absorbed", other_id=duplicate_id, by=by, reason=reason, at=at)
+    store.sessions.start_generation(duplicate_id, at, session)
+    step = MergeStep(step="absorbed", other_id=duplicate_id, by=by or into, reason=reason, at=at)
     changes = inheritance.inherit(survivor, duplicate)
+    changes |= _note_merge(duplicate, survivor, by, context, session)
     duplicates_domain.check_size({**survivor, **changes})
     changes |= duplicates_domain.chain_changes(survivor, [])
     changes["merged_ids"] = [*survivor.get("merged_ids", ()), duplicate_id, *absorbed]
     _save(survivor, changes, step, ProfilesMerged, store, session)
     before = BeforeMerge(status=duplicate["status"], team_ids=duplicate["team_ids"])
-    if led := hand_over_leadership(duplicate_id, into, context, session):
-        before["led"] = led
+    if team_ids := remove_as_team_leader(duplicate, context, session):
+        before["led_team_ids"] = team_ids
     changes = duplicates_domain.chain_changes(duplicate, [into]) | {
         "status": "left",
         "team_ids": [],
@@ -116,6 +119,33 @@ def apply_merge(
     return _save(
         duplicate, changes, step | {"step": "merged", "other_id": into}, None, store, session
     )
+
+
+def _note_merge(
+    duplicate: Volunteer,
+    survivor: Volunteer,
+    by: str | None,
+    context: Context,
+    session: ClientSession,
+) -> VolunteerChanges:
+    """Record that the survivor's account now stands for the duplicate too, on one person's word."""
+    at, record_id = context.clock(), duplicate["_id"]
+    if by is None:
+        changes: VolunteerChanges = {"phone_proved_at": at}
+        if has_powers(survivor, context.store, session):
+            return changes
+        typist = context.store.accesses.contact_editors(duplicate)["sms"]
+        return changes | evidence.add_step(survivor, "claim", typist, at, record_id)
+    if by == survivor["_id"]:
+        return {}
+    if survivor["password_hash"]:
+        name = "merge" if has_powers(survivor, context.store, session) else "handover"
+        return evidence.add_step(survivor, name, by, at, record_id)
+    # Whoever has the survivor's phone could now claim the duplicate's hours.
+    is_new_number = survivor["phone"] not in (None, duplicate["phone"])
+    if is_new_number and not duplicate.get("by_name_only"):
+        return evidence.add_step(survivor, "phone", by, at, record_id)
+    return {}
 
 
 def undo_merge(duplicate_id: str, *, reason: str, actor: Identity, context: Context) -> Volunteer:
@@ -154,17 +184,23 @@ def separate(
         store.people.change(person, chain, told="details", at=at, session=session)
     # A copy made while merged would show the survivor another person's data.
     store.data_requests.delete_downloads([duplicate_id], session)
-    _unlink_if_newer(survivor, duplicate, store, session, at)
+    # Links made meanwhile may be either person's. The survivor's password is still her own.
+    store.sessions.unlink_wechat(survivor["_id"], at, session)
+    store.sessions.end_phone_access(survivor["_id"], at, session)
     staying = [key for key in survivor["merged_ids"] if key not in (duplicate_id, *absorbed)]
     returns = store.organisations.get(duplicate["organisation_id"], session)["status"] == "active"
     leader_id = duplicate_id if returns else None
     hand_back_leadership(before.get("led", {}), survivor["_id"], leader_id, context, session)
+    if returns:
+        restore_leadership(before.get("led_team_ids", []), duplicate_id, context, session)
     led = [("team_ids", team["_id"]) for team in store.teams.led_by(survivor["_id"], session)]
     step = MergeStep(
         step="undone", other_id=duplicate_id, by=actor.volunteer_id, reason=reason, at=at
     )
     changes = inheritance.disinherit(survivor, duplicate_id, keeping=led)
-    changes |= _distinct(survivor, duplicate)
+    changes |= _distinct(survivor, duplicate) | evidence.remove_steps(
+        survivor, record_id=duplicate_id
+    )
     _save(survivor, changes | {"merged_ids": staying}, step, ProfilesSeparated, store, session)
     changes = duplicates_domain.chain_changes(duplicate, []) | _distinct(duplicate, survivor)
     changes["before_merge"] = None
@@ -178,16 +214,6 @@ def separate(
         store,
         session,
     )
-
-
-def _unlink_if_newer(
-    survivor: Volunteer, duplicate: Volunteer, store: Store, session: ClientSession, at: datetime
-) -> None:
-    """Remove a WeChat link made while the profiles were one, as it may be either person's."""
-    merged_at = max(step["at"] for step in duplicate["merge_history"] if step["step"] == "merged")
-    link = store.wechat_links.find(survivor["_id"], session)
-    if link and link["changed_at"] >= merged_at:
-        store.sessions.unlink_wechat(survivor["_id"], at, session)
 
 
 def dismiss_duplicate(

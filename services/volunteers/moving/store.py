@@ -22,6 +22,7 @@ _MATCHED_FIELDS = (
 )
 _COMPLETED_FIELDS = (
     *("email", "guardian", "residence_code", "skills", "service_kinds", "grants", "password_hash"),
+    *("unconfirmed", "reached_by"),
 )
 
 

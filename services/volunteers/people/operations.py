@@ -119,6 +119,17 @@ def log_reads(events: Iterable[Event], action: str, *, context: Context) -> None
         )
 
 
+def require_control(actor: Identity, store: Store) -> None:
+    """Require the proof that changing or closing the caller's account needs.
+
+    Any password is enough for someone without powers. Otherwise whoever reset it could lock the
+    owner out and divert her alerts. Raises PasswordSignInNeeded, ConfirmationNeeded.
+    """
+    actor.require_password_sign_in()
+    if actor.proof != "password" and has_powers(store.people.get(actor.volunteer_id), store):
+        actor.require_powers()
+
+
 def change_status(
     volunteer_id: str, step: str, *, reason: str | None, actor: Identity, context: Context
 ) -> Volunteer:
@@ -133,7 +144,7 @@ def change_status(
         at = context.clock()
         person = context.store.people.get(volunteer_id, session)
         is_resigning = step == "left" and actor.volunteer_id == volunteer_id
-        actor.require_password_sign_in()
+        require_control(actor, context.store)
         if not is_resigning:
             actor.must_reach("coordinator", person["organisation_path"])
         if is_retry(person):
@@ -149,7 +160,7 @@ def change_status(
             check_not_last_administrator(person, context.store, session)
             context.store.sessions.start_generation(volunteer_id, context.clock(), session)
         if step == "left":
-            _remove_as_team_leader(person, context, session)
+            remove_as_team_leader(person, context, session)
         context.store.accesses.record(actor.volunteer_id, [volunteer_id], "change", at, session)
         return context.store.people.change(person, changes, told=step, at=at, session=session)
 
@@ -165,7 +176,7 @@ def prepare_leaving(
     at = context.clock()
     check_not_last_administrator(person, context.store, session)
     context.store.sessions.start_generation(person["_id"], at, session)
-    _remove_as_team_leader(person, context, session)
+    remove_as_team_leader(person, context, session)
     return volunteers.status_changes(person, "left", by=actor.volunteer_id, reason=None, at=at)
 
 
@@ -192,12 +203,15 @@ def _check_organisation_active(person: Volunteer, store: Store, session: ClientS
         raise OrganisationClosed()
 
 
-def _remove_as_team_leader(person: Volunteer, context: Context, session: ClientSession) -> None:
-    for team in context.store.teams.led_by(person["_id"], session):
+def remove_as_team_leader(person: Volunteer, context: Context, session: ClientSession) -> list[str]:
+    """End the person's leadership of all teams, and return their ids."""
+    teams = context.store.teams.led_by(person["_id"], session)
+    for team in teams:
         others = [leader_id for leader_id in team["leader_ids"] if leader_id != person["_id"]]
         context.store.teams.change(
             team, {"leader_ids": others}, at=context.clock(), session=session
         )
+    return [team["_id"] for team in teams]
 
 
 def renew_identity_keys(*, store: Store, limit: int = 2000) -> int:

@@ -6,6 +6,7 @@ from typing import Any, TypedDict
 from zoneinfo import ZoneInfo
 
 from services.volunteers.organisations.views import OrganisationView, list_children, list_roots
+from services.volunteers.people.domain import evidence
 from services.volunteers.people.domain.attributes import Qualification, list_qualifications
 from services.volunteers.people.domain.documents import AgeLimits, must_be_accompanied
 from services.volunteers.people.domain.roles import history
@@ -71,6 +72,7 @@ class Profile(VolunteerSummary, ProfileFields):
     merged_into: str | None
     second_factor: bool
     provisional: bool  # the password was set by code and the owner's identity is unconfirmed
+    unconfirmed: list[str]  # the steps of people/domain/evidence.py
 
 
 def serialise_profile(person: Volunteer, settings: VolunteerSettings, at: datetime) -> Profile:
@@ -113,7 +115,20 @@ def serialise_profile(person: Volunteer, settings: VolunteerSettings, at: dateti
         "can_sign_in": person["password_hash"] is not None,
         "second_factor": bool(person.get("second_factor")),
         "provisional": person.get("provisional_by") is not None,
+        "unconfirmed": sorted({step["step"] for step in evidence.list_steps(person)}),
     }
+
+
+def has_closed_powers(person: Volunteer, store: Store) -> bool:
+    """Return whether the person holds powers that her password does not open."""
+    is_unconfirmed = evidence.has_step(person, *evidence.CLOSING_POWERS)
+    return is_unconfirmed and bool(store.powers.filter_holders([person["_id"]]))
+
+
+def list_with_closed_powers(paths: Sequence[str], store: Store) -> list[str]:
+    """Return the ids of the people in these subtrees for whom ``has_closed_powers`` holds."""
+    ids = store.people.list_ids_with_steps(evidence.CLOSING_POWERS, paths)
+    return sorted(store.powers.filter_holders(ids)) if ids else []
 
 
 def serialise_summary(person: Volunteer) -> VolunteerSummary:

@@ -100,6 +100,7 @@ _TERMS: dict[str, Words] = {
     "residence_code": ("居住地区划代码", "Area code of residence"),
     "guardian": ("监护人", "Guardian"),
     "claim_asked_at": ("申请认领时间", "Asked to claim a record"),
+    "phone_proved_at": ("手机号验证时间", "Phone verified"),
     "from_list": ("由名单导入", "Imported from a list"),
     "identified": ("已实名", "Identity recorded"),
     "qualifications": ("资格", "Qualifications"),

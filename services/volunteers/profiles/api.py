@@ -6,12 +6,12 @@ from flask_smorest import Blueprint
 from marshmallow import Schema, fields, validate
 
 from services.volunteers.accounts.api import CodeInput, ConsentInput, PasswordInput, Phone, Secret
+from services.volunteers.accounts.operations.confirmation import vouch_for_password
 from services.volunteers.accounts.operations.consent import renew_consent
 from services.volunteers.accounts.operations.passwords import (
     change_password,
     issue_sign_in_code,
     use_sign_in_code,
-    vouch_for_password,
 )
 from services.volunteers.context import Context
 from services.volunteers.directory.api import CalendarDay, DirectoryArgs
@@ -263,7 +263,7 @@ def people_blueprint(context: Context) -> Blueprint:
     @allow("coordinator")
     @routes.response(200, VolunteerAnswer())
     def confirm_identity(volunteer_id: str) -> Profile:
-        """Confirm in person that a password set by code is the volunteer's."""
+        """Confirm in person that the account, its password and its numbers are the volunteer's."""
         person = vouch_for_password(volunteer_id, actor=current(), context=context)
         return people_views.serialise_profile(person, context.settings, context.clock())
 

@@ -14,7 +14,14 @@ from services.volunteers.context import Context
 from services.volunteers.organisations.domain.tree import parse_residence_code
 from services.volunteers.organisations.store.queries import changed_fields, retry_on_conflict
 from services.volunteers.organisations.store.tree import is_district
-from services.volunteers.people.domain import attributes, documents, inheritance, roles, volunteers
+from services.volunteers.people.domain import (
+    attributes,
+    documents,
+    evidence,
+    inheritance,
+    roles,
+    volunteers,
+)
 from services.volunteers.records.domain import formats
 from services.volunteers.records.domain.types import (
     Guardian,
@@ -89,6 +96,7 @@ def change_details(
                 patch.get("password"), actor=actor, context=context, always=not trust_recent_sign_in
             )
         changes |= _contact_editor_changes(person, changed_contacts, actor, context.store)
+        changes |= evidence.note_edits(person, changes, actor.volunteer_id, context.clock())
         changes |= _former_identity_changes(person, changes, context.store)
         events = [
             credential_changed_event(person, name, context.clock()) for name in changed_contacts

@@ -263,16 +263,16 @@ def _save(
     )
 
 
-def hand_over_leadership(
-    record_id: str, account_id: str, context: Context, session: ClientSession
-) -> dict[str, bool]:
-    """Replace a claimed record as leader. Return, by team id, whether the account led it too."""
-    teams, led = context.store.teams, {}
-    for team in teams.led_by(record_id, session):
-        led[team["_id"]] = account_id in team["leader_ids"]
-        ids = dict.fromkeys(account_id if key == record_id else key for key in team["leader_ids"])
-        teams.change(team, {"leader_ids": [*ids]}, at=context.clock(), session=session)
-    return led
+def restore_leadership(
+    team_ids: list[str], volunteer_id: str, context: Context, session: ClientSession
+) -> None:
+    """Make a profile whose claim was undone a leader again, where the team has room for one."""
+    teams = context.store.teams
+    for team in (teams.get(team_id, session) for team_id in team_ids):
+        ids = team["leader_ids"]
+        if team["status"] == "active" and volunteer_id not in ids and len(ids) < MAX_LEADERS:
+            changes: TeamChanges = {"leader_ids": [*ids, volunteer_id]}
+            teams.change(team, changes, at=context.clock(), session=session)
 
 
 def hand_back_leadership(
@@ -282,7 +282,10 @@ def hand_back_leadership(
     context: Context,
     session: ClientSession,
 ) -> None:
-    """Undo the hand-over where the account still leads. ``record_id`` is None if it stays left."""
+    """Undo a hand-over of release 0.4 where the account still leads.
+
+    ``record_id`` is None if the record stays left.
+    """
     teams = context.store.teams
     for team in teams.led_by(account_id, session):
         if team["_id"] in led:

@@ -10,6 +10,7 @@ from services.volunteers.earlier_hours.views import list_imports
 from services.volunteers.people.domain.documents import UNVERIFIED
 from services.volunteers.people.domain.roles import is_second_factor_overdue
 from services.volunteers.people.store.search import Search
+from services.volunteers.people.views import list_with_closed_powers
 from shared.office.import_tasks import list_import_tasks
 from shared.office.tasks import MAX_PER_KIND, Action, Task, TaskKind, Urgency
 from shared.pages import Bilingual, now, t
@@ -42,7 +43,7 @@ CLAIM = TaskKind(
 )
 PROVISIONAL = TaskKind(
     "password_reset",
-    Bilingual("待当面确认的密码重设", "Password resets to confirm"),
+    Bilingual("待当面确认的账号", "Accounts to confirm"),
     "/office/people?provisional=true",
     "key",
 )
@@ -61,9 +62,10 @@ def list_tasks(by: Identity, *, context: Context) -> list[Task]:
     if not (paths := by.paths("coordinator")):
         return []
     active = Search(paths=paths, status="active")
-    resets = replace(active, provisional=True, limit=MAX_PER_KIND)
+    closed_ids = list_with_closed_powers(paths, context.store)
+    resets = replace(active, provisional=True, closed_power_ids=closed_ids, limit=MAX_PER_KIND)
     unverified = replace(active, unverified=True, from_list=False, limit=_MAX_UNVERIFIED)
-    reset_title = Bilingual("当面确认{}的密码重设", "Confirm {}'s password reset in person")
+    reset_title = Bilingual("当面确认{}的账号", "Confirm {}'s account in person")
     check_title = Bilingual("核验{}的证件", "Check {}'s ID document")
     return [
         *list_import_tasks(IMPORT, "volunteers", by, context.store.database),
@@ -134,7 +136,7 @@ def _person_tasks(
             person["_id"],
             str(title).format(person["name"]),
             person["number"],
-            href=f"/office/people/{person['_id']}",
+            href=f"/office/people/{person['_id']}{'?tab=account' if kind is PROVISIONAL else ''}",
             urgency=urgency,
         )
         for person in people

@@ -306,6 +306,7 @@ REFUSED = {
     "PUT /volunteers/forgotten-password",
     "PUT /volunteers/claims/<string:claim_id>/code",
     "PUT /volunteers/me/claim-code",
+    "PUT /volunteers/me/phone-proof",
     "PUT /sessions/sms-code",
     "POST /sessions/choice",
     "PUT /volunteers/me/second-factor",
@@ -352,6 +353,11 @@ ROUTES: dict[str, Entry] = {
     "POST /volunteers/me/claim-code": Entry(SIGNED_IN, get("/volunteers/me/claim-code")),
     "PUT /volunteers/me/claim-code": Entry(
         SIGNED_IN, with_json("/volunteers/me/claim-code", code="1")
+    ),
+    "GET /volunteers/me/phone-proof": Entry(SIGNED_IN, get("/volunteers/me/phone-proof")),
+    "POST /volunteers/me/phone-proof": Entry(SIGNED_IN, get("/volunteers/me/phone-proof")),
+    "PUT /volunteers/me/phone-proof": Entry(
+        SIGNED_IN, with_json("/volunteers/me/phone-proof", code="1")
     ),
     "GET /volunteers/claims": Entry(ANY_COORDINATOR, get("/volunteers/claims")),
     f"GET {CLAIM}": Entry(COORDINATORS, on_claim("")),

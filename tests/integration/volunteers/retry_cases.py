@@ -448,6 +448,17 @@ def request_own_claim_code(factory: Factory) -> Send:
     return prepare_request(factory, "POST", "/volunteers/me/claim-code", "volunteer")
 
 
+def request_phone_code(factory: Factory) -> Send:
+    return prepare_request(factory, "POST", "/volunteers/me/phone-proof", "volunteer")
+
+
+def enter_phone_code(factory: Factory) -> Send:
+    service, path = factory.service, "/volunteers/me/phone-proof"
+    service.call("POST", path, "volunteer")
+    code = codes_sent_to(service, service.person("volunteer")["_id"])[-1]
+    return prepare_request(factory, "PUT", path, "volunteer", json={"code": code})
+
+
 def enter_own_claim_code(factory: Factory) -> Send:
     record_id, path = add_volunteers_record(factory), "/volunteers/me/claim-code"
     factory.service.call("POST", path, "volunteer")
@@ -500,6 +511,8 @@ COMMANDS: dict[str, RetryCase] = {
     "POST /volunteers/me/claim-code": RetryCase(
         "mark", [request_own_claim_code], noted=("throttles",)
     ),
+    "POST /volunteers/me/phone-proof": RetryCase("mark", [request_phone_code]),
+    "PUT /volunteers/me/phone-proof": RetryCase("mark", [enter_phone_code], noted=("throttles",)),
     "PUT /volunteers/me/claim-code": RetryCase("mark", [enter_own_claim_code]),
     "POST /volunteers/claims/<claim_id>/accept": RetryCase("mark", [accept_claim]),
     "POST /volunteers/claims/<claim_id>/decline": RetryCase("mark", [decline_claim]),

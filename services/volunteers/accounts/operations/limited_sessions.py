@@ -12,6 +12,7 @@ from services.volunteers.accounts.operations.phone_owners import (
     list_on_phone,
     needs_id_check,
 )
+from services.volunteers.accounts.operations.phone_proofs import note_code_sign_in
 from services.volunteers.accounts.operations.sessions import (
     SessionOver,
     SessionTokens,
@@ -33,6 +34,8 @@ class Proof:
     subject: str = field(repr=False)
     checked_id: str | None = None
     """The profile whose ID number she has also given."""
+    password: str | None = field(default=None, repr=False)
+    """A password given with the first code, which then is not set aside."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -131,13 +134,14 @@ def choose_profile(
     *,
     volunteer_id: str = "",
     id_ending: str = "",
+    password: str | None = None,
     context: Context,
 ) -> tuple[SessionTokens, str]:
     """Open a named profile, or the unnamed one with this ID number; also return the next URL.
 
     Raises SessionOver, IdEndingWrong, IdGuessesUsed.
     """
-    proof = _find_proof(secret, context)
+    proof = replace(_find_proof(secret, context), password=password)
     if id_ending:
         people = [*find_profiles(proof, context), *_find_unchecked(proof, context)]
         volunteer_id = identify(people, proof.subject, id_ending, context)["_id"]
@@ -154,6 +158,8 @@ def _begin(
     volunteer_id: str, proof: Proof, client: Client, context: Context
 ) -> SessionTokens | None:
     store, at = context.store, context.clock()
+    if proof.method == SMS:
+        note_code_sign_in(volunteer_id, proof.subject, proof.password, context)
     token = store.sessions.begin(volunteer_id, client.device, at, method=proof.method)
     # Look again: an unlinking or suspension since the first look could not end this session.
     person = next(
@@ -168,5 +174,4 @@ def _begin(
     )
     # Without its address, which would otherwise be trusted with more guesses at the password.
     store.sign_ins.record([volunteer_id], "", client.device, at, went_well=True)
-    child_ids = store.people.find_child_ids(person)
-    return issue_tokens(person, token, context.settings, at, child_ids, limited=True)
+    return issue_tokens(person, token, context.settings, at, method=proof.method)

@@ -1,4 +1,4 @@
-"""Set a password, re-authenticate a caller, and confirm a password set with a sign-in code.
+"""Set or reset a password, and re-authenticate a caller.
 
 Volunteers who have no password or cannot receive a reset code by SMS or email show their ID
 document to a coordinator, who issues a single-use sign-in code.
@@ -10,6 +10,7 @@ the volunteer's identity in person. Until then the account is provisional.
 import secrets
 from contextlib import suppress
 from datetime import datetime, timedelta
+from typing import NamedTuple
 
 from cryptography.exceptions import InvalidTag
 from pymongo.client_session import ClientSession
@@ -17,26 +18,22 @@ from pymongo.client_session import ClientSession
 from services.volunteers.accounts.store.passwords import personal_data
 from services.volunteers.context import Context
 from services.volunteers.organisations.store.queries import retry_on_conflict
-from services.volunteers.people.domain import roles
+from services.volunteers.people.domain import evidence, roles
 from services.volunteers.people.domain.documents import UNVERIFIED
 from services.volunteers.people.domain.volunteers import StandingUnfit
+from services.volunteers.people.operations import require_control
 from services.volunteers.records.domain.types import SignInCode, Volunteer, VolunteerChanges
 from services.volunteers.store import Store
 from shared.contracts.volunteers import SignInChanged, SignInCodeIssued
-from shared.refusal import Conflict, Forbidden, Invalid
+from shared.refusal import Invalid
 from shared.security.auth import Identity
 from shared.security.keyring import KeyMissing
-from shared.sole_decisions.waivers import Waiver, decide_alone, waive
 from shared.storage.outbox import OutboxEntry, outbox_entry
 from shared.storage.repeats import is_retry
 
 _CODE_ALPHABET = "23456789ABCDEFGHJKLMNPQRSTUVWXYZ"  # no easily confused characters
 _CODE_LENGTH = 10
 
-_SERVER_RESET = (
-    "没有其他管理员的，请安装人员在服务器上运行 kindhours reset-password。",
-    " If there is none, ask whoever runs the server to use kindhours reset-password.",
-)
 _RECENT_SIGN_IN = timedelta(minutes=10)
 
 
@@ -55,6 +52,14 @@ class CodeWrong(Invalid):
         "The volunteer number or code is incorrect, or the code has expired. Ask your "
         "coordinator for a new code."
     )
+
+
+class Reset(NamedTuple):
+    """The evidence for a password that is set without the old one."""
+
+    by: str | None  # the member of staff who issued the code or could have received it
+    channel: str | None = None  # "sms" or "email", if the code was sent
+    is_first_proof: bool = False  # of a number that anybody could have registered
 
 
 def change_password(old: str, new: str, *, actor: Identity, context: Context) -> None:
@@ -131,7 +136,7 @@ def use_sign_in_code(number: str, code: str, new: str, *, address: str, context:
     if not stored_code or stored_code["expires_at"] <= at:
         raise CodeWrong(field="code")
     context.store.throttles.reset("code", number, address)
-    replace_password(accounts[0]["_id"], new, context, provisional_by=stored_code["by"])
+    replace_password(accounts[0]["_id"], new, context, reset=Reset(stored_code["by"]))
     if issuer := stored_code["by"]:  # the issuer could also have used the code
         context.store.accesses.record(issuer, [accounts[0]["_id"]], "sign_in_code_used", at)
 
@@ -151,11 +156,12 @@ def is_password_retry(person: Volunteer, new: str, store: Store) -> bool:
 
 
 def replace_password(
-    volunteer_id: str, new: str, context: Context, *, provisional_by: str | None = None
+    volunteer_id: str, new: str, context: Context, *, reset: Reset | None = None
 ) -> None:
     """Validate, hash and save a new password, and end all sessions.
 
-    An ordinary change keeps ``provisional_by``, because an account hijacker could make one too.
+    A ``reset`` also ends the account's links and codes. An ordinary change confirms nothing,
+    because whoever took the account over could make one too.
     """
     person = context.store.people.get(volunteer_id)
     id_number, born = "", person["birth_date"]
@@ -168,18 +174,37 @@ def replace_password(
 
     def work(session: ClientSession) -> None:
         latest = context.store.people.get(volunteer_id, session)
+        at, sessions = context.clock(), context.store.sessions
         changes: VolunteerChanges = {"password_hash": hashed, "sign_in_code": None}
-        if provisional_by is not None:
-            changes["provisional_by"] = provisional_by
-            if latest["password_hash"] and not latest.get("provisional_by"):
-                changes["had_own_password"] = True
-        at = context.clock()
         events = [credential_changed_event(latest, "password", at)]
-        context.store.people.change_silently(latest, changes, session, events)
+        if reset:
+            changes |= _reset_changes(latest, reset, at)
+        if "email" in changes:
+            context.store.people.change(
+                latest, changes, told="details", at=at, session=session, events=events
+            )
+        else:
+            context.store.people.change_silently(latest, changes, session, events)
         context.store.reset_codes.invalidate(volunteer_id, session)
-        context.store.sessions.end_all(volunteer_id, at, session)
+        (sessions.start_generation if reset else sessions.end_all)(volunteer_id, at, session)
 
     context.store.transaction(work)
+
+
+def _reset_changes(person: Volunteer, reset: Reset, at: datetime) -> VolunteerChanges:
+    """Return the update that limits the account to the reset's evidence."""
+    changes: VolunteerChanges = {"set_aside": None}
+    if reset.by is not None:
+        changes["provisional_by"] = reset.by
+        if person["password_hash"] and not person.get("provisional_by"):
+            changes["had_own_password"] = True
+    elif reset.channel:
+        changes |= evidence.add_step(person, "reset", None, at)
+    if reset.is_first_proof:
+        changes["phone_proved_at"] = at
+        if person["email"]:
+            changes |= {"email": None, "wants_email": False}
+    return changes
 
 
 class PasswordNeeded(Invalid):
@@ -195,9 +220,9 @@ def confirm_password(
     """Verify the caller's password. A recent sign-in is enough unless ``always`` is set.
 
     A limited session has not passed two-step verification, so the password alone is not enough.
-    Raises PasswordSignInNeeded, PasswordNeeded, PasswordDiffers, TooManyTries.
+    Raises the errors of require_control, and PasswordNeeded, PasswordDiffers, TooManyTries.
     """
-    actor.require_password_sign_in()
+    require_control(actor, context.store)
     at = context.clock()
     signed_in_at = context.store.sessions.get_start_time(actor.session_id)
     if not always and signed_in_at and at - signed_in_at <= _RECENT_SIGN_IN:
@@ -210,77 +235,3 @@ def confirm_password(
     ):
         raise PasswordDiffers(field="password")
     context.store.throttles.refund_attempt("password", actor.volunteer_id, at=at)
-
-
-class IssuerVouches(Forbidden):
-    """Raised when the code's issuer also tries to confirm the account."""
-
-    zh = "登录码是您开具的，须由另一位管理员当面确认。"
-    en = (
-        "You issued this code, so another coordinator must confirm the volunteer's identity "
-        "in person."
-    )
-
-
-class VouchesForHerself(Forbidden):
-    """Raised when a coordinator tries to confirm their own account."""
-
-    zh = "不能为自己确认，请由另一位管理员办理。"
-    en = "You cannot confirm your own identity. Ask another coordinator."
-
-
-class NothingToVouch(Conflict):
-    """Raised when the account is not provisional."""
-
-    zh = "这位志愿者的密码无须确认，或已由他人确认。"
-    en = "This volunteer's password does not need confirming, or has already been confirmed."
-
-
-def _waive_confirmation(person: Volunteer, actor: Identity, context: Context) -> Waiver:
-    """Let a sole issuer confirm an account, unless that could take over a colleague's."""
-    held = {entry["role"] for entry in roles.history(person)}
-    was_in_use = (
-        not person.get("created_by") or person.get("had_own_password") or person["standings"]
-    )
-    if held - {"organiser"} and was_in_use:
-        refusal = IssuerVouches()
-        refusal.note = _SERVER_RESET
-        raise refusal
-    # Only an administrator may manage a coordinator's account; see roles.check_rank.
-    is_office_staff = any(grant["role"] != "organiser" for grant in person["grants"])
-    return waive(
-        IssuerVouches(),
-        actor,
-        person["organisation_path"],
-        context,
-        role="administrator" if is_office_staff else "coordinator",
-        excluding=[person["_id"]],
-    )
-
-
-def vouch_for_password(volunteer_id: str, *, actor: Identity, context: Context) -> Volunteer:
-    """Clear the provisional flag and log who did so. Takes effect with the next token.
-
-    Raises OutOfScope, RanksAbove, VouchesForHerself, IssuerVouches, NothingToVouch.
-    """
-
-    def work(session: ClientSession) -> Volunteer:
-        person = context.store.people.get(volunteer_id, session)
-        actor.must_reach("coordinator", person["organisation_path"])
-        if actor.volunteer_id == volunteer_id:
-            raise VouchesForHerself()
-        if is_retry(person):
-            return person
-        roles.check_rank(context.store.people.get_actor(actor.volunteer_id), person)
-        issuer = person.get("provisional_by")
-        if issuer is None:
-            raise NothingToVouch()
-        if issuer == actor.volunteer_id:
-            decide_alone(
-                _waive_confirmation(person, actor, context), "account", volunteer_id, session
-            )
-        return context.store.people.change_silently(person, {"provisional_by": None}, session)
-
-    person = context.store.transaction(work)
-    context.store.accesses.record(actor.volunteer_id, [volunteer_id], "vouched", context.clock())
-    return person

@@ -10,9 +10,10 @@ from services.volunteers.accounts.domain import DORMANT_DAYS, ID_ENDING_LENGTH, 
 from services.volunteers.accounts.operations.codes import available_channels
 from services.volunteers.accounts.store.sessions import SMS
 from services.volunteers.context import Context
-from services.volunteers.people.domain import roles
+from services.volunteers.people.domain import evidence, roles
 from services.volunteers.people.domain.documents import UNVERIFIED
 from services.volunteers.people.domain.volunteers import is_unclaimed
+from services.volunteers.people.operations import has_powers, require_control
 from services.volunteers.records.domain.types import Volunteer
 from services.volunteers.records.store.phones import can_receive_sms
 from shared.refusal import Forbidden, Invalid
@@ -91,7 +92,7 @@ def identify(people: Sequence[Volunteer], phone: str, ending: str, context: Cont
 
 
 def _has_ending(person: Volunteer, ending: str, context: Context) -> bool:
-    if person["identity"]["kind"] == UNVERIFIED:
+    if person["identity"]["kind"] == UNVERIFIED or evidence.get_editor(person, "identity"):
         return False
     try:
         number = context.store.vault.decrypt(person["identity"], person["_id"]).number
@@ -102,23 +103,24 @@ def _has_ending(person: Volunteer, ending: str, context: Context) -> bool:
 
 
 def can_prove_by_code(volunteer_id: str, context: Context) -> bool:
-    """Return whether a fresh code may replace the password: never for present or former staff."""
+    """Return whether a fresh code may replace the password: never for staff or with any power."""
     person = context.store.people.get(volunteer_id)
     return (
         "sms" in available_channels(context)
         and can_receive_sms(person["phone"])
         and accepts_codes(person)
         and _is_own_number(person, context)
-        and not (person["grants"] or roles.history(person))
+        and not (roles.history(person) or has_powers(person, context.store))
     )
 
 
 def require_owner(actor: Identity, context: Context) -> None:
     """Require a password session, or one that an SMS code has just opened.
 
-    Raises PasswordSignInNeeded, FreshCodeNeeded.
+    Raises PasswordSignInNeeded, ConfirmationNeeded, FreshCodeNeeded.
     """
     if not actor.limited:
+        require_control(actor, context.store)
         return
     if not can_prove_by_code(actor.volunteer_id, context):
         raise PasswordSignInNeeded

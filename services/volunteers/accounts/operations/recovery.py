@@ -8,13 +8,18 @@ from services.volunteers.accounts.operations.codes import (
     is_sms_limit_reached,
     send_code,
 )
-from services.volunteers.accounts.operations.passwords import is_password_retry, replace_password
+from services.volunteers.accounts.operations.passwords import (
+    Reset,
+    is_password_retry,
+    replace_password,
+)
 from services.volunteers.accounts.operations.phone_owners import (
     DORMANCY,
     IdEndingNeeded,
     identify,
     is_dormant,
 )
+from services.volunteers.accounts.operations.phone_proofs import is_pre_registered
 from services.volunteers.accounts.operations.sessions import SeveralAccounts
 from services.volunteers.context import Context
 from services.volunteers.people.domain.volunteers import is_unclaimed
@@ -69,7 +74,8 @@ def recover_password(
 ) -> str:
     """Reset the password, end all sessions, notify the owner and return their volunteer number.
 
-    The account becomes provisional if someone else entered the phone or email, or configured the
+    The new password proves only the phone, so it opens no powers until it is confirmed. The
+    account becomes provisional if someone else entered the phone or email, or configured the
     channel in the browser, because that person could have received the code. An SMS code for a
     dormant account also needs ``id_ending``. Raises OwnCodeWrong, SeveralAccounts, PhoneUnreadable,
     TooManyTries, IdEndingNeeded and the errors of identify.
@@ -98,8 +104,12 @@ def recover_password(
     intermediary_id = context.store.accesses.contact_editors(person)[
         channel
     ] or _get_channel_editor(channel, context)
-    provisional_by = None if intermediary_id == person["_id"] else intermediary_id
-    replace_password(person["_id"], new, context, provisional_by=provisional_by)
+    reset = Reset(
+        by=None if intermediary_id == person["_id"] else intermediary_id,
+        channel=channel,
+        is_first_proof=channel == "sms" and is_pre_registered(person, context),
+    )
+    replace_password(person["_id"], new, context, reset=reset)
     context.store.throttles.reset("own code", login, address)
     return str(person["number"])
 

@@ -12,6 +12,7 @@ from services.volunteers.accounts.operations.passwords import (
 from services.volunteers.accounts.store.codes import ResetCodes
 from services.volunteers.accounts.store.passwords import Passwords
 from services.volunteers.accounts.store.sessions import Sessions, TokenRevocations
+from services.volunteers.people.domain import evidence
 from services.volunteers.people.store.accesses import AccessLog
 from services.volunteers.people.store.people import People
 from services.volunteers.records.domain.types import VolunteerChanges
@@ -43,6 +44,7 @@ def reset_from_server(
         changes: VolunteerChanges = {
             "password_hash": None,
             "provisional_by": None,
+            **evidence.remove_steps(person, evidence.CLOSING_POWERS),
             "had_own_password": True,
             "sign_in_code": {"hash": hashed, "expires_at": recovery.expires_at, "by": None},
         }

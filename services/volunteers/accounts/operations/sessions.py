@@ -11,11 +11,13 @@ from services.volunteers.accounts.domain import (
     FREE_ATTEMPTS_PER_IP,
     MAX_ACCOUNT_DELAY_SECONDS,
 )
+from services.volunteers.accounts.operations.phone_proofs import accept_phone
 from services.volunteers.accounts.operations.second_factors import check_one_time_code
-from services.volunteers.accounts.store.sessions import WECHAT
+from services.volunteers.accounts.store.sessions import SMS, WECHAT
 from services.volunteers.accounts.store.throttles import TooManyTries
 from services.volunteers.context import Context
 from services.volunteers.organisations.store.queries import retry_on_conflict
+from services.volunteers.people.domain import evidence
 from services.volunteers.records.domain.formats import is_volunteer_number
 from services.volunteers.records.domain.types import Volunteer
 from services.volunteers.settings import VolunteerSettings
@@ -24,7 +26,7 @@ from shared.contracts.volunteers import RenewalReused
 from shared.observability.logs import logger
 from shared.parsing.phones import parse_phone
 from shared.refusal import Changed, Conflict, Invalid
-from shared.security.auth import Grant, Identity
+from shared.security.auth import Grant, Identity, Proof
 from shared.security.tokens import NotSignedIn, sign
 from shared.storage.mongo import Document
 from shared.storage.outbox import outbox_entry
@@ -47,6 +49,20 @@ class SeveralAccounts(Conflict):
     en = "More than one account uses these details. Sign in with your volunteer number."
 
 
+class PhoneProofNeeded(Invalid):
+    """Raised for a correct password that was set aside when the phone was first proved."""
+
+    zh = (
+        "这个密码是在验证手机号之前设置的。请先用短信验证码登录，再在菜单中点“用密码登录”，只需这一次。"
+        "收不到短信的，请联系所在的村（社区）妇联。"
+    )
+    en = (
+        "This password was set before the phone number was verified. Just this once, sign in with "
+        "an SMS code, then choose “Sign in with password” in the menu. If you cannot get a code, "
+        "contact your local women's federation."
+    )
+
+
 @dataclass(frozen=True, slots=True, kw_only=True)
 class SignInRequest:
     """The credentials and client IP address of a sign-in request."""
@@ -60,6 +76,8 @@ class SignInRequest:
     one_time_code: str | None = field(default=None, repr=False)
     skip_second_factor: bool = False
     """Whether to skip the one-time code, for a signed-in user who just changed their password."""
+    session_id: str = ""
+    """The session that the caller already has, which may prove that she holds the phone."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -73,7 +91,10 @@ class SessionTokens:
 
 
 def sign_in(credentials: SignInRequest, *, context: Context) -> SessionTokens:
-    """Start a session. Raises SignInFailed, SeveralAccounts, TooManyTries, PhoneUnreadable."""
+    """Start a session.
+
+    Raises SignInFailed, SeveralAccounts, PhoneProofNeeded, TooManyTries, PhoneUnreadable.
+    """
     at = context.clock()
     raw_login = str(credentials.phone)
     login = (
@@ -109,6 +130,7 @@ def sign_in(credentials: SignInRequest, *, context: Context) -> SessionTokens:
     attempt = replace(attempt, volunteer_ids=[person["_id"]])
     if person.get("second_factor") and not credentials.skip_second_factor:
         _check_second_factor(person, attempt)
+    person = _apply_further_proofs(person, attempt, context)
     _rehash_if_outdated(person, credentials.password, context.store)
     attempt.record("signed in")
     token = context.store.sessions.begin(person["_id"], credentials.device, at)
@@ -155,6 +177,34 @@ def _credentials_version(person: Volunteer) -> tuple[datetime | None, datetime |
     return person.get("not_before"), factor["since"] if factor else None
 
 
+def _apply_further_proofs(
+    person: Volunteer, attempt: _SignInAttempt, context: Context
+) -> Volunteer:
+    """Credit the phone or second factor shown with the password. Raises PhoneProofNeeded."""
+    store, credentials = context.store, attempt.credentials
+    current = credentials.session_id and store.sessions.find_own(
+        credentials.session_id, person["_id"]
+    )
+    has_phone = bool(current and current.get("method") == SMS)
+    if person.get("set_aside") and not has_phone:
+        attempt.record("failed")
+        raise PhoneProofNeeded()
+    is_cleared = not credentials.skip_second_factor and evidence.is_cleared_by_second_factor(person)
+    if not (is_cleared or person.get("set_aside")):
+        return person
+
+    def work(session: ClientSession) -> Volunteer:
+        latest = store.people.get(person["_id"], session)
+        if latest["password_hash"] != person["password_hash"]:
+            raise SignInFailed()
+        if is_cleared:
+            changes = evidence.remove_steps(latest, ["reset"])
+            latest = store.people.change_silently(latest, changes, session)
+        return accept_phone(latest, context, session) if latest.get("set_aside") else latest
+
+    return store.transaction(work)
+
+
 def _check_second_factor(person: Volunteer, attempt: _SignInAttempt) -> None:
     """Verify the one-time code and log failures. Raises the errors of check_one_time_code."""
     code, address = attempt.credentials.one_time_code, attempt.credentials.address
@@ -192,24 +242,32 @@ def issue_tokens(
     at: datetime,
     child_ids: tuple[str, ...] = (),
     *,
-    limited: bool = False,
+    method: str | None = None,
 ) -> SessionTokens:
     """Sign an access token with the user's current roles and pair it with the refresh token."""
     minutes = settings.access_token_minutes
     session_id = refresh_token.partition(".")[0]
-    identity = replace(build_identity(person), session_id=session_id)
-    if limited:
-        identity = replace(identity, grants=(), limited=True)
-    if not identity.provisional:
+    identity = replace(build_identity(person, method), session_id=session_id)
+    if identity.opens_powers:
         identity = replace(identity, child_ids=child_ids)
     token = sign(identity, settings.token_private_key, at=at, minutes=minutes)
     return SessionTokens(person["_id"], token, at + timedelta(minutes=minutes), refresh_token)
 
 
-def build_identity(person: Volunteer) -> Identity:
-    """Build the token's identity. Suspended and provisional accounts get no roles."""
-    provisional = person.get("provisional_by") is not None
-    grants = person["grants"] if person["status"] == "active" and not provisional else []
+def build_identity(person: Volunteer, method: str | None = None) -> Identity:
+    """Build the identity of a session that began with the password, or else by ``method``.
+
+    This is the one place that decides what a session has proved.
+    """
+    proof: Proof = "password"
+    if evidence.has_step(person, "handover"):
+        proof = "staff"
+    elif method or evidence.has_step(person, *evidence.CLOSING_POWERS):
+        proof = "phone"
+    has_staff_number = method == SMS and evidence.get_editor(person, "phone") is not None
+    provisional = person.get("provisional_by") is not None or has_staff_number
+    has_roles = person["status"] == "active" and proof == "password" and not provisional
+    grants = person["grants"] if has_roles else []
     return Identity(
         person["_id"],
         person["number"],
@@ -218,6 +276,8 @@ def build_identity(person: Volunteer) -> Identity:
         provisional,
         since=int(person["not_before"].timestamp()) if "not_before" in person else 0,
         name=person["name"],
+        limited=method is not None,
+        proof=proof,
         generation=person.get("generation", 0),
     )
 
@@ -279,8 +339,8 @@ def refresh_session(token: str, *, context: Context) -> SessionTokens:
             lambda db_session: context.store.sessions.end(session, at, db_session)
         )
         raise SessionOver()
-    child_ids, limited = context.store.people.find_child_ids(person), "method" in session
-    return issue_tokens(person, next_token, context.settings, at, child_ids, limited=limited)
+    child_ids, method = context.store.people.find_child_ids(person), session.get("method")
+    return issue_tokens(person, next_token, context.settings, at, child_ids, method=method)
 
 
 def _is_idle(

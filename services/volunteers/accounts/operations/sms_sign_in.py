@@ -74,7 +74,13 @@ def request_sms_code(raw_phone: object, *, address: str, context: Context) -> No
 
 
 def sign_in_with_sms(
-    raw_phone: object, code: str, next_url: str, client: Client, *, context: Context
+    raw_phone: object,
+    code: str,
+    next_url: str,
+    client: Client,
+    *,
+    password: str | None = None,
+    context: Context,
 ) -> SessionTokens | Choice:
     """Use up the code, and open the phone's profile or offer a choice.
 
@@ -88,7 +94,9 @@ def sign_in_with_sms(
         raise codes.OwnCodeWrong(field="code")
     store.throttles.reset("sms code", phone, client.address)
     store.daily_counts.forget(_wait_key(phone, context))  # a relative may be next
-    result = sign_in_limited(Proof(SMS, phone), next_url, client, context=context)
+    result = sign_in_limited(
+        Proof(SMS, phone, password=password), next_url, client, context=context
+    )
     if result is None:
         raise CodeOpensNoAccount()
     return result

@@ -15,6 +15,7 @@ from services.volunteers.accounts.store.sessions import WECHAT
 from services.volunteers.accounts.store.wechat_links import WeChatLink
 from services.volunteers.context import Context
 from services.volunteers.people.domain.volunteers import StandingUnfit
+from services.volunteers.people.operations import require_control
 from shared.refusal import Conflict
 from shared.security.auth import Identity
 from shared.security.wechat_tickets import CALLBACK_PATH, read_ticket, state_of
@@ -89,7 +90,7 @@ def link_wechat(open_id: str, *, actor: Identity, context: Context) -> None:
 
     Raises WechatOff, PasswordSignInNeeded, SessionOver, StandingUnfit.
     """
-    actor.require_password_sign_in()
+    require_control(actor, context.store)
     store, account = context.store, context.store.channels.wechat_account()
     if account is None:
         raise WechatOff()

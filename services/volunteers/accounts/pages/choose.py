@@ -1,5 +1,7 @@
 """The page on which people who share a phone choose a profile, and the end of a limited sign-in."""
 
+from datetime import timedelta
+
 from flask import Response, make_response, redirect, request
 
 from services.volunteers.accounts.api import IdEndingInput
@@ -20,6 +22,7 @@ from shared.web import allow
 from shared.web.caller import client_network, device
 
 HERE = "/sign-in/choose"
+_JUST_NOW = timedelta(minutes=1)
 _START = "/sign-in?wechat=no"
 
 
@@ -38,7 +41,17 @@ def go_on(result: SessionTokens | Choice, next_url: str, context: Context) -> Re
 
 def _enter(tokens: SessionTokens, next_url: str, context: Context) -> Response:
     next_url = with_consent_prompt(next_url, tokens.volunteer_id, context)
-    return start_session(make_response(redirect(next_url, 303)), tokens, context.settings)
+    person = context.store.people.get(tokens.volunteer_id)
+    proved_at = person.get("phone_proved_at")
+    if person.get("set_aside") and proved_at and context.clock() - proved_at < _JUST_NOW:
+        response = done(
+            next_url,
+            "手机号已验证。此前设置的密码已暂停，可在“我的资料”中恢复。",
+            "Your phone is verified. The earlier password is paused; restore it under My profile.",
+        )
+    else:
+        response = make_response(redirect(next_url, 303))
+    return start_session(response, tokens, context.settings)
 
 
 def pages(context: Context) -> Pages:

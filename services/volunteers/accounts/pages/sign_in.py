@@ -12,6 +12,7 @@ from services.volunteers.accounts.api import (
     OwnCodeInput,
     Secret,
     SignInInput,
+    build_sign_in_request,
 )
 from services.volunteers.accounts.operations.codes import available_channels
 from services.volunteers.accounts.operations.passwords import use_sign_in_code
@@ -23,7 +24,6 @@ from services.volunteers.accounts.operations.second_factors import OneTimeCodeNe
 from services.volunteers.accounts.operations.sessions import (
     SessionTokens,
     SignInFailed,
-    SignInRequest,
     build_identity,
     refresh_session,
     sign_in,
@@ -31,6 +31,7 @@ from services.volunteers.accounts.operations.sessions import (
 )
 from services.volunteers.accounts.pages import arrival, consent, cookies, sms, wechat_offers
 from services.volunteers.context import Context
+from services.volunteers.people.views import has_closed_powers
 from shared.pages import Form, Pages, done, show, t
 from shared.pages.cookies import RENEWAL, get
 from shared.pages.return_urls import quote_local_url, safe_local_url
@@ -38,7 +39,7 @@ from shared.refusal import Invalid
 from shared.security.auth import Identity
 from shared.security.tokens import NotSignedIn
 from shared.web import allow, current_or_none, idempotency
-from shared.web.caller import client_network, device
+from shared.web.caller import client_network
 
 
 class NotThisPair(Invalid):
@@ -145,9 +146,8 @@ def check_password_confirmation(fields: dict[str, str], name: str) -> None:
 
 
 def _authenticate(fields: dict[str, Any], context: Context) -> SessionTokens:
-    credentials = SignInRequest(**fields, address=client_network(), device=device())
     try:
-        return sign_in(credentials, context=context)
+        return sign_in(build_sign_in_request(fields), context=context)
     except SignInFailed:
         raise NotThisPair() from None
 
@@ -166,9 +166,12 @@ def _use_code(form: Form, context: Context) -> SessionTokens | None:
 
 def redirect_after_sign_in(next_url: str, tokens: SessionTokens, context: Context) -> Response:
     """Set the session cookies and redirect, via the consent page if required."""
-    identity = build_identity(context.store.people.get(tokens.volunteer_id))
-    next_url = _landing_page(next_url, identity)
-    next_url = wechat_offers.with_link_offer(next_url, tokens.volunteer_id, context)
+    person = context.store.people.get(tokens.volunteer_id)
+    if has_closed_powers(person, context.store):
+        next_url = "/me" if next_url == "/" else next_url  # which says how to open them
+    else:
+        next_url = _landing_page(next_url, build_identity(person))
+        next_url = wechat_offers.with_link_offer(next_url, tokens.volunteer_id, context)
     next_url = consent.with_consent_prompt(next_url, tokens.volunteer_id, context)
     return cookies.start_session(make_response(redirect(next_url, 303)), tokens, context.settings)
 

@@ -56,8 +56,9 @@ class PendingSignIns:
         return cast("PendingSignIn | None", row)
 
     def withdraw(self, volunteer_id: str, session: ClientSession) -> None:
-        """Delete the choices that could open this profile."""
-        self._rows.delete_many({"volunteer_ids": volunteer_id}, session=session)
+        """Delete the choices that could open this profile, except one that this command made."""
+        query = {"volunteer_ids": volunteer_id, "used_by": {"$ne": command_key.get() or ""}}
+        self._rows.delete_many(query, session=session)
 
 
 def _query(step: Step, secret: str, at: datetime) -> Document:

@@ -168,22 +168,17 @@ class Sessions:
         self._links.unlink(volunteer_id, at, session)
         self.end_by_method(volunteer_id, WECHAT, at, session)
 
-    def end_all(
-        self, volunteer_id: str, at: datetime, session: ClientSession, *, keeps_link: bool = False
-    ) -> None:
+    def end_all(self, volunteer_id: str, at: datetime, session: ClientSession) -> None:
         """End all of a volunteer's sessions and revoke their access tokens.
 
         The WeChat link goes too, or a lost phone would sign itself in again.
         """
-        if not keeps_link:
-            self._links.unlink(volunteer_id, at, session)
+        self._links.unlink(volunteer_id, at, session)
         self._pending.withdraw(volunteer_id, session)
         self.collection.delete_many({"volunteer_id": volunteer_id}, session=session)
         self._revocations.revoke(volunteer_id, at, session)
 
-    def start_generation(
-        self, volunteer_id: str, at: datetime, session: ClientSession, *, keeps_link: bool = False
-    ) -> None:
+    def start_generation(self, volunteer_id: str, at: datetime, session: ClientSession) -> None:
         """End all sessions, and the account's links and codes in every service.
 
         Call this whenever the account may have changed hands. It does not raise the record's
@@ -193,7 +188,7 @@ class Sessions:
         if last_cutoff and at < last_cutoff < at + TOLERANCE:
             # Tokens issued since that revocation bear its cutoff as their date, and must end too.
             at = max(at, last_cutoff - _COMMIT_MARGIN + timedelta(seconds=1))
-        self.end_all(volunteer_id, at, session, keeps_link=keeps_link)
+        self.end_all(volunteer_id, at, session)
         self._codes.withdraw_unused(volunteer_id, session)
         self._advance_generation(volunteer_id, at, session)
 

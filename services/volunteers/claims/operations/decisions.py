@@ -12,8 +12,9 @@ from services.volunteers.claims.domain import Claim
 from services.volunteers.context import Context
 from services.volunteers.duplicates import domain as duplicates_domain
 from services.volunteers.duplicates import operations as merges
-from services.volunteers.people.domain import roles
+from services.volunteers.people.domain import evidence, roles
 from services.volunteers.people.domain.volunteers import AlreadyMerged, get_profile_fields
+from services.volunteers.people.operations import has_powers
 from services.volunteers.records.domain.types import Volunteer, VolunteerChanges
 from services.volunteers.registration.operations.register import check_phone
 from services.volunteers.store import Store
@@ -78,7 +79,7 @@ def grant_claim(claim: Claim, by: str | None, context: Context, session: ClientS
     if account:
         leads_team = by is None and bool(store.teams.led_by(record["_id"], session))
         duplicates_domain.check_merge(record, account, leads_team=leads_team)
-        merges.apply_merge(record, account, by or account["_id"], CLAIMED, context, session)
+        merges.apply_merge(record, account, by, CLAIMED, context, session)
     else:
         before = _take_over(record, claim["entered"] or {}, by, context, session)
     store.reset_codes.invalidate(record["_id"], session)
@@ -88,12 +89,6 @@ def grant_claim(claim: Claim, by: str | None, context: Context, session: ClientS
     if by:
         store.accesses.record(by, [(account or record)["_id"]], "claim", at, session)
     return store.claims.get(claim["_id"], session)
-
-
-def has_powers(record: Volunteer, store: Store, session: ClientSession | None = None) -> bool:
-    """Return whether signing in to the record gives power over others: a role, team or child."""
-    leads_team = store.teams.led_by(record["_id"], session)
-    return bool(domain.is_staff(record) or leads_team or store.people.find_child_ids(record))
 
 
 def _take_over(
@@ -108,17 +103,34 @@ def _take_over(
     changes = domain.takeover_changes(record, entered)
     if changes["phone"] != record["phone"]:
         check_phone(changes["phone"], context)
-    if has_powers(record, store, session):  # a second coordinator confirms, as after a sign-in code
+    editors = store.accesses.contact_editors(record)
+    changes |= evidence.remove_steps(record, ["phone"])
+    if by is None:
+        changes |= evidence.add_step({**record, **changes}, "claim", editors["sms"], at)
+    elif _is_like_sign_in_code(record, by, store, session):
         changes["provisional_by"] = by
-    known = {**record, **get_profile_fields(record)}
-    known["reached_by"] = store.accesses.contact_editors(record)
+    else:
+        changes |= evidence.remove_steps(record, ["phone", "identity"])
+        changes |= evidence.add_step({**record, **changes}, "handover", by, at)
+    changes["phone_proved_at"] = at if by is None and changes["phone"] == record["phone"] else None
+    known = {**record, **get_profile_fields(record), "reached_by": editors}
+    known["unconfirmed"] = evidence.list_steps(record)
     before = {name: known.get(name) for name in changes} | {"sign_in_code": None}
     [linked] = store.former_identities.with_former_accounts([{**record, **changes}])
     if "former_account_ids" in linked:
         changes["former_account_ids"] = linked["former_account_ids"]
     events = [credential_changed_event(record, "password", at)]
     store.people.change(record, changes, told="details", at=at, session=session, events=events)
+    store.sessions.start_generation(record["_id"], at, session)
     return cast(VolunteerChanges, before)
+
+
+def _is_like_sign_in_code(record: Volunteer, by: str, store: Store, session: ClientSession) -> bool:
+    """Return whether the record has powers, was in use, or has an ID number that ``by`` chose."""
+    is_own_evidence = evidence.get_editor(record, "identity") == by
+    return (
+        is_own_evidence or domain.may_have_been_used(record) or has_powers(record, store, session)
+    )
 
 
 def decline_claim(claim_id: str, *, actor: Identity, context: Context) -> Claim:
@@ -179,9 +191,10 @@ def _take_back(
     store, at = context.store, context.clock()
     if record.get("merged_into"):
         raise AlreadyMerged(number=record["number"])
-    changes: VolunteerChanges = {**before, "second_factor": None, "provisional_by": None}
+    changes: VolunteerChanges = {"unconfirmed": [], **before, "second_factor": None}
+    changes |= {"provisional_by": None, "phone_proved_at": None, "set_aside": None}
     store.people.change(record, changes, told="details", at=at, session=session)
-    store.sessions.end_all(record["_id"], at, session)
+    store.sessions.start_generation(record["_id"], at, session)
     store.reset_codes.invalidate(record["_id"], session)
     store.data_requests.delete_downloads([record["_id"]], session)
     store.accesses.record(actor.volunteer_id, [record["_id"]], "claim_undone", at, session)

@@ -13,11 +13,13 @@ from pymongo.client_session import ClientSession
 from services.volunteers.accounts.operations import codes
 from services.volunteers.claims import domain
 from services.volunteers.claims.domain import Claim
-from services.volunteers.claims.operations.decisions import grant_claim, has_powers
+from services.volunteers.claims.operations.decisions import grant_claim
 from services.volunteers.context import Context
 from services.volunteers.duplicates.domain import has_document
 from services.volunteers.organisations.store.queries import retry_on_conflict
+from services.volunteers.people.domain import evidence
 from services.volunteers.people.domain.volunteers import is_unclaimed
+from services.volunteers.people.operations import has_powers
 from services.volunteers.records.domain.types import Volunteer
 from services.volunteers.records.store.phones import can_receive_sms
 from services.volunteers.registration.operations.register import Registration, build_person
@@ -166,6 +168,7 @@ def _is_provable(claim: Claim, context: Context, session: ClientSession | None =
     duplicates = store.people.find_many(record.get("merged_ids", ()), "password_hash")
     return (
         can_receive_sms(record["phone"])
+        and not evidence.get_editor(record, "phone")
         and normalise_name(record["name"]) == normalise_name(claimant["name"])
         and not domain.has_conflict(record, claimant)
         and all(domain.is_ordinary_adult(person, context.today) for person in (record, claimant))

@@ -7,6 +7,7 @@ from pymongo.client_session import ClientSession
 
 from services.volunteers.context import Context
 from services.volunteers.moving.operations.places import create_places
+from services.volunteers.people.domain import evidence
 from services.volunteers.people.domain.documents import placeholder_document
 from services.volunteers.people.domain.inheritance import get_holdings
 from services.volunteers.people.operations import get_holder, give_to_duplicate
@@ -233,6 +234,7 @@ class ListWriter:
         editors = {"sms": by} if "phone" in changes else {}
         editors |= {"email": by} if "email" in changes else {}
         changes["reached_by"] = {**person.get("reached_by", {}), **editors}
+        changes |= evidence.note_edits(person, changes, by, self._at)
         [linked] = store.former_identities.with_former_accounts([{**person, **changes}])
         if "former_account_ids" in linked:
             changes["former_account_ids"] = linked["former_account_ids"]

@@ -12,7 +12,7 @@ from collections.abc import Mapping, Sequence
 from datetime import UTC, datetime
 from typing import Any, Final, cast
 
-from services.volunteers.people.domain import roles
+from services.volunteers.people.domain import evidence, roles
 from services.volunteers.people.domain.documents import UNVERIFIED
 from services.volunteers.records.domain.types import (
     FormerHome,
@@ -227,6 +227,7 @@ def event_payload(person: Volunteer) -> dict[str, Any]:
         **({"registered_on": person["registered_on"]} if "registered_on" in person else {}),
         **past_payload(person),
         **_guardians_payload(person),
+        **({"handed_over": evidence.is_handed_over(person)} if "unconfirmed" in person else {}),
         "identified": not person.get("by_name_only"),
     }
 

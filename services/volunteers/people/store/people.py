@@ -42,6 +42,7 @@ from shared.contracts.volunteers import VolunteerChanged, VolunteerRegistered
 from shared.parsing.phones import national_digits
 from shared.people.directory import Directory
 from shared.refusal import NotFound
+from shared.replicas.volunteers import subtree_conditions
 from shared.storage import paging
 from shared.storage.mongo import Db, Document
 from shared.storage.outbox import OutboxEntry, outbox_entry, outbox_index
@@ -79,6 +80,7 @@ INDEXES = [
     IndexModel([("second_factor.key_version", ASCENDING)], sparse=True),
     IndexModel([("second_factor_offered.key_version", ASCENDING)], sparse=True),
     IndexModel([("provisional_by", ASCENDING)], partialFilterExpression=search.PROVISIONAL),
+    IndexModel([("unconfirmed.step", ASCENDING)], name="unconfirmed", sparse=True),
     IndexModel(
         [("imported.key", ASCENDING)],
         name="imported_once",
@@ -208,6 +210,12 @@ class People:
             {"$and": conditions}, ["number", "name", "grants", "organisation_path"]
         )
         return fetch_page(results.sort("_id", 1), limit, "_id")
+
+    def list_ids_with_steps(self, names: Sequence[str], paths: Sequence[str]) -> list[str]:
+        """Return the active volunteers in these subtrees who have such an unconfirmed step."""
+        query: Document = {"unconfirmed.step": {"$in": list(names)}, "status": "active"}
+        query["$or"] = subtree_conditions("organisation_path", paths)
+        return self.collection.distinct("_id", query) if paths else []
 
     def has_coordinator(self, path: str) -> bool:
         """Return whether an active coordinator or administrator is appointed exactly there."""

@@ -91,6 +91,7 @@ class Search:
     incomplete: bool = False
     from_list: bool | None = None  # None matches both
     provisional: bool = False
+    closed_power_ids: Sequence[str] = ()  # ``provisional`` matches these volunteers too
     sort: str = "name"
     cursor: str | None = None
     limit: int = 50
@@ -266,7 +267,7 @@ def _identity_conditions(people: Collection[Document], filters: Search) -> Itera
     if filters.from_list is not None:
         yield {"from_list": True if filters.from_list else {"$ne": True}}
     if filters.provisional:
-        yield PROVISIONAL
+        yield {"$or": [PROVISIONAL, {"_id": {"$in": list(filters.closed_power_ids)}}]}
     if filters.volunteer_ids:
         yield {"_id": {"$in": list(filters.volunteer_ids)}}
     exact = {"status": filters.status, "team_ids": filters.team_id}

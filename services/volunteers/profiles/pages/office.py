@@ -7,11 +7,12 @@ from flask import Response, request
 from marshmallow import fields, validate
 
 from services.volunteers.accounts.api import Phone
-from services.volunteers.accounts.operations.passwords import issue_sign_in_code, vouch_for_password
+from services.volunteers.accounts.operations.confirmation import vouch_for_password
+from services.volunteers.accounts.operations.passwords import issue_sign_in_code
 from services.volunteers.context import Context
 from services.volunteers.organisations.pages import picker
 from services.volunteers.people import views as people_views
-from services.volunteers.people.domain import volunteers
+from services.volunteers.people.domain import evidence, volunteers
 from services.volunteers.people.domain.attributes import attest, list_qualifications
 from services.volunteers.people.operations import (
     change_status,
@@ -44,6 +45,15 @@ from shared.web.revisions import lock_for_edit
 from shared.web.schemas import Id, Input, Text
 
 RefusalRenderer = Callable[[str, Form], Response]
+
+_CONFIRMED = (
+    "已确认。志愿者重新登录后即可生效。",
+    "Confirmed. Ask the volunteer to sign in again.",
+)
+_PARTLY_CONFIRMED = (
+    "已确认。其中由您经办的事项，还须另一位管理员确认。",
+    "Confirmed, except for your own part, which another coordinator must confirm.",
+)
 
 
 def person_pages(context: Context) -> Pages:
@@ -144,7 +154,7 @@ def _add_sign_in_code_routes(
     @routes.post("/<string:volunteer_id>/vouch")
     @allow("coordinator")
     def confirm_identity(volunteer_id: str) -> Response:
-        """Confirm that a password set with a sign-in code belongs to the volunteer."""
+        """Confirm in person that the account is in the volunteer's hands."""
         form = Form()
 
         def submit() -> Volunteer:
@@ -153,8 +163,7 @@ def _add_sign_in_code_routes(
         if form.attempt(submit):
             return done(
                 f"/office/people/{volunteer_id}?tab=account",
-                "已确认。志愿者重新登录后即可生效。",
-                "Confirmed. Ask the volunteer to sign in again.",
+                *(_PARTLY_CONFIRMED if evidence.needs_confirmation(form.result) else _CONFIRMED),
             )
         return render_refusal(volunteer_id, form)
 

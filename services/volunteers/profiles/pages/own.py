@@ -2,19 +2,21 @@
 
 from collections.abc import Callable
 from datetime import timedelta
-from typing import Any
+from typing import Any, NamedTuple
 
 from flask import Response, request
 
 from services.volunteers.accounts.api import Phone
+from services.volunteers.accounts.operations.phone_proofs import should_prove_phone
 from services.volunteers.accounts.pages import cookies
+from services.volunteers.accounts.pages.phone import with_phone_proof
 from services.volunteers.context import Context
 from services.volunteers.organisations.pages import picker
 from services.volunteers.people import views as people_views
 from services.volunteers.people.operations import change_status, view_volunteer
 from services.volunteers.people.pages import labels
 from services.volunteers.people.pages.profile import profile_context
-from services.volunteers.people.views import Profile, serialise_profile
+from services.volunteers.people.views import Profile, has_closed_powers, serialise_profile
 from services.volunteers.profiles.api import OwnFields, StandingInput
 from services.volunteers.profiles.operations import change_details
 from services.volunteers.records.domain.types import Volunteer
@@ -45,6 +47,26 @@ class OrganisationPage(Input):
     """The form for changing organisation."""
 
     organisation_id = Id(required=True)
+
+
+class AccountNotices(NamedTuple):
+    """The steps that the caller's account still needs."""
+
+    has_closed_powers: bool
+    needs_administrator: bool
+    is_password_set_aside: bool
+    should_prove_phone: bool
+
+
+def _build_notices(context: Context) -> AccountNotices:
+    actor = current()
+    person = context.store.people.get(actor.volunteer_id)
+    return AccountNotices(
+        has_closed_powers=not actor.limited and has_closed_powers(person, context.store),
+        needs_administrator=any(grant["role"] != "organiser" for grant in person["grants"]),
+        is_password_set_aside=bool(person.get("set_aside")),
+        should_prove_phone=not actor.limited and should_prove_phone(person, context),
+    )
 
 
 def me_pages(context: Context) -> Pages:
@@ -78,6 +100,7 @@ def _add_read_routes(routes: Pages, load_profile: Callable[[], Profile], context
             back=("/hours", t("我的", "Me")),
             person=person,
             codes=codes,
+            account=_build_notices(context),
             settings=context.settings,
             **profile_context(person, context.store),
         )
@@ -110,9 +133,12 @@ def _add_contact_route(
         form = EditForm(
             to_form_values(load_profile()), record=context.store.people.get(current().volunteer_id)
         )
+        phone_before = context.store.people.get(current().volunteer_id)["phone"]
         schema = ContactPage(partial=() if "phone" in form.first else ("phone",))
         if form.sent and form.attempt(lambda: _save_profile(form, schema, context)):
-            response = done("/me", "资料已修改。", "Your profile has been updated.")
+            is_new_phone = form.result["phone"] != phone_before
+            next_url = with_phone_proof("/me", form.result, context) if is_new_phone else "/me"
+            response = done(next_url, "资料已修改。", "Your profile has been updated.")
             put(response, LANGUAGE, form.result["language"], seconds=_YEAR_SECONDS)
             return response
         return show(

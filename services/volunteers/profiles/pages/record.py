@@ -7,21 +7,31 @@ from typing import NamedTuple
 from services.volunteers.claims.views import ClaimSummary, list_for_profile
 from services.volunteers.context import Context
 from services.volunteers.duplicates.views import merge_history
+from services.volunteers.people.domain import evidence
 from services.volunteers.people.domain.attributes import is_minor
 from services.volunteers.people.domain.documents import UNVERIFIED
 from services.volunteers.people.pages import labels
 from services.volunteers.people.pages.badges import Badge, qualification_badge, status_badge
 from services.volunteers.people.pages.profile import describe_birth_date, profile_context
-from services.volunteers.people.views import Profile, serialise_profile
+from services.volunteers.people.views import Profile, has_closed_powers, serialise_profile
 from services.volunteers.records.domain.types import Volunteer
 from shared.contracts.volunteer_fields import FIELDS
 from shared.fields import field_values
 from shared.language.stored_texts import localise
 from shared.pages import Bilingual, t
 from shared.pages.navigation import Link
+from shared.pages.words import when
 from shared.web import current
 from shared.web.problems import language
 
+_UNCONFIRMED_STEPS = {
+    "reset": Bilingual("凭验证码重设了密码", "Password reset with a code"),
+    "claim": Bilingual("凭验证码认领了记录", "Record claimed with a code"),
+    "handover": Bilingual("认领或合并了记录", "Record claimed or merged in"),
+    "merge": Bilingual("合并了记录", "Record merged in"),
+    "phone": Bilingual("修改了手机号", "Phone number changed"),
+    "identity": Bilingual("登记或修改了证件号码", "ID number entered or changed"),
+}
 _TABS = {
     "overview": Bilingual("概览", "Overview"),
     "shifts": Bilingual("场次", "Shifts"),
@@ -86,6 +96,7 @@ class Record:
     document: str
     missing: str  # the details that an incomplete profile lacks
     password: str
+    unconfirmed: list[Detail]  # the steps to confirm in person
     qualifications: list[Badge]
     volunteering: list[Detail]
     personal: list[Detail]
@@ -113,7 +124,7 @@ def build_record(volunteer: Volunteer, tab: str, reader_id: str, context: Contex
         person=person,
         tab=tab,
         tabs=[Link(f"{href}?tab={key}", str(_TABS[key]), key == tab) for key in keys],
-        badges=_list_badges(volunteer, person),
+        badges=_list_badges(volunteer, person, context),
         subtitle=f"{names['organisation']} · {t('编号', 'no.')} {number}",
         can=_list_offers(volunteer, person, reader_id, context),
         is_deleted=is_deleted,
@@ -124,6 +135,7 @@ def build_record(volunteer: Volunteer, tab: str, reader_id: str, context: Contex
         document=names["document"],
         missing=t("、", ", ").join(str(labels.MISSING_DETAILS[name]) for name in person["missing"]),
         password=_describe_password(person),
+        unconfirmed=_list_unconfirmed(volunteer, context) if tab == "account" else [],
         qualifications=[
             qualification_badge(entry, context.today, dated=True)
             for entry in person["all_qualifications"]
@@ -136,6 +148,22 @@ def build_record(volunteer: Volunteer, tab: str, reader_id: str, context: Contex
     )
 
 
+def _list_unconfirmed(volunteer: Volunteer, context: Context) -> list[Detail]:
+    names = context.store.people.names(evidence.list_participants(volunteer))
+    details = []
+    if issuer := volunteer.get("provisional_by"):
+        label = t("经管理员设置了密码", "Password set with a coordinator's help")
+        details.append(Detail(label, _handled_by(names.get(issuer))))
+    for step in evidence.list_steps(volunteer):
+        is_by_staff = step["step"] not in ("reset", "claim")
+        by = f" · {_handled_by(names.get(step['by'] or ''))}" if is_by_staff else ""
+        details.append(Detail(str(_UNCONFIRMED_STEPS[step["step"]]), when(step["at"]) + by))
+    if evidence.get_editor(volunteer, "phone") and not evidence.has_step(volunteer, "phone"):
+        editor = names.get(evidence.get_editor(volunteer, "phone") or "")
+        details.append(Detail(str(_UNCONFIRMED_STEPS["phone"]), _handled_by(editor)))
+    return details
+
+
 def _list_claims(volunteer: Volunteer, tab: str, context: Context) -> list[ClaimSummary]:
     """Return the claims to decide, which every tab shows, and on History the accepted ones."""
     claims = list_for_profile(volunteer["_id"], current(), context.store)
@@ -146,7 +174,7 @@ def _handled_by(name: str | None) -> str:
     return t("经办：", "by ") + (name or t("系统", "the system"))
 
 
-def _list_badges(volunteer: Volunteer, person: Profile) -> list[Badge]:
+def _list_badges(volunteer: Volunteer, person: Profile, context: Context) -> list[Badge]:
     if "erased_at" in volunteer:
         return [Badge(t("已注销", "Deleted"), "secondary")]
     if person["merged_into"]:
@@ -159,7 +187,7 @@ def _list_badges(volunteer: Volunteer, person: Profile) -> list[Badge]:
         badges.append(Badge(str(labels.INCOMPLETE), "warning"))
     if person["identity_kind"] == UNVERIFIED:
         badges.append(Badge(str(labels.UNVERIFIED), "warning"))
-    if person["provisional"]:
+    if person["provisional"] or has_closed_powers(volunteer, context.store):
         badges.append(Badge(t("密码待当面确认", "Password to be confirmed"), "warning"))
     if person["must_be_accompanied"]:
         badges.append(Badge(t("须有成年人陪同", "Must be accompanied"), "info"))
@@ -182,7 +210,7 @@ def _list_offers(volunteer: Volunteer, person: Profile, reader_id: str, context:
         audit=is_other and bool(person["role_history"]),
         issue_code=manage and not has_left,
         reset_second_factor=manage and person["second_factor"],
-        vouch=manage and is_active and person["provisional"],
+        vouch=manage and is_active and evidence.needs_confirmation(volunteer),
         suspend=manage and is_active,
         reinstate=manage and not is_active and not volunteer.get("closed"),
         leave=manage and not has_left,

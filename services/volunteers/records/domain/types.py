@@ -87,6 +87,23 @@ class SignInCode(TypedDict):
     by: str | None  # the coordinator who issued it; None for the server's command line
 
 
+class UnconfirmedStep(TypedDict):
+    """A step that could have put an account into other hands; see people/domain/evidence.py."""
+
+    step: str
+    by: str | None  # the member of staff who took part, if any
+    record_id: str | None  # the claimed or merged profile
+    since: datetime  # the first time
+    at: datetime  # the last time
+
+
+class SetAside(TypedDict):
+    """The details from before the phone was proved. Meanwhile the password needs the phone too."""
+
+    email: str | None
+    wants_email: bool
+
+
 class EncryptedSecret(TypedDict):
     sealed: bytes  # in the vault's file format
     key_version: int
@@ -151,7 +168,8 @@ class MergeStep(TypedDict):
 class BeforeMerge(TypedDict):
     status: str
     team_ids: list[str]
-    led: NotRequired[dict[str, bool]]  # by team that it led, whether the survivor did too
+    led_team_ids: NotRequired[list[str]]  # it leads them again after an undo
+    led: NotRequired[dict[str, bool]]  # 0.4 passed them on: by team, whether the survivor led too
 
 
 class InheritedFrom(TypedDict):
@@ -211,6 +229,9 @@ class AccountState(MergeFields, SearchFields):
     password_hash: str | None
     sign_in_code: SignInCode | None
     provisional_by: NotRequired[str | None]  # who issued the code, until identity is confirmed
+    unconfirmed: NotRequired[list[UnconfirmedStep]]
+    phone_proved_at: NotRequired[datetime | None]  # absent in records of earlier releases
+    set_aside: NotRequired[SetAside | None]
     had_own_password: NotRequired[bool]  # a code replaced a password that was not provisional
     reached_by: NotRequired[dict[str, str | None]]  # who entered the "sms" and "email" contact
     revision: int
@@ -290,6 +311,9 @@ class VolunteerChanges(MergeFields, ProfileFields, SearchFields, total=False):
     password_hash: str | None
     sign_in_code: SignInCode | None
     provisional_by: str | None
+    unconfirmed: list[UnconfirmedStep]
+    phone_proved_at: datetime | None
+    set_aside: SetAside | None
     had_own_password: bool
     reached_by: dict[str, str | None]
     by_name_only: bool

@@ -250,6 +250,7 @@ def initial_fields(at: datetime, by: str | None) -> AccountState:
         "password_hash": None,
         "sign_in_code": None,
         "provisional_by": None,
+        "phone_proved_at": None,
         "revision": 1,
         "created_at": at,
         "created_by": by,

@@ -8,6 +8,7 @@ from marshmallow import fields, validate
 
 from services.volunteers.accounts.api import Secret
 from services.volunteers.accounts.pages import cookies
+from services.volunteers.accounts.pages.phone import with_phone_proof
 from services.volunteers.accounts.pages.sign_in import (
     check_password_confirmation,
     sign_in_with_password,
@@ -102,10 +103,10 @@ def pages(context: Context, claim: Callable[[Registration], Response]) -> Pages:
             return claim(registration)
         next_url = safe_local_url(request.args.get("next"))
         next_url = with_link_offer(next_url, person["_id"], context)
+        has_history = form.ticked("has_history")  # the code for a claim proves the phone too
+        next_url = with_phone_proof(next_url, person, context, sends_code=not has_history)
         response = done(
-            f"/me/claim?next={quote_local_url(next_url)}"
-            if form.ticked("has_history")
-            else next_url,
+            f"/me/claim?next={quote_local_url(next_url)}" if has_history else next_url,
             f"注册成功，{person['name']}！您的志愿者编号是 {person['number']}。",
             f"Welcome, {person['name']}! Your volunteer number is {person['number']}.",
         )

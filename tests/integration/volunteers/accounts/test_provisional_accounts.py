@@ -166,7 +166,7 @@ def test_pages_explain_the_provisional_state_and_let_staff_vouch(
 ) -> None:
     headers = take_over(service, "volunteer", "coordinator")
     browser = open_browser(service.app, headers["Authorization"].partition(" ")[2])
-    assert "由另一位管理员（非登录码开具人）当面确认" in browser.get("/me").text
+    assert "由另一位管理员（非经办人）当面确认" in browser.get("/me").text
     form = browser.get("/me/leave").forms[0]
     assert "请另一位管理员当面确认是您本人" in form.submit(expect_errors=True).text
     url = f"/office/people/{service.person('volunteer')['_id']}"
@@ -175,9 +175,9 @@ def test_pages_explain_the_provisional_state_and_let_staff_vouch(
         expect_errors=True
     )
     assert "须由另一位管理员当面确认" in refused.text
-    assert "当面确认王小芳的密码重设" in second.get("/volunteers/parts/office").text
+    assert "当面确认王小芳的账号" in second.get("/volunteers/parts/office").text
     assert "王小芳" in second.get("/office/people?provisional=true").text
     done = form_posting_to(second.get(f"{url}?tab=account"), f"{url}/vouch").submit().follow()
     assert "已确认" in done.text
     assert f"{url}/vouch" not in done.text
-    assert "当面确认了密码是您本人的" in browser.get("/me").text
+    assert "当面确认了账号是您本人的" in browser.get("/me").text

@@ -63,10 +63,9 @@ def id_ending(service, role="volunteer"):
 
 @pytest.fixture(autouse=True)
 def _own_numbers(service):
-    """Let everybody have entered her own phone, as she does when she registers."""
-    service.store.people.collection.update_many(
-        {}, {"$set": {"reached_by": {"sms": None, "email": None}}}
-    )
+    """Let everybody have entered and proved her own phone, as she does when she registers."""
+    own = {"reached_by": {"sms": None, "email": None}, "phone_proved_at": service.clock.now}
+    service.store.people.collection.update_many({}, {"$set": own})
 
 
 def test_volunteer_signs_in_on_the_page_and_returns_to_where_she_was(service):

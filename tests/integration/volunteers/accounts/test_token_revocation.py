@@ -103,7 +103,8 @@ def test_sign_in_that_races_with_a_password_change_fails(
     def verify_during_change(self: Passwords, password: str, stored: str | None) -> bool:
         monkeypatch.setattr(Passwords, "verify", original_verify)
         is_valid = original_verify(self, password, stored)
-        assert end_access(service, "password", headers, refresh).status_code == 204
+        with service.app.app_context():  # a request of its own, not part of the sign-in
+            assert end_access(service, "password", headers, refresh).status_code == 204
         return is_valid
 
     monkeypatch.setattr(Passwords, "verify", verify_during_change)

@@ -270,7 +270,7 @@ def test_wrong_merge_never_lets_one_woman_into_the_account_of_the_other(site):
     assert site.signs_in("mei") is None
     site.link("lan", "volunteer")
     assert undo(service, duplicate, "root").status_code == 200
-    assert (site.signs_in("mei"), site.signs_in("lan")) == ("赵倩", None)
+    assert (site.signs_in("mei"), site.signs_in("lan")) == (None, None)
 
 
 def test_slow_wechat_holds_only_a_few_threads_and_the_next_visitor_gets_the_form(site):

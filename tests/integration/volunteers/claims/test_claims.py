@@ -267,7 +267,7 @@ def test_newcomer_who_volunteered_before_is_led_to_her_hours(service: Volunteers
     page = filled_form(service, open_browser(service.app), has_history="on").submit().follow()
     form = form_with(form_with(page, "form").submit().follow(), "code")
     [form["code"]] = codes_sent_to(service, record_id)
-    assert form.submit().headers["Location"] == "/me"
+    assert form.submit().follow().location == "/me", "this code has proved her phone too"
     assert service.store.people.get(record_id)["merged_into"]
 
 
@@ -297,7 +297,7 @@ def test_phone_alone_cannot_reset_the_password_of_an_unclaimed_record(
     assert codes_sent_to(service, record_id) == []
 
 
-def test_leadership_passes_to_the_claimant_and_back_on_undo(service: VolunteersService) -> None:
+def test_leadership_stays_behind_in_a_claim_and_returns_on_undo(service: VolunteersService) -> None:
     record_id = add_listed(service)
     body = {"name": "巾帼队", "organisation_id": service.organisation_id("东一镇")}
     team = service.call("POST", "/teams", "root", json=body | {"leader_ids": [record_id]})
@@ -306,7 +306,7 @@ def test_leadership_passes_to_the_claimant_and_back_on_undo(service: VolunteersS
     [claim] = open_claims(service)
     path = f"/volunteers/claims/{claim['claim_id']}"
     assert service.call("POST", f"{path}/accept", "coordinator", json={}).status_code == 200
-    assert service.store.teams.get(team_id)["leader_ids"] == [account_id]
+    assert service.store.teams.get(team_id)["leader_ids"] == []
     assert service.store.people.get(account_id)["team_ids"] == [team_id]
     service.call("POST", f"{path}/undo", "coordinator", json={"reason": "同名"})
     assert service.store.teams.get(team_id)["leader_ids"] == [record_id]

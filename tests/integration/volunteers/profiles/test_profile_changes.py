@@ -28,7 +28,8 @@ def change(service: VolunteersService, role: str, by: str = "coordinator", **fie
 
 
 def last_event(service: VolunteersService, role: str) -> Any:
-    return service.events(_id=service.person(role)["_id"])[-1]
+    events = service.events(_id=service.person(role)["_id"])
+    return [event for event in events if event["type"] != "volunteers.generation_started"][-1]
 
 
 def test_a_volunteer_changes_her_contact(service: VolunteersService) -> None:

@@ -49,7 +49,7 @@ def test_sex_birth_date_and_area_are_derived_from_the_card_and_organisation(
 ) -> None:
     browser = open_browser(service.app)
     response = filled_form(service, browser).submit()
-    assert (response.status_int, response.headers["Location"]) == (303, "/me")
+    assert (response.status_int, response.location) == (303, "/me/phone?sent=1&next=/me")
     page = response.follow()
     assert "注册成功，王小芳" in page.text
     [person] = service.store.people.collection.find({"phone": "+8613712345678"})

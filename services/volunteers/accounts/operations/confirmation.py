@@ -1,0 +1,94 @@
+"""Confirm in person that an account is in its owner's hands; see people/domain/evidence.py."""
+
+from pymongo.client_session import ClientSession
+
+from services.volunteers.context import Context
+from services.volunteers.people.domain import evidence, roles
+from services.volunteers.records.domain.types import Volunteer
+from shared.refusal import Conflict, Forbidden
+from shared.security.auth import Identity
+from shared.sole_decisions.waivers import Waiver, decide_alone, waive
+from shared.storage.repeats import is_retry
+
+_SERVER_RESET = (
+    "没有其他管理员的，请安装人员在服务器上运行 kindhours reset-password。",
+    " If there is none, ask whoever runs the server to use kindhours reset-password.",
+)
+
+
+class IssuerVouches(Forbidden):
+    """Raised when a coordinator tries to confirm a step that she took herself."""
+
+    zh = "此账号的登录码、号码修改或认领合并由您经办，须由另一位管理员当面确认。"
+    en = (
+        "You issued this account's code, entered its number or handed it over, so another "
+        "coordinator must confirm the volunteer's identity in person."
+    )
+
+
+class VouchesForHerself(Forbidden):
+    """Raised when a coordinator tries to confirm their own account."""
+
+    zh = "不能为自己确认，请由另一位管理员办理。"
+    en = "You cannot confirm your own identity. Ask another coordinator."
+
+
+class NothingToVouch(Conflict):
+    """Raised when the account has no unconfirmed step."""
+
+    zh = "这位志愿者的密码无须确认，或已由他人确认。"
+    en = "This volunteer's password does not need confirming, or has already been confirmed."
+
+
+def vouch_for_password(volunteer_id: str, *, actor: Identity, context: Context) -> Volunteer:
+    """Confirm the steps in which the actor took no part, and log that.
+
+    An office of one may confirm its own steps too. Takes effect with the next token. Raises
+    OutOfScope, RanksAbove, VouchesForHerself, IssuerVouches, NothingToVouch.
+    """
+    store = context.store
+
+    def work(session: ClientSession) -> Volunteer:
+        person, at = store.people.get(volunteer_id, session), context.clock()
+        actor.must_reach("coordinator", person["organisation_path"])
+        if actor.volunteer_id == volunteer_id:
+            raise VouchesForHerself()
+        if is_retry(person):
+            return person
+        roles.check_rank(store.people.get_actor(actor.volunteer_id), person)
+        participants = evidence.list_participants(person)
+        if not participants:
+            raise NothingToVouch()
+        excepting: str | None = actor.volunteer_id
+        if participants == {actor.volunteer_id}:
+            decide_alone(_waive(person, actor, context), "account", volunteer_id, session)
+            excepting = None
+        changes = evidence.confirmation_changes(person, excepting)
+        store.accesses.record(actor.volunteer_id, [volunteer_id], "vouched", at, session)
+        if evidence.is_handed_over(person):  # the hours service needs to know
+            return store.people.change(person, changes, told="details", at=at, session=session)
+        return store.people.change_silently(person, changes, session)
+
+    return store.transaction(work)
+
+
+def _waive(person: Volunteer, actor: Identity, context: Context) -> Waiver:
+    """Let a sole coordinator confirm her own step, unless that could take over a colleague's."""
+    held = {entry["role"] for entry in roles.history(person)}
+    was_in_use = (
+        not person.get("created_by") or person.get("had_own_password") or person["standings"]
+    )
+    if held - {"organiser"} and was_in_use:
+        refusal = IssuerVouches()
+        refusal.note = _SERVER_RESET
+        raise refusal
+    # Only an administrator may manage a coordinator's account; see roles.check_rank.
+    is_office_staff = any(grant["role"] != "organiser" for grant in person["grants"])
+    return waive(
+        IssuerVouches(),
+        actor,
+        person["organisation_path"],
+        context,
+        role="administrator" if is_office_staff else "coordinator",
+        excluding=[person["_id"]],
+    )

@@ -1,0 +1,138 @@
+"""The evidence that an account is in its owner's hands, and what each kind of evidence opens.
+
+Every step that could have put an account into other hands leaves an entry in ``unconfirmed``, until
+a coordinator who took no part in it confirms the owner in person:
+
+reset     the password was set with a code sent by SMS or email       no powers
+claim     a listed record was claimed with a code sent by SMS         no powers
+handover  one coordinator accepted a claim or merged a profile in     no powers, no spending
+merge     the same, for an account that holds powers of its own       no spending
+phone     staff changed the phone number                              its codes are provisional
+identity  staff changed the ID number                                 it proves nothing
+
+An account is *provisional* if a member of staff could have set its password (``provisional_by``).
+"""
+
+from collections.abc import Collection
+from datetime import datetime
+from typing import Final
+
+from services.volunteers.records.domain.types import (
+    UnconfirmedStep,
+    Volunteer,
+    VolunteerChanges,
+)
+
+CLOSING_POWERS: Final = ("reset", "claim", "handover")
+_CLOSING_SPENDING: Final = ("handover", "merge")
+_EVIDENCE_FIELDS: Final = ("phone", "identity")
+
+
+def list_steps(person: Volunteer) -> list[UnconfirmedStep]:
+    return person.get("unconfirmed", [])
+
+
+def has_step(person: Volunteer, *names: str) -> bool:
+    return any(step["step"] in names for step in list_steps(person))
+
+
+def is_handed_over(person: Volunteer) -> bool:
+    """Return whether the account holds hours that only one coordinator says are its owner's."""
+    return has_step(person, *_CLOSING_SPENDING)
+
+
+def needs_confirmation(person: Volunteer) -> bool:
+    return bool(list_participants(person))
+
+
+def add_step(
+    person: Volunteer, name: str, by: str | None, at: datetime, record_id: str | None = None
+) -> VolunteerChanges:
+    """Return the update that adds a step. A repeated step keeps the time of its first occurrence.
+
+    ``by`` is the member of staff who took it or typed the number that it relied on, and
+    ``record_id`` the claimed or merged profile.
+    """
+    step = UnconfirmedStep(step=name, by=by, record_id=record_id, since=at, at=at)
+    others = []
+    for earlier in list_steps(person):
+        if (earlier["step"], earlier["by"], earlier["record_id"]) == (name, by, record_id):
+            step["since"] = earlier["since"]
+        else:
+            others.append(earlier)
+    return {"unconfirmed": [*others, step]}
+
+
+def remove_steps(
+    person: Volunteer, names: Collection[str] = (), record_id: str | None = None
+) -> VolunteerChanges:
+    """Return the update, if any, that removes the steps with these names or about this profile."""
+    remaining = [
+        step
+        for step in list_steps(person)
+        if step["step"] not in names and not (record_id and step["record_id"] == record_id)
+    ]
+    return {"unconfirmed": remaining} if remaining != list_steps(person) else {}
+
+
+def note_edits(
+    person: Volunteer, changes: VolunteerChanges, by: str, at: datetime
+) -> VolunteerChanges:
+    """Return the update that records who changed the phone or ID number.
+
+    A number that the owner enters with her password replaces one that staff typed.
+    """
+    names = [name for name in _EVIDENCE_FIELDS if name in changes]
+    updates = remove_steps(person, names)
+    if by != person["_id"]:
+        for name in names:
+            updates |= add_step({**person, **updates}, name, by, at)
+    if "phone" in changes:
+        updates["phone_proved_at"] = None
+    return updates
+
+
+def get_editor(person: Volunteer, name: str) -> str | None:
+    """Return the member of staff who changed the "phone" or "identity", until that is confirmed.
+
+    Earlier releases recorded only who last entered the phone.
+    """
+    if step := next((step for step in list_steps(person) if step["step"] == name), None):
+        return step["by"]
+    editor = person.get("reached_by", {}).get("sms") if name == "phone" else None
+    return None if editor in (person["_id"], person.get("created_by")) else editor
+
+
+def is_cleared_by_second_factor(person: Volunteer) -> bool:
+    """Return whether the second factor is older than the resets, so that it proves the owner."""
+    enabled_at = (person.get("second_factor") or {"since": None})["since"]
+    resets = [step["since"] for step in list_steps(person) if step["step"] == "reset"]
+    return bool(enabled_at and resets and enabled_at <= min(resets))
+
+
+def list_participants(person: Volunteer) -> set[str | None]:
+    """Return who took the unconfirmed steps. None stands for the holder of the phone."""
+    participants = {step["by"] for step in list_steps(person)}
+    return participants | ({person.get("provisional_by"), get_editor(person, "phone")} - {None})
+
+
+def confirmation_changes(person: Volunteer, excepting: str | None = None) -> VolunteerChanges:
+    """Return the update that confirms all steps but those taken by ``excepting``."""
+    own = [step for step in list_steps(person) if excepting and step["by"] == excepting]
+    changes: VolunteerChanges = {"unconfirmed": own}
+    if not excepting or person.get("provisional_by") != excepting:
+        changes["provisional_by"] = None
+    if get_editor(person, "phone") not in (None, excepting):
+        changes |= own_phone_changes(person)
+    return changes
+
+
+def own_phone_changes(person: Volunteer) -> VolunteerChanges:
+    """Return the update after which the phone counts as the owner's, whoever typed it."""
+    return {
+        "reached_by": {
+            "email": person.get("created_by"),
+            **person.get("reached_by", {}),
+            "sms": None,
+        }
+    }
