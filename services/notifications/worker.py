@@ -24,8 +24,6 @@ from services.notifications.jobs import jobs
 from services.notifications.store import OUTBOXES, Store
 from services.notifications.store.format import FORMAT
 from services.notifications.webhooks.operations.send import WebhookSender
-from services.notifications.webhooks.senders import resolve_host
-from shared.background.blocking import run_blocking
 from shared.background.jobs import Job
 from shared.settings import Settings
 from shared.storage.mongo import connect
@@ -56,8 +54,7 @@ def build(general: Settings) -> WorkerConfig:
         senders.append(Job(name, seconds, partial(run_channel, state), on_any_clock=True))
     send_wechat = WeChatSender(context).send_due
     senders.append(Job("send_deliveries_wechat", 1, send_wechat, on_any_clock=True))
-    webhooks = WebhookSender(context, partial(run_blocking, resolve_host))
-    senders.append(Job("send_webhooks", 1, webhooks.start_due))
+    senders.append(Job("send_webhooks", 1, WebhookSender(context).start_due))
     first_alerts_at = time.monotonic() + _CATCH_UP_SECONDS
     for channel in (SMS, EMAIL):
         state = ChannelState(channel, context, lanes=("alerts",))

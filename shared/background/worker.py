@@ -3,13 +3,9 @@
 Import this module first: it applies eventlet's monkey patching.
 """
 
-import warnings
+from shared.background.patching import patch
 
-with warnings.catch_warnings():
-    warnings.simplefilter("ignore", DeprecationWarning)  # eventlet is deprecated; nameko needs it
-    import eventlet
-
-eventlet.monkey_patch()  # before the imports below
+patch()  # before the imports below
 # ruff: noqa: E402
 
 import gc
@@ -22,6 +18,7 @@ from dataclasses import dataclass, field
 from functools import partial
 from typing import Any
 
+import eventlet
 from kombu import Connection
 from nameko.runners import ServiceRunner
 from prometheus_client import start_http_server
