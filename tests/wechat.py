@@ -5,10 +5,12 @@ WeChat knows her from the app. The documentation does not confirm
 that a repeated ``client_msg_id`` is answered as a success.
 """
 
+import base64
 import hashlib
 import json
 import re
 import secrets
+import time
 from collections.abc import Callable, Iterator
 from contextlib import contextmanager, suppress
 from dataclasses import dataclass, field
@@ -18,7 +20,10 @@ from threading import Event, Thread
 from typing import Any
 from urllib.parse import parse_qsl, urlencode, urlsplit
 
+from cryptography.hazmat.primitives.ciphers import Cipher, algorithms, modes
+
 APP_ID, SECRET = "wx0123456789abcdef", "5ec2e75ec2e75ec2e75ec2e75ec2e7aa"
+PUSH_TOKEN, PUSH_KEY = "t0kent0kent0kent0ken", "k3y" * 14 + "A"
 TEMPLATES = {"shift": ("thing1", "time2", "thing3"), "hours": ("thing1", "time2", "number3")}
 SETTINGS = {
     "app_id": APP_ID,
@@ -58,9 +63,45 @@ def open_id(user: str) -> str:
     return "o" + hashlib.sha256(f"{APP_ID}{user}".encode()).hexdigest()[:27]
 
 
+def to_xml(**fields: object) -> str:
+    elements = (f"<{name}><![CDATA[{value}]]></{name}>" for name, value in fields.items())
+    return f"<xml>{''.join(elements)}</xml>"
+
+
+def result_xml(user: str, message_id: int, status: str) -> str:
+    """Build the result of a template message: "success", "failed:user block" and so on."""
+    event = {"MsgType": "event", "Event": "TEMPLATESENDJOBFINISH"}
+    return to_xml(
+        ToUserName="gh_0123", FromUserName=open_id(user), **event, MsgID=message_id, Status=status
+    )
+
+
+def sign_push(
+    xml: str, *, key: str = "", token: str = PUSH_TOKEN, app_id: str = APP_ID, age: int = 0
+) -> tuple[dict[str, str], str]:
+    """Return a push's query and body, signed ``age`` seconds ago; with a ``key``, in safe mode."""
+    query = {"timestamp": str(int(time.time()) - age), "nonce": str(secrets.randbits(31))}
+    signed = [token, *query.values()]
+    query["signature"] = _sha1(signed)
+    if not key:
+        return query, xml
+    content = secrets.token_bytes(16) + len(xml.encode()).to_bytes(4) + (xml + app_id).encode()
+    padding, secret = 32 - len(content) % 32, base64.b64decode(key + "=")
+    encryptor = Cipher(algorithms.AES(secret), modes.CBC(secret[:16])).encryptor()
+    encrypted = base64.b64encode(encryptor.update(content + bytes([padding]) * padding)).decode()
+    query |= {"encrypt_type": "aes", "msg_signature": _sha1([*signed, encrypted])}
+    return query, to_xml(ToUserName="gh_0123", Encrypt=encrypted)
+
+
+def _sha1(parts: list[str]) -> str:
+    return hashlib.sha1("".join(sorted(parts)).encode(), usedforsecurity=False).hexdigest()
+
+
 @dataclass
 class WeChat:
-    """The account's state. ``messages`` are those delivered and ``calls`` the paths requested."""
+    """The account's state. ``messages`` are those accepted, whose ids count from 1, and ``calls``
+    the paths requested.
+    """
 
     clock: Callable[[], datetime]
     address: str = ""
@@ -77,6 +118,7 @@ class WeChat:
     _codes: dict[str, tuple[str, datetime]] = field(default_factory=dict)
     _used_codes: set[str] = field(default_factory=set)
     _sent_at: dict[tuple[str, str], datetime] = field(default_factory=dict)
+    _message_ids: dict[tuple[str, str], int] = field(default_factory=dict)
 
     @property
     def authorize_address(self) -> str:
@@ -148,7 +190,8 @@ class WeChat:
         if key not in self._sent_at or now > self._sent_at[key] + timedelta(minutes=10):
             self._sent_at[key] = now
             self.messages.append(body)
-        return {"errcode": 0, "errmsg": "ok", "msgid": len(self.messages)}
+            self._message_ids[key] = len(self.messages)
+        return {"errcode": 0, "errmsg": "ok", "msgid": self._message_ids[key]}
 
 
 def _check_credentials(values: Reply, grant_type: str) -> Reply | None:

@@ -10,7 +10,7 @@ from deploy.verify import bus
 from deploy.verify.messages import NOTIFIED_TYPES, PUBLISHERS
 from deploy.verify.readers import EARNS_HOURS, Databases, Db, Document
 from deploy.verify.verifier import Evidence, Verdict, verify
-from services.notifications.channels.domain.channels import SYSTEM_STATUS
+from services.notifications.channels.domain.channels import KINDS_WITHOUT_EVENT
 from shared.storage import outbox
 
 _POLL_SECONDS = 0.2
@@ -40,7 +40,7 @@ def _counts_match(databases: Databases, amqp_uri: str) -> bool:
     if bus.check_outboxes(databases) or bus.check_queues(amqp_uri):
         return False
     events = sum(_count_published(databases.of(service), NOTIFIED_TYPES) for service in PUBLISHERS)
-    of_events = {"kind": {"$ne": SYSTEM_STATUS}}
+    of_events = {"kind": {"$nin": KINDS_WITHOUT_EVENT}}
     if databases.notifications["messages"].count_documents(of_events) < events:
         return False
     chains = _count_published(databases.hours, ["hours.hours_credited"])

@@ -23,7 +23,7 @@ from deploy.verify.readers import (
     published_events,
 )
 from deploy.verify.scope import among
-from services.notifications.channels.domain.channels import SYSTEM_STATUS
+from services.notifications.channels.domain.channels import KINDS_WITHOUT_EVENT
 from services.notifications.inbox.store import Inbox
 from services.volunteers.people.store.past_states import TRANSIENT_TYPES
 from shared.contracts.catalogue import SUBSCRIPTIONS
@@ -35,7 +35,7 @@ from shared.storage import outbox
 NOTIFIED_TYPES = tuple(kind.type for kind in SUBSCRIPTIONS["notifications.tell_volunteer"])
 PUBLISHERS = tuple(dict.fromkeys(name.split(".")[0] for name in NOTIFIED_TYPES))
 _LEDGER = ("hours.hours_credited", "hours.hours_corrected")
-_UNCOUNTED_KINDS = [SYSTEM_STATUS, *(name.split(".", 1)[1] for name in TRANSIENT_TYPES)]
+_UNCOUNTED_KINDS = [*KINDS_WITHOUT_EVENT, *(name.split(".", 1)[1] for name in TRANSIENT_TYPES)]
 """The messages that have no event, or outlive it."""
 _BATCH_SIZE = 1_000
 _RECIPIENT = {"$ifNull": ["$merged_from", "$volunteer_id"]}  # a merge moves messages

@@ -63,7 +63,10 @@ class Group:
 
 @dataclass(frozen=True, slots=True)
 class WeChat:
-    """A WeChat service account. ``id`` changes with ``app_id``; ``ticket_key`` signs tickets."""
+    """A WeChat service account. ``id`` changes with ``app_id``; ``ticket_key`` signs tickets.
+
+    ``push_token`` is empty unless results are received, and ``push_key`` unless in safe mode.
+    """
 
     id: str
     app_id: str
@@ -72,6 +75,8 @@ class WeChat:
     templates: Mapping[str, str]
     address: str
     timeout_seconds: float
+    push_token: str = field(default="", repr=False)
+    push_key: str = field(default="", repr=False)
 
 
 ChannelConfig = Mail | Sms | Group

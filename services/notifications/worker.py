@@ -15,6 +15,7 @@ from services.notifications.channels.domain.channels import (
     SMS,
     TEXT_CHANNELS,
 )
+from services.notifications.channels.operations.check_reports import ReportChecker
 from services.notifications.channels.operations.send import ChannelState, run_channel
 from services.notifications.channels.operations.send_wechat import WeChatSender
 from services.notifications.channels.senders.factory import create_sender
@@ -52,8 +53,10 @@ def build(general: Settings) -> WorkerConfig:
         seconds = GROUP_SECONDS if channel is GROUP else 1
         state = ChannelState(channel, context, lanes=("codes", "notices"))
         senders.append(Job(name, seconds, partial(run_channel, state), on_any_clock=True))
-    send_wechat = WeChatSender(context).send_due
-    senders.append(Job("send_deliveries_wechat", 1, send_wechat, on_any_clock=True))
+    wechat = WeChatSender(context)
+    senders.append(Job("send_deliveries_wechat", 1, wechat.send_due, on_any_clock=True))
+    senders.append(Job("check_wechat_results", 5, wechat.hand_over_undelivered, on_any_clock=True))
+    senders.append(Job("check_sms_reports", 5, ReportChecker(context).check_due, on_any_clock=True))
     senders.append(Job("send_webhooks", 1, WebhookSender(context).start_due))
     first_alerts_at = time.monotonic() + _CATCH_UP_SECONDS
     for channel in (SMS, EMAIL):

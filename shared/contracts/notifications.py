@@ -33,7 +33,7 @@ class SendingChanged(Contract):
 
 
 class AlertDeliveryChanged(Contract):
-    """A danger alert to one desk member went out on a channel, or could not.
+    """A danger alert to one desk member was submitted on a channel, arrived, or failed.
 
     The highest ``revision`` for a case, person and channel is current.
     """
@@ -47,6 +47,13 @@ class AlertDeliveryChanged(Contract):
         required=True,
         validate=validate.OneOf(("sent", "failed", "off")),
         metadata={"description": "`sent`: the provider accepted it. `off`: no such channel."},
+    )
+    report = fields.String(
+        validate=validate.OneOf(("delivered", "failed", "overdue")),
+        metadata={
+            "description": "The carrier's report on an accepted SMS; `overdue`: none came in time. "
+            "The outcome is `failed` unless it was delivered."
+        },
     )
     revision = integer()
 

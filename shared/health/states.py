@@ -66,8 +66,10 @@ UNDELIVERED = State(
     "danger",
     _RED,
     Bilingual(
-        "有短信、邮件或群消息未能发出，可能包括危险警报。请检查短信余额和发送设置，并电话通知值班人员。",
-        "Some SMS, email or group messages could not be sent, possibly including danger alerts. "
+        "有短信、邮件或群消息未能发出或未确认送达，可能包括危险警报。"
+        "请检查短信余额和发送设置，并电话通知值班人员。",
+        "Some SMS, email or group messages could not be sent or are not confirmed as delivered, "
+        "possibly including danger alerts. "
         "Check the SMS balance and the sending settings, and phone the staff on duty.",
     ),
 )

@@ -130,6 +130,7 @@ _EXCLUDED = {
     "/sign-in/wechat": "only inside WeChat: see test_wechat.py",
     "/sign-in/wechat/finish": "a step of WeChat's authorisation",
     "/messages/wechat/return": "a step of WeChat's authorisation",
+    "/messages/wechat/events": "only for WeChat's signed requests",
     "/sign-in/sms": "only after asking for an SMS code",
     "/sign-in/choose": "only during a sign-in on a shared phone",
     "/desk": "leads to Today",

@@ -103,6 +103,7 @@ _OF_PREVIEWS = re.compile(r"job_id[>}]/(review|mapping)")
 # Routes that need more than an id.
 _SECRET = {
     "/MP_verify_<string:file_code>.txt",  # no release has WeChat yet
+    "/messages/wechat/events",  # needs WeChat's signature
     "/api/v1/activities/{activity_id}/emergency-contacts",  # no role grants access
     "/my/shifts/calendar.ics",
     "/api/v1/hours/me/year/card.jpg",  # only for someone with hours in the current year

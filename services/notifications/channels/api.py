@@ -5,10 +5,11 @@ from re import fullmatch
 
 from flask.views import MethodView
 from flask_smorest import Blueprint
-from marshmallow import Schema, ValidationError, fields, validates_schema
+from marshmallow import Schema, ValidationError, fields, validate, validates_schema
 
 from services.notifications.channels.domain.channels import WECHAT
 from services.notifications.channels.domain.wechat import FIELD_TYPES, TOPICS
+from services.notifications.channels.domain.wechat_pushes import PUSH_MODES
 from services.notifications.channels.operations.configure import configure_channel, disable_channel
 from services.notifications.channels.operations.wechat_calls import send_wechat_test
 from services.notifications.context import Context
@@ -21,10 +22,18 @@ from shared.web.problems import language
 from shared.web.revisions import Tagged, etag, if_match
 from shared.web.schemas import Input, Text
 
+WECHAT_SECRETS = ("secret", "push_token", "push_key")
+
 
 def _check(pattern: str, example: str, value: str) -> None:
     if value and not fullmatch(pattern, value):
         raise ValidationError(t(f"格式不对，应类似 {example}。", f"Enter it like {example}."))
+
+
+def _check_length(shortest: int, longest: int, value: str) -> None:
+    if value and not fullmatch(f"[A-Za-z0-9]{{{shortest},{longest}}}", value):
+        count = str(longest) if shortest == longest else f"{shortest}–{longest}"
+        raise ValidationError(t(f"应为{count}位字母或数字。", f"Enter {count} letters or digits."))
 
 
 def _optional(pattern: str, example: str) -> fields.Field[str]:
@@ -52,7 +61,9 @@ def _template_fields() -> dict[str, fields.Field[str]]:
 
 
 class WeChatInput(Input):
-    """The service account. An empty ``secret`` keeps the stored one."""
+    """The service account. An empty ``secret``, ``push_token`` or ``push_key`` keeps the stored
+    one, and so does an absent ``push_mode``.
+    """
 
     class Meta(Input.Meta):
         include = _template_fields()
@@ -61,6 +72,13 @@ class WeChatInput(Input):
     secret = _optional("[A-Za-z0-9]+", "0a1b2c3d…")
     file_name = _optional(r"MP_verify_[A-Za-z0-9]+\.txt", "MP_verify_AbC123.txt")
     file_content = _optional("[A-Za-z0-9]+", "AbC123")
+    push_mode = fields.String(
+        validate=validate.OneOf(PUSH_MODES),
+        metadata={"description": "How WeChat pushes delivery results, as set in its console."},
+    )
+    # WeChat allows three characters, but a short token can be computed from one signed request.
+    push_token = Text(load_default="", min=0, max=100, validate=partial(_check_length, 16, 32))
+    push_key = Text(load_default="", min=0, max=100, validate=partial(_check_length, 43, 43))
 
     @validates_schema
     def _check_complete(self, values: JsonDict, **_: object) -> None:
@@ -78,7 +96,7 @@ class WeChatInput(Input):
 
 
 class WeChatAnswer(Schema):
-    """The settings without the secret; null while WeChat is off."""
+    """The settings without the secrets; null while WeChat is off."""
 
     settings = fields.Dict(
         keys=fields.String(), values=fields.String(), required=True, allow_none=True
@@ -117,7 +135,7 @@ def blueprint(context: Context) -> Blueprint:
         def put(self, body: JsonDict) -> Tagged:
             """Replace the settings. A different app ID voids all volunteers' links."""
             require_root_administrator()
-            secrets, by = {"secret": body.pop("secret")}, current().volunteer_id
+            secrets, by = {name: body.pop(name) for name in WECHAT_SECRETS}, current().volunteer_id
             configure_channel(WECHAT, body, secrets, by=by, context=context)
             return describe()
 

@@ -7,7 +7,7 @@ from flask.views import MethodView
 from flask_smorest import Blueprint
 from marshmallow import Schema, fields, validate
 
-from services.notifications.channels.domain.channels import SYSTEM_STATUS, Preferences
+from services.notifications.channels.domain.channels import KINDS_WITHOUT_EVENT, Preferences
 from services.notifications.context import Context
 from services.notifications.inbox import views as inbox_views
 from services.notifications.inbox.operations import mark_all_read, mark_read, save_preferences
@@ -26,7 +26,7 @@ class MessagesArgs(CursorArgs):
 
 class MessageAnswer(Schema):
     id = fields.String(required=True)
-    kind = fields.String(required=True, validate=validate.OneOf((*KINDS, SYSTEM_STATUS)))
+    kind = fields.String(required=True, validate=validate.OneOf((*KINDS, *KINDS_WITHOUT_EVENT)))
     at = Instant(required=True)
     read_at = Instant(required=True, allow_none=True)
     title = fields.String(required=True)

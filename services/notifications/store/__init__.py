@@ -9,7 +9,9 @@ from services.notifications.channels.store.alerts import Alerts
 from services.notifications.channels.store.configuration import ChannelSettings
 from services.notifications.channels.store.deliveries import Deliveries
 from services.notifications.channels.store.recipients import People, Phones
+from services.notifications.channels.store.sms_reports import SmsReports
 from services.notifications.channels.store.wechat import WeChatDeliveries, WeChatLinks
+from services.notifications.channels.store.wechat_pushes import WeChatPushes
 from services.notifications.inbox.store import Inbox
 from services.notifications.settings import NotificationSettings
 from services.notifications.store.format import FORMAT
@@ -39,6 +41,8 @@ class Store:
         self.phones = Phones(database)
         self.queues = {channel.name: Deliveries(database, channel) for channel in CHANNELS}
         self.deliveries = self.queues[EMAIL.name]
+        self.sms_reports = SmsReports(database)
+        self.wechat_pushes = WeChatPushes(database)
         self.wechat_deliveries = WeChatDeliveries(database)
         self.wechat_links = WeChatLinks(database)
         self.sending = ChannelSettings(database, settings)

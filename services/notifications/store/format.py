@@ -3,8 +3,16 @@
 See CONTRIBUTING.md for how to add a migration.
 """
 
-from services.notifications.channels.domain.channels import CHANNELS, SMS
-from services.notifications.channels.store import alerts, configuration, deliveries, recipients
+from services.notifications.channels.domain.channels import CHANNELS, SMS, WECHAT
+from services.notifications.channels.store import (
+    alerts,
+    configuration,
+    deliveries,
+    recipients,
+    sms_reports,
+    wechat,
+    wechat_pushes,
+)
 from services.notifications.inbox import store as inbox_store
 from services.notifications.webhooks import store as webhook_store
 from shared.health import bus_store
@@ -23,7 +31,9 @@ FORMAT = Format(
             webhook_store.DELIVERIES: webhook_store.INDEXES,
         },
         {deliveries.collection_of(channel): deliveries.INDEXES for channel in CHANNELS},
-        {deliveries.collection_of(SMS): deliveries.SMS_INDEXES},
+        {deliveries.collection_of(SMS): [*deliveries.SMS_INDEXES, *sms_reports.INDEXES]},
+        {deliveries.collection_of(WECHAT): wechat.INDEXES},
+        wechat_pushes.INDEXES,
         {alerts.COLLECTION: alerts.INDEXES, recipients.COLLECTION: recipients.INDEXES},
     ),
     STEPS,

@@ -26,7 +26,7 @@ INVENTORY = Inventory(
             "短信发送记录",
             "SMS",
             "delete",
-            hidden=("code", "texts"),
+            hidden=("code", "texts", "report"),
             on_merge="stay",
         ),
         Personal(
@@ -34,7 +34,7 @@ INVENTORY = Inventory(
             "微信发送记录",
             "WeChat messages",
             "delete",
-            hidden=("texts", "details"),
+            hidden=("texts", "details", "result_key"),
             on_merge="stay",
         ),
         Personal(
@@ -53,7 +53,7 @@ INVENTORY = Inventory(
         derived("phones", "_id"),
     ),
     office=("deliveries_group", "webhook_endpoints"),
-    exempt=("retention", "sending"),
+    exempt=("retention", "sending", "wechat_results", "wechat_signatures"),
     located=(
         *located("lookup", "webhook_endpoints"),
         *located("stay", "webhook_deliveries"),
@@ -61,11 +61,12 @@ INVENTORY = Inventory(
     unlocated=(
         *("alerts", "deliveries", "deliveries_group", "deliveries_sms", "messages", "people"),
         *("phones", "preferences", "retention", "sending", "deliveries_wechat", "wechat_links"),
-        "webhook_log",
+        *("webhook_log", "wechat_results", "wechat_signatures"),
     ),
     left_behind=(
         *("alerts", "deliveries", "deliveries_group", "deliveries_sms", "deliveries_wechat"),
         *("messages", "people", "phones", "preferences", "retention", "sending"),
         *("webhook_deliveries", "webhook_endpoints", "webhook_log", "wechat_links"),
+        *("wechat_results", "wechat_signatures"),
     ),
 )

@@ -21,7 +21,7 @@ from services.registers.rights_desk.cases.incidents import (
     reported_by,
 )
 from services.registers.rights_desk.cases.members import DESK_MEMBERS
-from services.registers.rights_desk.domain.desks import DeliveryStatus
+from services.registers.rights_desk.domain.desks import DeliveryStatus, SmsReport
 from services.registers.rights_desk.views import Notification, alerts_with_delivery
 from shared.cases import CaseType, schemas
 from shared.cases.repository import PAGE_SIZE
@@ -39,7 +39,7 @@ _WORD = MIME_TYPES["docx"]
 def _delivery_status() -> fields.String:
     description = (
         "Null without danger. `sent`: the provider accepted it. `partial`: only for some members. "
-        "`off`: the channel is not set up."
+        "`failed`: it was not accepted, or see `sms_report`. `off`: the channel is not set up."
     )
     return fields.String(
         allow_none=True,
@@ -54,6 +54,14 @@ class AlertProgress(Schema):
     acknowledged_at = Instant(allow_none=True)
     sms = _delivery_status()
     email = _delivery_status()
+    sms_report = fields.String(
+        allow_none=True,
+        validate=validate.OneOf(get_args(SmsReport)),
+        metadata={
+            "description": "The carrier's reports. `delivered`: to every member. `failed`: not to "
+            "some. `overdue`: a report did not come in time. Otherwise null."
+        },
+    )
 
 
 class IncidentAlert(AlertProgress):

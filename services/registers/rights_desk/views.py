@@ -7,9 +7,11 @@ from services.registers.context import Context
 from services.registers.rights_desk.domain.desks import (
     CaseRecord,
     DeliveryStatus,
+    SmsReport,
     alerts_of,
     delivery_status,
     is_urgent,
+    sms_report,
 )
 
 Notification = Literal["sending", "sent", "unconfirmed"]
@@ -23,6 +25,7 @@ class AlertProgress(TypedDict):
     sms: DeliveryStatus | None
     email: DeliveryStatus | None
     """None without danger, when only an ordinary message is sent."""
+    sms_report: SmsReport | None
 
 
 class AlertDetails(AlertProgress):
@@ -46,6 +49,7 @@ def alerts_with_delivery(case: CaseRecord, context: Context) -> list[AlertDetail
             acknowledged_by=alert["acknowledged_by"],
             sms=delivery_status(alert, "sms", deliveries) if has_danger else None,
             email=delivery_status(alert, "email", deliveries) if has_danger else None,
+            sms_report=sms_report(alert, deliveries),
         )
         for alert in alerts_of(case).values()
     ]
@@ -63,6 +67,7 @@ def alert_statuses(case: CaseRecord, context: Context) -> list[AlertStatus]:
             acknowledged_at=alert["acknowledged_at"],
             sms=alert["sms"],
             email=alert["email"],
+            sms_report=alert["sms_report"],
         )
         for desk in reversed(context.store.desks.tree().by_id.values())
         if (alert := alerts.get(desk.id))

@@ -117,3 +117,12 @@ def test_provisional_account_can_use_only_the_listed_commands(
         open_commands(client.application, make_provisional_header(token_keys[0], clock))
         == OPEN_TO_PROVISIONAL
     )
+
+
+@pytest.mark.parametrize("method", ["GET", "POST"])
+def test_no_role_replaces_wechats_signature(
+    client: FlaskClient, bearer: Callable[..., dict[str, str]], method: str
+) -> None:
+    for headers in ({}, *(bearer("v9", [(role, "/o1/")]) for role in ROLES[1:])):
+        response = client.open("/messages/wechat/events", method=method, headers=headers)
+        assert response.status_code == 403

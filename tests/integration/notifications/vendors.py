@@ -2,6 +2,7 @@
 
 import json
 import re
+import secrets
 from collections.abc import Callable, Iterator
 from contextlib import contextmanager
 from dataclasses import dataclass, field
@@ -12,6 +13,7 @@ from typing import Any
 from zoneinfo import ZoneInfo
 
 ROBOT_KEY = "693a91f6-7xxx-4bc4-97a0-0ec2sifa5aaa"
+_PULL = "PullSmsSendStatusByPhoneNumber"
 _SIGNED = re.compile(r"TC3-HMAC-SHA256 Credential=our-id/\S+/sms/tc3_request, .*Signature=\w{64}")
 
 
@@ -19,7 +21,12 @@ _SIGNED = re.compile(r"TC3-HMAC-SHA256 Credential=our-id/\S+/sms/tc3_request, .*
 class Vendors:
     """``answers`` maps a phone, a template or "group" to the error returned for it;
     ``failing``: the HTTP status of everything. With a ``clock``, each number gets one SMS in 30
-    seconds, five in an hour and ``daily_limit`` in a day, and ``sent`` lists (time, number)."""
+    seconds, five in an hour and ``daily_limit`` in a day, and ``sent`` lists (time, number).
+
+    ``carrier`` maps a phone to the report on its messages: "SUCCESS" (the default), "FAIL", or
+    None for none yet. ``answers["reports"]`` is the error for a request for reports; those
+    requests are listed in ``pulls`` and not counted in ``asked``.
+    """
 
     port: int
     texts: list[dict[str, Any]] = field(default_factory=list)
@@ -31,6 +38,11 @@ class Vendors:
     clock: Callable[[], datetime] | None = None
     daily_limit: int = 10
     sent: list[tuple[datetime, str]] = field(default_factory=list)
+    carrier: dict[str, str | None] = field(default_factory=dict)
+    """A key may also be a serial number, which takes precedence."""
+    serials: list[tuple[str, str, datetime | None]] = field(default_factory=list)
+    """The serial number, phone and time of each accepted message."""
+    pulls: list[dict[str, Any]] = field(default_factory=list)
 
     @property
     def address(self) -> str:
@@ -38,18 +50,52 @@ class Vendors:
 
     def text(self, body: dict[str, Any], headers: Any) -> dict[str, Any]:
         """https://cloud.tencent.com/document/api/382/55981"""
-        if not _SIGNED.match(headers["Authorization"]) or headers["X-TC-Action"] != "SendSms":
+        if not _SIGNED.match(headers["Authorization"]):
             return _error("AuthFailure.SignatureFailure")
+        if headers["X-TC-Action"] != "SendSms":
+            return (
+                self._reports(body) if headers["X-TC-Action"] == _PULL else _error("InvalidAction")
+            )
         (phone,) = body["PhoneNumberSet"]
         code = self.answers.get(body["TemplateId"]) or self.answers.get(phone, "Ok")
         if code.startswith("AuthFailure"):
             return _error(code)
         if code == "Ok" and self.clock:
             code = self._apply_limits(phone, self.clock().astimezone(ZoneInfo("Asia/Shanghai")))
-        if code == "Ok":
+        serial = f"5000:{secrets.randbits(90)}" if code == "Ok" else ""
+        if serial:
             self.texts.append(body)
-        status = {"SerialNo": "", "PhoneNumber": phone, "Fee": 1, "Code": code, "Message": phone}
+            self.serials.append((serial, phone, self.clock() if self.clock else None))
+        status = {
+            "SerialNo": serial,
+            "PhoneNumber": phone,
+            "Fee": 1,
+            "Code": code,
+            "Message": phone,
+        }
         return {"Response": {"SendStatusSet": [status], "RequestId": "r1"}}
+
+    def _reports(self, body: dict[str, Any]) -> dict[str, Any]:
+        """https://cloud.tencent.com/document/api/382/55976; SessionContext is empty by default."""
+        self.pulls.append(body)
+        if code := self.answers.get("reports"):
+            return _error(code)
+        if body["Offset"] != 0 or not 0 < body["Limit"] <= 100 or not body["SmsSdkAppId"]:
+            return _error("InvalidParameterValue.LimitVerifyFail")
+        reports = [
+            {
+                "SerialNo": serial,
+                "PhoneNumber": phone,
+                "ReportStatus": status,
+                "Description": "DELIVRD" if status == "SUCCESS" else "UNDELIV",
+                "SessionContext": "",
+            }
+            for serial, phone, at in self.serials
+            if phone == body["PhoneNumber"]
+            and (at is None or at.timestamp() >= body["BeginTime"])
+            and (status := self.carrier.get(serial, self.carrier.get(phone, "SUCCESS")))
+        ]
+        return {"Response": {"PullSmsSendStatusSet": reports[: body["Limit"]], "RequestId": "r1"}}
 
     def _apply_limits(self, phone: str, now: datetime) -> str:
         times = [at for at, number in self.sent if number == phone]
@@ -87,7 +133,7 @@ def vendors() -> Iterator[Vendors]:
 
     class Handler(BaseHTTPRequestHandler):
         def do_POST(self) -> None:
-            state.asked += 1
+            state.asked += self.headers["X-TC-Action"] != _PULL
             body = json.loads(self.rfile.read(int(self.headers["Content-Length"])))
             robot_reply = state.post(body, self.path) if "key=" in self.path else None
             response = json.dumps(robot_reply or state.text(body, self.headers)).encode()

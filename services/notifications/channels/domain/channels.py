@@ -9,6 +9,8 @@ from dataclasses import dataclass, field
 from datetime import timedelta
 from typing import Literal
 
+from services.notifications.messages.domain.unsent_code import CODE_NOT_SENT
+
 GROUP_SECONDS = 4
 
 Lane = Literal["alerts", "codes", "notices"]
@@ -16,7 +18,8 @@ Lane = Literal["alerts", "codes", "notices"]
 LANES: tuple[Lane, ...] = ("alerts", "codes", "notices")
 
 SYSTEM_STATUS = "system_status"
-"""The kind of the health messages to administrators, which stem from no event."""
+"""The kind of the health messages to administrators."""
+KINDS_WITHOUT_EVENT = (SYSTEM_STATUS, CODE_NOT_SENT)
 
 # SMS costs money and interrupts, so it is used only for schedule changes and alerts.
 SMS_KINDS = frozenset(

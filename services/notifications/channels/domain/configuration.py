@@ -26,6 +26,13 @@ class SecretWanted(Invalid):
     en = "This field is required."
 
 
+class PushModeWanted(Invalid):
+    """Raised when a token or key is entered for a mode of WeChat's pushes that does not use it."""
+
+    zh = "填写了 Token 的，请选择加解密方式；填写了 EncodingAESKey 的，请选择安全模式。"
+    en = "Choose a mode to use the token, and safe mode to use the EncodingAESKey."
+
+
 class TypeItAgain(Invalid):
     """Raised when the stored password would be sent over a connection it was not entered for."""
 
@@ -83,6 +90,20 @@ def group_secrets(stored: Secrets, key: str) -> Secrets:
 def wechat_secrets(stored: Secrets, secret: str, *, is_same_account: bool) -> Secrets:
     """Return the app secret to store; another account's is of no use. Raises SecretWanted."""
     return _merge_secrets({"secret": secret}, stored if is_same_account else {})
+
+
+def push_secrets(stored: Secrets, mode: str, token: str, key: str) -> Secrets:
+    """Return the secrets that this mode of WeChat's pushes needs.
+
+    Raises SecretWanted, or PushModeWanted rather than discard what was entered.
+    """
+    if (key and mode != "safe") or (token and mode == "off"):
+        raise PushModeWanted(field="push_mode")
+    if mode == "off":
+        return {}
+    return _merge_secrets(
+        {"push_token": token} | ({"push_key": key} if mode == "safe" else {}), stored
+    )
 
 
 def _merge_secrets(entered: Secrets, stored: Secrets) -> Secrets:

@@ -3,10 +3,11 @@
 A delivery is one queued message to one recipient on one channel (email, SMS or the WeCom group
 chat). A worker claims deliveries by leasing them, so that no other worker sends them meanwhile.
 
-States: waiting → sent | refused (permanently rejected by the server) | unwanted (the recipient
-opted out, has no address or has left) | expired (not sent within the channel's maximum age) |
-cancelled (an alert that ended, or that a newer one replaced) | withheld (an SMS that would have
-used the number's reserve for new alerts).
+States: waiting → sent (the server accepted it; see sms_reports.py for whether an alert arrived) |
+refused (permanently rejected by the server) | unwanted (the recipient opted out, has no address or
+has left) | expired (not sent within the channel's maximum age) | cancelled (an alert that ended, or
+that a newer one replaced) | withheld (an SMS that would have used the number's reserve for new
+alerts).
 
 The registers service numbers the events of each case, so they may arrive late, twice or out of
 order. Events of release 0.3 have no number and are ordered by their time.
@@ -15,12 +16,15 @@ The first SMS of an alert is always attempted: only the provider knows its real 
 a desk member's notices and reset codes, must leave a reserve.
 """
 
+from collections.abc import Iterable
 from dataclasses import dataclass
 from datetime import datetime, timedelta, timezone
-from typing import Literal, TypedDict
+from typing import Literal, NotRequired, TypedDict
 
 from services.notifications.channels.domain.channels import ALERT_KINDS, EMAIL, SMS
+from services.notifications.channels.domain.sms_reports import AlertKey, ReportResult
 from services.notifications.messages.domain.builders import Text
+from services.notifications.messages.domain.unsent_code import CODE_NOT_SENT
 from shared.contracts.event import Event
 
 FIRST_WAIT = timedelta(minutes=1)  # retry delays for one failed delivery
@@ -35,7 +39,7 @@ _FOOTERS = {
 }
 
 Outcome = Literal["sent", "failed", "off"]
-"""The result on one channel; "off" means that the channel is not set up."""
+"""The result of submitting on one channel; "off" means that the channel is not set up."""
 
 FIRST_RETRY, LONGEST_RETRY = timedelta(seconds=30), timedelta(minutes=2)
 # An unnumbered event after this much silence begins a new alert.
@@ -84,7 +88,7 @@ class Delivery:
 
     @property
     def ignores_preferences(self) -> bool:
-        return self.is_alert or bool(self.code)
+        return self.is_alert or bool(self.code) or self.kind == CODE_NOT_SENT
 
 
 @dataclass(frozen=True)
@@ -165,6 +169,9 @@ class Alert(TypedDict):
     started: int
     outcomes: dict[str, Outcome]
     """By channel. A channel is absent until its first attempt."""
+    sms_report: NotRequired[ReportResult]
+    """The result of its submitted SMS. A failure leaves the outcome "sent", so that repeats to a
+    phone that is switched off cannot use up the number's reserve."""
 
 
 def apply_event(alerts: dict[str, Alert], event: Event) -> Alert | None:
@@ -184,6 +191,8 @@ def apply_event(alerts: dict[str, Alert], event: Event) -> Alert | None:
             return None
         if _is_repeat(alert, known):
             alert["outcomes"] = known["outcomes"]
+            if "sms_report" in known:
+                alert["sms_report"] = known["sms_report"]
     for number in [key for key, row in alerts.items() if row["at"] < alert["at"] - _MEMORY]:
         del alerts[number]
     alerts[alert["number"]] = alert
@@ -200,6 +209,17 @@ def is_open(alert: Alert) -> bool:
     return alert["kind"] in ALERT_KINDS
 
 
+def still_open(alerts: dict[str, Alert], keys: Iterable[AlertKey]) -> list[Alert]:
+    """Return the alerts that have neither ended nor begun again since a message stood for them."""
+    return [
+        alert
+        for key in keys
+        if (alert := alerts.get(key["number"]))
+        and is_open(alert)
+        and alert["started"] == key["started"]
+    ]
+
+
 def due_by_sms(alerts: dict[str, Alert], now: datetime) -> list[Alert]:
     """Return the alerts that an SMS sent now would stand for. It names no case, so one does."""
     return [row for row in alerts.values() if is_open(row) and now <= row["at"] + SMS.max_age]
@@ -210,7 +230,11 @@ def needs_first_sms(alert: Alert) -> bool:
 
 
 def has_failed_sms(alerts: dict[str, Alert]) -> bool:
-    return any(row["outcomes"].get(SMS.name) == "failed" for row in alerts.values() if is_open(row))
+    return any(
+        "failed" in (row["outcomes"].get(SMS.name), row.get("sms_report"))
+        for row in alerts.values()
+        if is_open(row)
+    )
 
 
 def set_outcome(alert: Alert, channel: str, outcome: Outcome) -> bool:
@@ -218,6 +242,14 @@ def set_outcome(alert: Alert, channel: str, outcome: Outcome) -> bool:
     if alert["outcomes"].get(channel) in ("sent", outcome):
         return False
     alert["outcomes"][channel] = outcome
+    return True
+
+
+def set_report(alert: Alert, result: ReportResult) -> bool:
+    """Record a report and return whether it is news. A failed repeat does not undo "delivered"."""
+    if alert.get("sms_report") in ("delivered", result):
+        return False
+    alert["sms_report"] = result
     return True
 
 

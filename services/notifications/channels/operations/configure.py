@@ -20,6 +20,7 @@ from services.notifications.channels.domain.configuration import (
     TemplateTestFailed,
     group_secrets,
     mail_secrets,
+    push_secrets,
     sms_secrets,
     wechat_secrets,
 )
@@ -51,7 +52,7 @@ _TEMPLATES = {
     "notice": {"zh": "【通知模板】", "en": "[Notice template] "},
     "code": {"zh": "【验证码模板】", "en": "[Code template] "},
 }
-_SENT = {"zh": "已发送。", "en": "Sent."}
+_SENT = {"zh": "已提交。", "en": "Submitted."}
 _SAMPLE_CODE = "000000"
 
 
@@ -78,12 +79,23 @@ def configure_channel(
     elif channel is SMS:
         secrets = sms_secrets(stored, **entered_secrets)
     elif channel is WECHAT:
-        is_same = before.get("said", {}).get("app_id") == config["app_id"]
-        secrets = wechat_secrets(stored, entered_secrets["secret"], is_same_account=is_same)
-        secrets["ticket_key"] = stored.get("ticket_key") or new_private_key()
+        config, secrets = _wechat_settings(before.get("said", {}), config, stored, entered_secrets)
     else:
         secrets = group_secrets(stored, **entered_secrets)
     sending.save(before, config, secrets, ChangeStamp(by, context.clock()))
+
+
+def _wechat_settings(
+    before: Document, config: Document, stored: Secrets, entered: Secrets
+) -> tuple[Document, Secrets]:
+    """Complete WeChat's settings. Without a ``push_mode``, the same account keeps its own."""
+    is_same = before.get("app_id") == config["app_id"]
+    secrets = wechat_secrets(stored, entered["secret"], is_same_account=is_same)
+    secrets["ticket_key"] = stored.get("ticket_key") or new_private_key()
+    mode = config.get("push_mode", before.get("push_mode", "off") if is_same else "off")
+    token, key = entered.get("push_token", ""), entered.get("push_key", "")
+    secrets |= push_secrets(stored if is_same else {}, mode, token, key)
+    return config | {"push_mode": mode}, secrets
 
 
 def _stored_secrets(before: Document, context: Context) -> Secrets:

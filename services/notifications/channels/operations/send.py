@@ -34,7 +34,6 @@ from services.notifications.channels.domain.deliveries import (
     Alert,
     Backoff,
     Delivery,
-    Outcome,
     due_by_sms,
     is_open,
     is_stale,
@@ -43,9 +42,12 @@ from services.notifications.channels.domain.deliveries import (
     render_delivery,
     retry_delay,
     retry_wait,
+    still_open,
 )
+from services.notifications.channels.domain.sms_reports import AlertKey, Submission
 from services.notifications.channels.senders import (
     Connection,
+    DailyLimitReached,
     Refused,
     Sender,
     ServerDown,
@@ -56,6 +58,7 @@ from services.notifications.channels.senders.factory import create_sender
 from services.notifications.channels.store.alerts import AlertsChange
 from services.notifications.channels.store.deliveries import Deliveries
 from services.notifications.context import Context
+from services.notifications.messages.domain.unsent_code import build_unsent_code_message
 from services.notifications.settings import ChannelConfig, Group, Sms
 from shared.observability.logs import logger
 from shared.security.keyring import KeyMissing
@@ -259,6 +262,8 @@ def _send(
             delivery, "refused", send_context.context.clock(), str(error)
         )
     except TemporaryFailure as error:
+        if delivery.code and isinstance(error, DailyLimitReached):
+            _explain_unsent_code(delivery, send_context.context)
         _schedule_retry(delivery, str(error), send_context)
     except ServerDown as error:
         # Requeue it last, so that one message that breaks the server cannot block the rest.
@@ -278,12 +283,31 @@ def _yield_to_alerts(delivery: Delivery, send_context: SendContext) -> bool:
     # An alerted member may need the code to sign in and acknowledge.
     has_room = bool(alerts or allowance.allows_code) if delivery.code else allowance.allows_notice
     if not has_room:
+        if delivery.code:
+            _explain_unsent_code(delivery, send_context.context)
         send_context.deliveries.finish(delivery, "withheld", now)
         return True
     if not delivery.code and (allowance.is_too_soon or any(map(needs_first_sms, alerts))):
         _schedule_retry(delivery, "alerts have priority", send_context)
         return True
     return False
+
+
+def _explain_unsent_code(delivery: Delivery, context: Context) -> None:
+    """Notify the desk members with this number, by email and in the inbox, that no code will come.
+
+    The page cannot say so without revealing whose number it is. Nor is anyone else with the number
+    notified, who would learn that it belongs to a desk member.
+    """
+    store, now = context.store, context.clock()
+    messages = [
+        build_unsent_code_message(volunteer_id, now, context.zone)
+        for volunteer_id in store.phones.sharing_number(delivery.volunteer_id)
+        if store.inbox.has_any([volunteer_id], DESK_KINDS)
+    ]
+    if EMAIL in store.sending.channels():
+        store.deliveries.add(messages)
+    store.inbox.put(messages)
 
 
 def _schedule_retry(delivery: Delivery, error: str, send_context: SendContext) -> None:
@@ -334,11 +358,9 @@ class AlertSender:
             self._queue.finish(delivery, "cancelled", now)
         elif self.channel is SMS and self._is_repeat_without_room(delivery, alerts):
             self._queue.finish(delivery, "withheld", now)
-        elif outcome := self._attempt(delivery):
-            self._report(delivery.volunteer_id, alerts, outcome)
-            # Last, so that a crash repeats an alert rather than losing its report.
-            if outcome == "sent":
-                self._queue.finish(delivery, "sent", self.context.clock())
+        else:
+            keys = [AlertKey(number=row["number"], started=row["started"]) for row in alerts]
+            self._attempt(delivery, keys)
 
     def _alerts_of(self, delivery: Delivery, now: datetime) -> list[Alert]:
         """Return the open alerts that a delivery stands for: none if release 0.3 queued it."""
@@ -356,45 +378,61 @@ class AlertSender:
             return False
         return not store.sms_allowance(delivery.volunteer_id, self.daily_limit, now).allows_repeat
 
-    def _attempt(self, delivery: Delivery) -> Outcome | None:
-        """Try to send. Return None if a short wait is likely to help."""
+    def _attempt(self, delivery: Delivery, alerts: list[AlertKey]) -> None:
+        """Try to send. A failure counts unless a short wait is likely to help."""
         store, volunteer_id = self.context.store, delivery.volunteer_id
         person, preferences = store.people.look_up([volunteer_id])[volunteer_id]
         if person is None or (self.channel is SMS and not store.phones.is_replicated(volunteer_id)):
             self._retry(delivery, "the person's details have not arrived")
-            return "failed" if delivery.tries else None
+            if delivery.tries:
+                self._record_failure(delivery, alerts)
+            return
         if self.channel is SMS:
             to = store.phones.get_number(volunteer_id) if person.status != "left" else None
         else:
             to = person.email if can_mail(person) else None
         if person.closed or not to:
+            self._record_failure(delivery, alerts)
             self._queue.finish(delivery, "unwanted", self.context.clock())
-            return "failed"
+            return
         outgoing = render_delivery(delivery, to, language_of(person, preferences), None)
         try:
             with self.sender.connect() as connection:
-                connection.send(outgoing)
+                serial = connection.send(outgoing)
         except Refused as error:
+            self._record_failure(delivery, alerts)  # first, because nothing follows a refusal
             self._queue.finish(delivery, "refused", self.context.clock(), str(error))
         except (TemporaryFailure, ServerDown) as error:
             self._retry(delivery, str(error))
-            if isinstance(error, TooSoon) and not delivery.tries:
-                return None
+            if delivery.tries or not isinstance(error, TooSoon):
+                self._record_failure(delivery, alerts)
         else:
-            return "sent"
-        logger().warning("alert_not_sent", by=self.channel.name, delivery=delivery.id)
-        return "failed"
+            self._record_submission(delivery, alerts, to, serial)
 
     def _retry(self, delivery: Delivery, error: str) -> None:
         self._queue.postpone(delivery, self.context.clock() + retry_delay(delivery.tries), error)
 
-    def _report(self, volunteer_id: str, alerts: list[Alert], outcome: Outcome) -> None:
+    def _record_failure(self, delivery: Delivery, alerts: list[AlertKey]) -> None:
         def record(change: AlertsChange) -> None:
-            for alert in alerts:
-                current = change.alerts.get(alert["number"])
-                # An alert that began during the attempt has a delivery of its own.
-                if current and is_open(current) and current["started"] == alert["started"]:
-                    change.record_outcome(current, self.channel.name, outcome, self.context.clock())
+            for alert in still_open(change.alerts, alerts):
+                change.record_outcome(alert, self.channel.name, "failed", self.context.clock())
 
+        logger().warning("alert_not_sent", by=self.channel.name, delivery=delivery.id)
         if alerts:
-            self.context.store.alerts.update(volunteer_id, record)
+            self.context.store.alerts.update(delivery.volunteer_id, record)
+
+    def _record_submission(
+        self, delivery: Delivery, alerts: list[AlertKey], to: str, serial: str | None
+    ) -> None:
+        """Store the outcome, the finished delivery and the awaited report in one transaction."""
+        store, now = self.context.store, self.context.clock()
+
+        def record(change: AlertsChange) -> None:
+            for alert in still_open(change.alerts, alerts):
+                change.record_outcome(alert, self.channel.name, "sent", now)
+            self._queue.finish(delivery, "sent", now, session=change.session)
+            if serial is not None:
+                submission = Submission(delivery.id, delivery.volunteer_id, to, serial, now, alerts)
+                store.sms_reports.expect(submission, change.session)
+
+        store.alerts.update(delivery.volunteer_id, record)

@@ -2,6 +2,7 @@
 
 from collections.abc import Sequence
 from dataclasses import dataclass, field
+from datetime import timedelta
 
 from services.notifications.channels.domain.channels import (
     SMS,
@@ -32,6 +33,7 @@ from services.notifications.channels.domain.wechat_errors import (
     RECIPIENT_ERRORS,
     WeChatError,
 )
+from services.notifications.channels.domain.wechat_pushes import result_key
 from services.notifications.channels.operations.send import LEASE
 from services.notifications.channels.senders.wechat import WeChatClient
 from services.notifications.channels.store.wechat import Content
@@ -43,6 +45,9 @@ from shared.contracts.envelope import Event
 from shared.observability.logs import logger
 from shared.security.keyring import KeyMissing
 from shared.storage.clock_guard import is_trusted
+
+# After this, a result without a message is about a test, or about another system's message.
+_MATCH_WINDOW = timedelta(hours=1)
 
 
 def queue_for_wechat(
@@ -75,7 +80,7 @@ def queue_for_wechat(
 
 @dataclass
 class WeChatSender:
-    """The worker's job, which keeps its token and back-off between runs."""
+    """The worker's jobs, which keep their token and back-off between runs."""
 
     context: Context
     _account: WeChat | None = None
@@ -92,6 +97,24 @@ class WeChatSender:
             for delivery in claimed:
                 if content := queue.find_content(delivery):
                     self._process(delivery, content)
+
+    def hand_over_undelivered(self) -> None:
+        """Send by SMS what WeChat accepted and then reported as failed. Safe to rerun."""
+        store, now = self.context.store, self.context.clock()
+        if not (failures := store.wechat_pushes.list_failures()):
+            return
+        submitted = store.wechat_deliveries.find_submitted([result.key for result, _ in failures])
+        for result, received_at in failures:
+            if result.key in submitted:
+                delivery, content = submitted[result.key]
+                state = "refused" if result.is_blocked else "failed"
+                if self._is_superseded(delivery, content):
+                    store.wechat_deliveries.finish(delivery, state, now, result.status)
+                else:
+                    self._hand_over(delivery, content, state, result.status)
+            elif now < received_at + _MATCH_WINDOW or not is_trusted(store.database, now):
+                continue
+            store.wechat_pushes.mark_handled(result)
 
     def _load_settings(self) -> None:
         try:
@@ -146,7 +169,7 @@ class WeChatSender:
             return
         zone = self.context.zone
         try:
-            client.send(
+            message_id = client.send(
                 linked[delivery.volunteer_id],
                 template_of(topic, account.templates),
                 fill_template(topic, account.templates, content.details, language, zone),
@@ -161,6 +184,8 @@ class WeChatSender:
             self._handle_error(delivery, content, error)
         else:
             self._backoff.reset()
+            key = result_key(account.id, linked[delivery.volunteer_id], message_id)
+            store.wechat_deliveries.note_result_key(delivery, key)
             store.wechat_deliveries.finish(delivery, "sent", self.context.clock())
 
     def _handle_error(self, delivery: Delivery, content: Content, error: WeChatError) -> None:

@@ -31,7 +31,7 @@ _SLOT_SECONDS = 0.3
 _exchanges = BoundedSemaphore(MAX_EXCHANGES)
 
 _TEST_TEXT = {"zh": "测试消息", "en": "Test message"}
-_SENT = {"zh": "已发送。", "en": "Sent."}
+_SENT = {"zh": "已提交。", "en": "Submitted."}
 
 
 def issue_ticket(code: str, state: str, *, context: Context) -> str | None:

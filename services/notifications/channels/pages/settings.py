@@ -13,6 +13,7 @@ from flask import Response, request
 from marshmallow import ValidationError, fields, validate
 
 from services.notifications.channels.api import (
+    WECHAT_SECRETS,
     WeChatInput,
     app_id_field,
     require_root_administrator,
@@ -28,6 +29,7 @@ from services.notifications.channels.domain.channels import (
 from services.notifications.channels.domain.configuration import parse_bot_key
 from services.notifications.channels.domain.deliveries import DEFAULT_DAILY_LIMIT, MAX_DAILY_LIMIT
 from services.notifications.channels.domain.wechat import TOPICS
+from services.notifications.channels.domain.wechat_pushes import PUSH_PATH
 from services.notifications.channels.operations.configure import (
     configure_channel,
     disable_channel,
@@ -45,7 +47,7 @@ SECRET_FIELDS = {
     "email": ("password",),
     "sms": ("secret_id", "secret_key"),
     "group": ("key",),
-    "wechat": ("secret",),
+    "wechat": WECHAT_SECRETS,
 }
 """Fields that are encrypted and never displayed. An empty one keeps its stored value."""
 _LABEL = "[A-Za-z0-9_]([A-Za-z0-9_-]{0,61}[A-Za-z0-9])?"
@@ -56,7 +58,7 @@ _DEFAULTS: dict[Channel, dict[str, Any]] = {
     EMAIL: {"port": 465, "security": "tls"},
     SMS: {"daily_limit": DEFAULT_DAILY_LIMIT},
     GROUP: {"language": "zh"},
-    WECHAT: {},
+    WECHAT: {"push_mode": "off"},
 }
 _CHANNELS = {channel.name: channel for channel in CHANNELS}
 
@@ -191,12 +193,14 @@ def pages(context: Context) -> Pages:
         channel, only = _CHANNELS[by], request.form.get("only", "")
         if channel is WECHAT:
             if form.attempt(lambda: send_wechat_test(user_id, language(), context=context)):
-                return done(HERE, "已发往您的微信，请查收。", "Sent to your WeChat. Check it.")
+                return done(HERE, "已提交，请在您的微信中查收。", "Submitted. Check your WeChat.")
         elif form.attempt(
             lambda: send_test(channel, user_id, language(), context=context, only=only)
         ):
             to = form.result or t("企业微信群", "the WeCom group")
-            return done(HERE, f"已发往 {to}，请查收。", f"Sent to {to}. Check that it arrived.")
+            return done(
+                HERE, f"已提交，请在 {to} 查收。", f"Submitted for {to}. Check that it arrives."
+            )
         return _render_page(form, context)
 
     @routes.post(f"{_CHANNEL_PATH}/off")
@@ -239,6 +243,9 @@ def _render_page(submitted: Form, context: Context) -> Response:
         wechat=_channel_view(WECHAT, submitted, context),
         topics=TOPICS.values(),
         domain=urlsplit(context.url).hostname,
+        push_url=context.url.rstrip("/") + PUSH_PATH,
+        push_mode=context.store.sending.get_record(WECHAT).get("said", {}).get("push_mode"),
+        report_refusal=context.store.sms_reports.find_refusal(),
     )
 
 

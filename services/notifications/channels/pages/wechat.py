@@ -1,12 +1,19 @@
-"""The pages that WeChat opens: the domain's verification file, and the return from authorising."""
+"""The URLs that WeChat opens: the domain's file, the return from authorising, and pushes."""
 
 import secrets
 
 from flask import Response, abort, make_response, redirect, request
 
 from services.notifications.channels.domain.channels import WECHAT
+from services.notifications.channels.domain.wechat_pushes import (
+    MAX_PUSH_BYTES,
+    PUSH_PATH,
+    PushRejected,
+)
+from services.notifications.channels.operations.receive_pushes import answer_handshake, receive_push
 from services.notifications.channels.operations.wechat_calls import issue_ticket
 from services.notifications.context import Context
+from shared.observability.logs import logger
 from shared.pages import Pages, cookies
 from shared.security.wechat_tickets import CALLBACK_PATH, FINISH_PATH, state_of
 from shared.web import allow
@@ -39,5 +46,21 @@ def pages(context: Context) -> Pages:
         if is_valid and (ticket := issue_ticket(code, state, context=context)):
             cookies.put(response, cookies.TICKET, ticket, seconds=_TICKET_SECONDS)
         return response
+
+    @routes.route(PUSH_PATH, methods=["GET", "POST"])
+    @allow("public")
+    def receive_event() -> Response:
+        """Serve WeChat's server address. Every rejection looks the same; the log has the reason."""
+        try:
+            if request.method != "POST":
+                answer = answer_handshake(request.args, context=context)
+                return Response(answer, mimetype="text/plain")
+            if len(body := request.get_data()) > MAX_PUSH_BYTES:
+                raise PushRejected("too large")
+            receive_push(request.args, body, context=context)
+        except PushRejected as error:
+            logger().warning("wechat_push_rejected", reason=str(error))
+            return Response("rejected", 403, mimetype="text/plain")
+        return Response("success", mimetype="text/plain")
 
     return routes

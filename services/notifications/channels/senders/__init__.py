@@ -4,10 +4,12 @@ The exceptions distinguish a failure of the server from a failure of one message
 """
 
 from contextlib import AbstractContextManager
+from datetime import datetime
 from typing import Protocol
 
 from services.notifications.channels.domain.configuration import NotTaken
 from services.notifications.channels.domain.deliveries import OutgoingMessage
+from services.notifications.channels.domain.sms_reports import CarrierReport
 
 
 class ServerDown(Exception):
@@ -29,6 +31,10 @@ class TooSoon(TemporaryFailure):
     """Raised when the recipient got another message less than 30 seconds ago."""
 
 
+class DailyLimitReached(TemporaryFailure):
+    """Raised when the recipient's number gets no more messages today."""
+
+
 class Refused(Exception):
     """Raised when the server rejects this message permanently, or it cannot be sent at all."""
 
@@ -36,8 +42,11 @@ class Refused(Exception):
 class Connection(Protocol):
     """An open connection to a server."""
 
-    def send(self, outgoing: OutgoingMessage) -> None:
-        """Send a message. Raises Refused, TemporaryFailure or ServerDown (outcome unknown)."""
+    def send(self, outgoing: OutgoingMessage) -> str | None:
+        """Submit a message and return the provider's serial number, if it has delivery reports.
+
+        Raises Refused, TemporaryFailure or ServerDown (outcome unknown).
+        """
 
 
 class Sender(Protocol):
@@ -45,3 +54,10 @@ class Sender(Protocol):
 
     def connect(self) -> AbstractContextManager[Connection]:
         """Open a connection. Raises ServerDown."""
+
+
+class ReportSource(Protocol):
+    """A provider that reports whether messages arrived."""
+
+    def pull_reports(self, to: str, since: datetime) -> list[CarrierReport]:
+        """List a number's reports. Raises Refused if the account may not, else ServerDown."""

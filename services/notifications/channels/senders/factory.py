@@ -2,7 +2,7 @@
 
 from importlib.util import find_spec
 
-from services.notifications.channels.senders import Sender
+from services.notifications.channels.senders import ReportSource, Sender
 from services.notifications.channels.senders.mail import SmtpSender
 from services.notifications.settings import ChannelConfig, Mail, Sms
 
@@ -21,3 +21,10 @@ def create_sender(config: ChannelConfig) -> Sender:
     from services.notifications.channels.senders.sms import SmsSender
 
     return SmsSender(config) if isinstance(config, Sms) else WeComSender(config)
+
+
+def create_report_source(config: Sms) -> ReportSource:
+    """Create the client for delivery reports. Raises ImportError if the SDK is missing."""
+    from services.notifications.channels.senders.sms import SmsSender
+
+    return SmsSender(config)

@@ -3,11 +3,14 @@
 Chinese carriers deliver only approved templates, identified by number. One template announces a new
 message, one an alert, and one carries a reset code.
 https://cloud.tencent.com/document/api/382/55981
+https://cloud.tencent.com/document/api/382/55976
 """
 
 import json
-from collections.abc import Iterator
+import re
+from collections.abc import Callable, Iterator
 from contextlib import contextmanager
+from datetime import datetime, timedelta
 
 import requests
 
@@ -21,8 +24,16 @@ from services.notifications.channels.domain.configuration import (
     TemplateWrong,
 )
 from services.notifications.channels.domain.deliveries import OutgoingMessage
-from services.notifications.channels.senders import Refused, ServerDown, TemporaryFailure, TooSoon
+from services.notifications.channels.domain.sms_reports import CarrierReport
+from services.notifications.channels.senders import (
+    DailyLimitReached,
+    Refused,
+    ServerDown,
+    TemporaryFailure,
+    TooSoon,
+)
 from services.notifications.settings import Sms
+from shared.json_types import JsonDict
 
 _REGION = "ap-guangzhou"
 _SUCCESS = "Ok"
@@ -51,6 +62,15 @@ _EXPLANATIONS = {
 }
 """The error to show to the administrator, by error code prefix."""
 _TEMPORARY_ERRORS = ("LimitExceeded.PhoneNumber", "LimitExceeded.DeliveryFrequencyLimit")
+_DAILY_LIMITS = (
+    "LimitExceeded.PhoneNumberDailyLimit",
+    "LimitExceeded.PhoneNumberSameContentDailyLimit",
+)
+_NO_REPORTS = ("AuthFailure", "UnauthorizedOperation", "UnsupportedOperation", "InvalidAction")
+"""The prefixes of the errors that mean that this account cannot have reports."""
+_MAX_REPORTS = 100
+_CLOCK_MARGIN = timedelta(minutes=10)  # the provider accepts clocks that differ by five
+_PHONE = re.compile(r"\d{7,}")
 
 
 class SmsSender:
@@ -80,8 +100,8 @@ class SmsSender:
         """Yield the sender itself; there is no connection to open."""
         yield self
 
-    def send(self, outgoing: OutgoingMessage) -> None:
-        """Send an SMS.
+    def send(self, outgoing: OutgoingMessage) -> str:
+        """Submit an SMS and return its serial number.
 
         Raises Refused, TemporaryFailure or ServerDown with only the provider's error code, because
         its error text may contain the phone number.
@@ -95,9 +115,7 @@ class SmsSender:
         template = self._sms.code_template if outgoing.code else self._sms.template
         return self._send(outgoing, template)
 
-    def _send(self, outgoing: OutgoingMessage, template: str) -> None:
-        from tencentcloud.common.exception import TencentCloudSDKException
-
+    def _send(self, outgoing: OutgoingMessage, template: str) -> str:
         params = {
             "PhoneNumberSet": [outgoing.to],
             "SmsSdkAppId": self._sms.app_id,
@@ -106,20 +124,62 @@ class SmsSender:
             "TemplateParamSet": [outgoing.code] if outgoing.code else [],
             "SessionContext": outgoing.id,
         }
-        try:
-            response = json.loads(self._client.call("SendSms", params))
-            (status,) = response["Response"]["SendStatusSet"]
-            code = str(status["Code"])
-        except TencentCloudSDKException as cause:
-            if isinstance(cause.__context__, ServerDown):  # the library wraps every exception
-                raise cause.__context__ from None
-            code = str(cause.get_code())
-        except requests.RequestException as error:  # while the response body is read
-            raise ServerDown(type(error).__name__, NoAnswer) from error
-        except (ValueError, KeyError, TypeError) as cause:
-            raise ServerDown("unexpected response format") from cause
+        with _translating_errors(_classify_error):
+            (status,) = self._call("SendSms", params)["SendStatusSet"]
+            code, serial = str(status["Code"]), str(status.get("SerialNo") or "")
         if code != _SUCCESS:
             raise _classify_error(code)
+        return serial
+
+    def pull_reports(self, to: str, since: datetime) -> list[CarrierReport]:
+        """List a number's reports. Raises Refused if the account may not, else ServerDown.
+
+        Unlike ``PullSmsSendStatus``, this action needs no activation and consumes nothing.
+        """
+        params = {
+            "PhoneNumber": to,
+            "SmsSdkAppId": self._sms.app_id,
+            "BeginTime": int((since - _CLOCK_MARGIN).timestamp()),
+            "Offset": 0,
+            "Limit": _MAX_REPORTS,
+        }
+        with _translating_errors(_classify_report_error):
+            rows = self._call("PullSmsSendStatusByPhoneNumber", params)["PullSmsSendStatusSet"]
+            return [
+                CarrierReport(
+                    serial=str(row.get("SerialNo") or ""),
+                    delivery_id=str(row.get("SessionContext") or ""),
+                    is_delivered=row["ReportStatus"] == "SUCCESS",
+                    description=_PHONE.sub("…", str(row.get("Description") or ""))[:100],
+                )
+                for row in rows or ()
+                if row.get("ReportStatus") in ("SUCCESS", "FAIL") and row.get("PhoneNumber") == to
+            ]
+
+    def _call(self, action: str, params: JsonDict) -> JsonDict:
+        response: JsonDict = json.loads(self._client.call(action, params))["Response"]
+        return response
+
+
+@contextmanager
+def _translating_errors(classify: Callable[[str], Exception]) -> Iterator[None]:
+    """Turn the failures of a call, and of reading its response, into the senders' exceptions."""
+    from tencentcloud.common.exception import TencentCloudSDKException
+
+    try:
+        yield
+    except TencentCloudSDKException as cause:
+        if isinstance(cause.__context__, ServerDown):  # the library wraps every exception
+            raise cause.__context__ from None
+        raise classify(str(cause.get_code())) from None
+    except requests.RequestException as error:  # while the response body is read
+        raise ServerDown(type(error).__name__, NoAnswer) from error
+    except (ValueError, KeyError, TypeError, AttributeError) as cause:
+        raise ServerDown("unexpected response format") from cause
+
+
+def _classify_report_error(code: str) -> Exception:
+    return Refused(code) if code.startswith(_NO_REPORTS) else ServerDown(code)
 
 
 def _refuse_redirect(response: requests.Response, **_: object) -> None:
@@ -134,6 +194,8 @@ def _classify_error(code: str) -> Exception:
         return Refused(code)
     if code == "LimitExceeded.PhoneNumberThirtySecondLimit":
         return TooSoon(code)
+    if code in _DAILY_LIMITS:
+        return DailyLimitReached(code)
     if code.startswith(_TEMPORARY_ERRORS):
         return TemporaryFailure(code)
     matches = (

@@ -42,8 +42,8 @@ class WeChatClient:
         url: str,
         message_id: str,
         now: datetime,
-    ) -> None:
-        """Send a template message, with a new token if need be. Raises WeChatError."""
+    ) -> str:
+        """Submit a template message and return WeChat's id for it. Raises WeChatError."""
         body = {
             "touser": open_id,
             "template_id": template,
@@ -53,12 +53,13 @@ class WeChatClient:
         }
         path, query = "/cgi-bin/message/template/send", {"access_token": self.get_token(now)}
         try:
-            self._call(path, query, body, ("errcode",))
+            reply = self._call(path, query, body, ("errcode",))
         except WeChatError as error:
             if error.code not in STALE_TOKEN:
                 raise
             self._token = None
-            self._call(path, {"access_token": self.get_token(now)}, body, ("errcode",))
+            reply = self._call(path, {"access_token": self.get_token(now)}, body, ("errcode",))
+        return str(reply.get("msgid", ""))
 
     def identify(self, code: str) -> str | None:
         """Exchange a code for an openid; None for a snapshot's made-up user. Raises WeChatError."""

@@ -12,8 +12,14 @@ from datetime import datetime
 
 from pymongo.client_session import ClientSession
 
-from services.notifications.channels.domain.channels import DANGER
-from services.notifications.channels.domain.deliveries import Alert, Outcome, set_outcome
+from services.notifications.channels.domain.channels import DANGER, SMS
+from services.notifications.channels.domain.deliveries import (
+    Alert,
+    Outcome,
+    set_outcome,
+    set_report,
+)
+from services.notifications.channels.domain.sms_reports import ReportResult
 from shared.contracts.notifications import AlertDeliveryChanged
 from shared.storage.mongo import Db, Document, transaction
 from shared.storage.outbox import FIELD, OutboxEntry, outbox_entry, outbox_index
@@ -34,13 +40,22 @@ class AlertsChange:
 
     def record_outcome(self, alert: Alert, channel: str, outcome: Outcome, at: datetime) -> None:
         """Record a channel's result, and publish it if it is news about a desk's alert."""
-        if set_outcome(alert, channel, outcome) and alert["kind"] == DANGER:
+        if set_outcome(alert, channel, outcome):
+            self._publish(alert, at, channel=channel, outcome=outcome)
+
+    def record_report(self, alert: Alert, result: ReportResult, at: datetime) -> None:
+        """Record whether an SMS arrived, and publish that if it is news about a desk's alert."""
+        if set_report(alert, result):
+            outcome = "sent" if result == "delivered" else "failed"
+            self._publish(alert, at, channel=SMS.name, outcome=outcome, report=result)
+
+    def _publish(self, alert: Alert, at: datetime, **result: str) -> None:
+        if alert["kind"] == DANGER:
             data = {
                 "case_id": alert["case_id"],
                 "volunteer_id": self.volunteer_id,
                 "started": alert["started"],
-                "channel": channel,
-                "outcome": outcome,
+                **result,
                 "revision": self.revision,
             }
             self.events.append(outbox_entry(AlertDeliveryChanged, alert["case_id"], data, at=at))

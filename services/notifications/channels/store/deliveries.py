@@ -9,7 +9,8 @@ due_at: when it can be claimed; a claim moves it to the lease's end, so a crash 
 case_number: the case that an alert is about (alerts only, and not those of release 0.3),
 code, until: a reset code and its expiry (codes only; the code and texts go once it is settled),
 claim: the current lease's id | None, settled_at: set on reaching a final state,
-to: a previous address; the current address is looked up at sending time.
+to: a previous address; the current address is looked up at sending time,
+report: whether an alert SMS arrived (see sms_reports.py).
 """
 
 from collections.abc import Sequence
@@ -22,6 +23,7 @@ from services.notifications.channels.domain.channels import (
     ALERT_KINDS,
     CHANNELS,
     EMAIL,
+    SMS,
     Channel,
     Lane,
 )
@@ -145,10 +147,15 @@ class Deliveries:
             {"$set": {"claim": claim, "due_at": until}},
         )
         claimed = self._deliveries.find({"_id": {"$in": ids}, "claim": claim})
-        return [_from_document(row, claim, self._channel) for row in claimed]
+        return [from_document(row, claim, self._channel) for row in claimed]
 
     def finish(
-        self, delivery: Delivery, state: str, now: datetime, error: str | None = None
+        self,
+        delivery: Delivery,
+        state: str,
+        now: datetime,
+        error: str | None = None,
+        session: ClientSession | None = None,
     ) -> None:
         """Move a claimed delivery to a final state, and forget its code."""
         secret = ("code", "texts") if delivery.code else ()
@@ -158,6 +165,7 @@ class Deliveries:
                 "$set": {"state": state, "settled_at": now, "error": error, "claim": None},
                 "$unset": dict.fromkeys(("due_at", *secret), ""),
             },
+            session=session,
         )
 
     def expire_stale_notices(self, now: datetime) -> None:
@@ -220,7 +228,7 @@ def to_document(message: Message, channel: Channel) -> Document:
     }
 
 
-def _from_document(row: Document, claim: str, channel: Channel) -> Delivery:
+def from_document(row: Document, claim: str, channel: Channel) -> Delivery:
     texts = {language: Text(**text) for language, text in row["texts"].items()}
     copied = {key: row[key] for key in ("volunteer_id", "kind", "at", "tries")}
     max_age = row["until"] - row["at"] if "until" in row else channel.max_age
@@ -236,6 +244,9 @@ def has_failed_deliveries(database: Db, now: datetime) -> bool:
     recently = {"$gte": now - _REPORTED_FOR}
     alert: Document = {"kind": {"$in": list(ALERT_KINDS)}}
     retrying: Document = {"state": "waiting", "due_at": {"$exists": True}, "error": {"$ne": None}}
+    undelivered = {"report.state": {"$in": ["failed", "overdue"]}, "settled_at": recently}
+    if database[collection_of(SMS)].find_one(undelivered):
+        return True
     for channel in CHANNELS:
         rows = database[collection_of(channel)]
         if rows.find_one(

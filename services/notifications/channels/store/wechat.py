@@ -1,22 +1,32 @@
 """The replica of WeChat links (``wechat_links``) and the queue ``deliveries_wechat``.
 
 A WeChat delivery also has ``details`` (see domain/wechat.py), the ``event_id`` from which its SMS
-would take its id, and ``first_tried_at``. Its further state "failed" is a fault of the account, its
-settings or WeChat itself.
+would take its id, ``first_tried_at``, and the ``result_key`` under which WeChat reports on it. Its
+further state "failed" is a fault of the account, its settings or WeChat itself. A reported failure
+turns "sent" into "failed" or "refused".
 """
 
 from collections.abc import Iterable, Sequence
 from datetime import datetime, timedelta
 from typing import NamedTuple
 
+from pymongo import IndexModel
+
 from services.notifications.channels.domain.channels import WECHAT, Channel
 from services.notifications.channels.domain.deliveries import Delivery
 from services.notifications.channels.domain.wechat import Details
-from services.notifications.channels.store.deliveries import Deliveries, collection_of, to_document
+from services.notifications.channels.store.deliveries import (
+    Deliveries,
+    collection_of,
+    from_document,
+    to_document,
+)
 from services.notifications.messages.domain.builders import Message
 from shared.replicas.volunteers import Replica
 from shared.storage.mongo import Db, Document
 from shared.storage.writes import insert_new
+
+INDEXES = [IndexModel("result_key", name="result", sparse=True)]
 
 
 class WeChatLinks(Replica):
@@ -60,7 +70,18 @@ class WeChatDeliveries(Deliveries):
     def find_content(self, delivery: Delivery) -> Content | None:
         """Return the rest of a delivery, unless its claim has ended or it was erased."""
         row = self._deliveries.find_one({"_id": delivery.id, "claim": delivery.claim})
-        return Content(row["event_id"], row["details"], row.get("first_tried_at")) if row else None
+        return _content_of(row) if row else None
+
+    def note_result_key(self, delivery: Delivery, key: str) -> None:
+        self._deliveries.update_one({"_id": delivery.id}, {"$set": {"result_key": key}})
+
+    def find_submitted(self, keys: Sequence[str]) -> dict[str, tuple[Delivery, Content]]:
+        """Return the deliveries that WeChat accepted under these result keys."""
+        rows = self._deliveries.find({"result_key": {"$in": keys}, "state": "sent"})
+        return {
+            row["result_key"]: (from_document(row, row["claim"], WECHAT), _content_of(row))
+            for row in rows
+        }
 
     def note_attempt(self, delivery: Delivery, now: datetime) -> None:
         self._deliveries.update_one({"_id": delivery.id}, {"$min": {"first_tried_at": now}})
@@ -71,6 +92,10 @@ class WeChatDeliveries(Deliveries):
             {"_id": delivery.id, "claim": delivery.claim},
             {"$set": {"due_at": until, "claim": None}},
         )
+
+
+def _content_of(row: Document) -> Content:
+    return Content(row["event_id"], row["details"], row.get("first_tried_at"))
 
 
 def has_failing_template(database: Db, now: datetime) -> bool:

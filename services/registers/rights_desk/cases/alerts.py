@@ -22,11 +22,12 @@ from services.registers.rights_desk.domain.desks import (
     DeliveryStatus,
     Desk,
     DeskTree,
+    SmsReport,
     alerts_of,
     ids_on_path,
     is_urgent,
     newly_undelivered,
-    outcomes_of,
+    results_of,
     waiting_desk_ids,
 )
 from services.registers.rights_desk.views import AlertStatus, alert_statuses
@@ -56,11 +57,18 @@ _MAX_LISTED = 30
 UNDELIVERED = "escalate_undelivered"
 _ESCALATIONS = ("escalate", UNDELIVERED)
 _DELIVERY_LABELS: dict[DeliveryStatus, tuple[str, str]] = {
-    "pending": ("尚未确认发出", "not yet confirmed as sent"),
-    "sent": ("已发出", "sent"),
-    "partial": ("部分成员未能发出", "sent to some members only"),
+    "pending": ("尚未提交", "not yet submitted"),
+    "sent": ("已提交", "submitted"),
+    "partial": ("部分成员未能发出", "submitted for some members only"),
     "failed": ("未能发出", "could not be sent"),
     "off": ("本站未开通", "not set up"),
+}
+_REPORT_LABELS: dict[tuple[DeliveryStatus | None, SmsReport | None], tuple[str, str]] = {
+    ("sent", "delivered"): ("已送达", "delivered"),
+    ("partial", "failed"): ("部分成员未送达", "not delivered to some members"),
+    ("partial", "overdue"): ("部分成员超时未确认送达", "not confirmed in time for some members"),
+    ("failed", "failed"): ("未送达", "not delivered"),
+    ("failed", "overdue"): ("已提交，超时未确认送达", "submitted, but not confirmed in time"),
 }
 
 
@@ -261,9 +269,15 @@ def alert_rows(case: Record, context: Context) -> list[DetailRow]:
     for status in alert_statuses(case, context):
         alert = alerts[status["desk_id"]]
         lines = [t("通知：", "Alerted: ") + words.when(status["sent_at"]), *delivery_lines(status)]
-        outcomes = outcomes_of(alert, "sms", deliveries)
-        if missed := [name_of(key) for key, outcome in outcomes.items() if outcome == "failed"]:
-            lines.append(t("未收到短信：", "No SMS for: ") + t("、", ", ").join(sorted(missed)))
+        results = results_of(alert, "sms", deliveries)
+        overdue = {key for key, row in results.items() if row.get("report") == "overdue"}
+        missed = {key for key, row in results.items() if row["outcome"] == "failed"} - overdue
+        for label, member_ids in (
+            (t("未收到短信：", "No SMS for: "), missed),
+            (t("短信未确认送达：", "SMS not confirmed for: "), overdue),
+        ):
+            if member_ids:
+                lines.append(label + t("、", ", ").join(sorted(map(name_of, member_ids))))
         if moment := status["acknowledged_at"]:
             name = name_of(alert["acknowledged_by"])
             lines.append(t("已知悉：", "Acknowledged: ") + f"{words.when(moment)} {name}")
@@ -274,11 +288,14 @@ def alert_rows(case: Record, context: Context) -> list[DetailRow]:
 
 
 def delivery_lines(status: AlertStatus) -> list[str]:
-    """Say whether a desk's SMS and email went out. Once it has acknowledged, none is awaited."""
-    channels = ((t("短信：", "SMS: "), status["sms"]), (t("邮件：", "Email: "), status["email"]))
+    """Say what became of a desk's SMS and email. Once it has acknowledged, none is awaited."""
+    channels = (
+        (t("短信：", "SMS: "), status["sms"], status["sms_report"]),
+        (t("邮件：", "Email: "), status["email"], None),
+    )
     return [
-        label + t(*_DELIVERY_LABELS[delivery])
-        for label, delivery in channels
+        label + t(*_REPORT_LABELS.get((delivery, report), _DELIVERY_LABELS[delivery]))
+        for label, delivery, report in channels
         if delivery and not (delivery == "pending" and status["acknowledged_at"])
     ]
 
@@ -419,8 +436,8 @@ ESCALATION = (
     ),
     Transition(
         UNDELIVERED,
-        "提醒短信未能发出，立即升级",
-        "An alert SMS failed: escalated at once",
+        "提醒短信失败或未确认送达，立即升级",
+        "An alert SMS failed or was not confirmed: escalated at once",
         role="system",
         on_apply=_flag_undelivered,
     ),

@@ -73,7 +73,7 @@ def announce_waiting_work(*, context: Context) -> None:
 
 
 def record_alert_deliveries(events: Iterable[Event], *, context: Context) -> None:
-    """Store whether alerts went out. If an SMS did not, alert the next desk at once."""
+    """Store the results of alerts. If an SMS failed or is overdue, alert the next desk at once."""
     for data in (event["data"] for event in events):
         context.store.alert_deliveries.save(
             AlertDelivery(
@@ -83,6 +83,7 @@ def record_alert_deliveries(events: Iterable[Event], *, context: Context) -> Non
                 channel=data["channel"],
                 outcome=data["outcome"],
                 revision=data["revision"],
+                report=data.get("report"),
             )
         )
         if (data["channel"], data["outcome"]) == ("sms", "failed"):

@@ -27,6 +27,7 @@ _DEPTHS = {"city": 0, "county": 1, "town": 2}
 
 
 DeliveryStatus = Literal["pending", "sent", "partial", "failed", "off"]
+SmsReport = Literal["delivered", "failed", "overdue"]
 
 
 class NoDesk(Conflict):
@@ -243,7 +244,7 @@ class Alert(TypedDict):
     member_ids: NotRequired[list[str]]
     """The members to whom a danger alert was published."""
     is_undelivered: NotRequired[bool]
-    """Whether it has been escalated because an SMS failed."""
+    """Whether it has been escalated because an SMS failed, or its report is overdue."""
 
 
 class AlertDelivery(TypedDict):
@@ -255,6 +256,8 @@ class AlertDelivery(TypedDict):
     channel: str
     outcome: str
     revision: int
+    report: NotRequired[SmsReport | None]
+    """The carrier's report. Without one, "sent" only means that the provider accepted it."""
 
 
 def is_urgent(case: CaseRecord) -> bool:
@@ -270,10 +273,12 @@ def waiting_desk_ids(case: CaseRecord) -> set[str]:
     return {key for key, alert in alerts_of(case).items() if not alert["acknowledged_at"]}
 
 
-def outcomes_of(alert: Alert, channel: str, deliveries: Iterable[AlertDelivery]) -> dict[str, str]:
+def results_of(
+    alert: Alert, channel: str, deliveries: Iterable[AlertDelivery]
+) -> dict[str, AlertDelivery]:
     """Return the known results of an alert on one channel, by member."""
     return {
-        row["volunteer_id"]: row["outcome"]
+        row["volunteer_id"]: row
         for row in deliveries
         if row["channel"] == channel
         and row["started"] >= alert.get("started", 0)
@@ -284,12 +289,26 @@ def outcomes_of(alert: Alert, channel: str, deliveries: Iterable[AlertDelivery])
 def delivery_status(
     alert: Alert, channel: str, deliveries: Iterable[AlertDelivery]
 ) -> DeliveryStatus:
-    outcomes = {*outcomes_of(alert, channel, deliveries).values()}
+    outcomes = {row["outcome"] for row in results_of(alert, channel, deliveries).values()}
     if "sent" in outcomes:
         return "sent" if len(outcomes) == 1 else "partial"
     if "failed" in outcomes:
         return "failed"
     return "off" if outcomes else "pending"
+
+
+def sms_report(alert: Alert, deliveries: Iterable[AlertDelivery]) -> SmsReport | None:
+    """Sum up the carrier's reports for a desk. It is "delivered" only if every member's was."""
+    results = results_of(alert, "sms", deliveries)
+    reports = {
+        results[key].get("report") if key in results else None
+        for key in alert.get("member_ids", ())
+    }
+    if "overdue" in reports:
+        return "overdue"
+    if "failed" in reports:
+        return "failed"
+    return "delivered" if reports == {"delivered"} else None
 
 
 def newly_undelivered(case: CaseRecord, deliveries: Sequence[AlertDelivery]) -> list[Alert]:
@@ -298,7 +317,7 @@ def newly_undelivered(case: CaseRecord, deliveries: Sequence[AlertDelivery]) -> 
         alert
         for alert in alerts_of(case).values()
         if not (alert["acknowledged_at"] or alert.get("is_undelivered"))
-        and "failed" in outcomes_of(alert, "sms", deliveries).values()
+        and any(row["outcome"] == "failed" for row in results_of(alert, "sms", deliveries).values())
     ]
 
 

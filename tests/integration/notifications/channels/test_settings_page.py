@@ -101,7 +101,7 @@ def test_administrator_sends_herself_a_test_email_or_sees_why_it_failed(
     add_recipient(ME, email="lan@example.org")
     assert "请检查端口" in send_test(page), "the server is down"
     smtp_server.open()
-    assert "已发往 lan@example.org" in send_test(page)
+    assert "已提交，请在 lan@example.org 查收" in send_test(page)
     assert [email["To"] for email in smtp_server.received] == ["lan@example.org"]
     smtp_server.errors["lan@example.org"] = "550 no such user"
     assert "550 no such user" in send_test(page)
@@ -138,7 +138,7 @@ def test_sms_is_configured_tested_and_turned_off(
         address=SERVICE_SETTINGS.sms_address,
     )
     assert "our-secret" not in page.text + str(worker_store.database["sending"].find_one())
-    assert "已发往 +8613800138000" in send_test(page, "sms")
+    assert "已提交，请在 +8613800138000 查收" in send_test(page, "sms")
     assert [text["TemplateId"] for text in vendor.texts] == ["1111", "2220"]
     for code, expected in {
         "AuthFailure.SecretIdNotFound": "SecretId 或 SecretKey 不正确",
@@ -164,9 +164,9 @@ def test_the_sms_test_reports_each_template(open_page, vendor, add_recipient):
     vendor.answers = {"1110": "FailedOperation.TemplateIncorrectOrUnapproved"}
     result = send_test(page, "sms")
     assert "【通知模板】发送失败：正文模板编号不正确" in result
-    assert "【验证码模板】已发送" in result
+    assert "【验证码模板】已提交" in result
     vendor.answers = {"2220": "LimitExceeded.PhoneNumberThirtySecondLimit"}
-    assert "已发送。 【验证码模板】发送失败：发往这个手机号" in send_test(page, "sms")
+    assert "已提交。 【验证码模板】发送失败：发往这个手机号" in send_test(page, "sms")
     vendor.answers, vendor.texts = {}, []
     next(form_to for form_to in page.forms.values() if "只测验证码" in form_to.text).submit(
         status=303
@@ -193,7 +193,7 @@ def test_wecom_group_is_configured_from_its_webhook_url(
         ROBOT_KEY, SERVICE_SETTINGS.group_address, "en"
     )
     assert ROBOT_KEY not in page.text + str(worker_store.database["sending"].find_one())
-    assert "已发往 企业微信群" in send_test(page, "group")
+    assert "已提交，请在 企业微信群 查收" in send_test(page, "group")
     assert [text.splitlines()[0] for text in vendor.posts] == ["测试消息"]
     save_channel(page, "group", key="another-robot")
     assert "企业微信群机器人不存在" in send_test(page, "group")

@@ -6,6 +6,7 @@ The volunteer v1 has linked the WeChat user "mei", who follows the account. SMS 
 
 from dataclasses import dataclass, replace
 from datetime import UTC, datetime, timedelta
+from functools import partial
 from typing import Any
 
 import pytest
@@ -13,6 +14,7 @@ from structlog.testing import capture_logs
 
 from services.notifications.channels.domain.channels import SMS, Preferences
 from services.notifications.channels.domain.wechat import TOPICS
+from services.notifications.channels.domain.wechat_pushes import PUSH_PATH
 from services.notifications.channels.operations.send_wechat import WeChatSender
 from services.notifications.channels.store.wechat import has_failing_template
 from services.notifications.settings import Sms
@@ -23,11 +25,12 @@ from shared.contracts.activity_fields import VISIT_ACTIVITY_ID
 from tests import wechat as mock
 from tests.contexts import make_context
 from tests.integration.notifications.conftest import SERVICE_SETTINGS, URL
-from tests.integration.shared.retries import retry_after_crash
+from tests.integration.shared.retries import retry_after_crash, state
 from tests.shared_apps import SharedApp
 from tests.unit.notifications.events import KINDS, event
 
 API, PAGE = "/api/v1/messages/wechat", "/office/settings/sending"
+BLOCKED = "failed:user block"
 ROOT = [("administrator", "/a/")]
 
 
@@ -183,7 +186,7 @@ def test_administrator_tests_the_settings_and_reads_errors_in_plain_words(office
         form = next(row for row in page.forms.values() if row.action == f"{PAGE}/wechat")
         return form.submit(expect_errors=True).maybe_follow().text
 
-    assert "已发往您的微信" in send_test()
+    assert "已提交，请在您的微信中查收" in send_test()
     assert len(office.wechat.messages) == 5
     office.call("PUT", **mock.SETTINGS | {"secret": "", "hours_hours": "thing9"})
     assert "【时长到账】字段名与模板不符" in send_test()
@@ -220,3 +223,119 @@ def test_retry_gets_the_original_response_and_sends_nothing_twice(office, bearer
     first, retried = retry_after_crash(send, office.store.database, office.clock)
     assert retried == first
     assert len(office.wechat.messages) == (5 if path else 0)
+
+
+def receive_results(office, mode):
+    """Turn pushes on, and return the key with which WeChat then encrypts them."""
+    key = mock.PUSH_KEY if mode == "safe" else ""
+    values = {"push_mode": mode, "push_token": mock.PUSH_TOKEN, "push_key": key}
+    assert office.call("PUT", **mock.SETTINGS | values).status_code == 200
+    return key
+
+
+def push(office, query, body):
+    """Post to the server address, let a new worker act, and return the response's status."""
+    client = office.app.test_client()
+    response = client.post(PUSH_PATH, query_string=query, data=body, content_type="text/xml")
+    office.worker().hand_over_undelivered()
+    return response.status_code
+
+
+@pytest.mark.parametrize("mode", ["plain", "safe"])
+@pytest.mark.parametrize("status", ["success", BLOCKED, "failed: system failed"])
+def test_first_pushed_result_decides_whether_one_sms_follows(office, mode, status):
+    key = receive_results(office, mode)
+    office.publish(sign_ups.SignUpCancelled)
+    office.send()
+    first = mock.sign_push(mock.result_xml("mei", 1, status), key=key)
+    contrary = mock.result_xml("mei", 1, BLOCKED if status == "success" else "success")
+    pushes = (first, first, mock.sign_push(contrary, key=key))
+    assert [push(office, *signed) for signed in pushes] == [200] * 3
+    assert office.sms_kinds == ([] if status == "success" else ["sign_up_cancelled"])
+    assert has_failing_template(office.store.database, office.clock.now) == ("system" in status)
+
+
+def test_result_that_arrives_before_the_message_id_is_known_is_not_lost(office):
+    key, worker = receive_results(office, "safe"), office.worker()
+    office.publish(sign_ups.SignUpCancelled)
+    assert push(office, *mock.sign_push(mock.result_xml("mei", 1, BLOCKED), key=key)) == 200
+    office.clock.advance(minutes=5)
+    worker.send_due()
+    assert office.sms_kinds == []
+    office.clock.advance(hours=3)  # the worker was down
+    worker.hand_over_undelivered()
+    assert office.sms_kinds == ["sign_up_cancelled"]
+
+
+def test_failure_brings_no_sms_for_hours_an_outdated_reminder_or_another_recipient(office):
+    receive_results(office, "plain")
+    for contract in (hours.HoursCredited, sign_ups.SignUpReminded, sign_ups.SignUpMovedUp):
+        data = {} if contract is hours.HoursCredited else {"sign_up_id": contract.type}
+        office.publish(contract, **data)
+        office.send()
+    office.clock.advance(minutes=1)
+    office.publish(sign_ups.SignUpWithdrawn, sign_up_id=sign_ups.SignUpReminded.type)
+    for user, message_id in (("mei", 1), ("mei", 2), ("lan", 3), ("mei", 4)):
+        assert push(office, *mock.sign_push(mock.result_xml(user, message_id, BLOCKED))) == 200
+    states = [row["state"] for row in office.store.database["deliveries_wechat"].find()]
+    assert (office.sms_kinds, states) == ([], ["refused", "refused", "sent"])
+
+
+@pytest.mark.parametrize("mode", ["plain", "safe"])
+def test_forged_stale_or_malformed_push_changes_nothing(office, mode):
+    office.publish(sign_ups.SignUpCancelled)
+    office.send()
+    xml = mock.result_xml("mei", 1, BLOCKED)
+    assert push(office, *mock.sign_push(xml, token="")) == 403, "not set up"
+    key = receive_results(office, mode)
+    sign = partial(mock.sign_push, key=key)
+    seen_query, seen_body = sign(mock.to_xml(MsgType="text", Content="你好"))
+    assert push(office, seen_query, seen_body) == 200
+    query, body = sign(xml)
+    forged = {
+        "unsigned": ({}, body),
+        "wrong token": sign(xml, token="another"),
+        "not ASCII": (query | {"signature": "签", "msg_signature": "签"}, body),
+        "stale": sign(xml, age=3600),
+        "from the future": sign(xml, age=-3600),
+        "another body under a seen URL": (seen_query, body),
+        "the other mode": sign(xml, key="" if key else mock.PUSH_KEY),
+        "entity": sign('<!DOCTYPE xml [<!ENTITY a "b">]>' + xml),
+        "too large": sign(xml + " " * 40_000),
+        "cut off": sign(xml[:-3]),
+        "empty": (query, ""),
+        "unknown status": sign(mock.result_xml("mei", 1, "")),
+    }
+    if key:
+        forged["wrong key"] = sign(xml, key="A" * 43)
+        forged["another account"] = sign(xml, app_id="wx" + "0" * 16)
+    before = state(office.store.database)
+    assert {name: push(office, *signed) for name, signed in forged.items()} == dict.fromkeys(
+        forged, 403
+    )
+    assert state(office.store.database) == before
+    assert (push(office, query, body), office.sms_kinds) == (200, ["sign_up_cancelled"])
+
+
+def test_page_saves_the_token_with_which_wechat_checks_the_server_address(office, visitor):
+    def handshake(**options):
+        query = mock.sign_push("", **options)[0] | {"echostr": "4375120948"}
+        return office.app.test_client().get(PUSH_PATH, query_string=query).text
+
+    page = visitor(office.app, "v1", ROOT).get(PAGE)
+    assert PUSH_PATH in page.text
+    form = next(row for row in page.forms.values() if "push_token" in row.fields)
+    form["push_token"] = "short"
+    assert "16–32位" in form.submit(status=422).text
+    form["push_token"] = mock.PUSH_TOKEN
+    assert "请选择加解密方式" in form.submit(status=422).text
+    form["push_mode"] = "safe"
+    form.submit(status=422)
+    form["push_key"] = mock.PUSH_KEY
+    saved = form.submit(status=303).follow().text
+    assert office.call("PUT", **mock.SETTINGS).json["settings"]["push_mode"] == "safe"
+    assert (handshake(), handshake(token="another")) == ("4375120948", "rejected")
+    stored = str(office.store.database["sending"].find_one()) + office.call("GET").text + saved
+    assert not [secret for secret in (mock.PUSH_TOKEN, mock.PUSH_KEY) if secret in stored]
+    office.call("PUT", **mock.SETTINGS | {"push_mode": "off"})
+    assert handshake() == "rejected"

@@ -19,6 +19,7 @@ import pytest
 from services.notifications import consumers as notifications
 from services.notifications import store as notifications_store
 from services.notifications.channels.domain.channels import EMAIL, SMS
+from services.notifications.channels.operations.check_reports import ReportChecker
 from services.notifications.channels.operations.send import ChannelState, run_channel
 from services.notifications.settings import Mail, NotificationSettings, Sms
 from services.registers import consumers as registers
@@ -69,6 +70,7 @@ class Site(City):
         self._handlers = notifications.handlers(context, by=store.sending.channels)
         self._handlers |= registers.handlers(self.context)
         self._channels = [ChannelState(channel, context) for channel in (SMS, EMAIL)]
+        self._reports = ReportChecker(context)
 
     def register(self, name, phone, revision=1):
         person = {"volunteer_id": getattr(self, name).volunteer_id, "revision": revision}
@@ -82,6 +84,7 @@ class Site(City):
         while True:
             for channel in self._channels:
                 run_channel(channel)
+            self._reports.check_due()
             if not self._relay():
                 return
 
@@ -249,6 +252,34 @@ def test_second_case_within_thirty_seconds_waits_without_escalating(site):
     refer(site)
     site.run(1, step=1)
     assert (site.texts("town"), site.texts("county")) == (["02:00", "02:01"], [])
+
+
+@pytest.mark.parametrize(
+    ("carrier", "minutes", "report", "label"),
+    [
+        ("FAIL", 1, "failed", "SMS: not delivered"),
+        (None, 5, "overdue", "SMS not confirmed for: Town"),
+    ],
+)
+def test_sms_that_was_accepted_but_did_not_arrive_alerts_the_next_desk(
+    site, app, visitor, get, carrier, minutes, report, label
+):
+    site.vendor.carrier[PHONES["town"]] = carrier
+    key = refer(site)
+    desk = visitor(app, *credentials(site.town), language="en")
+    desk.get(f"/desk/requests/{key}").mustcontain("SMS: submitted", "Email: submitted")
+    assert (site.mailed(), site.texts("county")) == ({"town"}, [])
+    site.restart()
+    site.run(minutes + 2, step=1)
+    assert [site.texts(name) for name in ("town", "county", "city")] == [
+        ["02:00"],
+        [f"02:0{minutes}"],
+        [],
+    ]
+    alerts = get(site.town, f"help-requests/{key}")["alerts"]
+    results = [(alert["sms"], alert["sms_report"]) for alert in alerts]
+    assert results == [("failed", report), ("sent", "delivered")]
+    desk.get(f"/desk/requests/{key}").mustcontain(label, "SMS: delivered")
 
 
 def test_desk_and_reporter_see_who_was_not_reached(site, app, visitor, get):
