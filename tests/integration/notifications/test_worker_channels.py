@@ -1,7 +1,7 @@
 """The worker process sends SMS and WeCom posts, with a real broker and imitated providers.
 
-``PHONES``, ``PEOPLE``, ``CODES`` and ``GROUP`` name the worker's queues. ``vendor.texts`` holds the
-SMS that the imitation accepted, and ``vendor.posts`` the posts to the WeCom chat group.
+``PHONES``, ``PEOPLE``, ``CODES``, ``GROUP`` and ``ALERTS`` name its queues. ``vendor.texts`` holds
+the SMS that the imitation accepted, and ``vendor.posts`` the posts to the WeCom chat group.
 """
 
 import os
@@ -13,8 +13,10 @@ from datetime import UTC, datetime, timedelta
 import pytest
 from kombu import Connection
 
+from services.notifications.channels.store.deliveries import has_failed_deliveries
 from services.notifications.store import Store
 from shared.contracts import activities, volunteers
+from shared.contracts.registers import DangerReported
 from shared.messaging import topology
 from shared.messaging.publisher import Publisher, encode
 from shared.settings import Settings
@@ -27,6 +29,7 @@ pytestmark = pytest.mark.system
 
 PHONES, PEOPLE = "notifications.keep_phone", "notifications.keep_volunteer"
 CODES, GROUP = "notifications.send_code", "notifications.tell_group"
+ALERTS = "notifications.queue_alerts"
 
 
 @pytest.fixture
@@ -34,7 +37,7 @@ def vendor(amqp_uri: str, settings: Settings) -> Iterator[Vendors]:
     """The imitated providers, and a worker configured to use them."""
     with Connection(amqp_uri) as connection:
         topology.declare(connection)
-        for name in (PHONES, PEOPLE, CODES, GROUP):
+        for name in (PHONES, PEOPLE, CODES, GROUP, ALERTS):
             connection.default_channel.queue_purge(name)
     with vendors() as server:
         environment = {
@@ -79,3 +82,20 @@ def test_duplicate_events_send_one_sms_and_one_group_post(
     until(lambda: store.database["deliveries_group"].count_documents({"state": "sent"}))
     assert [text["TemplateParamSet"] for text in vendor.texts] == [["012345"]]
     assert [post.splitlines()[0] for post in vendor.posts] == ["新活动：重阳敬老"]
+
+
+def test_worker_asks_for_an_alerts_delivery_report(
+    vendor: Vendors, amqp_uri: str, store: Store
+) -> None:
+    now, phone = datetime.now(UTC), "+8613800138000"
+    vendor.carrier[phone] = "FAIL"
+    registered = encode([event(volunteers.VolunteerRegistered, phone=phone, email=None)])
+    with Connection(amqp_uri) as connection:
+        publisher = Publisher(connection)
+        publisher.publish([("", name, registered, {}) for name in (PHONES, PEOPLE)])
+        until(lambda: store.phones.is_replicated("v1") and store.people.look_up(["v1"])["v1"][0])
+        publisher.publish([("", ALERTS, encode([event(DangerReported, at=now)]), {})])
+    awaited, due = {"report.state": "awaited"}, {"$set": {"report.due_at": now}}
+    until(lambda: store.database["deliveries_sms"].update_one(awaited, due).matched_count)
+    until(lambda: has_failed_deliveries(store.database, now))
+    assert len(vendor.texts) == 1

@@ -13,12 +13,13 @@ from pymongo import IndexModel, ReturnDocument
 from services.notifications.channels.domain.channels import WECHAT
 from services.notifications.channels.domain.wechat_pushes import MAX_PUSH_AGE, SendResult
 from shared.storage.expiry import ExpiryIndex
+from shared.storage.indexes import Indexes
 from shared.storage.mongo import Db
 from shared.storage.writes import insert_new
 
 RESULTS, SIGNATURES = "wechat_results", "wechat_signatures"
 _PENDING = {"is_pending": True}
-INDEXES = {
+INDEXES: Indexes = {
     RESULTS: [
         ExpiryIndex("at", 2 * WECHAT.max_age // timedelta(seconds=1)),
         IndexModel("is_pending", name="pending", partialFilterExpression=_PENDING),
