@@ -5,6 +5,7 @@ from flask import Response, request
 
 from services.volunteers.accounts.operations.sessions import SessionTokens
 from services.volunteers.accounts.pages import cookies as session_cookies
+from services.volunteers.accounts.pages.phone import with_phone_proof
 from services.volunteers.accounts.pages.sign_in import (
     check_password_confirmation,
     sign_in_with_password,
@@ -96,7 +97,9 @@ def invitee_pages(context: Context) -> Pages:
     def show_invitation() -> Response:
         token, form = request.args.get("token") or cookies.get(_COOKIE) or "", Form()
         if form.sent and form.attempt(lambda: _register(token, form, context)):
-            response = done("/office", "欢迎加入！账号已创建。", "Welcome! Your account is ready.")
+            person = context.store.people.get(form.result.volunteer_id)
+            next_url = with_phone_proof("/office", person, context)
+            response = done(next_url, "欢迎加入！账号已创建。", "Welcome! Your account is ready.")
             return session_cookies.start_session(response, form.result, context.settings)
         return _show_invitation(token, form, context)
 

@@ -60,7 +60,7 @@ def test_first_colleague_registers_without_an_id_number_and_has_the_role_at_once
     for name, value in {**values, "password": PASSWORD, "password_again": PASSWORD}.items():
         form[name] = value
     form["consent_version"] = True
-    assert form.submit(status=303).location == "/office"
+    assert form.submit(status=303).location == "/me/phone?sent=1&next=/office"
     assert (
         "沈芳" in browser.get("/office/grants/invitations", status=200).html.select_one("main").text
     )
