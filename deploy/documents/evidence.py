@@ -26,7 +26,7 @@ _ARTICLES = {
     *(f"67, {article}" for article in range(4, 20)),
 }
 # The number of level 1 and 2 requirements in each section of ASVS 5.0.0; they come first in it.
-# OAuth (10) and WebRTC (17) do not apply, and have one row each.
+# OAuth (10) and WebRTC (17) are assessed by whole ranges.
 _SECTIONS = {
     1: (2, 9, 11, 3, 2), 2: (3, 3, 4, 1), 3: (0, 2, 4, 6, 5, 0, 2), 4: (3, 1, 2, 4),
     5: (1, 3, 2, 3),
