@@ -7,7 +7,7 @@ age must therefore ask what is certain: someone who is not known to be an adult 
 from datetime import date
 from typing import NamedTuple
 
-from shared.time.dates import age_on
+from shared.time.dates import ADULT_AGE, age_on
 from shared.time.periods import first_day, last_day
 
 _MAX_AGE = 150
@@ -50,6 +50,11 @@ def age_range(born: str, day: date) -> AgeRange:
         return AgeRange(0, _MAX_AGE)
     first, last = birth_span(born)
     return AgeRange(age_on(last, day), age_on(first, day))
+
+
+def is_too_young_for_staff(born: str, day: date) -> bool:
+    """Return whether a birth date allows an age under 18. An unknown one bars nobody."""
+    return bool(born) and age_range(born, day).may_be_under(ADULT_AGE)
 
 
 def can_be_same_birth(first: str, second: str) -> bool:

@@ -45,7 +45,7 @@ class StaffInvitationLink(Schema):
 
 
 class StaffInvitation(Schema):
-    """An invitation. It is ``void`` if its inviter or organisation cannot grant the role now."""
+    """An invitation. It is ``void`` for good once its inviter cannot grant the role there."""
 
     invitation_id = fields.String()
     role = fields.String()

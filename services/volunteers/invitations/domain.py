@@ -4,7 +4,7 @@ from datetime import datetime, timedelta
 from typing import Literal, NotRequired, TypedDict
 
 from services.volunteers.people.domain import roles
-from services.volunteers.records.domain.types import Organisation, Volunteer
+from services.volunteers.records.domain.types import Organisation, RoleGrant, Volunteer
 from shared.refusal import Conflict, Forbidden, Invalid
 
 VALIDITY = timedelta(days=7)
@@ -23,6 +23,7 @@ class Invitation(TypedDict):
     revoked_by: str | None
     ended_at: datetime | None  # when it was used or revoked
     generation: NotRequired[int]  # of the inviter's account
+    is_void: NotRequired[bool]  # stored before a change that could remove the cause
 
 
 class InvitationInvalid(Forbidden):
@@ -46,17 +47,10 @@ class InvitersPhone(Invalid):
     zh, en = "这是邀请人的手机号，请填写您本人的。", "This is the inviter's phone. Enter your own."
 
 
-class IdentityNumberNeeded(Invalid):
-    """Raised when a new second person could not be told from the inviter."""
-
-    zh = "请填写身份证号。使用其他证件的，请先注册为志愿者，再打开此邀请。"
-    en = "Enter your ID number. With another document, register first and then open this link."
-
-
 def status_of(
     invitation: Invitation, inviter: Volunteer, organisation: Organisation, now: datetime
 ) -> Status:
-    """Return the status. A role that the inviter lost and regained revives nothing."""
+    """Return the status. An invitation that was void once stays void."""
     if invitation["used_by"]:
         return "used"
     if invitation["revoked_by"]:
@@ -64,9 +58,14 @@ def status_of(
     if invitation["expires_at"] <= now:
         return "expired"
     issued_at = invitation["at"]
-    grants = [grant for grant in inviter["grants"] if grant["at"] <= issued_at]
+    grants: list[RoleGrant] = [  # by id, because the paths in grants follow a move only later
+        {**grant, "organisation_path": organisation["path"]}
+        for grant in inviter["grants"]
+        if grant["at"] <= issued_at and f"/{grant['organisation_id']}/" in organisation["path"]
+    ]
     is_valid = (
-        organisation["status"] == inviter["status"] == "active"
+        not invitation.get("is_void")
+        and organisation["status"] == inviter["status"] == "active"
         and not inviter.get("provisional_by")
         and all(step["at"] <= issued_at for step in inviter["standings"])
         and invitation.get("generation", 0) >= inviter.get("generation", 0)

@@ -7,7 +7,6 @@ from pymongo.client_session import ClientSession
 from services.volunteers.context import Context
 from services.volunteers.invitations.domain import (
     VALIDITY,
-    IdentityNumberNeeded,
     Invitation,
     InvitationInvalid,
     InvitationUsed,
@@ -16,11 +15,12 @@ from services.volunteers.invitations.domain import (
     status_of,
 )
 from services.volunteers.invitations.store import hash_token
-from services.volunteers.organisations.domain.tree import split_path
 from services.volunteers.people.domain import roles
 from services.volunteers.records.domain.types import Organisation, RoleGrant, Volunteer
 from services.volunteers.registration.operations.register import check_phone
 from services.volunteers.registration.operations.staff import StaffDetails, build_staff_account
+from services.volunteers.roles import operations as role_operations
+from services.volunteers.roles.domain import GrantorsAccount, IdentityNumberNeeded
 from services.volunteers.teams.domain import NotActive
 from shared.ids import command_id
 from shared.refusal import NotFound
@@ -104,22 +104,18 @@ def open_invitation(
 
 
 def needs_identity_number(offer: OpenInvitation, context: Context) -> bool:
-    """Return whether a new account would be a second person where two exist already.
-
-    One ID number has one account, so the inviter cannot register as her own second person.
-    """
-    if offer.invitation["role"] == "organiser":
-        return False
-    deciders = context.store.staff.deciders(split_path(offer.organisation["path"]), "coordinator")
-    return any(row.volunteer_id != offer.inviter["_id"] for row in deciders)
+    """Return whether the form for a new account must ask for an ID number."""
+    role = offer.invitation["role"]
+    return role_operations.needs_identity_number(role, offer.organisation, offer.inviter, context)
 
 
 def accept_invitation(token: str, *, actor: Identity, context: Context) -> Volunteer:
     """Give the caller the role.
 
-    Raises PasswordSignInNeeded, InvitationInvalid, OwnInvitation, NotActive.
+    Raises InvitationInvalid, OwnInvitation, NotActive, and as ``require_powers`` and
+    ``build_grant`` do.
     """
-    actor.require_password_sign_in()
+    actor.require_powers()
     store = context.store
 
     def write(session: ClientSession) -> Volunteer:
@@ -131,7 +127,7 @@ def accept_invitation(token: str, *, actor: Identity, context: Context) -> Volun
             raise OwnInvitation
         if person["status"] != "active":
             raise NotActive(name=person["name"])
-        changes = roles.grant_changes(person, _use(offer, person["_id"], context, session))
+        changes = roles.grant_changes(person, _use(offer, person, context, session))
         return store.people.change(
             person, changes, told="details", at=context.clock(), session=session
         )
@@ -154,11 +150,13 @@ def register_by_invitation(token: str, details: StaffDetails, *, context: Contex
         if not details.identity and needs_identity_number(offer, context):
             raise IdentityNumberNeeded(field="identity.number")
         person = build_staff_account(details, person_id, offer.organisation, context)
-        if person["phone"] == offer.inviter["phone"]:
-            raise InvitersPhone(field="phone")
-        check_phone(person["phone"], context)
         [person] = store.former_identities.with_former_accounts([person])
-        person["grants"] = [_use(offer, person_id, context, session)]
+        try:
+            person["grants"] = [_use(offer, person, context, session)]
+        except GrantorsAccount as refusal:
+            is_phone = person["phone"] == offer.inviter["phone"]
+            raise (InvitersPhone(field="phone") if is_phone else refusal) from None
+        check_phone(person["phone"], context)
         store.people.insert(store.people.prepare_insert(person, context.clock()), session)
         return person
 
@@ -166,16 +164,11 @@ def register_by_invitation(token: str, details: StaffDetails, *, context: Contex
 
 
 def _use(
-    offer: OpenInvitation, person_id: str, context: Context, session: ClientSession
+    offer: OpenInvitation, person: Volunteer, context: Context, session: ClientSession
 ) -> RoleGrant:
-    """Mark the invitation as used, log that, and return its grant."""
-    invitation, at = offer.invitation, context.clock()
-    context.store.invitations.end(invitation["_id"], "used_by", person_id, at, session)
-    context.store.accesses.record(invitation["by"], [person_id], "invited", at, session)
-    return {
-        "role": invitation["role"],
-        "organisation_id": offer.organisation["_id"],
-        "organisation_path": offer.organisation["path"],
-        "by": invitation["by"],
-        "at": at,
-    }
+    """Build the invitation's grant for the person, mark the invitation as used and log that."""
+    invitation, inviter, organisation = offer
+    grant = role_operations.build_grant(person, invitation["role"], organisation, inviter, context)
+    context.store.invitations.end(invitation["_id"], "used_by", person["_id"], grant["at"], session)
+    context.store.accesses.record(inviter["_id"], [person["_id"]], "invited", grant["at"], session)
+    return grant

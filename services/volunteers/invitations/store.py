@@ -11,7 +11,10 @@ from pymongo import DESCENDING, IndexModel
 from pymongo.client_session import ClientSession
 from pymongo.collection import Collection
 
-from services.volunteers.invitations.domain import Invitation
+from services.volunteers.invitations.domain import Invitation, status_of
+from services.volunteers.organisations.store.tree import Organisations
+from services.volunteers.people.store.people import People
+from shared.refusal import NotFound
 from shared.storage.mongo import Db
 
 COLLECTION = "staff_invitations"
@@ -24,6 +27,7 @@ class Invitations:
 
     def __init__(self, database: Db, key: str) -> None:
         self._rows, self._key = cast(Collection[Invitation], database[COLLECTION]), key.encode()
+        self._people, self._organisations = People(database), Organisations(database)
 
     def derive_token(self, invitation_id: str) -> str:
         """Derive the token with the service's secret, so that a retry returns the same link."""
@@ -53,6 +57,22 @@ class Invitations:
         """Record the use or revocation. Of two transactions that do, one is retried."""
         change = {"$set": {field: by, "ended_at": at}}
         self._rows.update_one({"_id": invitation_id}, change, session=session)
+
+    def mark_void(self, session: ClientSession | None, inviter_id: str | None = None) -> None:
+        """Store which unused invitations are void now, so that no later change revives them."""
+        query = {"ended_at": None, "is_void": None, **({"by": inviter_id} if inviter_id else {})}
+        for invitation in self._rows.find(query, session=session).to_list():
+            if self._is_void(invitation, session):
+                change = {"$set": {"is_void": True}}
+                self._rows.update_one({"_id": invitation["_id"]}, change, session=session)
+
+    def _is_void(self, invitation: Invitation, session: ClientSession | None) -> bool:
+        try:
+            inviter = self._people.get(invitation["by"], session)
+            organisation = self._organisations.get(invitation["organisation_id"], session)
+        except NotFound:  # removed with the example
+            return True
+        return status_of(invitation, inviter, organisation, invitation["at"]) == "void"
 
     def organisation_ids(self) -> list[str]:
         return self._rows.distinct("organisation_id")

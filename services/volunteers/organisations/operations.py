@@ -199,6 +199,7 @@ def change_organisation(
         changes = changed_fields(node, updates)
         if not changes:
             return node
+        context.store.invitations.mark_void(session)
         _cascade(node, changes, context.store, session)
         return context.store.organisations.change(node, changes, at=at, session=session)
 

@@ -88,6 +88,7 @@ def change_details(
         changes |= inheritance.adopt(person, [(inheritance.OPT_OUT, name) for name in opt_outs])
         if not changes:
             return person
+        roles.check_birth_change(person, changes, context.today)
         if changes.keys() & {"name", "birth_date", "identity"}:  # claims and ID checks rely on them
             actor.require_password_sign_in()
         changed_contacts = [name for name in ("phone", "email") if name in changes]

@@ -151,6 +151,7 @@ def merge_organisation(data: Mapping[str, Any], *, context: Context) -> Outcome:
         node = store.organisations.get(key, session)
         if node.get("merger_revision", 0) >= data["revision"]:
             return
+        store.invitations.mark_void(session)
         if merger := node.get("merger"):
             node = _revoke(node, merger, context, session)
             _place_sub_organisations(key, context, session)

@@ -5,10 +5,12 @@ from dataclasses import dataclass
 from pymongo.client_session import ClientSession
 
 from services.volunteers.context import Context
+from services.volunteers.organisations.domain.tree import split_path
 from services.volunteers.organisations.store.queries import retry_on_conflict
 from services.volunteers.people.domain import roles
 from services.volunteers.people.operations import check_not_last_administrator
-from services.volunteers.records.domain.types import RoleGrant, Volunteer
+from services.volunteers.records.domain.types import Organisation, RoleGrant, Volunteer
+from services.volunteers.roles import domain
 from services.volunteers.teams.domain import NotActive
 from shared.security.auth import Identity
 from shared.storage.repeats import is_retry
@@ -23,10 +25,47 @@ class RoleAssignment:
     organisation_id: str
 
 
+def build_grant(
+    person: Volunteer, role: str, organisation: Organisation, grantor: Volunteer, context: Context
+) -> RoleGrant:
+    """Check that the person may receive a role from the grantor, and return the grant.
+
+    Every role that one person gives another is built here. Raises OwnRole, RoleHolderTooYoung and
+    the errors of roles/domain.py.
+    """
+    domain.check_other_person(person, grantor)
+    roles.check_adult(person, context.today, field=None)
+    if domain.is_unidentified_newcomer(person) and needs_identity_number(
+        role, organisation, grantor, context
+    ):
+        raise domain.IdentityNumberMissing
+    return {
+        "role": role,
+        "organisation_id": organisation["_id"],
+        "organisation_path": organisation["path"],
+        "by": grantor["_id"],
+        "at": context.clock(),
+    }
+
+
+def needs_identity_number(
+    role: str, organisation: Organisation, grantor: Volunteer, context: Context
+) -> bool:
+    """Return whether the role makes a second person where two exist already.
+
+    One ID number has one account, so the grantor cannot use hers for her own second person.
+    """
+    if role == "organiser":
+        return False
+    deciders = context.store.staff.deciders(split_path(organisation["path"]), "coordinator")
+    return any(row.volunteer_id != grantor["_id"] for row in deciders)
+
+
 def grant_role(assignment: RoleAssignment, *, actor: Identity, context: Context) -> Volunteer:
     """Grant a role and return the holder. It takes effect with their next token.
 
-    Permission is checked against the actor's stored roles. Raises OwnRole, RoleNotYours, NotActive.
+    Permission is checked against the actor's stored roles. Raises RoleNotYours, NotActive and the
+    errors of ``build_grant``.
     """
     if assignment.volunteer_id == actor.volunteer_id:
         raise roles.OwnRole(field="volunteer_id")
@@ -43,16 +82,9 @@ def grant_role(assignment: RoleAssignment, *, actor: Identity, context: Context)
         if person["status"] != "active":
             is_managed = actor.reaches("coordinator", person["organisation_path"])
             raise NotActive(name=person["name"] if is_managed else person["number"])
-        by, at = actor.volunteer_id, context.clock()
-        grant: RoleGrant = {
-            "role": assignment.role,
-            "organisation_id": organisation["_id"],
-            "organisation_path": organisation["path"],
-            "by": by,
-            "at": at,
-        }
+        grant = build_grant(person, assignment.role, organisation, grantor, context)
         changes = roles.grant_changes(person, grant)
-        return context.store.people.change(person, changes, told="details", at=at)
+        return context.store.people.change(person, changes, told="details", at=grant["at"])
 
     return retry_on_conflict(work)
 

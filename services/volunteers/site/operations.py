@@ -18,7 +18,7 @@ from services.volunteers.organisations.domain.tree import check_placement, parse
 from services.volunteers.organisations.operations import new_node
 from services.volunteers.organisations.store.queries import retry_on_conflict
 from services.volunteers.organisations.store.tree import is_district
-from services.volunteers.people.domain.roles import ROLES
+from services.volunteers.people.domain.roles import ROLES, check_adult
 from services.volunteers.records.domain.types import Organisation, RoleGrant, Volunteer
 from services.volunteers.registration.operations.register import Registration, build_person
 from services.volunteers.registration.operations.staff import StaffDetails, build_staff_account
@@ -154,6 +154,8 @@ def build_first_person(
         by=None,
     )
     person["grants"] = [first_grant(role, tree[name], at) for role, name in planned.roles]
+    if planned.roles:
+        check_adult(person, context.today)
     if registration.password is not None:
         person["password_hash"] = context.store.passwords.hash(registration.password)
     return context.store.people.prepare_insert(person, at)

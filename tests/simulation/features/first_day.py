@@ -1,8 +1,10 @@
 """Colleagues are invited by link, and coordinators try to approve their own imports alone.
 
-Checks that a link gives its role at most once, and that nobody decides alone beside a colleague.
+Checks that a link gives its role at most once and never after it was void, and that nobody decides
+alone beside a colleague.
 """
 
+from services.volunteers.invitations.domain import status_of
 from tests.simulation.feature import Feature
 from tests.simulation.features.earlier_hours import approve, imports_with
 from tests.simulation.violations import Violation
@@ -29,6 +31,20 @@ def accept(county, turn):
     county.expire_tokens()
     if thing.facts.setdefault("used_in", county.step_number) != county.step_number:
         county.report(Violation("Private", "an invitation is used twice", str(thing)))
+
+
+@feature.check
+def void_invitations_stay_void(county):
+    db = county.db.volunteers
+    for thing in county.things("staff invitation"):
+        invitation = db.staff_invitations.find_one({"_id": thing.id})
+        inviter = db.people.find_one({"_id": invitation["by"]})
+        organisation = db.organisations.find_one({"_id": invitation["organisation_id"]})
+        status = status_of(invitation, inviter, organisation, invitation["at"])
+        if status == "void":
+            thing.facts["was_void"] = True
+        elif status != "revoked" and thing.facts.get("was_void"):
+            yield Violation("Private", "a void invitation works again", str(thing))
 
 
 @feature.action()

@@ -40,6 +40,7 @@ from shared.cases.refusals import FieldMissing
 from shared.contracts.registers import AdviserInvited, CaseAlert, CaseOpened
 from shared.contracts.volunteer_fields import ERASED_NAME
 from shared.security.auth import Identity
+from shared.time.births import is_too_young_for_staff
 
 MAX_INVITATION = timedelta(days=365)
 EXCLUSION_LISTS = ("excluded_people", "excluded_organisations")
@@ -274,7 +275,13 @@ def _invite(change: CaseChange) -> None:
         raise errors.InvitationPeriod(field="until")
     is_self = adviser.id == change.by.volunteer_id  # would outlast the member's seat
     is_excluded = adviser.is_excluded(change.record) or _must_not_know(adviser.name, change.record)
-    if is_self or is_excluded or not adviser.is_active:
+    born = (change.context.store.copies.person(adviser.id) or {}).get("birth_date") or ""
+    if (
+        is_self
+        or is_excluded
+        or not adviser.is_active
+        or is_too_young_for_staff(born, change.today)
+    ):
         raise errors.AdviserNotEligible(field="adviser_id")
     invitation = {"id": adviser.id, "at": change.at, "until": until}
     change.record["advisers"] = [*_other_advisers(change), invitation]

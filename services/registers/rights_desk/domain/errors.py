@@ -30,8 +30,8 @@ class InvitationPeriod(Invalid):
 class AdviserNotEligible(Invalid):
     """Raised when the person cannot be invited to the case."""
 
-    zh = "不能邀请本人、须回避的人员或已停用的账号。"
-    en = "You cannot invite yourself, an excluded person or an inactive account."
+    zh = "不能邀请本人、须回避的人员、未成年人或已停用的账号。"
+    en = "You cannot invite yourself, an excluded person, a child or an inactive account."
 
 
 class NotAnAdviser(Invalid):

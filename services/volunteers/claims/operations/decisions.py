@@ -101,6 +101,7 @@ def _take_over(
     """Set the claimant's password and details on the record, and return the replaced values."""
     store, at = context.store, context.clock()
     changes = domain.takeover_changes(record, entered)
+    roles.check_birth_change(record, changes, context.today)
     if changes["phone"] != record["phone"]:
         check_phone(changes["phone"], context)
     editors = store.accesses.contact_editors(record)

@@ -1,7 +1,7 @@
 """Rules for granting and revoking roles. Each role applies to one organisation subtree."""
 
 from collections.abc import Iterable
-from datetime import datetime, timedelta
+from datetime import date, datetime, timedelta
 
 from services.volunteers.records.domain.types import (
     RoleChange,
@@ -9,7 +9,8 @@ from services.volunteers.records.domain.types import (
     Volunteer,
     VolunteerChanges,
 )
-from shared.refusal import Conflict, Forbidden
+from shared.refusal import Conflict, Forbidden, Invalid
+from shared.time.births import is_too_young_for_staff
 
 ROLES = ("organiser", "coordinator", "administrator")
 _GRANTABLE_ROLES = {
@@ -48,6 +49,17 @@ class RanksAbove(Forbidden):
     en = "You cannot edit this account because it has roles that you cannot manage."
 
 
+class RoleHolderTooYoung(Invalid):
+    """Raised when somebody who is or may be under 18 would hold a role."""
+
+    problem_type = "administrator-too-young"
+    zh = "未满18周岁的人员不能担任工作角色，请核对出生日期。如已有角色，请先撤销。"
+    en = (
+        "Nobody under 18 can hold a staff role. Check the date of birth, "
+        "or first remove any role that they have."
+    )
+
+
 class LastAdministrator(Conflict):
     """Raised when the root organisation would be left without an administrator."""
 
@@ -77,6 +89,18 @@ def check_can_grant(grants: Iterable[RoleGrant], role: str, path: str) -> None:
     """Raise RoleNotYours unless ``grants`` allow managing ``role`` at ``path``."""
     if not can_grant(grants, role, path):
         raise RoleNotYours(field="role")
+
+
+def check_adult(person: Volunteer, today: date, *, field: str | None = "birth_date") -> None:
+    """Raise RoleHolderTooYoung unless the person is old enough to hold a role."""
+    if is_too_young_for_staff(person["birth_date"], today):
+        raise RoleHolderTooYoung(field=field)
+
+
+def check_birth_change(person: Volunteer, changes: VolunteerChanges, today: date) -> None:
+    """Raise RoleHolderTooYoung if the changes give a role holder the birth date of a child."""
+    if person["grants"] and "birth_date" in changes:
+        check_adult({**person, **changes}, today)
 
 
 def check_rank(actor: Volunteer, other: Volunteer) -> None:

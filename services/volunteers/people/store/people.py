@@ -1,6 +1,6 @@
 """The ``people`` collection: one document per volunteer, each with an embedded outbox."""
 
-from collections.abc import Iterable, Iterator, Sequence
+from collections.abc import Callable, Iterable, Iterator, Sequence
 from datetime import date, datetime
 from typing import cast
 
@@ -115,9 +115,17 @@ _DUPLICATE_ERRORS: dict[str, type[Exception]] = {
 
 
 class People:
-    """The volunteer repository, which also maintains the derived search fields."""
+    """The volunteer repository, which also maintains the derived search fields.
 
-    def __init__(self, database: Db) -> None:
+    ``before_staff_change`` receives the session and the id before a role holder is changed.
+    """
+
+    def __init__(
+        self,
+        database: Db,
+        before_staff_change: Callable[[ClientSession | None, str], None] | None = None,
+    ) -> None:
+        self._before_staff_change = before_staff_change
         self.collection = cast(Collection[Volunteer], database[COLLECTION])
         self._documents = database[COLLECTION]
 
@@ -342,7 +350,7 @@ class People:
         state = event_payload({**person, **updates, "revision": person["revision"] + 1})
         state |= {"change": told, **status_reason(changes)}
         event = outbox_entry(VolunteerChanged, person["_id"], state, at=at)
-        return save(self.collection, person, updates, [*events, event], session)
+        return self._save(person, updates, [*events, event], session)
 
     def append_event(
         self,
@@ -370,6 +378,17 @@ class People:
     ) -> Volunteer:
         """Save private fields, such as passwords, without volunteer_changed. Raises Changed."""
         check_change_allowed(person, changes)
+        return self._save(person, changes, events, session)
+
+    def _save(
+        self,
+        person: Volunteer,
+        changes: VolunteerChanges,
+        events: Sequence[OutboxEntry],
+        session: ClientSession | None,
+    ) -> Volunteer:
+        if self._before_staff_change and (person.get("grants") or changes.get("grants")):
+            self._before_staff_change(session, person["_id"])
         return save(self.collection, person, changes, events, session)
 
     # Aliases for the names of earlier releases.

@@ -3,17 +3,10 @@
 from dataclasses import dataclass, field
 
 from services.volunteers.context import Context
-from services.volunteers.people.domain import documents
+from services.volunteers.people.domain import documents, roles
 from services.volunteers.records.domain.types import Organisation, Volunteer
 from services.volunteers.registration.operations.register import Registration, build_person
 from shared.refusal import Invalid
-
-
-class AdministratorTooYoung(Invalid):
-    """Raised when the birth date is that of a child who needs a guardian."""
-
-    zh = "管理员不能是儿童，请核对出生日期。"
-    en = "An administrator cannot be a child. Check the date of birth."
 
 
 class RequiredWithoutIdentity(Invalid):
@@ -72,6 +65,7 @@ def build_staff_account(
             by=None,
         )
     except (documents.TooYoung, documents.GuardianNeeded):
-        raise AdministratorTooYoung(field="birth_date") from None
+        raise roles.RoleHolderTooYoung(field="birth_date") from None
+    roles.check_adult(person, context.today)
     person["password_hash"] = context.store.passwords.hash(details.password)
     return person

@@ -155,6 +155,13 @@ def test_an_adviser_reads_and_adds_notes_until_the_last_day(office, clock):
     assert office.access(lawyer, case) is None
 
 
+def test_a_child_cannot_be_an_adviser(office):
+    case, adviser_id = office.record(office.head), office.lawyer.volunteer_id
+    office.database.people.update_one({"_id": adviser_id}, {"$set": {"birth_date": "2010-01-01"}})
+    body = {"adviser_id": adviser_id, "until": "2026-09-30", "basis": "consent"}
+    assert office.refusal(office.head, f"{case}/invite", body) == "adviser-not-eligible"
+
+
 def test_a_reset_account_opens_nothing_and_the_desk_is_notified_once(office):
     case = office.record(office.head, excluded_people=excluding(office.deputy))
     office.invite_lawyer(office.head, case)

@@ -10,6 +10,8 @@ from urllib.parse import urlsplit
 
 import pytest
 
+from services.volunteers.reorganisation.operations import merge_organisation
+from shared.ids import new_id
 from tests.integration.volunteers.browsing import browser_as, field_errors, form_with
 from tests.unit.volunteers.samples import PASSWORD, card
 
@@ -134,3 +136,62 @@ def test_signing_out_everywhere_ends_the_inviters_open_invitations(service):
     assert service.call("DELETE", "/sessions", "administrator").status_code == 204
     assert statuses(service) == ["void"]
     assert accept(service, invitation).status_code == 403
+
+
+def change_village(service, **changes):
+    path = f"/organisations/{service.organisation_id('东一村')}"
+    assert service.call("PATCH", path, "root", json=changes).status_code == 200
+
+
+def close_and_reopen(service):
+    change_village(service, status="closed")
+    change_village(service, status="active")
+
+
+def move_away_and_back(service):
+    for town in ("西一镇", "东一镇"):
+        change_village(service, parent_id=service.organisation_id(town))
+
+
+def merge_and_undo(service):
+    for revision, successor_id in enumerate((service.organisation_id("东一镇"), None), 1):
+        data = {"organisation_id": service.organisation_id("东一村"), "revision": revision}
+        merge_organisation(data | {"successor_id": successor_id}, context=service.context)
+
+
+def suspend_and_reinstate(service):
+    for step in ("suspend", "return"):
+        path = f"/volunteers/{service.person('administrator')['_id']}/{step}"
+        assert service.call("POST", path, "root", json={"reason": "调查"}).status_code == 200
+
+
+def reset_and_confirm(service):
+    inviter = service.person("administrator")
+    service.store.people.change_silently(inviter, {"provisional_by": new_id()})
+    path = f"/volunteers/{inviter['_id']}/vouch"
+    assert service.call("POST", path, "root", json={}).status_code < 300
+
+
+@pytest.mark.parametrize(
+    "interrupt",
+    [
+        close_and_reopen,
+        move_away_and_back,
+        merge_and_undo,
+        suspend_and_reinstate,
+        reset_and_confirm,
+    ],
+)
+def test_void_link_stays_void_and_a_new_one_works(service, interrupt):
+    invitation = invite(service, organisation="东一村")
+    interrupt(service)
+    assert accept(service, invitation).json["type"] == "/problems/invitation-invalid"
+    assert statuses(service) == ["void"]
+    assert accept(service, invite(service, organisation="东一村")).status_code == 200
+
+
+def test_link_survives_renaming_and_moves_within_the_inviters_reach(service):
+    invitation = invite(service, organisation="东一村")
+    change_village(service, name="东二村")
+    change_village(service, parent_id=service.organisation_id("东区"))
+    assert accept(service, invitation).status_code == 200

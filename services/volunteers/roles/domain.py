@@ -1,0 +1,68 @@
+"""Rules that keep a grantor from giving a role to a second account of her own."""
+
+from services.volunteers.people.domain.documents import UNVERIFIED
+from services.volunteers.people.domain.roles import OwnRole
+from services.volunteers.records.domain.types import Volunteer
+from shared.refusal import Conflict, Invalid
+
+
+class GrantorsAccount(Conflict):
+    """Raised when the account shares a contact or an earlier identity with the grantor."""
+
+    zh = "该账号与授予人使用相同的手机号、邮箱或身份信息。请改用本人的，或请其他管理员授予。"
+    en = (
+        "This account shares a phone, email address or identity with the person assigning the "
+        "role. Use its owner's own details, or ask another administrator to assign the role."
+    )
+
+
+class GrantorControlsAccount(Conflict):
+    """Raised when only the grantor can say who has the account's password."""
+
+    zh = "该账号由授予人经手开通，尚未确认是本人。请先当面确认，再授予角色。"
+    en = (
+        "The person assigning the role gave access to this account, and its owner has not been "
+        "confirmed. Confirm the owner in person first."
+    )
+
+
+class IdentityNumberNeeded(Invalid):
+    """Raised when a new second person could not be told from the grantor."""
+
+    zh = "请填写身份证号。使用其他证件的，请先注册为志愿者，再打开此邀请。"
+    en = "Enter your ID number. With another document, register first and then open this link."
+
+
+class IdentityNumberMissing(IdentityNumberNeeded):
+    """The same error for an account that exists already."""
+
+    problem_type = IdentityNumberNeeded.problem_type
+    zh = "新任管理员须有证件号码。请先由管理员在其档案中补填。"
+    en = "A new coordinator needs an ID number. A coordinator must first add it to the profile."
+
+
+def check_other_person(person: Volunteer, grantor: Volunteer) -> None:
+    """Raise OwnRole, GrantorsAccount or GrantorControlsAccount."""
+    if person["_id"] == grantor["_id"]:
+        raise OwnRole(field="volunteer_id")
+    if _identifiers(person) & _identifiers(grantor):
+        raise GrantorsAccount
+    if person.get("provisional_by") == grantor["_id"]:
+        raise GrantorControlsAccount
+
+
+def _identifiers(person: Volunteer) -> set[str]:
+    contacts = (contact.casefold() for contact in (person["phone"], person["email"]) if contact)
+    return {person["_id"], *person.get("former_account_ids", ()), *contacts}
+
+
+def is_unidentified_newcomer(person: Volunteer) -> bool:
+    """Return whether an account registered itself without a document and is no coordinator yet.
+
+    A profile that staff entered is not one: its password needs a confirmation in person.
+    """
+    return (
+        person["identity"]["kind"] == UNVERIFIED
+        and not person.get("created_by")
+        and all(grant["role"] == "organiser" for grant in person["grants"])
+    )
