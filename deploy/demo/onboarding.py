@@ -11,6 +11,7 @@ from deploy.county.people import FakePerson, make_people
 from deploy.county.users import User
 from deploy.demo.programme import QUALIFICATION
 from deploy.demo.state import Branch, DemoCounty, Volunteer
+from shared.time.births import is_too_young_for_staff
 
 _COUNTY, _WORKPLACE, _CODE = "溪南县妇联", "溪南县人民医院妇委会", "330624"
 _DISTRICTS = (_CODE, "330602", "330603", "330604", "330681", "330683")
@@ -48,7 +49,9 @@ def register_all(county: DemoCounty) -> None:
     people = make_people(county.size + 1, _DISTRICTS, county.clock.now().date())
     county.volunteers = county.phases.map("注册 register", people, partial(_register, county))
     county.phases.map("登录 sign in", county.volunteers, User.token)
-    county.users["coordinator"] = coordinator = county.volunteers.pop()
+    coordinator = next(row for row in reversed(county.volunteers) if _is_adult(row, county))
+    county.volunteers.remove(coordinator)
+    county.users["coordinator"] = coordinator
     actions.grant_role(county.administrator, coordinator, "coordinator", county.organisation_id)
     county.by_id = {volunteer.volunteer_id: volunteer for volunteer in county.volunteers}
 
@@ -64,6 +67,11 @@ def _register(county: DemoCounty, person: FakePerson) -> Volunteer:
     return volunteer
 
 
+def _is_adult(volunteer: Volunteer, county: DemoCounty) -> bool:
+    born = volunteer.person.profile["birth_date"]
+    return not is_too_young_for_staff(born, county.clock.now().date())
+
+
 def appoint_organisers(county: DemoCounty) -> None:
     """Appoint an adult as organiser for each branch, and one from the first town for the county."""
     for branch in (*range(len(county.branches)), 0):
@@ -71,7 +79,7 @@ def appoint_organisers(county: DemoCounty) -> None:
             next(
                 volunteer
                 for volunteer in county.participants
-                if volunteer.branch == branch and "guardian" not in volunteer.person.profile
+                if volunteer.branch == branch and _is_adult(volunteer, county)
             )
         )
     ids = [*(branch.organisation_id for branch in county.branches), county.organisation_id]
