@@ -23,6 +23,8 @@ class Refusal(Exception):
     en: ClassVar[str] = "This action could not be completed."
     for_staff: ClassVar[tuple[str, str] | None] = None
     """Templates for staff and programs, if ``zh`` and ``en`` address the volunteer as "you"."""
+    for_key: ClassVar[tuple[str, str] | None] = None
+    """Templates for an API key, in place of ``for_staff``."""
     _templates: tuple[str, str] | None = None
     problem_type: ClassVar[str] = "refusal"
     note = ("", "")
@@ -42,7 +44,7 @@ class Refusal(Exception):
         self.field = field
         self.facts = facts
         if is_key_calling.get():
-            self._templates = self.for_staff
+            self._templates = self.for_key or self.for_staff
         super().__init__(self.text("en"))
 
     def word_for_staff(self) -> Self:
