@@ -238,7 +238,7 @@ class RenewalReused(Contract):
 class SignInChanged(Contract):
     """A volunteer's phone number, email address, password or two-step verification changed.
 
-    The security notification goes to the previous email address.
+    The security notification goes to the previous email address, and to a replaced phone number.
     """
 
     type = "volunteers.sign_in_changed"
@@ -250,6 +250,9 @@ class SignInChanged(Contract):
         required=True,
         allow_none=True,
         metadata={"description": "The previous address. This event is purged from the history."},
+    )
+    phone_before = fields.String(
+        allow_none=True, metadata={"description": "The replaced number, if the phone changed."}
     )
 
 

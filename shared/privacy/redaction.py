@@ -12,7 +12,7 @@ from shared.contracts.volunteer_fields import ERASED_NAME, ON_ROSTER, PAST_FIELD
 
 REDACTED = "***"
 # These fields hold somebody's own contact details, which only their own erasure may change.
-_CONTACT_FIELDS = frozenset({"phone", "email", "email_before", "to"})
+_CONTACT_FIELDS = frozenset({"phone", "email", "email_before", "phone_before", "to"})
 _STATE_TYPES = (volunteers.VolunteerRegistered.type, volunteers.VolunteerChanged.type)
 # A past state keeps only these fields, so a field added later is erased by default.
 _RETAINED_STATE = frozenset(
@@ -35,7 +35,7 @@ _ERASED_STATE: dict[str, object] = {
 }
 _OVERWRITTEN: dict[str, dict[str, object]] = {
     activities.PersonEntered.type: {"name": ERASED_NAME, "phone": None},
-    volunteers.SignInChanged.type: {"email_before": None},
+    volunteers.SignInChanged.type: {"email_before": None, "phone_before": None},
     volunteers.WechatLinkChanged.type: {"account_id": None, "open_id": None},
     volunteers.PasswordCodeRequested.type: {"code": REDACTED},
 }

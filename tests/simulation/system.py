@@ -116,7 +116,9 @@ class System:
         )
         channels = {"by": store.sending.channels} if service == "notifications" else {}
         self.handlers |= _module(service, "consumers").handlers(context, **channels)
-        self.jobs[service] = _module(service, "jobs").jobs(context)
+        # The heartbeat follows the machine's clock, with which no history would repeat.
+        jobs = _module(service, "jobs").jobs(context)
+        self.jobs[service] = tuple(job for job in jobs if job.name != "confirm_generations")
 
     def _new_store(self, service: str) -> Any:
         arguments = STORE_ARGUMENTS[service](self._own[service])

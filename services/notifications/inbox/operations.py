@@ -49,11 +49,22 @@ def notify_volunteers(
         urgent = [
             row for row in messages if row.kind in SMS_KINDS and row.event_id not in by_wechat
         ]
-        context.store.queues[SMS.name].add([replace(message, to=None) for message in urgent])
+        context.store.queues[SMS.name].add(
+            [replace(message, to=None) for message in urgent]
+            + _address_to_replaced_numbers(events, messages)
+        )
     context.store.inbox.put(messages)
     # A message may arrive after its recipient was merged, or after that was undone.
     former = {key for key, (person, _) in people.items() if person and person.status == "left"}
     context.store.merges.follow(former | {row.merged_from for row in messages if row.merged_from})
+
+
+def _address_to_replaced_numbers(
+    events: Sequence[Event], messages: Sequence[Message]
+) -> list[Message]:
+    """Return the notices of a changed phone number, each addressed to the earlier number."""
+    numbers = {event["id"]: event["data"].get("phone_before") for event in events}
+    return [replace(row, to=numbers[row.event_id]) for row in messages if numbers[row.event_id]]
 
 
 def _select_closed(

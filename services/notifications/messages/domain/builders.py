@@ -83,7 +83,7 @@ class Message:
     about: dict[str, str]
     texts: dict[str, Text]
     to: str | None = None
-    """A previous email address, no longer in the replica; notified regardless of preferences."""
+    """A previous email address or phone number; notified regardless of preferences."""
     merged_from: str | None = None
     """The duplicate whose record it is about, to which it moves if the merge is undone."""
 

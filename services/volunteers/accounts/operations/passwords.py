@@ -142,8 +142,10 @@ def use_sign_in_code(number: str, code: str, new: str, *, address: str, context:
 
 
 def credential_changed_event(person: Volunteer, what: str, at: datetime) -> OutboxEntry:
-    """Build the event that alerts the owner, at their previous email, to a credential change."""
+    """Build the event that alerts the owner, also at the previous contacts, to a change."""
     payload = {"volunteer_id": person["_id"], "what": what, "email_before": person["email"]}
+    if what == "phone":
+        payload["phone_before"] = person["phone"]
     return outbox_entry(SignInChanged, person["_id"], payload, at=at)
 
 

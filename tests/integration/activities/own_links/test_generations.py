@@ -180,3 +180,11 @@ def test_organiser_revokes_a_kiosk_that_she_added_from_the_list(service):
     part = open_list(organiser_browser(service))
     assert form_posting_to(part, "/revoke").submit().location == "/me/sessions"
     assert scenario.enter().json["type"].endswith("kiosk-not-paired")
+
+
+def test_list_leads_to_the_replacements_of_what_has_ended(service, signed_in):
+    person = KioskScenario(service).people[0]
+    fetch(service, get_link(service, signed_in(person)))
+    start(service, person, 7, revokes=False)
+    buttons = browser_for(service, person).get(PART).html.select("a.btn")
+    assert [button["href"] for button in buttons] == ["/my/shifts/calendar", "/my/code/kiosk"]

@@ -326,3 +326,18 @@ def test_alert_ignores_preferences_and_overtakes_a_backlog(
     assert (text["TemplateId"], text["TemplateParamSet"]) == (template or "1110", [])
     assert vendor.texts[0] == text
     assert sms_context.context.store.deliveries.any_due(clock.now, lane="alerts")
+
+
+def test_replaced_number_gets_one_sms_that_does_not_name_the_new_one(
+    sms_context: SendContext, vendor: Vendors, add_recipient: Any, notify: Any
+) -> None:
+    add_recipient("v1", phone="+8613900139000")
+    fields = {"at": sms_context.context.clock(), "volunteer_id": "v1"}
+    phone = event(
+        volunteers.SignInChanged, event_id="1" * 24, what="phone", phone_before=PHONE, **fields
+    )
+    password = event(volunteers.SignInChanged, event_id="2" * 24, what="password", **fields)
+    notify(phone, password, phone, by=(SMS,))
+    send_deliveries(sms_context)
+    (text,) = vendor.texts
+    assert (text["PhoneNumberSet"], text["TemplateParamSet"]) == ([PHONE], [])

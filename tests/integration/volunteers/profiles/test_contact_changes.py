@@ -73,3 +73,11 @@ def test_old_email_is_purged_from_the_event_history(service: VolunteersService) 
     forget_past_states(context=service.context)
     stored = str(list(outbox.history(database, ["volunteers.sign_in_changed"])))
     assert "old@example.cn" not in stored
+
+
+def test_only_a_phone_change_carries_the_previous_number(service: VolunteersService) -> None:
+    headers = service.sign_in("13900000004")
+    change(service, headers, email="new@example.cn", phone="13700001111")
+    events = [row["data"] for row in service.events() if row["type"].endswith("sign_in_changed")]
+    numbers = {data["what"]: data.get("phone_before") for data in events}
+    assert numbers == {"email": None, "phone": "+8613900000004"}
