@@ -334,6 +334,8 @@ def refresh_session(token: str, *, context: Context) -> SessionTokens:
         raise SessionOver()
     session, next_token = rotated
     person = context.store.people.get(session["volunteer_id"])
+    if not context.store.sessions.find_own(session["_id"], person["_id"]):
+        raise SessionOver()  # it ended meanwhile, and must get no token of the next generation
     if _is_idle(session, person, context.settings, at):
         context.store.transaction(
             lambda db_session: context.store.sessions.end(session, at, db_session)
@@ -395,10 +397,17 @@ def end_session(session_id: str, *, actor: Identity, context: Context) -> None:
 
 
 def sign_out_everywhere(*, actor: Identity, context: Context) -> None:
-    """End all sessions of the actor, and the links and codes of her account."""
+    """End all sessions of the actor, and the links and codes of her account.
+
+    Holding her phone is not enough to cancel a sign-in code with which she could recover it.
+    """
 
     def work(session: ClientSession) -> None:
-        if not is_retry(context.store.people.get(actor.volunteer_id, session)):
-            context.store.sessions.start_generation(actor.volunteer_id, context.clock(), session)
+        person = context.store.people.get(actor.volunteer_id, session)
+        if is_retry(person):
+            return
+        if person["sign_in_code"] and actor.opens_powers:
+            context.store.people.change_silently(person, {"sign_in_code": None}, session)
+        context.store.sessions.start_generation(actor.volunteer_id, context.clock(), session)
 
     context.store.transaction(work)

@@ -1,8 +1,12 @@
 """The page /me/sessions, and what this service does when an account starts a new generation."""
 
 from datetime import timedelta
+from functools import partial
+
+import pytest
 
 from services.volunteers.accounts.store.generation_checks import confirm_generations
+from services.volunteers.accounts.store.sessions import Sessions
 from tests.integration.volunteers.accounts.test_token_revocation import read_status, start_session
 from tests.integration.volunteers.browsing import browser_as, form_posting_to
 from tests.integration.volunteers.invitations.test_invitations import invite, statuses
@@ -89,3 +93,29 @@ def test_heartbeat_waits_for_its_interval_and_for_unsent_generations(service):
     database["people"].update_many({}, {"$set": {"outbox": []}})  # as the relay does
     confirm_generations(database, now + timedelta(minutes=12))
     assert database["generation_checks"].find_one()["at"] == now + timedelta(minutes=12)
+
+
+def test_session_that_ends_during_its_renewal_gets_no_token(service, monkeypatch):
+    _, refresh_token = start_session(service, "volunteer")
+    rotate, sessions = Sessions.rotate, service.store.sessions
+
+    def rotate_then_end(self, token, at):
+        row, next_token = rotate(self, token, at)
+        service.store.transaction(partial(sessions.start_generation, row["volunteer_id"], at))
+        return row, next_token
+
+    monkeypatch.setattr(Sessions, "rotate", rotate_then_end)
+    response = service.call("POST", "/sessions/refresh", json={"refresh_token": refresh_token})
+    assert response.status_code == 401
+
+
+@pytest.mark.parametrize(("method", "status"), [(None, 422), ("sms", 204)])
+def test_only_a_password_session_ends_a_sign_in_code_from_staff(service, method, status):
+    person = service.person("volunteer")
+    code = service.call("POST", f"/volunteers/{person['_id']}/sign-in-code", "coordinator").json
+    refresh_token = service.store.sessions.begin(person["_id"], "", service.clock(), method)
+    tokens = service.call("POST", "/sessions/refresh", json={"refresh_token": refresh_token}).json
+    headers = {"Authorization": f"Bearer {tokens['access_token']}"}
+    assert service.client.delete("/api/v1/sessions", headers=headers).status_code == 204
+    body = {"number": person["number"], "code": code["code"], "new_password": "mei gui hua kai 8"}
+    assert service.call("PUT", "/volunteers/password", json=body).status_code == status
