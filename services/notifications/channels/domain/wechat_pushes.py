@@ -4,7 +4,6 @@ In *safe* mode the body is encrypted and the signature covers it. In *plain* mod
 covers only the time and a nonce, so the caller must accept each signature for one body only.
 """
 
-import base64
 import hashlib
 import hmac
 import re
@@ -13,17 +12,10 @@ from datetime import datetime, timedelta
 from typing import NamedTuple
 from xml.parsers import expat
 
-from cryptography.hazmat.primitives.ciphers import Cipher, algorithms, modes
-from cryptography.hazmat.primitives.padding import PKCS7
-
-from shared.ids import id_from
-
 PUSH_PATH = "/messages/wechat/events"
 PUSH_MODES = ("off", "safe", "plain")
 MAX_PUSH_BYTES = 32 * 1024
 MAX_PUSH_AGE = timedelta(minutes=5)
-
-_RANDOM_BYTES, _LENGTH_BYTES, _PADDING_BITS = 16, 4, 256
 
 
 class PushRejected(Exception):
@@ -48,7 +40,7 @@ class SendResult(NamedTuple):
 
 def result_key(account_id: str, open_id: str, message_id: str) -> str:
     """Identify a message by WeChat's ``msgid`` and its recipient. A result must name both."""
-    return id_from(account_id, open_id, message_id)
+    return hashlib.sha256(f"{account_id} {open_id} {message_id}".encode()).hexdigest()
 
 
 def check_signature(
@@ -64,22 +56,6 @@ def check_signature(
     is_time = re.fullmatch("[0-9]{1,12}", timestamp)
     if not is_time or abs(now.timestamp() - int(timestamp)) > MAX_PUSH_AGE.total_seconds():
         raise PushRejected("stale")
-
-
-def decrypt(encrypted: str, encoded_key: str, app_id: str) -> bytes:
-    """Decrypt a body whose signature has been checked. Raises PushRejected."""
-    key = base64.b64decode(f"{encoded_key}=")
-    decryptor = Cipher(algorithms.AES(key), modes.CBC(key[:16])).decryptor()
-    unpadder = PKCS7(_PADDING_BITS).unpadder()
-    try:
-        padded = decryptor.update(base64.b64decode(encrypted)) + decryptor.finalize()
-        content = (unpadder.update(padded) + unpadder.finalize())[_RANDOM_BYTES:]
-    except ValueError:
-        raise PushRejected("wrong EncodingAESKey") from None
-    end = _LENGTH_BYTES + int.from_bytes(content[:_LENGTH_BYTES])
-    if content[end:] != app_id.encode():
-        raise PushRejected("another AppID")
-    return content[_LENGTH_BYTES:end]
 
 
 def parse_fields(body: bytes) -> dict[str, str]:

@@ -9,10 +9,10 @@ from collections.abc import Mapping
 from services.notifications.channels.domain.wechat_pushes import (
     PushRejected,
     check_signature,
-    decrypt,
     parse_fields,
     read_result,
 )
+from services.notifications.channels.senders.wechat_cipher import decrypt
 from services.notifications.context import Context
 from services.notifications.settings import WeChat
 from shared.security.keyring import KeyMissing

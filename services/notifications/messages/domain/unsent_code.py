@@ -7,7 +7,6 @@ desk nor alerts, because others may read the mailbox.
 from datetime import datetime, tzinfo
 
 from services.notifications.messages.domain.builders import Message, Text
-from shared.ids import id_from
 
 CODE_NOT_SENT = "code_not_sent"
 _TEXTS = {
@@ -27,5 +26,5 @@ _TEXTS = {
 
 def build_unsent_code_message(volunteer_id: str, now: datetime, zone: tzinfo) -> Message:
     """Build the message. Its id is the same all day, so repeated requests flood no mailbox."""
-    key = id_from(CODE_NOT_SENT, now.astimezone(zone).date().isoformat())
+    key = f"{CODE_NOT_SENT}/{now.astimezone(zone).date()}"
     return Message(key, volunteer_id, CODE_NOT_SENT, now, {}, _TEXTS)
