@@ -16,12 +16,22 @@ from services.activities.sign_ups.operations.reminders import remind
 from services.activities.sign_ups.operations.waitlist import sweep_waitlists
 from services.activities.store.inventory import INVENTORY
 from shared.background.jobs import Job
+from shared.contracts.activities_powers import ActivitiesPowersChanged
+from shared.replicas import powers
 from shared.replicas.moves import follow_moves
 
 
 def jobs(context: Context) -> tuple[Job, ...]:
     """Return the jobs that need only the service's database."""
+
+    def publish_powers() -> None:
+        database, now = context.store.database, context.clock()
+        powers.publish_powers(
+            database, INVENTORY.powers, ActivitiesPowersChanged, context.today, now
+        )
+
     return (
+        Job("publish_powers", powers.PUBLISH_SECONDS, publish_powers, rest=600, on_any_clock=True),
         Job("sweep_waitlists", 3, lambda: sweep_waitlists(context=context)),
         Job("end_activities", 15, lambda: end_activities(context=context)),
         Job("import_activities", 1, lambda: import_activities(context=context)),

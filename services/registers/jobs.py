@@ -8,14 +8,25 @@ from services.registers.office.cases.catalogue import TIMED_TYPES
 from services.registers.office.cases.jobs import enforce_retention, run_imports, send_reminders
 from services.registers.office.operations import count_cases, follow_moves
 from services.registers.rights_desk.cases.upkeep import maintain_desks
+from services.registers.store.inventory import INVENTORY
 from shared.background.jobs import Job
 from shared.cases.deadline_job import DeadlineJob
+from shared.contracts.registers_powers import RegistersPowersChanged
+from shared.replicas import powers
 
 
 def jobs(context: Context) -> tuple[Job, ...]:
     """Return the jobs that need only the service's database."""
     deadlines = DeadlineJob(TIMED_TYPES, context, context.store.calendar)
+
+    def publish_powers() -> None:
+        database, now = context.store.database, context.clock()
+        powers.publish_powers(
+            database, INVENTORY.powers, RegistersPowersChanged, context.today, now
+        )
+
     return (
+        Job("publish_powers", powers.PUBLISH_SECONDS, publish_powers, rest=600, on_any_clock=True),
         Job("remind_of_quiet", 600, lambda: send_reminders(context=context), rest=3600),
         Job("process_deadlines", 5, deadlines.run, on_any_clock=True),
         Job(

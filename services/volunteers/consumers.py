@@ -1,7 +1,7 @@
 """Event consumers of the volunteers service.
 
 They create profiles for people whom an organiser entered by name, log who viewed or looked up a
-volunteer, and replicate credits, course passes and the email and SMS settings.
+volunteer, and replicate credits, course passes, powers and the email and SMS settings.
 """
 
 from functools import partial
@@ -53,5 +53,6 @@ def handlers(context: Context, amqp_uri: str = "") -> dict[str, Handler]:
                 merge_organisation(event["data"], context=context) for event in batch.events
             ]
         ),
+        "volunteers.keep_powers": Handler(lambda batch: context.store.powers.keep(batch.events)),
         "volunteers.keep_sending": replication_handler(context.store.channels.keep),
     }

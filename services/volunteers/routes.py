@@ -35,6 +35,8 @@ from services.volunteers.moving import api as moving_api
 from services.volunteers.moving import pages as moving_pages
 from services.volunteers.organisations import api as organisations_api
 from services.volunteers.organisations.pages import tree
+from services.volunteers.powers import api as powers_api
+from services.volunteers.powers import pages as powers_pages
 from services.volunteers.privacy import api as privacy_api
 from services.volunteers.privacy import pages as privacy_pages
 from services.volunteers.profiles import api as profiles_api
@@ -62,6 +64,7 @@ _HANDLER_LABELS = {
     "volunteers.log_hours_read": Bilingual("记录时长查阅日志", "Logging who viewed hours"),
     "volunteers.log_look_up": Bilingual("记录人员查找日志", "Logging who looked people up"),
     "volunteers.log_key_use": Bilingual("记录 API 密钥的使用", "Logging the use of API keys"),
+    "volunteers.keep_powers": Bilingual("更新各人持有的权限", "Updating who holds which powers"),
     "volunteers.keep_sending": Bilingual("更新邮件与短信设置", "Updating email and SMS settings"),
     "volunteers.collect_data_replies": Bilingual(
         "办结个人信息请求", "Completing personal data requests"
@@ -85,6 +88,7 @@ def api_blueprints(context: Context) -> list[Blueprint]:
         duplicates_api.blueprint(context),
         claims_api.blueprint(context),
         profiles_api.guardians_blueprint(context),
+        powers_api.blueprint(context),
         profiles_api.people_blueprint(context),
         privacy_api.blueprint(context),
         accounts_api.recovery_blueprint(context),
@@ -136,6 +140,7 @@ def page_blueprints(context: Context) -> list[Pages]:
         office.person_change_pages(context),
         duplicates_pages.pages(context),
         office.guardians_pages(context),
+        powers_pages.pages(context),
         teams_pages.team_list_pages(context),
         teams_pages.team_pages(context),
         teams_pages.own_team_pages(context),

@@ -95,6 +95,8 @@ class Authoriser:
         """Return a case for a write, which a policy check must follow. Raises not found."""
         for match in self.select([{self._type.url_field: {"$eq": case_id}}], 1, single=True):
             return match
+        if self.caller.identity and self._type.confidential:
+            self.caller.identity.require_powers()
         raise self._type.not_found_error
 
     def load_readable(self, case_id: str, minimum: Access = Access.METADATA) -> Match:
@@ -158,6 +160,7 @@ class Authoriser:
         self, transition: Transition, record: Record, identity: Identity
     ) -> Waiver | None:
         if transition.role != "public" and not identity.has(transition.role):
+            identity.require_powers()
             raise RoleMissing(role=transition.role)
         waiver = None
         for path, error in transition.barred.items():
@@ -183,13 +186,13 @@ class Authoriser:
         return (self._policy.single_case_rules if single else self._policy.rules)(self.caller)
 
     def _is_trusted(self) -> bool:
-        """Return False for a suspended account, or one that another person may have taken over."""
+        """Return False for a suspended account, and for confidential cases without open powers."""
         identity = self.caller.identity
         if identity is None:
             return True
         person = self._context.store.copies.person(identity.volunteer_id) or {}
-        needs_password = identity.limited and self._type.confidential
-        return not (identity.provisional or needs_password) and person.get("status") == "active"
+        is_proved = identity.opens_powers or not self._type.confidential
+        return is_proved and person.get("status") == "active"
 
     def _filters(self, rules: AccessRules, minimum: Access) -> list[tuple[Access, Filter]]:
         """Return a complete filter for each rule that gives enough access, best access first."""

@@ -90,11 +90,18 @@ class Caller:
 
     @property
     def person_ids(self) -> list[str]:
-        """The caller's id and those of the records now merged into it. Rules match any of them."""
+        """The caller's id and those of the records now merged into it.
+
+        They find her own records and conflicts of interest. Match a power by ``holder_id``.
+        """
         if self.identity is None:
             return []
         person = self.context.store.copies.person(self.identity.volunteer_id) or {}
         return [self.identity.volunteer_id, *(person.get("merged_ids") or ())]
+
+    @property
+    def holder_id(self) -> str | None:
+        return self.identity.holder_id if self.identity else None
 
     def paths(self, role: str) -> list[str]:
         return self.identity.paths(role) if self.identity else []
@@ -122,7 +129,7 @@ class Policy:
     owner_field: str | None = None
     """The field that makes a case someone's own, for ``/mine`` and ``owner_only`` transitions."""
     conceals_cases: ClassVar[bool] = True
-    """An unreadable case looks missing, and suspended or provisional accounts see nothing."""
+    """An unreadable case looks missing, and suspended accounts see nothing."""
 
     def rules(self, caller: Caller) -> AccessRules:
         return AccessRules()

@@ -172,6 +172,7 @@ class AgreementRevised(Contract):
     activity_title = text()
     volunteer_id = text()
     agreement_version = integer()
+    is_about_child = fields.Boolean(metadata={"description": "Set if only a child is signed up."})
 
 
 class OfferFact(Contract):

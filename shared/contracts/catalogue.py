@@ -9,6 +9,7 @@ from shared.contracts import (
     activities_api_keys,
     activities_courses,
     activities_invitations,
+    activities_powers,
     activities_sign_ups,
     hours,
     hours_api_keys,
@@ -22,6 +23,7 @@ from shared.contracts import (
     registers_awards,
     registers_care,
     registers_pauses,
+    registers_powers,
     registers_returns,
     registers_visits,
     volunteers,
@@ -150,6 +152,10 @@ SUBSCRIPTIONS: dict[str, tuple[type[Contract], ...]] = {
     "volunteers.log_key_use": tuple(KEY_USES.values()),
     "volunteers.collect_data_replies": tuple(privacy.REPLIES.values()),
     "volunteers.merge_organisation": (hours_mergers.SuccessorChanged,),
+    "volunteers.keep_powers": (
+        activities_powers.ActivitiesPowersChanged,
+        registers_powers.RegistersPowersChanged,
+    ),
     "volunteers.keep_sending": (notifications.SendingChanged,),
     "volunteers.replicate_service": (
         volunteers.ProfilesMerged,

@@ -132,6 +132,15 @@ class Identity:
         return self.proof == "password" and not (self.limited or self.provisional)
 
     @property
+    def closed_powers(self) -> Forbidden | None:
+        """The error that says how to open powers, or None if they are open."""
+        if self.opens_powers:
+            return None
+        if self.limited:
+            return PasswordSignInNeeded()
+        return NotVouched() if self.provisional else ConfirmationNeeded()
+
+    @property
     def holder_id(self) -> str | None:
         """The id to compare with a power's holder, such as a team's leader. A key has none."""
         return self.own_id if self.opens_powers else None
@@ -145,6 +154,10 @@ class Identity:
     def key_name(self) -> str | None:
         return self.key.name if self.key else None
 
+    def holds(self, *holder_ids: str | None) -> bool:
+        """Return whether the caller is one of a power's holders, and may use it in this session."""
+        return self.holder_id is not None and self.holder_id in holder_ids
+
     def is_outside_key(self, path: str) -> bool:
         """Return whether a key is calling, and ``path`` lies outside its organisation."""
         return self.key is not None and not self.reaches("organiser", path)
@@ -156,11 +169,8 @@ class Identity:
 
     def require_powers(self) -> None:
         """Raise the error that says how to open powers, whether or not the person has any."""
-        self.require_password_sign_in()
-        if self.provisional:
-            raise NotVouched
-        if not self.opens_powers:
-            raise ConfirmationNeeded
+        if refusal := self.closed_powers:
+            raise refusal
 
     def has(self, role: str) -> bool:
         """Return whether the person has ``role`` anywhere. Everyone signed in is a volunteer."""
@@ -180,6 +190,10 @@ class Identity:
         return any(path.startswith(scope) for scope in self.paths(role))
 
     def must_reach(self, role: str, path: str) -> None:
-        """Raise OutOfScope unless the person has ``role`` for the organisation at ``path``."""
+        """Require ``role`` for the organisation at ``path``.
+
+        Raises OutOfScope, or the errors of ``require_powers`` if the session opens no powers.
+        """
         if not self.reaches(role, path):
+            self.require_powers()
             raise OutOfScope

@@ -137,7 +137,9 @@ class Inventory:
     Finally, each is either ``moved_out``, by the export of docs/guide/moving.md, or
     ``left_behind``. That page names the records that users would miss.
 
-    ``powers`` are the fields whose person may open or change other people's data.
+    ``powers`` are the fields whose person may open or change other people's data. Any other
+    field that names someone besides the record's subject or author is listed in ``not_powers``, as
+    ``collection.field``.
     """
 
     personal: tuple[Personal, ...]
@@ -150,6 +152,7 @@ class Inventory:
     moved_out: tuple[str, ...] = ()
     left_behind: tuple[str, ...] = ()
     powers: tuple[Power, ...] = ()
+    not_powers: tuple[str, ...] = ()
 
     @property
     def rewritten(self) -> list[Located]:

@@ -35,6 +35,7 @@ _PARTS = {
     "/onsite/<string:shift_id>/move/<string:sign_up_id>": {"sign_up_id": "here_sign_up_id"},
     "/office/people/<string:volunteer_id>": {"volunteer_id": "helper_id"},
     "/office/activities/kiosks/codes/<string:volunteer_id>": {"volunteer_id": "helper_id"},
+    "/organise/in-charge/<string:volunteer_id>": {"volunteer_id": "helper_id"},
     "/my/corrections/<string:key>": {"key": "correction_id"},
     "/office/corrections/<string:key>": {"key": "correction_id"},
     "/office/back-entries/<string:key>": {"key": "back_entry_id"},

@@ -464,6 +464,17 @@ EXAMPLES: dict[str, dict[str, Any]] = {
             ("hours", "hours/totals"),
         )
     },
+    **{
+        f"{service}.{service}_powers_changed": {
+            "volunteer_id": "v1",
+            "powers": [{"kind": kind, "organisation_id": "o1", "zh": zh, "en": en, "page": page}],
+            "revision": 1,
+        }
+        for service, kind, zh, en, page in (
+            ("activities", "in_charge", "活动的负责人", "In charge", "/organise/in-charge/v1"),
+            ("registers", "pairing", "结对走访", "Paired for visits", "/desk/pairings"),
+        )
+    },
     "hours.objection_decided": {**_CREDIT, "verdict": "upheld"},
     "hours.certificate_superseded": _CERTIFICATE,
     "hours.certificate_revoked": _CERTIFICATE,

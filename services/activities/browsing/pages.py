@@ -27,7 +27,7 @@ from services.activities.sign_ups.domain.agreements import AgreementNotAccepted,
 from services.activities.sign_ups.domain.questions import AnswerMissing, has_form
 from services.activities.sign_ups.domain.records import SignUp
 from services.activities.sign_ups.domain.rules import ACTIVE_STATUSES
-from services.activities.sign_ups.operations.form import list_children
+from services.activities.sign_ups.operations.form import list_children, may_hide_children
 from services.activities.sign_ups.operations.sign_up import SignUpRequest, sign_up
 from services.activities.sign_ups.operations.stand_ins import list_offers
 from services.activities.sign_ups.pages.labels import CONFIRMATIONS, can_check_in_or_out, state
@@ -323,6 +323,7 @@ def activity_pages(context: Context) -> Pages:
             form=form,
             upcoming=upcoming,
             offers=offers,
+            may_hide_children=may_hide_children(caller, stored),
             offered_places=list_offers(stored, caller.volunteer_id if caller else None, context),
             agreement=get_agreement(stored),
             booked=booked,

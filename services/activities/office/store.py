@@ -60,7 +60,7 @@ class Overview:
         if not (inside := _subtree_conditions(paths)):
             return []
         query = {"in_charge_gone": True, "status": "published", "$or": inside}
-        rows = self._rows.find(query, ["title", "shifts"], limit=limit)
+        rows = self._rows.find(query, ["title", "shifts", "person_in_charge_id"], limit=limit)
         return cast(list[Activity], list(rows.sort("starts_at")))
 
 

@@ -103,6 +103,8 @@ def _scope_paths(
         return None if requested_path is None else [requested_path]
     own_paths = identity.paths("organiser") if identity else []
     if not own_paths:
+        if identity:
+            identity.require_powers()
         raise OutOfScope()
     if requested_path is None:
         return own_paths
@@ -186,7 +188,7 @@ def get_managed_activity(activity_id: str, identity: Identity, *, store: Store) 
     activity = store.activities.get(activity_id)
     if activity is None:
         raise NoSuchActivity()
-    if activity["person_in_charge_id"] != identity.own_id:
+    if not identity.holds(activity["person_in_charge_id"]):
         identity.must_reach("organiser", activity["organisation_path"])
     return activity
 
@@ -219,7 +221,7 @@ def find_current_shift(activity: Activity, now: datetime, early: timedelta) -> S
 
 def _owner_filter(identity: Identity, all_units: bool, store: Store) -> Document:
     paths = identity.paths("organiser") if all_units else None
-    return store.organiser_queries.owner_filter(identity.volunteer_id, paths or None)
+    return store.organiser_queries.owner_filter(identity.holder_id, paths or None)
 
 
 def add_counts(rows: Sequence[Activity], store: Store, now: datetime) -> dict[str, CountedActivity]:

@@ -29,7 +29,7 @@ def list_unassigned(
     ]
     if not items:
         return [], []
-    owner_filter = store.organiser_queries.owner_filter(by.volunteer_id, paths)
+    owner_filter = store.organiser_queries.owner_filter(by.holder_id, paths)
     year_start, year_end = (
         datetime(number, 1, 1, tzinfo=context.zone) for number in (year, year + 1)
     )

@@ -52,7 +52,7 @@ def roster_choices(
         activities = [chosen, *activities] if chosen and in_scope else activities
     return Choices(
         organisations=store.copies.organisations_within(paths, MAX_CHOICES),
-        teams=store.copies.teams_within(paths, identity.volunteer_id, MAX_CHOICES),
+        teams=store.copies.teams_within(paths, identity.holder_id, MAX_CHOICES),
         activities=activities,
         shifts=list(chosen["shifts"]) if chosen else [],
     )

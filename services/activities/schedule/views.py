@@ -42,7 +42,7 @@ def list_shifts(
     """
     if not timedelta() < until - since <= timedelta(days=MAX_DAYS):
         raise PeriodInvalid(field="to", days=MAX_DAYS)
-    query = ShiftQuery(since, until, caller.paths("organiser"), caller.own_id)
+    query = ShiftQuery(since, until, caller.paths("organiser"), caller.holder_id)
     if organisation_id:
         organisation = context.store.copies.known_organisation(organisation_id)
         caller.must_reach("organiser", organisation["path"])
@@ -56,9 +56,7 @@ def list_short_shifts(
     caller: Identity, since: datetime, until: datetime, *, context: Context
 ) -> list[ScheduledShift]:
     """Return the short shifts among the period's first MAX_SHIFTS, soonest first."""
-    query = ShiftQuery(
-        since, until, caller.paths("organiser"), caller.volunteer_id, is_published=True
-    )
+    query = ShiftQuery(since, until, caller.paths("organiser"), caller.holder_id, is_published=True)
     now = context.clock()
     understaffed = (
         schedule_shift(activity, shift, now)

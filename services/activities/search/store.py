@@ -26,7 +26,7 @@ def find_activities(
     database: Db,
     words: Sequence[str],
     *,
-    volunteer_id: str,
+    holder_id: str | None,
     paths: Sequence[str],
     now: datetime,
     limit: int,
@@ -45,7 +45,7 @@ def find_activities(
         return FoundActivities(cast(list[Activity], activities), False)
     managed: Document = {
         "$or": [
-            {"person_in_charge_id": volunteer_id},
+            {"person_in_charge_id": holder_id or ""},
             *({"organisation_path": {"$regex": f"^{re.escape(path)}"}} for path in paths),
         ]
     }

@@ -24,7 +24,7 @@ def find(query: Query, user: Identity, *, context: Context) -> list[Group]:
     activities, is_partial = find_activities(
         context.store.database,
         query.spellings(),
-        volunteer_id=user.volunteer_id,
+        holder_id=user.holder_id,
         paths=user.paths("organiser"),
         now=context.clock(),
         limit=query.limit + 1,
@@ -36,7 +36,7 @@ def find(query: Query, user: Identity, *, context: Context) -> list[Group]:
 
 def _activity_hit(activity: Activity, user: Identity) -> Hit:
     """Link to the organiser's page, or to the public one if others manage the activity."""
-    is_in_charge = activity["person_in_charge_id"] == user.volunteer_id
+    is_in_charge = user.holds(activity["person_in_charge_id"])
     is_managed = is_in_charge or user.reaches("organiser", activity["organisation_path"])
     return hit(
         activity["title"],

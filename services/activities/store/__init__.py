@@ -43,7 +43,7 @@ from services.activities.store.format import FORMAT
 from services.activities.store.inventory import INVENTORY
 from services.activities.turnout.store import Turnout
 from services.activities.voiding.store import Voiding
-from shared.replicas import api_keys
+from shared.replicas import api_keys, powers
 from shared.replicas.merges import Merges
 from shared.storage.batching import Batcher
 from shared.storage.format import migrate
@@ -62,6 +62,7 @@ OUTBOXES = (
     people.COLLECTION,
     api_keys.COLLECTION,
     access_log.COLLECTION,
+    powers.COLLECTION,
     DATA_REPLIES,
 )
 

@@ -11,6 +11,7 @@ from services.activities.sign_ups.domain.questions import FORM_FIELDS
 from services.activities.sign_ups.domain.records import SignUp
 from shared.storage.inventory import Inventory, Located, Personal, derived, located
 from shared.storage.mongo import Db, transaction
+from shared.storage.powers import Power
 
 
 def _erase_reasons(database: Db, record_ids: Sequence[str]) -> None:
@@ -41,7 +42,34 @@ def _erase_guardians_responses(database: Db, record_ids: Sequence[str]) -> None:
         transaction(database, partial(erase, key))
 
 
+_EDITABLE = ["draft", "published"]
+_POWERS = (
+    Power(
+        "in_charge",
+        "活动的负责人",
+        "In charge of an activity",
+        collection="activities",
+        holder="person_in_charge_id",
+        in_force={"status": {"$in": _EDITABLE}},
+        page="/organise/in-charge/{holder_id}",
+    ),
+    Power(
+        "was_in_charge",
+        "可查看曾负责活动的名单",
+        "Reads the rosters of finished activities",
+        collection="activities",
+        holder="person_in_charge_id",
+        in_force={"status": {"$nin": _EDITABLE}},
+        page="",
+    ),
+)
+
 INVENTORY = Inventory(
+    powers=_POWERS,
+    not_powers=(
+        "agreement_acceptances.guardian_id",  # records who accepted
+        "roster_views.owner",
+    ),
     personal=(
         Personal(
             "people",
@@ -100,6 +128,7 @@ INVENTORY = Inventory(
         derived("activities", "person_in_charge_id"),
         derived("merged_sign_ups"),
         derived("teams", "leader_ids"),
+        derived("published_powers", "_id"),
         derived("api_keys", "created_by"),
     ),
     erasure_steps=(_erase_reasons, _erase_guardians_responses),
@@ -111,6 +140,7 @@ INVENTORY = Inventory(
         "places",
     ),
     located=(
+        *located("custom", "published_powers"),  # published again when it differs
         *located("rewrite", "activities", "cases", "news"),
         Located("sign_ups", "rewrite", ancestors="organisation_ids"),
         Located("looks", "rewrite", path="scope"),
@@ -126,6 +156,7 @@ INVENTORY = Inventory(
     ),
     moved_out=("activities",),
     left_behind=(
+        "published_powers",
         *("agreement_acceptances", "api_keys", "cases", "invitations", "kiosk_attempts"),
         *("kiosk_codes", "kiosks", "looks", "merged_sign_ups", "messages", "news", "people"),
         *("photo_files.chunks", "photo_files.files", "photo_files.pending", "photos", "pictures"),

@@ -60,7 +60,7 @@ def _list_running(by: Identity, context: Context) -> tuple[list[ShiftRow], bool]
         activity["_id"]: activity
         for paths in (None, by.paths("organiser"))
         for activity in queries.list_running(
-            queries.owner_filter(by.volunteer_id, paths), now, starts_by, _MAX_RUNNING + 1
+            queries.owner_filter(by.holder_id, paths), now, starts_by, _MAX_RUNNING + 1
         )
         if can_manage_activity(by, activity)
     }

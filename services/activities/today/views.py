@@ -119,5 +119,8 @@ def _leaderless_task(activity: Activity) -> Task:
         t(f"“{title}”需要新的负责人", f"{title} needs a new person in charge"),
         when(start) if start else None,
         href=f"/organise/{activity['_id']}",
+        actions=[
+            Action(t("移交", "Hand over"), f"/organise/in-charge/{activity['person_in_charge_id']}")
+        ],
         due=start,
     )

@@ -84,7 +84,8 @@ def read_proof(key: str, *, by: Identity, repository: Submissions, store: Store)
     Raises NoSuchBackEntry, NoSuchCorrection, OutOfScope, NoProof.
     """
     record = repository.get(key)
-    if record["filed_by"] != by.volunteer_id:
+    is_own = record["volunteer_id"] == record["filed_by"] == by.volunteer_id
+    if not (is_own or by.holds(record["filed_by"])):
         by.must_reach(READER, store.copies.path_of(record))
     proof = record["proof"]
     if proof is None:

@@ -17,6 +17,10 @@ def _delete_device_traces(database: Db, record_ids: Sequence[str]) -> None:
 
 
 INVENTORY = Inventory(
+    not_powers=(
+        "currency_journals.lines.purse",
+        "findings.people",
+    ),
     personal=(
         Personal("journals", "时长明细", "Hours", "retain", on_merge="custom", immutable=True),
         Personal(

@@ -44,7 +44,7 @@ from shared.contracts.envelope import Event
 from shared.contracts.hours_people import MinutesReceived
 from shared.ids import command_id, new_id
 from shared.refusal import NotYet
-from shared.security.auth import Identity
+from shared.security.auth import ConfirmationNeeded, Identity
 from shared.storage.mongo import Document
 
 MAX_BATCH_SIZE = 5_000
@@ -232,7 +232,8 @@ def donate_for_team(
     Raises NoSuchTeam, NotTheLeader, InsufficientBalance, WalletFrozen.
     """
     team = _get_active_team(team_id, context.store)
-    if by.volunteer_id not in team["leader_ids"]:
+    if not by.holds(*team["leader_ids"]):
+        by.require_powers()
         raise NotTheLeader
     lines = {team_wallet(team_id): -minutes, pool_wallet(team["organisation_id"]): minutes}
     return move_minutes(DONATE, lines, reason, by=by, context=context)
@@ -289,8 +290,11 @@ def move_minutes(
     """Write and return one journal; a retried command returns the existing one.
 
     ``check`` runs inside the transaction and may raise. ``build_events`` returns the events to
-    publish. Raises NotActive, InsufficientBalance, WalletFrozen, TeamMayOnlyDonate.
+    publish. Raises NotActive, InsufficientBalance, WalletFrozen, TeamMayOnlyDonate, and
+    ConfirmationNeeded if one member of staff handed the account over.
     """
+    if by.proof == "staff":
+        raise ConfirmationNeeded
     at = context.clock()
     key = f"{kind}:{command_id()}"
     journal = build_time_credit_journal(key, kind, lines, at=at, by=by.volunteer_id, reason=reason)

@@ -91,21 +91,21 @@ def _message_routes(context: Context) -> Blueprint:
     def messages(args: JsonDict) -> JsonDict:
         """List your messages, newest first."""
         query = inbox_views.InboxQuery(args["unread"], args["cursor"], args["limit"])
-        return inbox_views.list_messages(current().volunteer_id, query, store=context.store)
+        return inbox_views.list_messages(current(), query, store=context.store)
 
     @routes.get("/unread")
     @allow("volunteer")
     @routes.response(200, UnreadAnswer())
     def unread() -> JsonDict:
         """Count your unread messages."""
-        return inbox_views.count_unread(current().volunteer_id, store=context.store)
+        return inbox_views.count_unread(current(), store=context.store)
 
     @routes.post("/<string:message_id>/read")
     @allow("volunteer", provisional=True)
     @routes.response(200, MessageAnswer())
     def read(message_id: str) -> JsonDict:
         """Mark a message as read, keeping the time it was first read."""
-        message = mark_read(message_id, current().volunteer_id, context=context)
+        message = mark_read(message_id, current(), context=context)
         return inbox_views.serialise_message(message, store=context.store)
 
     @routes.post("/read-all")
@@ -113,7 +113,7 @@ def _message_routes(context: Context) -> Blueprint:
     @routes.response(200, ReadAnswer())
     def read_all() -> JsonDict:
         """Mark all your messages as read and return how many were unread."""
-        return {"read": mark_all_read(current().volunteer_id, context=context)}
+        return {"read": mark_all_read(current(), context=context)}
 
     return routes
 

@@ -21,6 +21,7 @@ from services.notifications.messages.domain.builders import Message, build_messa
 from services.notifications.store import Store
 from shared.contracts.envelope import Event
 from shared.observability.logs import logger
+from shared.security.auth import Identity
 from shared.storage.mongo import Document
 
 
@@ -91,17 +92,17 @@ def _select_for_email(
     return selected
 
 
-def mark_read(message_id: str, volunteer_id: str, *, context: Context) -> Document:
+def mark_read(message_id: str, reader: Identity, *, context: Context) -> Document:
     """Mark the message as read and return it. Raises MessageNotFound, also for another user's."""
-    message = context.store.inbox.mark_read(message_id, volunteer_id, context.clock())
+    message = context.store.inbox.mark_read(message_id, reader, context.clock())
     if message is None:
         raise MessageNotFound()
     return message
 
 
-def mark_all_read(volunteer_id: str, *, context: Context) -> int:
+def mark_all_read(reader: Identity, *, context: Context) -> int:
     """Mark the messages as read and return how many were unread."""
-    return context.store.inbox.mark_all_read(volunteer_id, context.clock())
+    return context.store.inbox.mark_all_read(reader, context.clock())
 
 
 def save_preferences(volunteer_id: str, preferences: Preferences, *, store: Store) -> None:

@@ -15,7 +15,9 @@ from pymongo import ASCENDING, DESCENDING, IndexModel, ReturnDocument
 from pymongo.errors import OperationFailure
 
 from services.notifications.messages.domain.builders import Message
+from services.notifications.messages.domain.catalogue import POWER_KINDS
 from shared.ids import id_from
+from shared.security.auth import Identity
 from shared.storage.mongo import Db, Document
 from shared.storage.repeats import command_id_field
 from shared.storage.writes import delete_in_batches, insert_new
@@ -30,6 +32,11 @@ INDEXES = [
     IndexModel(_BY_VOLUNTEER, name="unread", partialFilterExpression={"read_at": None}),
     IndexModel([("at", ASCENDING)], name="age"),
 ]
+OWN_MATTERS: Document = {"kind": {"$nin": POWER_KINDS}, "is_about_child": {"$ne": True}}
+
+
+def _readable_by(reader: Identity) -> Document:
+    return {"volunteer_id": reader.volunteer_id, **({} if reader.opens_powers else OWN_MATTERS)}
 
 
 class Inbox:
@@ -59,10 +66,10 @@ class Inbox:
         return bool(self._messages.find_one({**query, "kind": {"$in": list(kinds)}}, ["_id"]))
 
     def page(
-        self, volunteer_id: str, *, unread: bool, after: tuple[datetime, str] | None, limit: int
+        self, reader: Identity, *, unread: bool, after: tuple[datetime, str] | None, limit: int
     ) -> list[Document]:
         """Return up to ``limit`` messages, newest first, following the (at, id) in ``after``."""
-        query: Document = {"volunteer_id": volunteer_id}
+        query = _readable_by(reader)
         if unread:
             query["read_at"] = None
         if after:
@@ -76,9 +83,9 @@ class Inbox:
         query = {"volunteer_id": {"$in": volunteer_ids}, "kind": {"$in": kinds}}
         return self._messages.find_one(query, {"_id": 1}) is not None
 
-    def count_unread(self, volunteer_id: str, limit: int = 1_000_000) -> int:
+    def count_unread(self, reader: Identity, limit: int = 1_000_000) -> int:
         """Count unread messages, up to ``limit``, using the partial index."""
-        unread = {"volunteer_id": volunteer_id, "read_at": None}
+        unread = {**_readable_by(reader), "read_at": None}
         try:
             return self._messages.count_documents(unread, limit=limit, hint="unread")
         except OperationFailure as error:
@@ -86,20 +93,20 @@ class Inbox:
                 raise
         return self._messages.count_documents(unread, limit=limit)  # the index is not built yet
 
-    def mark_read(self, message_id: str, volunteer_id: str, now: datetime) -> Document | None:
+    def mark_read(self, message_id: str, reader: Identity, now: datetime) -> Document | None:
         """Mark the volunteer's message as read and return it, keeping the first read time."""
         return self._messages.find_one_and_update(
-            {"_id": message_id, "volunteer_id": volunteer_id},
+            {"_id": message_id, **_readable_by(reader)},
             [{"$set": {"read_at": {"$ifNull": ["$read_at", now]}}}],
             return_document=ReturnDocument.AFTER,
         )
 
-    def mark_all_read(self, volunteer_id: str, now: datetime) -> int:
+    def mark_all_read(self, reader: Identity, now: datetime) -> int:
         """Mark all messages as read and return how many were unread.
 
         A retry with the same idempotency key changes nothing and returns the same count.
         """
-        query: Document = {"volunteer_id": volunteer_id}
+        query = _readable_by(reader)
         if (command := command_id_field()) and (
             before := self._messages.count_documents({**query, **command})
         ):

@@ -13,6 +13,7 @@ from services.notifications.channels.domain.channels import (
 from services.notifications.messages.domain.catalogue import KINDS
 from services.notifications.store import Store
 from shared.json_types import JsonDict
+from shared.security.auth import Identity
 from shared.storage import paging
 from shared.storage.mongo import Document
 
@@ -27,13 +28,13 @@ class InboxQuery:
 
 
 def list_messages(
-    volunteer_id: str, query: InboxQuery, *, store: Store, language: str | None = None
+    reader: Identity, query: InboxQuery, *, store: Store, language: str | None = None
 ) -> JsonDict:
     """Return {language, items, next_cursor}, newest first, by default in the user's language."""
     after = _decode_cursor(query.cursor) if query.cursor else None
-    rows = store.inbox.page(volunteer_id, unread=query.unread, after=after, limit=query.limit + 1)
+    rows = store.inbox.page(reader, unread=query.unread, after=after, limit=query.limit + 1)
     page, has_more = rows[: query.limit], len(rows) > query.limit
-    language = language or _language(volunteer_id, store)
+    language = language or _language(reader.volunteer_id, store)
     return {
         "language": language,
         "items": [_serialise(row, language) for row in page],
@@ -46,9 +47,9 @@ def serialise_message(row: Document, *, store: Store, language: str | None = Non
     return _serialise(row, language or _language(row["volunteer_id"], store))
 
 
-def count_unread(volunteer_id: str, *, store: Store) -> JsonDict:
+def count_unread(reader: Identity, *, store: Store) -> JsonDict:
     """Return {unread: count}."""
-    return {"unread": store.inbox.count_unread(volunteer_id)}
+    return {"unread": store.inbox.count_unread(reader)}
 
 
 def get_preferences(volunteer_id: str, *, store: Store) -> JsonDict:

@@ -1,10 +1,19 @@
 """The collections of the notifications service, by the people and organisations they name."""
 
+from services.notifications.inbox.store import OWN_MATTERS
 from shared.storage.inventory import Inventory, Personal, derived, located
 
 INVENTORY = Inventory(
     personal=(
-        Personal("messages", "消息", "Messages", "delete", on_merge="move"),
+        Personal(
+            "messages",
+            "消息",
+            "Messages",
+            "delete",
+            on_merge="move",
+            # Those that an earlier release moved must still move back.
+            merge_only={"$or": [OWN_MATTERS, {"merged_from": {"$ne": None}}]},
+        ),
         Personal(
             "preferences",
             "通知设置",

@@ -2,6 +2,7 @@
 
 Their contents are read only through CaseRepository.
 
+pairings      ``regrants``: the merges after which a coordinator confirmed the pairing
 visit_pauses  ``person_ids``: the volunteer's accounts when the pause was ordered;
               ``_sources``: the cases whose exclusions also apply to the pause;
               ``_returns``: the returns of the volunteer that the desk was notified of
@@ -10,6 +11,7 @@ Its content is read only through CaseRepository.
 """
 
 from collections.abc import Collection, Sequence
+from typing import TypedDict
 
 from pymongo import IndexModel
 from pymongo.client_session import ClientSession
@@ -21,6 +23,7 @@ from shared.storage.indexes import Indexes
 from shared.storage.mongo import Db, Document
 
 SOURCES, RETURNS = "_sources", "_returns"
+REGRANTS = "regrants"
 SOURCE_COLLECTIONS = (HELP_REQUESTS, INCIDENTS)
 HAS_EXCLUSIONS: Filter = {
     "$or": [
@@ -34,6 +37,13 @@ _LINK_FIELDS = (
     *("person_ids", "organisation_id", "organisation_path", "status", SOURCES, RETURNS),
     *_EXCLUSION_FIELDS,
 )
+
+
+class Regrant(TypedDict):
+    """A named visitor, and the kept profile that may use the pairing while the two are merged."""
+
+    from_id: str
+    to_id: str
 
 
 def _indexes(*link_fields: str) -> list[IndexModel]:

@@ -31,6 +31,7 @@ from services.registers.rights_desk.store.throttles import Throttles
 from services.registers.store.format import FORMAT
 from services.registers.store.inventory import INVENTORY
 from services.registers.tables.store import Layouts
+from shared.replicas import powers
 from shared.replicas.merges import Merges
 from shared.replicas.office_calendar import Calendar
 from shared.security.keyring import KeyRing
@@ -51,6 +52,7 @@ OUTBOXES = (
     collections.PAUSES,
     NOTICES,
     RETURNS,
+    powers.COLLECTION,
     DATA_REPLIES,
 )
 

@@ -1,14 +1,68 @@
 """The collections of the registers service, by the people and organisations they name."""
 
+from dataclasses import replace
+
 from services.registers.awards import store as awards_store
 from services.registers.committee import store as committee_store
 from shared.storage.inventory import Inventory, Personal, derived, located
+from shared.storage.powers import Power
 
 _ABOUT_THE_FAMILY = (
     *("family_id", "village_id", "organisation_id", "organisation_path", "has_children"),
-    *("guardian_consent", "visitors", "_encrypted", "_lookups", "_retention"),
+    *("guardian_consent", "visitors", "regrants", "_encrypted", "_lookups", "_retention"),
 )
+_PAIRING = Power(
+    "pairing",
+    "结对走访",
+    "Paired for visits",
+    collection="pairings",
+    holder="volunteer_id",
+    in_force={"status": "open"},
+    page="/desk/pairings",
+)
+_ADVISER = Power(
+    "adviser",
+    "权益岗协办人",
+    "Adviser to a rights desk",
+    collection="help_requests",
+    holder="advisers.id",
+    in_force={"advisers.0": {"$exists": True}, "locked_at": None},
+    last_day="until",
+    organisation=None,
+    page="/desk/members",
+)
+_POWERS = (
+    Power(
+        "desk_seat",
+        "权益岗成员",
+        "Rights desk member",
+        collection="desk_members",
+        holder="volunteer_id",
+        in_force={"status": "active"},
+        page="/desk/members",
+    ),
+    _ADVISER,
+    replace(_ADVISER, collection="incidents"),
+    _PAIRING,
+    replace(_PAIRING, holder="visitors.volunteer_id"),
+    replace(_PAIRING, holder="regrants.to_id"),
+    replace(
+        _PAIRING,
+        holder="team_id",
+        is_team=True,
+        in_force={"status": "open", "visitors.0": {"$exists": False}},
+    ),
+)
+
 INVENTORY = Inventory(
+    powers=_POWERS,
+    not_powers=(
+        *("places.keeper_id", "tasks.owner_id"),  # they get reminders, and no access
+        "nominations.reviews.reviewer_id",  # records who reviewed
+        *("halves.who", "lines.who", "nominations.nominee_members.member_id"),
+        *("help_requests.excluded_people.person_id", "incidents.excluded_people.person_id"),
+        "visit_pauses.excluded_people.person_id",
+    ),
     personal=(
         Personal(
             "lines",
@@ -53,7 +107,7 @@ INVENTORY = Inventory(
             hidden=("notices",),
             on_merge="stay",
         ),
-        # Access rules match all of a person's merged records, so these need not move.
+        # A pairing stays with its profile. The kept one may use it after "confirm_merged".
         Personal(
             "pairings",
             "结对记录",
@@ -83,6 +137,7 @@ INVENTORY = Inventory(
         derived("tasks", "owner_id"),
         derived("places", "keeper_id"),
         derived("teams", "leader_ids"),
+        derived("published_powers", "_id"),
     ),
     erasure_steps=(
         committee_store.erase_volunteer,
@@ -119,6 +174,7 @@ INVENTORY = Inventory(
         "throttles",
     ),
     located=(
+        *located("custom", "published_powers"),  # published again when it differs
         *located("rewrite", "applications", "calls", "expenses", "places", "projects", "tasks"),
         *located("rewrite", "award_objections", "awards", "nominations", "reported", "reports"),
         *located("rewrite", "desk_members", "help_requests", "incidents", "visit_pauses"),
@@ -143,6 +199,7 @@ INVENTORY = Inventory(
         *("office_notices", "places", "plans", "reported", "returns", "tasks"),
     ),
     left_behind=(
+        "published_powers",
         *("activities", "alert_deliveries", "applications", "award_objections", "awards"),
         *("calls", "case_accesses", "case_counters", "case_files.chunks", "case_files.files"),
         *("case_files.pending", "case_history", "case_releases", "desk_members", "expenses"),

@@ -13,6 +13,7 @@ from services.registers.reports.domain.outline import due_on
 from services.registers.reports.pages import report_url
 from services.registers.today.cases.committee import list_committee_tasks
 from services.registers.today.cases.families import list_care_tasks
+from services.registers.today.cases.regrants import list_regrant_tasks
 from services.registers.today.cases.returns import list_return_tasks
 from services.registers.today.cases.reviews import list_review_tasks
 from services.registers.today.cases.rights_desk import list_desk_tasks
@@ -33,6 +34,7 @@ def list_tasks(by: Identity, *, context: Context) -> list[Task]:
     sources = (
         list_desk_tasks,
         list_care_tasks,
+        list_regrant_tasks,
         list_return_tasks,
         list_review_tasks,
         list_committee_tasks,

@@ -11,7 +11,11 @@ from services.volunteers.organisations import views as organisations_views
 from services.volunteers.organisations.pages import picker
 from services.volunteers.people import views as people_views
 from services.volunteers.people.domain import roles
-from services.volunteers.people.operations import authorise_access_audit, log_list_access
+from services.volunteers.people.operations import (
+    authorise_access_audit,
+    list_powers,
+    log_list_access,
+)
 from services.volunteers.people.pages import labels
 from services.volunteers.people.pages.lookup import find_volunteer_id
 from services.volunteers.people.views import VolunteerSummary
@@ -155,7 +159,7 @@ def pages(context: Context) -> Pages:
         is_own = request.form.get("volunteer_id") == current().volunteer_id
         next_url = "/me" if is_own else "/office/grants"
         if form.attempt(lambda: _revoke(form)):
-            return done(next_url, "角色已撤销。", "The role has been removed.")
+            return _confirm_removal(form.result, next_url, context)
         return show(
             "roles/not_taken.html",
             title=t("无法撤销角色", "The role could not be removed"),
@@ -185,6 +189,18 @@ def sole_decision_pages() -> Pages:
         )
 
     return routes
+
+
+def _confirm_removal(person: Volunteer, next_url: str, context: Context) -> Response:
+    """Lead on to what another person still holds besides roles, if anything."""
+    kinds = {power["kind"] for power in list_powers(person, context.store)}
+    if person["_id"] == current().volunteer_id or kinds <= {"role"}:
+        return done(next_url, "角色已撤销。", "The role has been removed.")
+    return done(
+        f"/office/grants/{person['_id']}/powers",
+        "角色已撤销。此人还持有以下权限，请视情况移交。",
+        "The role has been removed. Hand over what this person should no longer hold.",
+    )
 
 
 def grantable_roles(actor: Identity) -> list[str]:

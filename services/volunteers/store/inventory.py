@@ -42,6 +42,10 @@ _POWERS = (
 
 INVENTORY = Inventory(
     powers=_POWERS,
+    not_powers=(
+        *("accesses.about", "claims.account_id", "claims.record_id"),
+        *("own_codes.volunteer_ids", "saved_searches.owner"),
+    ),
     personal=(
         Personal(
             "people",
@@ -86,7 +90,7 @@ INVENTORY = Inventory(
             on_merge="stay",
         ),
         derived("credits"),
-        derived("held_powers", erasure="delete"),
+        derived("held_powers"),
         derived("course_passes"),
         Personal(
             "saved_searches",

@@ -239,7 +239,7 @@ def _check_joining(team: Team, person: Volunteer, actor: Identity) -> list[str]:
 
 
 def _check_actor(team: Team, actor: Identity) -> None:
-    if actor.volunteer_id not in team["leader_ids"]:
+    if not actor.holds(*team["leader_ids"]):
         actor.must_reach("organiser", team["organisation_path"])
 
 

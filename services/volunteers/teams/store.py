@@ -77,6 +77,12 @@ class Teams:
             self.collection.find({"leader_ids": volunteer_id}, WITHOUT_OUTBOX, session=session)
         )
 
+    def list_needing_leader(self, paths: Sequence[str], merged_ids: Sequence[str]) -> list[Team]:
+        """Return the active teams that lost their last leader, or have one who is now merged."""
+        reasons = [{"has_lost_leader": True}, {"leader_ids": {"$in": list(merged_ids)}}]
+        query = {"$and": [within(paths), {"status": "active", "$or": reasons}]}
+        return list(self.collection.find(query, WITHOUT_OUTBOX))
+
     def find_by_name(self, name: str, scope: str) -> list[Team]:
         """Return the active teams with this name under ``scope``."""
         query = {"organisation_path": starts_with(scope), "name": name, "status": "active"}
@@ -152,6 +158,8 @@ class Teams:
         """Save changes with team_changed in one write. Raises TeamExists, Changed."""
         if "organisation_path" in changes:
             changes = {**changes, "ancestors": split_path(changes["organisation_path"])}
+        if changes.get("leader_ids", team["leader_ids"]) != team["leader_ids"]:
+            changes = {**changes, "has_lost_leader": not changes["leader_ids"]}
         after: Team = {**team, **changes, "revision": team["revision"] + 1}
         event = outbox_entry(TeamChanged, team["_id"], event_payload(after), at=at)
         try:

@@ -11,6 +11,7 @@ from services.volunteers.people.domain.documents import UNVERIFIED
 from services.volunteers.people.domain.roles import is_second_factor_overdue
 from services.volunteers.people.store.search import Search
 from services.volunteers.people.views import list_with_closed_powers
+from services.volunteers.powers.views import list_regrant_tasks
 from shared.office.import_tasks import list_import_tasks
 from shared.office.tasks import MAX_PER_KIND, Action, Task, TaskKind, Urgency
 from shared.pages import Bilingual, now, t
@@ -73,6 +74,7 @@ def list_tasks(by: Identity, *, context: Context) -> list[Task]:
         *_claim_tasks(by, context),
         *_person_tasks(PROVISIONAL, resets, reset_title, "normal", by, context),
         *_setup_tasks(by, context),
+        *list_regrant_tasks(by, context=context),
         *API_KEY.shorten(_api_key_tasks(by, context)),
         *_person_tasks(ID_CHECK, unverified, check_title, "advice", by, context),
         *_listed_people_task(replace(unverified, from_list=True), context),

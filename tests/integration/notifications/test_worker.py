@@ -16,6 +16,7 @@ from services.notifications.store import Store
 from shared.contracts import hours, volunteers
 from shared.messaging import topology
 from shared.messaging.publisher import Publisher, encode
+from shared.security.auth import Identity
 from shared.settings import Settings
 from tests.integration.notifications.conftest import SENDING_KEYS, SmtpServer
 from tests.unit.notifications.events import event
@@ -78,7 +79,7 @@ def test_worker_turns_events_into_messages_and_email_and_stops_on_sigterm(
         publisher.publish(
             [("", NOTIFY_HANDLER, encode(events), {}), ("", NOTIFY_HANDLER, encode(events), {})]
         )
-    until(lambda: store.inbox.count_unread("v1") == 2)
+    until(lambda: store.inbox.count_unread(Identity("v1", "1")) == 2)
     until(lambda: store.database["deliveries"].count_documents({"state": "sent"}) == 2)
     assert len(smtp_server.received) == 2
     assert {email["Subject"] for email in smtp_server.received} == {"2 h 5 min credited: 重阳敬老"}

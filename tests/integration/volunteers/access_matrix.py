@@ -484,6 +484,9 @@ ROUTES: dict[str, Entry] = {
     f"GET /grants/{VOLUNTEER}/uses": Entry(
         COORDINATORS, lambda s: (f"/grants/{s.organiser()}/uses", {})
     ),
+    f"GET /grants/{VOLUNTEER}/powers": Entry(
+        COORDINATORS, lambda s: (f"/grants/{s.organiser()}/powers", {})
+    ),
     "GET /grants/keys": Entry(
         frozenset({"administrator", "administrator_out"}), get("/grants/keys"), hides=True
     ),

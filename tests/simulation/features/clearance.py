@@ -43,7 +43,10 @@ def obstacle(county, pairing, person):
     """Return why a person may not visit under a pairing, or "" if she may."""
     accounts, named = accounts_of(county, person.id), named_visitors(county, pairing)
     family = county.db.registers["families"].find_one({"_id": pairing["family_id"]}) or {}
-    is_named = any(county.holder(row) is person for row in named)
+    confirmed = [row["from_id"] for row in pairing.get("regrants", ()) if row["to_id"] == person.id]
+    is_named = any(
+        county.holder(row) is person and (row is person or row.id in confirmed) for row in named
+    )
     conditions = {
         "her pairing has ended": pairing["status"] == "open" and family.get("status") != "closed",
         "she is not active": is_active(county, person),

@@ -5,19 +5,24 @@ from pymongo.client_session import ClientSession
 from services.activities.programme.domain.not_found import NoSuchActivity, NoSuchShift
 from services.activities.programme.domain.records import Activity
 from services.activities.store import Store
-from shared.security.auth import Identity, OutOfScope, name_with_key
+from shared.security.auth import Identity, name_with_key
+
+
+def is_in_charge(identity: Identity, activity: Activity) -> bool:
+    """Return whether the caller is the person in charge, in a session that opens powers."""
+    return identity.holds(activity["person_in_charge_id"])
 
 
 def can_manage_activity(identity: Identity, activity: Activity) -> bool:
     """Return whether the caller may view and record the activity's attendance."""
-    in_charge = bool(activity["person_in_charge_id"] == identity.own_id)
+    in_charge = is_in_charge(identity, activity)
     return in_charge or identity.reaches("organiser", activity["organisation_path"])
 
 
 def require_activity_manager(identity: Identity, activity: Activity) -> None:
-    """Raises OutOfScope."""
-    if not can_manage_activity(identity, activity):
-        raise OutOfScope
+    """Raises OutOfScope, and the errors of ``Identity.require_powers``."""
+    if not is_in_charge(identity, activity):
+        identity.must_reach("organiser", activity["organisation_path"])
 
 
 def get_managed_activity_by_shift(shift_id: str, identity: Identity, store: Store) -> Activity:

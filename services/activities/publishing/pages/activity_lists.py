@@ -112,8 +112,9 @@ def pages(context: Context) -> Pages:
 def _render(tab: _Tab, context: Context) -> Response:
     """Render the caller's own activities, or by default all if an organiser has none here."""
     caller, queries, args = current(), context.store.organiser_queries, request.args
+    caller.require_powers()
     now, paths = context.clock(), caller.paths("organiser")
-    owner = queries.owner_filter(caller.volunteer_id, None)
+    owner = queries.owner_filter(caller.holder_id, None)
     if not paths and tab is not _PAST and not queries.has_any(owner):
         raise RoleMissing(role="organiser")
     number = args.get("page", "0")
@@ -126,7 +127,7 @@ def _render(tab: _Tab, context: Context) -> Response:
     shows_all = bool(paths) and args.get("all") == "1"
     listing = _Listing([], False, []) if shows_all else _load(owner, query, leading, page, context)
     if shows_all or (paths and not listing.rows and "all" not in args):
-        shows_all, owner = True, queries.owner_filter(caller.volunteer_id, paths)
+        shows_all, owner = True, queries.owner_filter(caller.holder_id, paths)
         listing = _load(owner, query, leading, page, context)
     counted = add_counts(listing.rows, context.store, now).values()
     unclosed = query._replace(stage="to_close")

@@ -330,7 +330,7 @@ def organisation_options(identity: Identity, store: Store) -> list[tuple[str, st
 def team_options(identity: Identity, chosen: Sequence[str], store: Store) -> list[tuple[str, str]]:
     """Return (id, name) of the teams available to the caller, plus any already ``chosen``."""
     available = store.copies.teams_within(
-        identity.paths("organiser"), identity.volunteer_id, _MAX_OPTIONS
+        identity.paths("organiser"), identity.holder_id, _MAX_OPTIONS
     )
     names = {row["_id"]: row["name"] for row in available}
     others = store.copies.teams([team_id for team_id in chosen if team_id not in names])

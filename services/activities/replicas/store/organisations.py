@@ -56,9 +56,12 @@ class Replicas(volunteers.Replicas):
         ]
         return sorted(self._organisations.aggregate(pipeline), key=lambda row: row["path"])
 
-    def teams_within(self, paths: Iterable[str], leader_id: str, limit: int) -> list[Document]:
+    def teams_within(
+        self, paths: Iterable[str], leader_id: str | None, limit: int
+    ) -> list[Document]:
         """Return the active teams that are in these subtrees or led by this person, by name."""
-        alternatives = [{"leader_ids": leader_id}, *subtree_conditions("organisation_path", paths)]
+        led = {"leader_ids": leader_id or ""}
+        alternatives = [led, *subtree_conditions("organisation_path", paths)]
         rows = self.kept["teams"].rows.find({"status": "active", "$or": alternatives}, limit=limit)
         return list(rows.sort("name", 1))
 

@@ -78,10 +78,12 @@ def _add_version(activity: Activity, text: str, context: Context, session: Clien
         "activity_title": activity["title"],
         "agreement_version": version,
     }
-    events = [
-        (row_id, outbox_entry(AgreementRevised, row_id, {**data, "volunteer_id": key}, at=now))
-        for key, row_id in recipients.items()
-    ]
+    events = []
+    for key, row_id in recipients.items():
+        addressed = {**data, "volunteer_id": key} | (
+            {} if key in rows else {"is_about_child": True}
+        )
+        events.append((row_id, outbox_entry(AgreementRevised, row_id, addressed, at=now)))
     store.sign_ups.push_events(events, session)
 
 

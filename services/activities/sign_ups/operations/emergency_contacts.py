@@ -26,7 +26,7 @@ def list_emergency_contacts(activity_id: str, by: Identity, *, context: Context)
     Raises NoSuchActivity, OutOfScope, NotInCharge.
     """
     activity = require_managed_activity(activity_id, by, store=context.store)
-    if activity["person_in_charge_id"] != by.volunteer_id:
+    if not by.holds(activity["person_in_charge_id"]):
         raise NotInCharge()
     criteria = Criteria(activity_id=activity_id)
     access = authorise_roster(criteria, by, context=context)

@@ -9,7 +9,7 @@ from pymongo.client_session import ClientSession
 from services.activities.context import Context
 from services.activities.programme.domain import lifecycle
 from services.activities.programme.domain.not_found import NoSuchSignUp
-from services.activities.programme.domain.records import Question, SignUpForm
+from services.activities.programme.domain.records import Activity, Question, SignUpForm
 from services.activities.programme.operations.permissions import (
     can_manage_activity,
     require_managed_activity,
@@ -189,11 +189,18 @@ def list_children(caller: Identity, context: Context) -> list[Child]:
     return [{"volunteer_id": key, "name": minors[key]} for key in caller.child_ids if key in minors]
 
 
+def may_hide_children(caller: Identity | None, activity: Activity) -> bool:
+    """Return whether children may come, but the session could not list any that the caller has."""
+    admits_minors = (activity.get("minimum_age") or 0) < ADULT_AGE and not activity.get("course")
+    return admits_minors and caller is not None and not caller.opens_powers
+
+
 def choose_children(
     child_ids: Collection[str], caller: Identity, context: Context
 ) -> dict[str, str]:
     """Return the chosen children's names by id. Raises NotYourChild."""
     names = {child["volunteer_id"]: child["name"] for child in list_children(caller, context)}
     if not names.keys() >= set(child_ids):
+        caller.require_powers()
         raise NotYourChild(field="child_ids")
     return {key: names[key] for key in child_ids}

@@ -33,7 +33,8 @@ def find_guardian(
     """Return the fields to save with ``status``, or None if it would leave a child alone.
 
     ``together`` are the people who get the same status in this transaction. The guardian is locked,
-    so a concurrent cancellation cannot miss the child.
+    so a concurrent cancellation cannot miss the child. The profile that a guardian was merged into
+    counts only for the sign-ups that she already accompanies.
     """
     if not families.needs_guardian(row):
         return {}
@@ -43,7 +44,7 @@ def find_guardian(
     if linked is None:  # the access token showed the link before its event arrived
         linked = [current] if current else []
     holders = [_holder_id(key, bookings) for key in linked]
-    for key in filter(None, dict.fromkeys([current, *linked, *holders])):
+    for key in filter(None, dict.fromkeys([current, *linked])):
         adult = bookings.get_sign_up(id_from(row["shift_id"], key))
         profiles = {key, *(originals.origin_ids(adult) if adult else ())}
         if not profiles & {*linked, *holders}:

@@ -74,6 +74,7 @@ def authorise_roster(
 
     Raises NoSuchRoster, ChooseRoster, OutOfScope, TailTooLong, ClosedToKeys.
     """
+    identity.require_powers()
     store, criteria = context.store, _limit_for_key(criteria, identity)
     activity = _find_activity(criteria, store)
     organisation_ids: tuple[str, ...] | None = None
@@ -137,7 +138,8 @@ def _team_scope(team_id: str, identity: Identity, store: Store, is_manager: bool
     if team is None:
         raise NoSuchRoster(field="team_id")
     path: str = team["organisation_path"]
-    manages_team = identity.own_id in team["leader_ids"] or identity.reaches("organiser", path)
+    is_leader = team["status"] == "active" and identity.holds(*team["leader_ids"])
+    manages_team = is_leader or identity.reaches("organiser", path)
     if not manages_team and not is_manager:
         raise OutOfScope
     return path

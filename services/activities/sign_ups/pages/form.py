@@ -13,7 +13,12 @@ from services.activities.programme.domain.role_credits import TRAINING, get_cred
 from services.activities.sign_ups.api import schemas
 from services.activities.sign_ups.domain import agreements, eligibility, originals, questions
 from services.activities.sign_ups.operations import series
-from services.activities.sign_ups.operations.form import is_minor, list_children, save_responses
+from services.activities.sign_ups.operations.form import (
+    is_minor,
+    list_children,
+    may_hide_children,
+    save_responses,
+)
 from services.activities.sign_ups.operations.sign_up import get_shift_activity, sign_up
 from services.activities.sign_ups.pages.labels import CONFIRMATIONS, state
 from services.activities.sign_ups.views import get_own_sign_up
@@ -74,6 +79,7 @@ def pages(context: Context) -> Pages:
             dates=dates,
             booked=booked,
             children=[] if is_course else list_children(current(), context),
+            may_hide_children=not is_course and may_hide_children(current(), activity),
             sign_up_form=questions.get_form(activity),
             agreement=agreements.get_agreement(activity),
             is_minor=is_minor(current().volunteer_id, context),

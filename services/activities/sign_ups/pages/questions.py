@@ -47,7 +47,7 @@ def pages(context: Context) -> Pages:
     def show_emergency_contacts(activity_id: str) -> Response:
         caller = current()
         activity = get_managed_activity(activity_id, caller, store=context.store)
-        is_in_charge = activity["person_in_charge_id"] == caller.volunteer_id
+        is_in_charge = caller.holds(activity["person_in_charge_id"])
         rows = list_emergency_contacts(activity_id, caller, context=context) if is_in_charge else []
         return show_activity_tab(
             "sign_ups/emergency_contacts.html",

@@ -95,7 +95,7 @@ class OrganiserQueries:
         self._activities = database["activities"]
         self._rows = database["sign_ups"]
 
-    def owner_filter(self, volunteer_id: str, paths: Sequence[str] | None) -> Document:
+    def owner_filter(self, holder_id: str | None, paths: Sequence[str] | None) -> Document:
         """Build a filter for activities the volunteer leads or created.
 
         If ``paths`` is given, match all activities in those subtrees instead.
@@ -103,7 +103,12 @@ class OrganiserQueries:
         if paths is not None:
             roots = [{"organisation_path": {"$regex": f"^{re.escape(path)}"}} for path in paths]
             return {"$or": roots}
-        return {"$or": [{"person_in_charge_id": volunteer_id}, {"created_by": volunteer_id}]}
+        return {"$or": [{name: holder_id or ""} for name in ("person_in_charge_id", "created_by")]}
+
+    def list_in_charge(self, volunteer_id: str, paths: Sequence[str], limit: int) -> list[Activity]:
+        """Return the person's drafts and published activities in these subtrees, soonest first."""
+        editable = {"person_in_charge_id": volunteer_id, "status": {"$in": ["draft", "published"]}}
+        return self._find_activities(self.owner_filter(None, paths), editable, limit, newest=False)
 
     def list_in_stage(
         self, owner_filter: Document, query: StageQuery, limit: int, *, skip: int = 0

@@ -4,6 +4,7 @@ from typing import Any
 
 from flask import Response, request
 
+from services.notifications.channels.domain.configuration import MessageNotFound
 from services.notifications.context import Context
 from services.notifications.inbox import views as inbox_views
 from services.notifications.inbox.api import MessagesArgs
@@ -27,25 +28,27 @@ def pages(context: Context) -> Pages:
     @allow("volunteer")
     def show_inbox() -> Response:
         params = {name: request.args[name] for name in ("cursor", "unread") if name in request.args}
-        args, volunteer_id = MessagesArgs().load(params), current().volunteer_id
+        args, reader = MessagesArgs().load(params), current()
         query = inbox_views.InboxQuery(args["unread"], args["cursor"], _PAGE_SIZE)
-        page = inbox_views.list_messages(
-            volunteer_id, query, store=context.store, language=language()
-        )
+        page = inbox_views.list_messages(reader, query, store=context.store, language=language())
         return show(
             "inbox/inbox.html",
             title=t("消息", "Messages"),
             inbox=page,
             unread_only=args["unread"],
             first=not args["cursor"],
-            unread=inbox_views.count_unread(volunteer_id, store=context.store)["unread"],
+            unread=inbox_views.count_unread(reader, store=context.store)["unread"],
         )
 
     @routes.get(f"{HERE}/<string:message_id>")
     @allow("volunteer")
     def show_message(message_id: str) -> Response:
         """Show a message and mark it as read."""
-        row = mark_read(message_id, current().volunteer_id, context=context)
+        try:
+            row = mark_read(message_id, current(), context=context)
+        except MessageNotFound:
+            current().require_powers()
+            raise
         message: dict[str, Any] = inbox_views.serialise_message(
             row, store=context.store, language=language()
         )
@@ -60,7 +63,7 @@ def pages(context: Context) -> Pages:
     @routes.post(f"{HERE}/read-all")
     @allow("volunteer", provisional=True)
     def mark_inbox_read() -> Response:
-        count = mark_all_read(current().volunteer_id, context=context)
+        count = mark_all_read(current(), context=context)
         return done(
             HERE,
             f"{count}条消息已标为已读。",
@@ -71,7 +74,7 @@ def pages(context: Context) -> Pages:
     @allow("volunteer")
     def unread() -> Response:
         """Render the unread count for the navigation badge."""
-        count = context.store.inbox.count_unread(current().volunteer_id, _MAX_BADGE_COUNT + 1)
+        count = context.store.inbox.count_unread(current(), _MAX_BADGE_COUNT + 1)
         return fragment("inbox/unread.html", count=count, limit=_MAX_BADGE_COUNT)
 
     return routes

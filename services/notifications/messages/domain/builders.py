@@ -86,6 +86,8 @@ class Message:
     """A previous email address or phone number; notified regardless of preferences."""
     merged_from: str | None = None
     """The duplicate whose record it is about, to which it moves if the merge is undone."""
+    is_about_child: bool = False
+    """It concerns the recipient's child, and is treated like one of the ``POWER_KINDS``."""
 
     def to_dict(self) -> dict[str, Any]:
         """Return the fields as ``dataclasses.asdict`` does, without its slow deep copy."""
@@ -123,8 +125,10 @@ def build_message(event: Event, zone: tzinfo) -> Message:
         if name in data
     }
     previous_email, origin = data.get("email_before"), data.get("merged_from")
-    recipient = data["volunteer_id"]
-    return Message(event["id"], recipient, kind, at, about, texts, previous_email, origin)
+    recipient, is_about_child = data["volunteer_id"], data.get("is_about_child", False)
+    return Message(
+        event["id"], recipient, kind, at, about, texts, previous_email, origin, is_about_child
+    )
 
 
 def _placeholders(data: Mapping[str, Any], language: str, zone: tzinfo) -> dict[str, object]:

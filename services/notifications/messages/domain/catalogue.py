@@ -148,3 +148,20 @@ TEMPLATES: dict[str, dict[str, MessageTemplate]] = {
 }
 
 KINDS = tuple(name for name in TEMPLATES if "." not in name)
+
+POWER_KINDS = (
+    *("stand_in_changed", "back_entry_declined", "correction_requested", "record_due"),
+    *("family_duplicated", "grant_repeated", "grant_stopped"),
+    *("desk_work_due", "work_arrived", "desk_changed", "desk_account_changed"),
+    *("paused_volunteer_returned", "pause_moved_up", "adviser_invited", "case_opened"),
+    *("hand_over_offered", "hand_over_declined"),
+    *("danger_reported", "alert_unanswered", "incident_reported"),
+    *("office_notice_sent", "office_notice_repeated", "office_notice_extended"),
+    *("office_notice_withdrawn", "return_rejected", "return_changed"),
+    *("tasks_due", "projects_due", "calls_due", "places_unused"),
+    *("system_status", "code_not_sent"),
+)
+"""The kinds that a person receives because of a power.
+
+Only a session that opens powers reads them, and they stay with a profile that is merged.
+"""

@@ -33,6 +33,7 @@ from services.registers.families.cases.safeguards import (
     named_visitors,
 )
 from services.registers.families.domain import CHILD_TYPES, check_past, children_of, complete_people
+from services.registers.families.store import REGRANTS, Regrant
 from services.registers.forms.cases.options import ORGANISATION_FIELD, reopen_transition
 from shared.cases import (
     SYSTEM,
@@ -83,9 +84,16 @@ class TeamNotListed(Invalid):
     en = "There is no such active team in your county."
 
 
-def visitable_pairings(volunteer_id: str, context: Context) -> list[CaseView]:
+class NothingToConfirm(Conflict):
+    zh = "该结对没有因资料合并而待确认的走访人员。"
+    en = "No visitor of this pairing is waiting to be confirmed after a merge."
+
+
+def visitable_pairings(holder_id: str | None, context: Context) -> list[CaseView]:
     """Return the pairings under which a volunteer may see the family and visit right now."""
-    visitor, pairings = Visitor(volunteer_id, context), CaseRepository(PAIRINGS, context)
+    if holder_id is None:
+        return []
+    visitor, pairings = Visitor(holder_id, context), CaseRepository(PAIRINGS, context)
     return [
         pairing
         for where in visitor.pairing_filters()
@@ -98,8 +106,7 @@ class FamilyPolicy(LocalPolicy):
     """Paired volunteers may also read. A higher level may add a family without gaining access."""
 
     def rules(self, caller: Caller) -> AccessRules:
-        by = caller.identity
-        pairings = visitable_pairings(by.volunteer_id, caller.context) if by else ()
+        pairings = visitable_pairings(caller.holder_id, caller.context)
         ids = [pairing["family_id"] for pairing in pairings if pairing["family_id"]]
         return replace(super().rules(caller), read_only=[{"_id": {"$in": ids}}] if ids else [])
 
@@ -115,8 +122,8 @@ class PairingPolicy(LocalPolicy):
     """Helpers read their current pairings. A pairing with a village may be made from above."""
 
     def rules(self, caller: Caller) -> AccessRules:
-        by = caller.identity
-        own = Visitor(by.volunteer_id, caller.context).pairing_filters() if by else []
+        holder_id = caller.holder_id
+        own = Visitor(holder_id, caller.context).pairing_filters() if holder_id else []
         return replace(super().rules(caller), read_only=own)
 
 
@@ -262,6 +269,22 @@ def _check_not_paired(change: CaseChange) -> None:
         raise AlreadyPaired(number=other["number"])
 
 
+def missing_regrants(pairing: Record, context: Context) -> list[Regrant]:
+    """Return the merged visitors whose kept profiles cannot use the pairing yet."""
+    visitors = (Visitor(key, context) for key in named_visitors(pairing).values())
+    return [row for visitor in visitors for row in visitor.missing_regrants(pairing)]
+
+
+def _check_has_merged_visitor(pairing: Record, by: Identity, context: Context) -> None:
+    if not missing_regrants(pairing, context):
+        raise NothingToConfirm
+
+
+def _regrant(change: CaseChange) -> None:
+    missing = missing_regrants(change.record, change.context)
+    change.record[REGRANTS] = [*change.record.get(REGRANTS, ()), *missing]
+
+
 PAIRINGS = CaseType(
     "pairing",
     ("结对", "Pairings"),
@@ -340,6 +363,13 @@ PAIRINGS = CaseType(
             on_apply=_set_closing_day,
             inputs=(replace(REASON, required=False, minimum=0),),
         ),
+        Transition(
+            "confirm_merged",
+            "资料合并后确认结对",
+            "Confirm after merge",
+            guard=_check_has_merged_visitor,
+            on_apply=_regrant,
+        ),
     ),
     deadlines=(NEXT_VISIT,),
     on_create=_create_pairing,
@@ -354,6 +384,23 @@ def follow_closed_accounts(people: Iterable[Record], context: Context) -> None:
         _end_pairings_of(ids, context)
         if person["closed"] == "erased":
             destroy_checks_of(ids, context)
+
+
+def drop_undone_regrants(people: Iterable[Record], context: Context) -> None:
+    """Remove the confirmations of merges that were undone. They open nothing. Safe to rerun."""
+
+    def drop(change: CaseChange) -> None:
+        change.record[REGRANTS] = [
+            row
+            for row in change.record[REGRANTS]
+            if row["to_id"] in (context.store.copies.person(row["from_id"]) or {})["merge_chain"]
+        ]
+
+    if ids := [person["volunteer_id"] for person in people if person.get("merge_targets")]:
+        pairings = CaseRepository(PAIRINGS, context)
+        where = {f"{REGRANTS}.from_id": {"$in": ids}, "status": "open"}
+        for pairing in pairings.iterate(where, by=SYSTEM):
+            pairings.update(pairing["_id"], drop, by=SYSTEM)
 
 
 def _end_pairings_of(volunteer_ids: Sequence[str], context: Context) -> None:

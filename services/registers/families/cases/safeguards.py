@@ -14,7 +14,7 @@ from pymongo.client_session import ClientSession
 from services.registers.context import Context
 from services.registers.families.cases.policy import LOCAL_ORGANISATION, VOID, LocalPolicy
 from services.registers.families.domain import ADULT_AGE, check_past, is_within_years
-from services.registers.families.store import HAS_EXCLUSIONS, RETURNS, SOURCES
+from services.registers.families.store import HAS_EXCLUSIONS, REGRANTS, RETURNS, SOURCES, Regrant
 from services.registers.forms.store import collections
 from services.registers.rights_desk.cases.help_requests.requests import HELP_REQUESTS
 from services.registers.rights_desk.cases.incidents import INCIDENTS
@@ -384,6 +384,11 @@ class ScreeningMissing(Conflict):
     en = "Visiting children needs a record check from the last year. A coordinator can add one."
 
 
+class PairingNotConfirmed(Conflict):
+    zh = "该志愿者的资料已合并，须由管理员重新确认结对。"
+    en = "This volunteer's profile was merged. A coordinator must confirm the pairing again."
+
+
 def named_visitors(pairing: Record) -> dict[str, str]:
     """Return the ids of the people whom a pairing names, by input name."""
     if pairing.get("volunteer_id"):
@@ -393,7 +398,10 @@ def named_visitors(pairing: Record) -> dict[str, str]:
 
 
 class Visitor:
-    """A volunteer, together with the records that were merged into theirs."""
+    """A volunteer, together with the records that were merged into theirs.
+
+    The pairing of such a record is theirs only once a coordinator has confirmed it for them.
+    """
 
     def __init__(self, volunteer_id: str, context: Context) -> None:
         person = context.store.copies.person(volunteer_id) or {"_id": volunteer_id}
@@ -406,12 +414,26 @@ class Visitor:
         """Return the filters for the volunteer's current pairings; none during a pause."""
         if not self._is_available:
             return []
-        filters: list[Filter] = [{"volunteer_id": {"$in": self.ids}, "status": "open"}]
+        filters: list[Filter] = [{**own, "status": "open"} for own in self._named("volunteer_id")]
         if self._team_ids:
             team = {"team_id": {"$in": self._team_ids}, "status": "open"}
             filters.append(team | {"visitors.0": {"$exists": False}})
-            filters.append(team | {"visitors.volunteer_id": {"$in": self.ids}})
+            filters += [{**team, **own} for own in self._named("visitors.volunteer_id")]
         return filters
+
+    def _named(self, field: str) -> list[Filter]:
+        own_id, *merged_ids = self.ids
+        return [
+            {field: own_id},
+            *({field: key, REGRANTS: {"from_id": key, "to_id": own_id}} for key in merged_ids),
+        ]
+
+    def missing_regrants(self, pairing: Record) -> list[Regrant]:
+        """Return what a pairing lacks that names only records which were merged into this one."""
+        own_id, named = self.ids[0], named_visitors(pairing).values()
+        needed = [Regrant(from_id=key, to_id=own_id) for key in self.ids if key in named]
+        is_held = own_id in named or any(row in pairing.get(REGRANTS, ()) for row in needed)
+        return [] if is_held else needed
 
     def obstacle(self, pairing: Record) -> type[Conflict] | None:
         """Return the reason why the volunteer may not visit under one of their pairings."""
@@ -419,6 +441,8 @@ class Visitor:
             return VisitorUnavailable
         if pairing.get("team_id") not in (None, *self._team_ids):
             return NotInTeam
+        if self.missing_regrants(pairing):
+            return PairingNotConfirmed
         if not pairing["has_children"]:
             return None
         age = age_range(self.person.get("birth_date") or "", self._context.today)

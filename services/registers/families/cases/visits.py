@@ -104,13 +104,12 @@ class VisitPolicy(LocalPolicy):
 
 
 def _pairing_ids(caller: Caller) -> list[str]:
-    by = caller.identity
-    pairings = visitable_pairings(by.volunteer_id, caller.context) if by else ()
-    return [pairing["_id"] for pairing in pairings]
+    return [pairing["_id"] for pairing in visitable_pairings(caller.holder_id, caller.context)]
 
 
 def _create_visit(change: CaseChange) -> None:
     record, by = change.record, change.by
+    by.require_powers()
     record |= {"volunteer_id": by.volunteer_id, "day": record.get("day") or str(change.today)}
     check_past(record["day"], change.today, "day")
     if record.get("pairing_id"):
@@ -123,7 +122,7 @@ def _create_visit(change: CaseChange) -> None:
         record |= {name: visited[name] for name in ("family_id", "village_id")}
     elif record.get("family_id"):
         visited = open_case(change, FAMILIES, "family_id")
-        own = visitable_pairings(by.volunteer_id, change.context)
+        own = visitable_pairings(by.holder_id, change.context)
         ids = (pairing["_id"] for pairing in own if pairing["family_id"] == visited["_id"])
         record["pairing_id"] = next(ids, None)
     else:
@@ -140,7 +139,7 @@ def start_visit(pairing_id: str, *, by: Identity, context: Context) -> CaseView:
 
 
 def _start_timer(change: CaseChange) -> None:
-    own = visitable_pairings(change.by.volunteer_id, change.context)
+    own = visitable_pairings(change.by.holder_id, change.context)
     if change.record["pairing_id"] not in (pairing["_id"] for pairing in own):
         raise NotYourPairing
     _check_none_running(change, {})

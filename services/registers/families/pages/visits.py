@@ -62,7 +62,7 @@ def visit_hours_pages(context: Context) -> Pages:
     @routes.route(MY_PAIRINGS, methods=["GET", "POST"])
     @allow("volunteer", secret=True)
     def my_pairings() -> Response:
-        current().require_password_sign_in()
+        current().require_powers()
         form = Form()
         if form.sent and form.attempt(
             lambda: start_visit(form.load(START)["pairing_id"], by=current(), context=context)

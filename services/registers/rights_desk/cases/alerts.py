@@ -246,7 +246,7 @@ def reported_cases(
 ) -> CasePage:
     """List the cases that the user entered and is not excluded from. The user may not read them."""
     person = context.store.desks.person(user.volunteer_id)
-    if user.provisional or not person.is_active:
+    if user.provisional or user.proof == "staff" or not person.is_active:
         return {"items": [], "next_cursor": None}
     where = {"by": person.id, "locked_at": None, "$nor": exclusion_filters(person)}
     cases = CaseRepository(case_type, context)

@@ -107,7 +107,7 @@ def _end_invitations(change: CaseChange) -> None:
 
 
 def _check_member(appointment: Record, user: Identity, context: Context) -> None:
-    if user.volunteer_id not in _member_ids(appointment, context):
+    if not user.holds(*_member_ids(appointment, context)):
         raise errors.OnlyDeskMembers
 
 
@@ -116,7 +116,7 @@ def _check_confirmer(appointment: Record, user: Identity, context: Context) -> W
     members = [
         key for key in _member_ids(appointment, context) if key != appointment["volunteer_id"]
     ]
-    if members and user.volunteer_id not in members:
+    if members and not user.holds(*members):
         raise errors.OnlyDeskMembers
     if user.volunteer_id == appointment["by"] and members != [user.volunteer_id]:
         path, subjects = context.store.copies.path_of(appointment), [appointment["volunteer_id"]]

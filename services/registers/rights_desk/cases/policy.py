@@ -24,9 +24,9 @@ _PEOPLE, _ORGANISATIONS = "excluded_people.person_id", "excluded_organisations.o
 
 def own_desks(user: Identity, context: Context, tree: DeskTree | None = None) -> list[Desk]:
     """Return the user's desks. The token must show the role too, because replicas can lag."""
-    if user.provisional or not user.has("coordinator"):
+    if not user.holder_id or not user.has("coordinator"):
         return []
-    desks = (tree or context.store.desks.tree()).of_member(user.volunteer_id)
+    desks = (tree or context.store.desks.tree()).of_member(user.holder_id)
     return [desk for desk in desks if user.reaches("coordinator", desk.path)]
 
 
@@ -65,9 +65,9 @@ class DeskPolicy(Policy):
     """The transitions that need no seat on the desk, only the access that they declare."""
 
     def rules(self, caller: Caller) -> AccessRules:
-        if caller.identity is None:
+        if caller.holder_id is None:
             return AccessRules()
-        person = caller.context.store.desks.person(caller.identity.volunteer_id)
+        person = caller.context.store.desks.person(caller.holder_id)
         rules = AccessRules(
             content=[invitation_filter(person.id, caller.context, person.deactivated_at)],
             excluded=exclusion_filters(person),

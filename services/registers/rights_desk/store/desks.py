@@ -123,7 +123,9 @@ class Desks:
             {"_id": organisation_id}, {"$inc": {"desk_locks": 1}}, session=session
         )
 
-    def is_appointed(self, person_id: str, organisation_id: str, session: ClientSession) -> bool:
+    def is_appointed(
+        self, person_id: str, organisation_id: str, session: ClientSession | None
+    ) -> bool:
         query = {
             "volunteer_id": person_id,
             "organisation_id": organisation_id,

@@ -51,6 +51,13 @@ def _type_tasks(case_type: CaseType, own: list[str], by: Identity, context: Cont
         ({"offered_to": {"$in": own}}, "newest"),
         ({**at_desk, "next_due": {"$type": "date"}}, "due"),
     ]
+    overdue: Filter = {
+        "organisation_id": {"$nin": own},
+        "offered_to": {"$nin": own},
+        "next_due": {"$lte": now},
+    }
+    if not cases.exists({"$or": [overdue, *(where for where, _ in queries)]}, by=SYSTEM):
+        return []
     pages = [
         cases.page(by=by, where=where, order=order, limit=_MAX_CASES)
         for where, order in queries
@@ -66,11 +73,6 @@ def _type_tasks(case_type: CaseType, own: list[str], by: Identity, context: Cont
     is_capped = any(page["next_cursor"] for page in pages)
     label = Bilingual(f"其他单位逾期的{zh}", f"{en} overdue at other desks")
     elsewhere = TaskKind(f"{case_type.name}_elsewhere", label, kind.href, kind.symbol)
-    overdue: Filter = {
-        "organisation_id": {"$nin": own},
-        "offered_to": {"$nin": own},
-        "next_due": {"$lte": now},
-    }
     return [
         *kind.shorten(tasks.values(), max(urgent, MAX_PER_KIND), is_capped=is_capped),
         *list_case_tasks(elsewhere, cases, overdue, partial(build, elsewhere), by=by, order="due"),

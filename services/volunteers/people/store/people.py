@@ -260,6 +260,13 @@ class People:
         children = self.collection.find(query, ["_id"], limit=MAX_CHILDREN)
         return tuple(child["_id"] for child in children.sort("birth_date", DESCENDING))
 
+    def find_links_of(self, volunteer_ids: Sequence[str]) -> list[Volunteer]:
+        """Return the children who are among these people, or have a guardian who is."""
+        ids = {"$in": list(volunteer_ids)}
+        as_child = {"_id": ids, "guardian_links.0": {"$exists": True}}
+        query = {"$or": [{"guardian_links.guardian_id": ids}, as_child]}
+        return list(self.collection.find(query, WITHOUT_OUTBOX))
+
     def find_by_number(self, number: str) -> list[Volunteer]:
         """Return the volunteer with this number in a list, which is empty if they have left."""
         return list(

@@ -5,6 +5,8 @@ from collections.abc import Collection, Iterable, Sequence
 from pymongo import ASCENDING, IndexModel
 from pymongo.client_session import ClientSession
 
+from shared.contracts.envelope import Event
+from shared.replicas.volunteers import Replica
 from shared.storage.mongo import Db
 from shared.storage.powers import HeldPower, Power, find_held
 
@@ -12,20 +14,29 @@ COLLECTION = "held_powers"
 INDEXES = [IndexModel([("volunteer_id", ASCENDING)])]
 
 
+def _key_of(event: Event) -> str:
+    service = event["type"].partition(".")[0]
+    return f"{service}:{event['data']['volunteer_id']}"
+
+
 class Powers:
     """The powers of every service, by the id of the profile that holds them."""
 
     def __init__(self, database: Db, declared: Sequence[Power]) -> None:
         self._database, self._declared = database, declared
-        self._replica = database[COLLECTION]
+        self._replica = Replica(database, COLLECTION, "key", ("volunteer_id", "powers"))
+
+    def keep(self, events: Iterable[Event]) -> None:
+        """Store the newest list of each person from each service."""
+        self._replica.keep({**event["data"], "key": _key_of(event)} for event in events)
 
     def by_holder(
         self, volunteer_ids: Collection[str], session: ClientSession | None = None
     ) -> dict[str, list[HeldPower]]:
         """Return the powers of those among these people who hold any."""
-        held = find_held(self._database, self._declared, volunteer_ids, session)
+        held = find_held(self._database, self._declared, holder_ids=volunteer_ids, session=session)
         query = {"volunteer_id": {"$in": list(volunteer_ids)}, "powers.0": {"$exists": True}}
-        for row in self._replica.find(query, session=session).sort("_id"):
+        for row in self._replica.rows.find(query, session=session).sort("_id"):
             held.setdefault(row["volunteer_id"], []).extend(row["powers"])
         return held
 

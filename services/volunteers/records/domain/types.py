@@ -389,6 +389,7 @@ class Team(TypedDict):
     ancestors: NotRequired[list[str]]  # the IDs in organisation_path, added by the store
     handover: NotRequired[Handover | None]
     leader_ids: list[str]
+    has_lost_leader: NotRequired[bool]  # it had a leader and now has none
     status: str  # "active" or "dissolved"
     revision: int
     created_at: datetime
@@ -405,4 +406,5 @@ class TeamChanges(TypedDict, total=False):
     organisation_path: str
     ancestors: list[str]
     leader_ids: list[str]
+    has_lost_leader: bool
     status: str

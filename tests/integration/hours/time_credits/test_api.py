@@ -31,6 +31,7 @@ from tests.integration.hours.time_credits.wallets import (
     wallets,
 )
 from tests.unit.hours.attendances import attendance
+from tests.weak_sessions import session_headers
 
 Send = Callable[..., Any]
 LI, WANG, POOL = f"volunteer:{VOLUNTEER}", f"volunteer:{OTHER}", f"pool:{TOWN}"
@@ -258,3 +259,27 @@ def test_recipient_is_notified_once_with_only_the_senders_number(
     assert published["data"].pop("number").startswith("V"), "no name, no id"
     assert published["data"] == {"volunteer_id": OTHER, "minutes": 7, "reason": "谢谢"}
     assert VOLUNTEER not in str(published["data"])
+
+
+@pytest.mark.parametrize(
+    ("proof", "path", "body", "status"),
+    [
+        ("staff", "/transfers", {"number": NUMBERS[OTHER]}, 403),
+        ("staff", "/donations", {}, 403),
+        ("phone", "/donations", {}, 201),
+        ("phone", f"/teams/{TEAM}/donations", {}, 403),
+    ],
+)
+@pytest.mark.usefixtures("send")
+def test_unconfirmed_account_gives_away_no_more_than_its_proof_allows(
+    service, api, token_keys, clock, proof, path, body, status
+):
+    fill(service, **{f"team__{TEAM}": 100})
+    before, headers = wallets(service), session_headers(VOLUNTEER, token_keys, clock, proof=proof)
+    response = api.post(f"/api/v1/currency{path}", headers=headers, json={"minutes": 10, **body})
+    assert response.status_code == status
+    if status == 403:
+        assert (response.json["type"], wallets(service)) == (
+            "/problems/confirmation-needed",
+            before,
+        )

@@ -15,6 +15,7 @@ from services.notifications.channels.domain.deliveries import Backoff
 from services.notifications.channels.senders import ServerDown
 from services.notifications.channels.senders.mail import SmtpSender
 from services.notifications.settings import Mail
+from shared.security.auth import Identity
 from tests.integration.notifications.conftest import MailService, SmtpServer
 
 
@@ -24,7 +25,7 @@ def test_a_server_that_is_down_delays_mail_and_nothing_else(mail_service: MailSe
     mail_service.credit_hours("v1", "v2")
     mail_service.send()
     assert mail_service.states() == {"v1": "waiting", "v2": "waiting"}
-    assert mail_service.store.inbox.count_unread("v1") == 1
+    assert mail_service.store.inbox.count_unread(Identity("v1", "1")) == 1
     mail_service.smtp.open()
     mail_service.send()
     assert mail_service.smtp.received == []

@@ -27,6 +27,7 @@ from services.notifications.channels.senders.sms import SmsSender
 from services.notifications.settings import Group, Sms
 from services.notifications.store import Store
 from shared.contracts import activities_sign_ups, hours, registers, volunteers
+from shared.security.auth import Identity
 from tests.conftest import SettableClock
 from tests.contexts import make_context
 from tests.integration.notifications.conftest import URL, free_port
@@ -118,7 +119,7 @@ def test_reset_code_ignores_preferences_and_is_not_sent_after_expiry(
     send_deliveries(sms_context)
     (text,) = vendor.texts
     assert (text["TemplateId"], text["TemplateParamSet"]) == ("2220", ["012345"])
-    assert store.inbox.count_unread("v1") == 0
+    assert store.inbox.count_unread(Identity("v1", "1")) == 0
     assert "012345" not in str(list(store.database["deliveries_sms"].find()))
 
 

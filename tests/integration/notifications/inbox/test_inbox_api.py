@@ -14,6 +14,7 @@ from flask.testing import FlaskClient
 
 from services.notifications.store import Store
 from shared.contracts import activities_sign_ups, hours
+from shared.security.auth import Identity
 from tests.conftest import SettableClock
 from tests.unit.notifications.events import AT, event
 
@@ -110,7 +111,7 @@ def test_nobody_reads_or_marks_the_messages_of_another(
     page: Any = client.get("/api/v1/messages", headers=other).json
     assert page["items"] == []
     assert client.post("/api/v1/messages/read-all", headers=other).json == {"read": 0}
-    assert store.inbox.count_unread("v1") == 1
+    assert store.inbox.count_unread(Identity("v1", "1")) == 1
 
 
 def test_the_language_is_that_of_the_registration_until_another_is_chosen(

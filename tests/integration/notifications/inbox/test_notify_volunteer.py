@@ -24,6 +24,7 @@ from shared.contracts.envelope import Event
 from shared.ids import id_from
 from shared.messaging.batch import process_events
 from shared.messaging.outcomes import Done, Outcome, Poison
+from shared.security.auth import Identity
 from tests.contexts import make_context
 from tests.integration.notifications.conftest import URL
 from tests.unit.notifications.events import AT, KINDS, event
@@ -86,9 +87,9 @@ def test_duplicate_shuffled_and_invalid_events_give_the_same_state(
 
 def test_redelivery_leaves_a_read_message_read(store: Store, notify: Notify) -> None:
     notify(event(activities_sign_ups.SignUpAccepted))
-    store.inbox.mark_all_read("v1", AT)
+    store.inbox.mark_all_read(Identity("v1", "1"), AT)
     notify(event(activities_sign_ups.SignUpAccepted))
-    assert store.inbox.count_unread("v1") == 0
+    assert store.inbox.count_unread(Identity("v1", "1")) == 0
 
 
 def test_email_is_queued_unless_the_recipient_is_known_to_decline_it(

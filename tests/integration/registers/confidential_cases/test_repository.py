@@ -60,7 +60,7 @@ from shared.contracts.registers import TasksDue
 from shared.ids import id_from
 from shared.observability import logs
 from shared.pages import register_pages
-from shared.security.auth import Grant, Identity, OutOfScope
+from shared.security.auth import Grant, Identity, NotVouched, OutOfScope
 from shared.web import create_app
 from tests.contexts import make_context
 from tests.integration.registers.confidential_cases.consultations import (
@@ -194,7 +194,7 @@ def leave_team(context, user):
     context.store.database[TEAMS].update_many({}, {"$pull": {"members": user.volunteer_id}})
 
 
-def assert_hidden(cases, case_id, by):
+def assert_hidden(cases, case_id, by, refusal=NoSuchCase):
     """Assert that no list shows ``by`` a case, and that every method calls this one missing."""
     assert cases.page(by=by)["items"] == cases.own_page(by=by)["items"] == []
     assert cases.count(by=by) == 0
@@ -212,7 +212,7 @@ def assert_hidden(cases, case_id, by):
         [cases.correct, 1, "text"],
         [cases.request_access, "reason"],
     ):
-        with pytest.raises(NoSuchCase):
+        with pytest.raises(refusal):
             method(case_id, *arguments, by=by)
 
 
@@ -226,8 +226,10 @@ def test_the_default_policy_denies_everything(context, case_id):
 
 
 def test_outsiders_and_untrusted_accounts_see_nothing(context, cases, case_id):
-    for user in (ADMINISTRATOR, NEIGHBOUR, LAWYER, ANONYMOUS, replace(MEMBER, provisional=True)):
+    for user in (ADMINISTRATOR, NEIGHBOUR, LAWYER, ANONYMOUS):
         assert_hidden(cases, case_id, user)
+    for user in (MEMBER, NEIGHBOUR):
+        assert_hidden(cases, case_id, replace(user, provisional=True), NotVouched)
     assert len(cases.own_page(by=MEMBER)["items"]) == 1
     context.store.database.people.update_one({"number": "V1"}, {"$set": {"status": "suspended"}})
     assert_hidden(cases, case_id, MEMBER)

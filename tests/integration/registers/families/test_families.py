@@ -262,10 +262,10 @@ def test_a_village_pairing_opens_no_family(village):
     assert refusal == "action-not-allowed"
 
 
-def test_pairings_and_pauses_follow_a_merged_volunteer(village):
+def test_pauses_follow_a_merged_volunteer_to_a_confirmed_pairing(village):
     duplicate, survivor = village.add_volunteer("甲"), village.add_volunteer("乙")
     family_id = village.add_family()
-    village.pair(family_id, duplicate)
+    pairing_id = village.pair(family_id, duplicate)
     pause = {"volunteer_id": duplicate.volunteer_id, "reason": "收到举报"}
     assert village.refusal("visit-pauses", organisation_id=VILLAGE, **pause) == "action-not-allowed"
     pause = village.post("visit-pauses", village.county, organisation_id=COUNTY, **pause)
@@ -273,6 +273,8 @@ def test_pairings_and_pauses_follow_a_merged_volunteer(village):
     assert not village.can_open(family, duplicate)
     assert not village.can_open(path, village.director)
     village.replicate(survivor, merged_ids=[duplicate.volunteer_id])
+    village.replicate(duplicate, merge_chain=[survivor.volunteer_id])
+    village.post(f"pairings/{pairing_id}/confirm_merged")
     assert not village.can_open(family, survivor)
     village.post(f"{path}/lift", village.county, reason="查无此事")
     assert village.can_open(family, survivor)

@@ -167,7 +167,8 @@ def test_a_reset_account_opens_nothing_and_the_desk_is_notified_once(office):
     office.invite_lawyer(office.head, case)
     reset = {"id": id_from("reset"), "data": {"volunteer_id": office.lawyer.volunteer_id}}
     report_account_changes([reset, reset], context=office.context)
-    assert office.access(replace(office.lawyer, provisional=True), case) is None
+    refusal = office.call(replace(office.lawyer, provisional=True), case)
+    assert refusal.json["type"] == "/problems/not-vouched"
     assert office.access(office.administrator, case) is None
     assert [notice["number"] for notice in office.messages(office.head)] == [office.lawyer.number]
     assert office.messages(office.deputy) == []

@@ -26,6 +26,7 @@ from services.registers.store import Store
 from shared.cases import Access
 from shared.cases.refusals import ActionNotAllowed, NoSuchCase
 from shared.cases.retention import ChildTooYoung
+from shared.security.auth import PasswordSignInNeeded
 from tests.integration.registers.desks import CITY, COUNTY, KEYS, TOWN, VILLAGE
 from tests.integration.registers.rights_desk.city import MARKER, City, credentials
 
@@ -73,7 +74,7 @@ def test_session_without_a_password_can_report_a_danger_but_read_no_incident(cit
     key = city.incidents.create(DANGER, by=reporter)["_id"]
     assert city.notified() == [*COUNTY_DESK, "town"]
     assert city.incidents.get(key, by=city.town).has_content
-    with pytest.raises(NoSuchCase):
+    with pytest.raises(PasswordSignInNeeded):
         city.incidents.get(key, by=replace(city.town, limited=True))
 
 

@@ -5,6 +5,7 @@ and "volunteer" and "stranger" have none.
 """
 
 from services.volunteers.people.operations import has_powers, list_powers
+from tests.integration.volunteers.browsing import browser_as
 from tests.integration.volunteers.people.test_guardians import link, register_child
 from tests.integration.volunteers.teams.test_teams import create_team
 
@@ -23,3 +24,45 @@ def test_roles_teams_and_guardian_links_are_powers_while_in_force(service):
     assert service.store.powers.filter_holders(ids.values()) == {ids["organiser"], ids["volunteer"]}
     service.call("PATCH", f"/teams/{team}", "coordinator", json={"status": "dissolved"})
     assert kinds_of(service, "volunteer") == ["guardian"]
+
+
+def list_tasks(service, kind):
+    tasks = service.call("GET", "/today/volunteers", "coordinator").json["items"]
+    return [task["subject_id"] for task in tasks if task["kind"] == kind]
+
+
+def test_removing_a_role_leads_to_what_the_person_still_holds(service):
+    organiser = service.person("organiser")["_id"]
+    team = create_team(service, leader_ids=[organiser]).json["team_id"]
+    page = browser_as(service, "coordinator", "en").get("/office/grants")
+    [form] = [
+        form
+        for form in page.forms.values()
+        if form.action == "/office/grants/withdraw" and form["volunteer_id"].value == organiser
+    ]
+    page = form.submit().follow()
+    assert "Team leader" in page.text
+    assert f'href="/office/teams/{team}"' in page.text
+    [power] = service.call("GET", f"/grants/{organiser}/powers", "coordinator").json["items"]
+    assert (power["kind"], power["organisation"]) == ("team_leader", "东一镇")
+
+
+def test_team_that_loses_its_last_leader_is_a_task_until_it_has_one(service):
+    leaders = [service.person("volunteer")["_id"]]
+    create_team(service, name="从无队长")
+    team = create_team(service, leader_ids=leaders).json["team_id"]
+    for leader_ids, expected in (([], [team]), (leaders, [])):
+        service.call("PATCH", f"/teams/{team}", "coordinator", json={"leader_ids": leader_ids})
+        assert list_tasks(service, "team_leader") == expected
+
+
+def test_guardian_link_stays_with_a_merged_profile_until_it_is_made_again(service):
+    child = register_child(service)
+    mother, kept = (service.register().json["volunteer_id"] for _ in range(2))
+    link(service, child, mother)
+    body = {"into": kept, "documents_checked": True, "reason": "同一人"}
+    assert service.call("POST", f"/volunteers/{mother}/merge", "root", json=body).status_code == 200
+    assert service.store.powers.filter_holders([mother, kept]) == {mother}
+    assert list_tasks(service, "merged_guardian") == [child]
+    link(service, child, kept)
+    assert list_tasks(service, "merged_guardian") == []

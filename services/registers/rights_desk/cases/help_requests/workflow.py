@@ -129,7 +129,7 @@ def _check_report_time(change: CaseChange) -> None:
 
 def _require_head_of_desk(record: Record, user: Identity, context: Context) -> None:
     desk = context.store.desks.tree().handling(record)
-    if desk is None or desk.eligible_ids(record)[0] != user.volunteer_id:
+    if desk is None or not user.holds(desk.eligible_ids(record)[0]):
         raise errors.OnlyTheHead
 
 

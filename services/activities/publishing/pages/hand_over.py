@@ -1,0 +1,51 @@
+"""The page that hands a person's activities to a new person in charge."""
+
+from flask import Response, request
+
+from services.activities.context import Context
+from services.activities.publishing.operations.hand_over import hand_over_activities, list_in_charge
+from shared.pages import Form, Pages, done, show, t
+from shared.people.directory import Directory
+from shared.web import allow, current
+from shared.web.schemas import Input, Text
+
+
+class Successor(Input):
+    """The form that names the new person in charge."""
+
+    person_in_charge_id = Text(required=True, max=60)
+
+
+def pages(context: Context) -> Pages:
+    routes = Pages("hand_over", __name__, url_prefix="/organise/in-charge")
+
+    @routes.route("/<string:volunteer_id>", methods=["GET", "POST"])
+    @allow("organiser")
+    def hand_over(volunteer_id: str) -> Response:
+        """List the activities and hand them over, by default to the kept profile of a merge."""
+        caller, people = current(), context.store.people
+        activities = list_in_charge(volunteer_id, caller, context=context)
+        person = people.get(volunteer_id) if activities else None
+        kept = people.get(person.get("merged_into") or "") if person else None
+        form = Form({"person_in_charge_id": kept["number"] if kept else ""})
+
+        def submit() -> None:
+            text = form.load(Successor())["person_in_charge_id"]
+            directory = Directory(people.rows, caller.paths("organiser"), context.today)
+            successor = directory.require(text, "person_in_charge_id")
+            hand_over_activities(volunteer_id, successor["_id"], caller, context=context)
+
+        if form.sent and form.attempt(submit):
+            return done(request.path, "活动已移交。", "The activities have been handed over.")
+        return show(
+            "publishing/hand_over.html",
+            title=t("移交活动", "Hand over activities"),
+            status=form.status,
+            back=("/organise?all=1", t("活动", "Activities")),
+            form=form,
+            person=person,
+            is_merged=kept is not None,
+            activities=activities,
+        )
+
+    return routes

@@ -1,0 +1,128 @@
+"""List a person's powers for a coordinator, and the tasks of granting powers again."""
+
+from collections.abc import Iterator
+from typing import TypedDict
+
+from services.volunteers.context import Context
+from services.volunteers.organisations.views import get_by_ids
+from services.volunteers.people.domain.attributes import is_minor
+from services.volunteers.records.domain.types import Volunteer
+from services.volunteers.store import Store
+from shared.office.tasks import Action, Task, TaskKind
+from shared.pages import Bilingual, t
+from shared.security.auth import Identity
+
+TEAM_LEADER = TaskKind(
+    "team_leader",
+    Bilingual("需要新队长的服务队", "Teams that need a leader"),
+    "/office/teams",
+    "people",
+)
+GUARDIAN = TaskKind(
+    "merged_guardian",
+    Bilingual("资料合并后待关联的监护人", "Guardians to link again after a merge"),
+    "/office/people",
+    "person-check",
+)
+
+
+class PowerView(TypedDict):
+    kind: str
+    label: str
+    organisation_id: str | None
+    organisation: str | None
+    page: str | None
+
+
+def list_power_views(
+    person: Volunteer, language: str, actor: Identity, store: Store
+) -> list[PowerView]:
+    """Return a person's powers. None outside the actor's scope has a page.
+
+    Of a person who belongs elsewhere, only the powers within the scope are listed.
+    """
+    held = store.powers.by_holder([person["_id"]]).get(person["_id"], [])
+    places = get_by_ids(store, [row["organisation_id"] or "" for row in held])
+    in_scope = {key for key, row in places.items() if actor.reaches("coordinator", row["path"])}
+    is_managed = actor.reaches("coordinator", person["organisation_path"])
+    views = []
+    for power in held:
+        key = power["organisation_id"]
+        if is_managed or key in in_scope:
+            place = places.get(key or "")
+            views.append(
+                PowerView(
+                    kind=power["kind"],
+                    label=power["en"] if language == "en" else power["zh"],
+                    organisation_id=key,
+                    organisation=place["name"] if place else None,
+                    page=(power["page"] or None) if key is None or key in in_scope else None,
+                )
+            )
+    return views
+
+
+def list_regrant_tasks(by: Identity, *, context: Context) -> list[Task]:
+    """List the teams and children that a coordinator is asked to give a leader or guardian."""
+    merged_ids = context.store.merges.merged_ids()
+    return [
+        *TEAM_LEADER.shorten(_team_tasks(merged_ids, by, context)),
+        *GUARDIAN.shorten(_guardian_tasks(merged_ids, by, context)),
+    ]
+
+
+def _team_tasks(merged_ids: list[str], by: Identity, context: Context) -> Iterator[Task]:
+    store = context.store
+    for team in store.teams.list_needing_leader(by.paths("coordinator"), merged_ids):
+        merged = [store.people.get(key) for key in team["leader_ids"] if key in merged_ids]
+        gone = [row for row in merged if row.get("merged_into") not in team["leader_ids"]]
+        if gone or not team["leader_ids"]:
+            yield TEAM_LEADER.task(
+                team["_id"],
+                t(f"“{team['name']}”需要指定队长", f"Appoint a leader of {team['name']}"),
+                *(_describe_merge(row, _get_kept(row, store)) for row in gone),
+                href=f"{TEAM_LEADER.href}/{team['_id']}",
+            )
+
+
+def _guardian_tasks(merged_ids: list[str], by: Identity, context: Context) -> Iterator[Task]:
+    store = context.store
+    for linked_child in store.people.find_links_of(merged_ids) if merged_ids else ():
+        child = _get_kept(linked_child, store)
+        linked_ids = {link["guardian_id"] for link in child.get("guardian_links", ())}
+        is_child_merged = child is not linked_child
+        if (is_child_merged and linked_ids) or not is_minor(child, context.today):
+            continue
+        for link in linked_child["guardian_links"]:
+            linked = store.people.get(link["guardian_id"])
+            guardian = _get_kept(linked, store)
+            can_link = all(
+                row["status"] == "active" and by.reaches("coordinator", row["organisation_path"])
+                for row in (child, guardian)
+            )
+            if can_link and guardian["_id"] not in linked_ids:
+                merge = (linked_child, child) if is_child_merged else (linked, guardian)
+                yield _guardian_task(child, guardian, _describe_merge(*merge))
+
+
+def _guardian_task(child: Volunteer, guardian: Volunteer, detail: str) -> Task:
+    href, names = f"/office/people/{child['_id']}/guardians", (guardian["name"], child["name"])
+    question = t("已核实{}是{}的监护人？", "Have you checked that {} is {}'s guardian?")
+    values = {"guardian_id": guardian["_id"]}
+    return GUARDIAN.task(
+        child["_id"],
+        t(f"重新关联{child['name']}的监护人", f"Link {child['name']}'s guardian again"),
+        detail,
+        href=href,
+        actions=[Action(t("关联", "Link"), href, values, question.format(*names))],
+    )
+
+
+def _get_kept(person: Volunteer, store: Store) -> Volunteer:
+    kept_id = person.get("merged_into")
+    return store.people.get(kept_id) if kept_id else person
+
+
+def _describe_merge(duplicate: Volunteer, kept: Volunteer) -> str:
+    old, new = duplicate["number"], kept["number"]
+    return t(f"志愿者{old}已并入{new}", f"Volunteer {old} was merged into {new}")

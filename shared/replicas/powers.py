@@ -1,0 +1,43 @@
+"""Publish who holds a service's declared powers, for the volunteers service to replicate.
+
+published_powers  _id = volunteer_id, powers, revision, outbox
+
+Access never depends on this list. It tells the guards of an account whom to protect, and
+coordinators what a person holds. It lags by up to ``PUBLISH_SECONDS``.
+"""
+
+from collections.abc import Iterable
+from contextlib import suppress
+from datetime import date, datetime
+
+from pymongo.errors import DuplicateKeyError
+
+from shared.contracts.activities_powers import PowersChanged
+from shared.storage.indexes import Indexes
+from shared.storage.mongo import Db
+from shared.storage.outbox import FIELD, outbox_entry, outbox_index
+from shared.storage.powers import Power, find_held
+
+COLLECTION = "published_powers"
+INDEXES: Indexes = {COLLECTION: [outbox_index()]}
+PUBLISH_SECONDS = 10
+
+
+def publish_powers(
+    database: Db, powers: Iterable[Power], contract: type[PowersChanged], today: date, at: datetime
+) -> None:
+    """Publish an event for everyone whose powers differ from the last one. Safe to rerun."""
+    rows = database[COLLECTION]
+    published = {row["_id"]: row for row in rows.find({}, ["powers", "revision"])}
+    held = find_held(database, powers, today=today)
+    for key in sorted(held.keys() | published.keys()):
+        before, current = published.get(key, {"powers": [], "revision": 0}), held.get(key, [])
+        if current != before["powers"]:
+            state = {"powers": current, "revision": before["revision"] + 1}
+            event = outbox_entry(contract, key, {"volunteer_id": key, **state}, at=at)
+            with suppress(DuplicateKeyError):  # another worker was first
+                rows.update_one(
+                    {"_id": key, "revision": before["revision"]},
+                    {"$set": state, "$push": {FIELD: event}},
+                    upsert=True,
+                )

@@ -1,0 +1,97 @@
+"""Seats, invitations and pairings are powers: published by kind, and not passed on by a merge.
+
+``federation`` joins the real volunteers service to the registers service.
+"""
+
+from services.registers.jobs import jobs
+from services.volunteers.consumers import handlers
+from services.volunteers.people.operations import list_powers
+from shared.messaging.batch import process_events
+from shared.storage.outbox import unpack_events
+from tests.integration.registers.federation import federation, reversed_twice, volunteers_service
+from tests.integration.registers.rights_desk.office import office, with_keys
+from tests.integration.registers.rights_desk.test_lasting_access import invite
+from tests.weak_sessions import WEAK_SESSIONS, session_headers
+
+__all__ = ["federation", "office", "volunteers_service", "with_keys"]
+
+
+def replicated_powers(federation, person_id):
+    """Publish, deliver every event so far twice and backwards, and return the person's powers."""
+    next(job for job in jobs(federation.office.context) if job.name == "publish_powers").work()
+    rows = federation.office.database.published_powers.find()
+    events = unpack_events(entry for row in rows for entry in row["outbox"])
+    volunteers, name = federation.volunteers_app, "volunteers.keep_powers"
+    process_events(name, handlers(volunteers.context)[name], reversed_twice([*events]))
+    powers = list_powers(volunteers.store.people.get(person_id), volunteers.store)
+    return [(power["kind"], power["organisation_id"]) for power in powers]
+
+
+def task_kinds(federation, person_id):
+    federation.deliver()
+    tasks = federation.office.ok(federation.user(person_id), "today/registers")["items"]
+    return {task["kind"] for task in tasks if task["kind"].startswith("merged_")}
+
+
+def add_pairing(federation, helper):
+    family = {"name": "李秀兰", "types": ["illness"], "consent": "self"}
+    family = federation.post(
+        federation.head, "families", organisation_id=federation.county, **family
+    )
+    values = {"family_id": family["family_id"], "volunteer_id": helper}
+    pairing = federation.post(federation.head, "pairings", **values)
+    return f"families/{family['family_id']}", f"pairings/{pairing['pairing_id']}"
+
+
+def test_volunteers_service_learns_each_kind_while_it_is_in_force(federation, clock):
+    helper, county = federation.register(), federation.county
+    invite(federation, federation.request(), helper)
+    _, pairing = add_pairing(federation, helper)
+    assert ("desk_seat", county) in replicated_powers(federation, federation.head)
+    assert replicated_powers(federation, helper) == [("adviser", None), ("pairing", county)]
+    federation.post(federation.head, f"{pairing}/end")
+    assert replicated_powers(federation, helper) == [("adviser", None)]
+    clock.advance(days=400)
+    assert replicated_powers(federation, helper) == []
+
+
+def test_weak_session_is_told_how_to_open_a_family(federation, token_keys, clock):
+    helper = federation.register()
+    family, _ = add_pairing(federation, helper)
+    client = federation.office.app.test_client()
+    for problem, session in WEAK_SESSIONS.items():
+        headers = session_headers(helper, token_keys, clock, **session)
+        for path in (family, f"families/{'0' * 24}"):
+            response = client.get(f"/api/v1/{path}", headers=headers)
+            assert response.json.get("type") == f"/problems/{problem}"
+
+
+def test_kept_profile_uses_a_pairing_only_once_confirmed_and_until_the_undo(federation):
+    helper, kept = federation.register(), federation.register()
+    family, pairing = add_pairing(federation, helper)
+    federation.merge(helper, kept)
+    assert task_kinds(federation, federation.head) == {"merged_pairing"}
+    assert not federation.reads(kept, family)
+    federation.post(federation.head, f"{pairing}/confirm_merged")
+    assert federation.reads(kept, family)
+    assert task_kinds(federation, federation.head) == set()
+    assert replicated_powers(federation, kept) == [("pairing", federation.county)]
+    federation.undo_merge(helper)
+    federation.deliver()
+    assert (federation.reads(helper, family), federation.reads(kept, family)) == (True, False)
+    assert replicated_powers(federation, kept) == []
+
+
+def test_desk_is_asked_to_invite_the_kept_profile_of_a_merged_adviser(federation):
+    lawyer, kept, case = federation.register(), federation.register(), federation.request()
+    outsider = federation.add_coordinator()
+    invite(federation, case, lawyer)
+    federation.merge(lawyer, kept)
+    assert task_kinds(federation, federation.head) == {"merged_adviser"}
+    assert task_kinds(federation, outsider) == set()
+    assert not federation.reads(kept, case)
+    invite(federation, case, kept)
+    assert task_kinds(federation, federation.head) == set()
+    federation.undo_merge(lawyer)
+    federation.deliver()
+    assert federation.reads(lawyer, case)
