@@ -108,7 +108,7 @@ def _take_over(
     changes |= evidence.remove_steps(record, ["phone"])
     if by is None:
         changes |= evidence.add_step({**record, **changes}, "claim", editors["sms"], at)
-    elif _is_like_sign_in_code(record, by, store, session):
+    elif _is_like_sign_in_code(record, changes["phone"], by, store, session):
         changes["provisional_by"] = by
     else:
         changes |= evidence.remove_steps(record, ["phone", "identity"])
@@ -120,17 +120,23 @@ def _take_over(
     [linked] = store.former_identities.with_former_accounts([{**record, **changes}])
     if "former_account_ids" in linked:
         changes["former_account_ids"] = linked["former_account_ids"]
-    events = [credential_changed_event(record, "password", at)]
+    is_new_phone = record["phone"] not in (None, changes["phone"])
+    credentials = ["password", "phone"] if is_new_phone else ["password"]
+    events = [credential_changed_event(record, name, at) for name in credentials]
     store.people.change(record, changes, told="details", at=at, session=session, events=events)
     store.sessions.start_generation(record["_id"], at, session)
     return cast(VolunteerChanges, before)
 
 
-def _is_like_sign_in_code(record: Volunteer, by: str, store: Store, session: ClientSession) -> bool:
-    """Return whether the record has powers, was in use, or has an ID number that ``by`` chose."""
-    is_own_evidence = evidence.get_editor(record, "identity") == by
+def _is_like_sign_in_code(
+    record: Volunteer, new_phone: str | None, by: str, store: Store, session: ClientSession
+) -> bool:
+    """Return whether the record has powers or was in use, or ``by`` may be the claimant herself."""
     return (
-        is_own_evidence or domain.may_have_been_used(record) or has_powers(record, store, session)
+        evidence.get_editor(record, "identity") == by
+        or new_phone == store.people.get(by, session)["phone"]
+        or domain.may_have_been_used(record)
+        or has_powers(record, store, session)
     )
 
 

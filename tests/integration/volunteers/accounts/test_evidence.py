@@ -314,18 +314,23 @@ def test_claim_that_one_coordinator_accepts_opens_no_later_power_and_no_spending
     assert not last_state(service, key)["handed_over"]
 
 
-@pytest.mark.parametrize("cause", ["power", "own ID number"])
+@pytest.mark.parametrize("cause", ["power", "own ID number", "own phone"])
 def test_claim_is_provisional_like_a_sign_in_code(service, cause):
     key, body = enter_with_document(service, phone=HER_PHONE)
+    phone = service.person("coordinator")["phone"] if cause == "own phone" else SPARE
     if cause == "power":
         give_pairing(service, key)
-    else:
+    elif cause == "own ID number":
         body["identity"] = {"kind": "resident_card", "number": card(sequence=492)}
         edit = {"identity": body["identity"]}
         service.call("PATCH", f"/volunteers/{key}", "coordinator", json=edit)
-    claim = file_claim(service, body, phone=SPARE)
+    claim = file_claim(service, body, phone=phone)
     assert service.call("POST", f"{claim}/accept", "coordinator", json={}).status_code == 200
-    assert identity_of(service, service.sign_in(SPARE)).provisional
+    assert identity_of(
+        service, service.sign_in(service.store.people.get(key)["number"])
+    ).provisional
+    changed = [row["data"]["what"] for row in service.events(_id=key) if "what" in row["data"]]
+    assert changed == ["password", "phone"], "the number on file is notified"
 
 
 def test_no_code_claims_a_record_with_powers_or_a_phone_that_staff_changed(service):
