@@ -22,6 +22,7 @@ from pymongo.client_session import ClientSession
 from services.hours.replicas.domain import NoSuchOrganisation, NotActive
 from shared.replicas import volunteers
 from shared.replicas.volunteers import Replica, subtree_conditions
+from shared.security.auth import ConfirmationNeeded, Identity
 from shared.sole_decisions.staff import STAFF_FIELDS
 from shared.storage.mongo import Db, Document
 
@@ -37,6 +38,7 @@ _PERSON = (
     "team_ids",
     "status",
     "identified",
+    "handed_over",
     "closed",
     "died_on",
     "former_account_ids",
@@ -117,6 +119,18 @@ class Replicas(volunteers.Replicas):
         person = self._people.find_one({"_id": volunteer_id}, {"status": 1}, session=session)
         if person and person["status"] != "active":
             raise NotActive
+
+    def require_spender(self, by: Identity, session: ClientSession) -> None:
+        """Raise NotActive, or ConfirmationNeeded if one coordinator handed the account over.
+
+        A claim shows first in the token. A merge arrives in the same event as its time credits.
+        """
+        fields = ["status", "handed_over"]
+        person = self._people.find_one({"_id": by.volunteer_id}, fields, session=session) or {}
+        if person.get("status", "active") != "active":
+            raise NotActive
+        if by.proof == "staff" or person.get("handed_over"):
+            raise ConfirmationNeeded
 
     def profile_ids(self, volunteer_id: str) -> list[str]:
         """Return the volunteer's id and those of the duplicates that are merged into it now."""

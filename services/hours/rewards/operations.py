@@ -117,7 +117,8 @@ def reserve_offer(
     Stock, wallet and reservation change in one transaction, which prevents overselling and
     overdrafts. ``minutes`` is the price the volunteer saw.
 
-    Raises NotYet (the caller's data has not been replicated), NotActive, NoSuchOffer,
+    Raises NotYet (the caller's data has not been replicated), NotActive, ConfirmationNeeded,
+    NoSuchOffer,
     OfferNotForVolunteer (another organisation's reward), NotOnOffer, PriceChanged,
     NotEnoughService, SoldOut, InsufficientBalance, WalletFrozen.
     """
@@ -129,7 +130,7 @@ def reserve_offer(
     def write(session: ClientSession) -> Document:
         if existing := context.store.reservations.find(key, session):
             return existing
-        context.store.copies.must_be_active(by.volunteer_id, session)
+        context.store.copies.require_spender(by, session)
         offer, at = context.store.offers.get(offer_id, session), context.clock()
         _must_be_eligible(offer, person, context.store)
         must_be_open(offer, at)

@@ -44,7 +44,7 @@ from shared.contracts.envelope import Event
 from shared.contracts.hours_people import MinutesReceived
 from shared.ids import command_id, new_id
 from shared.refusal import NotYet
-from shared.security.auth import ConfirmationNeeded, Identity
+from shared.security.auth import Identity
 from shared.storage.mongo import Document
 
 MAX_BATCH_SIZE = 5_000
@@ -293,8 +293,6 @@ def move_minutes(
     publish. Raises NotActive, InsufficientBalance, WalletFrozen, TeamMayOnlyDonate, and
     ConfirmationNeeded if one member of staff handed the account over.
     """
-    if by.proof == "staff":
-        raise ConfirmationNeeded
     at = context.clock()
     key = f"{kind}:{command_id()}"
     journal = build_time_credit_journal(key, kind, lines, at=at, by=by.volunteer_id, reason=reason)
@@ -303,7 +301,7 @@ def move_minutes(
     def write(session: ClientSession) -> TimeCreditJournal:
         if existing := context.store.time_credit_journals.find(key, session):
             return existing
-        context.store.copies.must_be_active(by.volunteer_id, session)
+        context.store.copies.require_spender(by, session)
         check(session)
         post_time_credits([journal], store=context.store, session=session, at=at, events=events)
         return journal
