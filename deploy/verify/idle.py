@@ -7,7 +7,7 @@ from kombu.exceptions import OperationalError
 from pymongo.errors import PyMongoError
 
 from deploy.verify import bus
-from deploy.verify.messages import NOTIFIED_TYPES, PUBLISHERS
+from deploy.verify.messages import count_required_messages
 from deploy.verify.readers import EARNS_HOURS, Databases, Db, Document
 from deploy.verify.verifier import Evidence, Verdict, verify
 from services.notifications.channels.domain.channels import KINDS_WITHOUT_EVENT
@@ -39,7 +39,7 @@ def are_replicas_current(databases: Databases) -> bool:
 def _counts_match(databases: Databases, amqp_uri: str) -> bool:
     if bus.check_outboxes(databases) or bus.check_queues(amqp_uri):
         return False
-    events = sum(_count_published(databases.of(service), NOTIFIED_TYPES) for service in PUBLISHERS)
+    events = count_required_messages(databases)
     of_events = {"kind": {"$nin": KINDS_WITHOUT_EVENT}}
     if databases.notifications["messages"].count_documents(of_events) < events:
         return False

@@ -33,7 +33,6 @@ from shared.replicas.merges import Merge
 from shared.storage import outbox
 
 NOTIFIED_TYPES = tuple(kind.type for kind in SUBSCRIPTIONS["notifications.tell_volunteer"])
-PUBLISHERS = tuple(dict.fromkeys(name.split(".")[0] for name in NOTIFIED_TYPES))
 _LEDGER = ("hours.hours_credited", "hours.hours_corrected")
 _UNCOUNTED_KINDS = [*KINDS_WITHOUT_EVENT, *(name.split(".", 1)[1] for name in TRANSIENT_TYPES)]
 """The messages that have no event, or outlive it."""
@@ -48,17 +47,11 @@ def check_inboxes(databases: Databases, since: datetime | None = None) -> Iterat
     Events before ``since`` or whose messages have expired are skipped. So are people who
     deleted their account or were ever recorded as deceased.
     """
-    checkpoint = databases.scope.checkpoint
+    checkpoint, closed = databases.scope.checkpoint, _list_closed_accounts(databases)
     starts = (since, Inbox(databases.notifications).expired_before())
     since = max(filter(None, starts), default=None)
     expected = 0
-    first_time = format_instant(since) if since else ""
-    events_in_scope = published_events(databases, NOTIFIED_TYPES)
-    published = (event for event in events_in_scope if event["time"] >= first_time)
-    closed = set(databases.volunteers["people"].distinct("_id", {"closed": {"$exists": True}}))
-    notified = (event for event in published if not _recipients(event) <= closed)
-    # A merge has one message of its own, not one for each credit that it moves.
-    for events in _in_batches(event for event in notified if "merged_ids" not in event["data"]):
+    for events in _in_batches(_notified_events(databases, since, closed)):
         expected += sum(event["type"] not in TRANSIENT_TYPES for event in events)
         certain = [event for event in events if _recipients(event).isdisjoint(closed)]
         yield from _find_message_faults(certain, databases.notifications)
@@ -72,6 +65,28 @@ def check_inboxes(databases: Databases, since: datetime | None = None) -> Iterat
     )
     if stored > expected:
         yield f"there are {stored} messages for {expected} events"
+
+
+def count_required_messages(databases: Databases) -> int:
+    """Count the events whose message must be in an inbox now."""
+    closed = _list_closed_accounts(databases)
+    events = _notified_events(databases, Inbox(databases.notifications).expired_before(), closed)
+    return sum(_recipients(event).isdisjoint(closed) for event in events)
+
+
+def _list_closed_accounts(databases: Databases) -> set[str]:
+    return set(databases.volunteers["people"].distinct("_id", {"closed": {"$exists": True}}))
+
+
+def _notified_events(
+    databases: Databases, since: datetime | None, closed: set[str]
+) -> Iterator[Event]:
+    first_time = format_instant(since) if since else ""
+    for event in published_events(databases, NOTIFIED_TYPES):
+        # A merge has one message of its own, not one for each credit that it moves.
+        has_message = "merged_ids" not in event["data"] and not _recipients(event) <= closed
+        if has_message and event["time"] >= first_time:
+            yield event
 
 
 def _from_checkpoint(at: datetime) -> Document:
