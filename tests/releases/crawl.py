@@ -1,20 +1,19 @@
 """Request every readable route and page, with ids from the data and a user who may see it."""
 
-import json
 import re
 from collections.abc import Callable, Iterable, Iterator
 from functools import partial
 from typing import Any
 from urllib.parse import urlencode
 
-import requests
-
+from tests.browser.routes import list_page_routes
 from tests.moving import IMPORTS
-from tests.releases.installation import ROLES, Installation
+from tests.releases.in_process import InProcess
+from tests.releases.installation import ROLES, Reply
 from tests.response_checks import ResponseChecker
 
 Plain = dict[str, Any]
-Fault = Callable[[requests.Response], str | None]
+Fault = Callable[[Reply], str | None]
 _PART = re.compile(r"<(?:[^<>]*:)?(\w+)>|{(\w+)}")
 _TRIED = 3
 
@@ -130,7 +129,7 @@ _SECRET = {
 class Crawler:
     """Crawls one service, and yields a line for each fault."""
 
-    def __init__(self, old: Installation, service: str) -> None:
+    def __init__(self, old: InProcess, service: str) -> None:
         self._old = old
         self._service = service
 
@@ -144,10 +143,7 @@ class Crawler:
                 yield from self._looked_at(path, query, partial(_fault, answers, operation))
 
     def pages(self) -> Iterator[str]:
-        output = self._old.stack.run_module(
-            self._service, "tests.browser.routes", SERVICE=self._service
-        )
-        for route in json.loads(output):
+        for route in list_page_routes(self._old.apps[self._service], self._service):
             yield from self._looked_at(route["rule"], "", lambda _: None)
 
     def _looked_at(self, path: str, query: str, fault: Fault) -> Iterator[str]:
@@ -221,9 +217,8 @@ class Crawler:
         return f"?{urlencode(values)}" if values else ""
 
 
-def _fault(answers: ResponseChecker, operation: Plain, answer: requests.Response) -> str | None:
-    kind = answer.headers.get("Content-Type", "")
-    return answers.fault(operation, answer.status_code, kind, answer.content)
+def _fault(answers: ResponseChecker, operation: Plain, answer: Reply) -> str | None:
+    return answers.fault(operation, answer.status_code, answer.content_type, answer.content)
 
 
 def _value(record: Plain, part: re.Match[str]) -> str:

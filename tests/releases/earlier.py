@@ -18,3 +18,8 @@ def released_interfaces(release: Path) -> dict[str, Any]:
         gzip.decompress((release / "promises.json.gz").read_bytes())
     )
     return interfaces
+
+
+def released_set(release: Path) -> dict[str, Any]:
+    about: dict[str, Any] = json.loads((release / "set.json").read_text())
+    return about

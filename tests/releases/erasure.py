@@ -1,13 +1,9 @@
-"""Download and erase a volunteer on a running system, then search everywhere for them."""
+"""Download and erase a volunteer in an installation, then search everywhere for them."""
 
 import json
 from datetime import UTC, datetime
 from importlib import import_module
 
-import requests
-
-from deploy.county.waiting import wait_for
-from deploy.verify.idle import verify_when_idle
 from deploy.verify.verifier import Evidence
 from shared.contracts.catalogue import SERVICES, SUBSCRIPTIONS
 from shared.contracts.envelope import decode_body
@@ -15,14 +11,13 @@ from shared.health.bus_store import set_aside
 from shared.messaging import dead_letters
 from shared.messaging.connection import connection_to
 from shared.storage import outbox
-from tests.faults.injection import kill
 
 DEAD_HANDLER = "hours.keep_volunteer"
 ANSWER = "对花粉过敏"
 
 
-def check_download_and_erasure(old):
-    databases, amqp_uri = old.databases, old.stack.run.amqp_uri
+def check_download_and_erasure(old, while_erasing=lambda _volunteer_id: None):
+    databases, amqp_uri = old.databases, old.amqp_uri
     person, token = sign_in_with_certificate(old)
     phone, volunteer_id = person["phone"].removeprefix("+86"), person["_id"]
     past_events = events_about(old, volunteer_id)
@@ -38,9 +33,9 @@ def check_download_and_erasure(old):
         {"volunteer_id": volunteer_id}, {"$set": {"answers": answers}}
     )
 
-    call(old, "POST", "volunteers/me/data", token)
-    wait_for(lambda: call(old, "GET", "volunteers/me/data", token)["sections"], "the download")
-    sections = call(old, "GET", "volunteers/me/data", token)["sections"]
+    old.call("POST", "volunteers/me/data", token)
+    old.wait_for(lambda: old.call("GET", "volunteers/me/data", token)["sections"], "the download")
+    sections = old.call("GET", "volunteers/me/data", token)["sections"]
     assert {section["name"].partition(".")[0] for section in sections} == set(SERVICES)
     content = json.dumps(sections, ensure_ascii=False)
     phones = databases.volunteers["people"].distinct("phone")
@@ -54,9 +49,9 @@ def check_download_and_erasure(old):
     assert_consistent(old, evidence)
     before = figures(old)
     path, staff = f"volunteers/{volunteer_id}/erasure", old.token("administrator")
-    call(old, "POST", path, staff, number=person["number"], received="in_person")
-    kill_while_erasing(old, volunteer_id)
-    wait_for(lambda: call(old, "GET", path, staff)["completed_at"], "the erasure")
+    old.call("POST", path, staff, number=person["number"], received="in_person")
+    while_erasing(volunteer_id)
+    old.wait_for(lambda: old.call("GET", path, staff)["completed_at"], "the erasure")
     for handler, events in past_events.items():  # as they were before the erasure
         dead_letters.send(connection_to(amqp_uri), handler, events)
     assert_consistent(old, evidence)
@@ -71,17 +66,8 @@ def check_download_and_erasure(old):
         assert not undeclared, (service, undeclared)
 
 
-def kill_while_erasing(old, volunteer_id):
-    """Kill two workers as soon as one has begun to erase. The supervisor restarts them."""
-    answered = {"volunteer_id": volunteer_id, "answers": {"$exists": True}}
-    wait_for(lambda: not old.databases.activities["sign_ups"].find_one(answered), "the first step")
-    for service in ("activities", "volunteers"):
-        kill(f"{service}.worker").strike(old.stack)
-
-
 def assert_consistent(old, evidence):
-    verdict, _ = verify_when_idle(old.databases, old.stack.run.amqp_uri, evidence, patience=20)
-    assert not verdict.findings, verdict.findings
+    assert not (findings := old.list_findings(evidence)), findings
 
 
 def merge_a_record_into(old, person):
@@ -96,16 +82,8 @@ def merge_a_record_into(old, person):
         {"_id": {"$in": served, "$nin": excluded}, "grants": []}
     )
     body = {"into": person["_id"], "reason": "重复注册", "documents_checked": True}
-    call(old, "POST", f"volunteers/{duplicate['_id']}/merge", old.token("administrator"), **body)
+    old.call("POST", f"volunteers/{duplicate['_id']}/merge", old.token("administrator"), **body)
     return duplicate["phone"].removeprefix("+86")
-
-
-def call(old, method, path, token="", **body):
-    headers = {"Authorization": f"Bearer {token}"}
-    url = f"{old.stack.url}/api/v1/{path}"
-    response = requests.request(method, url, json=body or None, headers=headers, timeout=30)
-    assert response.ok, response.text
-    return response.json()
 
 
 def sign_in_with_certificate(old):
@@ -117,7 +95,7 @@ def sign_in_with_certificate(old):
     known = people.find_one({"_id": old.volunteer_id}, {"password_hash": 1, "_id": 0})
     people.update_one({"_id": person["_id"]}, {"$set": known})
     password = next(account.password for account in old.people if account.role == "volunteer")
-    session = call(old, "POST", "sessions", phone=person["phone"], password=password)
+    session = old.call("POST", "sessions", phone=person["phone"], password=password)
     return person, session["access_token"]
 
 
@@ -159,7 +137,7 @@ def search(old, *needles):
             if name == outbox.HISTORY:
                 rows = [decode_body(row["body"]) for row in rows]
             texts[f"{service}.{name}"] = repr(rows)
-    for handler, count in dead_letters.count(connection_to(old.stack.run.amqp_uri)).items():
+    for handler, count in dead_letters.count(connection_to(old.amqp_uri)).items():
         if count:
-            texts[handler] = repr(dead_letters.read(connection_to(old.stack.run.amqp_uri), handler))
+            texts[handler] = repr(dead_letters.read(connection_to(old.amqp_uri), handler))
     return {place for place, text in texts.items() if any(needle in text for needle in needles)}

@@ -1,10 +1,9 @@
 """Data stored by an earlier release opens completely.
 
-``old`` is the current code, started on a backup from each earlier release, which the start
-migrates. ``old.get(path, role)`` makes a request as that role's initial account; the last of
-``ROLES`` is the anonymous visitor. A journal is an hours ledger entry, and a replica is one
-service's copy of another's records. ``Crawler`` requests a service's routes and pages and reports
-the failures.
+``old`` is the current code, in this process, on a migrated backup from each earlier release.
+``old.get(path, role)`` makes a request as that role's initial account; the last of ``ROLES`` is the
+anonymous visitor. A journal is an hours ledger entry, and a replica is one service's copy of
+another's records. ``Crawler`` requests a service's routes and pages and reports the failures.
 """
 
 from collections.abc import Iterator
@@ -13,31 +12,40 @@ from typing import Any
 
 import pytest
 
-from deploy.county.waiting import wait_for
-from deploy.verify.idle import verify_when_idle
+from deploy.verify.idle import is_idle
 from deploy.verify.verifier import Evidence
 from shared.contracts.catalogue import SERVICES
 from tests.releases.crawl import Crawler
-from tests.releases.earlier import EARLIER, released_interfaces
+from tests.releases.credentials import SHIFT_TITLE
+from tests.releases.earlier import EARLIER, released_interfaces, released_set
 from tests.releases.erasure import check_download_and_erasure
-from tests.releases.installation import ROLES, Installation, open_release
+from tests.releases.in_process import InProcess, open_in_process
+from tests.releases.installation import ROLES
 
 pytestmark = pytest.mark.timeout(600)
+# A release has the same position in both lists, so pytest opens it only once.
+NEWEST_FIRST = EARLIER[::-1]
+with_credentials = pytest.mark.parametrize(
+    "old",
+    [release for release in NEWEST_FIRST if "credentials" in released_set(release)],
+    ids=attrgetter("name"),
+    indirect=True,
+)
 
 
-@pytest.fixture(scope="module", params=EARLIER, ids=attrgetter("name"))
-def old(request: Any, tmp_path_factory: pytest.TempPathFactory) -> Iterator[Installation]:
-    with open_release(request.param, tmp_path_factory.mktemp("old")) as certificates:
-        yield certificates
+@pytest.fixture(scope="module", params=NEWEST_FIRST, ids=attrgetter("name"))
+def old(request: Any, tmp_path_factory: pytest.TempPathFactory) -> Iterator[InProcess]:
+    with open_in_process(request.param, tmp_path_factory.mktemp("old")) as installation:
+        yield installation
 
 
-def test_all_hours_survive_the_upgrade(old: Installation) -> None:
-    verdict, _ = verify_when_idle(old.databases, old.stack.run.amqp_uri, Evidence(), patience=20)
-    assert verdict.findings == []
+def test_all_hours_survive_the_upgrade(old: InProcess) -> None:
+    assert old.list_findings(Evidence()) == []
+    assert is_idle(old.databases, old.amqp_uri)
     assert old.databases.hours["journals"].count_documents({}) > 100
 
 
-def test_new_handlers_receive_past_events(old: Installation) -> None:
+def test_new_handlers_receive_past_events(old: InProcess) -> None:
     """Rosters show credits from before their service consumed credit events."""
     rows = old.databases.activities["sign_ups"]
 
@@ -47,19 +55,19 @@ def test_new_handlers_receive_past_events(old: Installation) -> None:
 
     on_rosters = {"kind": "credit", "checked_in_by": {"$ne": "visit"}}
     credited = {*old.databases.hours["journals"].distinct("attendance_id", on_rosters)}
-    wait_for(lambda: credited <= credits_on_rosters(), "the credits to reach the rosters")
+    old.wait_for(lambda: credited <= credits_on_rosters(), "the credits to reach the rosters")
 
 
-def test_existing_volunteers_can_be_reached_by_sms(old: Installation) -> None:
+def test_existing_volunteers_can_be_reached_by_sms(old: InProcess) -> None:
     """Their phone events were published before notifications subscribed to them."""
     phones = old.databases.notifications["phones"]
     everybody = old.databases.volunteers["people"].count_documents({})
-    wait_for(lambda: phones.count_documents({}) == everybody > 10, "everybody's phone")
+    old.wait_for(lambda: phones.count_documents({}) == everybody > 10, "everybody's phone")
 
 
-def test_the_activities_services_copies_of_people_gain_the_sex_field(old: Installation) -> None:
+def test_the_activities_services_copies_of_people_gain_the_sex_field(old: InProcess) -> None:
     people = old.databases.activities["people"]
-    wait_for(lambda: not people.find_one({"sex": {"$exists": False}}), "every volunteer's sex")
+    old.wait_for(lambda: not people.find_one({"sex": {"$exists": False}}), "every volunteer's sex")
 
 
 def test_existing_coordinators_can_open_the_rights_desk_set_up_without_a_key_warning(old):
@@ -72,13 +80,13 @@ def test_existing_coordinators_can_open_the_rights_desk_set_up_without_a_key_war
     assert "CASE_KEYS" not in page.text
 
 
-def test_existing_users_can_sign_in(old: Installation) -> None:
+def test_existing_users_can_sign_in(old: InProcess) -> None:
     for role in ROLES[:-1]:
         me = old.get("/api/v1/volunteers/me", role).json()
         assert me["name"] == next(person.name for person in old.people if person.role == role)
 
 
-def test_existing_certificates_verify(old: Installation) -> None:
+def test_existing_certificates_verify(old: InProcess) -> None:
     certificates = [*old.databases.hours["certificates"].find()]
     assert certificates
     for certificate in certificates:
@@ -90,15 +98,59 @@ def test_existing_certificates_verify(old: Installation) -> None:
         assert answer["certificate"]["minutes"] == certificate["minutes"]
 
 
+@with_credentials
+def test_existing_calendar_links_work_and_replaced_ones_do_not(old: InProcess) -> None:
+    held = released_set(old.release)["credentials"]
+    assert SHIFT_TITLE in old.get(held["calendar_link"]).text
+    assert old.get(held["organiser_calendar_link"]).text.startswith("BEGIN:VCALENDAR")
+    assert old.get(held["replaced_calendar_link"]).status_code == 404
+
+
+@with_credentials
+def test_an_existing_kiosk_accepts_an_existing_code_but_not_a_replaced_one(old: InProcess) -> None:
+    held = released_set(old.release)["credentials"]
+    scan = {"token": held["kiosk_token"], "code": held["replaced_kiosk_code"]}
+    refusal = old.send("POST", "/api/v1/kiosks/scans", body=scan).json()
+    assert refusal["type"] == "/problems/no-shift-at-kiosk"
+    accepted = old.call("POST", "kiosks/scans", **scan | {"code": held["kiosk_code"]})
+    assert (accepted["action"], accepted["is_repeat"]) == ("in", False)
+
+
+@with_credentials
+def test_an_existing_api_key_works(old: InProcess) -> None:
+    key = released_set(old.release)["credentials"]["api_key"]
+    assert old.call("GET", "activities", key)["items"]
+
+
+@with_credentials
+@pytest.mark.parametrize("role", ["coordinator", "volunteer"])
+def test_an_existing_session_goes_on(old: InProcess, role: str) -> None:
+    token = released_set(old.release)["credentials"][f"{role}_refresh_token"]
+    session = old.call("POST", "sessions/refresh", refresh_token=token)
+    me = old.call("GET", "volunteers/me", session["access_token"])
+    assert me["volunteer_id"] == session["volunteer_id"]
+
+
+@with_credentials
+def test_an_open_staff_invitation_can_be_accepted(old: InProcess) -> None:
+    link = released_set(old.release)["credentials"]["staff_invitation_link"]
+    assert old.get(link).status_code == 200
+    colleague = {"name": "孙玉兰", "phone": "13915770001", "password": "xi-nan-2026-yun"}
+    colleague |= {"sex": "female", "birth_date": "1981-09-12", "consent_version": "1"}
+    token = link.partition("token=")[2]
+    account = old.call("POST", "grants/invitations/register", token=token, **colleague)
+    assert [grant["role"] for grant in account["roles"]] == ["organiser"]
+
+
 @pytest.mark.parametrize("service", SERVICES)
-def test_every_route_and_page_works_on_the_old_data(old: Installation, service: str) -> None:
+def test_every_route_and_page_works_on_the_old_data(old: InProcess, service: str) -> None:
     crawler = Crawler(old, service)
     assert [*crawler.routes(), *crawler.pages()] == []
 
 
-def test_registers_records_survive_the_upgrade(old, request):
+def test_registers_records_survive_the_upgrade(old):
     """The first release had no registers service; every later one has a record of each kind."""
-    has_registers = "registers" in released_interfaces(request.node.callspec.params["old"])["http"]
+    has_registers = "registers" in released_interfaces(old.release)["http"]
     for kind in ("tasks", "projects", "places", "calls", "applications", "expenses", "reported"):
         records = old.get(f"/api/v1/{kind}", "coordinator").json()["items"]
         assert len(records) == old.databases.registers[kind].count_documents({}), kind

@@ -1,0 +1,186 @@
+"""Run the services in this process on an earlier release's data.
+
+MongoDB, RabbitMQ and ``kindhours migrate`` are real. The workers' relays, handlers and jobs run in
+turn whenever a test waits, so nothing runs in the background.
+"""
+
+import json
+import os
+from collections.abc import Callable, Iterator, Mapping
+from contextlib import ExitStack, contextmanager
+from importlib import import_module
+from pathlib import Path
+from typing import Any
+from unittest.mock import patch
+
+from flask import Flask
+from kombu import Connection
+from pymongo import MongoClient
+
+from deploy.first_people import create_initial_accounts
+from deploy.local import keys
+from deploy.local.banner import SignIn
+from deploy.local.embedded import temporary_mongo, temporary_rabbitmq
+from deploy.local.migration import migrate
+from deploy.local.servers import Servers
+from deploy.local.service_environment import ServiceEnvironments
+from deploy.verify.verifier import Evidence, verify
+from shared.context import Context
+from shared.contracts.catalogue import SERVICES
+from shared.contracts.envelope import parse_body
+from shared.messaging.batch import process_events
+from shared.messaging.connection import connection_to
+from shared.messaging.outcomes import Hold, Poison
+from shared.messaging.relay import Relay
+from shared.settings import read
+from shared.storage.mongo import connect
+from tests.browser.routes import create_app
+from tests.releases.installation import Installation, Reply, load_release, prepare_folder
+from tests.simulation.system import STORE_ARGUMENTS, service_of_path
+
+_FREQUENT_JOB_SECONDS = 5
+_MAX_ROUNDS = 100
+
+
+class Worker:
+    """A service's relay, handlers and jobs, built from the environment variables."""
+
+    def __init__(self, service: str, broker: Connection) -> None:
+        def module(name: str) -> Any:
+            return import_module(f"services.{service}.{name}")
+
+        general, own = read(service), module("settings").read()
+        self.database = connect(general)
+        store = module("store").Store(self.database, *STORE_ARGUMENTS[service](own))
+        store.prepare()
+        context = Context.from_settings(general, store, own)
+        channels = {"by": store.sending.channels} if service == "notifications" else {}
+        self._handlers = module("consumers").handlers(
+            context, amqp_uri=general.amqp_uri, **channels
+        )
+        self._jobs = module("jobs").jobs(context)
+        self._relay = Relay(self.database, module("store").OUTBOXES, lambda: broker, idle_seconds=0)
+        self._channel = broker.channel()
+        self._messages: dict[str, list[Any]] = {name: [] for name in self._handlers}
+        self.holds: dict[str, Hold] = {}
+
+    def run_jobs(self, *, only_frequent: bool) -> None:
+        for job in self._jobs:
+            if job.seconds <= _FREQUENT_JOB_SECONDS or not only_frequent:
+                job.work()
+
+    def process_events(self) -> int:
+        """Publish and consume the waiting events, and return their number."""
+        return self._relay.pump() + sum(self._consume(name) for name in self._handlers)
+
+    def _consume(self, name: str) -> int:
+        messages = self._messages[name]
+        while message := self._channel.basic_get(name, no_ack=True):
+            messages.append(parse_body(message.body))
+        events = [row for body in messages for row in (body if isinstance(body, list) else [body])]
+        if not events:
+            return 0
+        try:
+            outcomes = process_events(name, self._handlers[name], events)
+        except Hold as hold:  # it needs an event that another handler has yet to process
+            self.holds[name] = hold
+            return 0
+        assert not (poison := [row for row in outcomes if isinstance(row, Poison)]), (name, poison)
+        messages.clear()
+        self.holds.pop(name, None)
+        return len(events)
+
+
+class InProcess(Installation):
+    """``apps`` are the services' web applications. Requests follow nginx's routing table."""
+
+    def __init__(
+        self,
+        release: Path,
+        servers: Servers,
+        people: list[SignIn],
+        apps: Mapping[str, Flask],
+        workers: list[Worker],
+    ) -> None:
+        super().__init__(release, servers.mongo_uri, servers.amqp_uri, people)
+        self.apps, self._workers = apps, workers
+        self._clients = {name: app.test_client(use_cookies=False) for name, app in apps.items()}
+
+    def _send(self, method: str, path: str, headers: Mapping[str, str], body: Any) -> Reply:
+        try:
+            client = self._clients[service_of_path(path.partition("?")[0])]
+        except LookupError:
+            return Reply(404, "text/html", b"")
+        content = {} if body is None else {"json": body}
+        with client.open(path, method=method, headers=dict(headers), **content) as response:
+            return Reply(response.status_code, response.content_type or "", response.get_data())
+
+    def settle(self, *, all_jobs: bool = False) -> None:
+        """Process all events and run the frequent jobs. With ``all_jobs``, run each job once."""
+        self._process_all_events()
+        for worker in self._workers:
+            worker.run_jobs(only_frequent=not all_jobs)
+        self._process_all_events()
+
+    def _process_all_events(self) -> None:
+        for _ in range(_MAX_ROUNDS):
+            if not sum(worker.process_events() for worker in self._workers):
+                return
+        raise AssertionError("events keep causing events")
+
+    def wait_for(self, condition: Callable[[], object], what: str) -> None:
+        super().wait_for(lambda: condition() or self.settle(), what)
+
+    def list_findings(self, evidence: Evidence) -> list[Any]:
+        for _ in range(3):  # one job's events may give another job work
+            self.settle()
+            holds = [hold for worker in self._workers for hold in worker.holds.items()]
+            findings = [*holds, *verify(self.databases, self.amqp_uri, evidence).findings]
+            if not findings:
+                break
+        return findings
+
+
+@contextmanager
+def open_in_process(release: Path, folder: Path) -> Iterator[InProcess]:
+    """Restore and migrate the data of ``release``, and process the events that this replays."""
+    with ExitStack() as cleanup:
+        servers = _start_servers(cleanup)
+        load_release(release, servers.mongo_uri)
+        migrate(servers, folder / "migrate.log")
+        settings, secrets = prepare_folder(release, folder), keys.load_or_generate(folder)
+        environments = ServiceEnvironments(
+            secrets, servers.mongo_uris, servers.amqp_uris, "http://localhost", settings
+        )
+        apps, workers = {}, []
+        for service in SERVICES:
+            broker = cleanup.enter_context(connection_to(servers.amqp_uri, heartbeat=0))
+            with patch.dict(os.environ, environments.for_service(service)):
+                apps[service] = create_app(service)
+                workers.append(Worker(service, broker))
+            cleanup.callback(apps[service].extensions["kindhours"].database.client.close)
+            cleanup.callback(workers[-1].database.client.close)
+        with patch.dict(os.environ, environments.for_service("volunteers")):
+            people = _initial_accounts(secrets)
+        installation = InProcess(release, servers, people, apps, workers)
+        cleanup.callback(installation.databases.hours.client.close)
+        installation.settle(all_jobs=True)
+        yield installation
+
+
+def _start_servers(cleanup: ExitStack) -> Servers:
+    amqp_uri = cleanup.enter_context(temporary_rabbitmq(durable=False))
+    mongo_uri = cleanup.enter_context(temporary_mongo(durable=False))
+    with MongoClient(mongo_uri) as client:  # it would expire documents by the machine's clock
+        client.admin.command("setParameter", ttlMonitorEnabled=False)
+    return Servers(
+        mongo_uri, amqp_uri, dict.fromkeys(SERVICES, mongo_uri), dict.fromkeys(SERVICES, amqp_uri)
+    )
+
+
+def _initial_accounts(secrets: Mapping[str, str]) -> list[SignIn]:
+    passwords = json.dumps({role: secrets[f"FIRST_{role}"] for role in keys.FIRST_ROLES})
+    return [
+        SignIn(row["role"], row["name"], row["phone"], row["password"], row["organisation"])
+        for row in json.loads(create_initial_accounts(passwords))
+    ]

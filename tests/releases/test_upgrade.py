@@ -1,0 +1,83 @@
+"""The whole system starts on the latest release's data, as it does for an operator.
+
+test_data.py checks every release's data in detail. These tests add what needs separate processes:
+the start itself, nginx, and workers that are killed.
+"""
+
+from collections.abc import Iterator, Mapping
+from functools import partial
+from pathlib import Path
+from typing import Any
+
+import pytest
+import requests
+
+from deploy.local.first_people import ensure_initial_accounts
+from deploy.local.nginx import RELAXED_RATE_LIMITS
+from deploy.local.stack import Stack
+from deploy.verify.idle import verify_when_idle
+from deploy.verify.verifier import Evidence
+from tests.faults.injection import kill
+from tests.releases.credentials import SHIFT_TITLE
+from tests.releases.earlier import EARLIER, released_set
+from tests.releases.erasure import check_download_and_erasure
+from tests.releases.installation import Installation, Reply, load_release, prepare_folder
+
+pytestmark = pytest.mark.timeout(600)
+
+
+class Running(Installation):
+    def __init__(self, release: Path, stack: Stack) -> None:
+        people = ensure_initial_accounts(stack)
+        super().__init__(release, stack.run.mongo_uri, stack.run.amqp_uri, people)
+        self.stack = stack
+
+    def _send(self, method: str, path: str, headers: Mapping[str, str], body: Any) -> Reply:
+        response = requests.request(
+            method,
+            self.stack.url + path,
+            headers=headers,
+            json=body,
+            allow_redirects=False,
+            timeout=30,
+        )
+        kind = response.headers.get("Content-Type", "")
+        return Reply(response.status_code, kind, response.content)
+
+    def list_findings(self, evidence: Evidence) -> list[Any]:
+        return verify_when_idle(self.databases, self.amqp_uri, evidence, patience=20)[0].findings
+
+
+@pytest.fixture(scope="module")
+def old(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Running]:
+    """The start itself migrates the data."""
+    release, folder = EARLIER[-1], tmp_path_factory.mktemp("old")
+    settings = prepare_folder(release, folder) | RELAXED_RATE_LIMITS
+    restore = partial(load_release, release)
+    with Stack(folder, environment=settings, before_services=restore) as stack:
+        yield Running(release, stack)
+
+
+def test_all_hours_survive_the_start(old: Running) -> None:
+    assert old.list_findings(Evidence()) == []
+    assert old.databases.hours["journals"].count_documents({}) > 100
+
+
+def test_an_existing_calendar_link_and_kiosk_code_work(old: Running) -> None:
+    held = released_set(old.release)["credentials"]
+    assert SHIFT_TITLE in old.get(held["calendar_link"]).text
+    scan = old.call("POST", "kiosks/scans", token=held["kiosk_token"], code=held["kiosk_code"])
+    assert scan["action"] == "in"
+
+
+def test_an_erasure_finishes_although_two_workers_are_killed(old: Running) -> None:
+    """They are killed as soon as one has begun to erase. The supervisor restarts them."""
+
+    def kill_workers(volunteer_id: str) -> None:
+        answered = {"volunteer_id": volunteer_id, "answers": {"$exists": True}}
+        sign_ups = old.databases.activities["sign_ups"]
+        old.wait_for(lambda: not sign_ups.find_one(answered), "the first step")
+        for service in ("activities", "volunteers"):
+            kill(f"{service}.worker").strike(old.stack)
+
+    check_download_and_erasure(old, while_erasing=kill_workers)
