@@ -102,11 +102,13 @@ const wrong = (one) => {
   return covered(one) ? 'hidden when it has the focus: ' + short(one) : '';
 };
 """
-# Open the menus first, so that their contents are checked too.
-_BEGIN = f"""() => {{ {_TOOLS}
+_OPEN_MENUS = """
   for (const one of document.querySelectorAll('details')) one.open = true;
   /* A floating menu would close as the focus passes, so it is laid out in the page instead. */
   for (const menu of document.querySelectorAll('.more-items')) menu.style.position = 'static';
+"""
+# Open the menus first, so that their contents are checked too.
+_BEGIN = f"""() => {{ {_TOOLS} {_OPEN_MENUS}
   for (const link of document.querySelectorAll('[data-checked]')) link.inert = true;
   document.activeElement.blur();
   getSelection().removeAllRanges();
@@ -176,6 +178,11 @@ _END = f"""(most) => {{ {_TOOLS}
 def track_click_handlers(context: BrowserContext) -> None:
     """Record click handlers. Call this before opening a page for ``keyboard_problems``."""
     context.add_init_script(LISTEN)
+
+
+def open_menus(page: Page) -> None:
+    """Open all menus and folded sections, as ``keyboard_problems`` leaves them."""
+    page.evaluate(f"() => {{ {_OPEN_MENUS} }}")
 
 
 def keyboard_problems(page: Page) -> list[str]:

@@ -6,11 +6,15 @@ overflow and small touch targets, ``frame`` for the language, title and main hea
 for security headers, ``chinese`` for untranslated text, ``office_look`` for office pages that
 bypass the components, and ``axe`` for accessibility. In messages, "desk" means the desktop width.
 
+Axe and the keyboard walk take most of the time, so they run once per template, and again only for
+a page with markup that no earlier page had (``Novelty``). All other checks run on every page.
+
 ``office`` is the running sample installation, reached through its API. ``browsers.open_as(user)``
 opens a page signed in as that user.
 """
 
-from collections.abc import Iterable
+from collections.abc import Callable, Iterable
+from functools import partial
 from typing import Any
 
 import pytest
@@ -19,6 +23,8 @@ from playwright.sync_api import Page, Response
 from shared.contracts.catalogue import SERVICES
 from tests.browser import focus, page_checks
 from tests.browser.browser_sessions import Browsers, PageErrors, collect_errors, set_preferences
+from tests.browser.novelty import Novelty
+from tests.browser.page_templates import templates_of
 from tests.browser.page_urls import PageUrl, pages_of
 from tests.browser.profiles import DESKTOP, PHONE
 from tests.browser.sample_history import TABLES
@@ -29,9 +35,10 @@ _LARGE = "document.documentElement.classList.toggle('large', {})"
 
 
 class Crawler:
-    """Keeps one browser open for each role."""
+    """Keeps one browser open for each role, and remembers what they have shown."""
 
     def __init__(self, browsers: Browsers) -> None:
+        self.novelty = Novelty()
         self._browsers = browsers
         self._open: dict[str, tuple[Page, PageErrors]] = {}
 
@@ -92,15 +99,18 @@ def test_every_page_passes_the_layout_language_and_accessibility_checks(
 ) -> None:
     """Chinese: both widths and text sizes, with axe on the phone in large text.
 
-    English: both widths, with axe and the keyboard check on the desktop. The menus that the
-    keyboard check opens stay open for the phone check.
+    English: both widths, with axe and the keyboard check on the desktop. The menus are
+    open for the phone check.
     """
     problems: list[str] = []
-    for address in pages_of(office, service):
+    addresses = list(pages_of(office, service))
+    templates = templates_of(office, service, addresses)
+    for address in addresses:
         page, errors = crawler.browser_of(address.who)
+        is_new = partial(crawler.novelty.is_new, page, templates[address.path])
         page_problems = [
-            *_in_chinese(page, address, office),
-            *_in_english(page, address, office, user_content),
+            *_in_chinese(page, address, office, is_new),
+            *_in_english(page, address, office, is_new, user_content),
         ]
         problems += [
             f"{address.path} [{address.rule}] {line}" for line in [*page_problems, *errors.take()]
@@ -120,14 +130,16 @@ def _open(
     return [*page_checks.headers(answer.headers), *page_checks.frame(page, language)]
 
 
-def _in_chinese(page: Page, address: PageUrl, office: SampleOffice) -> list[str]:
+def _in_chinese(
+    page: Page, address: PageUrl, office: SampleOffice, is_new: Callable[[], bool]
+) -> list[str]:
     problems = _open(page, address, "zh", PHONE, office)
     problems += [f"(phone) {line}" for line in page_checks.layout(page)]
     page.evaluate(_LARGE.format("true"))
-    page_checks.mark_checked_links(page)
-    problems += [
-        f"(phone, large) {line}" for line in [*page_checks.layout(page), *page_checks.axe(page)]
-    ]
+    problems += [f"(phone, large) {line}" for line in page_checks.layout(page)]
+    if is_new():
+        page_checks.mark_checked_links(page)
+        problems += [f"(phone, large) {line}" for line in page_checks.axe(page)]
     page.set_viewport_size({"width": DESKTOP, "height": _TALL})
     problems += [f"(desk, large) {line}" for line in page_checks.layout(page)]
     page.evaluate(_LARGE.format("false"))
@@ -136,13 +148,21 @@ def _in_chinese(page: Page, address: PageUrl, office: SampleOffice) -> list[str]
 
 
 def _in_english(
-    page: Page, address: PageUrl, office: SampleOffice, user_content: list[str]
+    page: Page,
+    address: PageUrl,
+    office: SampleOffice,
+    is_new: Callable[[], bool],
+    user_content: list[str],
 ) -> list[str]:
     problems = _open(page, address, "en", DESKTOP, office)
     problems += page_checks.chinese(page, user_content)
-    page_checks.mark_checked_links(page)
-    problems += [f"(desk) {line}" for line in [*page_checks.layout(page), *page_checks.axe(page)]]
-    problems += [f"(by keyboard) {line}" for line in focus.keyboard_problems(page)]
+    problems += [f"(desk) {line}" for line in page_checks.layout(page)]
+    if is_new():
+        page_checks.mark_checked_links(page)
+        problems += [f"(desk) {line}" for line in page_checks.axe(page)]
+        problems += [f"(by keyboard) {line}" for line in focus.keyboard_problems(page)]
+    else:
+        focus.open_menus(page)
     page.set_viewport_size({"width": PHONE, "height": _TALL})
     return [f"(en) {line}" for line in [*problems, *page_checks.layout(page)]]
 

@@ -11,6 +11,7 @@ import pytest
 from playwright.sync_api import Browser, Page
 
 from tests.browser import focus, page_checks
+from tests.browser.novelty import Novelty
 
 _BROKEN_PAGE = """<!doctype html><html lang="fr"><head><title>?</title>
 <style>.wide { width: 900px } button { padding: 0; font-size: 12px } p { color: #ccc }</style>
@@ -126,3 +127,37 @@ def test_a_control_that_needs_a_mouse_is_reported(page: Page, fault: str) -> Non
     problems = _by_keyboard(page, f'{_HEAD}<a href="#first">first</a>{_FAULTS[fault]}')
     assert [line for line in problems if line.startswith(fault)], problems
     assert len(problems) == 1, problems
+
+
+_FORM = """<main><h1>Family</h1><h2>Head</h2><a href="#a">Back</a>
+<p><label for="a">Name</label><input id="a"></p><p><label for="b">Age</label><input id="b"></p>"""
+
+
+def test_a_page_is_new_once_per_template_and_always_without_one(page: Page) -> None:
+    novelty = Novelty()
+    page.set_content(_FORM)
+    assert novelty.is_new(page, ["form.html"])
+    page.set_content(_FORM.replace("Family", "Venue").replace('"b"', '"c"'))
+    assert not novelty.is_new(page, ["form.html"])
+    assert novelty.is_new(page, ["other.html"])
+    assert novelty.is_new(page, [])
+    assert novelty.is_new(page, [])
+
+
+@pytest.mark.parametrize(
+    ("good", "faulty"),
+    [
+        ('for="b"', 'for="c"'),
+        (">Age<", "><"),
+        (">Back<", "><"),
+        ("h2>", "h3>"),
+        ('href="#a"', 'href="#a" tabindex="-1"'),
+        ('href="#a"', 'href="#a" class="faint"'),
+    ],
+)
+def test_a_page_is_new_if_its_data_changes_the_markup(page: Page, good: str, faulty: str) -> None:
+    novelty = Novelty()
+    page.set_content(_FORM)
+    novelty.is_new(page, ["form.html"])
+    page.set_content(_FORM.replace(good, faulty))
+    assert novelty.is_new(page, ["form.html"])
