@@ -19,8 +19,9 @@ FIXTURES = {"live_system": LIVE_SYSTEM, "chromium": LIVE_SYSTEM, "amqp_uri": BRO
 # Longest first: short groups at the end balance the two processes best.
 _ORDER = (
     LIVE_SYSTEM,
-    PAGES,
     "tests/installation/",
+    PAGES,
+    "tests/releases/test_data.py",
     "tests/faults/",
     "tests/journeys/",
     "tests/fuzzing/",
