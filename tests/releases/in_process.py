@@ -32,6 +32,7 @@ from shared.messaging.batch import process_events
 from shared.messaging.connection import connection_to
 from shared.messaging.outcomes import Hold, Poison
 from shared.messaging.relay import Relay
+from shared.office.guide.pages import PUBLIC_ROOT
 from shared.settings import read
 from shared.storage.mongo import connect
 from tests.browser.routes import create_app
@@ -107,10 +108,12 @@ class InProcess(Installation):
         self._clients = {name: app.test_client(use_cookies=False) for name, app in apps.items()}
 
     def _send(self, method: str, path: str, headers: Mapping[str, str], body: Any) -> Reply:
-        try:
-            client = self._clients[service_of_path(path.partition("?")[0])]
+        route = path.partition("?")[0]
+        try:  # the public guide is in no row of the table, as any service serves it
+            service = "notifications" if route.startswith(PUBLIC_ROOT) else service_of_path(route)
         except LookupError:
             return Reply(404, "text/html", b"")
+        client = self._clients[service]
         content = {} if body is None else {"json": body}
         with client.open(path, method=method, headers=dict(headers), **content) as response:
             return Reply(response.status_code, response.content_type or "", response.get_data())
