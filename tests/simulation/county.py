@@ -31,6 +31,8 @@ _WRITTEN_BY_REFUSALS = {
     *(f"registers.case_files.{name}" for name in ("chunks", "files", "pending")),
     *(f"{service}.{name}" for service in SERVICES for name in ("leases", "throttles")),
 }
+# These refusals end the session or use up the code that was sent with the request.
+_SPENDING_REFUSALS = ("session-over", "code-opens-no-account")
 _RANKS = {"organiser": 1, "coordinator": 2, "administrator": 3}
 
 
@@ -212,6 +214,9 @@ class County:
         self.memory.private_texts[marker] = PrivateText(kind, author.label, may_read)
         return marker
 
+    def private_texts_in(self, content: str) -> list[PrivateText]:
+        return [self.memory.private_texts[key] for key in sorted(set(_MARKER.findall(content)))]
+
     # Requests
 
     def call(self, person: Person | None, route: str, /, **body: Any) -> Any:
@@ -229,7 +234,7 @@ class County:
         for _ in range(3):
             headers = {"Accept-Language": "en", **options.get("headers", {})}
             if person:
-                if not (token := self._token(person)):
+                if not (token := self.token(person)):
                     return Reply(401, {"type": "cannot-sign-in"})
                 headers["Authorization"] = f"Bearer {token}"
             reply = self._send_once(person, route, deepcopy(options) | {"headers": headers})
@@ -241,20 +246,32 @@ class County:
                 break
         return reply
 
+    def send_with_token(self, token: str, route: str, **options: Any) -> Reply:
+        """Send a request, or open a page such as "GET /hours". The caller judges what it shows."""
+        if route.startswith("GET /"):
+            return self._open_page(token, route.removeprefix("GET "))
+        headers = {"Accept-Language": "en", **options.get("headers", {})}
+        headers |= {"Authorization": f"Bearer {token}"} if token else {}
+        return self._send_once(None, route, options | {"headers": headers}, checks_privacy=False)
+
     def read_page(self, person: Person, path: str) -> str:
         """Return a page's HTML in English, or "" if the person may not open it."""
-        if not (token := self._token(person)):
+        if not (token := self.token(person)):
             return ""
-        app = self.system.clients[service_of_path(path.partition("?")[0])].application
         is_settled = self.bus.is_settled
+        reply = self._open_page(token, path)
+        self._check_privacy(person, f"the page {path}", reply.data if is_settled else "")
+        return reply.data if reply.status == 200 else ""
+
+    def _open_page(self, token: str, path: str) -> Reply:
+        app = self.system.clients[service_of_path(path.partition("?")[0])].application
         response = open_browser(app, token, language="en").get(path, expect_errors=True)
         self._check_response(f"the page {path}", response.status_int)
-        self._check_privacy(person, f"the page {path}", response.text if is_settled else "")
-        return response.text if response.status_int == 200 else ""
+        return Reply(response.status_int, response.body.decode(errors="replace"))
 
     def post_page(self, person: Person, path: str, fields: dict | None = None, json=None) -> Any:
         """Submit a page's form, or its script's JSON, and return the response. Raises Refused."""
-        if not (token := self._token(person)):
+        if not (token := self.token(person)):
             raise Refused(path, Reply(401, {"type": "cannot-sign-in"}))
         app = self.system.clients[service_of_path(path)].application
         browser = open_browser(app, token, language="en")
@@ -271,14 +288,14 @@ class County:
 
     def identity(self, person: Person) -> Identity | None:
         """Return the person as the services see her, or None if she cannot sign in."""
-        token = self._token(person)
+        token = self.token(person)
         return verify(token, self.system.public_key, self.now) if token else None
 
     def expire_tokens(self) -> None:
         """Make everybody sign in again, so that new roles and links take effect."""
         self.memory.tokens.clear()
 
-    def _token(self, person: Person) -> str:
+    def token(self, person: Person) -> str:
         """Return an access token. One that predates a move of its holder's office is renewed."""
         token, valid_until, old_paths = self.memory.tokens.get(person.label, ("", self.now, {}))
         profile = self.db.volunteers["people"].find_one({"_id": person.id}, ["grants"])
@@ -293,7 +310,9 @@ class County:
             self.memory.tokens[person.label] = (token, valid_until, paths)
         return token
 
-    def _send_once(self, person: Person | None, route: str, options: dict[str, Any]) -> Reply:
+    def _send_once(
+        self, person: Person | None, route: str, options: dict[str, Any], checks_privacy=True
+    ) -> Reply:
         method, path = route.split(" ", 1)
         bare_path = f"/api/v1/{path.partition('?')[0]}"
         client = self.system.clients[service_of_path(bare_path)]
@@ -306,13 +325,13 @@ class County:
         content, written = response.get_data(), self.bus.note_writes() - _WRITTEN_BY_REFUSALS
         reply = Reply(response.status_code, response.get_json(silent=True) or content)
         self._check_response(operation, reply.status)
-        if is_settled:  # a reader's access may end only when an event arrives
+        if is_settled and checks_privacy:  # a reader's access may end only when an event arrives
             self._check_privacy(person, operation, content.decode(errors="replace"))
         if reply.ok and method != "GET":
             self._completed.add(operation)
             self._busy_services.add(service_of_path(bare_path))
             self.writes.append(f"{person and person.id} {route} {options.get('json')}")
-        elif not reply.ok and written and reply.problem != "session-over":  # which ends it
+        elif not reply.ok and written and reply.problem not in _SPENDING_REFUSALS:
             kind = f"{operation} is refused, but writes to {', '.join(sorted(written))}"
             self.report(Violation("No crash", kind, reply.problem))
         return reply
@@ -320,13 +339,12 @@ class County:
     def _check_response(self, operation: str, status: int) -> None:
         if status == 500:
             errors = self.system.logged_errors
-            self.report(crash(_without_ids(operation), errors.pop() if errors else Exception()))
+            self.report(crash(without_ids(operation), errors.pop() if errors else Exception()))
 
     def _check_privacy(self, person: Person | None, operation: str, content: str) -> None:
-        for marker in sorted(set(_MARKER.findall(content))):
-            text = self.memory.private_texts[marker]
+        for text in self.private_texts_in(content):
             if not (person and text.may_read(self, person)):
-                kind = f"{_without_ids(operation)} shows {text.kind} to the wrong person"
+                kind = f"{without_ids(operation)} shows {text.kind} to the wrong person"
                 detail = f"{person or 'A visitor'} read what {text.author} wrote."
                 self.report(Violation("Private", kind, detail))
 
@@ -337,5 +355,5 @@ def operation_name(method: str, rule: str) -> str:
     return f"{method} {path}"
 
 
-def _without_ids(text: str) -> str:
+def without_ids(text: str) -> str:
     return re.sub(r"[0-9a-f]{24}", "…", text)

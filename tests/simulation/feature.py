@@ -34,6 +34,11 @@ class Turn:
         self.choices, self.sentence = choices, ""
         self._random, self._recent = random, recent
 
+    @property
+    def is_drawn(self) -> bool:
+        """Whether the choices are drawn, as opposed to replayed."""
+        return self._random is not None
+
     def pick(
         self, name: str, options: Iterable[Option], label: Callable[[Option], str] = str
     ) -> Option:
@@ -96,11 +101,13 @@ class Feature:
     """A module of ``features/``, which names it ``feature``.
 
     A history plays a few features together with those that they ``need``. Features that are
-    ``is_change`` happen to people and places, and join half of all histories.
+    ``is_change`` happen to people and places, and join half of all histories. Those that are
+    ``is_separate`` lock people out of their accounts, and so have histories of their own.
     """
 
     needs: Sequence[str] = ()
     is_change: bool = False
+    is_separate: bool = False
     actions: list[Action] = field(default_factory=list)
     setups: list[Callable[[County], None]] = field(default_factory=list)
     observers: list[Callable[[County], None]] = field(default_factory=list)

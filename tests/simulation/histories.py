@@ -18,6 +18,7 @@ Delivery = Literal["prompt", "late", "untidy"]
 STEPS = 120
 _CHECK_EVERY = 30
 _FEATURES_AT_ONCE = 2
+_SEPARATE_EVERY = 4
 _RECENT_CHOICES = 6
 _DELIVERY_TEXTS = {
     "prompt": "",
@@ -91,6 +92,8 @@ class Simulator:
     def explore(self, seed: int, steps: int = STEPS, only: Collection[str] = ()) -> History:
         """Play the seed's history. ``only`` names its features, instead of the seed."""
         random, county, taken = Random(seed), self._new_county(), []
+        if not only and (seed + 1) % _SEPARATE_EVERY == 0:
+            only = [name for name, row in self._features.items() if row.is_separate and row.actions]
         actions, weights = self._choose_actions(random, only)
         disorder, recent = random.choice((0, 0.1, 0.3)), deque(maxlen=_RECENT_CHOICES)
         for _ in range(steps * 20):
@@ -111,7 +114,7 @@ class Simulator:
         """Try every action once, to leave a county with records of every kind."""
         random, county = Random(seed), self._new_county()
         features = sorted(self._features.values(), key=lambda feature: feature.is_change)
-        actions = [action for feature in features for action in feature.actions]
+        actions = [action for row in features if not row.is_separate for action in row.actions]
         for number, action in enumerate(actions, 1):
             self._take(county, Step(number, action.name), Turn({}, random, deque(maxlen=1)))
         return county
@@ -168,7 +171,7 @@ class Simulator:
     ) -> tuple[list[Action], list[float]]:
         """Choose a few features, so that a history gets deep into them (swarm testing)."""
         playable = {name: row for name, row in self._features.items() if row.actions}
-        work = [name for name, row in playable.items() if not row.is_change]
+        work = [name for name, row in playable.items() if not (row.is_change or row.is_separate)]
         names = list(only) or [
             *random.sample(work, min(len(work), random.randint(1, _FEATURES_AT_ONCE))),
             *(name for name, row in playable.items() if row.is_change and random.random() < 0.5),

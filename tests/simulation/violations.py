@@ -1,4 +1,4 @@
-"""The nine properties, and the record of one being violated."""
+"""The ten properties, and the record of one being violated."""
 
 import traceback
 from dataclasses import dataclass
@@ -15,6 +15,7 @@ Property = Literal[
     "Willing",
     "Still true",
     "Reversible",
+    "No gain",
 ]
 
 

@@ -123,12 +123,16 @@ def _pair(county, turn, actor, about, **fields):
             county.report(Violation("Still true", f"a volunteer is paired although {reason}"))
 
 
+def screen_and_pair(county, actor, person, family):
+    _screen(county, Turn({}), actor, person, family["organisation_id"])
+    _pair(county, Turn({}), actor, "", family_id=family["_id"], volunteer_id=person.id)
+
+
 @feature.setup
 def pair_first_volunteers(county):
     for family, label in zip(FAMILIES.records(county), ("Mei", "Fang's duplicate"), strict=True):
-        (actor,), person = local_coordinators(county, family), county.person(label)
-        _screen(county, Turn({}), actor, person, family["organisation_id"])
-        _pair(county, Turn({}), actor, "", family_id=family["_id"], volunteer_id=person.id)
+        (actor,) = local_coordinators(county, family)
+        screen_and_pair(county, actor, county.person(label), family)
 
 
 @feature.action(weight=3)
