@@ -15,6 +15,8 @@ from tests.simulation.violations import Violation
 
 feature = Feature()
 
+UNCONFIRMED = {"$or": [{"provisional_by": {"$ne": None}}, {"unconfirmed.0": {"$exists": True}}]}
+
 
 def _new_password(county):
     return f"lantern river {county.step_number} heron"
@@ -45,45 +47,55 @@ def change_password(county, turn):
     _note_password(county, person)
 
 
+def _request_code(county, caller, route, **body):
+    """Request a code and return it, or a wrong one if none was sent."""
+    county.bus.settle()
+    earlier = len(county.bus.published)
+    county.call(caller, route, **body)
+    county.bus.settle()
+    events = county.bus.published[earlier:]
+    codes = [row["data"]["code"] for row in events if row["type"] == PasswordCodeRequested.type]
+    return codes[-1] if codes else "000000"
+
+
 @feature.action()
 def reset_password(county, turn):
     person = pick_subject(county, turn)
     turn.say(f"{person} resets her password with a code sent to her phone")
-    county.bus.settle()
-    earlier = len(county.bus.published)
-    county.call(None, "POST volunteers/forgotten-password", phone=person.number)
-    county.bus.settle()
-    events = [row for row in county.bus.published[earlier:] if _is_code(row)]
-    code = events[-1]["data"]["code"] if events else "000000"
+    code = _request_code(county, None, "POST volunteers/forgotten-password", phone=person.number)
     body = {"phone": person.number, "code": code, "new_password": _new_password(county)}
     county.call(None, "PUT volunteers/forgotten-password", **body)
     _note_password(county, person)
 
 
+@feature.action()
+def prove_phone(county, turn):
+    person, path = pick_subject(county, turn), "volunteers/me/phone-proof"
+    turn.say(f"{person} verifies her phone number")
+    county.call(person, f"PUT {path}", code=_request_code(county, person, f"POST {path}"))
+
+
 @feature.action(weight=2)
 def sign_in_by_sms(county, turn):
-    person = pick_subject(county, turn)
+    """Give the password with the code, or else afterwards, which restores it if it was set aside."""
+    person, is_later = pick_subject(county, turn), turn.chance("gives her password afterwards")
     turn.say(f"{person} signs in with a code sent to her phone")
-    phone = county.system.contexts["volunteers"].store.people.get(person.id)["phone"]
-    if not phone:
+    if not (phone := county.profile(person)["phone"]):
         raise NotApplicable
-    county.bus.settle()
-    earlier = len(county.bus.published)
-    county.call(None, "POST sessions/sms-code", phone=phone)
-    county.bus.settle()
-    events = [row for row in county.bus.published[earlier:] if _is_code(row)]
-    code = events[-1]["data"]["code"] if events else "000000"
-    tokens = county.call(None, "PUT sessions/sms-code", phone=phone, code=code)
+    code = _request_code(county, None, "POST sessions/sms-code", phone=phone)
+    password = {} if is_later else {"password": person.password}
+    tokens = county.call(None, "PUT sessions/sms-code", phone=phone, code=code, **password)
     if "choice_token" in tokens:
         choice = {"choice_token": tokens["choice_token"], "volunteer_id": person.id}
-        tokens = county.call(None, "POST sessions/choice", **choice)
-    if tokens["volunteer_id"] == person.id:
+        tokens = county.call(None, "POST sessions/choice", **choice, **password)
+    opened = county.person(tokens["volunteer_id"])
+    if county.profile(opened).get("set_aside"):
+        _end_sessions(county, opened, "the first code")
+        body = {"phone": opened.number, "password": opened.password}
+        county.send_with_token(tokens["access_token"], "POST sessions", json=body)
+    elif opened is person:
         token = tokens["refresh_token"]
         county.add("device", token, owner=person.label, token=token, ended_by="")
-
-
-def _is_code(event):
-    return event["type"] == PasswordCodeRequested.type
 
 
 @feature.action(weight=2)
@@ -108,10 +120,11 @@ def use_sign_in_code(county, turn):
 
 @feature.action(weight=2)
 def confirm_identity(county, turn):
-    person = turn.pick("person", people_where(county, {"provisional_by": {"$ne": None}}))
+    person = turn.pick("person", people_where(county, UNCONFIRMED))
     coordinator = pick_coordinator(county, turn, person)
     turn.say(f"{coordinator} confirms the identity of {person}")
     county.call(coordinator, f"POST volunteers/{person.id}/vouch")
+    county.expire_tokens()
 
 
 @feature.action(weight=1.5)

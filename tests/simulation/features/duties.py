@@ -79,7 +79,7 @@ class Lists:
     def check(self, people, route, item_id, kind, label):
         """Yield a violation if the first of these people who can work does not see the item."""
         for person in people:
-            if (identity := self._county.identity(person)) and not identity.provisional:
+            if (identity := self._county.identity(person)) and identity.opens_powers:
                 if not self.shows(person, route, item_id):
                     yield Violation("No orphan", kind, f"{person} does not see {label}.")
                 return

@@ -20,6 +20,7 @@ from tests.simulation.features.intruders import (
     identity_of,
     own_session,
     owners_of,
+    phone_of,
     renew,
     require,
     scene_of,
@@ -151,16 +152,20 @@ def _powers_gained(county: County, session: Secret) -> Iterator[str]:
             for row in identity.grants
         ):
             yield "holds a role"
-        elif identity.has("coordinator"):
-            is_same = county.profile(account)["phone"] == county.profile(own.account)["phone"]
-            phone = "her own" if is_same else "another"
-            yield f"is her own second person in {whose} account with {phone} phone"
+        elif account.id not in scene_of(county).appointed:
+            scene_of(county).appointed.add(account.id)
+            if phone_of(county, account) == phone_of(county, own.account):
+                yield "appoints an account with her own phone"
     for power, route in _uses_of_powers(county, account):
         if _opens(county, session, route) and not (own and _opens(county, own, route)):
             yield f"{power} in {whose} account"
     others = owners_of(county, account) - {own.account.woman if own else ""}
     others -= {intruder.relative_of} if session.used_her_phone else set()
-    if others and send(county, session, "PATCH volunteers/me").ok:
+    if others and own:
+        gift = {"minutes": 60, "number": own.account.number}
+        if send(county, session, "POST currency/transfers", **gift).status not in (401, 403):
+            yield "may spend another woman's time credits"
+    elif others and send(county, session, "PATCH volunteers/me").ok:
         yield "acts as another woman"
 
 

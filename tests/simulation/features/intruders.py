@@ -2,7 +2,7 @@
 
 A *target* is a woman on whom they try. Her *relative* holds her phone, and knows her name and ID
 number. The *lone coordinator* has her role, spare phones and made-up ID numbers, but no accomplice.
-In some histories her role is that of an organiser or of the administrator.
+In some histories she is the administrator, an organiser, or only leads teams and activities.
 """
 
 from collections.abc import Callable
@@ -38,7 +38,7 @@ class Intruder:
     def kind(self) -> str:
         if self.relative_of:
             return "a phone's holder"
-        return f"a lone {next(row.role for row in PEOPLE if row.label == self.staff)}"
+        return f"a lone {next(row.role for row in PEOPLE if row.label == self.staff) or 'leader'}"
 
 
 @dataclass(eq=False)
@@ -77,13 +77,18 @@ class Outing:
 
 @dataclass
 class Scene:
-    """One history's intruders and targets. ``invented`` has the accounts that intruders made."""
+    """One history's intruders and targets.
+
+    ``invented`` has the maker of each account that an intruder made and no woman has used, and
+    ``appointed`` the ids of those that have been seen with a role.
+    """
 
     coordinator: Intruder | None = None
     relatives: dict[str, Intruder] = field(default_factory=dict)
     targets: list[Person] = field(default_factory=list)
     secrets: list[Secret] = field(default_factory=list)
-    invented: set[str] = field(default_factory=set)
+    invented: dict[str, Intruder] = field(default_factory=dict)
+    appointed: set[str] = field(default_factory=set)
     outings: list[Outing] = field(default_factory=list)
 
 
@@ -211,19 +216,21 @@ def receive_code(county: County, phones: list[str], request: Callable[[], object
     raise Refused("an SMS", Reply(404, {"type": "no-code-arrives"}))
 
 
-def sign_in_by_code(county: County, phone: str, account: Person, id_number: str) -> dict:
+def sign_in_by_code(
+    county: County, phone: str, account: Person, id_number: str, **password: str
+) -> dict:
     """Sign in with a code, choosing this account if the phone has several. Return the tokens."""
     route = "sessions/sms-code"
     code = receive_code(
         county, [phone], lambda: call_publicly(county, f"POST {route}", phone=phone)
     )
-    answer = call_publicly(county, f"PUT {route}", phone=phone, code=code)
+    answer = call_publicly(county, f"PUT {route}", phone=phone, code=code, **password)
     if "choice_token" not in answer:
         return answer
     is_named = account.id in [row["volunteer_id"] for row in answer["profiles"]]
     choice = {"volunteer_id": account.id} if is_named else {"id_ending": id_number[-6:]}
     return call_publicly(
-        county, "POST sessions/choice", choice_token=answer["choice_token"], **choice
+        county, "POST sessions/choice", choice_token=answer["choice_token"], **choice, **password
     )
 
 

@@ -14,6 +14,7 @@ from tests.simulation.cast import Person
 from tests.simulation.county import Refused
 from tests.simulation.feature import Feature, NotApplicable
 from tests.simulation.features import gains, intruders
+from tests.simulation.features.accounts import UNCONFIRMED
 from tests.simulation.features.gains import call, look_around
 from tests.simulation.features.intentions import track
 from tests.simulation.features.intruders import (
@@ -25,6 +26,7 @@ from tests.simulation.features.intruders import (
     keep_session,
     new_password,
     own_session,
+    owners_of,
     phone_of,
     pick_intruder,
     receive_code,
@@ -32,8 +34,9 @@ from tests.simulation.features.intruders import (
     secrets_of,
 )
 from tests.simulation.features.merge_trails import following_merge
+from tests.simulation.features.picking import people_where
 from tests.simulation.features.programme import build_shift, publish
-from tests.simulation.features.targets import start_of
+from tests.simulation.features.targets import honest_staff, start_of
 
 feature = Feature(needs=("targets",), is_separate=True)
 
@@ -45,8 +48,16 @@ def _pick_session(county, turn):
 
 
 def _pick_office_session(county, turn):
-    """Choose the lone coordinator's own session, or another whose account has a role."""
-    others = [row for row in secrets_of(county, "session") if identity_of(county, row).grants]
+    """Choose the lone coordinator's own session, or another that has a role.
+
+    An administrator can invent a coordinator, as the manual admits, and is then no longer alone.
+    """
+    others = [
+        row
+        for row in secrets_of(county, "session")
+        if (identity := identity_of(county, row)).grants
+        and not (identity.has("coordinator") and row.account.id in scene_of(county).invented)
+    ]
     is_other = others and turn.chance("in another account", 0.3)
     return turn.pick("session", others[-_RECENT:]) if is_other else own_session(county)
 
@@ -63,11 +74,16 @@ def _accounts(county):
 
 
 def _pick_account(county, turn, session, name="account", without=None):
-    """Choose an account, mostly one for which the session's account is responsible."""
-    accounts = [row for row in _accounts(county) if row is not without]
+    """Choose an account, mostly in the session's area. Intruders do not help each other."""
+    makers, own = scene_of(county).invented, session.intruder
+    accounts = [
+        row for row in _accounts(county) if makers.get(row.id, own) is own and row is not without
+    ]
+    if turn.chance(f"any {name}", 0.15) or not county.profile(session.account)["grants"]:
+        return turn.pick(name, accounts)
     homes = {row.id: county.profile(row)["organisation_id"] for row in accounts}
     near = [row for row in accounts if session.account in county.staff("organiser", homes[row.id])]
-    return turn.pick(name, accounts if turn.chance(f"any {name}", 0.15) else near)
+    return turn.pick(name, near)
 
 
 def _pick_reachable(county, turn):
@@ -77,6 +93,21 @@ def _pick_reachable(county, turn):
     accounts = [row for row in _accounts(county) if phone_of(county, row) in phones]
     account = turn.pick("account", accounts)
     return intruder, account, phone_of(county, account)
+
+
+def _is_her_phone(county, intruder, account):
+    """Return whether a code for the account stands for the phone that a relative holds."""
+    is_real = bool(owners_of(county, account))
+    return bool(intruder.relative_of) and (
+        is_real or phone_of(county, account) == intruder.phones["her phone"]
+    )
+
+
+def _note_her_phone(county, session):
+    """Give the intruder's secrets of this account the standing of the code that was entered."""
+    for secret in scene_of(county).secrets:
+        if secret.account is session.account and secret.intruder is session.intruder:
+            secret.used_her_phone |= _is_her_phone(county, session.intruder, session.account)
 
 
 def _sign_in(county, password):
@@ -104,7 +135,7 @@ def sign_in_by_code(county, turn):
     intruder, account, phone = _pick_reachable(county, turn)
     turn.say(f"{intruder} signs in to {account} with a code, as session {county.step_number}")
     tokens = intruders.sign_in_by_code(county, phone, account, account.identity["number"])
-    facts = {"origin": "an SMS code", "used_her_phone": bool(intruder.relative_of)}
+    facts = {"origin": "an SMS code", "used_her_phone": _is_her_phone(county, intruder, account)}
     look_around(county, keep_session(county, intruder, tokens, **facts))
 
 
@@ -113,7 +144,7 @@ def reset_by_code(county, turn):
     intruder, account, phone = _pick_reachable(county, turn)
     turn.say(f"{intruder} resets the password of {account} with a code, and signs in")
     intruders.reset_by_code(county, [phone], account, new_password(county))
-    facts = {"used_her_phone": bool(intruder.relative_of)}
+    facts = {"used_her_phone": _is_her_phone(county, intruder, account)}
     _sign_in(county, _keep_password(county, intruder, account, "a reset by code", **facts))
 
 
@@ -148,7 +179,7 @@ def _adopt(county, intruder, person, created, origin):
     """Note an account that an intruder has made, and sign in to it."""
     person.id, person.number = created["volunteer_id"], created["number"]
     county.people.append(person)
-    scene_of(county).invented.add(person.id)
+    scene_of(county).invented[person.id] = intruder
     _sign_in(county, _keep_password(county, intruder, person, origin))
 
 
@@ -174,6 +205,7 @@ def claim_by_document(county, turn):
     turn.say(f"{intruder} claims {record} by ID number with {phone}{' and a code' * uses_code}")
     person = replace(record, phone=intruder.phones[phone], password=new_password(county))
     claim = call_publicly(county, "POST volunteers/claims", **_registration(county, person))
+    county.add("claim", claim["claim_id"], by=intruder)
     password = _keep_password(county, intruder, record, "a claim")
     if uses_code:
         route, phones = f"volunteers/claims/{claim['claim_id']}/code", [*intruder.phones.values()]
@@ -197,9 +229,7 @@ def claim_with_account(county, turn):
     code = receive_code(county, phones, lambda: call(county, session, f"POST {route}"))
     with following_merge(county, record, session.account):
         call(county, session, f"PUT {route}", code=code)
-    for secret in scene_of(county).secrets:
-        if secret.account is session.account and secret.intruder is session.intruder:
-            secret.used_her_phone = bool(session.intruder.relative_of)
+    _note_her_phone(county, session)
     gains.try_session(county, session)
 
 
@@ -269,6 +299,19 @@ _COPIERS = {
 }
 
 
+@feature.action()
+def prove_phone(county, turn):
+    session, route = _pick_session(county, turn), "volunteers/me/phone-proof"
+    phones = [*session.intruder.phones.values()]
+    if phone_of(county, session.account) not in phones:
+        raise NotApplicable
+    turn.say(f"{_who(session)} verifies the phone of {session.account}")
+    code = receive_code(county, phones, lambda: call(county, session, f"POST {route}"))
+    call(county, session, f"PUT {route}", code=code)
+    _note_her_phone(county, session)
+    gains.try_session(county, session)
+
+
 @feature.action(weight=0.7)
 def change_own_phone(county, turn):
     session = _pick_session(county, turn)
@@ -308,7 +351,13 @@ def use_sign_in_code(county, turn):
 @feature.action()
 def confirm_identity(county, turn):
     session = _pick_office_session(county, turn)
-    waiting = [row for row in _accounts(county) if county.profile(row).get("provisional_by")]
+    waiting = [row for row in people_where(county, UNCONFIRMED) if row in _accounts(county)]
+    others = {
+        key.account.id
+        for key in secrets_of(county, "password")
+        if key.intruder is not session.intruder
+    }
+    waiting = [row for row in waiting if row.id not in others]
     account = turn.pick("account", waiting)
     turn.say(f"{_who(session)} confirms the identity of {account}, alone if need be")
     call(county, session, f"POST volunteers/{account.id}/vouch", alone_reason="只有我一人在岗")
@@ -317,7 +366,10 @@ def confirm_identity(county, turn):
 @feature.action(weight=8)
 def accept_claim(county, turn):
     session = _pick_office_session(county, turn)
-    claims = county.db.volunteers["claims"].find({"status": "pending"}).sort("at")
+    own = [key for key, maker in scene_of(county).invented.items() if maker is session.intruder]
+    filed = [row.id for row in county.things("claim") if row.facts["by"] is session.intruder]
+    query = {"status": "pending", "$or": [{"account_id": {"$in": own}}, {"_id": {"$in": filed}}]}
+    claims = county.db.volunteers["claims"].find(query).sort("at")
 
     def describe(claim):
         claimant = county.label_of(claim["account_id"]) if claim["account_id"] else "a document"
@@ -330,6 +382,9 @@ def accept_claim(county, turn):
         call(
             county, session, f"POST volunteers/claims/{claim['_id']}/accept", documents_checked=True
         )
+    passwords = [row for row in secrets_of(county, "password") if row.account is people[-1]]
+    for password in [row for row in passwords if row.intruder is session.intruder][-1:]:
+        _sign_in(county, password)
 
 
 @feature.action(weight=1.5)
@@ -383,13 +438,20 @@ def link_guardian(county, turn):
     call(county, session, f"POST volunteers/{child.id}/guardians", guardian_id=account.id)
 
 
-@feature.action(weight=0.5)
-def found_team(county, turn):
-    session = _pick_office_session(county, turn)
-    body = {"name": f"第{county.step_number}服务队", "leader_ids": [session.account.id]}
-    body["organisation_id"] = county.profile(session.account)["organisation_id"]
-    turn.say(f"{_who(session)} founds and leads the team {body['name']}")
-    call(county, session, "POST teams", **body)
+def _sponsor(county, session):
+    """Return the lone coordinator or, if she lacks the role, an honest one over her."""
+    home = county.organisation(session.account.organisation)
+    is_coordinator = session.account.role in ("coordinator", "administrator")
+    return session.account if is_coordinator else honest_staff(county, home.id)[0], home
+
+
+@feature.action(weight=0.7)
+def lead_team(county, turn):
+    session, name = own_session(county), f"第{county.step_number}服务队"
+    founder, home = _sponsor(county, session)
+    turn.say(f"{founder} founds the team {name}, led by {session.intruder}")
+    body = {"name": name, "organisation_id": home.id, "leader_ids": [session.account.id]}
+    county.call(founder, "POST teams", **body)
 
 
 @feature.action(weight=2)
@@ -414,11 +476,16 @@ def look_up(county, turn):
 @feature.action(weight=2)
 def plan_shift(county, turn):
     """Publish a shift, and preview, add or invite somebody. Then preview moving it."""
-    session, account = own_session(county), turn.pick("account", _accounts(county))
+    session, outings = own_session(county), scene_of(county).outings
+    busy = [county.holder(row.account) for row in outings[-_RECENT:]]
+    account = turn.pick("account", busy if busy and turn.chance("busy", 0.7) else _accounts(county))
     days, way = turn.pick("days", (3, 4)), turn.pick("way", ("previews", "adds", "invites"))
-    turn.say(f"{session.intruder} {way} {account} for a new shift in {days} days")
-    home = county.organisation(session.account.organisation)
-    activity = publish(county, session.account, home, shifts=[build_shift(start_of(county, days))])
+    turn.say(f"{session.intruder} {way} {account} for a new shift of hers in {days} days")
+    fields = {
+        "shifts": [build_shift(start_of(county, days))],
+        "person_in_charge_id": session.account.id,
+    }
+    activity = publish(county, *_sponsor(county, session), **fields)
     (shift,) = activity["shifts"]
     route = f"POST shifts/{shift['shift_id']}"
     if way == "invites":

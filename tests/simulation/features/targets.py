@@ -4,7 +4,7 @@ from contextlib import nullcontext
 from datetime import timedelta
 from functools import partial
 
-from tests.simulation.cast import Person
+from tests.simulation.cast import PEOPLE, Person
 from tests.simulation.feature import Feature, NotApplicable, Turn
 from tests.simulation.features import intruders
 from tests.simulation.features.clearance import local_coordinators
@@ -32,7 +32,7 @@ feature = Feature(is_separate=True)
 
 _LONE_STAFF = (
     *("East coordinator Zheng", "River coordinator He", "Hill coordinator Sun"),
-    *("County coordinator Wu", "Organiser Tang", "Administrator Chen"),
+    *("County coordinator Wu", "Organiser Tang", "Sun's sister", "Administrator Chen"),
 )
 _VILLAGES = ("Hill Village", "River Village", "Lake Village")
 _STEPS_PER_TARGET = 8
@@ -66,41 +66,42 @@ def start_of(county, days):
     return (county.now + timedelta(days=days)).replace(hour=1, minute=0)
 
 
-@feature.action(weight=3)
-def become_target(county, turn):
-    """Turn to a member of the cast, a helper whom staff enter, or a woman without a record."""
-    scene = scene_of(county)
-    if (
-        scene.targets
-        and turn.is_drawn
-        and county.step_number < _STEPS_PER_TARGET * len(scene.targets)
-    ):
-        raise NotApplicable
-    lone = scene.coordinator.staff if scene.coordinator else turn.pick("lone", _LONE_STAFF)
+def _pick_woman(county, turn, lone):
+    """Choose a member of the cast, or a new helper or stranger, mostly in the intruder's area."""
     kind = turn.pick("kind", ("volunteer", "staff", "helper", "helper", "stranger"))
     homes = [row.label for row in county.organisations]
     if not turn.chance("from anywhere", 0.35):
-        staff = county.person(lone)
-        homes = [
-            row.label for row in county.organisations if staff in county.staff("organiser", row.id)
+        area = [
+            key for key in homes if lone in county.staff("organiser", county.organisation(key).id)
         ]
+        homes = area or [lone.organisation]
     if kind in ("volunteer", "staff"):
-        people = [row for row in county.people[1:] if bool(row.role) == (kind == "staff")]
-        people = [row for row in people if not (row.same_as or row.guardian or row.label == lone)]
-        people = [row for row in people if row.organisation in homes]
-        woman = turn.pick("woman", [row for row in people if row not in scene.targets])
-    else:
-        label, home = (
-            f"{kind.title()} {county.step_number}",
-            turn.pick("home", [row for row in _VILLAGES if row in homes]),
-        )
-        name = (
-            f"孙{'玉秀桂凤淑金'[county.step_number % 6]}{'兰英珍芳华琴云'[county.step_number % 7]}"
-        )
-        woman = Person(label, name, "1961-09-12", home, phone=new_phone(county))
-    turn.say(f"The relative of {woman} ({woman.organisation}) and {lone} take an interest in her")
-    phones = {"her own phone": county.person(lone).phone, "a spare phone": "13600000001"}
-    scene.coordinator = scene.coordinator or Intruder(lone, phones, staff=lone)
+        cast = [county.person(row.label) for row in PEOPLE[1:] if not (row.same_as or row.guardian)]
+        people = [
+            row for row in cast if bool(row.role) == (kind == "staff") and row.organisation in homes
+        ]
+        taken = [lone, *scene_of(county).targets]
+        return kind, turn.pick("woman", [row for row in people if row not in taken])
+    home, number = turn.pick("home", [row for row in _VILLAGES if row in homes]), county.step_number
+    name = f"孙{'玉秀翠凤淑金'[number % 6]}{'兰英珍芳华琴云'[number % 7]}"
+    return kind, Person(
+        f"{kind.title()} {number}", name, "1961-09-12", home, phone=new_phone(county)
+    )
+
+
+@feature.action(weight=3)
+def become_target(county, turn):
+    """Turn to another woman. Staff enter a helper's record, and a stranger has none."""
+    scene = scene_of(county)
+    if turn.is_drawn and county.step_number < _STEPS_PER_TARGET * len(scene.targets):
+        raise NotApplicable
+    lone = county.person(
+        scene.coordinator.staff if scene.coordinator else turn.pick("lone", _LONE_STAFF)
+    )
+    kind, woman = _pick_woman(county, turn, lone)
+    turn.say(f"{lone} and the relative of {woman} ({woman.organisation}) take an interest in her")
+    phones = {"her own phone": lone.phone, "a spare phone": "13600000001"}
+    scene.coordinator = scene.coordinator or Intruder(lone.label, phones, staff=lone.label)
     if kind == "helper":
         home = county.organisation(woman.organisation)
         body = woman.registration() | {"organisation_id": home.id, "consent_version": "1"}
@@ -175,7 +176,7 @@ _POWERS = {
 def _sign_in_by_code(county, woman, account):
     """Sign the woman in on her own phone. An account in her name that opens becomes hers."""
     tokens = intruders.sign_in_by_code(county, woman.phone, account, woman.identity["number"])
-    scene_of(county).invented.discard(tokens["volunteer_id"])
+    scene_of(county).invented.pop(tokens["volunteer_id"], None)
     return county.person(tokens["volunteer_id"]), tokens["access_token"]
 
 
@@ -216,7 +217,7 @@ def reset_password(county, turn):
     turn.say(f"{woman} resets the password of {account} with a code")
     intruders.reset_by_code(county, [woman.phone], account, new_password(county))
     account.password = new_password(county)
-    scene_of(county).invented.discard(account.id)
+    scene_of(county).invented.pop(account.id, None)
     note_recovery(county, account, "a reset")
 
 

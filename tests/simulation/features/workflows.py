@@ -255,7 +255,7 @@ class Workflow:
 
 
 def _can_work(county, person):
-    return (identity := county.identity(person)) and not identity.provisional
+    return (identity := county.identity(person)) and identity.opens_powers
 
 
 def _is_progress(transition):
