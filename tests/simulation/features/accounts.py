@@ -77,7 +77,7 @@ def prove_phone(county, turn):
 
 @feature.action(weight=2)
 def sign_in_by_sms(county, turn):
-    """Give the password with the code, or else afterwards, which restores it if it was set aside."""
+    """Give the password with the code, or afterwards if the code has set it aside."""
     person, is_later = pick_subject(county, turn), turn.chance("gives her password afterwards")
     turn.say(f"{person} signs in with a code sent to her phone")
     if not (phone := county.profile(person)["phone"]):

@@ -208,6 +208,7 @@ def _works(county: County, copy: Secret) -> bool:
     if copy.kind == "kiosk code":
         reply = county.send(county.administrator, f"GET kiosks/codes/{account.id}")
         return reply.ok and reply.data["code"] == copy.value
+    county.memory.tokens.pop(account.label, None)
     return county.read_page(account, "/my/code/today.svg") == copy.value
 
 

@@ -495,6 +495,8 @@ def plan_shift(county, turn):
     body = {"people": people, "word": "电话确认"}
     with track(county, "admits", [account]):
         call(county, session, f"{route}/entries", dry_run=way == "previews", **body)
+    if not session.account.role:
+        return
     moved = build_shift(start_of(county, 7 - days), role_id=shift["roles"][0]["role_id"])
     stored = county.db.activities["activities"].find_one({"_id": activity["activity_id"]})
     route, headers = (
