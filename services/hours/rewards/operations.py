@@ -118,8 +118,7 @@ def reserve_offer(
     overdrafts. ``minutes`` is the price the volunteer saw.
 
     Raises NotYet (the caller's data has not been replicated), NotActive, ConfirmationNeeded,
-    NoSuchOffer,
-    OfferNotForVolunteer (another organisation's reward), NotOnOffer, PriceChanged,
+    NoSuchOffer, OfferNotForVolunteer (another organisation's reward), NotOnOffer, PriceChanged,
     NotEnoughService, SoldOut, InsufficientBalance, WalletFrozen.
     """
     key, code = command_id(), new_code()

@@ -26,6 +26,8 @@ OPEN_TO_PROVISIONAL = {
     "POST /my/shifts/<string:sign_up_id>/offer",
     "POST /my/shifts/<string:sign_up_id>/keep",
     "POST /activities/<string:activity_id>/stand-in/<string:offer_id>",
+    "DELETE /api/v1/kiosks/own-code",
+    "POST /my/code/kiosk/end",
     "POST /api/v1/check-ins",
     "POST /api/v1/check-outs",
     "POST /activities/<string:activity_id>/shifts/<string:shift_id>/sign-up",

@@ -10,6 +10,7 @@ To escalate is to alert the desk of the next higher organisation.
 
 from collections.abc import Callable, Collection, Iterable, Sequence
 from dataclasses import dataclass
+from datetime import timedelta
 from itertools import pairwise
 from typing import ClassVar
 
@@ -54,6 +55,7 @@ from shared.pages import t, words
 from shared.security.auth import Identity
 
 _MAX_LISTED = 30
+_TIME_TO_CALL = timedelta(minutes=90)
 UNDELIVERED = "escalate_undelivered"
 _ESCALATIONS = ("escalate", UNDELIVERED)
 _DELIVERY_LABELS: dict[DeliveryStatus, tuple[str, str]] = {
@@ -244,11 +246,17 @@ def awaiting_user(cases: CaseRepository, user: Identity, context: Context) -> li
 def reported_cases(
     case_type: CaseType, user: Identity, context: Context, cursor: str | None, limit: int
 ) -> CasePage:
-    """List the cases that the user entered and is not excluded from. The user may not read them."""
+    """List the cases that the user entered and is not excluded from. The user may not read them.
+
+    A relative may hold her phone, so it shows only the cases that she may still have to call about.
+    """
     person = context.store.desks.person(user.volunteer_id)
     if user.provisional or user.proof == "staff" or not person.is_active:
         return {"items": [], "next_cursor": None}
-    where = {"by": person.id, "locked_at": None, "$nor": exclusion_filters(person)}
+    where: Record = {"by": person.id, "locked_at": None, "$nor": exclusion_filters(person)}
+    if not user.opens_powers:
+        shown_for = timedelta(minutes=context.settings.alert_minutes) + _TIME_TO_CALL
+        where["at"] = {"$gte": context.clock() - shown_for}
     cases = CaseRepository(case_type, context)
     return cases.page(by=SYSTEM, where=where, cursor=cursor, limit=limit)
 

@@ -55,6 +55,19 @@ def test_reward_is_reserved_paid_and_collected(shop: Shop) -> None:
     assert wallets["shop"] == 60
 
 
+def test_credits_that_one_coordinator_handed_over_cannot_be_spent(shop: Shop) -> None:
+    offer, gift = shop.offer(), {"minutes": 10, "number": NUMBERS[OTHER]}
+
+    def spend(is_handed_over: bool) -> list[int]:
+        change = {"$set": {"handed_over": is_handed_over}}
+        shop.service.database.people.update_one({"_id": VOLUNTEER}, change)
+        responses = shop.reserve(offer), shop.request("POST", "currency/transfers", gift)
+        return [response.status_code for response in responses]
+
+    assert (spend(True), shop.wallet(), shop.stock(offer)) == ([403, 403], 300, 3)
+    assert (spend(False), shop.wallet()) == ([201, 201], 230)
+
+
 def test_owner_cancels_a_reservation_for_a_refund(shop: Shop) -> None:
     offer = shop.offer()
     created = shop.reserve(offer).json

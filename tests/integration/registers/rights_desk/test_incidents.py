@@ -20,6 +20,7 @@ from urllib.parse import quote
 import pytest
 from docx import Document
 
+from services.registers.rights_desk.cases.incidents import reported_by
 from services.registers.rights_desk.cases.upkeep import maintain_desks
 from services.registers.rights_desk.domain.errors import PoliceReportNeeded
 from services.registers.store import Store
@@ -151,6 +152,17 @@ def test_reporter_sees_only_who_has_acknowledged(city, api):
         (COUNTY, True),
     ]
     assert api(city.town, "/reported").json["items"] == []
+
+
+@pytest.mark.parametrize("session", [{"limited": True}, {"proof": "phone"}])
+def test_phone_shows_a_report_only_while_its_reporter_awaits_the_desk(city, session):
+    phone = replace(city.director, grants=(), **session)
+    report(city)
+    city.wait(119)
+    assert len(reported_by(phone, city.context)["items"]) == 1
+    city.wait(2)
+    assert reported_by(phone, city.context)["items"] == []
+    assert len(reported_by(city.director, city.context)["items"]) == 1
 
 
 @pytest.mark.parametrize(
