@@ -30,7 +30,7 @@ CREATING = re.compile(
 # Those that take a one-time code edit no record: the code proves who the caller is.
 UNCONDITIONAL = re.compile(
     r"password$|/second-factor$|/members/|/calendar/days$|/rosters/views$"
-    r"|/sessions/sms-code$|/me/claim-code$|/claims/\{claim_id\}/code$"
+    r"|/sessions/sms-code$|/me/claim-code$|/me/phone-proof$|/claims/\{claim_id\}/code$"
 )
 
 
