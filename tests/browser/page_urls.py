@@ -133,6 +133,7 @@ _EXCLUDED = {
     "/messages/wechat/return": "a step of WeChat's authorisation",
     "/messages/wechat/events": "only for WeChat's signed requests",
     "/sign-in/sms": "only after asking for an SMS code",
+    "/me/phone": "only where SMS is set up",
     "/sign-in/choose": "only during a sign-in on a shared phone",
     "/desk": "leads to Today",
     "/office/settings/keys/<string:api_key_id>": "an API key: see test_api_keys.py",
