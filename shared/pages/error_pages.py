@@ -3,6 +3,7 @@
 from typing import Any
 
 from flask import Response, g, redirect, request
+from marshmallow import ValidationError
 from pymongo.errors import PyMongoError
 from werkzeug.exceptions import HTTPException
 
@@ -78,6 +79,13 @@ def on_http(error: HTTPException) -> Any:
         return error
     status, titles = error.code or 500, TITLES[language()]
     return _render_error(error, status, titles.get(404 if status == 405 else status, titles[500]))
+
+
+def on_validation_error(error: ValidationError) -> Any:
+    """Render invalid input that reached a route without a form to show it beside."""
+    if request.accept_mimetypes.best == "application/json":
+        return problems.on_validation_error(error)
+    return _render_error(error, 422, next(problems.flat_messages(error.messages))["message"])
 
 
 def on_unexpected_error(error: Exception) -> Any:

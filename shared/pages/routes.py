@@ -7,6 +7,7 @@ from typing import Any
 from urllib.parse import urlsplit
 
 from flask import Blueprint, Response, current_app, g, redirect, request
+from marshmallow import ValidationError
 from werkzeug.datastructures import MultiDict
 from werkzeug.exceptions import HTTPException
 
@@ -58,6 +59,7 @@ class Pages(Blueprint):
         self.register_error_handler(NotSignedIn, error_pages.redirect_to_sign_in)
         self.register_error_handler(Refusal, error_pages.on_refusal)
         self.register_error_handler(HTTPException, error_pages.on_http)
+        self.register_error_handler(ValidationError, error_pages.on_validation_error)
         self.register_error_handler(Exception, error_pages.on_unexpected_error)
 
 

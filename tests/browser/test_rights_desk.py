@@ -140,6 +140,7 @@ def test_an_administrator_cannot_read_a_case_by_resetting_the_lawyers_sign_in(of
 
     lawyers_token = reset_password_and_sign_in(office, lawyer, administrator)
 
-    for token in (lawyers_token, administrator.token):
-        assert office.client.send("GET", f"/api/v1/{case_path}", token=token).status == 404
+    for path in (case_path, f"help-requests/{'f' * 24}"):  # the case looks like an unknown one
+        for token, status in ((lawyers_token, 403), (administrator.token, 404)):
+            assert office.client.send("GET", f"/api/v1/{path}", token=token).status == status
     wait_for(lambda: count_messages_about_lawyer() > count_before_reset, "the notice of the reset")

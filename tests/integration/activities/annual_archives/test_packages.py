@@ -28,6 +28,7 @@ from shared.privacy.redaction import Redactor
 from shared.storage.archives import ArchiveStore
 from tests.archives import catalogue, check_access_and_retries, item_text, pdf_text, unpack
 from tests.integration.activities.samples import COUNTY, OTHER, PATHS, problem_type
+from tests.pages import open_browser
 
 pytestmark = pytest.mark.system
 
@@ -241,3 +242,11 @@ def test_both_export_logs_name_the_coordinator(archivist, service, visitor):
     browser = visitor(service.client.application, user, [("coordinator", PATHS[COUNTY])])
     for name in ("archives", "move-outs"):
         assert "档案员" in browser.get(f"/activities/parts/{name}").text
+
+
+def test_form_with_missing_fields_gets_a_message(service):
+    token = Archivist(service).headers()["Authorization"].removeprefix("Bearer ")
+    browser = open_browser(service.client.application, token, "en")
+    csrf = browser.get("/organise").html.select_one("meta[name=csrf]")["content"]
+    page = browser.post("/activities/archives/start", {"csrf": csrf}, status=422)
+    page.mustcontain("required")

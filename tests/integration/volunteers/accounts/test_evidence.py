@@ -107,7 +107,7 @@ def test_reset_by_phone_opens_roles_only_after_a_confirmation_in_person(service)
     )
     assert "陈秀英" in browser_as(service, "root").get("/office/people?provisional=true").text
     browser = open_browser(service.app, headers["Authorization"].partition(" ")[2])
-    assert "须由系统管理员确认" in browser.get("/me").text
+    browser.get("/me").mustcontain("须由系统管理员确认", no=["卸任", "角色变更记录"])
     assert vouch(service, person["_id"], "administrator").get_json()["unconfirmed"] == []
     headers = service.sign_in(person["phone"], NEW_PASSWORD)
     assert service.call("GET", "/volunteers", headers=headers).status_code == 200
