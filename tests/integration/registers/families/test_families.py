@@ -251,6 +251,16 @@ def test_pairings_follow_changes_to_the_family(village):
     assert village.refusal("visits", family_id=family_id, outcome="seen") == "care-ended"
 
 
+def test_a_coordinator_cannot_reach_a_family_by_joining_its_team(village):
+    family_id, outsider = village.add_family(), village.neighbour
+    village.post("pairings", family_id=family_id, team_id=TEAM)
+    village.replicate(outsider, team_ids=[TEAM])
+    assert not village.can_open(f"families/{family_id}", outsider)
+    named_id, visitors = village.add_family("周桂花"), [{"volunteer_id": outsider.volunteer_id}]
+    village.post("pairings", family_id=named_id, team_id=TEAM, visitors=visitors)
+    assert village.can_open(f"families/{named_id}", outsider)
+
+
 def test_a_village_pairing_opens_no_family(village):
     village.add_family()
     member = village.add_volunteer("甲")
