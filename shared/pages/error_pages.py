@@ -13,7 +13,7 @@ from shared.pages.rendering import empty_fragment, show
 from shared.pages.return_urls import quote_local_url
 from shared.pages.words import t
 from shared.refusal import NotYet, Refusal, TooMany
-from shared.security.auth import ALONE_REASON, PasswordSignInNeeded
+from shared.security.auth import ALONE_REASON, ConfirmationNeeded, PasswordSignInNeeded
 from shared.security.tokens import NotSignedIn
 from shared.storage.faults import is_data_error
 from shared.web import problems
@@ -113,7 +113,15 @@ def _render_error(error: Exception, status: int, text: str, wait: int | None = N
         500: t("系统异常", "Something went wrong"),
     }
     title = titles.get(status, t("操作未完成", "There is a problem"))
+    if needs_confirmation := isinstance(error, ConfirmationNeeded):
+        title = t("请先当面确认", "Confirmation needed")
     g.retry_after = wait
     return show(
-        "error.html", title=title, status=status, text=text, wait=wait, name=request_id.get()
+        "error.html",
+        title=title,
+        status=status,
+        text=text,
+        wait=wait,
+        name=request_id.get(),
+        needs_confirmation=needs_confirmation,
     )

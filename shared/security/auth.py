@@ -74,10 +74,13 @@ class PasswordSignInNeeded(Forbidden):
 class ConfirmationNeeded(Forbidden):
     """Raised when a recovered or handed-over account attempts more than its evidence allows."""
 
-    zh = "办理此事前，请先找管理员当面确认是您本人。如已确认，请退出后重新登录。"
+    zh = (
+        "办理此事前，请先找管理员当面确认是您本人（管理员须找系统管理员）。"
+        "如已确认，请退出后重新登录。"
+    )
     en = (
-        "Before you can do this, ask a coordinator to confirm your identity in person. "
-        "If it has been confirmed, sign out and in again."
+        "Before you can do this, ask a coordinator to confirm your identity in person "
+        "(coordinators ask an administrator). If it has been confirmed, sign out and in again."
     )
 
 

@@ -8,10 +8,11 @@ from services.volunteers.claims import views as claims_views
 from services.volunteers.context import Context
 from services.volunteers.earlier_hours.views import list_imports
 from services.volunteers.people.domain.documents import UNVERIFIED
-from services.volunteers.people.domain.roles import is_second_factor_overdue
+from services.volunteers.people.domain.roles import can_manage, is_second_factor_overdue
 from services.volunteers.people.store.search import Search
 from services.volunteers.people.views import list_with_closed_powers
 from services.volunteers.powers.views import list_regrant_tasks
+from services.volunteers.records.domain.types import Volunteer
 from shared.office.import_tasks import list_import_tasks
 from shared.office.tasks import MAX_PER_KIND, Action, Task, TaskKind, Urgency
 from shared.pages import Bilingual, now, t
@@ -133,6 +134,8 @@ def _person_tasks(
 ) -> list[Task]:
     """List a task for each match but the caller, who cannot check herself."""
     people, has_more = context.store.people.search(replace(search, limit=search.limit + 1))
+    if kind is PROVISIONAL and people:
+        people = _filter_manageable(people, by, context)
     tasks = [
         kind.task(
             person["_id"],
@@ -146,6 +149,13 @@ def _person_tasks(
     ]
     total = context.store.people.count(search, _MAX_COUNT) if has_more else len(tasks)
     return kind.shorten(tasks, search.limit, total=total, is_capped=total == _MAX_COUNT)
+
+
+def _filter_manageable(people: list[Volunteer], by: Identity, context: Context) -> list[Volunteer]:
+    ids = [by.volunteer_id, *(person["_id"] for person in people)]
+    roles = {row["_id"]: row for row in context.store.people.find_many(ids, "grants")}
+    actor = roles.get(by.volunteer_id)  # an API key is nobody
+    return [row for row in people if not actor or can_manage(actor, roles[row["_id"]])]
 
 
 def _listed_people_task(search: Search, context: Context) -> Iterator[Task]:

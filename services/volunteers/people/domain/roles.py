@@ -103,17 +103,22 @@ def check_birth_change(person: Volunteer, changes: VolunteerChanges, today: date
         check_adult({**person, **changes}, today)
 
 
+def can_manage(actor: Volunteer, other: Volunteer) -> bool:
+    """Return whether the actor could revoke all of the other's roles."""
+    return all(
+        can_grant(actor["grants"], grant["role"], grant["organisation_path"])
+        for grant in other["grants"]
+    )
+
+
 def check_rank(actor: Volunteer, other: Volunteer) -> None:
     """Raise RanksAbove unless the actor owns the account or could revoke all its roles.
 
     This stops a coordinator from suspending an administrator or taking over their account with a
     sign-in code.
     """
-    if actor["_id"] == other["_id"]:
-        return
-    for grant in other["grants"]:
-        if not can_grant(actor["grants"], grant["role"], grant["organisation_path"]):
-            raise RanksAbove()
+    if actor["_id"] != other["_id"] and not can_manage(actor, other):
+        raise RanksAbove()
 
 
 def history_entry(name: str, role: RoleGrant, *, by: str | None, at: datetime) -> RoleChange:

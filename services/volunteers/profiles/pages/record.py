@@ -10,6 +10,7 @@ from services.volunteers.duplicates.views import merge_history
 from services.volunteers.people.domain import evidence
 from services.volunteers.people.domain.attributes import is_minor
 from services.volunteers.people.domain.documents import UNVERIFIED
+from services.volunteers.people.domain.roles import can_manage
 from services.volunteers.people.pages import labels
 from services.volunteers.people.pages.badges import Badge, qualification_badge, status_badge
 from services.volunteers.people.pages.profile import describe_birth_date, profile_context
@@ -74,6 +75,7 @@ class Offers(NamedTuple):
     issue_code: bool
     reset_second_factor: bool
     vouch: bool
+    refer_vouching: bool
     suspend: bool
     reinstate: bool
     leave: bool
@@ -199,6 +201,8 @@ def _list_offers(volunteer: Volunteer, person: Profile, reader_id: str, context:
     is_editable = not person["merged_into"] and "erased_at" not in volunteer
     manage = is_other and is_editable
     is_active, has_left = person["status"] == "active", person["status"] == "left"
+    is_unconfirmed = manage and is_active and evidence.needs_confirmation(volunteer)
+    can_vouch = is_unconfirmed and can_manage(context.store.people.get_actor(reader_id), volunteer)
     return Offers(
         edit=is_editable,
         manage=manage,
@@ -210,7 +214,8 @@ def _list_offers(volunteer: Volunteer, person: Profile, reader_id: str, context:
         audit=is_other and bool(person["role_history"]),
         issue_code=manage and not has_left,
         reset_second_factor=manage and person["second_factor"],
-        vouch=manage and is_active and evidence.needs_confirmation(volunteer),
+        vouch=can_vouch,
+        refer_vouching=is_unconfirmed and not can_vouch,
         suspend=manage and is_active,
         reinstate=manage and not is_active and not volunteer.get("closed"),
         leave=manage and not has_left,

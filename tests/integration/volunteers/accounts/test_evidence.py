@@ -106,8 +106,16 @@ def test_reset_by_phone_opens_roles_only_after_a_confirmation_in_person(service)
         "当面确认陈秀英的账号" in browser_as(service, "root").get("/volunteers/parts/office").text
     )
     assert "陈秀英" in browser_as(service, "root").get("/office/people?provisional=true").text
+    grant = {key: person["grants"][0][key] for key in ("role", "organisation_id")}
+    grant["volunteer_id"] = service.person("organiser")["_id"]
+    assert service.call("POST", "/grants", "root", json=grant).status_code < 300
+    colleague = browser_as(service, "organiser")
+    assert "当面确认陈秀英的账号" not in colleague.get("/volunteers/parts/office").text
+    record = colleague.get(f"/office/people/{person['_id']}?tab=account")
+    record.mustcontain("须由系统管理员当面确认", no=["确认本人身份"])
     browser = open_browser(service.app, headers["Authorization"].partition(" ")[2])
-    browser.get("/me").mustcontain("须由系统管理员确认", no=["卸任", "角色变更记录"])
+    browser.get("/me").mustcontain("找系统管理员当面确认", no=["卸任", "角色变更记录"])
+    browser.get("/office/people", status=403).mustcontain('href="/sign-out"', "重新登录")
     assert vouch(service, person["_id"], "administrator").get_json()["unconfirmed"] == []
     headers = service.sign_in(person["phone"], NEW_PASSWORD)
     assert service.call("GET", "/volunteers", headers=headers).status_code == 200
