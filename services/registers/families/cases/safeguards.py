@@ -420,7 +420,7 @@ class Visitor:
             # Coordinators can add themselves to a team, so a family's pairing must name them.
             is_coordinator = any(row["role"] != "organiser" for row in self.person.get("roles", ()))
             whole_team: Filter = {"family_id": None} if is_coordinator else {}
-            filters.append(team | whole_team | {"visitors.0": {"$exists": False}})
+            filters.append({**team, **whole_team, "visitors.0": {"$exists": False}})
             filters += [{**team, **own} for own in self._named("visitors.volunteer_id")]
         return filters
 

@@ -53,6 +53,7 @@ from shared.cases.views import CasePage
 from shared.contracts.registers import AlertEnded, AlertUnanswered, DangerReported, UrgentAlert
 from shared.pages import t, words
 from shared.security.auth import Identity
+from shared.storage.mongo import Document
 
 _MAX_LISTED = 30
 _TIME_TO_CALL = timedelta(minutes=90)
@@ -253,7 +254,7 @@ def reported_cases(
     person = context.store.desks.person(user.volunteer_id)
     if user.provisional or user.proof == "staff" or not person.is_active:
         return {"items": [], "next_cursor": None}
-    where: Record = {"by": person.id, "locked_at": None, "$nor": exclusion_filters(person)}
+    where: Document = {"by": person.id, "locked_at": None, "$nor": exclusion_filters(person)}
     if not user.opens_powers:
         shown_for = timedelta(minutes=context.settings.alert_minutes) + _TIME_TO_CALL
         where["at"] = {"$gte": context.clock() - shown_for}
