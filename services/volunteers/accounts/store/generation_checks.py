@@ -23,6 +23,8 @@ def confirm_generations(database: Db, now: datetime) -> None:
     latest = database[COLLECTION].find_one({"_id": _ID})
     if latest and abs(now - latest["at"]) < INTERVAL:
         return
+    if not database[people.COLLECTION].find_one({}, ["_id"]):
+        return  # a backup is restored only into an installation that has stored nothing
     unsent = {"outbox.id": {"$exists": True}, "outbox.type": GenerationStarted.type}
     if database[people.COLLECTION].find_one(unsent, ["_id"], hint=FIELD):
         return

@@ -119,3 +119,10 @@ def test_only_a_password_session_ends_a_sign_in_code_from_staff(service, method,
     assert service.client.delete("/api/v1/sessions", headers=headers).status_code == 204
     body = {"number": person["number"], "code": code["code"], "new_password": "mei gui hua kai 8"}
     assert service.call("PUT", "/volunteers/password", json=body).status_code == status
+
+
+def test_unused_installation_publishes_no_heartbeat(service):
+    database = service.store.database
+    database["people"].delete_many({})
+    confirm_generations(database, service.clock.now)
+    assert database["generation_checks"].count_documents({}) == 0
