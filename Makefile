@@ -1,6 +1,6 @@
 # `make` alone lists the targets. Every target does the set-up it needs.
 .DEFAULT_GOAL := help
-.PHONY: help setup run demo test system simulate coverage browser faults compose-test lint docs bench bundle pictures clean
+.PHONY: help setup run demo test system simulate access-matrix coverage browser faults compose-test lint docs bench bundle pictures clean
 PYTHON := .venv/bin/python
 # Otherwise each of the many processes that commands and tests start would compile the source again.
 unexport PYTHONDONTWRITEBYTECODE
@@ -35,6 +35,9 @@ system: setup ## run system tests: browser, fault injection, installation, upgra
 
 simulate: setup ## play random histories in a simulated county; make simulate MINUTES=60 for longer
 	@$(PYTHON) -m tests.simulation --minutes $(MINUTES) $(ARGS)
+
+access-matrix: setup ## call every route as every role and power, and rewrite tests/access/matrix.txt
+	@$(PYTHON) -m tests.access
 
 coverage: setup ## report the line and branch coverage of make test for each feature; ARGS as for test
 	@$(PYTHON) -m coverage erase

@@ -24,6 +24,7 @@ _ORDER = (
     "tests/releases/test_data.py",
     "tests/faults/",
     "tests/journeys/",
+    "tests/access/",
     "tests/fuzzing/",
     BROKER,
     "tests/releases/",

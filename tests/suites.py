@@ -20,7 +20,7 @@ QUICK = SUITE == "quick"
 SYSTEM_FOLDERS = {
     Path(__file__).parent / name
     for name in (
-        *("benchmarks", "browser", "faults", "fuzzing", "installation"),
+        *("access", "benchmarks", "browser", "faults", "fuzzing", "installation"),
         *("integration/deploy", "integration/merging", "journeys", "releases"),
     )
 }

@@ -4,8 +4,7 @@ For a longer or another run: ``FUZZ_EXAMPLES=100 FUZZ_SEED=7 make test ARGS=test
 """
 
 import os
-import socket
-from contextlib import ExitStack, contextmanager
+from contextlib import ExitStack
 
 import pytest
 from flask import request_finished
@@ -15,6 +14,7 @@ from shared.contracts.catalogue import SERVICES
 from tests.databases import borrowed_database
 from tests.fuzzing.fuzzer import Fuzzer
 from tests.fuzzing.traffic import Traffic
+from tests.network_guard import only_reaching
 from tests.simulation.histories import Simulator
 from tests.simulation.system import open_system
 
@@ -22,28 +22,6 @@ SEED = int(os.environ.get("FUZZ_SEED", "1"))
 EXAMPLES = int(os.environ.get("FUZZ_EXAMPLES", "6"))
 
 pytestmark = pytest.mark.timeout(EXAMPLES * 150)
-
-
-@contextmanager
-def only_reaching(servers):
-    """Make every other address unknown and unreachable, as generated requests may name any."""
-    look_up, connect = socket.getaddrinfo, socket.socket.connect
-    allowed = {row[4][:2] for host, port in servers for row in look_up(host, port)}
-
-    def guarded_look_up(host, port, *arguments, **options):
-        if (host, port) not in servers:
-            raise socket.gaierror(socket.EAI_NONAME, "not one of the test's servers")
-        return look_up(host, port, *arguments, **options)
-
-    def guarded_connect(self, address):
-        if address[:2] not in allowed:
-            raise ConnectionRefusedError("not one of the test's servers")
-        return connect(self, address)
-
-    with pytest.MonkeyPatch.context() as patch:
-        patch.setattr(socket, "getaddrinfo", guarded_look_up)
-        patch.setattr(socket.socket, "connect", guarded_connect)
-        yield
 
 
 @pytest.fixture(scope="module")

@@ -5,7 +5,6 @@ record is hidden) and "-" must sign in (401). Other tests check what each comman
 """
 
 import io
-import re
 from collections.abc import Callable
 from typing import Any
 
@@ -24,7 +23,6 @@ from tests.integration.activities.samples import (
     activity_fields,
     shift_and_role_ids,
 )
-from tests.moving import SHARED_ROUTES
 from tests.suites import sample
 
 # An anonymous caller, the sign-up's owner, another volunteer, an administrator elsewhere, and
@@ -310,19 +308,6 @@ def test_route_admits_only_the_listed_callers(service: ActivitiesService, line: 
 
 def outcome(status: int) -> str:
     return {401: "-", 403: "x", 404: "x"}.get(status, "o")
-
-
-def test_access_table_lists_every_route(service: ActivitiesService) -> None:
-    def shape(method: str, path: str) -> str:
-        return f"{method} {re.sub(r'<[^>]+>|{[^}]+}', '*', path.removeprefix('/api/v1'))}"
-
-    routes = {
-        shape(method, rule.rule)
-        for rule in service.client.application.url_map.iter_rules()
-        if rule.rule.startswith("/api/v1") and not rule.rule.startswith(SHARED_ROUTES)
-        for method in (rule.methods or set()) - {"HEAD", "OPTIONS"}
-    }
-    assert {shape(*line.split(" ")) for line in TABLE} == routes
 
 
 def test_person_in_charge_can_accept_applicants_without_a_role(service: ActivitiesService) -> None:

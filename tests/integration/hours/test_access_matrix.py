@@ -27,7 +27,6 @@ from tests.integration.hours.access_matrix.callers import (
     Route,
 )
 from tests.integration.hours.service import HoursService, organisation, person
-from tests.moving import MOVING_ROUTES
 from tests.suites import sample
 from tests.unit.hours.attendances import attendance
 
@@ -127,21 +126,6 @@ def test_route_returns_the_expected_status_to_each_caller(
     assert dict(zip(CALLERS, statuses, strict=True)) == dict(
         zip(CALLERS, definition.expected, strict=True)
     )
-
-
-def test_every_route_is_in_the_matrix(api: FlaskClient) -> None:
-    address = api.application.url_map.bind("")
-    known = {
-        (method, rule.endpoint)
-        for rule in api.application.url_map.iter_rules()
-        if rule.rule.startswith("/api/v1/") and not rule.rule.startswith(MOVING_ROUTES)
-        for method in (rule.methods or set()) - {"HEAD", "OPTIONS"}
-    }
-    covered = {
-        (route.method, address.match(route.path.split("?")[0], route.method)[0])
-        for route in ROUTES.values()
-    }
-    assert covered == known
 
 
 def test_route_names_are_unique() -> None:

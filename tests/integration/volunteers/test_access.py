@@ -4,7 +4,7 @@
 allowed callers. A caller ending in "_out" has the role in the other county (西区, not 东区).
 ``SCOPE_LEVELS`` says whether a role covers a town (镇) or a county (区). Routes in ``REFUSED``
 answer even an allowed caller with 422. An entry with ``hides`` admits outsiders but shows them
-nothing of the town. ``MOVING_ROUTES``, for imports and exports, are tested elsewhere.
+nothing of the town.
 
 A provisional account set its password with a coordinator's code, and nobody has confirmed its owner
 yet. ``open_commands`` returns the POST, PUT, PATCH and DELETE routes that admit it.
@@ -21,7 +21,6 @@ from tests.integration.shared.provisional import make_provisional_header, open_c
 from tests.integration.shared.route_guards import wrongly_admitted
 from tests.integration.volunteers.access_matrix import EVERYBODY, REFUSED, ROUTES, Factory
 from tests.integration.volunteers.conftest import VolunteersService, start_service
-from tests.moving import MOVING_ROUTES
 from tests.suites import quick_first
 
 ServiceWithCallers = tuple[VolunteersService, dict[str, str]]
@@ -87,16 +86,6 @@ def test_route_admits_only_its_allowed_callers(
     assert expected <= response.status_code < expected + 100, response.get_data(as_text=True)
     if entry.hides and caller.endswith("_out"):
         assert service.organisation_id("东一镇") not in response.get_data(as_text=True)
-
-
-def test_matrix_lists_every_route(service_with_callers: ServiceWithCallers) -> None:
-    routes = {
-        f"{method} {rule.rule.removeprefix('/api/v1')}"
-        for rule in service_with_callers[0].app.url_map.iter_rules()
-        if rule.rule.startswith("/api/v1/") and not rule.rule.startswith(MOVING_ROUTES)
-        for method in (rule.methods or set()) - {"HEAD", "OPTIONS"}
-    }
-    assert routes == set(ROUTES)
 
 
 def test_every_route_rejects_callers_without_the_role_and_dismissed_staff(
