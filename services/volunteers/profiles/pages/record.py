@@ -202,7 +202,9 @@ def _list_offers(volunteer: Volunteer, person: Profile, reader_id: str, context:
     manage = is_other and is_editable
     is_active, has_left = person["status"] == "active", person["status"] == "left"
     is_unconfirmed = manage and is_active and evidence.needs_confirmation(volunteer)
-    can_vouch = is_unconfirmed and can_manage(context.store.people.get_actor(reader_id), volunteer)
+    controls_account = manage and (
+        not volunteer["grants"] or can_manage(context.store.people.get(reader_id), volunteer)
+    )
     return Offers(
         edit=is_editable,
         manage=manage,
@@ -212,13 +214,13 @@ def _list_offers(volunteer: Volunteer, person: Profile, reader_id: str, context:
         link_guardians=is_minor(volunteer, context.today) or bool(volunteer.get("guardian_links")),
         assign_role=manage and is_active,
         audit=is_other and bool(person["role_history"]),
-        issue_code=manage and not has_left,
-        reset_second_factor=manage and person["second_factor"],
-        vouch=can_vouch,
-        refer_vouching=is_unconfirmed and not can_vouch,
-        suspend=manage and is_active,
-        reinstate=manage and not is_active and not volunteer.get("closed"),
-        leave=manage and not has_left,
+        issue_code=controls_account and not has_left,
+        reset_second_factor=controls_account and person["second_factor"],
+        vouch=is_unconfirmed and controls_account,
+        refer_vouching=is_unconfirmed and not controls_account,
+        suspend=controls_account and is_active,
+        reinstate=controls_account and not is_active and not volunteer.get("closed"),
+        leave=controls_account and not has_left,
     )
 
 

@@ -112,7 +112,7 @@ def test_reset_by_phone_opens_roles_only_after_a_confirmation_in_person(service)
     colleague = browser_as(service, "organiser")
     assert "当面确认陈秀英的账号" not in colleague.get("/volunteers/parts/office").text
     record = colleague.get(f"/office/people/{person['_id']}?tab=account")
-    record.mustcontain("须由系统管理员当面确认", no=["确认本人身份"])
+    record.mustcontain("须由系统管理员当面确认", no=["确认本人身份", "/sign-in-code", "/suspend"])
     browser = open_browser(service.app, headers["Authorization"].partition(" ")[2])
     browser.get("/me").mustcontain("找系统管理员当面确认", no=["卸任", "角色变更记录"])
     browser.get("/office/people", status=403).mustcontain('href="/sign-out"', "重新登录")
