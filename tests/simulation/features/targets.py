@@ -236,6 +236,8 @@ def recover_at_office(county, turn):
     woman, account = _pick_account(county, turn, is_real=True)
     issuer = _pick_honest(county, turn, account)
     witness = _pick_honest(county, turn, account, name="witness", without=issuer)
+    if county.profile(account)["phone"] != woman.phone:
+        raise NotApplicable  # the witness checks the number, and would not confirm another's
     turn.say(f"{woman} recovers {account} with a code from {issuer}, confirmed by {witness}")
     code = county.call(issuer, f"POST volunteers/{account.id}/sign-in-code")["code"]
     body = {"number": account.number, "code": code, "new_password": new_password(county)}
