@@ -476,6 +476,8 @@ def test_spending_freezes_reversals_and_objections_outlast_a_merge(system):
     system.call("hours", f"POST /hours/volunteers/{old}/unfreeze", "administrator", reason="已查清")
     merges_operations.move_leftovers(context=system.contexts["hours"])
     assert (system.minutes(new), system.wallets(old, new)) == ([120], [0, 70])
+    system.call("volunteers", f"POST /volunteers/{new}/vouch", "administrator")
+    system.deliver()
     system.call("hours", "POST /currency/donations", new, minutes=70)
     system.undo(old)
     system.deliver()

@@ -199,7 +199,10 @@ def test_access_and_masking_depend_on_the_users_role(
     )
     member = service.sign_ups()[0]["volunteer_id"]
     service.put_volunteer(member, name="李某", team_ids=[team], revision=9)
-    page = browser_for(service, leader).get(f"/office/rosters?team_id={team}")
+    team_url = f"/office/rosters?team_id={team}"
+    assert names(browser_for(service, leader).get(team_url)) == [], "a coming shift is private"
+    service.clock.advance(days=30)
+    page = browser_for(service, leader).get(team_url)
     assert names(page) == ["李某"]
     assert "138****8000" in page.text
     assert "13800138000" not in page.text

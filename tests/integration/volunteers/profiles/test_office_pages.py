@@ -220,9 +220,10 @@ def test_issuing_a_code_for_a_higher_rank_is_refused_with_the_reason(
     person = service.person("administrator")["_id"]
     browser = browser_as(service, "coordinator")
     url = f"/office/people/{person}"
-    refused = form_posting_to(browser.get(f"{url}?tab=account"), f"{url}/sign-in-code").submit(
-        expect_errors=True
-    )
+    page = browser.get(f"{url}?tab=account")
+    assert f"{url}/sign-in-code" not in page.text
+    csrf = page.html.select_one("meta[name=csrf]")["content"]
+    refused = browser.post(f"{url}/sign-in-code", {"csrf": csrf}, expect_errors=True)
     assert refused.status_int == 403
     assert "对方的权限不低于您" in refused.text
     assert "<code>" not in refused.text
