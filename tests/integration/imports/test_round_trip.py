@@ -56,7 +56,7 @@ NOT_CARRIED = {
     " earned service service_days period_minutes summary_writes"
     # The encrypted ID document, which is compared in clear
     " identity",
-    "teams": "",
+    "teams": "has_lost_leader",
     "honours": "",
     "trainings": "",
     "places": "",
