@@ -1,6 +1,6 @@
 """The database schema of the activities service: indexes and migrations.
 
-CONTRIBUTING.md explains how to add a migration.
+docs/develop/storage.md explains how to add a migration.
 """
 
 from typing import cast

@@ -1,6 +1,6 @@
 """The database schema of the hours service: indexes and migrations.
 
-See CONTRIBUTING.md for how to add a migration.
+See docs/develop/storage.md for how to add a migration.
 """
 
 from services.hours.access.store import access_log, attempts

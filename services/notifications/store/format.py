@@ -1,6 +1,6 @@
 """Indexes and migrations of the notifications database.
 
-See CONTRIBUTING.md for how to add a migration.
+See docs/develop/storage.md for how to add a migration.
 """
 
 from services.notifications.channels.domain.channels import CHANNELS, SMS, WECHAT

@@ -1,6 +1,6 @@
 """Indexes and migrations of the registers database.
 
-See CONTRIBUTING.md for how to add a migration.
+See docs/develop/storage.md for how to add a migration.
 """
 
 from services.registers.committee import store as committee_store
