@@ -6,7 +6,6 @@ They are plain data, so domain code may import them. ``shared.web`` turns them i
 from collections.abc import Iterable, Mapping
 from dataclasses import dataclass, field
 from inspect import Parameter, Signature, signature
-from operator import attrgetter
 from typing import Any, Literal
 
 Words = tuple[str, str]
@@ -98,9 +97,9 @@ class Field(metaclass=_AcceptsReleasedOptions):
         """The capitalised name: 服务评价, Evaluation."""
         return self.zh, self.en[:1].upper() + self.en[1:]
 
-    needed = property(attrgetter("required"))
-    least = property(attrgetter("minimum"))
-    most = property(attrgetter("maximum"))
+    needed = property(lambda self: self.required)
+    least = property(lambda self: self.minimum)
+    most = property(lambda self: self.maximum)
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

@@ -7,7 +7,6 @@ code does not use this module.
 from collections.abc import Callable, Mapping
 from dataclasses import dataclass, field
 from datetime import date, datetime
-from operator import attrgetter
 from typing import Any
 
 from pymongo.client_session import ClientSession
@@ -79,7 +78,7 @@ class Field(CaseField):
     missing: type[Invalid] = FieldMissing
     choose: Callable[..., Any] | None = None
     key: str = ""
-    kept = property(attrgetter("stored_name"))
+    kept = property(lambda self: self.stored_name)
 
     def __post_init__(self) -> None:
         super().__post_init__()
@@ -128,8 +127,8 @@ class _StepArguments:
 class Step(_StepArguments, Transition):
     """The earlier form of Transition."""
 
-    address = property(attrgetter("route_name"))
-    kept = property(attrgetter("stored_name"))
+    address = property(lambda self: self.route_name)
+    kept = property(lambda self: self.stored_name)
 
 
 @dataclass(kw_only=True)
@@ -198,9 +197,9 @@ class _KindArguments:
 class Kind(_KindArguments, CaseType):
     """The earlier form of CaseType."""
 
-    first = property(attrgetter("initial_state"))
-    asked = property(attrgetter("input_fields"))
-    changed = property(attrgetter("editable_fields"))
+    first = property(lambda self: self.initial_state)
+    asked = property(lambda self: self.input_fields)
+    changed = property(lambda self: self.editable_fields)
     where, step = CaseType.state_filter, CaseType.transition
 
     def home_of(self, record: Record) -> str:
