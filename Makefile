@@ -1,6 +1,6 @@
 # `make` alone lists the targets. Every target does the set-up it needs.
 .DEFAULT_GOAL := help
-.PHONY: help setup run demo test system simulate access-matrix coverage browser faults compose-test lint docs bench bundle pictures clean
+.PHONY: help setup run demo test system simulate access-matrix coverage browser faults workers-test compose-test lint docs bench bundle pictures clean
 PYTHON := .venv/bin/python
 # Otherwise each of the many processes that commands and tests start would compile the source again.
 unexport PYTHONDONTWRITEBYTECODE
@@ -53,6 +53,9 @@ browser: setup ## run all browser scenarios: phone and desktop, both languages, 
 faults: setup ## kill, freeze and cut off processes and cluster hosts under load, then verify the hours
 	@sh deploy/setup.sh faults
 	@FAULTS=long $(PYTHON) -m pytest tests/faults $(ARGS)
+
+workers-test: setup ## run the worker and fault tests on another Python; make workers-test ON=python3.14
+	@sh tests/workers_on.sh "$(ON)" $(ARGS)
 
 compose-test: ## build the containers, start them with HTTPS, use and remove them (needs Docker)
 	@sh deploy/docker/smoke_test.sh
