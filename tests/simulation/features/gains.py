@@ -2,6 +2,9 @@
 
 A code sent to a woman's phone opens her own records and no power. The lone coordinator's standing
 is what her own account opens. Anything else, such as a typed number, gives no standing.
+
+An invented account with a phone of its own cannot be distinguished from a real person's. So it may
+be an administrator's appointee, or a guardian of whom the child's family was notified.
 """
 
 import json
@@ -32,6 +35,7 @@ from tests.simulation.violations import Violation
 feature = Feature()
 
 COPIES = ("calendar link", "kiosk code", "personal code", "WeChat link", "invitation")
+_GUARDIAN = "acts as a guardian"
 _OWN_TEXTS = ("an answer", "an emergency contact")
 _OWN_LISTS = (
     *("sign-ups/mine", "sign-ups/children", "messages", "today/activities", "today/registers"),
@@ -87,7 +91,11 @@ def _name_route(route: str) -> str:
 def _may_read(county: County, secret: Secret, text: PrivateText) -> bool:
     intruder = secret.intruder
     if intruder.staff:
-        return text.may_read(county, county.person(intruder.staff))
+        staff = county.person(intruder.staff)
+        is_appointee = staff.role == "administrator" and not owners_of(county, secret.account)
+        return text.may_read(county, staff) or (
+            is_appointee and text.may_read(county, secret.account)
+        )
     is_hers = text.kind in _OWN_TEXTS and county.person(text.author).woman == intruder.relative_of
     return is_hers and secret.used_her_phone
 
@@ -158,7 +166,12 @@ def _powers_gained(county: County, session: Secret) -> Iterator[str]:
                 yield "appoints an account with her own phone"
     for power, route in _uses_of_powers(county, account):
         if _opens(county, session, route) and not (own and _opens(county, own, route)):
-            yield f"{power} in {whose} account"
+            if (
+                power != _GUARDIAN
+                or owners_of(county, account)
+                or not _is_announced(county, account)
+            ):
+                yield f"{power} in {whose} account"
     others = owners_of(county, account) - {own.account.woman if own else ""}
     others -= {intruder.relative_of} if session.used_her_phone else set()
     if others and own:
@@ -169,9 +182,20 @@ def _powers_gained(county: County, session: Secret) -> Iterator[str]:
         yield "acts as another woman"
 
 
+def _is_announced(county: County, guardian) -> bool:
+    """Return whether each child of this guardian has as many notices as links."""
+    children = county.db.volunteers["people"].find({"guardian_links.guardian_id": guardian.id})
+    messages = county.db.notifications["messages"]
+    return all(
+        messages.count_documents({"kind": "guardian_linked", "volunteer_id": child["_id"]})
+        >= len(child["guardian_links"])
+        for child in children
+    )
+
+
 def _uses_of_powers(county: County, account) -> Iterator[tuple[str, str]]:
     """Yield a request that changes nothing for each power that the account may have."""
-    yield "acts as a guardian", "GET sign-ups/children"
+    yield _GUARDIAN, "GET sign-ups/children"
     for team in county.db.volunteers["teams"].find({"leader_ids": account.id}):
         yield "leads a team", f"PUT teams/{team['_id']}/members/{account.id}"
     for activity in county.db.activities["activities"].find({"person_in_charge_id": account.id}):

@@ -493,6 +493,7 @@ def plan_shift(county, turn):
         return
     people = [{"written": account.number}, {"volunteer_id": account.id}]
     body = {"people": people, "word": "电话确认"}
+    county.bus.settle()  # or the sign-ups that a late merge moves would count as added here
     with track(county, "admits", [account]):
         call(county, session, f"{route}/entries", dry_run=way == "previews", **body)
     if not session.account.role:
