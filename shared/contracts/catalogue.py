@@ -245,6 +245,7 @@ SUBSCRIPTIONS: dict[str, tuple[type[Contract], ...]] = {
         *_OFFICE_EVENTS,
         volunteers.OfficeMessageSent,
         volunteers.TeamMemberAdded,
+        volunteers.GuardianLinked,
         activities_invitations.InvitationSent,
     ),
     "registers.handle_data_request": privacy.REQUESTS,

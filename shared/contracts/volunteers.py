@@ -195,6 +195,18 @@ class TeamMemberAdded(Contract):
     added_by_name = text()
 
 
+class GuardianLinked(Contract):
+    """A coordinator linked a guardian to a child. Addressed to the child or to another guardian.
+
+    It does not name the guardian, who may have reason to hide from the others.
+    """
+
+    type = "volunteers.guardian_linked"
+    volunteer_id = text()
+    child_number = text()
+    added_by_name = text()
+
+
 class ProfilesMerged(Contract):
     """A duplicate was merged into the volunteer's record. Data follows ``volunteer_changed``."""
 

@@ -255,6 +255,11 @@ EXAMPLES: dict[str, dict[str, Any]] = {
     },
     "hours.offer_reserved": {**_RESERVATION, "code": "7K3M9Q", "last_day": "2026-11-28"},
     "activities.people_searched": {"reader_id": "v2", "volunteer_ids": ["v1"]},
+    "volunteers.guardian_linked": {
+        "volunteer_id": "v1",
+        "child_number": "330102000000000018",
+        "added_by_name": "陈秀英",
+    },
     "volunteers.team_member_added": {
         "volunteer_id": "v1",
         "team_id": "t1",

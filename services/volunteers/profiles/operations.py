@@ -34,12 +34,14 @@ from services.volunteers.registration.operations.register import (
     check_phone,
     parse_guardian,
 )
+from services.volunteers.roles.domain import may_be_same_person
 from services.volunteers.store import Store
 from shared.contracts.volunteer_fields import WEEKLY_SLOTS
+from shared.contracts.volunteers import GuardianLinked
 from shared.parsing.phones import parse_phone
 from shared.security.auth import Identity
 from shared.sole_decisions.waivers import decide_alone, waive
-from shared.storage.outbox import OutboxEntry
+from shared.storage.outbox import OutboxEntry, outbox_entry
 from shared.storage.repeats import is_retry
 
 _VERBATIM_FIELDS: Final = (
@@ -98,6 +100,11 @@ def change_details(
             )
         changes |= _contact_editor_changes(person, changed_contacts, actor, context.store)
         changes |= evidence.note_edits(person, changes, actor.volunteer_id, context.clock())
+        if "birth_date" in changes:
+            edited: Volunteer = {**person, **changes, "birth_date": person["birth_date"]}
+            changes |= attributes.note_age_change(
+                edited, changes["birth_date"], actor.volunteer_id, context.clock(), context.today
+            )
         changes |= _former_identity_changes(person, changes, context.store)
         events = [
             credential_changed_event(person, name, context.clock()) for name in changed_contacts
@@ -151,14 +158,45 @@ def _save(
         saved = store.people.change(
             person, changes, told=change_type, at=at, session=session, events=events
         )
-        if session:  # the old number may be lost, or somebody else's
+        if session and "phone" in changes:  # the old number may be lost, or somebody else's
             store.sessions.end_phone_access(person["_id"], at, session)
+            _replace_childrens_phone(person, saved, context, session)
+        if session and "guardian_links" in changes:
+            for link in person.get("guardian_links", ()):
+                store.token_revocations.revoke(link["guardian_id"], at, session)
         return saved
 
     try:
-        return store.transaction(write) if "phone" in changes else write()
+        return store.transaction(write) if changes.keys() & {"phone", "guardian_links"} else write()
     except DuplicateKeyError:
         raise volunteers.AlreadyRegistered() from None
+
+
+def _replace_childrens_phone(
+    before: Volunteer, guardian: Volunteer, context: Context, session: ClientSession
+) -> None:
+    """Give a guardian's new number to the children who shared her old one.
+
+    Otherwise the old phone would show the shifts to which she takes them. The number counts as the
+    child's own only if she entered it herself and had proved the old one, which opened the child's
+    account anyway.
+    """
+    store, at, old = context.store, context.clock(), before["phone"]
+    is_proved = before.get("phone_proved_at") and not evidence.needs_confirmation(before)
+    by = evidence.get_editor(guardian, "phone") or (None if is_proved else guardian["_id"])
+    for child_id in store.people.find_child_ids(guardian) if old else ():
+        child = store.people.get(child_id, session)
+        if child["phone"] != old or not attributes.is_minor(child, context.today):
+            continue
+        changes: VolunteerChanges = {"phone": guardian["phone"]}
+        if (contact := child["guardian"]) and contact["phone"] == old and guardian["phone"]:
+            changes["guardian"] = {**contact, "phone": guardian["phone"]}
+        changes["reached_by"] = {**store.accesses.contact_editors(child), "sms": by}
+        changes |= evidence.note_edits(child, changes, by or child_id, at)
+        store.people.change(child, changes, told="details", at=at, session=session)
+        store.reset_codes.invalidate(child_id, session)
+        store.sessions.end_phone_access(child_id, at, session)
+        store.accesses.record(by or guardian["_id"], [child_id], "change", at, session)
 
 
 def _check_actor(person: Volunteer, actor: Identity, store: Store) -> None:
@@ -257,7 +295,7 @@ def _is_same_guardian(first: Guardian | None, second: Guardian | None) -> bool:
 
 
 def link_guardian(child_id: str, guardian_id: str, *, actor: Identity, context: Context) -> None:
-    """Confirm a guardian, with effect from their next access token.
+    """Confirm a guardian, with effect from their next access token, and notify the family.
 
     Raises OutOfScope, UnknownVolunteer and the errors of people/domain/attributes.py.
     """
@@ -268,7 +306,8 @@ def link_guardian(child_id: str, guardian_id: str, *, actor: Identity, context: 
         for person in (child, guardian):
             actor.must_reach("coordinator", person["organisation_path"])
         waiver = None
-        if actor.volunteer_id in (child_id, guardian_id):
+        coordinator = store.people.get(actor.volunteer_id, session)
+        if actor.volunteer_id == child_id or may_be_same_person(guardian, coordinator):
             waiver = waive(attributes.OwnGuardianLink(), actor, child["organisation_path"], context)
         links, at = child.get("guardian_links", []), context.clock()
         if is_retry(child) or any(link["guardian_id"] == guardian_id for link in links):
@@ -280,7 +319,12 @@ def link_guardian(child_id: str, guardian_id: str, *, actor: Identity, context: 
             guardian_id=guardian_id, confirmed_by=actor.volunteer_id, confirmed_at=at
         )
         changes: VolunteerChanges = {"guardian_links": [*links, link]}
-        store.people.change(child, changes, told="details", at=at, session=session)
+        data = {"child_number": child["number"], "added_by_name": coordinator["name"]}
+        events = [
+            outbox_entry(GuardianLinked, key, {**data, "volunteer_id": key}, at=at)
+            for key in (child_id, *(row["guardian_id"] for row in links))
+        ]
+        store.people.change(child, changes, told="details", at=at, session=session, events=events)
         store.accesses.record(actor.volunteer_id, [child_id, guardian_id], "change", at, session)
 
     store.transaction(work)

@@ -45,10 +45,14 @@ def check_other_person(person: Volunteer, grantor: Volunteer) -> None:
     """Raise OwnRole, GrantorsAccount or GrantorControlsAccount."""
     if person["_id"] == grantor["_id"]:
         raise OwnRole(field="volunteer_id")
-    if _identifiers(person) & _identifiers(grantor):
+    if may_be_same_person(person, grantor):
         raise GrantorsAccount
     if person.get("provisional_by") == grantor["_id"]:
         raise GrantorControlsAccount
+
+
+def may_be_same_person(first: Volunteer, second: Volunteer) -> bool:
+    return bool(_identifiers(first) & _identifiers(second))
 
 
 def _identifiers(person: Volunteer) -> set[str]:

@@ -61,6 +61,7 @@ _VERBATIM_FIELDS = (
     "counts",
     "team_name",
     "added_by_name",
+    "child_number",
 )
 
 

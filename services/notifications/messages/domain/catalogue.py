@@ -46,6 +46,19 @@ TEMPLATES: dict[str, dict[str, MessageTemplate]] = {
             "You can leave the team under My profile.",
         ),
     },
+    "guardian_linked": {
+        "zh": MessageTemplate(
+            "新关联了一位监护人",
+            "{added_by_name}为志愿者{child_number}关联了一个监护人账号，"
+            "该账号可以代为报名并查看场次。如有疑问，请向本级或上级妇联的其他管理员核实。",
+        ),
+        "en": MessageTemplate(
+            "A guardian was linked",
+            "{added_by_name} linked a guardian's account to volunteer {child_number}. "
+            "That account can sign the child up and see the child's shifts. "
+            "If this is wrong, ask another coordinator, here or at the next level up.",
+        ),
+    },
     "invitation_sent": {
         "zh": MessageTemplate(
             "活动邀请：{activity}",

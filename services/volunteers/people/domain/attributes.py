@@ -8,9 +8,10 @@ from bisect import bisect_left
 from calendar import monthrange
 from collections import Counter
 from collections.abc import Callable, Iterable, Sequence
-from datetime import date, timedelta
+from datetime import date, datetime, timedelta
 from typing import Literal, NotRequired, TypedDict
 
+from services.volunteers.people.domain.evidence import add_step, has_step, remove_steps
 from services.volunteers.people.domain.volunteers import clean_tags
 from services.volunteers.records.domain.types import (
     QualificationExpiry,
@@ -139,6 +140,14 @@ class NotAChild(Conflict):
     en = "A guardian can only be linked to an active volunteer under 18."
 
 
+class AgeUnconfirmed(Conflict):
+    zh = "该志愿者的出生日期由成年改为未成年，须经另一位管理员当面确认身份后，才能关联监护人。"
+    en = (
+        "This volunteer's birth date was changed from an adult's. Another coordinator must confirm "
+        "their identity in person before a guardian can be linked."
+    )
+
+
 class GuardianIneligible(Conflict):
     zh = "监护人须年满18周岁，且账号状态正常。"
     en = "A guardian must be 18 or over and have an active account."
@@ -158,14 +167,30 @@ def is_minor(person: Volunteer, today: date) -> bool:
     return age_range(person["birth_date"], today).is_under(ADULT_AGE)
 
 
+def note_age_change(
+    person: Volunteer, born: str, by: str, at: datetime, today: date
+) -> VolunteerChanges:
+    """Return the update that keeps one coordinator from putting an adult under a guardian."""
+    if not age_range(born, today).may_be_under(ADULT_AGE):
+        return remove_steps(person, ["age"])
+    if age_range(person["birth_date"], today).may_be_under(ADULT_AGE):
+        return {}
+    changes = add_step(person, "age", by, at)
+    if person.get("guardian_links"):  # left from their childhood
+        changes["guardian_links"] = []
+    return changes
+
+
 def check_link(child: Volunteer, guardian: Volunteer, linked_children: int, today: date) -> None:
-    """Raise AdulthoodUnknown, NotAChild, GuardianIneligible or TooManyChildren."""
+    """Raise AdulthoodUnknown, NotAChild, AgeUnconfirmed, GuardianIneligible or TooManyChildren."""
     for person in (child, guardian):
         age = age_range(person["birth_date"], today)
         if age.youngest < ADULT_AGE <= age.oldest:
             raise AdulthoodUnknown(name=person["name"])
     if child["status"] != "active" or not is_minor(child, today):
         raise NotAChild()
+    if has_step(child, "age"):
+        raise AgeUnconfirmed()
     if guardian["status"] != "active" or is_minor(guardian, today):
         raise GuardianIneligible()
     if linked_children >= MAX_CHILDREN:

@@ -9,6 +9,7 @@ handover  one coordinator accepted a claim or merged a profile in     no powers,
 merge     the same, for an account that holds powers of its own       no spending
 phone     staff changed the phone number                              its codes are provisional
 identity  staff changed the ID number                                 it proves nothing
+age       staff changed an adult's birth date to a minor's            no guardians
 
 An account is *provisional* if a member of staff could have set its password (``provisional_by``).
 """

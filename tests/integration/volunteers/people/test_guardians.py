@@ -8,6 +8,7 @@ registration says about her mother. Here "root" makes the links.
 the request.
 """
 
+from services.volunteers.people.domain.evidence import get_editor
 from services.volunteers.store.format import STEPS
 from services.volunteers.store.migrations import publish_guardians
 from shared.security.tokens import verify
@@ -62,3 +63,55 @@ def test_upgrade_publishes_the_links_of_earlier_releases(service, make_database)
     [migrated] = check_migration(make_database("volunteers"), step, before)["people"]
     [event] = unpack_events(migrated["outbox"])
     assert event["data"]["guardian_ids"] == [mother]
+
+
+def edit(service, key, **changes):
+    response = service.call("PATCH", f"/volunteers/{key}", "root", json=changes)
+    assert response.status_code == 200, response.json
+
+
+def test_a_link_is_announced_to_the_child_and_the_other_guardians(service):
+    child = register_child(service)
+    mother, other = (service.register().json["volunteer_id"] for _ in range(2))
+    for guardian in (mother, other):
+        link(service, child, guardian)
+    notices = [row["data"] for row in service.events() if row["type"].endswith("guardian_linked")]
+    assert sorted(row["volunteer_id"] for row in notices) == sorted([child, child, mother])
+
+
+def test_an_account_with_the_coordinators_phone_is_her_own_link(service):
+    spare = service.register(name="李四", phone=service.person("root")["phone"]).json
+    refusal = link(service, register_child(service), spare["volunteer_id"])
+    assert refusal.json["type"] == "/problems/own-guardian-link"
+
+
+def test_an_adult_who_was_edited_into_a_minor_gets_no_guardian(service):
+    adult, spare = (service.register().json["volunteer_id"] for _ in range(2))
+    passport = {"kind": "passport", "number": "E12345678"}
+    edit(service, adult, birth_date="2011-03-12", identity=passport, guardian=GUARDIAN)
+    assert link(service, adult, spare).json["type"] == "/problems/age-unconfirmed"
+
+
+def test_an_edit_does_not_revive_the_links_of_a_child_who_has_grown_up(service):
+    child, father = register_child(service), service.register().json["volunteer_id"]
+    link(service, child, father)
+    passport = {"kind": "passport", "number": "E12345678"}
+    for born in ("2000-05-01", "2017-05-01"):
+        edit(service, child, birth_date=born, identity=passport)
+    assert service.call("GET", f"/volunteers/{child}/guardians", "root").json["items"] == []
+
+
+def test_children_who_shared_their_mothers_phone_get_her_new_one(service):
+    old, new = GUARDIAN["phone"], "13787654321"
+    mother = service.register(name="王芳", phone=old).json["volunteer_id"]
+    sharing = service.register(name="王小雨", birth_date="2017-05-01", guardian=GUARDIAN, phone=old)
+    sharing, with_own_phone = sharing.json["volunteer_id"], register_child(service)
+    for child in (sharing, with_own_phone):
+        link(service, child, mother)
+    before = {key: service.store.people.get(key) for key in (sharing, with_own_phone)}
+    edit(service, mother, phone=new)
+    child = service.store.people.get(sharing)
+    assert child["phone"] == child["guardian"]["phone"] == f"+86{new}"
+    assert child["generation"] > before[sharing].get("generation", 0)
+    assert get_editor(child, "phone") == service.person("root")["_id"]
+    assert service.store.people.get(with_own_phone)["phone"] == before[with_own_phone]["phone"]
