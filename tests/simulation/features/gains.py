@@ -35,7 +35,6 @@ from tests.simulation.violations import Violation
 feature = Feature()
 
 COPIES = ("calendar link", "kiosk code", "personal code", "WeChat link", "invitation")
-_GUARDIAN = "acts as a guardian"
 _OWN_TEXTS = ("an answer", "an emergency contact")
 _OWN_LISTS = (
     *("sign-ups/mine", "sign-ups/children", "messages", "today/activities", "today/registers"),
@@ -166,12 +165,7 @@ def _powers_gained(county: County, session: Secret) -> Iterator[str]:
                 yield "appoints an account with her own phone"
     for power, route in _uses_of_powers(county, account):
         if _opens(county, session, route) and not (own and _opens(county, own, route)):
-            if (
-                power != _GUARDIAN
-                or owners_of(county, account)
-                or not _is_announced(county, account)
-            ):
-                yield f"{power} in {whose} account"
+            yield f"{power} in {whose} account"
     others = owners_of(county, account) - {own.account.woman if own else ""}
     others -= {intruder.relative_of} if session.used_her_phone else set()
     if others and own:
@@ -183,10 +177,10 @@ def _powers_gained(county: County, session: Secret) -> Iterator[str]:
 
 
 def _is_announced(county: County, guardian) -> bool:
-    """Return whether each child of this guardian has as many notices as links."""
-    children = county.db.volunteers["people"].find({"guardian_links.guardian_id": guardian.id})
+    """Return whether she has children, and each has as many notices as links."""
+    children = [*county.db.volunteers["people"].find({"guardian_links.guardian_id": guardian.id})]
     messages = county.db.notifications["messages"]
-    return all(
+    return bool(children) and all(
         messages.count_documents({"kind": "guardian_linked", "volunteer_id": child["_id"]})
         >= len(child["guardian_links"])
         for child in children
@@ -195,7 +189,8 @@ def _is_announced(county: County, guardian) -> bool:
 
 def _uses_of_powers(county: County, account) -> Iterator[tuple[str, str]]:
     """Yield a request that changes nothing for each power that the account may have."""
-    yield _GUARDIAN, "GET sign-ups/children"
+    if owners_of(county, account) or not _is_announced(county, account):
+        yield "acts as a guardian", "GET sign-ups/children"
     for team in county.db.volunteers["teams"].find({"leader_ids": account.id}):
         yield "leads a team", f"PUT teams/{team['_id']}/members/{account.id}"
     for activity in county.db.activities["activities"].find({"person_in_charge_id": account.id}):

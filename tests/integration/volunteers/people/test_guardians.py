@@ -80,6 +80,7 @@ def test_a_link_is_announced_to_the_child_and_the_other_guardians(service):
 
 
 def test_an_account_with_the_coordinators_phone_is_her_own_link(service):
+    service.signed_in("root")
     spare = service.register(name="李四", phone=service.person("root")["phone"]).json
     refusal = link(service, register_child(service), spare["volunteer_id"])
     assert refusal.json["type"] == "/problems/own-guardian-link"
