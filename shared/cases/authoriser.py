@@ -1,7 +1,6 @@
 """Apply a case type's policy for one principal. Every case is selected through this module."""
 
 from collections.abc import Callable, Sequence
-from datetime import datetime
 from functools import cached_property
 from typing import NamedTuple
 
@@ -11,7 +10,7 @@ from shared.cases.indexes import ACCESS_REQUESTS
 from shared.cases.policy import Access, AccessRules, Caller
 from shared.cases.principals import Principal, System, actor_id
 from shared.cases.refusals import ActionNotAllowed, CaseLocked
-from shared.cases.storage import SORTS, CaseStorage, Order
+from shared.cases.storage import ORDERS, CaseStorage, Order
 from shared.cases.transitions import Transition
 from shared.refusal import Refusal
 from shared.security.auth import Identity, RoleMissing
@@ -45,7 +44,7 @@ class Authoriser:
         *,
         minimum: Access = Access.METADATA,
         order: Order = "newest",
-        after: tuple[datetime, str] | None = None,
+        after: Document | None = None,
         single: bool = False,
     ) -> list[Match]:
         """Return the first matching cases to which the principal has at least ``minimum`` access.
@@ -59,7 +58,7 @@ class Authoriser:
             for document in self.storage.find([rule, *filters], limit, order, after):
                 effective = Access.METADATA if document.get("locked_at") else access
                 matches.setdefault(document["_id"], Match(document, effective))
-        name, direction = SORTS[order][0]
+        name, direction = ORDERS[order].sort[0]
         return sorted(
             matches.values(),
             key=lambda match: (match.document.get(name), match.document["_id"]),

@@ -5,6 +5,7 @@ from dataclasses import dataclass, replace
 from functools import partial
 from typing import Any, Self
 
+from pymongo import DESCENDING
 from pymongo.client_session import ClientSession
 
 from shared.cases import retention
@@ -19,7 +20,7 @@ from shared.cases.policy import Access
 from shared.cases.principals import Principal, actor_id
 from shared.cases.refusals import ActionNotAllowed, CaseLocked, FieldMissing
 from shared.cases.retention import RetentionPage, RetentionStatus
-from shared.cases.storage import FILES, SORTS, CaseStorage, Order
+from shared.cases.storage import FILES, ORDERS, CaseStorage, Order
 from shared.cases.transitions import Transition
 from shared.cases.views import (
     AccessLogPage,
@@ -43,6 +44,9 @@ from shared.storage.mongo import Document
 
 PAGE_SIZE, _BATCH_SIZE = 50, 500
 _NOT_WORTH_EXPLAINING = (OutOfScope, RoleMissing, ActionNotAllowed, CaseLocked, NotFound)
+_HISTORY_ORDER = paging.Keyset(
+    DESCENDING, {"sequence": paging.checked(int, lambda number: number >= 1)}, refuses_blank=True
+)
 
 
 @dataclass(frozen=True, slots=True)
@@ -183,13 +187,15 @@ class CaseRepository:
         if access is Access.METADATA:
             shared = {*self.case_type.policy.shared_transitions(authoriser.caller)}
             transitions = shared if transitions is None else shared & {*transitions}
-        before = _decode_sequence(cursor)
+        before = (_HISTORY_ORDER.position(cursor) or {}).get("sequence")
         entries = authoriser.storage.history(document["_id"], limit + 1, before, transitions)
         items = [self._mask_entry(entry, access) for entry in entries[:limit]]
         self._hide_unreadable_links([entry.values for entry in items], by)
         if items:
             self._log(authoriser, document, "history")
-        next_cursor = paging.encode([items[-1].sequence]) if entries[limit:] else None
+        _, next_cursor = _HISTORY_ORDER.split(
+            [{"sequence": row.sequence} for row in entries], limit
+        )
         return {"items": items, "next_cursor": next_cursor}
 
     def attachment(self, case_id: str, attachment_id: str, *, by: Principal) -> File:
@@ -236,7 +242,7 @@ class CaseRepository:
         filters = [self.case_type.state_filter(state), where or {}]
         if organisation_id:
             filters.append(self._organisation_filter(authoriser, organisation_id))
-        minimum, after = self._access_for(where, authoriser), paging.decode_time_cursor(cursor)
+        minimum, after = self._access_for(where, authoriser), ORDERS[order].position(cursor)
         if organisation_id in authoriser.concealed_organisations:
             minimum = Access.READ_ONLY
         matches = authoriser.select(filters, limit + 1, minimum=minimum, order=order, after=after)
@@ -247,7 +253,7 @@ class CaseRepository:
     ) -> CasePage:
         """List the principal's own cases, as far as the policy lets them read those."""
         authoriser, owner_field = self._authoriser(by), self.case_type.policy.owner_field
-        after = paging.decode_time_cursor(cursor)
+        after = ORDERS["newest"].position(cursor)
         if not (owner_field and authoriser.caller.identity):
             return {"items": [], "next_cursor": None}
         owned = [{owner_field: actor_id(by)}]
@@ -374,12 +380,10 @@ class CaseRepository:
         authoriser, context = self._authoriser(by), self._context
         own = {self.case_type.organisation.id: {"$in": authoriser.handled_organisations()}}
         filters = [own, authoriser.handled_filter(), retention.stage_filter(stage, context)]
-        rows = authoriser.storage.find(filters, limit + 1, after=paging.decode_time_cursor(cursor))
-        person_ids, last = authoriser.caller.person_ids, rows[limit - 1] if rows[limit:] else None
-        return {
-            "items": [retention.status_of(row, person_ids, context) for row in rows[:limit]],
-            "next_cursor": paging.encode([last["at"], last["_id"]]) if last else None,
-        }
+        rows = authoriser.storage.find(filters, limit + 1, after=ORDERS["newest"].position(cursor))
+        rows, next_cursor = ORDERS["newest"].split(rows, limit)
+        items = [retention.status_of(row, authoriser.caller.person_ids, context) for row in rows]
+        return {"items": items, "next_cursor": next_cursor}
 
     def decide_retention(self, case_id: str, values: Record, *, by: Principal) -> RetentionStatus:
         """Make the ``decision`` in ``values``, one of ``retention.DECISIONS``, for a ``reason``."""
@@ -498,7 +502,7 @@ class CaseRepository:
                 yield view
             if len(matches) < _BATCH_SIZE:
                 return
-            after = (matches[-1].document["at"], matches[-1].document["_id"])
+            after = matches[-1].document
 
     def _organisation_filter(self, authoriser: Authoriser, organisation_id: str) -> Filter:
         organisation = self._context.store.copies.known_organisation(organisation_id)
@@ -518,7 +522,7 @@ class CaseRepository:
     ) -> CasePage:
         items, next_cursor = self._views(authoriser, matches[:limit], "list"), None
         if items and matches[limit:]:
-            next_cursor = paging.encode([items[-1][name] for name, _ in SORTS[order]])
+            next_cursor = ORDERS[order].cursor_at(items[-1])
         return {"items": items, "next_cursor": next_cursor}
 
     def _disclose(
@@ -589,12 +593,3 @@ def _refusal_of(check: Callable[..., object], *arguments: object) -> Refusal | N
     except Refusal as refusal:
         return refusal
     return None
-
-
-def _decode_sequence(cursor: str | None) -> int | None:
-    if cursor is None:
-        return None
-    [sequence] = paging.decode(cursor, 1)
-    if not isinstance(sequence, int) or sequence < 1:
-        raise paging.CursorInvalid(field="cursor")
-    return sequence

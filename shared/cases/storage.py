@@ -17,7 +17,7 @@ from dataclasses import asdict
 from datetime import datetime
 from typing import Literal
 
-from pymongo import ReturnDocument
+from pymongo import ASCENDING, DESCENDING, ReturnDocument
 from pymongo.client_session import ClientSession
 
 from shared.cases import indexes
@@ -29,16 +29,16 @@ from shared.cases.facts import FACTS, FactTotal
 from shared.cases.fields import walk_values
 from shared.cases.indexes import LOOKUPS
 from shared.cases.views import AccessLogEntry, AccessLogPage, HistoryEntry
-from shared.storage import outbox, repeats
+from shared.storage import outbox, paging, repeats
 from shared.storage.audit import AuditLog
 from shared.storage.mongo import Document
 
 ENCRYPTED, HISTORY_LENGTH, FILES = "_encrypted", "_history", indexes.ATTACHMENTS
 Order = Literal["newest", "due", "waiting"]
-SORTS = {
-    "newest": indexes.NEWEST_FIRST,
-    "due": indexes.EARLIEST_DUE_FIRST,
-    "waiting": indexes.LONGEST_WAITING_FIRST,
+ORDERS = {
+    "newest": paging.by_time("at", DESCENDING, single_scan=True),
+    "due": paging.by_time("next_due", ASCENDING, single_scan=True),
+    "waiting": paging.by_time(indexes.WAITING_SINCE, ASCENDING, single_scan=True),
 }
 _WITHOUT_OUTBOX = {outbox.FIELD: 0}
 _LAST_SEQUENCE = 999_999_999
@@ -61,22 +61,18 @@ class CaseStorage:
         filters: Sequence[Filter],
         limit: int,
         order: Order = "newest",
-        after: tuple[datetime, str] | None = None,
+        after: Document | None = None,
     ) -> list[Document]:
         """Return the documents that match all filters. ``after`` is the previous page's end."""
         conditions = [*filters]
         if order == "due":
             conditions.append({"next_due": {"$type": "date"}})
         if after:
-            (name, direction), (moment, case_id) = SORTS[order][0], after
-            beyond, reached = ("$gt", "$lte") if direction > 0 else ("$lt", "$gte")
-            # A range and a negation, because an $or would keep the index from being scanned once.
-            conditions.append({name: {f"{beyond}e": moment}})
-            conditions.append({"$nor": [{name: moment, "_id": {reached: case_id}}]})
+            conditions.append(ORDERS[order].after(after))
         documents = self._cases.find(
             self._query(conditions), _WITHOUT_OUTBOX, limit=limit, session=self._session
         )
-        return list(documents.sort(SORTS[order]))
+        return list(documents.sort(ORDERS[order].sort))
 
     def count(self, filters: Sequence[Filter]) -> int:
         return self._cases.count_documents(self._query(filters), session=self._session)

@@ -12,7 +12,7 @@ from hashlib import sha256
 from typing import Literal, TypedDict, cast
 
 from bson import ObjectId
-from pymongo import IndexModel
+from pymongo import DESCENDING, IndexModel
 from pymongo.client_session import ClientSession
 from pymongo.errors import DuplicateKeyError
 
@@ -31,7 +31,7 @@ INDEXES = {
 }
 KEEP_FOR = timedelta(days=14)
 """Shorter than a case's lock before destruction, so no stored package lists a destroyed case."""
-_NEWEST_FIRST = [("at", -1), ("_id", -1)]
+PACKAGE_ORDER = paging.by_time("at", DESCENDING)
 _WITHOUT_FORM = {"transfer_form": 0}
 _DOWNLOADS_LOGGED = 1000
 
@@ -124,14 +124,8 @@ class ArchiveStore:
         query: Document = {"organisation_id": {"$in": organisation_ids}}
         if by:
             query["by"] = by
-        if after := paging.decode_time_cursor(cursor):
-            query["$or"] = [{"at": {"$lt": after[0]}}, {"at": after[0], "_id": {"$lt": after[1]}}]
-        rows = [*self._packages.find(query, _WITHOUT_FORM, sort=_NEWEST_FIRST, limit=limit + 1)]
-        last = rows[limit - 1] if rows[limit:] else None
-        return {
-            "items": cast(list[Package], rows[:limit]),
-            "next_cursor": paging.encode([last["at"], last["_id"]]) if last else None,
-        }
+        rows, next_cursor = PACKAGE_ORDER.find(self._packages, query, cursor, limit, _WITHOUT_FORM)
+        return {"items": cast(list[Package], rows), "next_cursor": next_cursor}
 
     def queue(self, package: Package) -> Package:
         """Insert and return the package, or return the one being built in its slot."""
@@ -253,5 +247,5 @@ class ArchiveStore:
                 self._packages.update_one({"_id": package["_id"]}, {"$set": {"has_files": False}})
 
     def _newest(self, query: Document) -> Package | None:
-        package = self._packages.find_one(query, _WITHOUT_FORM, sort=_NEWEST_FIRST)
+        package = self._packages.find_one(query, _WITHOUT_FORM, sort=PACKAGE_ORDER.sort)
         return cast(Package | None, package)

@@ -7,7 +7,6 @@ Each service stores its log in its own database. An entry has ``_id``, which inc
 from collections.abc import Mapping
 from datetime import datetime
 
-from pymongo import DESCENDING
 from pymongo.client_session import ClientSession
 
 from shared.ids import new_id
@@ -38,12 +37,6 @@ class AuditLog:
         entry = {"by": by, "at": at, **details}
         self.collection.update_one({"_id": key}, {"$setOnInsert": entry}, upsert=True)
 
-    def newest(
-        self, query: Document, cursor: str | None, limit: int
-    ) -> tuple[list[Document], str | None]:
+    def newest(self, query: Document, cursor: str | None, limit: int) -> paging.Page[Document]:
         """Return a page of matching entries and the next cursor. Raises CursorInvalid."""
-        if cursor:
-            query = {"$and": [query, {"_id": {"$lt": str(paging.decode(cursor, 1)[0])}}]}
-        rows = list(self.collection.find(query, limit=limit + 1).sort("_id", DESCENDING))
-        page = rows[:limit]
-        return page, paging.encode([page[-1]["_id"]]) if len(rows) > limit else None
+        return paging.DESCENDING_IDS.find(self.collection, query, cursor, limit)

@@ -1,17 +1,28 @@
-"""Opaque cursors for keyset pagination."""
+"""Keyset pagination: a list declares its order as a ``Keyset``, which reads and issues cursors."""
 
 import base64
 import binascii
 import json
+from collections.abc import Callable, Iterator, Mapping, Sequence
+from dataclasses import dataclass
 from datetime import datetime
 from typing import Any, Generic, TypedDict, TypeVar
 
+from pymongo import ASCENDING, DESCENDING
+from pymongo.collection import Collection
+
 from shared.refusal import Invalid
+from shared.storage.mongo import Document
 
 _MAX_INTEGER = 2**53
 
 
 Item = TypeVar("Item")
+Row = TypeVar("Row", bound=Mapping[str, Any])
+Page = tuple[list[Item], str | None]
+"""A page's rows and the next cursor, which is None on the last page."""
+Parser = Callable[[Any], Any]
+"""A function that checks or converts one value of a cursor. It may raise CursorInvalid."""
 
 
 class CursorPage(TypedDict, Generic[Item]):
@@ -32,6 +43,116 @@ class CursorInvalid(Invalid):
 
     zh = "翻页标记无效，请从第一页重新开始。"
     en = "This cursor is not valid. Start again from the first page."
+
+
+def checked(kind: type[Item], is_valid: Callable[[Item], bool] | None = None) -> Parser:
+    """Build a parser that refuses values of another type, and those that fail ``is_valid``."""
+
+    def parse(value: Any) -> Item:
+        if not isinstance(value, kind) or (is_valid and not is_valid(value)):
+            raise CursorInvalid(field="cursor")
+        return value
+
+    return parse
+
+
+def unchecked(value: Any) -> Any:
+    """Accept any scalar."""
+    return value
+
+
+@dataclass(frozen=True)
+class Keyset:
+    """The order of a paged list. Every method that takes a cursor raises CursorInvalid.
+
+    ``fields`` maps the sort fields, which together must be unique, to their parsers. Cursors are
+    in clients' hands, so the fields of a released list must not change.
+    """
+
+    direction: int
+    fields: Mapping[str, Parser]
+    nullable: Sequence[str] = ()  # the fields that a row may lack; such rows sort lowest
+    refuses_blank: bool = False  # otherwise an empty cursor means the first page
+    single_scan: bool = False  # read one index range and skip ties; not for nullable fields
+
+    @property
+    def sort(self) -> list[tuple[str, int]]:
+        return [(field, self.direction) for field in self.fields]
+
+    def find(
+        self,
+        collection: Collection[Row],
+        query: Document,
+        cursor: str | None,
+        limit: int,
+        projection: Mapping[str, Any] | Sequence[str] | None = None,
+        **options: Any,
+    ) -> Page[Row]:
+        """Return the page of matches after the cursor. ``options`` go to ``Collection.find``."""
+        query = self.after(self.position(cursor), query)
+        options = {"sort": self.sort, "limit": limit + 1, **options}
+        return self.split(list(collection.find(query, projection, **options)), limit)
+
+    def aggregate(
+        self,
+        collection: Collection[Row],
+        query: Document,
+        cursor: str | None,
+        limit: int,
+        stages: Sequence[Document],
+    ) -> Page[Row]:
+        """Return a page like ``find``, of the sorted rows that also pass ``stages``."""
+        match, sort = self.after(self.position(cursor), query), dict(self.sort)
+        pipeline: list[Document] = [{"$match": match}, {"$sort": sort}, *stages]
+        return self.split(list(collection.aggregate([*pipeline, {"$limit": limit + 1}])), limit)
+
+    def split(self, rows: list[Row], limit: int) -> Page[Row]:
+        """Make a page of sorted rows. A row beyond ``limit`` shows that another page follows."""
+        return rows[:limit], self.cursor_at(rows[limit - 1]) if len(rows) > limit else None
+
+    def cursor_at(self, row: Mapping[str, Any]) -> str:
+        return encode([row.get(field) for field in self.fields])
+
+    def position(self, cursor: str | None) -> Document | None:
+        """Return the cursor's values by field, or None for the first page."""
+        if cursor is None or not (cursor or self.refuses_blank):
+            return None
+        values = zip(self.fields.items(), decode(cursor, len(self.fields)), strict=True)
+        return {field: parse(value) for (field, parse), value in values}
+
+    def after(self, position: Document | None, query: Document | None = None) -> Document:
+        """Narrow ``query`` to the rows that follow a position or a row."""
+        if position is None:
+            return query or {}
+        if self.single_scan:
+            first, last = self.fields
+            onward, back = ("$gte", "$lte") if self.direction == ASCENDING else ("$lte", "$gte")
+            seen = {first: position[first], last: {back: position[last]}}
+            later = {first: {onward: position[first]}, "$nor": [seen]}
+        else:
+            later = {"$or": list(self.ranges(position))}
+        return {"$and": [query, later]} if query else later
+
+    def ranges(self, position: Document) -> Iterator[Document]:
+        """Yield the filters for the rows that follow, nearest first. Each is one index range."""
+        fields, is_ascending = list(self.fields), self.direction == ASCENDING
+        while fields:
+            field = fields.pop()
+            ties, value = {name: position[name] for name in fields}, position[field]
+            if value is not None or field not in self.nullable:
+                yield ties | {field: {"$gt" if is_ascending else "$lt": value}}
+            if field in self.nullable and (value is None) == is_ascending:
+                yield ties | {field: {"$ne": None} if is_ascending else None}
+
+
+def by_time(field: str, direction: int, *, single_scan: bool = False) -> Keyset:
+    """Declare the usual order: by a timestamp, and then by id."""
+    fields = {field: checked(datetime), "_id": checked(str)}
+    return Keyset(direction, fields, refuses_blank=True, single_scan=single_scan)
+
+
+ASCENDING_IDS = Keyset(ASCENDING, {"_id": str})
+DESCENDING_IDS = Keyset(DESCENDING, {"_id": str})
 
 
 def encode(values: list[Any]) -> str:

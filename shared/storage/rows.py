@@ -19,7 +19,8 @@ from shared.storage import paging
 from shared.storage.mongo import Db, Document
 from shared.storage.outbox import FIELD, outbox_index
 
-NEWEST_FIRST = [("at", DESCENDING), ("_id", DESCENDING)]
+_ORDER = paging.by_time("at", DESCENDING)
+NEWEST_FIRST = _ORDER.sort
 _WITHOUT_OUTBOX = {FIELD: 0}
 
 
@@ -53,10 +54,7 @@ def find_newest(
     session: ClientSession | None = None,
 ) -> list[Document]:
     """Return records newest first. ``after`` is the (at, _id) of the previous page's last."""
-    if after:
-        moment, key = after
-        earlier = [{"at": {"$lt": moment}}, {"at": moment, "_id": {"$lt": key}}]
-        query = {"$and": [query, {"$or": earlier}]}
+    query = _ORDER.after({"at": after[0], "_id": after[1]} if after else None, query)
     return list(rows.find(query, _WITHOUT_OUTBOX, limit=limit, session=session).sort(NEWEST_FIRST))
 
 
@@ -64,9 +62,7 @@ def page_newest(
     rows: Collection[Document], query: Document, cursor: str | None, limit: int
 ) -> dict[str, Any]:
     """Return {items, next_cursor}, newest first. Raises CursorInvalid."""
-    records = find_newest(rows, query, paging.decode_time_cursor(cursor), limit + 1)
-    items = records[:limit]
-    next_cursor = paging.encode([items[-1]["at"], items[-1]["_id"]]) if records[limit:] else None
+    items, next_cursor = _ORDER.find(rows, query, cursor, limit, _WITHOUT_OUTBOX)
     return {"items": items, "next_cursor": next_cursor}
 
 
