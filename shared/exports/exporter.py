@@ -11,10 +11,10 @@ from typing import Any
 from shared.exports.archive import ExportFile, ExportTable, write_archive
 from shared.parsing.identity_numbers import redact
 from shared.refusal import Invalid, NotFound
-from shared.replicas.volunteers import subtree_conditions
 from shared.security.auth import Identity
 from shared.storage.audit import AuditLog
 from shared.storage.mongo import Db, Document, long_scans
+from shared.storage.subtrees import in_subtrees
 from shared.time.clock import Clock
 
 MOVE_OUTS = "move_outs"
@@ -78,6 +78,6 @@ class Exporter:
 
     def list_recent(self, reader: Identity) -> list[Document]:
         """List the latest exports in the reader's scope, each with its user's ``name``."""
-        query = {"$or": subtree_conditions("organisation_path", reader.paths("coordinator"))}
+        query = in_subtrees("organisation_path", reader.paths("coordinator"))
         entries, _ = AuditLog(self.database, MOVE_OUTS).newest(query, None, _LOG_ENTRIES_SHOWN)
         return [row | {"name": (self.find_person(row["by"]) or {}).get("name")} for row in entries]

@@ -63,6 +63,7 @@ from shared.security.auth import Identity
 from shared.storage.expiry import ExpiryIndex
 from shared.storage.indexes import Indexes
 from shared.storage.mongo import Db, Document, transaction
+from shared.storage.subtrees import in_subtrees
 
 COLLECTION = "imports"
 STAGED = "imports_staged"
@@ -397,11 +398,13 @@ def list_recent(
     database: Db, name: str, scopes: Sequence[str], limit: int = 20, *, by: str | None = None
 ) -> list[Document]:
     """Return the newest jobs in these subtrees, without their files and errors."""
-    query: Document = {"name": name, "replaced_by": None, "$or": _subtree_conditions(scopes)}
+    query: Document = {
+        "name": name,
+        "replaced_by": None,
+        **in_subtrees("organisation_path", scopes),
+    }
     if by:
         query["by"] = by
-    if not scopes:
-        return []
     cursor = database[COLLECTION].find(query, {**_WITHOUT_FILES, "problems": 0}, limit=limit)
     return list(cursor.sort("created_at", DESCENDING))
 
@@ -410,14 +413,10 @@ def list_pending_previews(
     database: Db, name: str, scopes: Sequence[str], now: datetime, limit: int
 ) -> list[Document]:
     """List the previews in these subtrees that await confirmation, the first to expire first."""
-    query = {"kept_until": {"$gt": now}, "name": name, "$or": _subtree_conditions(scopes)}
+    query = {"kept_until": {"$gt": now}, "name": name, **in_subtrees("organisation_path", scopes)}
     query["$and"] = [{"$or": [{name: {"$nin": [0, None]}} for name in _OPEN_WORK]}]
     rows = database[COLLECTION].find(query, ["file_name", "total", "kept_until"], limit=limit)
-    return list(rows.sort("kept_until")) if scopes else []
-
-
-def _subtree_conditions(scopes: Sequence[str]) -> list[Document]:
-    return [{"organisation_path": {"$gte": path, "$lt": path + "\uffff"}} for path in scopes]
+    return list(rows.sort("kept_until"))
 
 
 def expire_previews(database: Db, now: datetime) -> None:

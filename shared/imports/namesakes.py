@@ -15,9 +15,9 @@ from shared.parsing.identity_numbers import redact
 from shared.people.directory import Directory
 from shared.people.matching import MAX_CANDIDATES
 from shared.refusal import Invalid
-from shared.replicas.volunteers import subtree_conditions
 from shared.storage.mongo import Document
 from shared.storage.names import normalise_name
+from shared.storage.subtrees import in_subtrees
 
 SKIP, BY_ROW = "skip", "by row"
 _DETAILS = ("number", "identity_number", "phone", "organisation", "team")
@@ -160,7 +160,7 @@ class Namesakes:
     @cached_property
     def _by_name(self) -> dict[str, list[Document]]:
         """Index the kept profiles, also by the names of the duplicates merged into them."""
-        query = {"$or": subtree_conditions("organisation_path", self._directory.paths)}
+        query = in_subtrees("organisation_path", self._directory.paths)
         rows = self._directory.people.find(query | {"name": {"$ne": ERASED_NAME}}, _FIELDS)
         people = {person["_id"]: person for person in rows}
         by_name: dict[str, dict[str, Document]] = defaultdict(dict)
@@ -180,7 +180,7 @@ class Namesakes:
 
     @cached_property
     def _nodes(self) -> list[Document]:
-        query = {"$or": subtree_conditions("path", self._directory.paths)}
+        query = in_subtrees("path", self._directory.paths)
         return list(self._directory.people.database["organisations"].find(query, {"outbox": 0}))
 
     @cached_property

@@ -18,9 +18,10 @@ from shared.people.matching import (
     match_person,
 )
 from shared.refusal import Invalid
-from shared.replicas.volunteers import number_variants, subtree_conditions
+from shared.replicas.volunteers import number_variants
 from shared.storage.mongo import Document
 from shared.storage.names import contains_condition, normalise_name
+from shared.storage.subtrees import in_subtrees
 
 _MAX_SEARCH_WORDS = 4
 
@@ -108,7 +109,7 @@ class Directory:
     def _find_in_scope(self, alternatives: list[Document], limit: int = 0) -> list[Document]:
         if not (alternatives and self.paths):
             return []
-        scope = subtree_conditions("organisation_path", self.paths)
+        scope = [in_subtrees("organisation_path", self.paths)]
         if self.roster_ids:
             scope = [*scope, {"_id": {"$in": self.roster_ids}}]
         people = self._find({"$and": [{"$or": scope}, {"$or": alternatives}]}, limit)

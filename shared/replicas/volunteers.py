@@ -22,6 +22,7 @@ from shared.refusal import NotFound
 from shared.replicas.organisation_history import former_parent, former_path
 from shared.storage.mongo import Db, Document
 from shared.storage.read_cache import cacheable
+from shared.storage.subtrees import in_subtrees
 
 State = Mapping[str, Any]
 """The data of an event that carries a record's current state."""
@@ -155,8 +156,8 @@ class Replicas:
         """
         if person := self.numbered(typed):
             return [person]
-        query = {"name": typed, "$or": subtree_conditions("organisation_path", paths)}
-        return list(self.kept["people"].rows.find(query, limit=5)) if query["$or"] else []
+        query = {"name": typed, **in_subtrees("organisation_path", paths)}
+        return list(self.kept["people"].rows.find(query, limit=5))
 
     @cacheable
     def organisation(self, organisation_id: str) -> Document | None:
@@ -191,10 +192,10 @@ class Replicas:
     @cacheable
     def within(self, paths: Iterable[str]) -> list[Document]:
         """Return the organisations in the subtrees at ``paths``, in tree order."""
-        if not (conditions := subtree_conditions("path", paths)):
+        if not (roots := list(paths)):
             return []
         rows = self.kept["organisations"].rows
-        return list(rows.find({"$or": conditions}).sort("path", ASCENDING))
+        return list(rows.find(in_subtrees("path", roots)).sort("path", ASCENDING))
 
     @cacheable
     def moves_since(self, year: int) -> list[Document]:

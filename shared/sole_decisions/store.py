@@ -6,11 +6,11 @@ from typing import TypedDict
 
 from pymongo import IndexModel
 
-from shared.replicas.volunteers import subtree_conditions
 from shared.storage.audit import AuditLog
 from shared.storage.indexes import Indexes
 from shared.storage.mongo import Db, Document
 from shared.storage.paging import CursorPage
+from shared.storage.subtrees import in_subtrees
 
 COLLECTION = "sole_decisions"
 INDEXES: Indexes = {COLLECTION: [IndexModel("record_id", name="record")]}
@@ -40,7 +40,7 @@ class SoleDecisions(AuditLog):
         query: Document = {"record_id": {"$in": [*record_ids]}} if record_ids else {}
         if not paths or not (ids := self.collection.distinct("organisation_id", query)):
             return {"items": [], "next_cursor": None}
-        in_scope = {"_id": {"$in": ids}, "$or": subtree_conditions("path", paths)}
+        in_scope = {"_id": {"$in": ids}, **in_subtrees("path", paths)}
         ids = self._database["organisations"].distinct("_id", in_scope)
         rows, next_cursor = self.newest(query | {"organisation_id": {"$in": ids}}, cursor, limit)
         people = self._database["people"].find(

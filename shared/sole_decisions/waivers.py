@@ -10,11 +10,11 @@ from pymongo.client_session import ClientSession
 from shared.parsing.identity_numbers import redact
 from shared.parsing.text import clean_text
 from shared.refusal import Invalid, Refusal
-from shared.replicas.volunteers import subtree_conditions
 from shared.security.auth import ALONE_REASON, Identity
 from shared.sole_decisions.staff import Staff
 from shared.sole_decisions.store import SoleDecisions
 from shared.storage.mongo import Db
+from shared.storage.subtrees import in_subtrees
 from shared.time.clock import Clock
 
 WAITING_PERIOD = timedelta(days=7)
@@ -88,7 +88,7 @@ def waive(
     ids = path.strip("/").split("/")
     organisation_id = ids[-1]
     if counting_below:
-        [subtree] = subtree_conditions("path", [path])
+        subtree = in_subtrees("path", [path])
         ids += office.store.database["organisations"].distinct("_id", subtree)
     ignored = () if by.volunteer_id in excluding else excluding
     is_listed, ends = False, []

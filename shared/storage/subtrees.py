@@ -1,0 +1,18 @@
+"""The database filter for subtrees: an organisation with all those below it."""
+
+import re
+from collections.abc import Iterable
+
+from bson import Regex
+
+from shared.storage.mongo import Document
+
+
+def in_subtrees(field: str, paths: Iterable[str]) -> Document:
+    """Match the documents whose ``field`` is at or below one of ``paths``; no paths match nothing.
+
+    The filter's only key is ``field``. MongoDB reads each prefix as an index range. An explicit
+    range would be wrong for an array, where different elements can satisfy its two bounds.
+    """
+    prefixes = [re.escape(path.removesuffix("/")) for path in paths]
+    return {field: {"$in": [Regex(f"^{prefix}/") for prefix in prefixes]}}
