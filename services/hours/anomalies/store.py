@@ -39,6 +39,7 @@ from services.hours.ledger.store.journals import journal_collection
 from shared.storage.expiry import ExpiryIndex
 from shared.storage.mongo import Db, Document
 from shared.storage.repeats import push_command_id
+from shared.storage.subtrees import in_subtrees
 from shared.storage.writes import insert_new
 
 FINDINGS = "findings"
@@ -111,11 +112,7 @@ class Findings:
         self, filters: FindingFilter, after: tuple[datetime, str] | None, limit: int
     ) -> list[Document]:
         """List matching findings, newest first, after the cursor ``after``."""
-        # "0" sorts right after "/", so the range is a prefix match on the path.
-        ranges = [{"organisation_path": {"$gte": p, "$lt": p[:-1] + "0"}} for p in filters.paths]
-        if not ranges:
-            return []
-        clauses: list[Document] = [{"$or": ranges}]
+        clauses = [in_subtrees("organisation_path", filters.paths)]
         clauses += [
             {name: value}
             for name, value in (("kind", filters.kind), ("status", filters.status))

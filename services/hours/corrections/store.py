@@ -32,6 +32,7 @@ from shared.storage import attachments
 from shared.storage.mongo import Db, Document
 from shared.storage.outbox import FIELD, OutboxEntry, outbox_index
 from shared.storage.repeats import push_command_id
+from shared.storage.subtrees import in_subtrees
 
 BACK_ENTRIES, CORRECTIONS = "back_entries", "corrections"
 _NEWEST_FIRST = [("filed_at", DESCENDING), ("_id", DESCENDING)]
@@ -175,7 +176,7 @@ class Submissions:
 
 def review_query(paths: Sequence[str], status: str | None, reviewer_id: str | None) -> Document:
     """Match records under ``paths``, leaving out those that involve the reviewer, if given."""
-    clauses = [within(paths)]
+    clauses = [in_subtrees("organisation_path", paths)]
     if reviewer_id:
         clauses += [
             {name: {"$ne": reviewer_id}} for name in ("filed_by", "volunteer_id", "check.by")
@@ -183,13 +184,6 @@ def review_query(paths: Sequence[str], status: str | None, reviewer_id: str | No
     if status:
         clauses.append({"status": status})
     return {"$and": clauses}
-
-
-def within(paths: Sequence[str]) -> Document:
-    """Return a query that matches the organisation subtrees under ``paths``."""
-    # "0" sorts right after "/", so the range is a prefix match on the path.
-    ranges = [{"organisation_path": {"$gte": path, "$lt": path[:-1] + "0"}} for path in paths]
-    return {"$or": ranges} if ranges else {"_id": None}
 
 
 class Proofs(attachments.Attachments):

@@ -11,6 +11,7 @@ from pymongo.errors import DuplicateKeyError
 
 from shared.storage.mongo import Db, Document
 from shared.storage.outbox import outbox_index
+from shared.storage.subtrees import in_subtrees
 
 COLLECTION = "reminders"
 INDEXES = [outbox_index()]
@@ -26,23 +27,31 @@ class PendingTasks:
 
     def activities(self, paths: Sequence[str], now: datetime, limit: int) -> list[Document]:
         """Return activities that have ended but are not closed."""
-        query = {"status": {"$in": OPEN_ACTIVITIES}, "end": {"$lte": now}, **_within(paths)}
+        query = {
+            "status": {"$in": OPEN_ACTIVITIES},
+            "end": {"$lte": now},
+            **in_subtrees("organisation_path", paths),
+        }
         return self._list_oldest("activities", query, "end", limit)
 
     def submissions(
         self, name: str, status: str, paths: Sequence[str], limit: int
     ) -> list[Document]:
         """Return back-entries or corrections with the given status."""
-        return self._list_oldest(name, {"status": status, **_within(paths)}, "filed_at", limit)
+        return self._list_oldest(
+            name, {"status": status, **in_subtrees("organisation_path", paths)}, "filed_at", limit
+        )
 
     def objections(self, paths: Sequence[str], limit: int) -> list[Document]:
         """Return open objections."""
-        return self._list_oldest("objections", {"status": "open", **_within(paths)}, "at", limit)
+        return self._list_oldest(
+            "objections", {"status": "open", **in_subtrees("organisation_path", paths)}, "at", limit
+        )
 
     def long_days(self, paths: Sequence[str], limit: int) -> list[Document]:
         """Return days with extra hours pending approval."""
         return self._list_oldest(
-            "approvals", {"waiting": True, **_within(paths, "path")}, "date", limit
+            "approvals", {"waiting": True, **in_subtrees("path", paths)}, "date", limit
         )
 
     def remind(self, reminder: Document) -> bool:
@@ -61,9 +70,3 @@ class PendingTasks:
     def _list_oldest(self, name: str, query: Document, order: str, limit: int) -> list[Document]:
         rows = self._database[name].find(query, {"outbox": 0}, limit=limit)
         return list(rows.sort([(order, ASCENDING), ("_id", ASCENDING)]))
-
-
-def _within(paths: Sequence[str], field: str = "organisation_path") -> Document:
-    # "0" sorts right after "/", so the range is a prefix match on the path.
-    ranges = [{field: {"$gte": path, "$lt": path[:-1] + "0"}} for path in paths]
-    return {"$or": ranges} if ranges else {"_id": None}

@@ -14,7 +14,6 @@ waiting           whether a decision is pending; false after a rejection or part
 
 from collections.abc import Iterable, Sequence
 from datetime import date
-from typing import Any
 
 from pymongo import ASCENDING, IndexModel, ReturnDocument, UpdateOne
 from pymongo.client_session import ClientSession
@@ -23,6 +22,7 @@ from services.hours.rules.domain.approval_levels import approver_path, common_an
 from shared.replicas.volunteers import Replicas
 from shared.storage.mongo import Db, Document
 from shared.storage.repeats import push_command_id
+from shared.storage.subtrees import in_subtrees
 
 COLLECTION = "approvals"
 INDEXES = [
@@ -135,9 +135,7 @@ class Approvals:
 
         Omits days that ``approver_id`` volunteered on or recorded.
         """
-        # "0" sorts right after "/", so the range is a prefix match on the path.
-        within = [{"path": {"$gte": path, "$lt": path[:-1] + "0"}} for path in paths]
-        conditions: list[dict[str, Any]] = [{"$or": within}]
+        conditions = [in_subtrees("path", paths)]
         if after:
             day, key = after
             conditions.append({"$or": [{"date": {"$gt": day}}, {"date": day, "_id": {"$gt": key}}]})

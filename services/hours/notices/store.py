@@ -23,9 +23,9 @@ from services.hours.ledger.domain.blocks import BLOCK, Block, block_id, block_jo
 from services.hours.ledger.domain.journal_types import Journal
 from services.hours.ledger.store.journals import journal_collection
 from services.hours.notices.domain import Batch, Deadline
-from shared.replicas.volunteers import subtree_conditions
 from shared.storage.mongo import Db, Document
 from shared.storage.rows import indexes_by
+from shared.storage.subtrees import in_subtrees
 from shared.storage.writes import insert_new
 
 NOTICES = "notices"
@@ -130,14 +130,13 @@ class Notices:
 
     def within(self, path: str, first: str | None, limit: int) -> list[Batch]:
         """List batches under ``path``, newest first, starting at batch id ``first``."""
-        query: Document = {"organisation_path": {"$gte": path, "$lt": path[:-1] + "0"}}
+        query = in_subtrees("organisation_path", [path])
         if first:
             query["_id"] = {"$lte": first}
         return list(self._rows.find(query | LISTED, limit=limit).sort("_id", DESCENDING))
 
     def summarise(self, paths: Sequence[str], now: datetime) -> Document | None:
         """Count the listed lines under ``paths``: entries, held, volunteers, and next_end."""
-        within = subtree_conditions("organisation_path", paths)
         group = {
             "_id": None,
             "entries": {"$sum": 1},
@@ -146,13 +145,13 @@ class Notices:
             "next_end": {"$min": {"$cond": [{"$gt": ["$due", now]}, "$due", None]}},
         }
         stages: list[Document] = [
-            {"$match": {"$or": within, **LISTED}},
+            {"$match": in_subtrees("organisation_path", paths) | LISTED},
             {"$unwind": "$lines"},
             {"$group": group},
             {"$set": {"volunteers": {"$size": "$volunteers"}}},
             {"$unset": "_id"},
         ]
-        return next(self._rows.aggregate(stages), None) if within else None
+        return next(self._rows.aggregate(stages), None)
 
     def batches_containing(self, journal_ids: Sequence[str]) -> list[Batch]:
         """Return the batches that contain these journals."""

@@ -21,10 +21,11 @@ from pymongo.client_session import ClientSession
 
 from services.hours.replicas.domain import NoSuchOrganisation, NotActive
 from shared.replicas import volunteers
-from shared.replicas.volunteers import Replica, subtree_conditions
+from shared.replicas.volunteers import Replica
 from shared.security.auth import ConfirmationNeeded, Identity
 from shared.sole_decisions.staff import STAFF_FIELDS
 from shared.storage.mongo import Db, Document
+from shared.storage.subtrees import in_subtrees
 
 _PERSON = (
     "number",
@@ -158,7 +159,6 @@ class Replicas(volunteers.Replicas):
         self, paths: Iterable[str], first: datetime, last: datetime, limit: int
     ) -> list[Document]:
         """Return activities under ``paths`` that ended in the time range, newest first."""
-        if not (in_scope := subtree_conditions("organisation_path", paths)):
-            return []
-        query = {"end": {"$gte": first, "$lte": last}, "void_reason": None, "$or": in_scope}
+        in_scope = in_subtrees("organisation_path", paths)
+        query = {"end": {"$gte": first, "$lte": last}, "void_reason": None, **in_scope}
         return list(self._activities.find(query, limit=limit).sort("end", DESCENDING))

@@ -10,6 +10,7 @@ from pymongo import ASCENDING, DESCENDING, IndexModel
 
 from services.hours.statistics.store.memberships import REGISTRATIONS
 from shared.storage.mongo import Db, Document
+from shared.storage.subtrees import in_subtrees
 
 EXPORTS = "exports"
 INDEXES = {
@@ -28,7 +29,7 @@ class People:
 
     def within(self, path: str) -> Iterator[Document]:
         """Yield the volunteers of an organisation and its descendants, sorted by number."""
-        rows = self._people.find(_subtree_query(path), batch_size=_BATCH_SIZE)
+        rows = self._people.find(in_subtrees("organisation_path", [path]), batch_size=_BATCH_SIZE)
         yield from rows.sort("number", ASCENDING)
 
     def log_export(self, row: Document) -> None:
@@ -49,8 +50,3 @@ class People:
         """List the exports of these organisations' records, newest first."""
         query = {"organisation_id": {"$in": list(organisation_ids)}}
         return list(self._exports.find(query, limit=limit).sort("at", DESCENDING))
-
-
-def _subtree_query(path: str) -> Document:
-    # "0" sorts right after "/", so the range is a prefix match on the path.
-    return {"organisation_path": {"$gte": path, "$lt": path[:-1] + "0"}}

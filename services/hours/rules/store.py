@@ -20,6 +20,7 @@ from pymongo.client_session import ClientSession
 from services.hours.rules.domain.book import NO_END_DATE, Row, RuleBook
 from services.hours.rules.domain.values import Rules
 from shared.storage.mongo import Db, Document
+from shared.storage.subtrees import in_subtrees
 
 COLLECTION = "rules"
 INDEXES = [
@@ -89,12 +90,8 @@ class RuleRows:
 
     def unconfirmed(self, paths: Sequence[str], today: str, limit: int) -> list[Document]:
         """List unconfirmed changes under ``paths`` that start after ``today``, earliest first."""
-        # "0" sorts right after "/", so the range is a prefix match on the path.
-        within = [{"path": {"$gte": path, "$lt": path[:-1] + "0"}} for path in paths]
-        if not within:
-            return []
         pending: Document = {"confirmed": {"$type": "null"}, "taken_back": None}
-        query = {**pending, "from": {"$gt": today}, "$or": within}
+        query = {**pending, "from": {"$gt": today}, **in_subtrees("path", paths)}
         order = [("from", ASCENDING), ("_id", ASCENDING)]
         return list(self._rows.find(query, limit=limit).sort(order))
 
