@@ -36,6 +36,7 @@ from services.hours.corrections.store import BACK_ENTRIES
 from services.hours.ledger.domain.journal_types import Journal
 from services.hours.ledger.domain.times import to_epoch_minute, volume_of
 from services.hours.ledger.store.journals import journal_collection
+from shared.storage import paging
 from shared.storage.expiry import ExpiryIndex
 from shared.storage.mongo import Db, Document
 from shared.storage.repeats import push_command_id
@@ -43,10 +44,10 @@ from shared.storage.subtrees import in_subtrees
 from shared.storage.writes import insert_new
 
 FINDINGS = "findings"
-_NEWEST_FIRST = [("found_at", DESCENDING), ("_id", DESCENDING)]
+_ORDER = paging.by_time("found_at", DESCENDING)
 FINDING_INDEXES = [
     IndexModel([("base", ASCENDING), ("found_at", ASCENDING)], name="base"),
-    IndexModel([("organisation_path", ASCENDING), *_NEWEST_FIRST], name="organisation"),
+    IndexModel([("organisation_path", ASCENDING), *_ORDER.sort], name="organisation"),
 ]
 _SCAN_STATE_KEY = {"_id": FINDINGS}
 
@@ -108,21 +109,12 @@ class Findings:
             return row
         raise NoSuchFinding
 
-    def list(
-        self, filters: FindingFilter, after: tuple[datetime, str] | None, limit: int
-    ) -> list[Document]:
-        """List matching findings, newest first, after the cursor ``after``."""
-        clauses = [in_subtrees("organisation_path", filters.paths)]
-        clauses += [
-            {name: value}
-            for name, value in (("kind", filters.kind), ("status", filters.status))
-            if value
-        ]
-        if after:
-            moment, key = after
-            earlier = [{"found_at": {"$lt": moment}}, {"found_at": moment, "_id": {"$lt": key}}]
-            clauses.append({"$or": earlier})
-        return list(self._rows.find({"$and": clauses}, limit=limit).sort(_NEWEST_FIRST))
+    def list(self, filters: FindingFilter, cursor: str | None, limit: int) -> paging.Page[Document]:
+        """Return a page of matching findings, newest first."""
+        query = in_subtrees("organisation_path", filters.paths)
+        query |= {"kind": filters.kind} if filters.kind else {}
+        query |= {"status": filters.status} if filters.status else {}
+        return _ORDER.find(self._rows, query, cursor, limit)
 
     def scan_state(self) -> Document:
         """Return the times of the last scan and the last scan request."""

@@ -10,7 +10,6 @@ from services.hours.context import Context
 from services.hours.ledger.domain.journal_types import Journal
 from services.hours.store import Store
 from shared.security.auth import Identity
-from shared.storage import paging
 from shared.storage.mongo import Document
 
 
@@ -33,12 +32,7 @@ def findings_in_scope(
         organisation = store.copies.known_organisation(organisation_id)
         by.must_reach("coordinator", organisation["path"])
         paths = [organisation["path"]]
-    rows = store.findings.list(
-        filters._replace(paths=paths), paging.decode_time_cursor(cursor), limit + 1
-    )
-    page, next_cursor = rows[:limit], None
-    if len(rows) > limit:
-        next_cursor = paging.encode([page[-1]["found_at"], page[-1]["_id"]])
+    page, next_cursor = store.findings.list(filters._replace(paths=paths), cursor, limit)
     items = list(_serialise_all(page, store))
     return {
         "items": items,

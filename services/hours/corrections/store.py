@@ -18,7 +18,6 @@ corrections      ``text``, ``journal_id`` (None for a missing entry), ``check``:
 """
 
 from collections.abc import Sequence
-from datetime import datetime
 
 from bson import ObjectId
 from pymongo import ASCENDING, DESCENDING, IndexModel
@@ -28,14 +27,14 @@ from pymongo.errors import DuplicateKeyError
 from services.hours.corrections.domain.refusals import NoSuchBackEntry, NoSuchCorrection
 from shared.security.keyring import KeyRing
 from shared.settings import Keys
-from shared.storage import attachments
+from shared.storage import attachments, paging
 from shared.storage.mongo import Db, Document
 from shared.storage.outbox import FIELD, OutboxEntry, outbox_index
 from shared.storage.repeats import push_command_id
 from shared.storage.subtrees import in_subtrees
 
 BACK_ENTRIES, CORRECTIONS = "back_entries", "corrections"
-_NEWEST_FIRST = [("filed_at", DESCENDING), ("_id", DESCENDING)]
+_ORDER = paging.by_time("filed_at", DESCENDING)
 _COMMON = [
     IndexModel(
         [("standing", ASCENDING)],
@@ -43,8 +42,8 @@ _COMMON = [
         unique=True,
         partialFilterExpression={"standing": {"$exists": True}},
     ),
-    IndexModel([("organisation_path", ASCENDING), *_NEWEST_FIRST], name="organisation"),
-    IndexModel([("volunteer_id", ASCENDING), *_NEWEST_FIRST], name="volunteer"),
+    IndexModel([("organisation_path", ASCENDING), *_ORDER.sort], name="organisation"),
+    IndexModel([("volunteer_id", ASCENDING), *_ORDER.sort], name="volunteer"),
 ]
 _DECIDED = IndexModel([("decision.at", ASCENDING)], name="decided")
 SUBMISSION_INDEXES = {
@@ -145,33 +144,25 @@ class Submissions:
     def list_for_attendance(self, volunteer_id: str, attendance_id: str) -> Sequence[Document]:
         """Return a volunteer's requests about one attendance, newest first."""
         query = {"volunteer_id": volunteer_id, "attendance_id": attendance_id}
-        return list(self._rows.find(query, _PROJECTION).sort(_NEWEST_FIRST))
+        return list(self._rows.find(query, _PROJECTION).sort(_ORDER.sort))
 
     def list_for_volunteer(
-        self, volunteer_id: str, after: tuple[datetime, str] | None, limit: int
-    ) -> Sequence[Document]:
-        """List a volunteer's records, newest first, after the cursor ``after``."""
-        return self._list({"volunteer_id": volunteer_id}, after, limit)
+        self, volunteer_id: str, cursor: str | None, limit: int
+    ) -> paging.Page[Document]:
+        """Return a page of a volunteer's records, newest first."""
+        return _ORDER.find(self._rows, {"volunteer_id": volunteer_id}, cursor, limit, _PROJECTION)
 
     def list_for_review(
         self,
         paths: Sequence[str],
         status: str | None,
         reviewer_id: str | None,
-        after: tuple[datetime, str] | None,
+        cursor: str | None,
         limit: int,
-    ) -> Sequence[Document]:
-        """List the records that ``review_query`` matches, newest first, after ``after``."""
-        return self._list(review_query(paths, status, reviewer_id), after, limit)
-
-    def _list(
-        self, query: Document, after: tuple[datetime, str] | None, limit: int
-    ) -> Sequence[Document]:
-        if after:
-            moment, key = after
-            earlier = [{"filed_at": {"$lt": moment}}, {"filed_at": moment, "_id": {"$lt": key}}]
-            query = {"$and": [query, {"$or": earlier}]}
-        return list(self._rows.find(query, _PROJECTION, limit=limit).sort(_NEWEST_FIRST))
+    ) -> paging.Page[Document]:
+        """Return a page of the records that ``review_query`` matches, newest first."""
+        query = review_query(paths, status, reviewer_id)
+        return _ORDER.find(self._rows, query, cursor, limit, _PROJECTION)
 
 
 def review_query(paths: Sequence[str], status: str | None, reviewer_id: str | None) -> Document:

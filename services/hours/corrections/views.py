@@ -14,7 +14,6 @@ from services.hours.ledger.views.entries import StatementEntry, serialise_entry
 from services.hours.replicas.views import with_organisations, with_people
 from services.hours.store import Store
 from shared.security.auth import Identity
-from shared.storage import paging
 from shared.storage.mongo import Document
 
 READER = "organiser"
@@ -49,18 +48,20 @@ def list_submissions(
 
     Raises NoSuchOrganisation, OutOfScope, CursorInvalid.
     """
-    paths, after = _paths_in_scope(filters, by, store), paging.decode_time_cursor(cursor)
+    paths = _paths_in_scope(filters, by, store)
     reviewer_id = by.volunteer_id if filters.waiting else None
-    rows = repository.list_for_review(paths, filters.status, reviewer_id, after, limit + 1)
-    return _page(rows, limit, store)
+    rows, next_cursor = repository.list_for_review(
+        paths, filters.status, reviewer_id, cursor, limit
+    )
+    return {"items": list(_with_names(rows, store)), "next_cursor": next_cursor}
 
 
 def list_own_submissions(
     cursor: str | None, limit: int, *, by: Identity, repository: Submissions, store: Store
 ) -> dict[str, Any]:
     """Return a page of the caller's own requests, newest first. Raises CursorInvalid."""
-    after = paging.decode_time_cursor(cursor)
-    return _page(repository.list_for_volunteer(by.volunteer_id, after, limit + 1), limit, store)
+    rows, next_cursor = repository.list_for_volunteer(by.volunteer_id, cursor, limit)
+    return {"items": list(_with_names(rows, store)), "next_cursor": next_cursor}
 
 
 def read_submission(
@@ -109,14 +110,6 @@ def _paths_in_scope(filters: SubmissionFilter, by: Identity, store: Store) -> Se
         by.must_reach(role, organisation["path"])
         paths = [organisation["path"]]
     return paths
-
-
-def _page(rows: Sequence[Document], limit: int, store: Store) -> dict[str, Any]:
-    page = rows[:limit]
-    next_cursor = None
-    if len(rows) > limit:
-        next_cursor = paging.encode([page[-1]["filed_at"], page[-1]["_id"]])
-    return {"items": list(_with_names(page, store)), "next_cursor": next_cursor}
 
 
 def _with_names(rows: Sequence[Document], store: Store) -> Iterator[dict[str, Any]]:

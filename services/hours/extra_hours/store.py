@@ -15,11 +15,12 @@ waiting           whether a decision is pending; false after a rejection or part
 from collections.abc import Iterable, Sequence
 from datetime import date
 
-from pymongo import ASCENDING, IndexModel, ReturnDocument, UpdateOne
+from pymongo import ASCENDING, DESCENDING, IndexModel, ReturnDocument, UpdateOne
 from pymongo.client_session import ClientSession
 
 from services.hours.rules.domain.approval_levels import approver_path, common_ancestor_path
 from shared.replicas.volunteers import Replicas
+from shared.storage import paging
 from shared.storage.mongo import Db, Document
 from shared.storage.repeats import push_command_id
 from shared.storage.subtrees import in_subtrees
@@ -34,6 +35,9 @@ INDEXES = [
     IndexModel([("volunteer_id", ASCENDING), ("date", ASCENDING)], name="volunteer"),
     IndexModel([("claims.organisation_id", ASCENDING), ("date", ASCENDING)], name="organisation"),
 ]
+_OLDEST_FIRST = paging.Keyset(ASCENDING, {"date": str, "_id": str})
+_NEWEST_FIRST = paging.Keyset(DESCENDING, {"date": str, "_id": str})
+_OWN_DAYS = paging.Keyset(DESCENDING, {"date": str})
 
 
 def day_key(volunteer_id: str, day: date) -> str:
@@ -129,44 +133,32 @@ class Approvals:
         return row or {}
 
     def list_pending(
-        self, paths: Sequence[str], approver_id: str, after: Sequence[str] | None, limit: int
-    ) -> list[Document]:
+        self, paths: Sequence[str], approver_id: str, cursor: str | None, limit: int
+    ) -> paging.Page[Document]:
         """List pending days under ``paths``, oldest first.
 
         Omits days that ``approver_id`` volunteered on or recorded.
         """
-        conditions = [in_subtrees("path", paths)]
-        if after:
-            day, key = after
-            conditions.append({"$or": [{"date": {"$gt": day}}, {"date": day, "_id": {"$gt": key}}]})
         query = {
             "waiting": True,
             "volunteer_id": {"$ne": approver_id},
             "recorded_by": {"$ne": approver_id},
-            "$and": conditions,
+            **in_subtrees("path", paths),
         }
-        return list(
-            self._rows.find(query, limit=limit).sort([("date", ASCENDING), ("_id", ASCENDING)])
-        )
+        return _OLDEST_FIRST.find(self._rows, query, cursor, limit)
 
     def list_decided(
-        self, organisation_ids: Sequence[str], after: Sequence[str] | None, limit: int
-    ) -> list[Document]:
+        self, organisation_ids: Sequence[str], cursor: str | None, limit: int
+    ) -> paging.Page[Document]:
         """List the days with a decision and hours at these organisations, newest first."""
         query: Document = {
             "claims.organisation_id": {"$in": organisation_ids},
             "decisions": {"$ne": []},
         }
-        if after:
-            day, key = after
-            query["$or"] = [{"date": {"$lt": day}}, {"date": day, "_id": {"$lt": key}}]
-        return list(self._rows.find(query, limit=limit).sort([("date", -1), ("_id", -1)]))
+        return _NEWEST_FIRST.find(self._rows, query, cursor, limit)
 
     def list_for_volunteer(
-        self, volunteer_id: str, after: Sequence[str] | None, limit: int
-    ) -> list[Document]:
-        """List a volunteer's days over the limit, newest first, after the cursor ``after``."""
-        query: Document = {"volunteer_id": volunteer_id}
-        if after:
-            query["date"] = {"$lt": after[0]}
-        return list(self._rows.find(query, limit=limit).sort([("date", -1)]))
+        self, volunteer_id: str, cursor: str | None, limit: int
+    ) -> paging.Page[Document]:
+        """List a volunteer's days over the limit, newest first."""
+        return _OWN_DAYS.find(self._rows, {"volunteer_id": volunteer_id}, cursor, limit)

@@ -1,6 +1,5 @@
 """List and read days over the daily limit, for approvers and for the volunteer."""
 
-from collections.abc import Sequence
 from datetime import date
 from typing import Any
 
@@ -13,7 +12,6 @@ from services.hours.store import Store
 from shared.conditions import hours_conditions
 from shared.replicas.conditions import kept_profile
 from shared.security.auth import Identity
-from shared.storage import paging
 from shared.storage.mongo import Document
 
 
@@ -25,11 +23,7 @@ def list_pending_approvals(
     Omits days on which the caller approved another stage. Raises CursorInvalid.
     """
     paths = by.paths("coordinator")
-    rows = store.approvals.list_pending(
-        paths, by.volunteer_id, _decode_cursor(cursor, 2), limit + 1
-    )
-    page = rows[:limit]
-    next_cursor = paging.encode([page[-1]["date"], page[-1]["_id"]]) if len(rows) > limit else None
+    page, next_cursor = store.approvals.list_pending(paths, by.volunteer_id, cursor, limit)
     people = store.copies.people({row["volunteer_id"] for row in page})
     items = [
         row
@@ -49,9 +43,7 @@ def list_decided_approvals(
     Raises CursorInvalid.
     """
     organisation_ids = [row["_id"] for row in store.copies.within(by.paths(COORDINATOR))]
-    rows = store.approvals.list_decided(organisation_ids, _decode_cursor(cursor, 2), limit + 1)
-    page = rows[:limit]
-    next_cursor = paging.encode([page[-1]["date"], page[-1]["_id"]]) if len(rows) > limit else None
+    page, next_cursor = store.approvals.list_decided(organisation_ids, cursor, limit)
     people = store.copies.people({row["volunteer_id"] for row in page})
     items = [
         row | {"name": people.get(row["volunteer_id"], {}).get("name")}
@@ -65,14 +57,8 @@ def list_volunteer_long_days(
     volunteer_id: str, cursor: str | None, limit: int, *, store: Store
 ) -> dict[str, Any]:
     """Return a page of a volunteer's days over the limit, with decisions, newest first."""
-    rows = store.approvals.list_for_volunteer(volunteer_id, _decode_cursor(cursor, 1), limit + 1)
-    page = rows[:limit]
-    next_cursor = paging.encode([page[-1]["date"]]) if len(rows) > limit else None
+    page, next_cursor = store.approvals.list_for_volunteer(volunteer_id, cursor, limit)
     return {"items": page, "next_cursor": next_cursor}
-
-
-def _decode_cursor(cursor: str | None, length: int) -> Sequence[str] | None:
-    return [str(part) for part in paging.decode(cursor, length)] if cursor else None
 
 
 def _approved_other_stage(row: Document, by: Identity) -> bool:

@@ -15,6 +15,11 @@ from services.hours.store import Store
 from shared.security.auth import Identity
 from shared.storage import paging
 
+# The cursor names the next page's first line: a batch, and an offset in it.
+_LINES = paging.Keyset(
+    -1, {"batch": paging.checked(str), "offset": paging.checked(int)}, refuses_blank=True
+)
+
 
 class NoticeEntry(TypedDict):
     journal_id: str
@@ -53,14 +58,15 @@ def public_notice(
     NotOfTheOrganisation, CursorInvalid.
     """
     path = _authorised_path(organisation_id, by, context.store)
-    before, skip = _decode_cursor(cursor)
+    first = _LINES.position(cursor) or {"batch": None, "offset": 0}
+    before, skip = first["batch"], max(0, first["offset"])
     items: list[dict[str, Any]] = []
     for batch in context.store.notices.within(path, before, limit + 1):
         lines = batch["lines"][skip if batch["_id"] == before else 0 :]
         for offset, line in enumerate(lines, len(batch["lines"]) - len(lines)):
             if len(items) == limit:
-                rows = _with_details(items, context)
-                return {"items": rows, "next_cursor": paging.encode([batch["_id"], offset])}
+                next_cursor = _LINES.cursor_at({"batch": batch["_id"], "offset": offset})
+                return {"items": _with_details(items, context), "next_cursor": next_cursor}
             items.append({**line, "batch": batch})
     return {"items": _with_details(items, context), "next_cursor": None}
 
@@ -106,15 +112,6 @@ def _authorised_path(organisation_id: str | None, by: Identity, store: Store) ->
         {"organisation_id": organisation_id, "organisation_path": path}, by, store
     )
     return path
-
-
-def _decode_cursor(cursor: str | None) -> tuple[str | None, int]:
-    if cursor is None:
-        return None, 0
-    batch, offset = paging.decode(cursor, 2)
-    if not isinstance(batch, str) or not isinstance(offset, int):
-        raise paging.CursorInvalid(field="cursor")
-    return batch, max(0, offset)
 
 
 def _with_details(items: list[dict[str, Any]], context: Context) -> list[NoticeEntry]:

@@ -19,6 +19,7 @@ from pymongo.client_session import ClientSession
 
 from services.hours.rules.domain.book import NO_END_DATE, Row, RuleBook
 from services.hours.rules.domain.values import Rules
+from shared.storage import paging
 from shared.storage.mongo import Db, Document
 from shared.storage.subtrees import in_subtrees
 
@@ -34,6 +35,7 @@ _EFFECTIVE_QUERY: Document = {
     "taken_back": None,
     "$or": [{"confirmed": {"$exists": False}}, {"confirmed": {"$ne": None}}],
 }
+_HISTORY_ORDER = paging.Keyset(DESCENDING, {"from": str, "_id": str})
 
 
 class RuleRows:
@@ -96,15 +98,10 @@ class RuleRows:
         return list(self._rows.find(query, limit=limit).sort(order))
 
     def history(
-        self, organisation_id: str, after: Sequence[str] | None, limit: int
-    ) -> list[Document]:
-        """List an organisation's changes, latest start first, after a (date, id) cursor."""
-        query: Document = {"organisation_id": organisation_id}
-        if after:
-            day, row_id = after
-            query["$or"] = [{"from": {"$lt": day}}, {"from": day, "_id": {"$lt": row_id}}]
-        order = [("from", DESCENDING), ("_id", DESCENDING)]
-        return list(self._rows.find(query, limit=limit).sort(order))
+        self, organisation_id: str, cursor: str | None, limit: int
+    ) -> paging.Page[Document]:
+        """Return a page of an organisation's changes, latest start first."""
+        return _HISTORY_ORDER.find(self._rows, {"organisation_id": organisation_id}, cursor, limit)
 
 
 def to_rule_row(document: Mapping[str, Any]) -> Row:

@@ -11,7 +11,6 @@ from services.hours.rules.domain.refusals import NoSuchRule
 from services.hours.store import Store
 from shared.security.auth import Identity
 from shared.sole_decisions.waivers import is_alone
-from shared.storage import paging
 from shared.storage.mongo import Document
 
 
@@ -55,10 +54,7 @@ def rules_history(
     """
     organisation = store.copies.known_organisation(organisation_id)
     by.must_reach("coordinator", organisation["path"])
-    after = [str(part) for part in paging.decode(cursor, 2)] if cursor else None
-    rows = store.rules.history(organisation_id, after, limit + 1)
-    page = rows[:limit]
-    next_cursor = paging.encode([page[-1]["from"], page[-1]["_id"]]) if len(rows) > limit else None
+    page, next_cursor = store.rules.history(organisation_id, cursor, limit)
     return {"items": page, "next_cursor": next_cursor}
 
 

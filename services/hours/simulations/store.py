@@ -20,9 +20,8 @@ trial_lines
   expires_at
 """
 
-from collections.abc import Iterable, Sequence
+from collections.abc import Iterable
 from datetime import datetime, timedelta
-from typing import Any
 
 from pymongo import ASCENDING, DESCENDING, IndexModel, ReplaceOne, ReturnDocument
 from pymongo.client_session import ClientSession
@@ -32,6 +31,7 @@ from services.hours.ledger.domain.journals import volunteer_account
 from services.hours.ledger.domain.times import to_epoch_minute, volume_of
 from services.hours.ledger.store.chains import RECORD
 from services.hours.ledger.store.journals import journal_collection
+from shared.storage import paging
 from shared.storage.expiry import ExpiryIndex
 from shared.storage.mongo import Db, Document
 
@@ -60,6 +60,9 @@ INDEXES = {
         ExpiryIndex("expires_at"),
     ],
 }
+_LINE_ORDER = paging.Keyset(
+    ASCENDING, {"difference": paging.checked(int), "_id": str}, refuses_blank=True
+)
 
 
 class Trials:
@@ -83,13 +86,11 @@ class Trials:
         return self._rows.find_one({"_id": key}, session=session)
 
     def list_for_organisation(
-        self, organisation_id: str, after: str | None, limit: int
-    ) -> list[Document]:
-        """List an organisation's simulations by descending id, after the id ``after``."""
-        query: Document = {"organisation_id": organisation_id}
-        if after:
-            query["_id"] = {"$lt": after}
-        return list(self._rows.find(query, limit=limit).sort([("_id", DESCENDING)]))
+        self, organisation_id: str, cursor: str | None, limit: int
+    ) -> paging.Page[Document]:
+        """Return a page of an organisation's simulations, newest first."""
+        query = {"organisation_id": organisation_id}
+        return paging.DESCENDING_IDS.find(self._rows, query, cursor, limit)
 
     def next(self, now: datetime) -> Document | None:
         """Return the next simulation to work on, preferring those with fewer failed attempts."""
@@ -144,17 +145,12 @@ class Trials:
     def line(self, trial_id: str, volunteer_id: str) -> Document | None:
         return self._lines.find_one({"_id": f"{trial_id}:{volunteer_id}"})
 
-    def lines(self, trial_id: str, after: Sequence[Any] | None, limit: int = 0) -> list[Document]:
-        """List result lines, largest loss first, after a (difference, id) cursor."""
-        query: Document = {"trial_id": trial_id}
-        if after:
-            difference, key = after
-            query["$or"] = [
-                {"difference": {"$gt": difference}},
-                {"difference": difference, "_id": {"$gt": key}},
-            ]
-        order = [("difference", ASCENDING), ("_id", ASCENDING)]
-        return list(self._lines.find(query, limit=limit).sort(order))
+    def lines(self, trial_id: str, cursor: str | None, limit: int) -> paging.Page[Document]:
+        """Return a page of result lines, largest loss first."""
+        return _LINE_ORDER.find(self._lines, {"trial_id": trial_id}, cursor, limit)
+
+    def all_lines(self, trial_id: str) -> list[Document]:
+        return list(self._lines.find({"trial_id": trial_id}, sort=_LINE_ORDER.sort))
 
 
 class RecountQueries:

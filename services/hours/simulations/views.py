@@ -6,7 +6,6 @@ from typing import Any
 from services.hours.simulations.domain import NoSuchTrial
 from services.hours.store import Store
 from shared.security.auth import Identity
-from shared.storage import paging
 from shared.storage.mongo import Document
 from shared.tables import write_csv, write_xlsx
 
@@ -34,10 +33,8 @@ def list_simulations(
     """Return a page of simulations. Raises NoSuchOrganisation, OutOfScope, CursorInvalid."""
     organisation = store.copies.known_organisation(organisation_id)
     by.must_reach("coordinator", organisation["path"])
-    after = str(paging.decode(cursor, 1)[0]) if cursor else None
-    rows = store.trials.list_for_organisation(organisation_id, after, limit + 1)
-    next_cursor = paging.encode([rows[limit - 1]["_id"]]) if len(rows) > limit else None
-    return {"items": rows[:limit], "next_cursor": next_cursor}
+    rows, next_cursor = store.trials.list_for_organisation(organisation_id, cursor, limit)
+    return {"items": rows, "next_cursor": next_cursor}
 
 
 def list_simulation_results(
@@ -49,13 +46,8 @@ def list_simulation_results(
     Raises NoSuchTrial, OutOfScope, CursorInvalid.
     """
     read_simulation(trial_id, by=by, store=store)
-    rows = store.trials.lines(trial_id, _decode_cursor(cursor), limit + 1)
-    page = rows[:limit]
-    last = [page[-1]["difference"], page[-1]["_id"]] if len(rows) > limit else None
-    return {
-        "items": list(_with_names(page, store)),
-        "next_cursor": last and paging.encode(last),
-    }
+    rows, next_cursor = store.trials.lines(trial_id, cursor, limit)
+    return {"items": list(_with_names(rows, store)), "next_cursor": next_cursor}
 
 
 def export_simulation_results(
@@ -65,7 +57,7 @@ def export_simulation_results(
     read_simulation(trial_id, by=by, store=store)
     rows = [
         (line["number"], line["name"], *(line[key] for key in _FIGURES))
-        for line in _with_names(store.trials.lines(trial_id, None), store)
+        for line in _with_names(store.trials.all_lines(trial_id), store)
     ]
     if kind == "csv":
         return write_csv(_COLUMNS[language], rows)
@@ -84,12 +76,3 @@ def _with_names(lines: Iterable[Document], store: Store) -> Iterator[Document]:
         for line in batch:
             person = people.get(line["volunteer_id"], {})
             yield line | {"name": person.get("name"), "number": person.get("number")}
-
-
-def _decode_cursor(cursor: str | None) -> list[Any] | None:
-    if cursor is None:
-        return None
-    difference, key = paging.decode(cursor, 2)
-    if not isinstance(difference, int):
-        raise paging.CursorInvalid(field="cursor")
-    return [difference, str(key)]

@@ -25,8 +25,6 @@ from shared.security.auth import Identity
 from shared.storage import paging
 from shared.storage.mongo import Document
 
-_YEARS = range(1990, 2200)
-
 _PAGE_SIZE = 20
 
 
@@ -49,12 +47,8 @@ def read_statement(
 
     The first page also lists any ``imported`` hours. Raises CursorInvalid.
     """
-    origins, after = context.store.copies.profile_ids(volunteer_id), _decode_cursor(cursor)
-    rows = context.store.journals.statement(volunteer_id, origins, after, limit + 1)
-    page = rows[:limit]
-    next_cursor = None
-    if len(rows) > limit:
-        next_cursor = paging.encode([page[-1]["check_in_at"], page[-1]["_id"]])
+    origins = context.store.copies.profile_ids(volunteer_id)
+    page, next_cursor = context.store.journals.statement(volunteer_id, origins, cursor, limit)
     notice_states = get_notice_states(page, context=context)
     lines = [
         serialise_entry(row, context.zone, language, notice_states.get(row["_id"])) for row in page
@@ -63,17 +57,6 @@ def read_statement(
     if not cursor and (imported := list_imported(volunteer_id, context.store)):
         statement["imported"] = imported
     return statement
-
-
-def _decode_cursor(cursor: str | None) -> tuple[datetime, str] | None:
-    if cursor is None:
-        return None
-    moment, key = paging.decode(cursor, 2)
-    if not isinstance(moment, datetime) or moment.tzinfo is None or moment.year not in _YEARS:
-        raise paging.CursorInvalid(field="cursor")
-    if not isinstance(key, str):
-        raise paging.CursorInvalid(field="cursor")
-    return moment, key
 
 
 class ImportedPage(NamedTuple):

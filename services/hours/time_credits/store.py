@@ -43,6 +43,7 @@ from services.hours.time_credits.domain.journals import (
     TimeCreditJournal,
 )
 from shared.contracts.envelope import Event
+from shared.storage import paging
 from shared.storage.mongo import Db, Document
 from shared.storage.outbox import outbox_index, pack_events
 from shared.storage.rows import indexes_by
@@ -70,6 +71,7 @@ FREEZE_INDEXES = [
         partialFilterExpression={"lifted": None},
     ),
 ]
+_STATEMENT_ORDER = paging.by_time("at", DESCENDING, single_scan=True)
 
 
 class TimeCreditJournals:
@@ -141,16 +143,11 @@ class TimeCreditJournals:
         return {row["_id"]: (row["came"], row["back"]) for row in rows}
 
     def statement(
-        self, wallet: str, after: tuple[datetime, str] | None, limit: int
-    ) -> list[TimeCreditJournal]:
-        """List a wallet's journals, newest first, after the cursor ``after``."""
-        query: Document = {"lines.purse": wallet, "lines": {"$exists": True}}
-        if after:
-            moment, key = after
-            query["at"] = {"$lte": moment}
-            query["$or"] = [{"at": {"$lt": moment}}, {"_id": {"$lt": key}}]
-        order = [("at", DESCENDING), ("_id", DESCENDING)]
-        return list(self._rows.find(query, limit=limit, hint="purses").sort(order))
+        self, wallet: str, cursor: str | None, limit: int
+    ) -> paging.Page[TimeCreditJournal]:
+        """Return a page of a wallet's journals, newest first."""
+        query = {"lines.purse": wallet, "lines": {"$exists": True}}
+        return _STATEMENT_ORDER.find(self._rows, query, cursor, limit, hint="purses")
 
 
 class Wallets:

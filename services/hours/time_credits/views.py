@@ -30,7 +30,6 @@ from services.hours.time_credits.domain.refusals import (
 )
 from shared.refusal import NotYet
 from shared.security.auth import Identity
-from shared.storage import paging
 from shared.storage.mongo import Document
 
 _SUMS = ("minutes", "earned", "received", "spent")
@@ -128,10 +127,7 @@ def wallet_statement(
     wallet: str, cursor: str | None, limit: int, *, context: Context, language: str
 ) -> dict[str, Any]:
     """Return a page of the statement, newest first. Raises CursorInvalid."""
-    after = paging.decode_time_cursor(cursor)
-    rows = context.store.time_credit_journals.statement(wallet, after, limit + 1)
-    page = rows[:limit]
-    next_cursor = paging.encode([page[-1]["at"], page[-1]["_id"]]) if len(rows) > limit else None
+    page, next_cursor = context.store.time_credit_journals.statement(wallet, cursor, limit)
     lines = serialise_wallet_entries(page, wallet, context=context, language=language)
     return {"items": lines, "next_cursor": next_cursor}
 

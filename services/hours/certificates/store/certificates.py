@@ -21,6 +21,7 @@ from services.hours.access.store.attempts import Attempts
 from services.hours.certificates.domain.certificate import Certificate, certified_journal_ids
 from services.hours.certificates.store.contents import Credits, Names
 from services.hours.ledger.store.journals import journal_collection
+from shared.storage import paging
 from shared.storage.format import Progress, rewrite
 from shared.storage.inventory import combining_only
 from shared.storage.mongo import Db, Document
@@ -40,6 +41,7 @@ _PROJECTION = {FIELD: 0, "attendances": 0}
 _SUMMARY_PROJECTION = {**_PROJECTION, "services": 0, "imported": 0, "text": 0}
 
 ISSUERS = "issuers"
+_ORDER = paging.by_time("at", DESCENDING)
 
 
 class IssuedCertificates:
@@ -66,26 +68,22 @@ class IssuedCertificates:
         return list(self._rows.find(query, _PROJECTION).sort("_id", ASCENDING))
 
     def list_for_volunteer(
-        self, profile_ids: Sequence[str], after: tuple[datetime, str] | None, limit: int
-    ) -> list[Certificate]:
+        self, profile_ids: Sequence[str], cursor: str | None, limit: int
+    ) -> paging.Page[Certificate]:
         """List a volunteer's certificates without service lines, newest first, after a cursor.
 
         ``profile_ids`` are the volunteer's id, then those of her merged duplicates.
         """
         query: Document = {"volunteer_id": profile_ids[0], **combining_only(profile_ids)}
-        if after:
-            at, number = after
-            query["$or"] = [{"at": {"$lt": at}}, {"at": at, "_id": {"$lt": number}}]
-        order = [("at", DESCENDING), ("_id", DESCENDING)]
-        return list(self._rows.find(query, _SUMMARY_PROJECTION, limit=limit).sort(order))
+        return _ORDER.find(self._rows, query, cursor, limit, _SUMMARY_PROJECTION)
 
     def list_for_issuers(
         self,
         issuer_ids: Sequence[str],
         search: tuple[str | None, Sequence[str]] | None,
-        after: tuple[datetime, str] | None,
+        cursor: str | None,
         limit: int,
-    ) -> list[Certificate]:
+    ) -> paging.Page[Certificate]:
         """List these organisations' certificates without service lines, newest first.
 
         ``search`` is a certificate's number and the ids of holders, either of which may match.
@@ -93,11 +91,7 @@ class IssuedCertificates:
         conditions: list[Document] = [{"issuer_id": {"$in": issuer_ids}}]
         if search:
             conditions.append({"$or": [{"_id": search[0]}, {"volunteer_id": {"$in": search[1]}}]})
-        if after:
-            at, number = after
-            conditions.append({"$or": [{"at": {"$lt": at}}, {"at": at, "_id": {"$lt": number}}]})
-        rows = self._rows.find({"$and": conditions}, _SUMMARY_PROJECTION, limit=limit)
-        return list(rows.sort([("at", DESCENDING), ("_id", DESCENDING)]))
+        return _ORDER.find(self._rows, {"$and": conditions}, cursor, limit, _SUMMARY_PROJECTION)
 
     def list_for_attendances(self, attendances: Iterable[str]) -> list[Certificate]:
         """Return the certificates, not yet superseded, that cover any of these attendances."""

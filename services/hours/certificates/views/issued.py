@@ -47,17 +47,16 @@ def list_issued(
     if not term and (organisation := copies.organisation(organisation_id)):
         by.must_reach("coordinator", organisation["path"])
         paths = [organisation["path"]]
-    rows = context.store.certificates.issued.list_for_issuers(
+    page, next_cursor = context.store.certificates.issued.list_for_issuers(
         [row["_id"] for row in copies.within(paths)],
         (parse_number(term), _find_holders(term, paths, context)) if term else None,
-        paging.decode_time_cursor(cursor),
-        _PAGE_SIZE + 1,
+        cursor,
+        _PAGE_SIZE,
     )
-    page, has_more = rows[:_PAGE_SIZE], len(rows) > _PAGE_SIZE
     holders = copies.people({row["volunteer_id"] for row in page})
     return {
         "items": [_issued_row(row, holders.get(row["volunteer_id"]), by) for row in page],
-        "next_cursor": paging.encode([page[-1]["at"], page[-1]["_id"]]) if has_more else None,
+        "next_cursor": next_cursor,
     }
 
 

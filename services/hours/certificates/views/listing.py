@@ -19,7 +19,6 @@ from services.hours.context import Context
 from services.hours.ledger.domain.imported import imported_minutes
 from services.hours.ledger.domain.journals import imported_part, minutes_of
 from services.hours.ledger.domain.times import to_local_time
-from shared.storage import paging
 
 _COPIED_FIELDS = (
     "language",
@@ -40,11 +39,9 @@ def list_own_certificates(
     volunteer_id: str, cursor: str | None, limit: int, *, context: Context
 ) -> dict[str, Any]:
     """Return a page of the volunteer's certificates, newest first. Raises CursorInvalid."""
-    rows = context.store.certificates.issued.list_for_volunteer(
-        context.store.copies.profile_ids(volunteer_id), paging.decode_time_cursor(cursor), limit + 1
+    page, next_cursor = context.store.certificates.issued.list_for_volunteer(
+        context.store.copies.profile_ids(volunteer_id), cursor, limit
     )
-    page = rows[:limit]
-    next_cursor = paging.encode([page[-1]["at"], page[-1]["_id"]]) if len(rows) > limit else None
     return {
         "items": [summarise_certificate(row, context.url) for row in page],
         "next_cursor": next_cursor,

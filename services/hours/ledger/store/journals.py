@@ -21,6 +21,7 @@ from services.hours.ledger.domain.times import from_epoch_minute, to_epoch_minut
 from services.hours.ledger.store.chains import RECORD, Chain, EncodedBatch
 from services.hours.ledger.store.commands import run_write_command
 from services.hours.rules.domain.values import DAY
+from shared.storage import paging
 from shared.storage.inventory import originating_from
 from shared.storage.mongo import Db, Document
 from shared.storage.outbox import OutboxEntry, outbox_index
@@ -55,6 +56,13 @@ _SUMMARY_PROJECTION = dict.fromkeys(
     1,
 )
 _BATCH_SIZE = 100_000
+_CHECK_IN = paging.checked(datetime, lambda moment: 1990 <= moment.year < 2200)
+_STATEMENT_ORDER = paging.Keyset(
+    DESCENDING,
+    {"check_in_at": _CHECK_IN, "_id": paging.checked(str)},
+    refuses_blank=True,
+    single_scan=True,
+)
 
 
 def journal_collection(database: Db) -> Collection[Journal]:
@@ -135,22 +143,15 @@ class Journals:
         run_write_command(self._database, self._chain.insert_command(batch, outbox), session)
 
     def statement(
-        self,
-        volunteer_id: str,
-        origins: Sequence[str],
-        after: tuple[datetime, str] | None,
-        limit: int,
-    ) -> list[Journal]:
-        """List a volunteer's journals that ``origins`` earned, latest check-in first."""
+        self, volunteer_id: str, origins: Sequence[str], cursor: str | None, limit: int
+    ) -> paging.Page[Journal]:
+        """Return a page of the volunteer's journals that ``origins`` earned, latest first."""
         query: Document = {"volume": {"$gt": 0}, "volunteer_id": volunteer_id}
         query |= originating_from(origins)
-        if after:
-            moment, key = after
-            query["volume"] = {"$lte": volume_of(to_epoch_minute(moment))}
-            query["check_in_at"] = {"$lte": moment}
-            query["$or"] = [{"check_in_at": {"$lt": moment}}, {"_id": {"$lt": key}}]
-        order = [("volume", DESCENDING), ("check_in_at", DESCENDING), ("_id", DESCENDING)]
-        return list(self._rows.find(query, limit=limit, hint="volumes").sort(order))
+        if last := _STATEMENT_ORDER.position(cursor):
+            query["volume"] = {"$lte": volume_of(to_epoch_minute(last["check_in_at"]))}
+        sort = [("volume", DESCENDING), *_STATEMENT_ORDER.sort]
+        return _STATEMENT_ORDER.find(self._rows, query, cursor, limit, sort=sort, hint="volumes")
 
     def _find(
         self, query: Document, fields: Document | None, session: ClientSession | None

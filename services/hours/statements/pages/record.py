@@ -96,7 +96,7 @@ def _load_hours(volunteer_id: str, context: Context) -> dict[str, Any]:
     return {
         "rows": _list_latest(volunteer_id, _PREVIEW_ROWS, context),
         "wallet": read_wallet(volunteer_id, context.today, store=store),
-        "corrections": store.corrections.list_for_volunteer(*page),
+        "corrections": store.corrections.list_for_volunteer(*page)[0],
         "certificates": list_own_certificates(*page, context=context)["items"],
     }
 

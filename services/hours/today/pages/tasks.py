@@ -79,7 +79,7 @@ def shorten_queues(chosen: list[Task], loaded: list[Task], limit: int) -> list[T
 
 def _anomaly_tasks(by: Identity, context: Context) -> Iterator[Task]:
     query = FindingFilter(by.paths("coordinator"), None, "open")
-    findings = context.store.findings.list(query, None, MAX_PER_KIND)
+    findings, _ = context.store.findings.list(query, None, MAX_PER_KIND)
     ids = {finding["organisation_id"] for finding in findings}
     units = context.store.copies.organisations(ids) if ids else {}
     for finding in reversed(findings):

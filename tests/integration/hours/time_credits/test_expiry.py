@@ -66,7 +66,7 @@ def test_old_minutes_expire_once(yearly: HoursService, clock: SettableClock) -> 
     clock.now = datetime(2026, 12, 1, tzinfo=UTC)
     assert expire(yearly) == 1
     assert wallets(yearly)[OWN_WALLET] == 0
-    lines = yearly.store.time_credit_journals.statement(OWN_WALLET, None, 10)
+    lines, _ = yearly.store.time_credit_journals.statement(OWN_WALLET, None, 10)
     assert {line["refers"] for line in lines if line["kind"] == "expire"} == {"2025-11", "2025-12"}
 
 
