@@ -18,15 +18,20 @@ from services.notifications.messages.domain.builders import Message
 from services.notifications.messages.domain.catalogue import POWER_KINDS
 from shared.ids import id_from
 from shared.security.auth import Identity
+from shared.storage import paging
 from shared.storage.mongo import Db, Document
 from shared.storage.repeats import command_id_field
 from shared.storage.writes import delete_in_batches, insert_new
 
 _NO_SUCH_INDEX = 2  # BadValue: the hinted index does not exist
-NEWEST = [("at", DESCENDING), ("_id", DESCENDING)]
+_ORDER = paging.Keyset(
+    DESCENDING,
+    {"at": paging.checked(datetime), "_id": paging.checked(str, str.isalnum)},
+    single_scan=True,
+)
 COLLECTION = "messages"
 _RETENTION = "retention"
-_BY_VOLUNTEER = [("volunteer_id", ASCENDING), *NEWEST]
+_BY_VOLUNTEER = [("volunteer_id", ASCENDING), *_ORDER.sort]
 INDEXES = [
     IndexModel(_BY_VOLUNTEER, name="newest"),
     IndexModel(_BY_VOLUNTEER, name="unread", partialFilterExpression={"read_at": None}),
@@ -66,17 +71,11 @@ class Inbox:
         return bool(self._messages.find_one({**query, "kind": {"$in": list(kinds)}}, ["_id"]))
 
     def page(
-        self, reader: Identity, *, unread: bool, after: tuple[datetime, str] | None, limit: int
-    ) -> list[Document]:
-        """Return up to ``limit`` messages, newest first, following the (at, id) in ``after``."""
-        query = _readable_by(reader)
-        if unread:
-            query["read_at"] = None
-        if after:
-            at, last = after
-            query["at"] = {"$lte": at}
-            query["$or"] = [{"at": {"$lt": at}}, {"_id": {"$lt": last}}]
-        return list(self._messages.find(query, limit=limit).sort(NEWEST))
+        self, reader: Identity, *, unread: bool, cursor: str | None, limit: int
+    ) -> paging.Page[Document]:
+        """Return a page of messages, newest first."""
+        query = _readable_by(reader) | ({"read_at": None} if unread else {})
+        return _ORDER.find(self._messages, query, cursor, limit)
 
     def has_any(self, volunteer_ids: Sequence[str], kinds: Sequence[str]) -> bool:
         """Check whether any of these people has a message of any of these kinds."""

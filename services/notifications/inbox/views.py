@@ -1,7 +1,6 @@
 """Read queries for a volunteer's messages and notification settings."""
 
 from dataclasses import dataclass
-from datetime import datetime
 
 from services.notifications.channels.domain.channels import (
     ALERT_KINDS,
@@ -14,7 +13,6 @@ from services.notifications.messages.domain.catalogue import KINDS
 from services.notifications.store import Store
 from shared.json_types import JsonDict
 from shared.security.auth import Identity
-from shared.storage import paging
 from shared.storage.mongo import Document
 
 
@@ -31,14 +29,14 @@ def list_messages(
     reader: Identity, query: InboxQuery, *, store: Store, language: str | None = None
 ) -> JsonDict:
     """Return {language, items, next_cursor}, newest first, by default in the user's language."""
-    after = _decode_cursor(query.cursor) if query.cursor else None
-    rows = store.inbox.page(reader, unread=query.unread, after=after, limit=query.limit + 1)
-    page, has_more = rows[: query.limit], len(rows) > query.limit
+    page, next_cursor = store.inbox.page(
+        reader, unread=query.unread, cursor=query.cursor, limit=query.limit
+    )
     language = language or _language(reader.volunteer_id, store)
     return {
         "language": language,
         "items": [_serialise(row, language) for row in page],
-        "next_cursor": paging.encode([page[-1]["at"], page[-1]["_id"]]) if has_more else None,
+        "next_cursor": next_cursor,
     }
 
 
@@ -79,13 +77,6 @@ def get_preferences(volunteer_id: str, *, store: Store) -> JsonDict:
 
 def _language(volunteer_id: str, store: Store) -> str:
     return language_of(*store.people.look_up([volunteer_id])[volunteer_id])
-
-
-def _decode_cursor(cursor: str) -> tuple[datetime, str]:
-    at, last = paging.decode(cursor, 2)
-    if not isinstance(at, datetime) or not isinstance(last, str) or not last.isalnum():
-        raise paging.CursorInvalid(field="cursor")
-    return at, last
 
 
 def _serialise(row: Document, language: str) -> JsonDict:

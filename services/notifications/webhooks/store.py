@@ -171,11 +171,8 @@ class WebhookDeliveries:
     ) -> paging.CursorPage[Delivery]:
         """Return a page of deliveries, the newest event first. Raises CursorInvalid."""
         query: Document = {"endpoint_id": endpoint_id, **({"state": state} if state else {})}
-        if cursor:
-            query["_id"] = {"$lt": str(paging.decode(cursor, 1)[0])}
-        rows = list(self._rows.find(query, limit=limit + 1).sort("_id", DESCENDING))
-        next_cursor = paging.encode([rows[limit - 1]["_id"]]) if len(rows) > limit else None
-        return {"items": cast(list[Delivery], rows[:limit]), "next_cursor": next_cursor}
+        rows, next_cursor = paging.DESCENDING_IDS.find(self._rows, query, cursor, limit)
+        return {"items": cast(list[Delivery], rows), "next_cursor": next_cursor}
 
     def claim(self, endpoint_id: str, now: datetime, until: datetime) -> Delivery | None:
         """Lease the delivery that has been due the longest."""
