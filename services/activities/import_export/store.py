@@ -7,14 +7,14 @@ from typing import cast
 from services.activities.programme.domain.records import Activity
 from services.activities.programme.store import activities
 from services.activities.sign_ups.store import sign_ups
-from shared.replicas.volunteers import subtree_conditions
 from shared.storage.mongo import Db
+from shared.storage.subtrees import in_subtrees
 
 
 def iter_activities(database: Db, path: str) -> Iterator[Activity]:
     """Yield the dated activities that are not void, earliest first."""
     query = {
-        "$or": subtree_conditions("organisation_path", [path]),
+        **in_subtrees("organisation_path", [path]),
         "voided": None,
         "starts_at": {"$ne": None},
     }

@@ -14,9 +14,9 @@ from pymongo.client_session import ClientSession
 from services.activities.invitations.domain import INVITATIONS_PER_WEEK, Invitation
 from services.activities.programme.domain.records import Activity
 from services.activities.replicas.domain import VolunteerReplica
-from shared.replicas.volunteers import subtree_conditions
 from shared.storage.mongo import Db, Document
 from shared.storage.outbox import OutboxEntry
+from shared.storage.subtrees import in_subtrees
 
 COLLECTION = "invitations"
 INDEXES = [IndexModel("shift_id"), IndexModel(["volunteer_id", "invited_at"])]
@@ -88,7 +88,7 @@ class Invitations:
     ) -> Iterator[VolunteerReplica]:
         """Yield people in ``paths`` who may suit the shift, the most promising groups first."""
         conditions: list[Document] = [
-            {"$or": subtree_conditions("organisation_path", paths)},
+            in_subtrees("organisation_path", paths),
             {"status": "active", "accepts_invitations": {"$ne": False}},
         ]
         if activity["team_ids"]:
@@ -97,10 +97,10 @@ class Invitations:
             {"$or": [{"qualifications": name}, {"earned.qualification": name}]}
             for name in activity["qualifications"]
         ]
-        local = subtree_conditions("organisation_path", [activity["organisation_path"]])
+        local = in_subtrees("organisation_path", [activity["organisation_path"]])
         not_stated: Document = {"$in": [None, []]}
         for times in ({"$all": sorted(slots)}, not_stated):
-            for place in ({"$or": local}, {"$nor": local}):
+            for place in (local, {"$nor": [local]}):
                 query = {"$and": [*conditions, place], "availability": times}
                 with self._people.find(query, {"outbox": 0}, batch_size=500) as rows:
                     yield from rows
@@ -119,7 +119,7 @@ class Invitations:
         query = {
             "status": "published",
             "shifts.start": {"$gt": now},
-            "$or": subtree_conditions("organisation_path", paths),
+            **in_subtrees("organisation_path", paths),
         }
         rows = self._activities.find(query, {"outbox": 0}, limit=limit).sort("starts_at", 1)
         return cast(list[Activity], list(rows))

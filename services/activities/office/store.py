@@ -14,6 +14,7 @@ from services.activities.programme.store.activities import COLLECTION
 from services.activities.sign_ups.domain.records import SignUp
 from services.activities.sign_ups.store import sign_ups
 from shared.storage.mongo import Db, Document
+from shared.storage.subtrees import in_subtrees
 
 _APPLICATION_FIELDS = (
     *("activity_id", "activity_title", "shift_id", "role", "start", "gives"),
@@ -35,12 +36,11 @@ class Overview:
 
         The latest comes first. Beyond ``limit``, those furthest from now are left out.
         """
-        if not (inside := _subtree_conditions(paths)):
-            return []
+        inside = in_subtrees("organisation_path", paths)
 
         def fetch(span: Document, order: int, count: int) -> list[Activity]:
             projection = {"title": 1, "starts_at": 1, "shifts": 1, "organisation_path": 1}
-            rows = self._rows.find({"starts_at": span, "$or": inside}, projection, limit=count)
+            rows = self._rows.find({"starts_at": span, **inside}, projection, limit=count)
             return cast(list[Activity], list(rows.sort("starts_at", order)))
 
         upcoming = fetch({"$gte": now, "$lt": now + ahead}, ASCENDING, limit // 2)
@@ -49,21 +49,14 @@ class Overview:
 
     def list_applications(self, paths: Iterable[str], now: datetime, limit: int) -> list[SignUp]:
         """Return the applications that can still be accepted, the earliest shift first."""
-        if not (inside := _subtree_conditions(paths)):
-            return []
-        query = {"status": "applied", "start": {"$gt": now}, "$or": inside}
+        inside = in_subtrees("organisation_path", paths)
+        query = {"status": "applied", "start": {"$gt": now}, **inside}
         rows = self._sign_ups.find(query, _APPLICATION_FIELDS, limit=limit, batch_size=limit)
         return cast(list[SignUp], list(rows.sort("start")))
 
     def list_without_person_in_charge(self, paths: Iterable[str], limit: int) -> list[Activity]:
         """Return published activities whose person in charge has left or is suspended."""
-        if not (inside := _subtree_conditions(paths)):
-            return []
-        query = {"in_charge_gone": True, "status": "published", "$or": inside}
+        inside = in_subtrees("organisation_path", paths)
+        query = {"in_charge_gone": True, "status": "published", **inside}
         rows = self._rows.find(query, ["title", "shifts", "person_in_charge_id"], limit=limit)
         return cast(list[Activity], list(rows.sort("starts_at")))
-
-
-def _subtree_conditions(paths: Iterable[str]) -> list[Document]:
-    """Build the conditions for activities in any of these subtrees."""
-    return [{"organisation_path": {"$gte": path, "$lt": path + "\uffff"}} for path in paths]

@@ -10,8 +10,8 @@ from services.activities.programme.store import places
 from services.activities.programme.store.activities import COLLECTION
 from services.activities.sign_ups.domain.records import SignUp
 from services.activities.sign_ups.store.sign_ups import LONGEST_SHIFT
-from shared.replicas.volunteers import subtree_conditions
 from shared.storage.mongo import Db, Document
+from shared.storage.subtrees import in_subtrees
 
 _BY_SHIFT = "roster_shift_id_status"
 _FIELDS = (
@@ -49,7 +49,7 @@ class Schedule:
 
     def list_shifts(self, query: ShiftQuery, limit: int) -> list[Activity]:
         """Return the earliest shifts, each as its activity with that one shift."""
-        scope = subtree_conditions("organisation_path", query.paths)
+        scope = [in_subtrees("organisation_path", query.paths)] if query.paths else []
         scope += [{"person_in_charge_id": query.in_charge_id}] if query.in_charge_id else []
         if not scope:
             return []

@@ -1,6 +1,5 @@
 """Find the activities that match a search word."""
 
-import re
 from collections.abc import Sequence
 from datetime import datetime
 from typing import NamedTuple, cast
@@ -8,6 +7,7 @@ from typing import NamedTuple, cast
 from services.activities.programme.domain.records import Activity
 from services.activities.programme.store.search import text_conditions
 from shared.storage.mongo import Db, Document
+from shared.storage.subtrees import in_subtrees
 
 _FIELDS = (
     *("title", "status", "address", "organisation_path", "person_in_charge_id"),
@@ -44,10 +44,7 @@ def find_activities(
     if len(activities) == limit:
         return FoundActivities(cast(list[Activity], activities), False)
     managed: Document = {
-        "$or": [
-            {"person_in_charge_id": holder_id or ""},
-            *({"organisation_path": {"$regex": f"^{re.escape(path)}"}} for path in paths),
-        ]
+        "$or": [{"person_in_charge_id": holder_id or ""}, in_subtrees("organisation_path", paths)]
     }
     # Splitting at ``now`` avoids reading the upcoming activities again.
     # Naming every status lets the index on status and start deliver the order.

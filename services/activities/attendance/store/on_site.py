@@ -1,6 +1,5 @@
 """Database access for on-site work: head counts, offline rosters, walk-in search and undo."""
 
-import re
 from collections.abc import Sequence
 from typing import cast
 
@@ -14,6 +13,7 @@ from shared.replicas.volunteers import number_variants
 from shared.storage.mongo import Db, Document
 from shared.storage.outbox import OutboxEntry
 from shared.storage.repeats import push_command_id
+from shared.storage.subtrees import in_subtrees
 from shared.time.clock import Clock, system_clock
 
 _SHIFT_INDEX = "roster_shift_id_status"
@@ -85,12 +85,11 @@ class OnSite:
         """
         matchers: list[Document] = [name_search_filter(text)]
         matchers += [{"phone": {"$in": list(phones)}}] if phones else []
-        inside = [{"organisation_path": {"$regex": f"^{re.escape(path)}"}} for path in scopes]
         by_number: Document = {"number": {"$in": number_variants(text)}}
         kept_ids = self._people.distinct("merged_into", by_number)
         alternatives: list[Document] = [by_number, {"_id": {"$in": kept_ids}}]
-        if inside:
-            alternatives.append({"$and": [{"$or": inside}, {"$or": matchers}]})
+        if scopes:
+            alternatives.append({**in_subtrees("organisation_path", scopes), "$or": matchers})
         people = self._people.find({"$or": alternatives, "status": "active"}, limit=limit)
         return list(people.sort("name", ASCENDING).max_time_ms(_TIMEOUT_MS))
 

@@ -11,6 +11,7 @@ from services.activities.programme.domain.location import EARTH_RADIUS_METRES, P
 from shared.language.pinyin import character_readings
 from shared.storage.mongo import Document
 from shared.storage.names import contains_condition, normalise_name
+from shared.storage.subtrees import in_subtrees
 
 _MAX_READINGS = 16
 
@@ -49,9 +50,7 @@ class ActivityQuery:
             circle = [[self.near.longitude, self.near.latitude], self.radius / EARTH_RADIUS_METRES]
             match["point"] = {"$geoWithin": {"$centerSphere": circle}}
         if self.paths is not None:
-            match["$or"] = [
-                {"organisation_path": {"$regex": f"^{re.escape(path)}"}} for path in self.paths
-            ]
+            match |= in_subtrees("organisation_path", self.paths)
         return match
 
 

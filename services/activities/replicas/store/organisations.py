@@ -15,8 +15,9 @@ from pymongo import ASCENDING, IndexModel
 from services.activities.programme.domain.case_links import TASK, with_year
 from shared.replicas import volunteers
 from shared.replicas.moves import with_current_paths
-from shared.replicas.volunteers import Replica, State, subtree_conditions
+from shared.replicas.volunteers import Replica, State
 from shared.storage.mongo import Db, Document
+from shared.storage.subtrees import in_subtrees
 
 INDEXES = {"cases": [IndexModel([("kind", ASCENDING), ("organisation_path", ASCENDING)])]}
 _CASE_FIELDS = (
@@ -45,9 +46,7 @@ class Replicas(volunteers.Replicas):
 
         If there are more than ``limit``, the deepest are left out.
         """
-        query = {"status": "active", "$or": subtree_conditions("path", paths)}
-        if not query["$or"]:
-            return []
+        query = {"status": "active", **in_subtrees("path", paths)}
         pipeline: list[Document] = [
             {"$match": query},
             {"$set": {"depth": {"$size": {"$split": ["$path", "/"]}}}},
@@ -61,7 +60,7 @@ class Replicas(volunteers.Replicas):
     ) -> list[Document]:
         """Return the active teams that are in these subtrees or led by this person, by name."""
         led = {"leader_ids": leader_id or ""}
-        alternatives = [led, *subtree_conditions("organisation_path", paths)]
+        alternatives = [led, in_subtrees("organisation_path", paths)]
         rows = self.kept["teams"].rows.find({"status": "active", "$or": alternatives}, limit=limit)
         return list(rows.sort("name", 1))
 
@@ -106,7 +105,7 @@ class Replicas(volunteers.Replicas):
         """
         own_paths = list(paths)
         where: list[Document] = [{"organisation_id": {"$in": self.lineage(own_paths)}}]
-        where += subtree_conditions("organisation_path", own_paths) if below else []
+        where += [in_subtrees("organisation_path", own_paths)] if below else []
         query = {"kind": kind, "status": "open", "$or": where}
         rows = self.kept["cases"].rows.find(query, limit=limit)
         return list(rows.sort([("year", -1), ("title", 1)]))

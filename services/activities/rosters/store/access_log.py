@@ -12,7 +12,6 @@ outbox    the event that enters a look-up in the volunteers' own access logs
 """
 
 from datetime import datetime
-from typing import Any
 
 from pymongo import ASCENDING, DESCENDING, IndexModel
 
@@ -20,6 +19,7 @@ from shared.storage.audit import RETENTION_SECONDS, AuditLog
 from shared.storage.expiry import ExpiryIndex
 from shared.storage.mongo import Db, Document
 from shared.storage.outbox import outbox_index
+from shared.storage.subtrees import in_subtrees
 
 COLLECTION = "looks"
 INDEXES = [
@@ -56,9 +56,7 @@ class AccessLog(AuditLog):
         limit: int,
     ) -> tuple[list[Document], str | None]:
         """Return the newest entries in the ``scopes`` subtrees, and the next cursor."""
-        query: dict[str, Any] = {
-            "$or": [{"scope": {"$gte": path, "$lt": path + "\uffff"}} for path in scopes]
-        }
+        query = in_subtrees("scope", scopes)
         if by:
             query["by"] = by
         if since:

@@ -1,6 +1,5 @@
 """Queries for organisers: their activities, attendance totals and outstanding tasks."""
 
-import re
 from collections.abc import Iterable, Sequence
 from datetime import datetime
 from typing import Any, Literal, NamedTuple, cast
@@ -12,6 +11,7 @@ from services.activities.programme.store.search import text_filter
 from services.activities.sign_ups.domain.records import SignUp
 from services.activities.sign_ups.store.count_cache import TOTALS_TTL, CountCache, is_large
 from shared.storage.mongo import Db, Document
+from shared.storage.subtrees import in_subtrees
 from shared.time.clock import Clock, system_clock
 
 FORGOTTEN = "forgotten_check_out"
@@ -101,8 +101,7 @@ class OrganiserQueries:
         If ``paths`` is given, match all activities in those subtrees instead.
         """
         if paths is not None:
-            roots = [{"organisation_path": {"$regex": f"^{re.escape(path)}"}} for path in paths]
-            return {"$or": roots}
+            return in_subtrees("organisation_path", paths)
         return {"$or": [{name: holder_id or ""} for name in ("person_in_charge_id", "created_by")]}
 
     def list_in_charge(self, volunteer_id: str, paths: Sequence[str], limit: int) -> list[Activity]:

@@ -15,8 +15,8 @@ from services.activities.sign_ups.domain.payloads import organisation_fields
 from services.activities.sign_ups.domain.records import SignUp, SignUpChanges
 from services.activities.sign_ups.domain.terminations import ACTIVITY
 from services.activities.sign_ups.store import sign_ups
-from shared.replicas.volunteers import subtree_conditions
 from shared.storage.mongo import Db, Document
+from shared.storage.subtrees import in_subtrees
 
 
 @dataclass(frozen=True, slots=True)
@@ -76,7 +76,7 @@ class SignUpSync:
         query = {
             **sign_ups.FLAGGED,
             **_live_filter(now),
-            "$or": subtree_conditions("organisation_path", paths),
+            **in_subtrees("organisation_path", paths),
         }
         by_activity = {
             "_id": "$activity_id",
