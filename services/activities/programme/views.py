@@ -65,11 +65,9 @@ def search_activities(
     Raises OutOfScope if the caller may not list the drafts, HalfAPoint, CursorInvalid.
     """
     query = _build_query(args, identity, store, now)
-    after = paging.decode(args["cursor"], 2) if args["cursor"] else None
-    rows = store.activities.page(query, after, args["limit"] + 1, free=args["free"])
-    page = rows[: args["limit"]]
-    has_more = len(rows) > len(page)
-    next_cursor = paging.encode([page[-1]["starts_at"], page[-1]["_id"]]) if has_more else None
+    page, next_cursor = store.activities.page(
+        query, args["cursor"], args["limit"], free=args["free"]
+    )
     return {"items": serialise_activities(page, store), "next_cursor": next_cursor}
 
 

@@ -4,7 +4,6 @@ from collections.abc import Iterator
 
 from services.activities.context import Context
 from services.activities.programme.operations.permissions import can_manage_activity
-from services.activities.rosters.store.rosters import parse_sort
 from services.activities.sign_ups.domain.roster_rows import (
     COLUMNS,
     RosterRow,
@@ -45,8 +44,7 @@ def read_roster_page(
     digits, and NoSuchRoster, OutOfScope, CursorInvalid.
     """
     access = authorise_roster(criteria, identity, context=context)
-    after = paging.decode(cursor, len(parse_sort(sort)[0])) if cursor else None
-    rows, last = context.store.rosters.page(access.query, sort, after, limit)
+    rows, next_cursor = context.store.rosters.page(access.query, sort, cursor, limit)
     guardian_ids = {key for row in rows if (key := row.get("guardian_id"))}
     guardians = context.store.people.get_many(guardian_ids)
     names = {person["_id"]: person["name"] for person in guardians.values()}
@@ -62,7 +60,7 @@ def read_roster_page(
     log_roster_access(criteria, access, identity, "page", len(rows), unmasked_phones, context)
     return {
         "items": items,
-        "next_cursor": paging.encode(last) if last else None,
+        "next_cursor": next_cursor,
         "counts": by_status,
         "counted_all": counted_all,
     }

@@ -49,13 +49,9 @@ def list_own_sign_ups(
     args: Mapping[str, Any], volunteer_id: str, *, context: Context, now: datetime
 ) -> paging.CursorPage[SignUpView]:
     """Return a page of a volunteer's sign-ups; ``args`` follows MineArgs. Raises CursorInvalid."""
-    after = paging.decode(args["cursor"], 2) if args["cursor"] else None
-    rows = context.store.sign_ups.list_for_person(
-        volunteer_id, now, after, args["limit"] + 1, past=args["past"]
+    page, next_cursor = context.store.sign_ups.list_for_person(
+        volunteer_id, now, args["cursor"], args["limit"], past=args["past"]
     )
-    page = rows[: args["limit"]]
-    has_more = len(rows) > len(page)
-    next_cursor = paging.encode([page[-1]["start"], page[-1]["_id"]]) if has_more else None
     return {"items": serialise_sign_ups(page, context=context, now=now), "next_cursor": next_cursor}
 
 

@@ -2,13 +2,14 @@
 
 from collections.abc import Iterable, Sequence
 from datetime import datetime
-from typing import Any, cast
+from typing import cast
 
 from pymongo import ASCENDING, GEOSPHERE, IndexModel
 from pymongo.client_session import ClientSession
 
 from services.activities.programme.domain.records import Activity, ActivityChanges
 from services.activities.programme.store.search import ActivityQuery
+from shared.storage import paging
 from shared.storage.mongo import Db, Document
 from shared.storage.outbox import OutboxEntry, outbox_index
 from shared.storage.repeats import push_command_id
@@ -49,6 +50,7 @@ _WITH_FREE_PLACE: list[Document] = [
     {"$match": {"free": {"$ne": []}}},
     {"$project": {"free": 0}},
 ]
+_ORDER = paging.Keyset(ASCENDING, {"starts_at": paging.unchecked, "_id": paging.unchecked})
 
 
 class Activities:
@@ -75,23 +77,12 @@ class Activities:
         return cast(dict[str, Activity], {row["_id"]: row for row in rows})
 
     def page(
-        self, query: ActivityQuery, after: Sequence[Any] | None, limit: int, *, free: bool
-    ) -> list[Activity]:
-        """Return matching activities by start time, after the cursor ``after`` [start, id].
-
-        With ``free``, return only activities that have a free place.
-        """
-        pipeline: list[Document] = [{"$match": query.filter()}]
-        if after is not None:
-            start, last = after
-            later = {
-                "$or": [{"starts_at": {"$gt": start}}, {"starts_at": start, "_id": {"$gt": last}}]
-            }
-            pipeline.append({"$match": later})
-        pipeline += [{"$sort": {"starts_at": 1, "_id": 1}}, {"$project": {"outbox": 0}}]
-        if free:
-            pipeline += _WITH_FREE_PLACE
-        return cast(list[Activity], list(self.rows.aggregate([*pipeline, {"$limit": limit}])))
+        self, query: ActivityQuery, cursor: str | None, limit: int, *, free: bool
+    ) -> paging.Page[Activity]:
+        """Return a page of matches by start time; with ``free``, only those with a free place."""
+        stages = [{"$project": {"outbox": 0}}, *(_WITH_FREE_PLACE if free else ())]
+        page = _ORDER.aggregate(self.rows, query.filter(), cursor, limit, stages)
+        return cast(paging.Page[Activity], page)
 
     def get_by_shift(self, shift_id: str, session: ClientSession | None = None) -> Activity | None:
         """Return the activity that contains the shift."""

@@ -6,7 +6,7 @@ and for name within an organisation, so later pages cost the same as the first.
 
 from collections.abc import Iterator
 from datetime import datetime
-from typing import Any, cast
+from typing import cast
 
 from pymongo import ASCENDING, DESCENDING, IndexModel
 
@@ -14,6 +14,7 @@ from services.activities.sign_ups.domain.records import SignUp
 from services.activities.sign_ups.store.count_cache import LIVE_COUNTS_TTL, CountCache
 from services.activities.sign_ups.store.roster_query import RosterQuery, finished_condition
 from services.activities.sign_ups.store.sign_ups import LONGEST_SHIFT
+from shared.storage import paging
 from shared.storage.mongo import Db, Document
 from shared.time.clock import Clock, system_clock
 
@@ -44,25 +45,6 @@ _BY_NAME = [(field, ASCENDING) for field in ("organisation_ids", *SORTS["name"],
 INDEXES.append(IndexModel(_BY_NAME, name="roster_organisation_ids_name"))
 
 
-def _keyset_conditions(
-    fields: tuple[str, ...], values: list[Any], direction: int
-) -> Iterator[Document]:
-    """Yield the keyset conditions for the rows after the sort ``values``, nearest first.
-
-    Each is one index range: same start and name with a later id, then same start with a later name,
-    then a later start. Missing values sort first.
-    """
-    for position in reversed(range(len(fields))):
-        field, value = fields[position], values[position]
-        prefix = dict(zip(fields[:position], values[:position], strict=True))
-        if value is None and direction == ASCENDING:
-            yield {**prefix, field: {"$ne": None}}
-        elif value is not None:
-            yield {**prefix, field: {"$gt" if direction == ASCENDING else "$lt": value}}
-            if field in _NULLABLE and direction == DESCENDING:
-                yield {**prefix, field: None}
-
-
 class Rosters:
     """Read access to rosters. Raises ExecutionTimeout if a query is too broad."""
 
@@ -71,26 +53,25 @@ class Rosters:
         self._cache = CountCache(clock, LIVE_COUNTS_TTL)
 
     def page(
-        self, query: RosterQuery, sort: str, after: list[Any] | None, limit: int
-    ) -> tuple[list[SignUp], list[Any] | None]:
-        """Return up to ``limit`` rows and the next cursor values (None on the last page).
+        self, query: RosterQuery, sort: str, cursor: str | None, limit: int
+    ) -> paging.Page[SignUp]:
+        """Return a page, reading one index range at a time. Raises CursorInvalid.
 
         ``sort`` is a key of SORTS, prefixed with "-" for descending order.
         """
         fields, direction = parse_sort(sort)
-        order = [(field, direction) for field in fields]
+        # In descending order, each nullable field costs another query.
+        nullable = fields if direction == ASCENDING else _NULLABLE
+        order = paging.Keyset(direction, dict.fromkeys(fields, paging.unchecked), nullable)
+        position = order.position(cursor)
         rows: list[Document] = []
-        for condition in (
-            _keyset_conditions(fields, after, direction) if after is not None else [{}]
-        ):
+        for condition in order.ranges(position) if position else [{}]:
             match = {"$and": [query.filter(), condition]}
-            cursor = self._rows.find(match, {"outbox": 0}, limit=limit + 1 - len(rows))
-            rows += cursor.sort(order).max_time_ms(_TIMEOUT_MS).hint(query.index(sort))
+            results = self._rows.find(match, {"outbox": 0}, limit=limit + 1 - len(rows))
+            rows += results.sort(order.sort).max_time_ms(_TIMEOUT_MS).hint(query.index(sort))
             if len(rows) > limit:
                 break
-        if len(rows) <= limit:
-            return cast(list[SignUp], rows), None
-        return cast(list[SignUp], rows[:limit]), [rows[limit - 1].get(field) for field in fields]
+        return order.split(cast(list[SignUp], rows), limit)
 
     def all(self, query: RosterQuery, sort: str) -> Iterator[SignUp]:
         """Stream all matching rows in order."""

@@ -8,7 +8,7 @@ from collections.abc import Collection, Iterable, Sequence
 from dataclasses import dataclass
 from datetime import datetime, timedelta
 from operator import itemgetter
-from typing import Any, cast
+from typing import cast
 
 from pymongo import ASCENDING, DESCENDING, IndexModel, InsertOne, UpdateOne
 from pymongo.client_session import ClientSession
@@ -17,6 +17,7 @@ from services.activities.sign_ups.domain.records import Decision, Interval, Sign
 from shared.context import command_key
 from shared.contracts.activities import AttendanceRecorded
 from shared.ids import id_from
+from shared.storage import paging
 from shared.storage.mongo import Db, Document
 from shared.storage.outbox import OutboxEntry, outbox_index
 from shared.storage.repeats import FIELD as COMMANDS
@@ -227,23 +228,13 @@ class SignUps:
         )
 
     def list_for_person(
-        self,
-        volunteer_id: str,
-        now: datetime,
-        after: Sequence[Any] | None,
-        limit: int,
-        *,
-        past: bool,
-    ) -> list[SignUp]:
+        self, volunteer_id: str, now: datetime, cursor: str | None, limit: int, *, past: bool
+    ) -> paging.Page[SignUp]:
         """Return a page of a volunteer's upcoming sign-ups, or of ``past`` ones, latest first."""
-        operator, order = ("$lt", DESCENDING) if past else ("$gt", ASCENDING)
-        ends = {"$lte": now} if past else {"$gt": now}
-        match: Document = {"volunteer_id": volunteer_id, "end": ends}
-        if after is not None:
-            start, last = after
-            match["$or"] = [{"start": {operator: start}}, {"start": start, "_id": {operator: last}}]
-        rows = self.rows.find(match, {"outbox": 0}, limit=limit)
-        return cast(list[SignUp], list(rows.sort([("start", order), ("_id", order)])))
+        fields = {"start": paging.unchecked, "_id": paging.unchecked}
+        order = paging.Keyset(DESCENDING if past else ASCENDING, fields)
+        query = {"volunteer_id": volunteer_id, "end": {"$lte": now} if past else {"$gt": now}}
+        return cast(paging.Page[SignUp], order.find(self.rows, query, cursor, limit, _NO_EVENTS))
 
     def waitlist_position(self, row: SignUp) -> int:
         """Return the waitlist position from 1, counting at most 1,000 people ahead."""
