@@ -28,13 +28,14 @@ from services.registers.awards.domain import (
 from shared.cases.indexes import COUNTERS, FILES, HISTORY, case_indexes
 from shared.cases.refusals import NoSuchCase
 from shared.contracts.volunteer_fields import ERASED_NAME
-from shared.replicas.volunteers import Replicas, State, subtree_conditions
+from shared.replicas.volunteers import Replicas, State
 from shared.storage.archives import ArchiveStore
 from shared.storage.attachments import Attachments
 from shared.storage.indexes import Indexes
 from shared.storage.mongo import Db, Document, transaction
 from shared.storage.outbox import FIELD
 from shared.storage.rows import indexes_by
+from shared.storage.subtrees import in_subtrees
 
 ROUNDS, NOMINATIONS, OBJECTIONS = "awards", "nominations", "award_objections"
 INDEXES: Indexes = {
@@ -138,7 +139,7 @@ class Awards:
 
     def namesakes(self, name: str, path: str, birth_date: str | None) -> list[str]:
         """Return the volunteers within an organisation whom a name alone may refer to."""
-        [query] = subtree_conditions("organisation_path", [path])
+        query = in_subtrees("organisation_path", [path])
         query["name"] = {"$in": [name, comparable(name)]}
         if birth_date:
             query["birth_date"] = same_birth_condition(birth_date)
@@ -183,7 +184,7 @@ def erase_nominee(database: Db, record_ids: Sequence[str]) -> None:
 
 def _erase_details(database: Db, nomination: Document, session: ClientSession) -> Document:
     """Erase a nomination's files and the text of its history. Return the values to save in it."""
-    [entries] = subtree_conditions("_id", [f"{NOMINATIONS}/{nomination['_id']}/"])
+    entries = in_subtrees("_id", [f"{NOMINATIONS}/{nomination['_id']}/"])
     database[HISTORY].update_many(
         entries, {"$set": {"values": {}, "previous": {}}}, session=session
     )

@@ -14,10 +14,10 @@ from pymongo.client_session import ClientSession
 from services.registers.committee.domain import PERSONAL_DETAILS
 from shared.cases.indexes import HISTORY
 from shared.contracts.volunteer_fields import ERASED_NAME
-from shared.replicas.volunteers import subtree_conditions
 from shared.storage.indexes import Indexes
 from shared.storage.mongo import Db, Document, transaction
 from shared.storage.rows import indexes_by
+from shared.storage.subtrees import in_subtrees
 
 TERMS, MEMBERS, DUTIES = "committee_terms", "committee_members", "committee_duties"
 INDEXES: Indexes = {
@@ -77,7 +77,7 @@ def erase_holder(database: Db, holder_id: str, session: ClientSession) -> None:
     database[MEMBERS].update_many(left, {"$set": {"left.reason": ""}}, session=session)
     for name, values in ((MEMBERS, ERASED), (DUTIES, {"text": "", "volunteer_id": None})):
         database[name].update_many(own, {"$set": values}, session=session)
-        keys = database[name].distinct("_id", own, session=session)
-        if entries := subtree_conditions("_id", [f"{name}/{key}/" for key in keys]):
+        if keys := database[name].distinct("_id", own, session=session):
+            entries = in_subtrees("_id", [f"{name}/{key}/" for key in keys])
             blank: Document = {"$set": {"values": {}, "previous": {}}}
-            database[HISTORY].update_many({"$or": entries}, blank, session=session)
+            database[HISTORY].update_many(entries, blank, session=session)

@@ -25,8 +25,8 @@ from services.registers.figures.domain.classes import LOGGED
 from services.registers.figures.domain.figures import Period
 from services.registers.figures.store.rows import COLLECTION
 from shared.ids import id_from
-from shared.replicas.volunteers import subtree_conditions
 from shared.storage.mongo import Db, Document
+from shared.storage.subtrees import in_subtrees
 
 REPORTS = "reports"
 INDEXES = {REPORTS: [IndexModel([("year", ASCENDING), ("half", ASCENDING)], name="period")]}
@@ -77,8 +77,7 @@ class Reports:
     def sent_below(self, path: str, year: int, half: int | None) -> Iterable[Document]:
         """List organisation_id and ``sent.at`` of the reports submitted by descendants."""
         below = {
-            "organisation_path": {"$ne": path},
-            "$or": subtree_conditions("organisation_path", [path]),
+            "$and": [in_subtrees("organisation_path", [path]), {"organisation_path": {"$ne": path}}]
         }
         query = {"year": year, "half": half, "sent": {"$ne": None}, **below}
         fields = {"organisation_id": 1, "sent.at": 1}

@@ -17,10 +17,10 @@ from services.registers.figures.domain.rows import Line
 from services.registers.figures.store import rows
 from services.registers.figures.store.rollups import field_expression
 from shared.contracts.envelope import format_instant
-from shared.replicas.volunteers import subtree_conditions
 from shared.storage.aggregation import aggregate_in_memory
 from shared.storage.mongo import Db, Document
 from shared.storage.rows import indexes_by
+from shared.storage.subtrees import in_subtrees
 
 COLLECTION = "indicators"
 INDEXES = {COLLECTION: indexes_by("organisation_id")}
@@ -34,8 +34,6 @@ def at_paths(paths: Iterable[str]) -> Document:
 
 def spanning(roots: Sequence[str]) -> Document:
     """Return a filter for these subtrees and those between them. One range is quicker than many."""
-    if len(roots) == 1:
-        return subtree_conditions("path", roots)[0]
     return {"path": {"$gte": min(roots), "$lt": max(roots)[:-1] + "0"}}
 
 
@@ -144,11 +142,9 @@ class Indicators:
 
     def unstated_rows(self, paths: Iterable[str]) -> list[Line]:
         """Return these subtrees' rows without a meaning, except those of preset amounts."""
-        if not (subtrees := subtree_conditions("path", paths)):
-            return []
         amounts = [key for key, preset in INDICATORS.items() if preset.kind == "amount"]
         query = {"what": "reported", "kind": {"$nin": amounts}, "meaning": {"$in": [None, ""]}}
-        return list(self._rows.find(query | {"$or": subtrees}, ["kind", "day", "path"]))
+        return list(self._rows.find(query | in_subtrees("path", paths), ["kind", "day", "path"]))
 
     def entry_rows(
         self,

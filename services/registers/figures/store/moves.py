@@ -7,8 +7,9 @@ from pymongo.client_session import ClientSession
 from services.registers.figures.domain.figures import Period
 from services.registers.figures.domain.rows import Line
 from shared.replicas.moves import current_paths
-from shared.replicas.volunteers import Replicas, subtree_conditions
+from shared.replicas.volunteers import Replicas
 from shared.storage.mongo import Db, Document
+from shared.storage.subtrees import in_subtrees
 
 
 class Moves:
@@ -20,7 +21,7 @@ class Moves:
     def subtree_filter(self, path: str, period: Period) -> Document:
         """Match the fact rows of the organisations that were under ``path`` in each row's year."""
         copies, first_year = Replicas(self._database), int(period.first[:4])
-        [unchanged] = subtree_conditions("path", [path])
+        unchanged = in_subtrees("path", [path])
         if period.last < period.first or not (moved := copies.moves_since(first_year)):
             return unchanged
         current = {row["path"] for row in copies.within([path])}
