@@ -15,7 +15,7 @@ from shared.archives.pages import URL, package_pages
 from shared.archives.routes import NewArchive
 from shared.archives.service import ArchiveRequest, Archives
 from shared.pages import Form, Pages, show, t
-from shared.storage import paging
+from shared.storage.archives import PACKAGE_ORDER
 from shared.web import allow, current
 
 _LAST_FILING_MONTH = 6  # a year is filed in the first half of the next
@@ -72,6 +72,6 @@ def _package_list_url(service: str, watch: bool) -> str:
 
     ``watch`` is set while the user follows the progress of an export.
     """
-    after = paging.decode_time_cursor(request.args.get(service) or None)
-    cursor = paging.encode([*after]) if after else ""
+    after = PACKAGE_ORDER.position(request.args.get(service) or None)
+    cursor = PACKAGE_ORDER.cursor_at(after) if after else ""
     return f"/{service}/parts/archives?watch={watch:d}&cursor={cursor}"

@@ -35,6 +35,7 @@ from services.registers.figures.store.rollups import (
     field_expression,
     rollup_deltas,
 )
+from shared.storage import paging
 from shared.storage.aggregation import aggregate_in_memory
 from shared.storage.mongo import Db, Document
 from shared.storage.rows import days_within
@@ -42,15 +43,15 @@ from shared.storage.rows import days_within
 _Write = DeleteOne | InsertOne[Document] | ReplaceOne[Document] | UpdateOne
 
 COLLECTION = "lines"
-_NEWEST = [("day", DESCENDING), ("_id", DESCENDING)]
+_ORDER = paging.Keyset(DESCENDING, {"day": paging.checked(str), "_id": paging.checked(str)})
 _QUERY_PREFIX = [(name, ASCENDING) for name in ("what", "day", "path")]
 _COUNTED = {"what": {"$exists": True}}  # an attendance has no type until it is credited
 _MAX_UNIONS = 100  # MongoDB refuses a pipeline of several hundred
 INDEXES = {
     COLLECTION: [
-        IndexModel([("ids", ASCENDING), *_NEWEST], name="ids"),
+        IndexModel([("ids", ASCENDING), *_ORDER.sort], name="ids"),
         IndexModel(
-            [("what", ASCENDING), *_NEWEST], name="newest", partialFilterExpression=_COUNTED
+            [("what", ASCENDING), *_ORDER.sort], name="newest", partialFilterExpression=_COUNTED
         ),
         IndexModel([("path", ASCENDING)], name="path"),
         IndexModel([("who", ASCENDING)], name="who", sparse=True),
@@ -309,15 +310,9 @@ class Lines:
         rows = self._aggregate(MONTHS if summed else COLLECTION, pipeline)
         return [{over: row.pop("_id"), **row} for row in rows]
 
-    def page(self, match: Document, after: tuple[str, str] | None, limit: int) -> list[Line]:
-        """Return matching rows, newest first, following the (day, id) in ``after``."""
-        if after:
-            day, key = after
-            earlier = [{"day": {"$lt": day}}, {"day": day, "_id": {"$lt": key}}]
-            match = {"$and": [match, {"$or": earlier}]}
-        return list(
-            self._collections[COLLECTION].find(match, {"parts": 0}, limit=limit).sort(_NEWEST)
-        )
+    def page(self, match: Document, cursor: str | None, limit: int) -> paging.Page[Line]:
+        """Return a page of matching rows, newest first."""
+        return _ORDER.find(self._collections[COLLECTION], match, cursor, limit, {"parts": 0})
 
 
 def build_filter(

@@ -56,7 +56,6 @@ from services.registers.figures.views.indicators import (
 from shared.contracts.envelope import format_instant
 from shared.json_types import JsonDict
 from shared.security.auth import Identity
-from shared.storage import paging
 from shared.storage.mongo import Document
 
 Name = TypeVar("Name")
@@ -248,11 +247,7 @@ class FigureScope:
         """
         if not self.can_list(figure):
             raise OnlyTheDesk
-        after = _decode_cursor(cursor) if cursor else None
-        match = self._listed(figure)
-        rows = self.context.store.lines.page(match, after, limit + 1)
-        items, has_more = rows[:limit], len(rows) > limit
-        next_cursor = paging.encode([items[-1]["day"], items[-1]["_id"]]) if has_more else None
+        items, next_cursor = self.context.store.lines.page(self._listed(figure), cursor, limit)
         return {
             "value": self.compute(figure),
             "has_value": all(reading.value is not None for reading in self._readings_of(figure)),
@@ -460,10 +455,3 @@ def figure_page_url(url: str) -> str:
 def _activity(line: Mapping[str, Any], activities: Mapping[str, Document]) -> JsonDict:
     activity = activities.get(line["ids"][0]) if line["ids"] else None
     return {"activity_id": activity["_id"], "title": activity["title"]} if activity else {}
-
-
-def _decode_cursor(cursor: str) -> tuple[str, str]:
-    day, key = paging.decode(cursor, 2)
-    if not isinstance(day, str) or not isinstance(key, str):
-        raise paging.CursorInvalid(field="cursor")
-    return day, key

@@ -323,7 +323,7 @@ class MaterialLoader:
         return highlights
 
     def _honours(self) -> list[Honour]:
-        rows = self._store.lines.page(self._filter("honour"), None, _LATEST_HONOURS)
+        rows, _ = self._store.lines.page(self._filter("honour"), None, _LATEST_HONOURS)
         records = self._store.honours.get_many(row["_id"] for row in rows)
         return _by_title(
             Honour(row["_id"], record["title"], record["unit"], row.get("level") or "", 1)
@@ -332,7 +332,7 @@ class MaterialLoader:
         )
 
     def _awards(self) -> dict[str, list[Honour]]:
-        rows = self._store.lines.page(self._filter("award"), None, _LATEST_HONOURS)
+        rows, _ = self._store.lines.page(self._filter("award"), None, _LATEST_HONOURS)
         by_id = {row["_id"].partition("-")[0]: row for row in rows}
         titles = self._store.items.award_titles(by_id)
         awards: dict[str, list[Honour]] = defaultdict(list)
