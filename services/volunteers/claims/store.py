@@ -20,7 +20,7 @@ from services.volunteers.claims.domain import (
     new_claim,
 )
 from services.volunteers.organisations.domain.tree import split_path
-from services.volunteers.organisations.store.queries import WITHOUT_OUTBOX, starts_with
+from services.volunteers.organisations.store.queries import WITHOUT_OUTBOX
 from services.volunteers.people.store.people import People
 from services.volunteers.records.domain.types import Volunteer
 from shared.ids import id_from
@@ -28,6 +28,7 @@ from shared.storage.expiry import ExpiryIndex
 from shared.storage.mongo import Db, Document
 from shared.storage.names import normalise_name
 from shared.storage.repeats import push_command_id
+from shared.storage.subtrees import in_subtrees
 
 COLLECTION = "claims"
 INDEXES = [
@@ -94,7 +95,7 @@ class Claims:
 
         The conditions are those of ``is_open``. The claims of the account ``but_id`` are left out.
         """
-        scope = {"$or": [{"organisation_path": starts_with(path)} for path in paths]}
+        scope = in_subtrees("organisation_path", paths)
         is_present = {"status": {"$ne": "left"}}
         stages: list[Document] = [
             {"$match": {"status": "pending", "_id": {"$gt": after}, "account_id": {"$ne": but_id}}},

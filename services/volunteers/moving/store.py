@@ -7,7 +7,7 @@ from typing import cast
 from pymongo.client_session import ClientSession
 
 from services.volunteers.organisations.store import tree
-from services.volunteers.organisations.store.queries import WITHOUT_OUTBOX, starts_with
+from services.volunteers.organisations.store.queries import WITHOUT_OUTBOX
 from services.volunteers.people.domain.documents import UNVERIFIED
 from services.volunteers.people.store.people import COLLECTION
 from services.volunteers.records.domain.types import Organisation, Team, Volunteer
@@ -15,6 +15,7 @@ from services.volunteers.teams import store as teams_store
 from shared.imports.organisations import OrganisationNames
 from shared.people.directory import Directory
 from shared.storage.mongo import Db, Document
+from shared.storage.subtrees import in_subtrees
 
 _MATCHED_FIELDS = (
     *("name", "number", "sex", "birth_date", "phone", "by_name_only", "from_list", "imported"),
@@ -98,7 +99,7 @@ class ImportLookups:
         """Load an organisation and its descendants."""
         root = self._organisations.find_one({"_id": root_id}, ["path"])
         rows = (
-            self._organisations.find({"path": starts_with(root["path"])}, WITHOUT_OUTBOX)
+            self._organisations.find(in_subtrees("path", [root["path"]]), WITHOUT_OUTBOX)
             if root
             else ()
         )

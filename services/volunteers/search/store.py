@@ -2,9 +2,10 @@
 
 from collections.abc import Sequence
 
-from services.volunteers.organisations.store.queries import starts_with, within
+from services.volunteers.organisations.store.queries import within
 from shared.storage.mongo import Db, Document
 from shared.storage.names import contains_any
+from shared.storage.subtrees import in_subtrees
 
 
 def find_teams(
@@ -20,7 +21,7 @@ def find_organisations(
     database: Db, words: Sequence[str], paths: Sequence[str], limit: int
 ) -> list[Document]:
     """Return active organisations by name or area code, in tree order."""
-    in_scope = {"$or": [{"path": starts_with(path)} for path in paths]}
+    in_scope = in_subtrees("path", paths)
     matching = {"$or": [contains_any("name", words), {"code": words[0].replace(" ", "")}]}
     rows = database["organisations"].find(
         {"status": "active", "$and": [in_scope, matching]}, ["name", "code", "parent_id"]

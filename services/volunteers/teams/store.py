@@ -15,7 +15,6 @@ from services.volunteers.organisations.store.queries import (
     WITHOUT_OUTBOX,
     fetch_page,
     save,
-    starts_with,
     with_event,
     within,
 )
@@ -26,6 +25,7 @@ from shared.refusal import NotFound
 from shared.storage import paging
 from shared.storage.mongo import Db
 from shared.storage.outbox import OutboxEntry, outbox_entry, outbox_index
+from shared.storage.subtrees import in_subtrees
 
 COLLECTION = "teams"
 INDEXES = [
@@ -85,13 +85,13 @@ class Teams:
 
     def find_by_name(self, name: str, scope: str) -> list[Team]:
         """Return the active teams with this name under ``scope``."""
-        query = {"organisation_path": starts_with(scope), "name": name, "status": "active"}
+        query = {**in_subtrees("organisation_path", [scope]), "name": name, "status": "active"}
         return list(self.collection.find(query, WITHOUT_OUTBOX))
 
     def find_renamed(self, name: str, scope: str) -> list[Team]:
         """Return the active teams under ``scope`` to whose name a merger has added a suffix."""
         query = {
-            "organisation_path": starts_with(scope),
+            **in_subtrees("organisation_path", [scope]),
             "name": {"$regex": f"^{re.escape(name)}（.+）$"},
             "handover": {"$ne": None},
             "status": "active",
@@ -128,7 +128,7 @@ class Teams:
 
     def iter_in_subtree(self, path: str) -> Iterator[Team]:
         """Yield the teams whose stored path is at or below ``path``."""
-        yield from self.collection.find({"organisation_path": starts_with(path)}, WITHOUT_OUTBOX)
+        yield from self.collection.find(in_subtrees("organisation_path", [path]), WITHOUT_OUTBOX)
 
     def insert(self, team: Team, at: datetime, session: ClientSession | None = None) -> None:
         """Add a team with its event. Raises TeamExists."""

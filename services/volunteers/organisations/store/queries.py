@@ -63,7 +63,10 @@ def fetch_page(results: Cursor[Record], limit: int, *keys: str) -> tuple[list[Re
 
 
 def within(paths: Sequence[str]) -> Document:
-    """Build a filter for the volunteers or teams in these subtrees. "/" matches all."""
+    """Build a filter for the volunteers or teams in these subtrees. "/" matches all.
+
+    Unlike ``in_subtrees``, it matches ancestors' ids, so an index can also deliver a sort order.
+    """
     return {} if "/" in paths else {"ancestors": {"$in": [split_path(path)[-1] for path in paths]}}
 
 

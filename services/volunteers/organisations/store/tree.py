@@ -31,6 +31,7 @@ from shared.refusal import Invalid, NotFound
 from shared.storage import paging
 from shared.storage.mongo import Db, Document
 from shared.storage.outbox import FIELD, outbox_entry, outbox_index
+from shared.storage.subtrees import in_subtrees
 
 COLLECTION = "organisations"
 LOCK = "trees"
@@ -165,7 +166,7 @@ class Organisations:
         }
         conditions: list[Document] = [query]
         if filters.under:
-            conditions.append({"path": starts_with(self.get(filters.under)["path"])})
+            conditions.append(in_subtrees("path", [self.get(filters.under)["path"]]))
         if filters.q:
             conditions.append({"name": starts_with(filters.q)})
         if filters.cursor:
@@ -179,7 +180,7 @@ class Organisations:
             {"status": "active", "$or": [{"name": starts_with(term)}, {"code": term}]}
         ]
         if paths is not None:
-            conditions.append({"$or": [{"path": starts_with(path)} for path in paths]})
+            conditions.append(in_subtrees("path", paths))
         rows = self.collection.find({"$and": conditions}, WITHOUT_OUTBOX)
         return list(rows.sort("path", 1).limit(limit))
 
@@ -273,7 +274,7 @@ class Organisations:
 
 def _descendants_filter(path: str) -> Document:
     """Build a filter for the descendants of ``path``, excluding the node itself."""
-    return {"$and": [{"path": starts_with(path)}, {"path": {"$ne": path}}]}
+    return {"$and": [in_subtrees("path", [path]), {"path": {"$ne": path}}]}
 
 
 def _publish_update(node: Organisation, at: datetime) -> UpdateOne:

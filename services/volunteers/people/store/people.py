@@ -42,11 +42,11 @@ from shared.contracts.volunteers import VolunteerChanged, VolunteerRegistered
 from shared.parsing.phones import national_digits
 from shared.people.directory import Directory
 from shared.refusal import NotFound
-from shared.replicas.volunteers import subtree_conditions
 from shared.storage import paging
 from shared.storage.mongo import Db, Document
 from shared.storage.outbox import OutboxEntry, outbox_entry, outbox_index
 from shared.storage.repeats import push_command_id
+from shared.storage.subtrees import in_subtrees
 
 COLLECTION = "people"
 INDEXES = [
@@ -210,8 +210,7 @@ class People:
         self, paths: Sequence[str], cursor: str | None, limit: int
     ) -> tuple[list[Volunteer], str | None]:
         """Return a page of role holders (some fields only) and the next cursor."""
-        in_scope = [{"grants.organisation_path": starts_with(path)} for path in paths]
-        conditions: list[Document] = [{"$or": in_scope}]
+        conditions = [in_subtrees("grants.organisation_path", paths)]
         if cursor:
             conditions.append({"_id": {"$gt": str(paging.decode(cursor, 1)[0])}})
         results = self.collection.find(
@@ -222,7 +221,7 @@ class People:
     def list_ids_with_steps(self, names: Sequence[str], paths: Sequence[str]) -> list[str]:
         """Return the active volunteers in these subtrees who have such an unconfirmed step."""
         query: Document = {"unconfirmed.step": {"$in": list(names)}, "status": "active"}
-        query["$or"] = subtree_conditions("organisation_path", paths)
+        query |= in_subtrees("organisation_path", paths)
         return self.collection.distinct("_id", query) if paths else []
 
     def has_coordinator(self, path: str) -> bool:
@@ -239,7 +238,7 @@ class People:
 
     def has_administrator(self, session: ClientSession | None = None) -> bool:
         """Return whether anybody holds the administrator role, at any level."""
-        grant = {"$elemMatch": {"role": "administrator", "organisation_path": starts_with("/")}}
+        grant = {"$elemMatch": {"role": "administrator", **in_subtrees("organisation_path", ["/"])}}
         return self.collection.find_one({"grants": grant}, {"_id": 1}, session=session) is not None
 
     def has_other_administrator(self, path: str, than: str, session: ClientSession) -> bool:
@@ -285,12 +284,12 @@ class People:
 
     def iter_in_subtree(self, path: str) -> Iterator[Volunteer]:
         """Yield the volunteers whose stored path is at or below ``path``."""
-        yield from self.collection.find({"organisation_path": starts_with(path)}, WITHOUT_OUTBOX)
+        yield from self.collection.find(in_subtrees("organisation_path", [path]), WITHOUT_OUTBOX)
 
     def with_roles_below(self, path: str) -> Iterator[Volunteer]:
         """Yield the volunteers with a role at or below ``path``."""
         yield from self.collection.find(
-            {"grants.organisation_path": starts_with(path)}, WITHOUT_OUTBOX
+            in_subtrees("grants.organisation_path", [path]), WITHOUT_OUTBOX
         )
 
     def iter_with_outdated_keys(

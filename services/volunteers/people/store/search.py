@@ -1,11 +1,9 @@
 """Directory filters and sort orders, and their translation into queries on ``people``."""
 
-import re
 from collections.abc import Callable, Iterator, Sequence
 from dataclasses import dataclass, replace
 from datetime import date, datetime, timedelta
 
-from bson import Regex
 from pymongo import IndexModel
 from pymongo.collection import Collection
 
@@ -20,6 +18,7 @@ from shared.parsing.keywords import Keywords
 from shared.storage import paging
 from shared.storage.mongo import Document
 from shared.storage.names import contains_any, normalise_name
+from shared.storage.subtrees import in_subtrees
 
 PROVISIONAL = {"provisional_by": {"$type": "string"}}
 UNLISTED = {"$or": [{"merged_into": {"$type": "string"}}, {"erased_at": {"$type": "date"}}]}
@@ -245,10 +244,7 @@ def _scope_conditions(filters: Search, *, by_path: bool) -> Iterator[Document]:
     if chosen:
         below = [path for path in paths if path.startswith(chosen)]
         paths = [chosen] if chosen.startswith(tuple(paths)) else below
-    if by_path:
-        yield {"organisation_path": {"$in": [Regex("^" + re.escape(path)) for path in paths]}}
-    else:
-        yield within(paths)
+    yield in_subtrees("organisation_path", paths) if by_path else within(paths)
 
 
 def _identity_conditions(people: Collection[Document], filters: Search) -> Iterator[Document]:

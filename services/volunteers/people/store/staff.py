@@ -3,11 +3,12 @@
 from collections.abc import Iterator, Mapping, Sequence
 from typing import Any, cast
 
-from services.volunteers.organisations.store.queries import WITHOUT_OUTBOX, starts_with
+from services.volunteers.organisations.store.queries import WITHOUT_OUTBOX
 from services.volunteers.people.domain.volunteers import past_payload
 from services.volunteers.records.domain.types import Volunteer
 from shared.sole_decisions.staff import Staff
 from shared.storage.mongo import Document
+from shared.storage.subtrees import in_subtrees
 
 
 class ProfileStaff(Staff):
@@ -15,7 +16,7 @@ class ProfileStaff(Staff):
 
     def _holders(self, ids: list[str], roles: Sequence[str]) -> Iterator[Mapping[str, Any]]:
         held = {"organisation_id": {"$in": ids}, "role": {"$in": roles}}
-        held_anywhere = {"grants.organisation_path": starts_with("/")}  # uses the index
+        held_anywhere = in_subtrees("grants.organisation_path", ["/"])  # uses the index
         return self._published({"grants": {"$elemMatch": held}, **held_anywhere})
 
     def _former_holders(self, ids: list[str]) -> Iterator[Mapping[str, Any]]:
