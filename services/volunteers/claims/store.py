@@ -24,6 +24,7 @@ from services.volunteers.organisations.store.queries import WITHOUT_OUTBOX
 from services.volunteers.people.store.people import People
 from services.volunteers.records.domain.types import Volunteer
 from shared.ids import id_from
+from shared.storage import paging
 from shared.storage.expiry import ExpiryIndex
 from shared.storage.mongo import Db, Document
 from shared.storage.names import normalise_name
@@ -90,25 +91,26 @@ class Claims:
         query = {"$or": [{"record_id": volunteer_id}, {"account_id": volunteer_id}]}
         return list(self._rows.find(query, session=session).sort([("at", 1), ("_id", 1)]))
 
-    def list_open(self, paths: Sequence[str], but_id: str, after: str, limit: int) -> list[Claim]:
+    def list_open(
+        self, paths: Sequence[str], but_id: str, cursor: str | None, limit: int
+    ) -> paging.Page[Claim]:
         """Return the open claims whose profiles both lie in these subtrees, ordered by id.
 
         The conditions are those of ``is_open``. The claims of the account ``but_id`` are left out.
         """
         scope = in_subtrees("organisation_path", paths)
         is_present = {"status": {"$ne": "left"}}
+        pending = {"status": "pending", "account_id": {"$ne": but_id}}
         stages: list[Document] = [
-            {"$match": {"status": "pending", "_id": {"$gt": after}, "account_id": {"$ne": but_id}}},
-            {"$sort": {"_id": 1}},
             self._join("record", _UNCLAIMED | scope),
             {"$unwind": "$record"},
             self._join("account", is_present | scope),
             {"$match": {"$or": [{"account_id": None}, {"account": {"$size": 1}}]}},
             {"$match": {"$expr": {"$not": {"$in": ["$account_id", "$record.distinct"]}}}},
-            {"$limit": limit},
             {"$unset": ["record", "account"]},
         ]
-        return cast(list[Claim], list(self._documents.aggregate(stages)))
+        page = paging.ASCENDING_IDS.aggregate(self._documents, pending, cursor, limit, stages)
+        return cast(paging.Page[Claim], page)
 
     def _join(self, side: str, query: Document) -> Document:
         distinct = {"distinct": {"$ifNull": ["$not_duplicates", []]}}

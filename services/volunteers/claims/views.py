@@ -56,16 +56,14 @@ def list_open_claims(
     actor: Identity, cursor: str | None, limit: int, store: Store
 ) -> paging.CursorPage[ClaimSummary]:
     """Return a page of the claims that the actor may decide. Raises CursorInvalid."""
-    after = str(paging.decode(cursor, 1)[0]) if cursor else ""
-    claims = store.claims.list_open(
-        actor.paths("coordinator"), actor.volunteer_id, after, limit + 1
+    page, next_cursor = store.claims.list_open(
+        actor.paths("coordinator"), actor.volunteer_id, cursor, limit
     )
-    page = claims[:limit]
     rows = store.people.find_many((claim["record_id"] for claim in page), "name", "number")
     records = {row["_id"]: row for row in rows}
     return {
         "items": [_summarise(claim, records[claim["record_id"]], "pending") for claim in page],
-        "next_cursor": paging.encode([page[-1]["_id"]]) if claims[limit:] else None,
+        "next_cursor": next_cursor,
     }
 
 

@@ -11,6 +11,8 @@ from services.volunteers.records.domain.types import MergeStep, Volunteer
 from services.volunteers.store import Store
 from shared.storage import paging
 
+_ORDER = paging.Keyset(-1, {"key": str})
+
 
 class DuplicatePair(TypedDict):
     duplicate: VolunteerSummary
@@ -27,7 +29,7 @@ def list_duplicates(
     paths: Sequence[str], cursor: str | None, limit: int, store: Store
 ) -> paging.CountedPage[DuplicatePair]:
     """Return a page of likely pairs, those with the most evidence first. Raises CursorInvalid."""
-    after = str(paging.decode(cursor, 1)[0]) if cursor else None
+    after = _ORDER.position(cursor)
     pairs = {
         f"{len(reasons)} {first['_id']} {second['_id']}": reasons
         for group in iter_namesakes(store.people, paths)
@@ -35,13 +37,13 @@ def list_duplicates(
         if "active" in (first["status"], second["status"])
         and (reasons := duplicate_reasons(first, second))
     }
-    keys = sorted((key for key in pairs if after is None or key < after), reverse=True)
+    keys = sorted((key for key in pairs if after is None or key < after["key"]), reverse=True)
+    page, next_cursor = _ORDER.split([{"key": key} for key in keys], limit)
     items: list[DuplicatePair] = []
-    for key in keys[:limit]:
+    for key in (row["key"] for row in page):
         people = sorted(map(store.people.get, key.split()[1:]), key=survivor_rank)
         duplicate, survivor = map(serialise_summary, people)
         items.append({"duplicate": duplicate, "survivor": survivor, "reasons": pairs[key]})
-    next_cursor = paging.encode([keys[limit - 1]]) if len(keys) > limit else None
     return {"items": items, "next_cursor": next_cursor, "total": len(pairs)}
 
 

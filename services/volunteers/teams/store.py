@@ -13,7 +13,6 @@ from pymongo.errors import DuplicateKeyError
 from services.volunteers.organisations.domain.tree import split_path
 from services.volunteers.organisations.store.queries import (
     WITHOUT_OUTBOX,
-    fetch_page,
     save,
     with_event,
     within,
@@ -40,6 +39,7 @@ INDEXES = [
     IndexModel([("leader_ids", ASCENDING)], name="leaders"),
     outbox_index(),
 ]
+_BY_NAME = paging.Keyset(ASCENDING, {"name": paging.unchecked, "_id": paging.unchecked})
 
 
 class UnknownTeam(NotFound):
@@ -113,13 +113,7 @@ class Teams:
             conditions.append({"ancestors": under["_id"]})
         if status:
             conditions.append({"status": status})
-        if cursor:
-            name, last = paging.decode(cursor, 2)
-            conditions.append(
-                {"$or": [{"name": {"$gt": name}}, {"name": name, "_id": {"$gt": last}}]}
-            )
-        results = self.collection.find({"$and": conditions}, WITHOUT_OUTBOX)
-        return fetch_page(results.sort([("name", 1), ("_id", 1)]), limit, "name", "_id")
+        return _BY_NAME.find(self.collection, {"$and": conditions}, cursor, limit, WITHOUT_OUTBOX)
 
     def names(self, ids: Iterable[str]) -> dict[str, str]:
         """Map team IDs to names, skipping dissolved teams."""

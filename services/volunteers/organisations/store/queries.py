@@ -1,4 +1,4 @@
-"""Helpers shared by the repositories: optimistic locking, query conditions and paging."""
+"""Helpers shared by the repositories: optimistic locking and query conditions."""
 
 import random
 import re
@@ -8,11 +8,9 @@ from typing import Any, TypeVar, cast
 
 from pymongo.client_session import ClientSession
 from pymongo.collection import Collection
-from pymongo.cursor import Cursor
 
 from services.volunteers.organisations.domain.tree import split_path
 from shared.refusal import Changed
-from shared.storage import paging
 from shared.storage.mongo import Document
 from shared.storage.outbox import OutboxEntry
 from shared.storage.repeats import push_command_id
@@ -53,13 +51,6 @@ def with_event(record: Record, event: OutboxEntry) -> Record:
 def changed_fields(record: Mapping[str, object], updates: Record) -> Record:
     """Return the updates that differ from the stored values."""
     return cast(Record, {key: value for key, value in updates.items() if record.get(key) != value})
-
-
-def fetch_page(results: Cursor[Record], limit: int, *keys: str) -> tuple[list[Record], str | None]:
-    """Return a page of sorted results and the next cursor, which encodes the sort ``keys``."""
-    rows = list(results.limit(limit + 1))
-    has_more, rows = len(rows) > limit, rows[:limit]
-    return rows, paging.encode([rows[-1][key] for key in keys]) if has_more else None
 
 
 def within(paths: Sequence[str]) -> Document:

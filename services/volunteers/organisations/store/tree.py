@@ -20,7 +20,6 @@ from services.volunteers.organisations.domain.tree import (
 )
 from services.volunteers.organisations.store.queries import (
     WITHOUT_OUTBOX,
-    fetch_page,
     save,
     starts_with,
     with_event,
@@ -58,6 +57,7 @@ INDEXES = [
     IndexModel([("untold", ASCENDING)], name="untold", partialFilterExpression=_UNPUBLISHED),
     outbox_index(),
 ]
+_TREE_ORDER = paging.Keyset(ASCENDING, {"path": str})
 
 
 class UnknownOrganisation(NotFound):
@@ -169,10 +169,9 @@ class Organisations:
             conditions.append(in_subtrees("path", [self.get(filters.under)["path"]]))
         if filters.q:
             conditions.append({"name": starts_with(filters.q)})
-        if filters.cursor:
-            conditions.append({"path": {"$gt": str(paging.decode(filters.cursor, 1)[0])}})
-        results = self.collection.find({"$and": conditions}, WITHOUT_OUTBOX)
-        return fetch_page(results.sort("path", 1), filters.limit, "path")
+        return _TREE_ORDER.find(
+            self.collection, {"$and": conditions}, filters.cursor, filters.limit, WITHOUT_OUTBOX
+        )
 
     def search(self, term: str, paths: Sequence[str] | None, limit: int) -> list[Organisation]:
         """Find active organisations by name prefix or area code, within ``paths`` if given."""

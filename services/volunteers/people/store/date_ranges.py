@@ -107,8 +107,8 @@ class DateRangeSearch:
         must_have_served, query = self._filters.min_minutes > 0, self._other_query
         if must_have_served and len(self._matches) <= _MAX_IDS_IN_QUERY:
             query = {"_id": {"$in": list(self._matches)}}
-        if cursor := self._filters.cursor:
-            query = query | search.after_cursor(cursor, field, direction)
+        order = search.order_by(field, direction)
+        query = order.after(order.position(self._filters.cursor), query)
         for person, key in self._walk(query, field, direction):
             if person in self._matches if must_have_served else person not in self._too_many:
                 yield person, key
@@ -118,14 +118,12 @@ class DateRangeSearch:
         ascending, query = direction == 1, self._other_query
         pairs: Iterator[tuple[int, str]] = zip(self._matches.values(), self._matches, strict=True)
         with_zeros = not self._filters.min_minutes
-        if cursor := self._filters.cursor:
-            minutes, last_id = paging.decode(cursor, 2)
-            if not (isinstance(minutes, int) and isinstance(last_id, str)):
-                raise paging.CursorInvalid(field="cursor")
-            last = (minutes, last_id)
+        order = paging.Keyset(direction, {"key": paging.checked(int), "_id": paging.checked(str)})
+        if position := order.position(self._filters.cursor):
+            last = (position["key"], position["_id"])
             pairs = (pair for pair in pairs if (pair > last if ascending else pair < last))
-            if not minutes:
-                query = query | {"_id": {"$gt" if ascending else "$lt": last_id}}
+            if not position["key"]:
+                query = paging.Keyset(direction, {"_id": str}).after(position, query)
             elif ascending:
                 with_zeros = False
         ranked = (nsmallest if ascending else nlargest)(self._filters.limit + 1, pairs)

@@ -12,7 +12,6 @@ from pymongo.errors import DuplicateKeyError
 from services.volunteers.organisations.domain.tree import split_path
 from services.volunteers.organisations.store.queries import (
     WITHOUT_OUTBOX,
-    fetch_page,
     save,
     starts_with,
     with_event,
@@ -163,12 +162,12 @@ class People:
 
     def search(self, filters: Search) -> tuple[list[Volunteer], str | None]:
         """Return a page of matches (list fields only) and the next cursor. Raises CursorInvalid."""
-        return _split_page(plan_search(self._documents, filters).page(), filters.limit)
+        return _split_page(plan_search(self._documents, filters).page(), filters)
 
     def search_and_count(self, filters: Search) -> tuple[list[Volunteer], str | None, int]:
         """Return the results of ``search`` and ``count``, doing their common work once."""
         plan = plan_search(self._documents, filters)
-        rows, cursor = _split_page(plan.page(), filters.limit)
+        rows, cursor = _split_page(plan.page(), filters)
         return rows, cursor, plan.count() if cursor or filters.cursor else len(rows)
 
     def count(self, filters: Search, limit: int | None = None) -> int:
@@ -210,13 +209,9 @@ class People:
         self, paths: Sequence[str], cursor: str | None, limit: int
     ) -> tuple[list[Volunteer], str | None]:
         """Return a page of role holders (some fields only) and the next cursor."""
-        conditions = [in_subtrees("grants.organisation_path", paths)]
-        if cursor:
-            conditions.append({"_id": {"$gt": str(paging.decode(cursor, 1)[0])}})
-        results = self.collection.find(
-            {"$and": conditions}, ["number", "name", "grants", "organisation_path"]
-        )
-        return fetch_page(results.sort("_id", 1), limit, "_id")
+        in_scope = in_subtrees("grants.organisation_path", paths)
+        fields = ["number", "name", "grants", "organisation_path"]
+        return paging.ASCENDING_IDS.find(self.collection, in_scope, cursor, limit, fields)
 
     def list_ids_with_steps(self, names: Sequence[str], paths: Sequence[str]) -> list[str]:
         """Return the active volunteers in these subtrees who have such an unconfirmed step."""
@@ -409,10 +404,9 @@ class People:
     tell = append_event
 
 
-def _split_page(rows: list[Document], limit: int) -> tuple[list[Volunteer], str | None]:
-    has_more, rows = len(rows) > limit, rows[:limit]
-    cursor = paging.encode([rows[-1].get("key"), rows[-1]["_id"]]) if has_more else None
-    return cast(list[Volunteer], rows), cursor
+def _split_page(rows: list[Document], filters: Search) -> paging.Page[Volunteer]:
+    order = search.order_by("key", search.SORTS[filters.sort][1])
+    return order.split(cast(list[Volunteer], rows), filters.limit)
 
 
 def _derive_search_fields(fields: Volunteer | VolunteerChanges) -> SearchFields:

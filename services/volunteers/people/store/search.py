@@ -147,9 +147,10 @@ def find_page(people: Collection[Document], filters: Search) -> list[Document]:
     elif filters.q:  # otherwise the planner also tries reading everyone in the order of the sort
         stages.append({"$project": {"key": f"${field}"}})
         field = "key"
-    if filters.cursor:
-        stages.append({"$match": after_cursor(filters.cursor, field, direction)})
-    stages += [{"$sort": {field: direction, "_id": direction}}, {"$limit": filters.limit + 1}]
+    order = order_by(field, direction)
+    if position := order.position(filters.cursor):
+        stages.append({"$match": order.after(position)})
+    stages += [{"$sort": dict(order.sort)}, {"$limit": filters.limit + 1}]
     if field == "key":  # only the keys were sorted
         lookup = {"from": people.name, "localField": "_id", "foreignField": "_id", "as": "person"}
         merged = {"$mergeObjects": [{"$first": "$person"}, {"key": "$key"}]}
@@ -385,13 +386,7 @@ def _period_minutes(period: Period) -> Document:
     return {"$ifNull": [f"${_minutes_field(period)}", 0]}
 
 
-def after_cursor(cursor: str, field: str, direction: int) -> Document:
-    """Match the rows after the cursor. People without service have no key, which sorts lowest."""
-    key, last_id = paging.decode(cursor, 2)
-    operator = "$gt" if direction == 1 else "$lt"
-    alternatives: list[Document] = [{field: key, "_id": {operator: last_id}}]
-    if key is not None:
-        alternatives.append({field: {operator: key}})
-    if field in ("service.minutes", "service.last") and (key is None) == (direction == 1):
-        alternatives.append({field: {"$ne": None} if key is None else None})
-    return {"$or": alternatives}
+def order_by(field: str, direction: int) -> paging.Keyset:
+    """Declare the order of a search. People without service have no key, which sorts lowest."""
+    nullable = ("service.minutes", "service.last")
+    return paging.Keyset(direction, {field: paging.unchecked, "_id": paging.unchecked}, nullable)
