@@ -275,12 +275,6 @@ def number_variants(number: str) -> list[str]:
     return [number.strip(), normalised, normalised.upper()]
 
 
-def subtree_conditions(field: str, paths: Iterable[str]) -> list[Document]:
-    """Return query conditions that match these subtrees. Each path must end with a slash."""
-    # "0" sorts right after "/", so the range covers every string that starts with the path.
-    return [{field: {"$gte": path, "$lt": path[:-1] + "0"}} for path in paths]
-
-
 def replication_handler(keep: Callable[[list[State]], None]) -> Handler:
     """Build a handler that passes event data to ``keep``, which must be idempotent."""
 

@@ -178,16 +178,6 @@ def decode(cursor: str, length: int | None = None) -> list[Any]:
     return values
 
 
-def decode_time_cursor(cursor: str | None) -> tuple[datetime, str] | None:
-    """Decode a (timestamp, id) cursor, or return None for the first page. Raises CursorInvalid."""
-    if cursor is None:
-        return None
-    moment, key = decode(cursor, 2)
-    if not isinstance(moment, datetime) or not isinstance(key, str):
-        raise CursorInvalid(field="cursor")
-    return moment, key
-
-
 def _decode_value(value: Any) -> Any:
     """Decode one value, rejecting huge integers, lone surrogates and out-of-range years."""
     if isinstance(value, dict):

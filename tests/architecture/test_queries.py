@@ -1,11 +1,23 @@
-"""Pages, API routes and views leave database queries to the store and the cases."""
+"""Database queries belong to the store and the cases, and use the shared paging and scope."""
 
 import re
 from pathlib import Path
 
+import pytest
+
+from tests.architecture.sources import files, name_of
+
 SERVICES = Path(__file__).parents[2] / "services"
 OPERATOR = re.compile(r'"\$[a-zA-Z]+"')
 CASE_FILTER = re.compile(r"\.(find|find_one|iterate|count)\(\s*\{|where=\{")
+HAND_BUILT_CURSOR = re.compile(
+    r"paging\.(en|de)code\b|paging import .*\b(en|de)code\b|b64(en|de)code\(.*cursor"
+    r'|\{"\$(gt|lt)": [^{}]+\}\},\s*\{[^{}]*"_id": \{"\$(gt|lt)"'  # a tie broken by id
+)
+HAND_BUILT_SUBTREE = re.compile(
+    r'(path|scope)": \{\s*"\$(gte?|regex)"|\[:-1\] \+ "0"|(path|scope)\w* \+ "\\[uU]'
+    r'|(escape|starts_with)\([^()]*(path|scope)|path": (starts_with|Regex|re\.compile)\('
+)
 
 
 def test_pages_routes_and_views_write_no_database_filters():
@@ -22,3 +34,24 @@ def test_pages_routes_and_views_write_no_database_filters():
         if OPERATOR.search(source := path.read_text(encoding="utf-8")) or CASE_FILTER.search(source)
     ]
     assert offenders == []
+
+
+@pytest.mark.parametrize(
+    ("pattern", "allowed"),
+    [
+        (HAND_BUILT_CURSOR, ["shared/storage/paging.py"]),
+        # The figures read one range that spans several subtrees, which limits nobody's access.
+        (
+            HAND_BUILT_SUBTREE,
+            ["services/registers/figures/store/indicators.py", "shared/storage/subtrees.py"],
+        ),
+    ],
+    ids=["use paging.Keyset", "use in_subtrees"],
+)
+def test_cursors_and_subtree_filters_are_not_built_by_hand(pattern, allowed):
+    matches = [
+        name_of(path)
+        for path in files("services", "shared")
+        if pattern.search(path.read_text(encoding="utf-8"))
+    ]
+    assert matches == allowed

@@ -234,7 +234,8 @@ class SignUps:
         fields = {"start": paging.unchecked, "_id": paging.unchecked}
         order = paging.Keyset(DESCENDING if past else ASCENDING, fields)
         query = {"volunteer_id": volunteer_id, "end": {"$lte": now} if past else {"$gt": now}}
-        return cast(paging.Page[SignUp], order.find(self.rows, query, cursor, limit, _NO_EVENTS))
+        page = order.find(self.rows, query, cursor, limit, {"outbox": 0})
+        return cast(paging.Page[SignUp], page)
 
     def waitlist_position(self, row: SignUp) -> int:
         """Return the waitlist position from 1, counting at most 1,000 people ahead."""
