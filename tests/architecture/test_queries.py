@@ -43,7 +43,11 @@ def test_pages_routes_and_views_write_no_database_filters():
         # The figures read one range that spans several subtrees, which limits nobody's access.
         (
             HAND_BUILT_SUBTREE,
-            ["services/registers/figures/store/indicators.py", "shared/storage/subtrees.py"],
+            [
+                "services/registers/figures/store/indicators.py",
+                "services/registers/store/migrations.py",  # finds an id anywhere in a path
+                "shared/storage/subtrees.py",
+            ],
         ),
     ],
     ids=["use paging.Keyset", "use in_subtrees"],
