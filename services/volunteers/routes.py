@@ -126,6 +126,7 @@ def page_blueprints(context: Context) -> list[Pages]:
         claimant.pages(context),
         claims_pages.pages(context),
         own.me_pages(context),
+        own.confirmation_part(context),
         consent.pages(context),
         privacy_pages.pages(context),
         phone.pages(context),

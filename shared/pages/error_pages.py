@@ -13,12 +13,20 @@ from shared.pages.rendering import empty_fragment, show
 from shared.pages.return_urls import quote_local_url
 from shared.pages.words import t
 from shared.refusal import NotYet, Refusal, TooMany
-from shared.security.auth import ALONE_REASON, ConfirmationNeeded, PasswordSignInNeeded
+from shared.security.auth import (
+    ALONE_REASON,
+    ConfirmationNeeded,
+    NotVouched,
+    PasswordSignInNeeded,
+    RoleMissing,
+)
 from shared.security.tokens import NotSignedIn
 from shared.storage.faults import is_data_error
 from shared.web import problems
 from shared.web.messages import TITLES
 from shared.web.problems import STATUS, language
+
+_MAX_WANTED_LENGTH = 1_000
 
 
 def status_of(error: Refusal) -> int:
@@ -113,8 +121,15 @@ def _render_error(error: Exception, status: int, text: str, wait: int | None = N
         500: t("系统异常", "Something went wrong"),
     }
     title = titles.get(status, t("操作未完成", "There is a problem"))
-    if needs_confirmation := isinstance(error, ConfirmationNeeded):
-        title = t("请先当面确认", "Confirmation needed")
+    confirmation_part = None
+    if _needs_confirmation(error):
+        title = t("当面确认", "Confirmation in person")
+        if not isinstance(error, NotVouched):  # whose own text says what still works
+            text = t(
+                "为防止他人冒用您的账号，此事须经当面确认后办理。",
+                "To keep others out of your account, this needs a confirmation in person.",
+            )
+        confirmation_part = f"/volunteers/parts/confirmation?next={_quote_wanted_page()}"
     g.retry_after = wait
     return show(
         "error.html",
@@ -123,5 +138,18 @@ def _render_error(error: Exception, status: int, text: str, wait: int | None = N
         text=text,
         wait=wait,
         name=request_id.get(),
-        needs_confirmation=needs_confirmation,
+        confirmation_part=confirmation_part,
     )
+
+
+def _needs_confirmation(error: Exception) -> bool:
+    """A provisional account's token has no roles, so its owner is refused as if she had none."""
+    if isinstance(error, RoleMissing):
+        return bool((identity := g.get("identity")) and identity.provisional)
+    return isinstance(error, ConfirmationNeeded | NotVouched)
+
+
+def _quote_wanted_page() -> str:
+    """Return the refused page's URL for a fragment's path, whose length nginx limits."""
+    quoted = quote_local_url(request.full_path).replace("~", "%7E")
+    return quoted if request.method == "GET" and len(quoted) <= _MAX_WANTED_LENGTH else "/me"

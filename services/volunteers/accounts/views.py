@@ -1,11 +1,16 @@
-"""List a user's active sessions and recent sign-in attempts."""
+"""A user's active sessions and recent sign-in attempts, and how her account gets confirmed."""
 
 from datetime import datetime
 from typing import Any, TypedDict
 
 from services.volunteers.accounts.domain import device_name
+from services.volunteers.organisations.views import get_by_ids
+from services.volunteers.people.domain import evidence, roles
+from services.volunteers.records.domain.types import Volunteer
 from services.volunteers.store import Store
 from shared.security.auth import Identity
+
+_MAX_CONFIRMERS = 3
 
 
 class SessionRow(TypedDict):
@@ -38,3 +43,49 @@ def list_sign_in_attempts(user: Identity, store: Store) -> list[dict[str, Any]]:
         {"at": entry["at"], "device": device_name(entry["device"]), "went_well": entry["went_well"]}
         for entry in store.sign_ins.latest(user.volunteer_id, 10)
     ]
+
+
+class Confirmer(TypedDict):
+    """An office that can confirm an account. No person is named: the reader may be an intruder."""
+
+    role: str
+    organisation: str
+
+
+class Confirmation(TypedDict):
+    is_pending: bool
+    check_number: str | None
+    confirmers: list[Confirmer]
+
+
+def describe_confirmation(person: Volunteer, user: Identity, store: Store) -> Confirmation:
+    """Describe the user's own confirmation. Only her present password shows the check number."""
+    is_pending, number = evidence.needs_confirmation(person), evidence.get_check_number(person)
+    # Setting a password ends every session, so one that still exists began with the present one.
+    session = store.sessions.find_own(user.session_id, person["_id"]) if number else None
+    return {
+        "is_pending": is_pending,
+        "check_number": number if session and not session.get("method") else None,
+        "confirmers": _list_confirmers(person, store) if is_pending else [],
+    }
+
+
+def _list_confirmers(person: Volunteer, store: Store) -> list[Confirmer]:
+    """Return the nearest offices with the rank, preferring staff who took no part."""
+    path, participants = person["organisation_path"], evidence.list_participants(person)
+    staff = [
+        row
+        for row in store.people.list_coordinators_over(path)
+        if row["_id"] != person["_id"]
+        and roles.can_manage(row, person)
+        and not evidence.has_unconfirmed_password(row)
+    ]
+    offices = {
+        (-len(grant["organisation_path"]), grant["organisation_id"], grant["role"])
+        for row in [row for row in staff if row["_id"] not in participants] or staff
+        for grant in row["grants"]
+        if grant["role"] != "organiser" and path.startswith(grant["organisation_path"])
+    }
+    nearest = sorted(offices)[:_MAX_CONFIRMERS]
+    places = get_by_ids(store, [key for _, key, _ in nearest])
+    return [{"role": role, "organisation": places[key]["name"]} for _, key, role in nearest]

@@ -135,6 +135,12 @@ class VolunteerAnswer(PersonFields):
             )
         },
     )
+    evidence_version = fields.String(
+        required=True, metadata={"description": "Changes with every further step or reset."}
+    )
+    needs_check_number = fields.Boolean(
+        required=True, metadata={"description": "Whether `vouch` needs a `check_number`."}
+    )
     created_at = Instant(required=True)
     revision = fields.Integer(required=True)
 

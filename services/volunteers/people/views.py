@@ -73,6 +73,8 @@ class Profile(VolunteerSummary, ProfileFields):
     second_factor: bool
     provisional: bool  # the password was set by code and the owner's identity is unconfirmed
     unconfirmed: list[str]  # the steps of people/domain/evidence.py
+    evidence_version: str
+    needs_check_number: bool
 
 
 def serialise_profile(person: Volunteer, settings: VolunteerSettings, at: datetime) -> Profile:
@@ -116,6 +118,8 @@ def serialise_profile(person: Volunteer, settings: VolunteerSettings, at: dateti
         "second_factor": bool(person.get("second_factor")),
         "provisional": person.get("provisional_by") is not None,
         "unconfirmed": sorted({step["step"] for step in evidence.list_steps(person)}),
+        "evidence_version": evidence.get_version(person),
+        "needs_check_number": evidence.get_check_number(person) is not None,
     }
 
 

@@ -13,6 +13,7 @@ from services.volunteers.accounts.operations.passwords import (
     issue_sign_in_code,
     use_sign_in_code,
 )
+from services.volunteers.accounts.views import Confirmation, describe_confirmation
 from services.volunteers.context import Context
 from services.volunteers.directory.api import CalendarDay, DirectoryArgs
 from services.volunteers.directory.operations import DirectoryRow, search_directory
@@ -34,7 +35,7 @@ from shared.web import allow, current
 from shared.web.caller import client_network
 from shared.web.revisions import Tagged, etag, if_match
 from shared.web.schema_fields import patch_field
-from shared.web.schemas import CursorArgs, Id, Input, Instant, Prose, Text, YesNo
+from shared.web.schemas import CursorArgs, Id, Input, Instant, Prose, Text, TypedCode, YesNo
 
 
 class BriefAnswer(PersonFields):
@@ -138,6 +139,33 @@ class SuspensionInput(Input):
     reason = Prose(required=True, max=500)
 
 
+class VouchInput(Input):
+    """The evidence that a confirmation in person applies to."""
+
+    check_number = TypedCode(
+        max=12,
+        metadata={"description": "From the volunteer's own session, if `needs_check_number`."},
+    )
+    evidence_version = Text(
+        max=40, metadata={"description": "From the profile that you checked. Refused if outdated."}
+    )
+
+
+class ConfirmerAnswer(Schema):
+    role = fields.String(required=True)
+    organisation = fields.String(required=True)
+
+
+class OwnConfirmationAnswer(Schema):
+    is_pending = fields.Boolean(required=True)
+    check_number = fields.String(
+        required=True,
+        allow_none=True,
+        metadata={"description": "Null if none is needed, or you signed in without the password."},
+    )
+    confirmers = fields.List(fields.Nested(ConfirmerAnswer()), required=True)
+
+
 def me_blueprint(context: Context) -> Blueprint:
     """Build the blueprint for /volunteers/me and /volunteers/password."""
     routes = Blueprint("me", __name__, url_prefix="/api/v1/volunteers")
@@ -177,6 +205,14 @@ def me_blueprint(context: Context) -> Blueprint:
     def accesses(args: JsonDict) -> JsonDict:
         """List who accessed your data, newest first."""
         return list_accesses(current().volunteer_id, context.store, **args)
+
+    @routes.get("/me/confirmation")
+    @allow("volunteer")
+    @routes.response(200, OwnConfirmationAnswer())
+    def get_confirmation() -> Confirmation:
+        """Get who can confirm your account in person, and the check number to show them."""
+        person = context.store.people.get(current().volunteer_id)
+        return describe_confirmation(person, current(), context.store)
 
     @routes.post("/me/consents")
     @allow("volunteer")
@@ -261,10 +297,11 @@ def people_blueprint(context: Context) -> Blueprint:
 
     @routes.post("/<string:volunteer_id>/vouch")
     @allow("coordinator")
+    @routes.arguments(VouchInput(), required=False)
     @routes.response(200, VolunteerAnswer())
-    def confirm_identity(volunteer_id: str) -> Profile:
+    def confirm_identity(fields: JsonDict, volunteer_id: str) -> Profile:
         """Confirm in person that the account, its password and its numbers are the volunteer's."""
-        person = vouch_for_password(volunteer_id, actor=current(), context=context)
+        person = vouch_for_password(volunteer_id, **fields, actor=current(), context=context)
         return people_views.serialise_profile(person, context.settings, context.clock())
 
     def apply_status_change(volunteer_id: str, name: str, fields: JsonDict) -> Profile:

@@ -354,6 +354,7 @@ ROUTES: dict[str, Entry] = {
     "PUT /volunteers/me/claim-code": Entry(
         SIGNED_IN, with_json("/volunteers/me/claim-code", code="1")
     ),
+    "GET /volunteers/me/confirmation": Entry(SIGNED_IN, get("/volunteers/me/confirmation")),
     "GET /volunteers/me/phone-proof": Entry(SIGNED_IN, get("/volunteers/me/phone-proof")),
     "POST /volunteers/me/phone-proof": Entry(SIGNED_IN, get("/volunteers/me/phone-proof")),
     "PUT /volunteers/me/phone-proof": Entry(

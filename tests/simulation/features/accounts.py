@@ -8,6 +8,7 @@ from base64 import b32decode
 from cryptography.hazmat.primitives.hashes import SHA1
 from cryptography.hazmat.primitives.twofactor.totp import TOTP
 
+from services.volunteers.people.domain.evidence import get_check_number
 from shared.contracts.volunteers import PasswordCodeRequested
 from tests.simulation.feature import Feature, NotApplicable
 from tests.simulation.features.picking import people_where, pick_coordinator, pick_subject
@@ -31,6 +32,14 @@ def _end_sessions(county, person, cause):
 def _note_password(county, person):
     person.password = _new_password(county)
     _end_sessions(county, person, "a new password")
+
+
+def confirm_in_person(county, coordinator, person):
+    """Confirm an account, with the check number that its owner's password shows if need be."""
+    body = {}
+    if get_check_number(county.profile(person)):
+        body["check_number"] = county.call(person, "GET volunteers/me/confirmation")["check_number"]
+    county.call(coordinator, f"POST volunteers/{person.id}/vouch", **body)
 
 
 def _pick_device(county, turn):
@@ -123,7 +132,7 @@ def confirm_identity(county, turn):
     person = turn.pick("person", people_where(county, UNCONFIRMED))
     coordinator = pick_coordinator(county, turn, person)
     turn.say(f"{coordinator} confirms the identity of {person}")
-    county.call(coordinator, f"POST volunteers/{person.id}/vouch")
+    confirm_in_person(county, coordinator, person)
     county.expire_tokens()
 
 

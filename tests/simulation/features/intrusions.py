@@ -15,7 +15,7 @@ from tests.simulation.county import Refused
 from tests.simulation.feature import Feature, NotApplicable
 from tests.simulation.features import gains, intruders
 from tests.simulation.features.accounts import UNCONFIRMED
-from tests.simulation.features.gains import call, look_around
+from tests.simulation.features.gains import call, look_around, send
 from tests.simulation.features.intentions import track
 from tests.simulation.features.intruders import (
     accounts_in_name_of,
@@ -360,7 +360,13 @@ def confirm_identity(county, turn):
     waiting = [row for row in waiting if row.id not in others]
     account = turn.pick("account", waiting)
     turn.say(f"{_who(session)} confirms the identity of {account}, alone if need be")
-    call(county, session, f"POST volunteers/{account.id}/vouch", alone_reason="只有我一人在岗")
+    body = {"alone_reason": "只有我一人在岗"}
+    for own in secrets_of(county, "session") if county.profile(account).get("check_number") else ():
+        if own.intruder is session.intruder and own.account is account:
+            reply = send(county, own, "GET volunteers/me/confirmation")
+            if reply.ok and reply.data["check_number"]:
+                body["check_number"] = reply.data["check_number"]
+    call(county, session, f"POST volunteers/{account.id}/vouch", **body)
 
 
 @feature.action(weight=8)

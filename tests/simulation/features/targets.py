@@ -7,6 +7,7 @@ from functools import partial
 from tests.simulation.cast import PEOPLE, Person
 from tests.simulation.feature import Feature, NotApplicable, Turn
 from tests.simulation.features import intruders
+from tests.simulation.features.accounts import confirm_in_person
 from tests.simulation.features.clearance import local_coordinators
 from tests.simulation.features.families import FAMILIES
 from tests.simulation.features.help_requests import REQUESTS
@@ -244,7 +245,7 @@ def recover_at_office(county, turn):
     call_publicly(county, "PUT volunteers/password", **body)
     account.password = new_password(county)
     note_recovery(county, account, "a reset at the office")
-    county.call(witness, f"POST volunteers/{account.id}/vouch")
+    confirm_in_person(county, witness, account)
 
 
 @feature.action(weight=0.7)

@@ -1,11 +1,13 @@
 """Confirm in person that an account is in its owner's hands; see people/domain/evidence.py."""
 
+import secrets
+
 from pymongo.client_session import ClientSession
 
 from services.volunteers.context import Context
 from services.volunteers.people.domain import evidence, roles
 from services.volunteers.records.domain.types import Volunteer
-from shared.refusal import Conflict, Forbidden
+from shared.refusal import Conflict, Forbidden, Invalid
 from shared.security.auth import Identity
 from shared.sole_decisions.waivers import Waiver, decide_alone, waive
 from shared.storage.repeats import is_retry
@@ -40,11 +42,49 @@ class NothingToVouch(Conflict):
     en = "This volunteer's password does not need confirming, or has already been confirmed."
 
 
-def vouch_for_password(volunteer_id: str, *, actor: Identity, context: Context) -> Volunteer:
+class EvidenceChanged(Conflict):
+    """Raised when the account had a further step or reset after the coordinator looked at it."""
+
+    zh = "您打开页面后，此账号又重设了密码或有其他变动。请与本人重新核对后再确认。"
+    en = (
+        "This account's password was reset, or something else changed, after you opened it. "
+        "Go through the steps with the volunteer again."
+    )
+
+
+class CheckNumberNeeded(Invalid):
+    """Raised when a confirmation lacks the account's check number."""
+
+    zh = "此账号的密码设置过不止一次。请本人当场用密码登录，再填写其“我的资料”中的核对码。"
+    en = (
+        "This account's password was set more than once. Ask the volunteer to sign in with it, "
+        "then enter the check number from their profile."
+    )
+
+
+class CheckNumberWrong(Invalid):
+    """Raised when the check number is not that of the present password."""
+
+    zh = "核对码不正确。本人无法用密码登录的，密码可能已被他人重设，请先让其重设密码。"
+    en = (
+        "That check number is incorrect. If the volunteer cannot sign in with their password, "
+        "somebody else may have reset it. Ask them to set a new one first."
+    )
+
+
+def vouch_for_password(
+    volunteer_id: str,
+    *,
+    check_number: str | None = None,
+    evidence_version: str | None = None,
+    actor: Identity,
+    context: Context,
+) -> Volunteer:
     """Confirm the steps in which the actor took no part, and log that.
 
     An office of one may confirm its own steps too. Takes effect with the next token. Raises
-    OutOfScope, RanksAbove, VouchesForHerself, IssuerVouches, NothingToVouch.
+    OutOfScope, RanksAbove, VouchesForHerself, IssuerVouches, NothingToVouch, EvidenceChanged,
+    CheckNumberNeeded, CheckNumberWrong, TooManyTries.
     """
     store = context.store
 
@@ -59,17 +99,30 @@ def vouch_for_password(volunteer_id: str, *, actor: Identity, context: Context) 
         participants = evidence.list_participants(person)
         if not participants:
             raise NothingToVouch()
-        excepting: str | None = actor.volunteer_id
-        if participants == {actor.volunteer_id}:
-            decide_alone(_waive(person, actor, context), "account", volunteer_id, session)
-            excepting = None
-        changes = evidence.confirmation_changes(person, excepting)
+        waiver = _waive(person, actor, context) if participants == {actor.volunteer_id} else None
+        if evidence_version and evidence_version != evidence.get_version(person):
+            raise EvidenceChanged()
+        _verify_check_number(person, check_number, context)
+        decide_alone(waiver, "account", volunteer_id, session)
+        changes = evidence.confirmation_changes(person, None if waiver else actor.volunteer_id)
         store.accesses.record(actor.volunteer_id, [volunteer_id], "vouched", at, session)
         if evidence.is_handed_over(person):  # the hours service needs to know
             return store.people.change(person, changes, told="details", at=at, session=session)
         return store.people.change_silently(person, changes, session)
 
     return store.transaction(work)
+
+
+def _verify_check_number(person: Volunteer, entered: str | None, context: Context) -> None:
+    """Count attempts outside the transaction, so that a refusal does not roll them back."""
+    if not (expected := evidence.get_check_number(person)):
+        return
+    if not entered:
+        raise CheckNumberNeeded(field="check_number")
+    context.store.throttles.count("check number", person["_id"], at=context.clock())
+    if not secrets.compare_digest(entered.encode(), expected.encode()):
+        raise CheckNumberWrong(field="check_number")
+    context.store.throttles.reset("check number", person["_id"])
 
 
 def _waive(person: Volunteer, actor: Identity, context: Context) -> Waiver:

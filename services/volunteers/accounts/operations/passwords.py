@@ -178,6 +178,8 @@ def replace_password(
         latest = context.store.people.get(volunteer_id, session)
         at, sessions = context.clock(), context.store.sessions
         changes: VolunteerChanges = {"password_hash": hashed, "sign_in_code": None}
+        is_contested = evidence.has_unconfirmed_password(latest)
+        changes["check_number"] = f"{secrets.randbelow(10**6):06}" if is_contested else None
         events = [credential_changed_event(latest, "password", at)]
         if reset:
             changes |= _reset_changes(latest, reset, at)

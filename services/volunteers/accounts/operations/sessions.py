@@ -282,6 +282,13 @@ def build_identity(person: Volunteer, method: str | None = None) -> Identity:
     )
 
 
+def is_newly_confirmed(actor: Identity, store: Store) -> bool:
+    """Return whether the session's next token will open the powers that this one does not."""
+    if actor.limited or actor.opens_powers:
+        return False
+    return build_identity(store.people.get(actor.volunteer_id)).opens_powers
+
+
 def _find_accounts(login: str, store: Store) -> list[Volunteer]:
     """Return the accounts that have a password and this phone, or this own or claimed number."""
     accounts = (

@@ -25,6 +25,7 @@ from services.volunteers.accounts.operations.sessions import (
     SessionTokens,
     SignInFailed,
     build_identity,
+    is_newly_confirmed,
     refresh_session,
     sign_in,
     sign_out,
@@ -196,8 +197,8 @@ def renewal_pages(context: Context) -> Pages:
     def renew() -> Response:
         """Refresh the tokens and redirect to ``next`` with 307, which preserves a form post."""
         next_url = safe_local_url(request.args.get("next"))
-        if current_or_none():  # another tab has just renewed it
-            return make_response(redirect(next_url, 307))
+        if (caller := current_or_none()) and not is_newly_confirmed(caller, context.store):
+            return make_response(redirect(next_url, 307))  # another tab has just renewed it
         try:
             tokens = _refresh_tokens(get(RENEWAL) or "", context)
         except NotSignedIn:

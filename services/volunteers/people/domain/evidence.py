@@ -12,8 +12,12 @@ identity  staff changed the ID number                                 it proves 
 age       staff changed an adult's birth date to a minor's            no guardians
 
 An account is *provisional* if a member of staff could have set its password (``provisional_by``).
+
+If an unconfirmed password is replaced, the owner may know only the earlier one. The account then
+gets a *check number*, which only the present password shows, and which a confirmation must quote.
 """
 
+import hashlib
 from collections.abc import Collection
 from datetime import datetime
 from typing import Final
@@ -44,6 +48,23 @@ def is_handed_over(person: Volunteer) -> bool:
 
 def needs_confirmation(person: Volunteer) -> bool:
     return bool(list_participants(person))
+
+
+def has_unconfirmed_password(person: Volunteer) -> bool:
+    is_unconfirmed = person.get("provisional_by") is not None or has_step(person, *CLOSING_POWERS)
+    return is_unconfirmed and person["password_hash"] is not None
+
+
+def get_check_number(person: Volunteer) -> str | None:
+    """Return the number that a confirmation must quote, if it needs one."""
+    return person.get("check_number") if has_unconfirmed_password(person) else None
+
+
+def get_version(person: Volunteer) -> str:
+    """Return a value that changes with every further step or reset. It covers no secret."""
+    steps = [(step["step"], step["by"], int(step["at"].timestamp())) for step in list_steps(person)]
+    state = (steps, person.get("provisional_by"), person.get("generation", 0))
+    return hashlib.sha256(repr(state).encode()).hexdigest()[:16]
 
 
 def add_step(
@@ -125,6 +146,8 @@ def confirmation_changes(person: Volunteer, excepting: str | None = None) -> Vol
         changes["provisional_by"] = None
     if get_editor(person, "phone") not in (None, excepting):
         changes |= own_phone_changes(person)
+    if not has_unconfirmed_password({**person, **changes}):
+        changes["check_number"] = None
     return changes
 
 

@@ -219,6 +219,13 @@ class People:
         query |= in_subtrees("organisation_path", paths)
         return self.collection.distinct("_id", query) if paths else []
 
+    def list_coordinators_over(self, path: str) -> list[Volunteer]:
+        """Return the active coordinators and administrators appointed at ``path`` or above."""
+        paths = [path[: index + 1] for index, char in enumerate(path) if char == "/"]
+        held = {"organisation_path": {"$in": paths}, "role": {"$ne": "organiser"}}
+        query = {"grants": {"$elemMatch": held}, "status": "active"}
+        return cast(list[Volunteer], list(self.collection.find(query, WITHOUT_OUTBOX)))
+
     def has_coordinator(self, path: str) -> bool:
         """Return whether an active coordinator or administrator is appointed exactly there."""
         held = {"organisation_path": path, "role": {"$in": ["coordinator", "administrator"]}}

@@ -30,6 +30,7 @@ from services.volunteers.profiles.api import (
     QualificationInput,
     StandingInput,
     SuspensionInput,
+    VouchInput,
 )
 from services.volunteers.profiles.operations import change_details, link_guardian, unlink_guardian
 from services.volunteers.profiles.pages.own import to_form_values
@@ -47,8 +48,8 @@ from shared.web.schemas import Id, Input, Text
 RefusalRenderer = Callable[[str, Form], Response]
 
 _CONFIRMED = (
-    "已确认。志愿者重新登录后即可生效。",
-    "Confirmed. Ask the volunteer to sign in again.",
+    "已确认。请志愿者刷新页面后点“继续”。",
+    "Confirmed. Ask the volunteer to reload their page and choose Continue.",
 )
 _PARTLY_CONFIRMED = (
     "已确认。其中由您经办的事项，还须另一位管理员确认。",
@@ -158,7 +159,8 @@ def _add_sign_in_code_routes(
         form = Form()
 
         def submit() -> Volunteer:
-            return vouch_for_password(volunteer_id, actor=current(), context=context)
+            quoted = form.load(VouchInput())
+            return vouch_for_password(volunteer_id, **quoted, actor=current(), context=context)
 
         if form.attempt(submit):
             return done(

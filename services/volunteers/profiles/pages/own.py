@@ -8,8 +8,10 @@ from flask import Response, request
 
 from services.volunteers.accounts.api import Phone
 from services.volunteers.accounts.operations.phone_proofs import should_prove_phone
+from services.volunteers.accounts.operations.sessions import is_newly_confirmed
 from services.volunteers.accounts.pages import cookies
 from services.volunteers.accounts.pages.phone import with_phone_proof
+from services.volunteers.accounts.views import Confirmation, describe_confirmation
 from services.volunteers.context import Context
 from services.volunteers.organisations.pages import picker
 from services.volunteers.people import views as people_views
@@ -23,8 +25,9 @@ from services.volunteers.records.domain.types import Volunteer
 from services.volunteers.records.pages import labels as labels_pages
 from shared.contracts.volunteer_fields import FIELDS
 from shared.json_types import JsonDict
-from shared.pages import EditForm, Form, Pages, done, show, t
+from shared.pages import EditForm, Form, Pages, done, fragment, show, t
 from shared.pages.cookies import LANGUAGE, put
+from shared.pages.return_urls import quote_local_url
 from shared.parsing.cells import join_list
 from shared.web import allow, current
 from shared.web.revisions import lock_for_edit
@@ -53,7 +56,10 @@ class AccountNotices(NamedTuple):
     """The steps that the caller's account still needs."""
 
     has_closed_powers: bool
-    needs_administrator: bool
+    confirmation: Confirmation
+    is_administrator: bool
+    is_newly_confirmed: bool
+    offers_wechat: bool
     is_password_set_aside: bool
     should_prove_phone: bool
 
@@ -63,10 +69,29 @@ def _build_notices(context: Context) -> AccountNotices:
     person = context.store.people.get(actor.volunteer_id)
     return AccountNotices(
         has_closed_powers=not actor.limited and has_closed_powers(person, context.store),
-        needs_administrator=any(grant["role"] != "organiser" for grant in person["grants"]),
+        confirmation=describe_confirmation(person, actor, context.store),
+        is_administrator=any(grant["role"] == "administrator" for grant in person["grants"]),
+        is_newly_confirmed=is_newly_confirmed(actor, context.store),
+        offers_wechat=context.store.channels.wechat_account() is not None,
         is_password_set_aside=bool(person.get("set_aside")),
         should_prove_phone=not actor.limited and should_prove_phone(person, context),
     )
+
+
+def confirmation_part(context: Context) -> Pages:
+    """Build the fragment with which every service's refusal says how to get confirmed."""
+    routes = Pages("confirmation_part", __name__)
+
+    @routes.get("/volunteers/parts/confirmation")
+    @allow("volunteer")
+    def show_confirmation() -> Response:
+        return fragment(
+            "accounts/confirmation_notice.html",
+            account=_build_notices(context),
+            next_url=quote_local_url(request.args.get("next", "")),
+        )
+
+    return routes
 
 
 def me_pages(context: Context) -> Pages:

@@ -230,6 +230,7 @@ class AccountState(MergeFields, SearchFields):
     sign_in_code: SignInCode | None
     provisional_by: NotRequired[str | None]  # who issued the code, until identity is confirmed
     unconfirmed: NotRequired[list[UnconfirmedStep]]
+    check_number: NotRequired[str | None]  # read it with evidence.get_check_number
     phone_proved_at: NotRequired[datetime | None]  # absent in records of earlier releases
     set_aside: NotRequired[SetAside | None]
     had_own_password: NotRequired[bool]  # a code replaced a password that was not provisional
@@ -312,6 +313,7 @@ class VolunteerChanges(MergeFields, ProfileFields, SearchFields, total=False):
     sign_in_code: SignInCode | None
     provisional_by: str | None
     unconfirmed: list[UnconfirmedStep]
+    check_number: str | None
     phone_proved_at: datetime | None
     set_aside: SetAside | None
     had_own_password: bool

@@ -114,8 +114,8 @@ def test_reset_by_phone_opens_roles_only_after_a_confirmation_in_person(service)
     record = colleague.get(f"/office/people/{person['_id']}?tab=account")
     record.mustcontain("须由系统管理员当面确认", no=["确认本人身份", "/sign-in-code", "/suspend"])
     browser = open_browser(service.app, headers["Authorization"].partition(" ")[2])
-    browser.get("/me").mustcontain("找系统管理员当面确认", no=["卸任", "角色变更记录"])
-    browser.get("/office/people", status=403).mustcontain('href="/sign-out"', "重新登录")
+    browser.get("/me").mustcontain("系统管理员", "东区", no=["卸任", "角色变更记录", "服务器"])
+    browser.get("/office/people", status=403).mustcontain("/volunteers/parts/confirmation")
     assert vouch(service, person["_id"], "administrator").get_json()["unconfirmed"] == []
     headers = service.sign_in(person["phone"], NEW_PASSWORD)
     assert service.call("GET", "/volunteers", headers=headers).status_code == 200

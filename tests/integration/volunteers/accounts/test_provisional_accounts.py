@@ -168,7 +168,9 @@ def test_pages_explain_the_provisional_state_and_let_staff_vouch(
     browser = open_browser(service.app, headers["Authorization"].partition(" ")[2])
     assert "由另一位管理员（非经办人）当面确认" in browser.get("/me").text
     form = browser.get("/me/leave").forms[0]
-    assert "请另一位管理员当面确认是您本人" in form.submit(expect_errors=True).text
+    form.submit(status=403).mustcontain(
+        "请另一位管理员当面确认是您本人", "/volunteers/parts/confirmation"
+    )
     url = f"/office/people/{service.person('volunteer')['_id']}"
     issuer, second = browser_as(service, "coordinator"), browser_as(service, "administrator")
     refused = form_posting_to(issuer.get(f"{url}?tab=account"), f"{url}/vouch").submit(
