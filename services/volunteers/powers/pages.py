@@ -5,6 +5,7 @@ from flask import Response
 from services.volunteers.context import Context
 from services.volunteers.powers.operations import authorise_power_list
 from services.volunteers.powers.views import list_power_views
+from services.volunteers.roles.pages import get_filter_query
 from services.volunteers.roles.views import visible_name
 from shared.pages import Pages, show, t
 from shared.web import allow, current
@@ -23,7 +24,7 @@ def pages(context: Context) -> Pages:
         return show(
             "powers/powers.html",
             title=t(f"{name}持有的权限", f"Powers held by {name}"),
-            back=("/office/grants", t("权限管理", "Roles and permissions")),
+            back=(f"/office/grants{get_filter_query()}", t("权限管理", "Roles and permissions")),
             powers=powers,
         )
 

@@ -10,7 +10,8 @@ from services.volunteers.records.domain.types import Volunteer
 from services.volunteers.store import Store
 from shared.office.tasks import Action, Task, TaskKind
 from shared.pages import Bilingual, t
-from shared.security.auth import Identity
+from shared.security.auth import ROLE_NAMES_ZH, Identity
+from shared.storage.powers import HeldPower
 
 TEAM_LEADER = TaskKind(
     "team_leader",
@@ -50,16 +51,28 @@ def list_power_views(
         key = power["organisation_id"]
         if is_managed or key in in_scope:
             place = places.get(key or "")
-            views.append(
+            views += [
                 PowerView(
                     kind=power["kind"],
-                    label=power["en"] if language == "en" else power["zh"],
+                    label=label.en if language == "en" else label.zh,
                     organisation_id=key,
                     organisation=place["name"] if place else None,
                     page=(power["page"] or None) if key is None or key in in_scope else None,
                 )
-            )
+                for label in _list_labels(power, person)
+            ]
     return views
+
+
+def _list_labels(power: HeldPower, person: Volunteer) -> list[Bilingual]:
+    """Return the power's label, or the name of each role that is held in its organisation."""
+    if power["kind"] != "role":
+        return [Bilingual(power["zh"], power["en"])]
+    return [
+        Bilingual(ROLE_NAMES_ZH[grant["role"]], grant["role"].capitalize())
+        for grant in person["grants"]
+        if grant["organisation_id"] == power["organisation_id"]
+    ]
 
 
 def list_regrant_tasks(by: Identity, *, context: Context) -> list[Task]:

@@ -62,6 +62,7 @@ class GrantsAnswer(PageFields):
 
 class GrantsArgs(CursorArgs):
     organisation_id = Id(load_default=None)
+    volunteer_id = Id(load_default=None)
 
 
 class GrantInput(Input):

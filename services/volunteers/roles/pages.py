@@ -32,6 +32,8 @@ from shared.security.auth import Identity
 from shared.web import allow, current
 from shared.web.schemas import CursorArgs, Id, Input, Text
 
+_FILTERS = ("organisation_id", "volunteer_id")
+
 
 class GivingPage(Input):
     """The role assignment form. ``number`` accepts a volunteer number or name."""
@@ -61,7 +63,7 @@ def pages(context: Context) -> Pages:
     @allow("coordinator")
     def list_grants() -> Response:
         """List the role holders in the caller's scope."""
-        args = parse_query(GrantsArgs(), "organisation_id", "cursor")
+        args = parse_query(GrantsArgs(), *_FILTERS, "cursor")
         organisation_id = args.pop("organisation_id")
         paths = current().paths("coordinator")
         if organisation_id:
@@ -96,6 +98,8 @@ def pages(context: Context) -> Pages:
             title=t("权限管理", "Roles and permissions"),
             form=form,
             rows=rows,
+            volunteer_id=args["volunteer_id"],
+            filter_query=get_filter_query(),
             choice=picker.build_filter(context.store, form, current().paths("coordinator")),
             next_url="?" + urlencode(next_params) if results["next_cursor"] else "",
         )
@@ -157,7 +161,7 @@ def pages(context: Context) -> Pages:
         """Remove a volunteer's role or the caller's own."""
         form = Form()
         is_own = request.form.get("volunteer_id") == current().volunteer_id
-        next_url = "/me" if is_own else "/office/grants"
+        next_url = "/me" if is_own else f"/office/grants{get_filter_query()}"
         if form.attempt(lambda: _revoke(form)):
             return _confirm_removal(form.result, next_url, context)
         return show(
@@ -191,13 +195,19 @@ def sole_decision_pages() -> Pages:
     return routes
 
 
+def get_filter_query() -> str:
+    """Return the list's filter in the current URL as a query string, or nothing without one."""
+    query = urlencode({name: request.args[name] for name in _FILTERS if request.args.get(name)})
+    return f"?{query}" if query else ""
+
+
 def _confirm_removal(person: Volunteer, next_url: str, context: Context) -> Response:
     """Lead on to what another person still holds besides roles, if anything."""
     kinds = {power["kind"] for power in list_powers(person, context.store)}
     if person["_id"] == current().volunteer_id or kinds <= {"role"}:
         return done(next_url, "角色已撤销。", "The role has been removed.")
     return done(
-        f"/office/grants/{person['_id']}/powers",
+        f"/office/grants/{person['_id']}/powers{get_filter_query()}",
         "角色已撤销。此人还持有以下权限，请视情况移交。",
         "The role has been removed. Hand over what this person should no longer hold.",
     )

@@ -18,10 +18,16 @@ class RoleHolder(TypedDict):
 
 
 def list_role_holders(
-    store: Store, *, paths: Sequence[str], cursor: str | None, limit: int, reader: Identity
+    store: Store,
+    *,
+    paths: Sequence[str],
+    cursor: str | None,
+    limit: int,
+    reader: Identity,
+    volunteer_id: str | None = None,
 ) -> CursorPage[RoleHolder]:
     """Return a page of role holders within ``paths``, ordered by ID. Raises CursorInvalid."""
-    rows, next_cursor = store.people.list_role_holders(paths, cursor, limit)
+    rows, next_cursor = store.people.list_role_holders(paths, cursor, limit, volunteer_id)
     items = [serialise_role_holder(row, paths, reader) for row in rows]
     return {"items": items, "next_cursor": next_cursor}
 

@@ -18,7 +18,7 @@ _POWERS = (
         holder="_id",
         in_force={"grants.0": {"$exists": True}},
         organisation="grants.organisation_id",
-        page="/office/grants",
+        page="/office/grants?volunteer_id={holder_id}",
     ),
     Power(
         "team_leader",

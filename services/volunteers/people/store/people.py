@@ -206,10 +206,12 @@ class People:
         return str(directory.profile_in_text(dict(self.get(holder_id)), text)["_id"])
 
     def list_role_holders(
-        self, paths: Sequence[str], cursor: str | None, limit: int
+        self, paths: Sequence[str], cursor: str | None, limit: int, volunteer_id: str | None = None
     ) -> tuple[list[Volunteer], str | None]:
         """Return a page of role holders (some fields only) and the next cursor."""
         in_scope = in_subtrees("grants.organisation_path", paths)
+        if volunteer_id:
+            in_scope = {"$and": [in_scope, {"_id": volunteer_id}]}
         fields = ["number", "name", "grants", "organisation_path"]
         return paging.ASCENDING_IDS.find(self.collection, in_scope, cursor, limit, fields)
 

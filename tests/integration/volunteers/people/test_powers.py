@@ -4,6 +4,8 @@
 and "volunteer" and "stranger" have none.
 """
 
+import pytest
+
 from services.volunteers.people.operations import has_powers, list_powers
 from tests.integration.volunteers.browsing import browser_as
 from tests.integration.volunteers.people.test_guardians import link, register_child
@@ -45,6 +47,32 @@ def test_removing_a_role_leads_to_what_the_person_still_holds(service):
     assert f'href="/office/teams/{team}"' in page.text
     [power] = service.call("GET", f"/grants/{organiser}/powers", "coordinator").json["items"]
     assert (power["kind"], power["organisation"]) == ("team_leader", "东一镇")
+
+
+@pytest.mark.parametrize(
+    ("language", "names"),
+    [("zh", ["活动负责人", "管理员"]), ("en", ["Organiser", "Coordinator"])],
+)
+def test_powers_name_each_role_and_lead_to_that_persons_roles(service, language, names):
+    person = service.person("organiser")
+    place = person["grants"][0]["organisation_id"]
+    grant = {"volunteer_id": person["_id"], "role": "coordinator", "organisation_id": place}
+    assert service.call("POST", "/grants", "root", json=grant).status_code < 300
+    browser, own = browser_as(service, "root", language), f"volunteer_id={person['_id']}"
+    page = browser.get(f"/office/grants/{person['_id']}/powers")
+    page.mustcontain(*names, no=["工作角色", "Staff role"])
+    assert page.text.count(f'href="/office/grants?{own}"') == 2
+    assert len(service.call("GET", f"/grants?{own}", "root").json["items"]) == 1
+    assert service.person("coordinator")["name"] not in browser.get(f"/office/grants?{own}").text
+    for query in (own, f"organisation_id={place}"):
+        forms = browser.get(f"/office/grants?{query}").forms.values()
+        form = next(
+            form
+            for form in forms
+            if "role" in form.fields and form["volunteer_id"].value == person["_id"]
+        )
+        assert form.submit().location == f"/office/grants?{query}"
+    assert service.person("organiser")["grants"] == []
 
 
 def test_team_that_loses_its_last_leader_is_a_task_until_it_has_one(service):
