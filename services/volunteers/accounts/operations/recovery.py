@@ -21,6 +21,7 @@ from services.volunteers.accounts.operations.phone_owners import (
 )
 from services.volunteers.accounts.operations.phone_proofs import is_pre_registered
 from services.volunteers.accounts.operations.sessions import SeveralAccounts
+from services.volunteers.accounts.store.codes import StoredCode
 from services.volunteers.context import Context
 from services.volunteers.people.domain.volunteers import is_unclaimed
 from services.volunteers.records.domain.formats import is_volunteer_number
@@ -86,21 +87,8 @@ def recover_password(
     for account in accounts.values():
         if is_password_retry(account, new, context.store):
             return str(account["number"])
-    matches = check_code(code, list(accounts), context=context)
-    owner_ids = [
-        volunteer_id
-        for row in matches
-        for volunteer_id in row["volunteer_ids"]
-        if volunteer_id in accounts
-    ]
-    if len(owner_ids) > 1:
-        raise SeveralAccounts(field="phone")
-    person = accounts[owner_ids[0]]
-    channel = matches[0]["by"]
-    if channel == "sms" and at - person["created_at"] > DORMANCY and is_dormant(person, context):
-        if not id_ending:
-            raise IdEndingNeeded(field="id_ending")
-        identify([person], person["phone"] or "", id_ending, context)
+    person, stored = _find_owner(accounts, code, id_ending, context)
+    channel = stored["by"]
     intermediary_id = context.store.accesses.contact_editors(person)[
         channel
     ] or _get_channel_editor(channel, context)
@@ -112,6 +100,42 @@ def recover_password(
     replace_password(person["_id"], new, context, reset=reset)
     context.store.throttles.reset("own code", login, address)
     return str(person["number"])
+
+
+def check_reset_code(
+    raw_login: object, code: str, *, id_ending: str = "", address: str, context: Context
+) -> None:
+    """Check a code before the new password is asked for. Only a failure uses up an attempt.
+
+    Raises the errors of recover_password.
+    """
+    at, login = context.clock(), _parse_login(raw_login, context.settings)
+    context.store.throttles.count("own code", login, address, at=at)
+    accounts = {account["_id"]: account for account in _find_accounts(login, context.store)}
+    _, stored = _find_owner(accounts, code, id_ending, context)
+    context.store.reset_codes.refund_attempt(stored["_id"])
+    context.store.throttles.refund_attempt("own code", login, address, at=at)
+
+
+def _find_owner(
+    accounts: dict[str, Volunteer], code: str, id_ending: str, context: Context
+) -> tuple[Volunteer, StoredCode]:
+    matches = check_code(code, list(accounts), context=context)
+    owner_ids = [
+        volunteer_id
+        for row in matches
+        for volunteer_id in row["volunteer_ids"]
+        if volunteer_id in accounts
+    ]
+    if len(owner_ids) > 1:
+        raise SeveralAccounts(field="phone")
+    person = accounts[owner_ids[0]]
+    is_old = context.clock() - person["created_at"] > DORMANCY
+    if matches[0]["by"] == "sms" and is_old and is_dormant(person, context):
+        if not id_ending:
+            raise IdEndingNeeded(field="id_ending")
+        identify([person], person["phone"] or "", id_ending, context)
+    return person, matches[0]
 
 
 def _get_channel_editor(channel: str, context: Context) -> str | None:

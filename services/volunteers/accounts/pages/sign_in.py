@@ -14,9 +14,11 @@ from services.volunteers.accounts.api import (
     SignInInput,
     build_sign_in_request,
 )
+from services.volunteers.accounts.operations import sessions
 from services.volunteers.accounts.operations.codes import available_channels
 from services.volunteers.accounts.operations.passwords import use_sign_in_code
 from services.volunteers.accounts.operations.recovery import (
+    check_reset_code,
     recover_password,
     request_reset_code,
 )
@@ -41,6 +43,8 @@ from shared.security.auth import Identity
 from shared.security.tokens import NotSignedIn
 from shared.web import allow, current_or_none, idempotency
 from shared.web.caller import client_network
+
+_CODE_FIELDS = ("phone", "code", "id_ending")
 
 
 class NotThisPair(Invalid):
@@ -82,7 +86,7 @@ def sign_in_pages(context: Context) -> Pages:
         wants_code = offers_sms and _wants_code()
         if form.sent and wants_code:
             if sms.send_code(form, context):
-                return sms.show_code_form(form, next_url)
+                return sms.show_code_form(form, next_url, context)
         elif form.sent and form.attempt(lambda: _authenticate(form.load(SignInInput()), context)):
             return redirect_after_sign_in(next_url, form.result, context)
         return _render_page(
@@ -147,10 +151,15 @@ def check_password_confirmation(fields: dict[str, str], name: str) -> None:
 
 
 def _authenticate(fields: dict[str, Any], context: Context) -> SessionTokens:
+    """Sign in, and end the account's limited session whose cookies the new one replaces."""
     try:
-        return sign_in(build_sign_in_request(fields), context=context)
+        tokens = sign_in(build_sign_in_request(fields), context=context)
     except SignInFailed:
         raise NotThisPair() from None
+    caller = current_or_none()
+    if caller and caller.limited and caller.volunteer_id == tokens.volunteer_id:
+        sessions.end_session(caller.session_id, actor=caller, context=context)
+    return tokens
 
 
 def _use_code(form: Form, context: Context) -> SessionTokens | None:
@@ -269,15 +278,19 @@ def password_reset_pages(context: Context) -> Pages:
             request_reset_code(phone, address=client_network(), context=context)
 
         if form.sent and form.attempt(send):
-            return _render_reset_page("accounts/forgotten_code.html", form)
-        return _render_reset_page("accounts/forgotten.html", form)
+            return _render_reset_page("accounts/forgotten_code.html", form, context)
+        return _render_reset_page("accounts/forgotten.html", form, context)
 
     @routes.route("/sign-in/forgotten/code", methods=["GET", "POST"])
     @allow("public", secret=True)
     def set_new_password() -> Response:
-        """Set the new password and sign in, unless two-step verification is on."""
+        """Check the code, then set the password and sign in unless two-step verification is on."""
         form = Form()
-        if form.sent and form.attempt(lambda: _reset_password(form, context)):
+        if "new_password" not in request.form:
+            is_correct = form.sent and form.attempt(lambda: _check_reset_code(form, context))
+            step = "password" if is_correct else "code"
+            return _render_reset_page(f"accounts/forgotten_{step}.html", form, context)
+        if form.attempt(lambda: _reset_password(form, context)):
             if form.result is None:
                 return done(
                     "/sign-in",
@@ -285,9 +298,15 @@ def password_reset_pages(context: Context) -> Pages:
                     "Your password has been set. You can now sign in.",
                 )
             return redirect_after_sign_in("/", form.result, context)
-        return _render_reset_page("accounts/forgotten_code.html", form)
+        step = "code" if form.errors.keys() & _CODE_FIELDS else "password"
+        return _render_reset_page(f"accounts/forgotten_{step}.html", form, context)
 
     return routes
+
+
+def _check_reset_code(form: Form, context: Context) -> None:
+    fields = form.load(OwnCodeInput(only=_CODE_FIELDS))
+    check_reset_code(fields.pop("phone"), **fields, address=client_network(), context=context)
 
 
 def _reset_password(form: Form, context: Context) -> SessionTokens | None:
@@ -305,7 +324,7 @@ def _reset_password(form: Form, context: Context) -> SessionTokens | None:
         return None
 
 
-def _render_reset_page(template: str, form: Form) -> Response:
+def _render_reset_page(template: str, form: Form, context: Context) -> Response:
     if current_or_none():
         title, back = t("设置密码", "Set a password"), ("/me", t("我的资料", "My profile"))
     else:
@@ -313,4 +332,5 @@ def _render_reset_page(template: str, form: Form) -> Response:
             t("忘记密码", "Reset your password"),
             ("/sign-in?wechat=no", t("登录", "Sign in")),
         )
-    return show(template, title=title, back=back, form=form, status=form.status)
+    login = sms.format_login(form.value("phone"), context)
+    return show(template, title=title, back=back, form=form, login=login, status=form.status)

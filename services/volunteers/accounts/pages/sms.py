@@ -10,8 +10,10 @@ from services.volunteers.accounts.operations.sms_sign_in import request_sms_code
 from services.volunteers.accounts.pages.arrival import registration_url
 from services.volunteers.accounts.pages.choose import go_on
 from services.volunteers.context import Context
+from services.volunteers.records.domain.formats import is_volunteer_number
 from shared.pages import Form, Pages, show, t
 from shared.pages.return_urls import quote_local_url, safe_local_url
+from shared.parsing.phones import PhoneUnreadable, parse_phone, readable_phone
 from shared.web import allow
 from shared.web.caller import client_network, device
 
@@ -30,7 +32,17 @@ def _start_url(next_url: str) -> str:
     return f"/sign-in?wechat=no&by=sms&next={quote_local_url(next_url)}"
 
 
-def show_code_form(form: Form, next_url: str) -> Response:
+def format_login(typed: str, context: Context) -> str:
+    """Return a typed phone number as it was understood, and anything else unchanged."""
+    if is_volunteer_number(compact := "".join(typed.split())):
+        return compact
+    try:
+        return readable_phone(parse_phone(typed, context.settings.phone_region))
+    except PhoneUnreadable:
+        return typed
+
+
+def show_code_form(form: Form, next_url: str, context: Context) -> Response:
     return show(
         "accounts/sms_code.html",
         title=t("输入验证码", "Enter your code"),
@@ -40,6 +52,7 @@ def show_code_form(form: Form, next_url: str) -> Response:
             t("换个手机号，或用密码登录", "Use another number or a password"),
         ),
         form=form,
+        login=format_login(form.value("phone"), context),
         next=quote_local_url(next_url),
         register_url=registration_url(next_url),
         wait=RESEND_SECONDS if form.status == 200 else 0,
@@ -65,4 +78,4 @@ def add_code_route(routes: Pages, context: Context) -> None:
             send_code(form, context)
         elif form.attempt(sign_in):
             return go_on(form.result, next_url, context)
-        return show_code_form(form, next_url)
+        return show_code_form(form, next_url, context)

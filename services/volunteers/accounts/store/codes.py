@@ -151,6 +151,9 @@ class ResetCodes:
             codes += [code] if code else []
         return codes
 
+    def refund_attempt(self, code_id: str) -> None:
+        self._codes.update_one({"_id": code_id}, {"$inc": {"tries": 1}})
+
     def delete(self, code_id: str, session: ClientSession) -> bool:
         """Delete a code; return False if it has been used or replaced."""
         return bool(self._codes.delete_one({"_id": code_id}, session=session).deleted_count)

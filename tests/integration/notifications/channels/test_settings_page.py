@@ -129,6 +129,7 @@ def test_sms_is_configured_tested_and_turned_off(
 ) -> None:
     add_recipient(ME, phone="+8613800138000")
     page = open_page(sms_address=vendor.address)
+    assert "登录和重设密码的验证码" in page.text
     assert save_channel(page, "sms", **SMS_FIELDS).text.count("必填，请填写") >= 1
     page = save_channel(page, "sms", **SMS_FIELDS, **SMS_CREDENTIALS)
     page = save_channel(page, "sms", template="1111")

@@ -210,6 +210,7 @@ def test_reset_does_not_bypass_the_second_factor(service: VolunteersService) -> 
     first["phone"] = PHONE
     form = first.submit().forms[0]
     form["code"] = sent_codes(service)[0]["code"]
+    form = form.submit().forms[0]
     form["new_password"] = form["password_again"] = NEW_PASSWORD
     response = form.submit()
     assert response.headers["Location"] == "/sign-in"
@@ -234,18 +235,36 @@ def test_password_is_reset_in_the_browser(service: VolunteersService) -> None:
     form = browser.get("/sign-in").click("忘记密码").forms[0]
     form["phone"] = "１３９ 0000 0004"
     second = form.submit().forms[0]
-    second["code"], second["new_password"] = (
-        wrong_code(sent_codes(service)[0]["code"]),
-        NEW_PASSWORD,
-    )
-    second["password_again"] = NEW_PASSWORD
-    again = second.submit(expect_errors=True)
-    assert "验证码不正确或已失效" in again.text
+    assert second["phone"].value == "139 0000 0004"
+    assert "new_password" not in second.fields
+    code = sent_codes(service)[0]["code"]
+    for _ in range(4):  # the correct code is then the last attempt
+        second["code"] = wrong_code(code)
+        again = second.submit(status=422)
+        assert "验证码不正确或已失效" in again.text
+        second = again.forms[0]
+    second["code"] = code
+    third = second.submit().forms[0]
+    third["new_password"], third["password_again"] = NEW_PASSWORD, "a slip"
+    again = third.submit(status=422)
+    assert NEW_PASSWORD not in again.text
     third = again.forms[0]
-    third["code"], third["new_password"] = sent_codes(service)[0]["code"], NEW_PASSWORD
-    third["password_again"] = NEW_PASSWORD
+    third["new_password"] = third["password_again"] = NEW_PASSWORD
     assert third.submit().status_int == 303
     assert "王小芳" in browser.get("/me").text
+
+
+def test_code_that_expires_on_the_password_step_is_asked_for_again(
+    service: VolunteersService,
+) -> None:
+    form = open_browser(service.app, None, "en").get("/sign-in/forgotten").forms[0]
+    form["phone"] = PHONE
+    form = form.submit().forms[0]
+    form["code"] = sent_codes(service)[0]["code"]
+    form = form.submit().forms[0]
+    form["new_password"] = form["password_again"] = NEW_PASSWORD
+    service.clock.advance(seconds=601)
+    form.submit(status=422).mustcontain("has expired", "Send another code", no=["new_password"])
 
 
 def test_channel_configured_on_the_settings_page_sends_codes(service: VolunteersService) -> None:

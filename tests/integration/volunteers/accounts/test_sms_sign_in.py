@@ -227,3 +227,30 @@ def test_account_reset_from_the_server_cannot_be_claimed_with_a_code(service):
     )
     file_claim(service, body)
     assert codes_sent_to(service, record_id) == []
+
+
+@pytest.mark.parametrize("language", ["zh", "en"])
+def test_password_replaces_the_browsers_code_session(service, language):
+    service.signed_in("volunteer")
+    person, browser = service.person("volunteer"), open_browser(service.app, None, language)
+    form = browser.get("/sign-in").forms[0]
+    form["phone"] = "+86 １３９０００００００４"
+    page = form.submit("by", value="sms")
+    assert "139 0000 0004" in page.text
+    form = page.forms[0]
+    form["code"] = sent_codes(service)[-1]
+    assert form.submit().status_int == 303
+
+    def list_methods():
+        sessions = service.store.sessions.list_for_volunteer(person["_id"], service.clock())
+        return sorted(session.get("method", "password") for session in sessions)
+
+    assert list_methods() == ["password", "sms"]
+    form = browser.get("/sign-in").forms[0]
+    form["phone"], form["password"] = person["phone"], "a wrong one"
+    form.submit(status=422)
+    assert list_methods() == ["password", "sms"]
+    form["password"] = PASSWORD
+    assert form.submit().status_int == 303
+    assert list_methods() == ["password", "password"]
+    assert "/me/wechat" not in browser.get("/me", status=200).text
