@@ -80,7 +80,7 @@ install_uv() {
     find_uv || fail "var/tools/bin/uv does not start. Is this folder mounted noexec?"
 }
 
-# eventlet misbehaves from Python 3.13 on, so newer systems get 3.12 from conda-forge.
+# A system with no Python that pyproject.toml allows gets 3.12 from conda-forge.
 provide_python() {
     provided=$PWD/var/programs/python-3.12
     if [ ! -e "$provided/whole" ]; then
