@@ -50,7 +50,9 @@ _WITH_FREE_PLACE: list[Document] = [
     {"$match": {"free": {"$ne": []}}},
     {"$project": {"free": 0}},
 ]
-_ORDER = paging.Keyset(ASCENDING, {"starts_at": paging.unchecked, "_id": paging.unchecked})
+_ORDER = paging.Keyset(
+    ASCENDING, {"starts_at": paging.unchecked, "_id": paging.unchecked}, ["starts_at"]
+)
 
 
 class Activities:

@@ -388,5 +388,5 @@ def _period_minutes(period: Period) -> Document:
 
 def order_by(field: str, direction: int) -> paging.Keyset:
     """Declare the order of a search. People without service have no key, which sorts lowest."""
-    nullable = ("service.minutes", "service.last")
+    nullable = ("service.minutes", "service.last", "key")
     return paging.Keyset(direction, {field: paging.unchecked, "_id": paging.unchecked}, nullable)

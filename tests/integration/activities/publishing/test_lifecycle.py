@@ -158,3 +158,12 @@ def test_person_in_charge_must_be_in_the_organisers_scope(service: ActivitiesSer
     service.put_volunteer(ours, organisation_id=OTHER, organisation_path=PATHS[OTHER], revision=2)
     assert service.edit_activity(activity, team_ids=[]).status_code == 200
     assert service.post_action(activity, "copy").status_code == 201
+
+
+def test_pages_of_drafts_go_on_after_an_undated_one(service: ActivitiesService) -> None:
+    created = [service.create_draft(shifts=[]), service.create_draft()]
+    path, headers = "/activities?status=draft&limit=1", service.organiser_headers()
+    first = service.request("GET", path, by=headers).json
+    second = service.request("GET", f"{path}&cursor={first['next_cursor']}", by=headers).json
+    listed = [row["activity_id"] for row in first["items"] + second["items"]]
+    assert listed == [row["activity_id"] for row in created]

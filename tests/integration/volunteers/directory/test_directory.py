@@ -68,7 +68,7 @@ def search(service, query):
         rows += page["items"]
         if not page["next_cursor"]:
             assert page["total"] == len(rows)
-            return {ROLES[row["name"]]: row for row in rows}
+            return {ROLES[row["name"].removeprefix("欧阳")]: row for row in rows}
         cursor = f"&cursor={page['next_cursor']}"
 
 
@@ -220,6 +220,18 @@ def test_sorted_pages_include_volunteers_who_never_served(county, descending, as
     order = list(search(county, f"sort={descending}"))
     assert (order[:2], len(order)) == (first_two, 4)
     assert list(search(county, f"sort={ascending}")) == order[::-1]
+
+
+@pytest.mark.parametrize("sort", ["most_hours", "fewest_hours", "recent_service", "oldest_service"])
+def test_sorted_pages_of_a_name_search_include_those_who_never_served(county, sort):
+    everyone = search(county, f"sort={sort}")
+    for role in everyone:
+        edit(county, role, name=f"欧阳{ACCOUNTS[role][0]}")
+    try:
+        assert list(search(county, f"sort={sort}&q=欧阳")) == list(everyone)
+    finally:
+        for role in everyone:
+            edit(county, role, name=ACCOUNTS[role][0])
 
 
 @pytest.mark.parametrize(
