@@ -63,7 +63,7 @@ def get_check_number(person: Volunteer) -> str | None:
 def get_version(person: Volunteer) -> str:
     """Return a value that changes with every further step or reset. It covers no secret."""
     steps = [(step["step"], step["by"], int(step["at"].timestamp())) for step in list_steps(person)]
-    state = (steps, person.get("provisional_by"), person.get("generation", 0))
+    state = (steps, person.get("provisional_by"), get_check_number(person) is not None)
     return hashlib.sha256(repr(state).encode()).hexdigest()[:16]
 
 
