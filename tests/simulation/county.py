@@ -287,8 +287,17 @@ class County:
         return response
 
     def identity(self, person: Person) -> Identity | None:
-        """Return the person as the services see her, or None if she cannot sign in."""
-        token = self.token(person)
+        """Return the person as the services see her, or None if she cannot sign in.
+
+        A token from before her account's sessions ended says nothing about that, and is replaced.
+        """
+        identity = self._verify(self.token(person))
+        if identity and identity.generation < self.profile(person).get("generation", 0):
+            del self.memory.tokens[person.label]
+            return self._verify(self.token(person))
+        return identity
+
+    def _verify(self, token: str) -> Identity | None:
         return verify(token, self.system.public_key, self.now) if token else None
 
     def expire_tokens(self) -> None:
