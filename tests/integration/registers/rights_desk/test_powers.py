@@ -4,6 +4,7 @@
 """
 
 from services.registers.jobs import jobs
+from services.volunteers.accounts.operations.confirmation import vouch_for_password
 from services.volunteers.consumers import handlers
 from services.volunteers.people.operations import list_powers
 from shared.messaging.batch import process_events
@@ -11,6 +12,8 @@ from shared.storage.outbox import unpack_events
 from tests.integration.registers.federation import federation, reversed_twice, volunteers_service
 from tests.integration.registers.rights_desk.office import office, with_keys
 from tests.integration.registers.rights_desk.test_lasting_access import invite
+from tests.integration.volunteers.claimants import codes_sent_to, file_claim
+from tests.unit.volunteers.samples import registration_body
 from tests.weak_sessions import WEAK_SESSIONS, session_headers
 
 __all__ = ["federation", "office", "volunteers_service", "with_keys"]
@@ -64,6 +67,29 @@ def test_weak_session_is_told_how_to_open_a_family(federation, token_keys, clock
         for path in (family, f"families/{'0' * 24}"):
             response = client.get(f"/api/v1/{path}", headers=headers)
             assert response.json.get("type") == f"/problems/{problem}"
+
+
+def test_claim_that_overtakes_the_list_of_powers_opens_no_case(federation):
+    volunteers, client = federation.volunteers_app, federation.office.app.test_client()
+    body = registration_body(federation.county, phone="13712345678")
+    entry = {name: value for name, value in body.items() if name != "password"}
+    helper = federation.change("POST", "/volunteers/enter", entry)["volunteer_id"]
+    case = federation.request()
+    invite(federation, case, helper)
+    family, _ = add_pairing(federation, helper)
+
+    def read_both():
+        federation.tick()
+        headers = volunteers.sign_in(body["phone"])
+        responses = [client.get(f"/api/v1/{path}", headers=headers) for path in (family, case)]
+        return {response.json.get("type") or response.status_code for response in responses}
+
+    claim = file_claim(volunteers, body)
+    federation.change("PUT", f"{claim}/code", {"code": codes_sent_to(volunteers, helper)[-1]})
+    assert read_both() == {"/problems/confirmation-needed"}
+    witness = federation.add_coordinator()
+    vouch_for_password(helper, actor=federation.user(witness), context=volunteers.context)
+    assert read_both() == {200}
 
 
 def test_kept_profile_uses_a_pairing_only_once_confirmed_and_until_the_undo(federation):

@@ -4,8 +4,12 @@
 "administrator" both manage the county 东区, so neither is an office of one.
 """
 
+from itertools import count
+
 import pytest
 
+from services.activities.store import inventory as activities
+from services.registers.store import inventory as registers
 from services.volunteers.accounts.operations.server_reset import reset_from_server
 from shared.security.tokens import verify
 from tests.integration.volunteers.accounts.test_second_factor import (
@@ -349,6 +353,35 @@ def test_no_code_claims_a_record_with_powers_or_a_phone_that_staff_changed(servi
     for claim_body in (helpers_body, body):
         file_claim(service, claim_body)
     assert codes_sent_to(service, helper) == codes_sent_to(service, other) == []
+
+
+@pytest.mark.parametrize("way", ["code", "coordinator"])
+def test_power_that_arrives_after_a_claim_stays_closed_and_asks_for_confirmation(service, way):
+    def list_tasks():
+        tasks = service.call("GET", "/today/volunteers", "administrator").get_json()["items"]
+        return [task["subject_id"] for task in tasks if task["kind"] == "password_reset"]
+
+    key, body = enter_with_document(service, phone=HER_PHONE)
+    claim = file_claim(service, body)
+    if way == "code":
+        code = {"code": codes_sent_to(service, key)[-1]}
+        assert service.call("PUT", f"{claim}/code", json=code).status_code < 300
+    else:
+        assert service.call("POST", f"{claim}/accept", "coordinator", json={}).status_code == 200
+    assert identity_of(service, service.sign_in(HER_PHONE)).holder_id is None
+
+    replicated = {power.kind: ("activities", power) for power in activities.INVENTORY.powers}
+    replicated |= {power.kind: ("registers", power) for power in registers.INVENTORY.powers}
+    assert {"in_charge", "pairing", "desk_seat", "adviser"} <= replicated.keys()
+    revisions = count(1)
+    for publisher, power in replicated.values():
+        held = {"kind": power.kind, "organisation_id": None, "zh": "", "en": "", "page": ""}
+        for powers, expected in (([held], [key]), ([], [])):
+            data = {"volunteer_id": key, "powers": powers, "revision": next(revisions)}
+            service.store.powers.keep([{"type": f"{publisher}.powers_changed", "data": data}])
+            assert list_tasks() == expected, power.kind
+    assert vouch(service, key, "administrator").status_code == 200
+    assert identity_of(service, service.sign_in(HER_PHONE)).holder_id == key
 
 
 def test_whoever_typed_a_listed_number_cannot_confirm_its_claim(service):
