@@ -14,7 +14,11 @@ from services.registers.awards.cases.nominations import refresh_summaries, updat
 from services.registers.committee.cases.records import follow_profiles
 from services.registers.context import Context
 from services.registers.families.cases.confirmation import review_confirmations
-from services.registers.families.cases.families import drop_undone_regrants, follow_closed_accounts
+from services.registers.families.cases.families import (
+    drop_former_members,
+    drop_undone_regrants,
+    follow_closed_accounts,
+)
 from services.registers.families.cases.safeguards import maintain_pauses
 from services.registers.figures.operations import (
     count_activity,
@@ -73,6 +77,7 @@ def handlers(context: Context, amqp_uri: str = "") -> dict[str, Handler]:
         replicas["people"].keep(states)
         follow_closed_accounts(states, context)
         drop_undone_regrants(states, context)
+        drop_former_members(states, context)
         follow_profiles(states, context)
         follow_merges(batch.events, context=context)
         review_confirmations((event["data"]["volunteer_id"] for event in batch.events), context)

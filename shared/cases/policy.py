@@ -172,6 +172,10 @@ class Policy:
         """Return the subtrees whose people the caller may name in "person" fields."""
         return caller.paths("organiser")
 
+    def related_people(self, caller: Caller, record: Record) -> list[str]:
+        """Return the people outside ``people_paths`` whom a change to this case may also name."""
+        return []
+
     # Only a policy that does not conceal cases overrides the following three.
 
     def single_case_rules(self, caller: Caller) -> AccessRules:

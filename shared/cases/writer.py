@@ -433,6 +433,7 @@ class CaseWriter:
             return
         named = [self._actor, *(item.value for item in _people(fields, change.before))]
         policy = self._type.policy
+        named += policy.related_people(self.authoriser.caller, change.before)
         checked_by_hook = self._type.on_create and not (change.before or policy.conceals_cases)
         for item in _people(fields, change.values):
             is_owner = item.field.stored_name == policy.owner_field

@@ -13,11 +13,13 @@ from services.registers.families.cases.confirmation import (
     pending_visits,
 )
 from services.registers.families.cases.duplicates import duplicate_pairs
-from services.registers.families.cases.families import FAMILIES, families_to_visit
+from services.registers.families.cases.families import FAMILIES, PAIRINGS, families_to_visit
 from services.registers.families.cases.sheets.exporting import export_families
+from services.registers.families.cases.team_members import list_members
 from services.registers.families.cases.visit_hours import TIMES
 from services.registers.families.cases.visits import VISITS, start_visit
-from shared.cases import CaseField, CasePage, CaseRepository, CaseView, schemas
+from shared.cases import Access, CaseField, CasePage, CaseRepository, CaseView, schemas
+from shared.cases.refusals import ActionNotAllowed
 from shared.cases.repository import PAGE_SIZE
 from shared.cases.routes import CaseRoutes, routes
 from shared.json_types import JsonDict
@@ -130,12 +132,41 @@ def download_families(organisation_id: str, reason: str, context: Context) -> Re
 
 
 def blueprints(context: Context) -> list[Blueprint]:
-    others = {path: kind for path, kind in CARE_TYPES.items() if kind not in (FAMILIES, VISITS)}
+    extended = (FAMILIES, VISITS, PAIRINGS)
+    others = {path: kind for path, kind in CARE_TYPES.items() if kind not in extended}
     return [
         _families(context),
         visit_routes(context),
+        _pairings(context),
         *(routes(kind, context, path) for path, kind in others.items()),
     ]
+
+
+class PairingMember(Schema):
+    volunteer_id = fields.String()
+    number = fields.String()
+    name = fields.String()
+    status = fields.String(metadata={"description": "waiting, confirmed or declined."})
+
+
+class PairingMembers(Schema):
+    items = fields.List(fields.Nested(PairingMember))
+
+
+def _pairings(context: Context) -> Blueprint:
+    blueprint = routes(PAIRINGS, context, "pairings")
+
+    @blueprint.get("/<string:key>/members")
+    @allow("coordinator", secret=True)
+    @blueprint.response(200, PairingMembers)
+    def get_members(key: str) -> JsonDict:
+        """List the members of a whole team that is paired with a family. Confirmed ones read it."""
+        pairing = CaseRepository(PAIRINGS, context).get(key, by=current())
+        if pairing.access is not Access.CONTENT:
+            raise ActionNotAllowed
+        return {"items": list_members([pairing], context).get(pairing["_id"], [])}
+
+    return blueprint
 
 
 def _families(context: Context) -> Blueprint:

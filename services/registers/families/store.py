@@ -2,7 +2,8 @@
 
 Their contents are read only through CaseRepository.
 
-pairings      ``regrants``: the merges after which a coordinator confirmed the pairing
+pairings      ``regrants``: the merges after which a coordinator confirmed the pairing;
+              ``confirmed_ids``, ``declined_ids``: the decisions on a whole team's members
 visit_pauses  ``person_ids``: the volunteer's accounts when the pause was ordered;
               ``_sources``: the cases whose exclusions also apply to the pause;
               ``_returns``: the returns of the volunteer that the desk was notified of
@@ -23,7 +24,14 @@ from shared.storage.indexes import Indexes
 from shared.storage.mongo import Db, Document
 
 SOURCES, RETURNS = "_sources", "_returns"
-REGRANTS = "regrants"
+REGRANTS, CONFIRMED, DECLINED = "regrants", "confirmed_ids", "declined_ids"
+WHOLE_TEAM: Filter = {
+    "status": "open",
+    "family_id": {"$ne": None},
+    "team_id": {"$ne": None},
+    "visitors.0": {"$exists": False},
+}
+"""The current pairings of a family with a team that name no visitors."""
 SOURCE_COLLECTIONS = (HELP_REQUESTS, INCIDENTS)
 HAS_EXCLUSIONS: Filter = {
     "$or": [
@@ -56,7 +64,7 @@ INDEXES: Indexes = {
         *_indexes(),
         IndexModel([("organisation_id", 1), ("status", 1), *LONGEST_WAITING_FIRST], name="waiting"),
     ],
-    "pairings": _indexes("family_id", "volunteer_id", "team_id"),
+    "pairings": _indexes("family_id", "volunteer_id", "team_id", CONFIRMED, DECLINED),
     "visits": _indexes("family_id", "pairing_id", "volunteer_id"),
     "gifts": [*_indexes("family_id"), IndexModel("_grant", name="grant", sparse=True)],
     "screenings": _indexes("volunteer_id"),

@@ -35,6 +35,7 @@ INDEXES = {
         *(IndexModel([(field, ASCENDING)], name=field) for field in ("number", "name")),
         IndexModel("roles.organisation_id", name="role_holders"),
         IndexModel("former_account_ids", name="former_accounts"),
+        IndexModel("team_ids", name="team_members"),
     ],
 }
 
@@ -104,6 +105,11 @@ class Replicas(volunteers.Replicas):
     def county_paths(self, limit: int) -> list[str]:
         query = {"level": "county", "status": "active"}
         return [row["path"] for row in self.kept["organisations"].rows.find(query, limit=limit)]
+
+    def team_members(self, team_ids: Sequence[str]) -> list[Document]:
+        """Return the members of these teams, by volunteer number."""
+        query, fields = {"team_ids": {"$in": team_ids}}, ["number", "name", "status", "team_ids"]
+        return list(self.kept["people"].rows.find(query, fields).sort("number")) if team_ids else []
 
     def active_teams(self, paths: Sequence[str]) -> list[Document]:
         """Return the active teams of these subtrees, by name."""

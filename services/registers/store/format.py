@@ -15,7 +15,11 @@ from services.registers.reports import store as reports_store
 from services.registers.returns import store as returns_store
 from services.registers.rights_desk.store import alert_deliveries, throttles
 from services.registers.store.inventory import INVENTORY
-from services.registers.store.migrations import add_lasting_access, count_mediations
+from services.registers.store.migrations import (
+    add_lasting_access,
+    confirm_present_members,
+    count_mediations,
+)
 from services.registers.tables import store as tables_store
 from shared.cases.indexes import SHARED_INDEXES
 from shared.health import bus_store
@@ -33,6 +37,7 @@ STEPS: tuple[Migration, ...] = (
     catch_up_migration(4, INVENTORY),
     Migration(5, "count logged classes as training", count_logged_classes),
     Migration(6, "count mediations", count_mediations),
+    Migration(7, "confirm the members of paired teams", confirm_present_members),
 )
 FORMAT = Format(
     merge_indexes(

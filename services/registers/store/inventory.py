@@ -10,6 +10,7 @@ from shared.storage.powers import Power
 _ABOUT_THE_FAMILY = (
     *("family_id", "village_id", "organisation_id", "organisation_path", "has_children"),
     *("guardian_consent", "visitors", "regrants", "_encrypted", "_lookups", "_retention"),
+    *("confirmed_ids", "declined_ids", "confirm_member", "decline_member"),
 )
 _PAIRING = Power(
     "pairing",
@@ -46,11 +47,12 @@ _POWERS = (
     _PAIRING,
     replace(_PAIRING, holder="visitors.volunteer_id"),
     replace(_PAIRING, holder="regrants.to_id"),
+    replace(_PAIRING, holder="confirmed_ids"),
     replace(
         _PAIRING,
         holder="team_id",
         is_team=True,
-        in_force={"status": "open", "visitors.0": {"$exists": False}},
+        in_force={"status": "open", "family_id": None, "visitors.0": {"$exists": False}},
     ),
 )
 
@@ -113,7 +115,7 @@ INVENTORY = Inventory(
             "结对记录",
             "Pairings",
             "pseudonymous",
-            owner=("volunteer_id", "visitors.volunteer_id"),
+            owner=("volunteer_id", "visitors.volunteer_id", "confirmed_ids"),
             hidden=_ABOUT_THE_FAMILY,
             on_merge="stay",
         ),

@@ -1,6 +1,12 @@
 """Migrations of confidential cases, which use only what is stored in clear."""
 
-from services.registers.families.store import HAS_EXCLUSIONS, SOURCE_COLLECTIONS, SOURCES
+from services.registers.families.store import (
+    CONFIRMED,
+    HAS_EXCLUSIONS,
+    SOURCE_COLLECTIONS,
+    SOURCES,
+    WHOLE_TEAM,
+)
 from services.registers.forms.store.collections import HELP_REQUESTS, PAUSES
 from shared.cases.facts import FACTS
 from shared.storage.format import Progress, rewrite
@@ -25,6 +31,16 @@ def count_mediations(database: Db, progress: Progress) -> None:
 
     uncounted = {"outcome": "mediation", "had_mediation": None}
     rewrite(database[HELP_REQUESTS], uncounted, add_fact, progress)
+
+
+def confirm_present_members(database: Db, progress: Progress) -> None:
+    """Keep each whole team's pairing open to the people who are in the team now."""
+
+    def confirm(pairing: Document) -> Document:
+        member_ids = database["people"].distinct("_id", {"team_ids": pairing["team_id"]})
+        return {"$set": {CONFIRMED: sorted(member_ids)}}
+
+    rewrite(database["pairings"], {**WHOLE_TEAM, CONFIRMED: {"$exists": False}}, confirm, progress)
 
 
 def _date_invitations(case: Document) -> Document:

@@ -18,6 +18,7 @@ from tests.unit.volunteers.samples import registration_body
 
 _REPLICATORS = {
     "organisations": "registers.keep_organisation",
+    "teams": "registers.keep_team",
     "people": "registers.keep_volunteer",
 }
 

@@ -2,6 +2,7 @@
 
 from collections.abc import Iterable, Sequence
 from dataclasses import replace
+from functools import partial
 
 from services.registers.context import Context
 from services.registers.families.cases.duplicates import (
@@ -32,8 +33,16 @@ from services.registers.families.cases.safeguards import (
     destroy_checks_of,
     named_visitors,
 )
+from services.registers.families.cases.team_members import (
+    CONFIRM_MEMBER,
+    DECLINE_MEMBER,
+    approve_present_members,
+    is_whole_team,
+    list_member_ids,
+    remove_decision,
+)
 from services.registers.families.domain import CHILD_TYPES, check_past, children_of, complete_people
-from services.registers.families.store import REGRANTS, Regrant
+from services.registers.families.store import CONFIRMED, DECLINED, REGRANTS, Regrant
 from services.registers.forms.cases.options import ORGANISATION_FIELD, reopen_transition
 from shared.cases import (
     SYSTEM,
@@ -125,6 +134,10 @@ class PairingPolicy(LocalPolicy):
         holder_id = caller.holder_id
         own = Visitor(holder_id, caller.context).pairing_filters() if holder_id else []
         return replace(super().rules(caller), read_only=own)
+
+    def related_people(self, caller: Caller, record: Record) -> list[str]:
+        """Return the team's members, who may live in another county."""
+        return list_member_ids(record, caller.context) if is_whole_team(record) else []
 
 
 def _create_family(change: CaseChange) -> None:
@@ -257,6 +270,7 @@ def _check_helpers(change: CaseChange) -> None:
         if error := visitor.obstacle(record):
             raise error(field="guardian_consent" if error is GuardianConsentMissing else field)
     _check_not_paired(change)
+    approve_present_members(change)
 
 
 def _check_not_paired(change: CaseChange) -> None:
@@ -330,8 +344,11 @@ PAIRINGS = CaseType(
             maximum=10,
             members=(VOLUNTEER,),
             hint=(
-                "不填为全体队员；家中有儿童的必须列明。",
-                "Leave empty for the whole team. Required if the family has children.",
+                "不填为现有全体队员，以后加入的须经确认；家中有儿童的必须列明。",
+                (
+                    "Leave empty for all present members; later ones need your confirmation. "
+                    "Required if the family has children."
+                ),
             ),
         ),
         CaseField(
@@ -370,6 +387,8 @@ PAIRINGS = CaseType(
             guard=_check_has_merged_visitor,
             on_apply=_regrant,
         ),
+        CONFIRM_MEMBER,
+        DECLINE_MEMBER,
     ),
     deadlines=(NEXT_VISIT,),
     on_create=_create_pairing,
@@ -401,6 +420,22 @@ def drop_undone_regrants(people: Iterable[Record], context: Context) -> None:
         where = {f"{REGRANTS}.from_id": {"$in": ids}, "status": "open"}
         for pairing in pairings.iterate(where, by=SYSTEM):
             pairings.update(pairing["_id"], drop, by=SYSTEM)
+
+
+def drop_former_members(people: Iterable[Record], context: Context) -> None:
+    """Remove the decisions on people who are no longer in a pairing's team. Safe to rerun.
+
+    A merged profile keeps its own, which open nothing unless the merge is undone.
+    """
+    ids = [person["volunteer_id"] for person in people]
+    pairings = CaseRepository(PAIRINGS, context)
+    where = {"$or": [{name: {"$in": ids}} for name in (CONFIRMED, DECLINED)], "status": "open"}
+    for pairing in pairings.iterate(where, by=SYSTEM):
+        decided = {*pairing.get(CONFIRMED, ()), *pairing.get(DECLINED, ())}.intersection(ids)
+        for key, person in context.store.copies.people(decided).items():
+            is_member = person.get("merged_into") or pairing["team_id"] in person["team_ids"]
+            if person.get("closed") or not is_member:
+                pairings.update(pairing["_id"], partial(remove_decision, key), by=SYSTEM)
 
 
 def _end_pairings_of(volunteer_ids: Sequence[str], context: Context) -> None:

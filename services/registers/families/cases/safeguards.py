@@ -14,7 +14,16 @@ from pymongo.client_session import ClientSession
 from services.registers.context import Context
 from services.registers.families.cases.policy import LOCAL_ORGANISATION, VOID, LocalPolicy
 from services.registers.families.domain import ADULT_AGE, check_past, is_within_years
-from services.registers.families.store import HAS_EXCLUSIONS, REGRANTS, RETURNS, SOURCES, Regrant
+from services.registers.families.store import (
+    CONFIRMED,
+    DECLINED,
+    HAS_EXCLUSIONS,
+    REGRANTS,
+    RETURNS,
+    SOURCES,
+    WHOLE_TEAM,
+    Regrant,
+)
 from services.registers.forms.store import collections
 from services.registers.rights_desk.cases.help_requests.requests import HELP_REQUESTS
 from services.registers.rights_desk.cases.incidents import INCIDENTS
@@ -389,6 +398,17 @@ class PairingNotConfirmed(Conflict):
     en = "This volunteer's profile was merged. A coordinator must confirm the pairing again."
 
 
+class MemberNotConfirmed(Conflict):
+    zh = (
+        "您是在该服务队与家庭结对后加入的。经该家庭所在地的管理员确认后，"
+        "才能查看档案和走访；已提醒管理员。"
+    )
+    en = (
+        "You joined this team after it was paired with a family. You can see and visit the family "
+        "once its coordinator confirms you. The coordinator has been asked."
+    )
+
+
 def named_visitors(pairing: Record) -> dict[str, str]:
     """Return the ids of the people whom a pairing names, by input name."""
     if pairing.get("volunteer_id"):
@@ -417,12 +437,16 @@ class Visitor:
         filters: list[Filter] = [{**own, "status": "open"} for own in self._named("volunteer_id")]
         if self._team_ids:
             team = {"team_id": {"$in": self._team_ids}, "status": "open"}
-            # Coordinators can add themselves to a team, so a family's pairing must name them.
-            is_coordinator = any(row["role"] != "organiser" for row in self.person.get("roles", ()))
-            whole_team: Filter = {"family_id": None} if is_coordinator else {}
-            filters.append({**team, **whole_team, "visitors.0": {"$exists": False}})
+            filters.append({**team, "family_id": None, "visitors.0": {"$exists": False}})
+            filters.append({**team, CONFIRMED: self.ids[0]})
             filters += [{**team, **own} for own in self._named("visitors.volunteer_id")]
         return filters
+
+    def waiting_filter(self) -> Filter:
+        """Return the filter for the pairings of the volunteer's teams that await a decision."""
+        team_ids = self._team_ids if self._team_ids and self._is_available else []
+        undecided = {name: {"$ne": self.ids[0]} for name in (CONFIRMED, DECLINED)}
+        return {**WHOLE_TEAM, **undecided, "team_id": {"$in": team_ids}, "has_children": False}
 
     def _named(self, field: str) -> list[Filter]:
         own_id, *merged_ids = self.ids

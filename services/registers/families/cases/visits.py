@@ -27,7 +27,7 @@ from services.registers.families.cases.policy import (
     local_organisations,
     open_case,
 )
-from services.registers.families.cases.safeguards import Visitor
+from services.registers.families.cases.safeguards import MemberNotConfirmed, Visitor
 from services.registers.families.cases.visit_hours import (
     CONFIRM,
     CORRECT,
@@ -112,6 +112,7 @@ def _create_visit(change: CaseChange) -> None:
     by.require_powers()
     record |= {"volunteer_id": by.volunteer_id, "day": record.get("day") or str(change.today)}
     check_past(record["day"], change.today, "day")
+    _check_not_waiting(change)
     if record.get("pairing_id"):
         visited = open_case(change, PAIRINGS, "pairing_id")
         is_local = visited["organisation_id"] in local_organisations(by, change.context)
@@ -131,6 +132,23 @@ def _create_visit(change: CaseChange) -> None:
     change.move_to(visited["organisation_id"])
     if "outcome" not in change.values:
         _start_timer(change)
+
+
+def _check_not_waiting(change: CaseChange) -> None:
+    """Explain to a team's unconfirmed member why the pairing cannot be used yet."""
+    by, pairing_id, context = change.by, change.record.get("pairing_id"), change.context
+    pairings = CaseRepository.joining(change, PAIRINGS)
+    where = {"_id": pairing_id, **Visitor(by.volunteer_id, context).waiting_filter()}
+    pairing = pairings.find_one(where, by=SYSTEM) if pairing_id else None
+    if pairing and pairing["organisation_id"] not in local_organisations(by, context):
+        raise MemberNotConfirmed
+
+
+def list_waiting_teams(visitor: Visitor, context: Context) -> list[str]:
+    """Return the names of the teams in whose pairings the volunteer awaits confirmation."""
+    pairings = CaseRepository(PAIRINGS, context).iterate(visitor.waiting_filter(), by=SYSTEM)
+    teams = context.store.copies.teams({pairing["team_id"] for pairing in pairings})
+    return sorted(team["name"] for team in teams.values())
 
 
 def start_visit(pairing_id: str, *, by: Identity, context: Context) -> CaseView:

@@ -13,6 +13,12 @@ from services.registers.families.cases.families import FAMILIES, VISITOR_FIELDS
 from services.registers.families.cases.fields import FURTHER_DETAILS
 from services.registers.families.cases.policy import local_coordinators, local_organisations
 from services.registers.families.cases.safeguards import Visitor, VisitorsNotNamed, named_visitors
+from services.registers.families.cases.team_members import (
+    CONFIRM_MEMBER,
+    DECLINE_MEMBER,
+    TeamMember,
+    list_members,
+)
 from services.registers.families.domain import FAMILY_TYPES, children_of, is_age_given
 from shared.cases import (
     SYSTEM,
@@ -288,6 +294,10 @@ class FamilyPages(CarePages):
 
 class PairingPages(CarePages):
     sections = ("visits",)
+    detail_template = "families/pairing.html"
+
+    def prompted_transitions(self, case: CaseView) -> Collection[str]:
+        return (CONFIRM_MEMBER.name, DECLINE_MEMBER.name)
 
     def detail_context(self, case: CaseView) -> dict[str, Any]:
         """Add the team, and whether each visitor may visit. Volunteers see only their own line."""
@@ -304,4 +314,11 @@ class PairingPages(CarePages):
             if case["has_children"] and not ids:
                 rows.append(DetailRow(t("队员", "Members"), VisitorsNotNamed().text(language())))
         extra = {"extra_rows": rows, "extra_title": t("走访人员", "Visitors")}
-        return super().detail_context(case) | extra
+        return super().detail_context(case) | extra | {"members": self._members(case)}
+
+    def _members(self, case: CaseView) -> list[TeamMember] | None:
+        """List a whole team's members for those who decide on them, the waiting ones first."""
+        if case.access is not Access.CONTENT:
+            return None
+        members = list_members([case], self.context).get(case["_id"])
+        return members and sorted(members, key=lambda member: member["status"] != "waiting")

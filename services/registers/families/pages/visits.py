@@ -16,9 +16,14 @@ from services.registers.families.cases.confirmation import (
     pending_visits,
 )
 from services.registers.families.cases.families import PAIRINGS, families_to_visit
-from services.registers.families.cases.safeguards import Visitor
+from services.registers.families.cases.safeguards import MemberNotConfirmed, Visitor
 from services.registers.families.cases.visit_hours import CONFIRM, CORRECT, END, OUTCOME
-from services.registers.families.cases.visits import VISITS, list_own_visits, start_visit
+from services.registers.families.cases.visits import (
+    VISITS,
+    list_own_visits,
+    list_waiting_teams,
+    start_visit,
+)
 from services.registers.families.domain import VisitNeverEnded, is_never_ended
 from services.registers.families.pages.records import (
     CarePages,
@@ -161,6 +166,8 @@ def _show_pairings(form: Form, context: Context) -> Response:
         status=form.status,
         form=form,
         pairings=pairings,
+        waiting_teams=list_waiting_teams(visitor, context),
+        waiting_text=MemberNotConfirmed().text(language()),
         obstacles={
             pairing["_id"]: error().text(language())
             for pairing in pairings

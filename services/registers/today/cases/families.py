@@ -1,4 +1,4 @@
-"""A coordinator's care tasks: visits that are due, repeated grants and unconfirmed visit hours."""
+"""A coordinator's care tasks: due visits, new team members, repeated grants and visit hours."""
 
 from collections.abc import Iterator
 from datetime import timedelta
@@ -8,8 +8,10 @@ from services.registers.families.cases.confirmation import count_overdue
 from services.registers.families.cases.families import FAMILIES, PAIRINGS
 from services.registers.families.cases.gifts import GIFTS
 from services.registers.families.cases.policy import local_organisations
+from services.registers.families.cases.team_members import CONFIRM_MEMBER, list_members
+from services.registers.families.store import WHOLE_TEAM
 from services.registers.today.cases.listing import list_case_tasks
-from shared.cases import CaseRepository, CaseView
+from shared.cases import SYSTEM, CaseRepository, CaseView
 from shared.cases.context import Filter
 from shared.cases.display import format_title
 from shared.language.english import agree
@@ -26,6 +28,13 @@ PAIRING = TaskKind(
     Bilingual("走访逾期的结对", "Pairings with an overdue visit"),
     "/desk/pairings?state=by-deadline",
     "heart",
+)
+MEMBER = TaskKind(
+    "pairing_member",
+    Bilingual("待确认的结对队员", "Team members to confirm for a pairing"),
+    "/desk/pairings",
+    "person-check",
+    is_decision=True,
 )
 REPEATED_GRANT = TaskKind(
     "repeated_grant",
@@ -53,6 +62,7 @@ def list_care_tasks(by: Identity, *, context: Context) -> Iterator[Task]:
         # A pairing is its helper's task, and the coordinator's only once it is overdue.
         overdue = {**local, "next_due": {"$lte": now}}
         yield from list_case_tasks(PAIRING, pairings, overdue, _pairing_task, by=by, order="due")
+        yield from MEMBER.shorten(_member_tasks({**local, **WHOLE_TEAM}, by, context))
         gifts, repeated = CaseRepository(GIFTS, context), {**local, "repeat": "pending"}
         yield from list_case_tasks(REPEATED_GRANT, gifts, repeated, _grant_task, by=by)
     if count := count_overdue(by, context):
@@ -86,6 +96,31 @@ def _pairing_task(pairing: CaseView) -> Task:
         href=f"/desk/pairings/{pairing['_id']}",
         due=pairing["next_due"],
     )
+
+
+def _member_tasks(where: Filter, by: Identity, context: Context) -> Iterator[Task]:
+    cases = CaseRepository(PAIRINGS, context)
+    pairings = [*cases.iterate(where, by=by)] if cases.exists(where, by=SYSTEM) else []
+    members = list_members(pairings, context)
+    for pairing in pairings:
+        href = f"{MEMBER.href}/{pairing['_id']}"
+        for member in members.get(pairing["_id"], ()):
+            if member["status"] != "waiting":
+                continue
+            name, values = member["name"], {"volunteer_id": member["volunteer_id"]}
+            question = t(
+                f"已核实{name}是本人，并同意其查看该家庭的档案和住址？",
+                f"Do you know {name}, and may they see this family's record and address?",
+            )
+            url = f"{href}/{CONFIRM_MEMBER.name}"
+            yield MEMBER.task(
+                pairing["_id"],
+                t(f"确认新队员{name}", f"Confirm new team member {name}"),
+                member["number"],
+                format_title(PAIRINGS, pairing),
+                href=f"{href}#members",
+                actions=[Action(t("确认", "Confirm"), url, values, question)],
+            )
 
 
 def _grant_task(gift: CaseView) -> Task:
