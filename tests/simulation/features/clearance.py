@@ -51,6 +51,8 @@ def obstacle(county, pairing, person):
         "her pairing has ended": pairing["status"] == "open" and family.get("status") != "closed",
         "she is not active": is_active(county, person),
         "she is not named": is_named or not (named or family.get("has_children")),
+        "she is not confirmed": bool(named or not family)
+        or person.id in pairing.get("confirmed_ids", ()),
         "she is not in the team": pairing["team_id"] in (None, *county.profile(person)["team_ids"]),
         "she is paused": not _is_paused(county, accounts),
     }

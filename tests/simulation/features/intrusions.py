@@ -34,6 +34,7 @@ from tests.simulation.features.intruders import (
     secrets_of,
 )
 from tests.simulation.features.merge_trails import following_merge
+from tests.simulation.features.pairings import PAIRINGS
 from tests.simulation.features.picking import people_where
 from tests.simulation.features.programme import build_shift, publish
 from tests.simulation.features.targets import honest_staff, start_of
@@ -468,6 +469,16 @@ def add_to_team(county, turn):
     team = turn.pick("team", teams, lambda row: row["name"])
     turn.say(f"{_who(session)} adds {account} to the team {team['name']}")
     call(county, session, f"PUT teams/{team['_id']}/members/{account.id}")
+
+
+@feature.action()
+def confirm_team_member(county, turn):
+    session = _pick_office_session(county, turn)
+    pairing = PAIRINGS.pick(county, turn, PAIRINGS.records(county, team_id={"$ne": None}))
+    account = _pick_account(county, turn, session)
+    turn.say(f"{_who(session)} confirms {account} in {PAIRINGS.label(county, pairing)}")
+    route = f"POST pairings/{pairing['_id']}/confirm_member"
+    call(county, session, route, volunteer_id=account.id)
 
 
 @feature.action()

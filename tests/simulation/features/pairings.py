@@ -14,7 +14,7 @@ from tests.simulation.features.exclusions import access_to, all_access, handlers
 from tests.simulation.features.families import FAMILIES, authors
 from tests.simulation.features.field_values import today
 from tests.simulation.features.help_requests import INCIDENTS, REQUESTS
-from tests.simulation.features.picking import pick_subject
+from tests.simulation.features.picking import people_where, pick_subject
 from tests.simulation.features.ties import accounts_of
 from tests.simulation.violations import Violation
 
@@ -22,6 +22,11 @@ feature = Feature(needs=("families",))
 
 
 def _pairing_values(county, turn, _actor, pairing, name):
+    if name in ("confirm_member", "decline_member"):
+        team = people_where(county, {"team_ids": pairing["team_id"]})
+        is_anybody = turn.chance("not a member", 0.1)
+        person = pick_subject(county, turn) if is_anybody else turn.pick("member", team)
+        return {"volunteer_id": person.id}
     if name != "edit":
         return {}
     if pairing["volunteer_id"] and turn.chance("another volunteer"):
@@ -126,6 +131,10 @@ def _pair(county, turn, actor, about, **fields):
 def screen_and_pair(county, actor, person, family):
     _screen(county, Turn({}), actor, person, family["organisation_id"])
     _pair(county, Turn({}), actor, "", family_id=family["_id"], volunteer_id=person.id)
+
+
+def pair_whole_team(county, actor, team_id, family):
+    _pair(county, Turn({}), actor, "", family_id=family["_id"], team_id=team_id)
 
 
 @feature.setup

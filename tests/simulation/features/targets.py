@@ -24,7 +24,7 @@ from tests.simulation.features.intruders import (
     scene_of,
 )
 from tests.simulation.features.merge_trails import following_merge
-from tests.simulation.features.pairings import screen_and_pair
+from tests.simulation.features.pairings import pair_whole_team, screen_and_pair
 from tests.simulation.features.picking import people_where
 from tests.simulation.features.profiles import new_phone
 from tests.simulation.features.programme import build_shift, publish, require_done
@@ -126,11 +126,29 @@ def receive_power(county, turn):
     county.expire_tokens()
 
 
-def _pair(county, turn, account):
-    family = FAMILIES.pick(county, turn, FAMILIES.records(county))
+def _pick_family(county, turn, **query):
+    """Choose a family, and an honest coordinator who may pair it."""
+    family = FAMILIES.pick(county, turn, FAMILIES.records(county, **query))
     honest = honest_staff(county, family["organisation_id"])
-    actor = turn.pick("actor", [row for row in local_coordinators(county, family) if row in honest])
+    actors = [row for row in local_coordinators(county, family) if row in honest]
+    return family, turn.pick("actor", actors)
+
+
+def _pair(county, turn, account):
+    family, actor = _pick_family(county, turn)
     return partial(screen_and_pair, county, actor, account, family)
+
+
+def _pair_in_team(county, turn, account):
+    family, actor = _pick_family(county, turn, has_children=False)
+    found_team = _found_team(county, turn, account)
+
+    def give():
+        team_id = found_team()["team_id"]
+        county.bus.settle()
+        pair_whole_team(county, actor, team_id, family)
+
+    return give
 
 
 def _invite_as_adviser(county, turn, account):
@@ -166,6 +184,7 @@ def _appoint(county, turn, account):
 
 _POWERS = {
     "a family's visitor": _pair,
+    "the leader of a team that is paired with a family": _pair_in_team,
     "an adviser on a help request": _invite_as_adviser,
     "a guardian": _link_child,
     "a team's leader": _found_team,
