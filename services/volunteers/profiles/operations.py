@@ -100,18 +100,13 @@ def change_details(
             )
         changes |= _contact_editor_changes(person, changed_contacts, actor, context.store)
         changes |= evidence.note_edits(person, changes, actor.volunteer_id, context.clock())
-        if "birth_date" in changes:
-            edited: Volunteer = {**person, **changes, "birth_date": person["birth_date"]}
-            changes |= attributes.note_age_change(
-                edited, changes["birth_date"], actor.volunteer_id, context.clock(), context.today
-            )
         changes |= _former_identity_changes(person, changes, context.store)
         events = [
             credential_changed_event(person, name, context.clock()) for name in changed_contacts
         ]
         if changes.keys() & {*_QUALIFICATION_FIELDS, "qualification_expiry"}:
             decide_alone(waiver, "qualifications", volunteer_id)
-        return _save(person, changes, events, context)
+        return _save(person, changes, events, actor, context)
 
     changed = retry_on_conflict(work)
     context.store.accesses.record(actor.volunteer_id, [volunteer_id], "change", context.clock())
@@ -147,7 +142,11 @@ def _former_identity_changes(
 
 
 def _save(
-    person: Volunteer, changes: VolunteerChanges, events: Sequence[OutboxEntry], context: Context
+    person: Volunteer,
+    changes: VolunteerChanges,
+    events: Sequence[OutboxEntry],
+    actor: Identity,
+    context: Context,
 ) -> Volunteer:
     change_type = "qualifications" if set(changes) <= _QUALIFICATION_FIELDS else "details"
     if "reached_by" in changes:
@@ -160,7 +159,7 @@ def _save(
         )
         if session and "phone" in changes:  # the old number may be lost, or somebody else's
             store.sessions.end_phone_access(person["_id"], at, session)
-            _replace_childrens_phone(person, saved, context, session)
+            _replace_childrens_phone(person, saved, actor, context, session)
         if session and "guardian_links" in changes:
             for link in person.get("guardian_links", ()):
                 store.token_revocations.revoke(link["guardian_id"], at, session)
@@ -173,20 +172,27 @@ def _save(
 
 
 def _replace_childrens_phone(
-    before: Volunteer, guardian: Volunteer, context: Context, session: ClientSession
+    before: Volunteer,
+    guardian: Volunteer,
+    actor: Identity,
+    context: Context,
+    session: ClientSession,
 ) -> None:
     """Give a guardian's new number to the children who shared her old one.
 
     Otherwise the old phone would show the shifts to which she takes them. The number counts as the
     child's own only if she entered it herself and had proved the old one, which opened the child's
-    account anyway.
+    account anyway. Staff change it only for children in their scope.
     """
     store, at, old = context.store, context.clock(), before["phone"]
     is_proved = before.get("phone_proved_at") and not evidence.needs_confirmation(before)
     by = evidence.get_editor(guardian, "phone") or (None if is_proved else guardian["_id"])
     for child_id in store.people.find_child_ids(guardian) if old else ():
         child = store.people.get(child_id, session)
-        if child["phone"] != old or not attributes.is_minor(child, context.today):
+        is_reached = actor.volunteer_id == guardian["_id"] or actor.reaches(
+            "coordinator", child["organisation_path"]
+        )
+        if not is_reached or child["phone"] != old or not attributes.is_minor(child, context.today):
             continue
         changes: VolunteerChanges = {"phone": guardian["phone"]}
         if (contact := child["guardian"]) and contact["phone"] == old and guardian["phone"]:

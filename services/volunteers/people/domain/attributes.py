@@ -8,10 +8,10 @@ from bisect import bisect_left
 from calendar import monthrange
 from collections import Counter
 from collections.abc import Callable, Iterable, Sequence
-from datetime import date, datetime, timedelta
+from datetime import date, timedelta
 from typing import Literal, NotRequired, TypedDict
 
-from services.volunteers.people.domain.evidence import add_step, has_step, remove_steps
+from services.volunteers.people.domain.evidence import has_step
 from services.volunteers.people.domain.volunteers import clean_tags
 from services.volunteers.records.domain.types import (
     QualificationExpiry,
@@ -165,20 +165,6 @@ class TooManyChildren(Conflict):
 
 def is_minor(person: Volunteer, today: date) -> bool:
     return age_range(person["birth_date"], today).is_under(ADULT_AGE)
-
-
-def note_age_change(
-    person: Volunteer, born: str, by: str, at: datetime, today: date
-) -> VolunteerChanges:
-    """Return the update that keeps one coordinator from putting an adult under a guardian."""
-    if not age_range(born, today).may_be_under(ADULT_AGE):
-        return remove_steps(person, ["age"])
-    if age_range(person["birth_date"], today).may_be_under(ADULT_AGE):
-        return {}
-    changes = add_step(person, "age", by, at)
-    if person.get("guardian_links"):  # left from their childhood
-        changes["guardian_links"] = []
-    return changes
 
 
 def check_link(child: Volunteer, guardian: Volunteer, linked_children: int, today: date) -> None:

@@ -27,6 +27,8 @@ from services.volunteers.records.domain.types import (
     Volunteer,
     VolunteerChanges,
 )
+from shared.time.births import age_range
+from shared.time.dates import ADULT_AGE
 
 CLOSING_POWERS: Final = ("reset", "claim", "handover")
 _CLOSING_SPENDING: Final = ("handover", "merge")
@@ -100,7 +102,7 @@ def remove_steps(
 def note_edits(
     person: Volunteer, changes: VolunteerChanges, by: str, at: datetime
 ) -> VolunteerChanges:
-    """Return the update that records who changed the phone or ID number.
+    """Return the update that records who changed the phone, ID number or age.
 
     A number that the owner enters with her password replaces one that staff typed.
     """
@@ -111,7 +113,21 @@ def note_edits(
             updates |= add_step({**person, **updates}, name, by, at)
     if "phone" in changes:
         updates["phone_proved_at"] = None
+    if "birth_date" in changes:
+        updates |= _note_age_change({**person, **updates}, changes["birth_date"], by, at)
     return updates
+
+
+def _note_age_change(person: Volunteer, born: str, by: str, at: datetime) -> VolunteerChanges:
+    """Return the update that keeps one coordinator from putting an adult under a guardian."""
+    if not age_range(born, at.date()).may_be_under(ADULT_AGE):
+        return remove_steps(person, ["age"])
+    if age_range(person["birth_date"], at.date()).may_be_under(ADULT_AGE):
+        return {}
+    changes = add_step(person, "age", by, at)
+    if person.get("guardian_links"):  # left from their childhood
+        changes["guardian_links"] = []
+    return changes
 
 
 def get_editor(person: Volunteer, name: str) -> str | None:

@@ -116,3 +116,15 @@ def test_children_who_shared_their_mothers_phone_get_her_new_one(service):
     assert child["generation"] > before[sharing].get("generation", 0)
     assert get_editor(child, "phone") == service.person("root")["_id"]
     assert service.store.people.get(with_own_phone)["phone"] == before[with_own_phone]["phone"]
+
+
+def test_a_coordinator_cannot_reach_a_child_elsewhere_through_the_mothers_phone(service):
+    old = GUARDIAN["phone"]
+    mother = service.register(name="王芳", phone=old).json["volunteer_id"]
+    fields = {"name": "王小雨", "birth_date": "2017-05-01", "guardian": GUARDIAN, "phone": old}
+    child = service.register("西一镇", **fields).json["volunteer_id"]
+    link(service, child, mother)
+    changes = {"phone": "13787654321"}
+    response = service.call("PATCH", f"/volunteers/{mother}", "coordinator", json=changes)
+    assert response.status_code == 200
+    assert service.store.people.get(child)["phone"] == f"+86{old}"
