@@ -1,6 +1,7 @@
 """Keep the import paths of earlier releases working.
 
 Importing a module that ``MOVED`` lists gives a stand-in with the contents of its successors.
+A package's entry also covers its submodules, and ``python -m`` runs the first successor.
 The product itself imports only current paths.
 """
 
@@ -9,7 +10,8 @@ from collections.abc import Sequence
 from importlib import import_module
 from importlib.abc import Loader, MetaPathFinder
 from importlib.machinery import ModuleSpec
-from types import ModuleType
+from importlib.util import find_spec
+from types import CodeType, ModuleType
 
 MOVED: dict[str, tuple[str, ...]] = {
     "services.activities.domain.attendance": (
@@ -19,6 +21,9 @@ MOVED: dict[str, tuple[str, ...]] = {
     "services.activities.domain.placing": ("services.activities.sign_ups.domain.rules",),
     "services.activities.domain.sign_up_rules": ("services.activities.sign_ups.domain.rules",),
     "services.activities.http.check_ins": ("services.activities.attendance.api.check_ins",),
+    "services.activities.operations.check_out": (
+        "services.activities.attendance.operations.check_out",
+    ),
     "services.activities.operations.presence.check_out": (
         "services.activities.attendance.operations.check_out",
         "closing=build_check_out",
@@ -36,6 +41,7 @@ MOVED: dict[str, tuple[str, ...]] = {
         "services.activities.attendance.store.updates",
         "Exit=CheckOutUpdate",
     ),
+    "services.hours.cases": ("services.hours.recognition.cases",),
     "services.hours.domain.allocation": ("services.hours.ledger.domain.allocation",),
     "services.hours.domain.rules": (
         "services.hours.rules.domain.book",
@@ -55,6 +61,10 @@ MOVED: dict[str, tuple[str, ...]] = {
         "services.notifications.messages.domain.builders",
         "message_of=build_message",
     ),
+    "services.notifications.domain.words": (
+        "services.notifications.messages.domain.catalogue",
+        "WORDS=TEMPLATES",
+    ),
     "services.notifications.operations.send_deliveries": (
         "services.notifications.channels.operations.send",
     ),
@@ -62,7 +72,16 @@ MOVED: dict[str, tuple[str, ...]] = {
         "services.notifications.inbox.operations",
         "tell_volunteer=notify_volunteers",
     ),
+    "services.notifications.pages.kinds": (
+        "services.notifications.inbox.pages.kinds",
+        "SUBJECTS=CATEGORIES",
+        "way_from=related_link",
+    ),
     "services.notifications.senders.sms": ("services.notifications.channels.senders.sms",),
+    "services.registers.cases": ("services.registers.office.cases.catalogue",),
+    "services.registers.domain.figures": ("services.registers.figures.domain.figures",),
+    "services.registers.domain.report.yearly": ("services.registers.reports.domain.yearly",),
+    "services.registers.domain.reported": ("services.registers.figures.domain.indicators",),
     "services.registers.views.confidential_types": (
         "services.registers.figures.views.confidential_types",
     ),
@@ -78,6 +97,7 @@ MOVED: dict[str, tuple[str, ...]] = {
     "shared.auth": ("shared.security.auth",),
     "shared.cells": ("shared.parsing.cells",),
     "shared.clock": ("shared.time.clock",),
+    "shared.contracts.quick": ("shared.contracts.fast_validation", "looks_at=compile_validator"),
     "shared.coordinates": ("shared.parsing.coordinates",),
     "shared.copies": (
         "shared.replicas.volunteers",
@@ -93,6 +113,7 @@ MOVED: dict[str, tuple[str, ...]] = {
     "shared.keyring": ("shared.security.keyring",),
     "shared.logs": ("shared.observability.logs",),
     "shared.merges": ("shared.replicas.merges",),
+    "shared.messaging.heard": ("shared.messaging.batch",),
     "shared.metrics": ("shared.observability.metrics",),
     "shared.numbers": ("shared.parsing.numbers",),
     "shared.office_calendar": ("shared.replicas.office_calendar",),
@@ -107,26 +128,54 @@ MOVED: dict[str, tuple[str, ...]] = {
     "shared.text": ("shared.parsing.text",),
     "shared.tokens": ("shared.security.tokens",),
     "shared.tour": ("shared.pages.tour_accounts",),
+    "shared.web.door": ("shared.web.middleware",),
     "shared.worker": ("shared.background.worker",),
     "shared.working_days": ("shared.time.working_days",),
 }
 """Each former module's successors, followed by its renamed names as "old=new"."""
 
 
+def _exists(name: str) -> bool:
+    try:
+        return find_spec(name) is not None
+    except ModuleNotFoundError:  # its parent is missing, or is not a package
+        return False
+
+
+def _find_entries(name: str) -> tuple[str, ...]:
+    """Return a module's own entries, or its place in the successor of the nearest moved package."""
+    if name in MOVED:
+        return MOVED[name]
+    package = name
+    while package := package.rpartition(".")[0]:
+        if package in MOVED:
+            candidates = (
+                entry + name.removeprefix(package) for entry in MOVED[package] if "=" not in entry
+            )
+            return tuple(filter(_exists, candidates))
+    return ()
+
+
+def _is_package(name: str) -> bool:
+    spec = find_spec(name)
+    return spec is not None and spec.submodule_search_locations is not None
+
+
 class _MovedModules(MetaPathFinder, Loader):
-    """Finds the modules in ``MOVED``, and their former parent packages."""
+    """Finds the modules in ``MOVED``, their submodules and their former parent packages."""
 
     def find_spec(
         self, fullname: str, path: Sequence[str] | None, target: ModuleType | None = None
     ) -> ModuleSpec | None:
-        is_package = any(old.startswith(f"{fullname}.") for old in MOVED)
-        if is_package or fullname in MOVED:
-            return ModuleSpec(fullname, self, is_package=is_package)
-        return None
+        entries = _find_entries(fullname)
+        is_parent = any(old.startswith(f"{fullname}.") for old in MOVED)
+        if not (entries or is_parent):
+            return None
+        return ModuleSpec(fullname, self, is_package=is_parent or _is_package(entries[0]))
 
     def exec_module(self, module: ModuleType) -> None:
         contents = vars(module)
-        for entry in MOVED.get(module.__name__, ()):
+        for entry in _find_entries(module.__name__):
             old, is_rename, new = entry.partition("=")
             if is_rename:
                 contents[old] = contents[new]
@@ -134,6 +183,12 @@ class _MovedModules(MetaPathFinder, Loader):
             for name, value in vars(import_module(entry)).items():
                 if not name.startswith("__"):
                     contents.setdefault(name, value)
+
+    def get_code(self, fullname: str) -> CodeType:
+        """Return the program for ``python -m``, which runs the module's first successor."""
+        successor = _find_entries(fullname)[0]
+        program = f"import runpy; runpy.run_module({successor!r}, None, '__main__', alter_sys=True)"
+        return compile(program, f"<{fullname}>", "exec")
 
 
 def install() -> None:

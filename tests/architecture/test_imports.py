@@ -123,11 +123,12 @@ def test_static_files_of_a_service_have_distinct_names():
 
 
 def test_our_own_code_uses_no_former_import_path():
+    prefixes = tuple(f"{name}." for name in MOVED)
     former = [
         f"{name_of(path)} imports {module}"
         for path in files("services", "shared", "deploy", "tests")
         for module in imports_of(path)
-        if module in MOVED
+        if f"{module}.".startswith(prefixes)
     ]
     assert former == []
 
