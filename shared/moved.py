@@ -47,6 +47,7 @@ MOVED: dict[str, tuple[str, ...]] = {
         "services.hours.rules.domain.book",
         "services.hours.rules.domain.values",
     ),
+    "services.hours.moving": ("services.hours.import_export",),
     "services.hours.operations.credit_attendance": ("services.hours.crediting.operations",),
     "services.hours.operations.post_journals": ("services.hours.ledger.operations.posting",),
     "services.hours.operations.tell": (
@@ -85,6 +86,7 @@ MOVED: dict[str, tuple[str, ...]] = {
     "services.registers.views.confidential_types": (
         "services.registers.figures.views.confidential_types",
     ),
+    "services.volunteers.moving": ("services.volunteers.import_export",),
     "services.volunteers.operations.people.register_volunteer": (
         "services.volunteers.registration.operations.register",
     ),

@@ -18,8 +18,8 @@ from services.hours.extra_hours import pages as extra_hours_pages
 from services.hours.health.api import clock, status
 from services.hours.health.pages import clock as clock_pages
 from services.hours.health.pages import status as status_pages
-from services.hours.moving import api as moving_api
-from services.hours.moving import pages as moving_pages
+from services.hours.import_export import api as moving_api
+from services.hours.import_export import pages as moving_pages
 from services.hours.notices import api as notices_api
 from services.hours.notices import pages as notices_pages
 from services.hours.page_helpers.pages.office import OfficeContext

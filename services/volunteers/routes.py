@@ -29,10 +29,10 @@ from services.volunteers.duplicates import api as duplicates_api
 from services.volunteers.duplicates import pages as duplicates_pages
 from services.volunteers.earlier_hours import api as earlier_hours_api
 from services.volunteers.earlier_hours import pages as earlier_hours_pages
+from services.volunteers.import_export import api as moving_api
+from services.volunteers.import_export import pages as moving_pages
 from services.volunteers.invitations import api as invitations_api
 from services.volunteers.invitations import pages as invitations_pages
-from services.volunteers.moving import api as moving_api
-from services.volunteers.moving import pages as moving_pages
 from services.volunteers.organisations import api as organisations_api
 from services.volunteers.organisations.pages import tree
 from services.volunteers.powers import api as powers_api

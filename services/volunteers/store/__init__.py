@@ -17,8 +17,8 @@ from services.volunteers.api_keys import store as api_keys_store
 from services.volunteers.claims.store import Claims
 from services.volunteers.directory import store as directory_store
 from services.volunteers.earlier_hours import store as earlier_hours_store
+from services.volunteers.import_export.store import ImportLookups
 from services.volunteers.invitations.store import Invitations
-from services.volunteers.moving.store import ImportLookups
 from services.volunteers.organisations.store import tree
 from services.volunteers.organisations.store.tree import Organisations
 from services.volunteers.people.store import people

@@ -13,7 +13,7 @@ import services.volunteers.wsgi
 from services.activities.import_export.operations.importer import import_activities
 from services.activities.settings import ActivitySettings
 from services.activities.store import Store as ActivityStore
-from services.volunteers.moving.operations.jobs import run_imports
+from services.volunteers.import_export.operations.jobs import run_imports
 from services.volunteers.organisations.operations import new_node
 from services.volunteers.settings import VolunteerSettings
 from services.volunteers.store import Store as VolunteerStore

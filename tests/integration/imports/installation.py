@@ -5,11 +5,11 @@ from importlib import import_module
 from zipfile import ZipFile
 
 from services.activities.import_export.operations.importer import import_activities
-from services.hours.moving.cases import import_records
+from services.hours.import_export.cases import import_records
 from services.registers.office.cases.jobs import run_imports as run_register_imports
 from services.registers.settings import RegistersSettings
 from services.volunteers.earlier_hours.operations.decisions import import_hours
-from services.volunteers.moving.operations.jobs import run_imports
+from services.volunteers.import_export.operations.jobs import run_imports
 from services.volunteers.organisations.operations import new_node
 from services.volunteers.registration.operations.register import register_entered
 from shared.contracts.catalogue import SUBSCRIPTIONS

@@ -17,9 +17,9 @@ from zipfile import ZipFile
 
 import pytest
 
-from services.hours.moving.cases import HonourImporter
-from services.volunteers.moving.operations.qualifications import QualificationImporter
-from services.volunteers.moving.operations.teams import TeamImporter
+from services.hours.import_export.cases import HonourImporter
+from services.volunteers.import_export.operations.qualifications import QualificationImporter
+from services.volunteers.import_export.operations.teams import TeamImporter
 from services.volunteers.reorganisation.operations import merge_organisation
 from shared.exports.archive import ExportTable, write_archive
 from shared.imports import jobs

@@ -12,7 +12,7 @@ from datetime import timedelta
 from typing import Any, ClassVar
 
 from services.volunteers.earlier_hours.operations.decisions import import_hours
-from services.volunteers.moving.operations.jobs import run_imports
+from services.volunteers.import_export.operations.jobs import run_imports
 from tests.integration.volunteers.claimants import enter_with_document, file_claim
 from tests.integration.volunteers.conftest import VolunteersService
 from tests.unit.volunteers.samples import PASSWORD, registration_body

@@ -4,8 +4,8 @@ from collections import defaultdict
 from collections.abc import Iterator
 
 from services.volunteers.context import Context
-from services.volunteers.moving.operations import organisations, qualifications, teams
-from services.volunteers.moving.store import iter_people
+from services.volunteers.import_export.operations import organisations, qualifications, teams
+from services.volunteers.import_export.store import iter_people
 from services.volunteers.people.domain.attributes import list_qualifications, stated_expiry
 from services.volunteers.people.domain.documents import UNVERIFIED
 from services.volunteers.records.domain.stated_dates import began_on

@@ -9,7 +9,7 @@ from typing import cast
 from pymongo.client_session import ClientSession
 
 from services.volunteers.context import Context
-from services.volunteers.moving.operations.places import Places, create_places
+from services.volunteers.import_export.operations.places import Places, create_places
 from services.volunteers.organisations.domain.tree import (
     build_path,
     check_placement,

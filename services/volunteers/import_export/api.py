@@ -3,8 +3,8 @@
 from flask_smorest import Blueprint
 
 from services.volunteers.context import Context
-from services.volunteers.moving.operations.exports import build_exporter
-from services.volunteers.moving.operations.jobs import IMPORTERS
+from services.volunteers.import_export.operations.exports import build_exporter
+from services.volunteers.import_export.operations.jobs import IMPORTERS
 from shared.exports import routes as exports
 from shared.imports import http
 

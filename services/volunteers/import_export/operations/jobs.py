@@ -3,10 +3,10 @@
 from collections.abc import Callable
 
 from services.volunteers.context import Context
-from services.volunteers.moving.operations.organisations import OrganisationImporter
-from services.volunteers.moving.operations.qualifications import QualificationImporter
-from services.volunteers.moving.operations.teams import TeamImporter
-from services.volunteers.moving.operations.volunteers import VolunteerImporter
+from services.volunteers.import_export.operations.organisations import OrganisationImporter
+from services.volunteers.import_export.operations.qualifications import QualificationImporter
+from services.volunteers.import_export.operations.teams import TeamImporter
+from services.volunteers.import_export.operations.volunteers import VolunteerImporter
 from shared.imports.base import run_pending
 from shared.imports.importer import Importer
 

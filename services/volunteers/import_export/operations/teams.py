@@ -10,10 +10,15 @@ from typing import NamedTuple
 from pymongo.client_session import ClientSession
 
 from services.volunteers.context import Context
-from services.volunteers.moving.operations.members import Members
-from services.volunteers.moving.operations.places import Places
-from services.volunteers.moving.operations.rows import Doubts
-from services.volunteers.moving.operations.saving import ListWriter, is_member, lacks_date, new_team
+from services.volunteers.import_export.operations.members import Members
+from services.volunteers.import_export.operations.places import Places
+from services.volunteers.import_export.operations.rows import Doubts
+from services.volunteers.import_export.operations.saving import (
+    ListWriter,
+    is_member,
+    lacks_date,
+    new_team,
+)
 from services.volunteers.people.operations import get_holder
 from services.volunteers.records.domain.stated_dates import check_stated
 from services.volunteers.records.domain.types import Team, Volunteer

@@ -8,8 +8,8 @@ from posixpath import basename, commonpath
 from typing import NamedTuple
 
 from services.volunteers.context import Context
-from services.volunteers.moving.operations.places import Places
-from services.volunteers.moving.operations.saving import new_team
+from services.volunteers.import_export.operations.places import Places
+from services.volunteers.import_export.operations.saving import new_team
 from services.volunteers.records.domain.types import Organisation, Team
 from shared.imports.columns import CellTooLong, normalise_code
 from shared.imports.importer import ParsedRow

@@ -14,10 +14,10 @@ from typing import Any, Final, cast
 from pymongo.client_session import ClientSession
 
 from services.volunteers.context import Context
-from services.volunteers.moving.operations.list_teams import NEW_TEAMS, ListTeams, Membership
-from services.volunteers.moving.operations.namesakes import AlreadyEnteredByName, KnownPeople
-from services.volunteers.moving.operations.places import Places
-from services.volunteers.moving.operations.rows import (
+from services.volunteers.import_export.operations.list_teams import NEW_TEAMS, ListTeams, Membership
+from services.volunteers.import_export.operations.namesakes import AlreadyEnteredByName, KnownPeople
+from services.volunteers.import_export.operations.places import Places
+from services.volunteers.import_export.operations.rows import (
     Doubts,
     build_registration,
     has_external_id,
@@ -25,13 +25,13 @@ from services.volunteers.moving.operations.rows import (
     read_document,
     read_phones,
 )
-from services.volunteers.moving.operations.saving import (
+from services.volunteers.import_export.operations.saving import (
     ListedRecord,
     Listing,
     ListWriter,
     TeamPlace,
 )
-from services.volunteers.moving.operations.teams import TeamRenamed, find_renamed_teams
+from services.volunteers.import_export.operations.teams import TeamRenamed, find_renamed_teams
 from services.volunteers.people.domain.documents import (
     IdentityDocument,
     build_external_key,

@@ -6,7 +6,7 @@ from typing import NotRequired, TypedDict
 from pymongo.client_session import ClientSession
 
 from services.volunteers.context import Context
-from services.volunteers.moving.operations.places import create_places
+from services.volunteers.import_export.operations.places import create_places
 from services.volunteers.people.domain import evidence
 from services.volunteers.people.domain.documents import placeholder_document
 from services.volunteers.people.domain.inheritance import get_holdings

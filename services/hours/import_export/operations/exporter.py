@@ -8,10 +8,10 @@ from collections.abc import Iterator
 from itertools import islice
 
 from services.hours.context import Context
+from services.hours.import_export.domain import content_of
+from services.hours.import_export.operations.columns import HONOUR_COLUMNS, TRAINING_COLUMNS
+from services.hours.import_export.store import list_active_credits
 from services.hours.ledger.domain.merges import origin_of
-from services.hours.moving.domain import content_of
-from services.hours.moving.operations.columns import HONOUR_COLUMNS, TRAINING_COLUMNS
-from services.hours.moving.store import list_active_credits
 from services.hours.recognition.store import Records
 from shared.contracts.volunteer_fields import ERASED_NAME
 from shared.exports.archive import Cells, ExportTable, without

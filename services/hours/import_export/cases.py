@@ -8,15 +8,19 @@ from dataclasses import replace
 from pymongo.client_session import ClientSession
 
 from services.hours.context import Context
-from services.hours.merges.operations import move_leftovers
-from services.hours.moving.domain import (
+from services.hours.import_export.domain import (
     Content,
     RecordDiffers,
     check_no_conflict,
     content_of,
     is_stored,
 )
-from services.hours.moving.operations.columns import HONOUR_COLUMNS, TRAINING_COLUMNS, to_minutes
+from services.hours.import_export.operations.columns import (
+    HONOUR_COLUMNS,
+    TRAINING_COLUMNS,
+    to_minutes,
+)
+from services.hours.merges.operations import move_leftovers
 from services.hours.recognition.cases.records import HONOURS, LEVELS, TRAININGS
 from services.hours.recognition.domain import AboutOneself, validate_record_date
 from shared.cases import CaseRepository

@@ -16,7 +16,7 @@ from typing import Any
 from webtest import Upload
 
 from services.volunteers.earlier_hours.operations.decisions import import_hours
-from services.volunteers.moving.operations.jobs import run_imports
+from services.volunteers.import_export.operations.jobs import run_imports
 from tests.integration.volunteers.browsing import browser_as, form_posting_to, form_with
 from tests.integration.volunteers.conftest import VolunteersService
 from tests.unit.volunteers.samples import card

@@ -10,11 +10,11 @@ from flask import Response, request
 from services.volunteers.context import Context
 from services.volunteers.earlier_hours import pages as earlier_hours_pages
 from services.volunteers.earlier_hours.operations.importer import HoursImporter
-from services.volunteers.moving.operations.exports import build_exporter
-from services.volunteers.moving.operations.organisations import OrganisationImporter
-from services.volunteers.moving.operations.qualifications import QualificationImporter
-from services.volunteers.moving.operations.teams import TeamImporter
-from services.volunteers.moving.operations.volunteers import VolunteerImporter
+from services.volunteers.import_export.operations.exports import build_exporter
+from services.volunteers.import_export.operations.organisations import OrganisationImporter
+from services.volunteers.import_export.operations.qualifications import QualificationImporter
+from services.volunteers.import_export.operations.teams import TeamImporter
+from services.volunteers.import_export.operations.volunteers import VolunteerImporter
 from services.volunteers.organisations import views as organisations_views
 from services.volunteers.organisations.pages import picker
 from shared.exports.routes import MoveOutPeopleArgs, download
@@ -135,7 +135,7 @@ def overview_pages(
     @routes.get("/move-in")
     @allow("coordinator")
     def move_in() -> Response:
-        return show("moving/move_in.html", title=t("数据迁入", "Move in"), steps=STEPS)
+        return show("import_export/move_in.html", title=t("数据迁入", "Move in"), steps=STEPS)
 
     @routes.route("/move-out", methods=["GET", "POST"])
     @allow("coordinator")
@@ -148,7 +148,7 @@ def overview_pages(
             archive: Response = form.result
             return archive
         return show(
-            "moving/move_out.html",
+            "import_export/move_out.html",
             title=t("数据迁出", "Move out"),
             status=form.status,
             form=form,

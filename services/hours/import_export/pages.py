@@ -1,8 +1,8 @@
 """Pages that import and export honours and training records, and export hours."""
 
 from services.hours.context import Context
-from services.hours.moving.cases import HonourImporter, TrainingImporter
-from services.hours.moving.operations.exporter import build_exporter
+from services.hours.import_export.cases import HonourImporter, TrainingImporter
+from services.hours.import_export.operations.exporter import build_exporter
 from shared.exports import routes as exports
 from shared.imports.replicated import import_pages
 from shared.pages import Bilingual, Pages

@@ -3,8 +3,8 @@
 from flask_smorest import Blueprint
 
 from services.hours.context import Context
-from services.hours.moving.cases import HonourImporter, TrainingImporter
-from services.hours.moving.operations.exporter import build_exporter
+from services.hours.import_export.cases import HonourImporter, TrainingImporter
+from services.hours.import_export.operations.exporter import build_exporter
 from shared.exports import routes as exports
 from shared.imports.replicated import import_routes
 
