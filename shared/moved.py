@@ -48,6 +48,7 @@ MOVED: dict[str, tuple[str, ...]] = {
         "services.hours.rules.domain.values",
     ),
     "services.hours.moving": ("services.hours.import_export",),
+    "services.hours.notices": ("services.hours.public_notices",),
     "services.hours.operations.credit_attendance": ("services.hours.crediting.operations",),
     "services.hours.operations.post_journals": ("services.hours.ledger.operations.posting",),
     "services.hours.operations.tell": (
@@ -83,6 +84,7 @@ MOVED: dict[str, tuple[str, ...]] = {
     "services.registers.domain.figures": ("services.registers.figures.domain.figures",),
     "services.registers.domain.report.yearly": ("services.registers.reports.domain.yearly",),
     "services.registers.domain.reported": ("services.registers.figures.domain.indicators",),
+    "services.registers.returns": ("services.registers.notices_and_returns",),
     "services.registers.views.confidential_types": (
         "services.registers.figures.views.confidential_types",
     ),

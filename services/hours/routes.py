@@ -20,11 +20,11 @@ from services.hours.health.pages import clock as clock_pages
 from services.hours.health.pages import status as status_pages
 from services.hours.import_export import api as moving_api
 from services.hours.import_export import pages as moving_pages
-from services.hours.notices import api as notices_api
-from services.hours.notices import pages as notices_pages
 from services.hours.page_helpers.pages.office import OfficeContext
 from services.hours.printing import api as printing_api
 from services.hours.printing import pages as printing_pages
+from services.hours.public_notices import api as notices_api
+from services.hours.public_notices import pages as notices_pages
 from services.hours.recognition import api as recognition_api
 from services.hours.recognition import pages as recognition_pages
 from services.hours.recognition.cases.stars import STARS

@@ -28,8 +28,8 @@ from services.registers.figures.operations import (
     count_unit,
     follow_merges,
 )
+from services.registers.notices_and_returns.cases.moves import reassign_collectors
 from services.registers.office.operations import follow_moves
-from services.registers.returns.cases.moves import reassign_collectors
 from services.registers.rights_desk.cases.members import (
     end_lapsed_invitations,
     end_lapsed_seats,

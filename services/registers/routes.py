@@ -4,7 +4,7 @@ from functools import partial
 
 from flask_smorest import Blueprint
 
-import services.registers.returns.cases.listeners  # noqa: F401 (registers the listeners)
+import services.registers.notices_and_returns.cases.listeners  # noqa: F401 (registers the listeners)
 from services.registers.archives import pages as archives_pages
 from services.registers.awards import api as awards_api
 from services.registers.awards.pages import office
@@ -20,6 +20,8 @@ from services.registers.figures.pages.indicators import IndicatorPages
 from services.registers.figures.pages.reported import ReportedPages
 from services.registers.forms import api as forms_api
 from services.registers.forms import pages as forms_pages
+from services.registers.notices_and_returns.api import routes as returns_api
+from services.registers.notices_and_returns.pages import received, sent
 from services.registers.office import api as office_api
 from services.registers.office.cases.catalogue import KINDS
 from services.registers.office.pages import home, records
@@ -34,8 +36,6 @@ from services.registers.plans.pages import tables as plan_table_pages
 from services.registers.projects import pages as projects_pages
 from services.registers.reports import api as reports_api
 from services.registers.reports import pages as reports_pages
-from services.registers.returns.api import routes as returns_api
-from services.registers.returns.pages import received, sent
 from services.registers.rights_desk import api as rights_desk_api
 from services.registers.rights_desk.pages import desks, help_requests, incidents, public_help
 from services.registers.search import cases as search_cases

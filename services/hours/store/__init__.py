@@ -23,9 +23,9 @@ from services.hours.ledger.store.accounts import Accounts
 from services.hours.ledger.store.chains import RECORD, TIME_CREDITS, Chain
 from services.hours.ledger.store.journals import Journals
 from services.hours.ledger.store.totals import VolunteerTotals
-from services.hours.notices import store as notices_store
-from services.hours.notices.store import Notices, Objections
 from services.hours.printing import store as printing_store
+from services.hours.public_notices import store as notices_store
+from services.hours.public_notices.store import Notices, Objections
 from services.hours.recognition import store as recognition_store
 from services.hours.recognition.store import EVALUATIONS, HONOURS, Records, StarApplications
 from services.hours.replicas.store import TRAININGS, Replicas

@@ -13,8 +13,8 @@ from services.hours.deadlines import store as deadlines_store
 from services.hours.extra_hours import store as extra_hours_store
 from services.hours.health import store as health_store
 from services.hours.ledger.store import accounts, journals
-from services.hours.notices import store as notices_store
 from services.hours.printing import store as printing_store
+from services.hours.public_notices import store as notices_store
 from services.hours.recognition import store as recognition_store
 from services.hours.recognition.store import publish_revocations
 from services.hours.replicas import store as replicas_store

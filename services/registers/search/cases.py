@@ -8,14 +8,14 @@ from services.registers.awards.cases.rounds import ROUNDS
 from services.registers.committee.cases.records import MEMBERS, MEMBERS_URL
 from services.registers.context import Context
 from services.registers.figures.views.confidential_types import REGISTERED
+from services.registers.notices_and_returns.cases.types import NOTICES, RETURNS
+from services.registers.notices_and_returns.domain.records import NOTICES_URL, RETURNS_URL
+from services.registers.notices_and_returns.store import addressed_to, sent_by
+from services.registers.notices_and_returns.views.organisations import own_organisation_ids
 from services.registers.office.cases.catalogue import KINDS
 from services.registers.plans.domain.document import Span
 from services.registers.plans.domain.review import short_title
 from services.registers.plans.views.document import plan_url
-from services.registers.returns.cases.types import NOTICES, RETURNS
-from services.registers.returns.domain.records import NOTICES_URL, RETURNS_URL
-from services.registers.returns.store import addressed_to, sent_by
-from services.registers.returns.views.organisations import own_organisation_ids
 from services.registers.search.domain import CaseNumber, parse_case_number
 from shared.cases import SYSTEM, CaseRepository
 from shared.cases.case_type import CaseLink

@@ -18,13 +18,13 @@ from services.registers.figures.store.rows import Lines
 from services.registers.figures.store.subjects import Activities, Honours
 from services.registers.forms.store import collections
 from services.registers.forms.store.settings import Forms
+from services.registers.notices_and_returns.store import NOTICES, RETURNS, Returns
 from services.registers.office import store as office_store
 from services.registers.office.store import Cases
 from services.registers.overview.store import Participation
 from services.registers.plans.store import Plans
 from services.registers.replicas.store import Replicas
 from services.registers.reports.store import Items, Reports
-from services.registers.returns.store import NOTICES, RETURNS, Returns
 from services.registers.rights_desk.store.alert_deliveries import AlertDeliveries
 from services.registers.rights_desk.store.desks import Desks
 from services.registers.rights_desk.store.throttles import Throttles

@@ -8,11 +8,11 @@ from services.registers.families import store as families_store
 from services.registers.figures.store import indicators, rows, subjects
 from services.registers.figures.store.recount import count_logged_classes, recount_rows
 from services.registers.forms.store import settings
+from services.registers.notices_and_returns import store as returns_store
 from services.registers.office import store as office_store
 from services.registers.plans import store as plans_store
 from services.registers.replicas import store as replicas_store
 from services.registers.reports import store as reports_store
-from services.registers.returns import store as returns_store
 from services.registers.rights_desk.store import alert_deliveries, throttles
 from services.registers.store.inventory import INVENTORY
 from services.registers.store.migrations import (

@@ -15,7 +15,7 @@ from typing import Any
 import pytest
 from flask.testing import FlaskClient
 
-from services.hours.notices.operations import open_new_notices
+from services.hours.public_notices.operations import open_new_notices
 from services.hours.simulations.operations import recount_by_rules, simulate_rules
 from services.hours.time_credits.cases import FREEZES
 from services.hours.time_credits.domain.journals import volunteer_wallet

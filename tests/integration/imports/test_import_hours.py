@@ -25,7 +25,7 @@ from deploy.verify import imported, ledger
 from deploy.verify.chain import check_hash_chains
 from deploy.verify.readers import Databases
 from services.hours.earlier_hours.operations import move_imported_hours
-from services.hours.notices.operations import open_new_notices
+from services.hours.public_notices.operations import open_new_notices
 from services.volunteers.earlier_hours.operations import decisions
 from shared.contracts.volunteers import OrganisationChanged, VolunteerRegistered
 from shared.messaging.batch import process_events

@@ -7,7 +7,7 @@ from services.hours.ledger.domain.journal_types import Journal
 from services.hours.ledger.domain.merges import next_reversal_id
 from services.hours.ledger.domain.times import to_epoch_minute, volume_of
 from services.hours.ledger.store.journals import journal_collection
-from services.hours.notices.store import LISTED, NOTICES
+from services.hours.public_notices.store import LISTED, NOTICES
 from shared.storage.mongo import Db, Document
 
 _DAYS_TO_THE_NEXT_MONTH = 31

@@ -17,11 +17,11 @@ from services.registers.documents.cases import paper_value
 from services.registers.figures.cases.indicators import INDICATOR
 from services.registers.figures.cases.reported import REPORTED
 from services.registers.figures.domain.indicators import plain_number
+from services.registers.notices_and_returns.cases.types import NOTICES, RETURNS
+from services.registers.notices_and_returns.domain.records import Attachment, Notice, Return
+from services.registers.notices_and_returns.views import labels
 from services.registers.plans.cases.items import TASKS
 from services.registers.plans.views.document import Plan, plan_as_docx
-from services.registers.returns.cases.types import NOTICES, RETURNS
-from services.registers.returns.domain.records import Attachment, Notice, Return
-from services.registers.returns.views import labels
 from services.registers.venues.cases.sheets import export_venues
 from shared.cases import SYSTEM, CaseField, CaseRepository, CaseType, CaseView
 from shared.cases.display import Names, format_state

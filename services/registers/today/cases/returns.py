@@ -4,10 +4,14 @@ from collections.abc import Iterator
 from datetime import date, timedelta
 
 from services.registers.context import Context
-from services.registers.returns.domain.records import NOTICES_URL, RETURNS_URL
-from services.registers.returns.domain.status import is_outdated
-from services.registers.returns.views.organisations import own_organisation_ids
-from services.registers.returns.views.tally import Standing, standings_by_notice, standings_of_own
+from services.registers.notices_and_returns.domain.records import NOTICES_URL, RETURNS_URL
+from services.registers.notices_and_returns.domain.status import is_outdated
+from services.registers.notices_and_returns.views.organisations import own_organisation_ids
+from services.registers.notices_and_returns.views.tally import (
+    Standing,
+    standings_by_notice,
+    standings_of_own,
+)
 from shared.office.tasks import Task, TaskKind
 from shared.pages import Bilingual, t
 from shared.security.auth import Identity

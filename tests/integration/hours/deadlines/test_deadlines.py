@@ -14,8 +14,8 @@ import pytest
 from flask.testing import FlaskClient
 
 from services.hours.deadlines.operations import remind_of_duties
-from services.hours.notices.cases import OBJECTIONS
-from services.hours.notices.operations import open_new_notices
+from services.hours.public_notices.cases import OBJECTIONS
+from services.hours.public_notices.operations import open_new_notices
 from shared.cases import file
 from shared.contracts import volunteers
 from shared.contracts.catalogue import CONTRACTS

@@ -9,7 +9,7 @@ from typing import Any
 from services.hours.audit.operations import seal_books
 from services.hours.ledger.domain.journals import unreversed_claims
 from services.hours.ledger.operations.reversal import reverse_journal
-from services.hours.notices.operations import finalise_notices, open_new_notices
+from services.hours.public_notices.operations import finalise_notices, open_new_notices
 from services.hours.store import Store
 from services.hours.time_credits.domain.journals import build_time_credit_journal
 from services.hours.time_credits.operations import (

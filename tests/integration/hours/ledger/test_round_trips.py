@@ -4,7 +4,7 @@ import pytest
 from pymongo import MongoClient
 
 from services.hours.ledger.views.balance import get_balance
-from services.hours.notices.operations import open_new_notices
+from services.hours.public_notices.operations import open_new_notices
 from shared.storage.mongo import Document
 from tests.conftest import SettableClock
 from tests.database_commands import Commands

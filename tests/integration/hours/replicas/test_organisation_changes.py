@@ -17,8 +17,8 @@ from tests.integration.hours.corrections.requests import (
     credit_attendance,
     request_correction,
 )
-from tests.integration.hours.notices.jobs import NoticeJobs
 from tests.integration.hours.office_api import APPROVER, CHECKER, FILER, replicate_activity
+from tests.integration.hours.public_notices.jobs import NoticeJobs
 from tests.integration.hours.rewards.shop import set_served_minutes
 from tests.integration.hours.service import organisation, person
 from tests.migrations import check_migration

@@ -23,8 +23,8 @@ from services.hours import consumers as hours_consumers
 from services.hours.certificates.domain.certificate import CertificateRequest
 from services.hours.certificates.operations.issuing import gather_services
 from services.hours.import_export.operations.exporter import build_exporter
-from services.hours.notices.operations import finalise_notices, open_new_notices
-from services.hours.notices.views import public_notice
+from services.hours.public_notices.operations import finalise_notices, open_new_notices
+from services.hours.public_notices.views import public_notice
 from services.hours.settings import HoursSettings
 from services.hours.statements.views import read_statement
 from services.hours.statistics.views import annual_statistics

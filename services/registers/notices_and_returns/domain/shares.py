@@ -1,0 +1,104 @@
+"""Count each answer once in the work report, although organisations move and merge.
+
+The report takes a total in place of everything below its organisation. After a move, a total may
+include a village that lies elsewhere, or lack one that lies below. So each total is restated for
+the organisation's present area, from the *shares* of the answers: what each adds to those in it.
+"""
+
+from collections.abc import Iterable, Mapping, Sequence
+from decimal import Decimal
+from typing import NamedTuple
+
+from services.registers.notices_and_returns.domain.records import Answer, Return
+from services.registers.notices_and_returns.domain.sums import current_answer, sum_figures
+
+Figures = dict[str, Decimal]
+_ZERO = Decimal(0)
+
+
+class Position(NamedTuple):
+    """An organisation's place in the tree, and its successor if it has merged."""
+
+    path: str
+    successor_id: str | None
+
+
+class Shares:
+    """The current answers to one original notice and to those passed on from it."""
+
+    def __init__(self, returns: Iterable[Return]) -> None:
+        self._answers = {
+            record["organisation_id"]: answer
+            for record in returns
+            if (answer := current_answer(record))
+        }
+        self._own: dict[str, Figures] = {}
+        self._included: dict[str, dict[str, Figures]] = {}
+        for key, answer in sorted(self._answers.items(), key=lambda pair: len(pair[1]["covers"])):
+            included = {below: self._own[below] for below in answer["covers"] if below in self._own}
+            included |= {below: sum_figures([part]) for below, part in answer["parts"].items()}
+            self._included[key], self._own[key] = included, _less(answer, included.values())
+
+    def parts_of(self, collected_ids: Iterable[str]) -> dict[str, Figures]:
+        """Split the sum of these organisations' answers into shares."""
+        ids = [key for key in collected_ids if key in self._answers]
+        parts = {key: self._own[key] for key in ids}
+        for key in sorted(ids, key=lambda key: len(self._answers[key]["covers"])):
+            parts |= self._included[key]
+        return parts
+
+    def restate(self, key: str, tree: Mapping[str, Position]) -> Figures:
+        """Return an organisation's total for the area that it has in ``tree``."""
+        answer, included = self._answers[key], self._included[key]
+        below = {other for other in self._answers if tree[other].path.startswith(tree[key].path)}
+        gone = [included[other] for other in included if other in self._answers.keys() - below]
+        missing = below - {key, *answer["covers"], *included}
+        # The report itself adds an organisation that merged into this one after the answer.
+        merged = tuple(place.path for place in tree.values() if place.successor_id == key)
+        added = [self._own[other] for other in missing if not tree[other].path.startswith(merged)]
+        return {
+            name: value + sum(share.get(name, _ZERO) for share in added)
+            for name, value in _less(answer, gone).items()
+        }
+
+
+def _less(answer: Answer, shares: Iterable[Figures]) -> Figures:
+    figures = sum_figures([answer["figures"]])
+    for share in shares:
+        figures = {
+            name: max(value - share.get(name, _ZERO), _ZERO) for name, value in figures.items()
+        }
+    return figures
+
+
+def covered_ids(
+    record: Return, tree: Mapping[str, Position], related: Sequence[Return]
+) -> list[str]:
+    """Return the organisations that a new answer is for. ``tree`` has its area.
+
+    One that has moved stays with the return that collects it, until its successor answers for it.
+    """
+    key = record["organisation_id"]
+    own_line = {*tree, *tree[key].path.split("/")}
+    collected_elsewhere = {
+        return_id
+        for row in related
+        if row["organisation_id"] not in own_line
+        for return_id in row["collects"]
+    }
+    areas = [
+        (row, {row["organisation_id"], *answer["covers"]})
+        for row in related
+        if row["_id"] != record["_id"] and (answer := current_answer(row))
+    ]
+    covered = {*tree}
+    for row, area in areas:
+        if row["_id"] in collected_elsewhere:
+            covered -= area
+    covered |= {other for other, place in tree.items() if place.successor_id == key}
+    for row, area in areas:
+        if row["_id"] in record["collects"]:
+            covered |= area
+        elif row["organisation_id"] in covered:
+            covered |= area & tree.keys()
+    return sorted(covered - {key})

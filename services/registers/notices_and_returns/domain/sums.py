@@ -1,0 +1,82 @@
+"""Add up answers, so that no organisation counts at two levels."""
+
+from collections.abc import Iterable, Mapping, Sequence
+from decimal import Decimal
+
+from services.registers.figures.domain.indicators import Indicator, ratio_of
+from services.registers.notices_and_returns.domain.errors import TableTooLarge
+from services.registers.notices_and_returns.domain.records import Answer, Column, Return, Row
+from shared.parsing.numbers import PERCENT
+
+_MAX_TABLE_CHARACTERS, _CHARACTERS_PER_CELL = 1_000_000, 10
+
+
+def as_text(number: Decimal) -> str:
+    """Return a number as it is stored: without an exponent or trailing zeros."""
+    return f"{number.normalize():f}"
+
+
+def current_answer(record: Return) -> Answer | None:
+    """Return the answer, unless it was sent back or retracted, or its notice withdrawn."""
+    return record["answer"] if record["status"] == "answered" else None
+
+
+def covering_ids(returns: Iterable[Return]) -> dict[str, str]:
+    """Map each organisation to the highest one whose current answer includes it."""
+    answers = [
+        (record["organisation_id"], answer)
+        for record in returns
+        if (answer := current_answer(record))
+    ]
+    answers.sort(key=lambda pair: len(pair[1]["covers"]))
+    return {key: holder for holder, answer in answers for key in answer["covers"]}
+
+
+def sum_figures(figures: Iterable[Mapping[str, str]]) -> dict[str, Decimal]:
+    """Add up values by indicator. One that nobody answered is absent."""
+    totals: dict[str, Decimal] = {}
+    for values in figures:
+        for key, value in values.items():
+            totals[key] = totals.get(key, Decimal(0)) + Decimal(value)
+    return totals
+
+
+def with_ratios(
+    values: Mapping[str, Decimal], indicators: Sequence[Indicator]
+) -> dict[str, Decimal | None]:
+    """Return the value of each indicator, computing ratios from the values of their parts."""
+    return {
+        item.key: ratio_of(item, values.get(item.numerator), values.get(item.denominator))
+        if item.kind == "ratio"
+        else values.get(item.key)
+        for item in indicators
+    }
+
+
+def rates_above_100(figures: Mapping[str, str], indicators: Sequence[Indicator]) -> list[Indicator]:
+    """List the percentages whose numerator exceeds their denominator, which may be 0."""
+    return [
+        item
+        for item in indicators
+        if item.kind == "ratio" and item.unit == PERCENT and {*item.parts} <= figures.keys()
+        if Decimal(figures[item.numerator]) > Decimal(figures[item.denominator])
+    ]
+
+
+def sum_columns(columns: Sequence[Column], rows: Sequence[Row]) -> list[Decimal | None]:
+    """Add up each number column. A text column, or a table without rows, has no sum."""
+    return [
+        sum((Decimal(row["cells"][index]) for row in rows), Decimal(0))
+        if rows and column["kind"] == "number"
+        else None
+        for index, column in enumerate(columns)
+    ]
+
+
+def combine_rows(own: Sequence[Row], collected: Sequence[Row]) -> list[Row]:
+    """Return the rows to send up, each as its organisation entered it. Raises TableTooLarge."""
+    rows = [*own, *collected]
+    size = sum(len(cell) + _CHARACTERS_PER_CELL for row in rows for cell in row["cells"])
+    if size > _MAX_TABLE_CHARACTERS:
+        raise TableTooLarge
+    return rows

@@ -1,0 +1,158 @@
+"""Read the forms of notices and answers into the API's schemas, and list their options."""
+
+from dataclasses import dataclass
+from http import HTTPStatus
+from typing import Any
+
+from flask import request
+from marshmallow import Schema
+
+from services.registers.context import Context
+from services.registers.notices_and_returns.api import schemas
+from services.registers.notices_and_returns.cases.answers import Entry
+from services.registers.notices_and_returns.cases.reading import OpenReturn
+from services.registers.notices_and_returns.domain.asks import CHILDREN, CHOSEN, LEVELS
+from services.registers.notices_and_returns.domain.records import (
+    MAX_COLUMNS,
+    MAX_ROWS,
+    Asks,
+    ReportPeriod,
+)
+from services.registers.notices_and_returns.views.labels import format_value, report_label
+from services.registers.notices_and_returns.views.organisations import active_below
+from shared.json_types import JsonDict
+from shared.pages import Form, t
+from shared.pages.form_data import form_to_json
+from shared.storage.mongo import Document
+
+Options = list[tuple[str, str]]
+ROWS_AT_A_TIME = 3
+_LEVEL_NAMES = {
+    "county": ("所有县（区）", "All counties"),
+    "town": ("所有镇（街道）", "All towns"),
+    "village": ("所有村（社区）", "All villages"),
+    "grid": ("所有网格", "All grids"),
+    "unit": ("所有单位", "All units"),
+}
+
+
+@dataclass(frozen=True, slots=True)
+class RecipientOptions:
+    audiences: Options
+    organisations: Options
+
+
+def recipient_options(sender: Document, context: Context) -> RecipientOptions:
+    """List the groups and organisations below the sender. Both are empty if there are none."""
+    below, depth = active_below(sender, context), sender["path"].count("/") + 1
+    children = [row for row in below if row["path"].count("/") == depth]
+    audiences = [(CHILDREN, _counted(t("所有直属下级", "All directly below"), len(children)))]
+    for level in LEVELS:
+        members = [row for row in below if row.get("level") == level]
+        if members and members != children:
+            audiences.append((level, _counted(t(*_LEVEL_NAMES[level]), len(members))))
+    audiences.append((CHOSEN, t("选定的组织", "Chosen organisations")))
+    names = [
+        (row["_id"], "\u3000" * (row["path"].count("/") - depth) + row["name"]) for row in below
+    ]
+    return RecipientOptions(audiences if below else [], names)
+
+
+def _counted(label: str, count: int) -> str:
+    return label + t(f"（{count}个）", f" ({count})")
+
+
+def report_options(year: int) -> Options:
+    periods = ((year, None), (year, 1), (year, 2), (year - 1, None))
+    return [
+        (f"{year}-{half or ''}", report_label(ReportPeriod(year=year, half=half)))
+        for year, half in periods
+    ]
+
+
+def _files() -> list[JsonDict]:
+    uploads = request.files.getlist("files")
+    return [{"name": upload.filename, "content": upload.read()} for upload in uploads if upload]
+
+
+def load_dispatch(form: Form, schema: Schema, **values: Any) -> JsonDict:
+    body: JsonDict = schema.load(
+        form_to_json(schema, form.submitted) | {"files": _files()} | values
+    )
+    return body
+
+
+def load_notice(form: Form) -> JsonDict:
+    """Load a new notice, leaving out the columns that have no name."""
+    columns = [
+        {"name": name, "kind": form.value(f"columns.{index}.kind")}
+        for index in range(MAX_COLUMNS)
+        if (name := form.value(f"columns.{index}.name").strip())
+    ]
+    year, _, half = form.value("report").partition("-")
+    report = {"year": _integer(year), "half": _integer(half)} if year else None
+    return load_dispatch(form, schemas.NewOfficeNotice(), columns=columns, report=report)
+
+
+def _integer(text: str) -> int | str | None:
+    """Convert a short run of digits, and leave other text for the schema to refuse."""
+    return int(text) if text.isascii() and text.isdigit() and len(text) < 10 else text or None
+
+
+def answer_form(opened: OpenReturn) -> Form:
+    """Build the answer form, filled in from the records and the last answer."""
+    values: JsonDict = {
+        f"figures.{question.indicator.key}": format_value(question.suggested)
+        for question in opened.questions
+        if question.suggested is not None
+    }
+    if previous := opened.record["answer"]:
+        values["note"] = "" if opened.record["task_id"] else previous["note"]
+        if previous["is_own_part"] == bool(opened.record["collects"]):
+            values["has_no_rows"] = not previous["rows"]
+            for index, cells in enumerate(previous["own_rows"]):
+                values |= {f"rows.{index}.{position}": cell for position, cell in enumerate(cells)}
+    return Form(values, "answer")
+
+
+def count_rows(form: Form, opened: OpenReturn) -> int:
+    """Return how many rows of the table the form shows."""
+    if not opened.notice["asks"]["has_many_rows"]:
+        return 1
+    names = form.submitted if form.sent else form.first
+    count = sum(f"rows.{index}.0" in names for index in range(MAX_ROWS))
+    has_room = not form.sent or "add_rows" in form.submitted
+    return min(count + ROWS_AT_A_TIME * has_room, MAX_ROWS) or 1
+
+
+def basis_of(form: Form, opened: OpenReturn) -> str:
+    """Return the revision that the user has seen, which advances only after she is warned."""
+    is_unwarned = form.sent and form.status != HTTPStatus.CONFLICT
+    return form.value("basis") if is_unwarned else str(opened.record["revision"])
+
+
+def cell_labels(asks: Asks, row_count: int) -> dict[str, str]:
+    """Name each cell of a table with several rows by its row and column."""
+    return {
+        f"rows.{index}.{position}": t(f"第{index + 1}行，", f"Row {index + 1}, ") + column["name"]
+        for index in range(row_count if asks["has_many_rows"] else 0)
+        for position, column in enumerate(asks["columns"])
+    }
+
+
+def load_entry(form: Form, opened: OpenReturn) -> Entry:
+    keys = [question.indicator.key for question in opened.questions]
+    positions = range(len(opened.notice["asks"]["columns"]))
+    body = {
+        "figures": {key: form.value(f"figures.{key}") for key in keys},
+        "rows": [
+            [form.value(f"rows.{index}.{position}") for position in positions]
+            for index in range(count_rows(form, opened))
+        ],
+        "has_no_rows": form.ticked("has_no_rows"),
+        "is_rate_checked": form.ticked("is_rate_checked"),
+        "files": _files(),
+        "note": form.value("note"),
+        "revision": _integer(form.value("basis")),
+    }
+    return Entry(**schemas.ReturnEntry().load(body))

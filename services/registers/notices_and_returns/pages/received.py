@@ -1,0 +1,287 @@
+"""The recipient's pages: the list of received notices, answering one, and passing it on."""
+
+from dataclasses import dataclass
+from decimal import Decimal
+from http import HTTPStatus
+
+from flask import Response, request
+
+from services.registers.context import Context
+from services.registers.notices_and_returns.api import schemas
+from services.registers.notices_and_returns.cases import answers, notices, reading
+from services.registers.notices_and_returns.cases.reading import OpenReturn, Version
+from services.registers.notices_and_returns.domain import status
+from services.registers.notices_and_returns.domain.asks import CHILDREN
+from services.registers.notices_and_returns.domain.records import (
+    MAX_ROWS,
+    NOTICES_URL,
+    RETURNS_URL,
+    Answer,
+    Asks,
+    Notice,
+)
+from services.registers.notices_and_returns.domain.sums import (
+    rates_above_100,
+    sum_figures,
+    with_ratios,
+)
+from services.registers.notices_and_returns.pages import forms
+from services.registers.notices_and_returns.pages.sent import recipient_rows
+from services.registers.notices_and_returns.views import labels, sheets
+from services.registers.notices_and_returns.views.files import serve_attachment
+from services.registers.notices_and_returns.views.organisations import (
+    active_below,
+    merged_into,
+    names_of,
+)
+from services.registers.notices_and_returns.views.questions import Question
+from services.registers.plans.cases.items import TASKS
+from services.registers.plans.pages.rows import format_targets
+from services.registers.plans.views.progress import progress_of
+from services.registers.reports.pages import report_url
+from shared.cases import SYSTEM, CaseRepository
+from shared.cases.repository import PAGE_SIZE
+from shared.pages import Form, Pages, done, show, t
+from shared.pages.words import when
+from shared.web import allow, current
+
+
+def pages(context: Context) -> Pages:
+    routes = Pages("returns", __name__, url_prefix=RETURNS_URL)
+
+    @routes.get("")
+    @allow("coordinator")
+    def list_returns() -> Response:
+        cursor = request.args.get("cursor") or None
+        standings, next_cursor = reading.list_received(
+            by=current(), context=context, cursor=cursor, limit=PAGE_SIZE
+        )
+        return show(
+            "notices_and_returns/received.html",
+            title=t("收到的通知", "Received notices"),
+            rows=[(standing, labels.badges_of(standing)) for standing in standings],
+            senders=context.store.copies.organisations(
+                {row.record["sender_id"] for row in standings}
+            ),
+            next_cursor=next_cursor,
+        )
+
+    @routes.route("/<string:key>", methods=["GET", "POST"])
+    @allow("coordinator")
+    def show_return(key: str) -> Response:
+        return _handle_return(key, context)
+
+    @routes.route("/<string:key>/pass-on", methods=["GET", "POST"])
+    @allow("coordinator")
+    def pass_on(key: str) -> Response:
+        return _pass_on_page(key, context)
+
+    @routes.get("/<string:key>/attachments/<string:attachment_id>")
+    @allow("coordinator")
+    def get_attachment(key: str, attachment_id: str) -> Response:
+        return serve_attachment(
+            reading.return_file(key, attachment_id, by=current(), context=context)
+        )
+
+    return routes
+
+
+def _handle_return(key: str, context: Context) -> Response:
+    by, url = current(), f"{RETURNS_URL}/{key}"
+    if request.method == "GET":
+        answers.mark_read(key, by=by, context=context)
+    opened = reading.open_return(key, by=by, context=context)
+    form, rejection = forms.answer_form(opened), Form(name="send_back")
+
+    def answer() -> None:
+        answers.answer_return(key, forms.load_entry(form, opened), by=by, context=context)
+
+    def send_back() -> None:
+        reason = rejection.load(schemas.ReturnRejection())["reason"]
+        answers.send_back(key, reason, by=by, context=context)
+
+    if form.sent and "add_rows" not in form.submitted and form.attempt(answer):
+        return done(url, "已报送。", "The answer has been sent.")
+    if rejection.sent and rejection.attempt(send_back):
+        return done(url, "已退回。", "The answer has been sent back.")
+    if HTTPStatus.CONFLICT in (form.status, rejection.status):
+        opened = reading.open_return(key, by=by, context=context)  # it may have just changed
+    return _return_page(opened, form, rejection, context)
+
+
+def _pass_on_page(key: str, context: Context) -> Response:
+    opened = reading.open_return(key, by=current(), context=context)
+    form = Form({"audience": CHILDREN})
+
+    def send() -> Notice:
+        dispatch = schemas.dispatch_of(forms.load_dispatch(form, schemas.NoticeDispatch()))
+        return notices.pass_on(key, dispatch, by=current(), context=context)
+
+    if form.sent and form.attempt(send):
+        url = f"{NOTICES_URL}/{form.result['_id']}"
+        return done(url, "已转发。", "The notice has been passed on.")
+    return show(
+        "notices_and_returns/pass_on.html",
+        title=t("转发下级", "Pass on"),
+        status=form.status,
+        back=(f"{RETURNS_URL}/{key}", opened.notice["title"]),
+        form=form,
+        due=opened.record["due"],
+        has_confidential=any(indicator.confidential for indicator in opened.indicators),
+        recipients=forms.recipient_options(opened.standing.organisation, context),
+    )
+
+
+@dataclass(frozen=True, slots=True)
+class _Field:
+    name: str
+    label: str
+    hint: str
+
+
+@dataclass(frozen=True, slots=True)
+class _ShownFigure:
+    label: str
+    value: str
+    parts: str
+    counted: str
+    """The records' value, if the answer differs from it."""
+    is_above_100: bool
+
+
+@dataclass(frozen=True, slots=True)
+class _ShownVersion:
+    answer: Answer
+    heading: str
+    byline: str
+    figures: list[_ShownFigure]
+    table: sheets.Grid
+    organisations: list[str]
+    progress: str
+    reason: str
+
+
+def _field(question: Question, asks: Asks) -> _Field:
+    indicator, hints = question.indicator, []
+    if question.collected is not None:
+        below = labels.format_value(question.collected)
+        hints.append(t(f"下级合计 {below}，将自动加上。", f"{below} from below will be added."))
+    if question.counted is not None:
+        counted = labels.format_value(question.counted)
+        hints.append(t(f"系统记录：{counted}。", f"Counted from the records: {counted}."))
+    elif question.source == "records":
+        hints.append(t("按系统记录填入。", "Filled in from the records."))
+    if question.source == "entries":
+        hints.append(t("所填数字含此前填报的数据。", "The value includes figures entered earlier."))
+    if indicator.kind == "stock":
+        hints.append(
+            t(f"填{asks['last']}的实有数。", f"Enter how many there are on {asks['last']}.")
+        )
+    elif indicator.kind == "running":
+        hints.append(
+            t(f"填{asks['first']}以来的累计数。", f"Enter the total since {asks['first']}.")
+        )
+    if indicator.confidential:
+        hints.append(t("报送后上级可见此数。", "The offices above will see this number."))
+    return _Field(
+        f"figures.{indicator.key}", labels.indicator_heading(indicator), t("", " ").join(hints)
+    )
+
+
+def _shown_figures(answer: Answer, opened: OpenReturn) -> list[_ShownFigure]:
+    values, figures = with_ratios(sum_figures([answer["figures"]]), opened.indicators), []
+    for indicator in opened.indicators:
+        key, parts = indicator.key, ""
+        if answer["is_own_part"] and key in answer["own_figures"]:
+            part = Decimal(answer["own_figures"][key])
+            own, below = map(labels.format_value, (part, Decimal(answer["figures"][key]) - part))
+            parts = t(f"（下级 {below} + 本级 {own}）", f"({below} from below + {own} own)")
+        counted = answer["counted"][key] if labels.differs_from_records(answer, key) else None
+        figures.append(
+            _ShownFigure(
+                labels.indicator_heading(indicator),
+                labels.format_value(values[key]),
+                parts,
+                labels.format_value(counted) if counted else "",
+                bool(rates_above_100(answer["figures"], [indicator])),
+            )
+        )
+    return figures
+
+
+def _shown_version(
+    version: Version, opened: OpenReturn, names: dict[str, str], context: Context
+) -> _ShownVersion:
+    answer, number = version.answer, version.answer["version"]
+    state = labels.ITEM_STATES.get(answer["item_status"] or "")
+    on_behalf = t("上级代录", "Recorded on its behalf") if answer["is_on_behalf"] else ""
+    byline = (names.get(answer["author_id"]), when(answer["sent_at"]), on_behalf)
+    return _ShownVersion(
+        answer,
+        t(f"第{number}次报送", f"Version {number}"),
+        " · ".join(filter(None, byline)),
+        _shown_figures(answer, opened),
+        sheets.rows_grid(opened.notice["asks"]["columns"], answer["rows"]),
+        sheets.organisation_names(answer["rows"], context),
+        " · ".join(filter(None, (state and t(*state[:2]), labels.progress_label(answer)))),
+        version.rejection["reason"] if version.rejection else "",
+    )
+
+
+def _targets(task_id: str | None, context: Context) -> str:
+    """Format the recipient's share of an assigned item's targets."""
+    if not task_id:
+        return ""
+    item = CaseRepository(TASKS, context).get(task_id, by=SYSTEM)
+    return format_targets(progress_of(dict(item), by=current(), context=context), "wanted")
+
+
+def _return_page(opened: OpenReturn, form: Form, rejection: Form, context: Context) -> Response:
+    standing, record, asks = opened.standing, opened.record, opened.notice["asks"]
+    people = [receipt["by"] for receipt in record["readers"]]
+    names = names_of([*people, *(row.answer["author_id"] for row in opened.versions)], context)
+    versions = [_shown_version(version, opened, names, context) for version in opened.versions]
+    can_answer = bool(opened.answerer) and record["needs_answer"] and not record["report"]
+    is_due = standing.is_missing or status.is_outdated(record)
+    is_own, report = opened.answerer == "own", record["report"]
+    grid = sheets.summary_grid(asks, opened.collected)
+    has_below = bool(active_below(standing.organisation, context))
+    row_count = forms.count_rows(form, opened)
+    form.error_labels = forms.cell_labels(asks, row_count)
+    return show(
+        "notices_and_returns/return.html",
+        title=record["title"],
+        status=max(form.status, rejection.status),
+        back=(RETURNS_URL, t("收到的通知", "Received notices"))
+        if is_own or not opened.is_sender
+        else (f"{NOTICES_URL}/{record['notice_id']}", t("报送情况", "All recipients")),
+        url=f"{RETURNS_URL}/{record['_id']}",
+        opened=opened,
+        record=record,
+        asks=asks,
+        badges=labels.badges_of(standing),
+        asks_label=labels.asks_label(asks, is_assignment=bool(record["task_id"])),
+        targets=_targets(record["task_id"], context),
+        period=labels.period_label(asks),
+        readers=[(names.get(row["by"], ""), row["at"]) for row in record["readers"]],
+        is_outdated=status.is_outdated(record),
+        is_late=standing.is_missing and record["due"] < context.today.isoformat(),
+        current=versions[0] if standing.answer else None,
+        earlier=versions[1:] if standing.answer else versions,
+        form=form,
+        basis=forms.basis_of(form, opened),
+        has_rate_check="is_rate_checked" in form.errors or form.ticked("is_rate_checked"),
+        rejection=rejection,
+        can_answer=can_answer,
+        has_form=can_answer and (is_due or form.sent or "correct" in request.args),
+        can_pass_on=is_own and has_below and not (record["passed_on_id"] or record["task_id"]),
+        has_below=has_below,
+        merged=merged_into(standing.organisation, context),
+        fields=[_field(question, asks) for question in opened.questions],
+        row_count=row_count,
+        can_add_rows=asks["has_many_rows"] and row_count < MAX_ROWS,
+        report_url=report and report_url(record["organisation_id"], report["year"], report["half"]),
+        grid=grid,
+        collected=recipient_rows(opened.collected, grid, only_missing=False),
+        format_cell=sheets.format_cell,
+    )

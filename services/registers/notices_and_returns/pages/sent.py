@@ -1,0 +1,224 @@
+"""The sender's pages: the list of sent notices, a new notice, and one notice's returns."""
+
+from dataclasses import dataclass
+
+from flask import Response, request
+
+from services.registers.context import Context
+from services.registers.figures.views.indicators import usable_indicators
+from services.registers.notices_and_returns.api import schemas
+from services.registers.notices_and_returns.cases import notices, reading
+from services.registers.notices_and_returns.domain.asks import CHILDREN
+from services.registers.notices_and_returns.domain.records import (
+    MAX_COLUMNS,
+    NOTICES_URL,
+    RETURNS_URL,
+    Notice,
+)
+from services.registers.notices_and_returns.pages import forms
+from services.registers.notices_and_returns.views import labels, sheets
+from services.registers.notices_and_returns.views.files import serve_attachment
+from services.registers.notices_and_returns.views.organisations import (
+    active_below,
+    own_organisation_ids,
+)
+from services.registers.notices_and_returns.views.tally import Line, Standing, Tally, tally_notice
+from services.registers.replicas.views import resolve_organisation
+from shared.cases.repository import PAGE_SIZE
+from shared.pages import Form, Pages, done, show, t
+from shared.pages.words import on_day, when
+from shared.web import allow, current
+
+
+@dataclass(frozen=True, slots=True)
+class RecipientRow:
+    name: str
+    href: str
+    badges: list[labels.Badge]
+    details: str
+    cells: list[str]
+
+
+def recipient_rows(tally: Tally, grid: sheets.Grid, *, only_missing: bool) -> list[RecipientRow]:
+    return [
+        RecipientRow(
+            standing.organisation["name"],
+            f"{RETURNS_URL}/{standing.record['_id']}",
+            labels.badges_of(standing),
+            " · ".join(_details(line)),
+            [sheets.format_cell(value, is_included=bool(standing.included_in)) for value in values],
+        )
+        for line, values in zip(tally.lines, grid.rows, strict=True)
+        if (standing := line.standing).is_missing or not only_missing
+    ]
+
+
+def _details(line: Line) -> list[str]:
+    record, details = line.standing.record, []
+    if record["readers"]:
+        moment, name = when(record["readers"][0]["at"]), line.reader
+        by = name and f" by {name}"
+        details.append(t(f"{name} {moment} 已读".strip(), f"Read{by}, {moment}"))
+    if line.standing.is_missing and not line.has_coordinator:
+        details.append(t("没有管理员，请电话联系", "No coordinator: telephone them"))
+    elif line.standing.is_missing and record["reminded_on"]:
+        day = on_day(record["reminded_on"])
+        details.append(t(f"{day} 已催办", f"Reminded {day}"))
+    return [*details, *sheets.remarks_of(line)]
+
+
+def pages(context: Context) -> Pages:
+    routes = Pages("office_notices", __name__, url_prefix=NOTICES_URL)
+
+    @routes.get("")
+    @allow("coordinator")
+    def list_notices() -> Response:
+        return _list_page(context)
+
+    @routes.route("/new", methods=["GET", "POST"])
+    @allow("coordinator")
+    def new_notice() -> Response:
+        return _new_notice_page(context)
+
+    @routes.route("/<string:key>", methods=["GET", "POST"])
+    @allow("coordinator")
+    def show_notice(key: str) -> Response:
+        form = Form()
+
+        def extend() -> Notice:
+            due = form.load(schemas.NoticeExtension())["due"].isoformat()
+            return notices.extend(key, due, by=current(), context=context)
+
+        if form.sent and form.attempt(extend):
+            return done(f"{NOTICES_URL}/{key}", "已延期。", "The due day has been extended.")
+        return _notice_page(reading.get_notice(key, by=current(), context=context), form, context)
+
+    @routes.post("/<string:key>/remind")
+    @allow("coordinator")
+    def remind(key: str) -> Response:
+        notice, today = (
+            notices.remind(key, by=current(), context=context),
+            context.today.isoformat(),
+        )
+        standings = (line.standing for line in tally_notice(notice, context).lines)
+        count = sum(row.is_missing and row.record["reminded_on"] == today for row in standings)
+        return done(
+            f"{NOTICES_URL}/{key}", f"今天已催办{count}个单位。", f"Reminded today: {count}."
+        )
+
+    @routes.post("/<string:key>/withdraw")
+    @allow("coordinator")
+    def withdraw(key: str) -> Response:
+        notices.withdraw(key, by=current(), context=context)
+        return done(f"{NOTICES_URL}/{key}", "通知已撤回。", "The notice has been withdrawn.")
+
+    @routes.get("/<string:key>/summary.xlsx", defaults={"name": "summary"})
+    @routes.get("/<string:key>/rows.xlsx", defaults={"name": "rows"})
+    @allow("coordinator")
+    def get_sheet(key: str, name: sheets.SheetName) -> Response:
+        notice = reading.get_notice(key, by=current(), context=context)
+        return sheets.download_sheet(notice, name, context)
+
+    @routes.get("/<string:key>/attachments/<string:attachment_id>")
+    @allow("coordinator")
+    def get_attachment(key: str, attachment_id: str) -> Response:
+        return serve_attachment(
+            reading.notice_file(key, attachment_id, by=current(), context=context)
+        )
+
+    return routes
+
+
+def _list_page(context: Context) -> Response:
+    by, cursor = current(), request.args.get("cursor") or None
+    sent, next_cursor = reading.list_sent(by=by, context=context, cursor=cursor, limit=PAGE_SIZE)
+    return show(
+        "notices_and_returns/sent.html",
+        title=t("发出的通知", "Sent notices"),
+        rows=[_list_row(notice, standings) for notice, standings in sent],
+        next_cursor=next_cursor,
+        can_send=bool(active_below(resolve_organisation(None, by, context=context), context)),
+    )
+
+
+@dataclass(frozen=True, slots=True)
+class _ListRow:
+    notice: Notice
+    asks: str
+    done: int
+    recipients: int
+
+
+def _list_row(notice: Notice, standings: list[Standing]) -> _ListRow:
+    asks = labels.asks_label(notice["asks"], is_assignment=bool(notice["task_id"]))
+    states = [standing.state for standing in standings if standing.state != "ended"]
+    return _ListRow(notice, asks, states.count("answered") + states.count("read"), len(states))
+
+
+def _new_notice_page(context: Context) -> Response:
+    by, year = current(), context.today.year
+    sender = resolve_organisation(request.args.get("organisation_id") or None, by, context=context)
+    form = Form({"audience": CHILDREN})
+
+    def send() -> Notice:
+        body = forms.load_notice(form)
+        parts = (body["title"], schemas.asks_of(body), schemas.dispatch_of(body))
+        return notices.send_notice(sender["_id"], *parts, by=by, context=context)
+
+    if form.sent and form.attempt(send):
+        return done(
+            f"{NOTICES_URL}/{form.result['_id']}", "通知已发出。", "The notice has been sent."
+        )
+    offices = context.store.copies.organisations(own_organisation_ids(by, context)).values()
+    return show(
+        "notices_and_returns/new_notice.html",
+        title=t("发通知", "Send notice"),
+        status=form.status,
+        back=(NOTICES_URL, t("发出的通知", "Sent notices")),
+        form=form,
+        sender=sender,
+        offices=[row for row in offices if row["status"] == "active"],
+        recipients=forms.recipient_options(sender, context),
+        indicators=[
+            (key, labels.indicator_heading(indicator))
+            for key, indicator in usable_indicators(sender, context).items()
+        ],
+        has_columns=any(form.value(f"columns.{index}.name") for index in range(MAX_COLUMNS)),
+        column_count=MAX_COLUMNS,
+        reports=forms.report_options(year),
+        year=year,
+    )
+
+
+def _notice_page(notice: Notice, form: Form, context: Context) -> Response:
+    tally, asks, today = tally_notice(notice, context), notice["asks"], context.today.isoformat()
+    grid, only_missing = sheets.summary_grid(asks, tally), request.args.get("show") == "missing"
+    listed = sheets.listed_rows(asks, tally)
+    return show(
+        "notices_and_returns/notice.html",
+        title=notice["title"],
+        status=form.status,
+        back=(NOTICES_URL, t("发出的通知", "Sent notices")),
+        form=form,
+        url=f"{NOTICES_URL}/{notice['_id']}",
+        sent=notice,
+        sender=context.store.copies.known_organisation(notice["organisation_id"]),
+        is_open=notice["status"] == "open",
+        is_overdue=bool(tally.missing) and notice["due"] < today,
+        needs_answer=any(line.standing.record["needs_answer"] for line in tally.lines),
+        can_remind=any(
+            line.standing.is_missing
+            and line.has_coordinator
+            and line.standing.record["reminded_on"] != today
+            for line in tally.lines
+        ),
+        asks=labels.asks_label(asks, is_assignment=bool(notice["task_id"])),
+        period=labels.period_label(asks),
+        tally=tally,
+        grid=grid,
+        only_missing=only_missing,
+        rows=recipient_rows(tally, grid, only_missing=only_missing),
+        listed=sheets.rows_grid(asks["columns"], listed),
+        listed_names=sheets.organisation_names(listed, context),
+        format_cell=sheets.format_cell,
+    )

@@ -1,0 +1,163 @@
+"""The status and sums of a notice's returns, in a fixed number of queries."""
+
+from collections import defaultdict
+from collections.abc import Iterable, Sequence
+from dataclasses import dataclass
+from decimal import Decimal
+
+from pymongo.client_session import ClientSession
+
+from services.registers.context import Context
+from services.registers.figures.domain.indicators import Indicator
+from services.registers.notices_and_returns.domain import status
+from services.registers.notices_and_returns.domain.asks import asked_of
+from services.registers.notices_and_returns.domain.records import Answer, Asks, Notice, Return, Row
+from services.registers.notices_and_returns.domain.sums import (
+    covering_ids,
+    current_answer,
+    rates_above_100,
+    sum_columns,
+    sum_figures,
+    with_ratios,
+)
+from services.registers.notices_and_returns.views.organisations import coordinators_of, names_of
+from shared.storage.mongo import Document
+
+
+@dataclass(frozen=True, slots=True)
+class Standing:
+    """A return with its organisation, its state and the organisation whose answer includes it."""
+
+    record: Return
+    organisation: Document
+    state: status.State
+    included_in: Document | None
+
+    @property
+    def is_missing(self) -> bool:
+        return self.state in status.MISSING
+
+    @property
+    def answer(self) -> Answer | None:
+        return current_answer(self.record)
+
+
+@dataclass(frozen=True, slots=True)
+class Line:
+    """A recipient's row. ``figures`` has the indicators that are asked of it."""
+
+    standing: Standing
+    has_coordinator: bool
+    reader: str
+    figures: dict[str, Decimal | None]
+    rates_above_100: list[Indicator]
+
+
+@dataclass(frozen=True, slots=True)
+class Tally:
+    """All recipients in tree order, and the sums of the answers that no other one includes."""
+
+    indicators: list[Indicator]
+    lines: list[Line]
+    totals: dict[str, Decimal | None]
+    rows: list[Row]
+    column_totals: list[Decimal | None]
+
+    @property
+    def missing(self) -> int:
+        return sum(line.standing.is_missing for line in self.lines)
+
+    @property
+    def read(self) -> int:
+        return sum(bool(line.standing.record["readers"]) for line in self.lines)
+
+    @property
+    def answered(self) -> int:
+        return sum(line.standing.state == "answered" for line in self.lines)
+
+
+def indicators_of(asks: Asks, context: Context) -> list[Indicator]:
+    return [*context.store.indicators.get_many(asks["indicators"]).values()]
+
+
+def standings_of(returns: Sequence[Return], context: Context) -> list[Standing]:
+    """Return the standings of returns that are added up together, in tree order."""
+    ids = {record["organisation_id"] for record in returns}
+    return _standings(returns, context.store.copies.organisations(ids))
+
+
+def standings_by_notice(notice_ids: Iterable[str], context: Context) -> dict[str, list[Standing]]:
+    """Return the standings of several notices. Their answers lack the figures and rows."""
+    returns, groups = context.store.returns.states_of(notice_ids), defaultdict(list)
+    organisations = context.store.copies.organisations({row["organisation_id"] for row in returns})
+    for record in returns:
+        groups[record["notice_id"]].append(record)
+    return {key: _standings(group, organisations) for key, group in groups.items()}
+
+
+def standings_of_own(records: Sequence[Return], context: Context) -> list[Standing]:
+    """Return the standings of returns of different notices, in the given order."""
+    notice_ids = {record["notice_id"] for record in records}
+    ids = {record["organisation_id"] for record in records}
+    covering = context.store.returns.covering(notice_ids, ids) if records else []
+    ids |= {row["organisation_id"] for row in covering}
+    organisations = context.store.copies.organisations(ids)
+    return [
+        standing
+        for record in records
+        for others in [[row for row in covering if row["notice_id"] == record["notice_id"]]]
+        for standing in _standings([record, *others], organisations)
+        if standing.record is record
+    ]
+
+
+def _standings(returns: Sequence[Return], organisations: dict[str, Document]) -> list[Standing]:
+    covering, standings = covering_ids(returns), []
+    for record in returns:
+        organisation = organisations[record["organisation_id"]]
+        holder = organisations.get(covering.get(organisation["_id"], ""))
+        state = status.state_of(record, organisation, is_covered=holder is not None)
+        standings.append(Standing(record, organisation, state, holder))
+    return sorted(standings, key=lambda standing: _tree_order(standing, organisations))
+
+
+def _tree_order(standing: Standing, organisations: dict[str, Document]) -> list[tuple[str, str]]:
+    """Order by the official codes of the listed organisations, and otherwise as they were added."""
+    ids = standing.organisation["path"].strip("/").split("/")
+    return [(organisations.get(key, {}).get("code") or "~", key) for key in ids]
+
+
+def tally_notice(notice: Notice, context: Context) -> Tally:
+    return _tally(context.store.returns.of_notice(notice["_id"]), notice["asks"], context)
+
+
+def tally_collected(
+    record: Return, asks: Asks, context: Context, session: ClientSession | None = None
+) -> Tally:
+    """Add up the answers that a recipient has collected from below."""
+    return _tally(context.store.returns.with_ids(record["collects"], session), asks, context)
+
+
+def _tally(returns: Sequence[Return], asks: Asks, context: Context) -> Tally:
+    standings, threshold = standings_of(returns, context), context.settings.privacy_threshold
+    indicators = indicators_of(asks, context)
+    staff = coordinators_of((standing.organisation for standing in standings), context)
+    names = names_of((row["readers"][0]["by"] for row in returns if row["readers"]), context)
+    lines, counted, rows = [], [], list[Row]()
+    for standing in standings:
+        asked, answer = asked_of(standing.organisation, indicators, threshold), standing.answer
+        stored = answer["figures"] if answer else {}
+        figures = {item.key: stored[item.key] for item in asked if item.key in stored}
+        if answer and not standing.included_in:
+            counted.append(figures)
+            rows += answer["rows"]
+        readers = standing.record["readers"]
+        reader = names.get(readers[0]["by"], "") if readers else ""
+        values = with_ratios(sum_figures([figures]), asked)
+        has_coordinator = bool(staff[standing.organisation["_id"]])
+        rates = rates_above_100(figures, asked)
+        lines.append(Line(standing, has_coordinator, reader, values, rates))
+    keys = {key for line in lines for key in line.figures}
+    shown = [indicator for indicator in indicators if indicator.key in keys]
+    totals = with_ratios(sum_figures(counted), shown)
+    return Tally(shown, lines, totals, rows, sum_columns(asks["columns"], rows))
