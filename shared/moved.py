@@ -85,6 +85,7 @@ MOVED: dict[str, tuple[str, ...]] = {
     "services.registers.domain.report.yearly": ("services.registers.reports.domain.yearly",),
     "services.registers.domain.reported": ("services.registers.figures.domain.indicators",),
     "services.registers.returns": ("services.registers.notices_and_returns",),
+    "services.registers.tables": ("services.registers.logbooks",),
     "services.registers.views.confidential_types": (
         "services.registers.figures.views.confidential_types",
     ),

@@ -20,6 +20,8 @@ from services.registers.figures.pages.indicators import IndicatorPages
 from services.registers.figures.pages.reported import ReportedPages
 from services.registers.forms import api as forms_api
 from services.registers.forms import pages as forms_pages
+from services.registers.logbooks import pages as tables_pages
+from services.registers.logbooks.api import catalogue
 from services.registers.notices_and_returns.api import routes as returns_api
 from services.registers.notices_and_returns.pages import received, sent
 from services.registers.office import api as office_api
@@ -40,8 +42,6 @@ from services.registers.rights_desk import api as rights_desk_api
 from services.registers.rights_desk.pages import desks, help_requests, incidents, public_help
 from services.registers.search import cases as search_cases
 from services.registers.store import Store
-from services.registers.tables import pages as tables_pages
-from services.registers.tables.api import catalogue
 from services.registers.today import pages as today_pages
 from services.registers.today.pages import list_tasks
 from services.registers.venues import pages as venues_pages

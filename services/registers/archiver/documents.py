@@ -5,14 +5,14 @@ from functools import partial
 
 from services.registers.context import Context
 from services.registers.documents.views.tables import Table
+from services.registers.logbooks.api.catalogue import REGISTERS, register_rows
+from services.registers.logbooks.api.definition import MAX_ROWS, NUMBER
 from services.registers.plans.cases.items import TASKS
 from services.registers.plans.domain.document import Span, full_text, has_text, paragraphs
 from services.registers.plans.views.document import Plan
 from services.registers.reports.views.annex import figure_tables
 from services.registers.reports.views.document import paper_of, photo_of, photos_of, title_of
 from services.registers.reports.views.report import Report
-from services.registers.tables.api.catalogue import REGISTERS, register_rows
-from services.registers.tables.api.definition import MAX_ROWS, NUMBER
 from shared.archives.items import Content, Enclosure, Entry, Scope, Section
 from shared.cases.display import Names, format_state, format_value
 from shared.storage.archives import Notice

@@ -18,6 +18,7 @@ from services.registers.figures.store.rows import Lines
 from services.registers.figures.store.subjects import Activities, Honours
 from services.registers.forms.store import collections
 from services.registers.forms.store.settings import Forms
+from services.registers.logbooks.store import Layouts
 from services.registers.notices_and_returns.store import NOTICES, RETURNS, Returns
 from services.registers.office import store as office_store
 from services.registers.office.store import Cases
@@ -30,7 +31,6 @@ from services.registers.rights_desk.store.desks import Desks
 from services.registers.rights_desk.store.throttles import Throttles
 from services.registers.store.format import FORMAT
 from services.registers.store.inventory import INVENTORY
-from services.registers.tables.store import Layouts
 from shared.replicas import powers
 from shared.replicas.merges import Merges
 from shared.replicas.office_calendar import Calendar

@@ -8,6 +8,7 @@ from services.registers.families import store as families_store
 from services.registers.figures.store import indicators, rows, subjects
 from services.registers.figures.store.recount import count_logged_classes, recount_rows
 from services.registers.forms.store import settings
+from services.registers.logbooks import store as tables_store
 from services.registers.notices_and_returns import store as returns_store
 from services.registers.office import store as office_store
 from services.registers.plans import store as plans_store
@@ -20,7 +21,6 @@ from services.registers.store.migrations import (
     confirm_present_members,
     count_mediations,
 )
-from services.registers.tables import store as tables_store
 from shared.cases.indexes import SHARED_INDEXES
 from shared.health import bus_store
 from shared.imports import jobs

@@ -30,13 +30,13 @@ from services.hours.store import Store as HoursStore
 from services.registers import consumers as registers_consumers
 from services.registers.figures.domain.figures import Figure, Period, period_of
 from services.registers.figures.views.figures import FigureScope
+from services.registers.logbooks.api.catalogue import REGISTERS
 from services.registers.office.operations import follow_moves
 from services.registers.overview.views import OverviewFigures
 from services.registers.plans.views.progress import progress_of
 from services.registers.reports.views.report import Report
 from services.registers.settings import RegistersSettings
 from services.registers.store import Store as RegistersStore
-from services.registers.tables.api.catalogue import REGISTERS
 from services.volunteers.organisations.domain.tree import record_move
 from shared.contracts import volunteers
 from shared.contracts.catalogue import SERVICES, SUBSCRIPTIONS

@@ -5,7 +5,7 @@ from typing import Any, NamedTuple
 
 from services.registers.context import Context
 from services.registers.figures.views.figures import FigureScope
-from services.registers.tables.domain import Column
+from services.registers.logbooks.domain import Column
 from shared.fields import Words
 
 Row = Mapping[str, Any]

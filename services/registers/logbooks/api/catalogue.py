@@ -6,14 +6,14 @@ from marshmallow import Schema, fields, validate
 from services.registers.context import Context
 from services.registers.figures.domain.figures import period_of
 from services.registers.figures.views.figures import FigureScope
+from services.registers.logbooks.api.committee import COMMITTEE
+from services.registers.logbooks.api.definition import NUMBER, Register, Row
+from services.registers.logbooks.api.families import CARE_REGISTERS
+from services.registers.logbooks.api.office import PLACES_REGISTER, PROJECTS_REGISTER
+from services.registers.logbooks.api.service import ACTIVITIES, COURSES, HONOURS, TEAMS
+from services.registers.logbooks.domain import UnknownColumn, UnknownLayout
+from services.registers.logbooks.operations import delete_layout
 from services.registers.replicas.views import resolve_organisation
-from services.registers.tables.api.committee import COMMITTEE
-from services.registers.tables.api.definition import NUMBER, Register, Row
-from services.registers.tables.api.families import CARE_REGISTERS
-from services.registers.tables.api.office import PLACES_REGISTER, PROJECTS_REGISTER
-from services.registers.tables.api.service import ACTIVITIES, COURSES, HONOURS, TEAMS
-from services.registers.tables.domain import UnknownColumn, UnknownLayout
-from services.registers.tables.operations import delete_layout
 from shared.cases.refusals import NoSuchCase
 from shared.json_types import JsonDict
 from shared.pages import t

@@ -14,16 +14,16 @@ from services.registers.documents.cases import export_footer
 from services.registers.documents.pages import BackLink, is_download, table_response
 from services.registers.documents.views.tables import SOURCES, Table
 from services.registers.families.cases.families import FAMILIES
-from services.registers.replicas.pages import selected_organisation
-from services.registers.tables.api.catalogue import (
+from services.registers.logbooks.api.catalogue import (
     REGISTERS,
     RegisterExport,
     register_of,
     register_rows,
 )
-from services.registers.tables.api.definition import MAX_ROWS, NUMBER, Register
-from services.registers.tables.domain import Column, NoHeadings, match_headings
-from services.registers.tables.operations import delete_layout
+from services.registers.logbooks.api.definition import MAX_ROWS, NUMBER, Register
+from services.registers.logbooks.domain import Column, NoHeadings, match_headings
+from services.registers.logbooks.operations import delete_layout
+from services.registers.replicas.pages import selected_organisation
 from shared.imports.headings import normalise_heading
 from shared.imports.reading.header import HeaderFinder
 from shared.pages import Form, Pages, done, show, t
@@ -58,7 +58,7 @@ def pages(context: Context) -> Pages:
         layouts = _layouts(context, selected_organisation(context))
         care = _titles(confidential=True) if current().has("coordinator") else []
         return show(
-            "tables/registers.html",
+            "logbooks/registers.html",
             title=t("台账", "Registers"),
             own=layouts,
             groups=[
@@ -144,7 +144,7 @@ def _register_page(context: Context, name: str) -> Response:
         table.with_signatures(home["name"], language()),
         f"{name}-{year}",
         BackLink(HREF, t("台账", "Registers")),
-        "tables/register.html",
+        "logbooks/register.html",
         register=name,
         ended_year=year - 1
         if year_in_review(context.today) == year - 1 != context.today.year
@@ -228,7 +228,7 @@ def _layout_page(context: Context, name: str) -> Response:
         url = f"{HREF}/{name}?organisation_id={home['_id']}&layout={form.result['_id']}"
         return done(url, "已保存。", "Layout saved.")
     return show(
-        "tables/columns.html",
+        "logbooks/columns.html",
         title=t("自定义表头", "Custom columns"),
         form=form,
         status=form.status,

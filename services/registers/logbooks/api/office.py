@@ -7,11 +7,11 @@ from services.registers.context import Context
 from services.registers.documents.cases import cell_of
 from services.registers.figures.views.figures import FigureScope
 from services.registers.forms.cases.form_settings import load_form, resolve_form
+from services.registers.logbooks.api.definition import MAX_ROWS, UNIT, Register, Row
+from services.registers.logbooks.domain import Column
+from services.registers.logbooks.store import active_during
 from services.registers.plans.domain import Target
 from services.registers.projects.cases.projects import PROJECTS
-from services.registers.tables.api.definition import MAX_ROWS, UNIT, Register, Row
-from services.registers.tables.domain import Column
-from services.registers.tables.store import active_during
 from services.registers.venues.cases.venues import PLACES
 from services.registers.venues.views import USAGE_FIGURES, venue_usage
 from shared.cases import SYSTEM, CaseField, CaseRepository, CaseType, Record

@@ -7,8 +7,8 @@ from services.registers.committee.cases.records import TERMS
 from services.registers.committee.cases.rosters import list_duties, list_serving
 from services.registers.committee.views import village_names
 from services.registers.figures.views.figures import FigureScope
-from services.registers.tables.api.definition import MAX_ROWS, UNIT, Register, Row
-from services.registers.tables.domain import Column
+from services.registers.logbooks.api.definition import MAX_ROWS, UNIT, Register, Row
+from services.registers.logbooks.domain import Column
 from shared.cases import SYSTEM, CaseRepository
 from shared.pages import t
 

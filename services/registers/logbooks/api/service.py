@@ -5,8 +5,8 @@ from collections import Counter
 from services.registers.figures.domain.figures import Figure
 from services.registers.figures.domain.rows import day_of
 from services.registers.figures.views.figures import FigureScope
-from services.registers.tables.api.definition import DAY, MAX_ROWS, UNIT, Register, Row
-from services.registers.tables.domain import Column
+from services.registers.logbooks.api.definition import DAY, MAX_ROWS, UNIT, Register, Row
+from services.registers.logbooks.domain import Column
 from shared.pages import t
 
 _TITLE = Column("title", "活动名称", "Activity", ("名称", "主题", "活动主题", "活动内容"))

@@ -15,9 +15,9 @@ from services.registers.families.cases.visits import VISITS
 from services.registers.families.domain import children_of
 from services.registers.figures.domain.figures import Period
 from services.registers.figures.views.figures import FigureScope
-from services.registers.tables.api.definition import MAX_ROWS, UNIT, Register, Row
-from services.registers.tables.domain import Column
-from services.registers.tables.store import (
+from services.registers.logbooks.api.definition import MAX_ROWS, UNIT, Register, Row
+from services.registers.logbooks.domain import Column
+from services.registers.logbooks.store import (
     dated_within,
     in_organisations,
     open_during,
