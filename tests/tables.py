@@ -3,7 +3,7 @@
 from typing import NamedTuple
 
 from shared.imports.reading.header import Header, HeaderFinder
-from shared.tables import read_sheets
+from shared.spreadsheets import read_sheets
 
 
 class Row(NamedTuple):

@@ -11,8 +11,8 @@ from jinja2 import Template
 from shared.archives.bag import TAG_MANIFEST, bag_name
 from shared.archives.items import KIND_NAMES, RETENTION_CLASSES, SERIES, Section, facts
 from shared.archives.pdf import ArchivePdf
+from shared.spreadsheets import write_csv
 from shared.storage.archives import Notice, Package
-from shared.tables import write_csv
 
 _CATALOGUE = "归档文件目录"
 _COLUMNS = ("序号", "档号", "文号", "责任者", "题名", "日期", "密级", "页数", "备注")

@@ -7,9 +7,9 @@ from io import BytesIO
 from PIL import Image
 
 from shared.archives.items import Section
-from shared.tables.pdf import GREY, MARGIN, PdfDocument
-from shared.tables.pdf_table import Column, PdfTable, Row, RowStyle, TextLine
-from shared.tables.typeface import FONT
+from shared.pdf.document import GREY, MARGIN, PdfDocument
+from shared.pdf.table import Column, PdfTable, Row, RowStyle, TextLine
+from shared.pdf.typeface import FONT
 
 _TEXT_SIZE, _TABLE_SIZE = 10.5, 8.5  # points
 _PADDING, _PHOTO_HEIGHT, _NARROW_COLUMN = 1.2, 112.0, 12.0  # millimetres

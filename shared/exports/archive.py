@@ -14,8 +14,8 @@ from shared.imports.columns import Column, normalise_code, parse_list
 from shared.imports.quoting import quote
 from shared.parsing.cells import clean_cell
 from shared.refusal import Invalid
-from shared.tables import write_xlsx
-from shared.tables.sheets import MAX_ROWS
+from shared.spreadsheets import write_xlsx
+from shared.spreadsheets.sheets import MAX_ROWS
 
 Cells = Mapping[str, object]
 """A row's values by column name."""

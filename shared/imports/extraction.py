@@ -25,9 +25,9 @@ from shared.imports.rows import Row, format_ranges, mask_long_numbers
 from shared.imports.units import size_of
 from shared.memory import release_free_memory
 from shared.refusal import Invalid
+from shared.spreadsheets import NotATable, Sheet, iter_sheets
+from shared.spreadsheets.sheets import MAX_ROWS, too_long
 from shared.storage.mongo import Document
-from shared.tables import NotATable, Sheet, iter_sheets
-from shared.tables.sheets import MAX_ROWS, too_long
 
 _SAMPLE_LINES = 40
 _LINES_PER_ROW = 1.4  # allowance for the titles and subtotals of several sheets

@@ -18,8 +18,8 @@ from shared.imports.review.masking import mask_ids
 from shared.imports.review.model import count_pages
 from shared.imports.review.repairs import Review
 from shared.refusal import NotFound
+from shared.spreadsheets.sheets import MAX_UPLOAD_BYTES
 from shared.storage.mongo import Db, Document
-from shared.tables.sheets import MAX_UPLOAD_BYTES
 from shared.time.clock import Clock
 from shared.web import allow, current, sends
 from shared.web.files import FileName, serve_file

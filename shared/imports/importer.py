@@ -10,8 +10,8 @@ from shared.imports.columns import Column
 from shared.imports.layout import Heading, Interpret
 from shared.imports.rows import ALONE, Share
 from shared.refusal import Refusal
+from shared.spreadsheets.sheets import MAX_ROWS
 from shared.storage.mongo import Document
-from shared.tables.sheets import MAX_ROWS
 
 
 class Part(NamedTuple):

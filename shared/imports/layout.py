@@ -9,7 +9,7 @@ from xlsxwriter.utility import xl_col_to_name
 from shared.imports.choices import Choices
 from shared.imports.questions import Question
 from shared.refusal import Invalid
-from shared.tables import Line, Merge
+from shared.spreadsheets import Line, Merge
 
 Reason = tuple[str, str]
 """The reason for skipping rows, in Chinese and English."""

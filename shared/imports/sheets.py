@@ -5,9 +5,9 @@ from collections.abc import Sequence
 
 from shared.imports.columns import Column
 from shared.imports.rows import format_ranges
+from shared.spreadsheets import fill_sheet, workbook, write_csv, write_xlsx
+from shared.spreadsheets.sheets import MAX_ROWS
 from shared.storage.mongo import Document
-from shared.tables import fill_sheet, workbook, write_csv, write_xlsx
-from shared.tables.sheets import MAX_ROWS
 
 CSV = "text/csv; charset=utf-8"
 XLSX = "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet"

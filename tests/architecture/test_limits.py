@@ -32,8 +32,8 @@ from shared.contracts.hours_people import MAX_PRINTED_PEOPLE
 from shared.imports.validation import MAX_PROBLEMS
 from shared.office import search
 from shared.office.tasks import MAX_PER_KIND
+from shared.spreadsheets.sheets import MAX_BYTES, MAX_COLUMNS, MAX_ROWS, MAX_UNCOMPRESSED
 from shared.storage import downloads
-from shared.tables.sheets import MAX_BYTES, MAX_COLUMNS, MAX_ROWS, MAX_UNCOMPRESSED
 from shared.web.middleware import MAX_BODY_BYTES
 from tests.architecture.sources import ROOT
 

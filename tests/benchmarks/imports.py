@@ -24,7 +24,7 @@ from deploy.verify.verifier import Evidence
 from shared.contracts.catalogue import SERVICES
 from shared.json_types import JsonDict
 from shared.pages import cookies
-from shared.tables import write_xlsx
+from shared.spreadsheets import write_xlsx
 from tests.benchmarks import volunteers
 from tests.benchmarks.features import is_missed, row
 from tests.benchmarks.publish import check_publishable, publish_option, report_feature

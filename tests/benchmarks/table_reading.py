@@ -10,7 +10,7 @@ import xlwt
 
 from shared.imports.columns import Column
 from shared.imports.extraction import extract_table
-from shared.tables import TableTooLarge, read_sheets, write_csv
+from shared.spreadsheets import TableTooLarge, read_sheets, write_csv
 from tests.benchmarks.features import Row, row
 
 _HEADINGS = ("姓名", "手机号", "年龄", "村", "时长")

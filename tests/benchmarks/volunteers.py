@@ -15,7 +15,7 @@ from shared.json_types import JsonDict
 from shared.parsing.identity_numbers import check_character
 from shared.security.auth import Identity
 from shared.security.tokens import sign
-from shared.tables import write_xlsx
+from shared.spreadsheets import write_xlsx
 from tests.benchmarks.installation import Installation
 
 _COORDINATOR_PHONE = "13805750002"

@@ -11,7 +11,7 @@ from playwright.sync_api import expect
 from pypdf import PdfReader
 
 from deploy.county.people import identity_number
-from shared.tables import read_table, workbook
+from shared.spreadsheets import read_table, workbook
 from tests.browser import page_checks
 from tests.browser.browser_sessions import reload_until
 from tests.browser.effort import Effort

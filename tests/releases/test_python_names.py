@@ -17,7 +17,7 @@ import pytest
 from jinja2 import Environment, PackageLoader
 
 from shared.cases import CaseField
-from shared.tables import NotATable, Row, read_table
+from shared.spreadsheets import NotATable, Row, read_table
 from tests.releases.python_names import accepts_old_calls, describe
 
 RELEASES = sorted(path.parent for path in Path(__file__).parent.glob("*/set.json"))

@@ -16,7 +16,7 @@ from services.activities.sign_ups.operations.withdrawal import leave_course
 from shared.language.english import agree
 from shared.pages import Bilingual, Form, Pages, done, show, t
 from shared.pages.words import day
-from shared.tables import write_xlsx
+from shared.spreadsheets import write_xlsx
 from shared.web import allow, current
 from shared.web.problems import language
 

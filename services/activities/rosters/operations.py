@@ -19,8 +19,8 @@ from services.activities.sign_ups.operations.roster_access import (
 )
 from shared.refusal import Conflict
 from shared.security.auth import Identity
+from shared.spreadsheets import write_csv, write_xlsx
 from shared.storage import paging
-from shared.tables import write_csv, write_xlsx
 
 
 class RosterPage(paging.CursorPage[RosterRow]):

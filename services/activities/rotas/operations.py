@@ -18,7 +18,7 @@ from services.activities.sign_ups.operations.roster_access import (
 )
 from shared.refusal import Conflict
 from shared.security.auth import Identity
-from shared.tables import write_csv, write_xlsx
+from shared.spreadsheets import write_csv, write_xlsx
 
 MAX_ROTA_WEEKS = 27
 MAX_CELLS = 50_000

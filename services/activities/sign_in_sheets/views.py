@@ -22,7 +22,7 @@ _HEADINGS = {
 
 def sheet_pdf(sheet: Mapping[str, Any], language: str, zone: tzinfo) -> bytes:
     """Render the sign-in sheet from ``operations.print_sheet``, with one table per role."""
-    from shared.tables.pdf import PdfDocument  # imported lazily: the PDF library takes 45 MB
+    from shared.pdf.document import PdfDocument  # imported lazily: the PDF library takes 45 MB
 
     with _RENDER_LOCK:
         pdf = PdfDocument()
@@ -41,7 +41,7 @@ def sheet_pdf(sheet: Mapping[str, Any], language: str, zone: tzinfo) -> bytes:
 
 
 def _draw_header(pdf: Any, sheet: Mapping[str, Any], language: str, zone: tzinfo) -> float:
-    from shared.tables.pdf import GREY, MARGIN, WIDTH
+    from shared.pdf.document import GREY, MARGIN, WIDTH
 
     pdf.add_page()
     title = "签到表", "Sign-in sheet"
@@ -62,8 +62,8 @@ def _draw_role_table(
     pdf: Any, name: str, people: list[Mapping[str, Any]], y: float, language: str
 ) -> float:
     """Draw one role's table across as many pages as needed, and return the next y position."""
-    from shared.tables.pdf import GREY, MARGIN, WIDTH
-    from shared.tables.pdf_table import Column, PdfTable, Row, RowStyle, TextLine
+    from shared.pdf.document import GREY, MARGIN, WIDTH
+    from shared.pdf.table import Column, PdfTable, Row, RowStyle, TextLine
 
     def new_page() -> float:
         pdf.add_page()
@@ -98,7 +98,7 @@ def _fit_name(pdf: Any, name: str) -> tuple[list[str], int]:
 
 
 def _number_pages(pdf: Any) -> None:
-    from shared.tables.pdf import GREY, MARGIN, WIDTH
+    from shared.pdf.document import GREY, MARGIN, WIDTH
 
     last = pdf.page
     for page in range(1, last + 1):

@@ -32,8 +32,8 @@ from services.hours.reports.domain import (
 )
 from services.hours.statistics.store.services import volumes
 from services.hours.store import Store
+from shared.spreadsheets import fill_sheet, workbook, write_csv
 from shared.storage.mongo import Document
-from shared.tables import fill_sheet, workbook, write_csv
 
 _BATCH_SIZE = 1_000
 Row = Sequence[object]

@@ -6,8 +6,8 @@ from typing import Any
 from services.hours.simulations.domain import NoSuchTrial
 from services.hours.store import Store
 from shared.security.auth import Identity
+from shared.spreadsheets import write_csv, write_xlsx
 from shared.storage.mongo import Document
-from shared.tables import write_csv, write_xlsx
 
 _COLUMNS = {
     "zh": ("志愿者编号", "姓名", "考勤数", "原分钟", "新分钟", "增减"),

@@ -241,7 +241,7 @@ def _layout_page(context: Context, name: str) -> Response:
 
 def read_headings(file: FileStorage, columns: Sequence[Column]) -> list[dict[str, str]]:
     """Return each heading with its matching column. Raises NotATable, TableTooLarge, NoHeadings."""
-    from shared.tables import read_sheets  # imported lazily to save memory
+    from shared.spreadsheets import read_sheets  # imported lazily to save memory
 
     def column_of(title: str) -> str | None:
         [match] = match_headings([title], columns, normalise_heading)

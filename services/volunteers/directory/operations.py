@@ -37,9 +37,9 @@ from shared.contracts.volunteers import OfficeMessageSent, ProfilesMerged, Profi
 from shared.ids import command_id, new_id
 from shared.parsing.phones import mask_phone
 from shared.security.auth import Identity
+from shared.spreadsheets import write_csv, write_xlsx
 from shared.storage.outbox import OutboxEntry, pack_events
 from shared.storage.paging import CountedPage
-from shared.tables import write_csv, write_xlsx
 from shared.time.births import age_range
 
 _CREDITS_PER_TRANSACTION = 200

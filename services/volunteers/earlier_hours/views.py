@@ -8,7 +8,7 @@ from services.volunteers.context import Context
 from services.volunteers.earlier_hours.domain import HoursImport, Status, VolunteerRows
 from services.volunteers.store import Store
 from shared.security.auth import Identity
-from shared.tables import write_csv
+from shared.spreadsheets import write_csv
 
 _BATCH_SIZE = 500
 _HEADINGS = {

@@ -15,7 +15,7 @@ from shared.contracts.catalogue import SERVICES
 from shared.contracts.volunteer_fields import FIELDS
 from shared.fields import Words
 from shared.privacy.download import Section
-from shared.tables.writing import fill_sheet, workbook
+from shared.spreadsheets.writing import fill_sheet, workbook
 
 OTHER_DATA: Words = ("其他系统数据", "Other stored data")
 

@@ -8,8 +8,8 @@ from xlsxwriter.utility import xl_cell_to_rowcol
 
 from shared.imports.choices import BadMapping
 from shared.parsing.cells import clean_cell
-from shared.tables import Sheet
-from shared.tables.sheets import MAX_COLUMNS
+from shared.spreadsheets import Sheet
+from shared.spreadsheets.sheets import MAX_COLUMNS
 
 _ADDRESS = re.compile(r"[A-Z]{1,2}[1-9]\d{0,6}")
 

@@ -18,7 +18,7 @@ from shared.imports.reading.meanings import read_caption
 from shared.imports.rows import Row
 from shared.parsing.numbers import HOURS, MINUTES
 from shared.refusal import Invalid
-from shared.tables import Line
+from shared.spreadsheets import Line
 
 _DITTO = frozenset(("同上", "同前", "同上。", "〃", "″", "々", '"', "”", "“", "ditto", "Ditto"))
 _TOTAL_HEADING = re.compile("[合总小累共]|total|sum", re.I)

@@ -10,7 +10,7 @@ from xlsxwriter.utility import xl_col_to_name
 
 from shared.imports.layout import Heading
 from shared.imports.units import is_unit
-from shared.tables import Merge, Sheet
+from shared.spreadsheets import Merge, Sheet
 
 _SEARCHED_LINES, _MAX_LINES, _MAX_GROUP_LENGTH = 50, 5, 16
 _NUMBER = re.compile(r"[\d\s.,:/+-]+")

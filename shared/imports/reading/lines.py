@@ -12,7 +12,7 @@ from shared.imports.captions import numbering_style, stated_year, without_number
 from shared.imports.choices import HEADER, KEEP, SECTION, SKIP
 from shared.imports.columns import Column, has_text
 from shared.imports.layout import Layout, Reason
-from shared.tables import Line
+from shared.spreadsheets import Line
 
 HIDDEN_SHEET = ("整张表被隐藏", "the sheet is hidden")
 ABOVE_HEADER = ("在表头上方", "above the header")

@@ -13,7 +13,7 @@ from shared.imports.headings import normalise_heading
 from shared.imports.layout import Layout
 from shared.imports.reading.header import Header, HeaderFinder, Parts
 from shared.imports.reading.lines import is_form_line, is_signature, is_total
-from shared.tables import Line, Sheet
+from shared.spreadsheets import Line, Sheet
 
 
 def find_tables(

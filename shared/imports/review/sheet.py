@@ -12,7 +12,7 @@ from shared.imports.review.masking import mask_ids, mask_secret
 from shared.imports.review.model import Caption, Result, SheetColumn, SheetRow, SheetTable, Text
 from shared.imports.rows import Row
 from shared.refusal import Refusal
-from shared.tables import Line
+from shared.spreadsheets import Line
 
 _MAX_HEAD_LINES = 30
 _MAX_UNNAMED_COLUMNS = 20

@@ -14,7 +14,7 @@ _XLSX = "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet"
 
 def download_overview(overview: Overview, name: str, title: str) -> Response:
     """Return the workbook, whose Chinese name is ``title``. A cell without a figure is empty."""
-    from shared.tables import fill_sheet, workbook  # imported lazily to save memory
+    from shared.spreadsheets import fill_sheet, workbook  # imported lazily to save memory
 
     measures, year = overview["measures"], overview["year"]
     columns = [

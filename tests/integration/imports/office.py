@@ -5,7 +5,7 @@ from random import Random
 
 from services.registers.venues.cases.venues import STANDARD
 from shared.imports.quoting import quote
-from shared.tables import write_csv
+from shared.spreadsheets import write_csv
 from tests.integration.imports.lists import card
 from tests.unit.hours.attendances import attendance, attendance_event
 

@@ -21,7 +21,7 @@ from deploy.admin import import_questions
 from deploy.commands.import_ import Client, command
 from services.volunteers.registration.operations.register import Registration, register_volunteer
 from shared.settings import Settings
-from shared.tables import write_csv
+from shared.spreadsheets import write_csv
 from tests.contexts import make_context
 from tests.integration.imports.conftest import VOLUNTEER_SETTINGS, ImportClient
 from tests.integration.imports.lists import HEADER, TOWN, card, person_row

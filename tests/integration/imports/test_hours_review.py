@@ -7,7 +7,7 @@ import pytest
 from webtest import Upload
 
 from services.volunteers.earlier_hours.operations.decisions import import_hours
-from shared.tables import write_csv
+from shared.spreadsheets import write_csv
 from tests.contexts import make_context
 from tests.integration.imports.lists import HEADER, TOWN, counts, person_row
 from tests.integration.volunteers.browsing import form_posting_to, form_with

@@ -17,9 +17,9 @@ from typing import Any
 import pytest
 
 from shared.ids import id_from
+from shared.spreadsheets import write_xlsx
+from shared.spreadsheets.writing import fill_sheet, workbook
 from shared.storage.outbox import unpack_events
-from shared.tables import write_xlsx
-from shared.tables.writing import fill_sheet, workbook
 from tests.integration.imports.conftest import ImportClient
 from tests.integration.imports.lists import OTHER, TOWN, VILLAGE, counts
 from tests.tables import read_table

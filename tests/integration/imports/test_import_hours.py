@@ -30,8 +30,8 @@ from services.volunteers.earlier_hours.operations import decisions
 from shared.contracts.volunteers import OrganisationChanged, VolunteerRegistered
 from shared.messaging.batch import process_events
 from shared.messaging.outcomes import Done
+from shared.spreadsheets import fill_sheet, workbook, write_csv, write_xlsx
 from shared.storage.outbox import unpack_events
-from shared.tables import fill_sheet, workbook, write_csv, write_xlsx
 from tests.contexts import make_context
 from tests.integration.hours import conftest as hours
 from tests.integration.hours.certificates.client import SIGNATORIES, text_of

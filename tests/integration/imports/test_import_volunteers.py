@@ -33,8 +33,8 @@ from services.volunteers.store import Store
 from services.volunteers.teams.operations import NewTeam, create_team
 from shared.imports.extraction import extract_table
 from shared.security.auth import Grant, Identity
+from shared.spreadsheets import NotATable, write_csv, write_xlsx
 from shared.storage.mongo import Document
-from shared.tables import NotATable, write_csv, write_xlsx
 from tests.contexts import make_context
 from tests.integration.imports.conftest import ImportClient
 from tests.integration.imports.lists import HEADER, OTHER, TOWN, VILLAGE, card, counts, person_row

@@ -13,8 +13,8 @@ from pathlib import Path
 
 import pytest
 
+from shared.spreadsheets import write_csv
 from shared.storage.mongo import Busy
-from shared.tables import write_csv
 from tests.integration.imports.conftest import ImportClient
 from tests.integration.imports.lists import HEADER, counts, person_row
 

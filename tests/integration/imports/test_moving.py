@@ -28,7 +28,7 @@ from shared.imports.columns import Column
 from shared.imports.extraction import extract_table
 from shared.imports.parsing import RowParser
 from shared.imports.review.repairs import Review
-from shared.tables import iter_sheets, read_sheets
+from shared.spreadsheets import iter_sheets, read_sheets
 from tests.conftest import SettableClock
 from tests.integration.imports.fruit import WorkerKilled
 from tests.integration.imports.installation import SETTINGS, Installation

@@ -8,7 +8,7 @@ from webtest import Upload
 
 from services.volunteers.profiles.operations import change_details
 from shared.security.auth import Grant, Identity
-from shared.tables import write_csv
+from shared.spreadsheets import write_csv
 from tests.contexts import make_context
 from tests.integration.imports.conftest import VOLUNTEER_SETTINGS
 from tests.integration.imports.lists import HEADER, TOWN, counts, person_row

@@ -14,9 +14,9 @@ import pytest
 
 from services.volunteers.organisations.operations import move_changes
 from shared.imports.choices import Choices
+from shared.spreadsheets import write_xlsx
 from shared.storage.mongo import Document
 from shared.storage.outbox import unpack_events
-from shared.tables import write_xlsx
 from tests.contexts import make_context
 from tests.integration.imports.conftest import ImportClient
 from tests.integration.imports.lists import TOWN, VILLAGE, card, counts

@@ -20,7 +20,7 @@ from services.volunteers.records.domain.types import (
     Team,
     Volunteer,
 )
-from shared.tables import read_sheets
+from shared.spreadsheets import read_sheets
 from tests.conftest import SettableClock
 from tests.integration.imports.installation import Installation
 from tests.integration.imports.office import Office

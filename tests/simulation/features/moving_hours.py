@@ -7,8 +7,8 @@ from collections import Counter
 from io import BytesIO
 from zipfile import ZipFile
 
-from shared.tables.sheets import NotATable
-from shared.tables.simple import read_table
+from shared.spreadsheets.sheets import NotATable
+from shared.spreadsheets.simple import read_table
 from tests.simulation.feature import Feature
 from tests.simulation.features import earlier_hours
 from tests.simulation.features.duties import members

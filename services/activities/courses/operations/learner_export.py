@@ -9,7 +9,7 @@ from services.activities.sign_ups.operations.roster_access import (
     log_roster_access,
 )
 from shared.security.auth import Identity
-from shared.tables import write_xlsx
+from shared.spreadsheets import write_xlsx
 from shared.time.births import age_range
 
 _COLUMNS = (

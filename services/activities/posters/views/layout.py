@@ -26,7 +26,7 @@ def render_pdf(poster: Poster) -> bytes:
 
 
 def _draw_pdf(poster: Poster) -> bytes:
-    from shared.tables.pdf import MARGIN, PdfDocument  # imported lazily: it takes 45 MB
+    from shared.pdf.document import MARGIN, PdfDocument  # imported lazily: it takes 45 MB
 
     pdf = PdfDocument()
     pdf.set_title(poster.title)

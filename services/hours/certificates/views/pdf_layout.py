@@ -18,8 +18,8 @@ from services.hours.certificates.domain.lines import count_attendances, undated_
 from services.hours.certificates.views.listing import verification_url
 from services.hours.certificates.views.signatures import sign_pdf, to_pdf_keyword
 from services.hours.certificates.views.table import ImportedTable, Table
+from shared.pdf.document import GREY, MARGIN, WIDTH, PdfDocument
 from shared.replicas.site import Letterhead
-from shared.tables.pdf import GREY, MARGIN, WIDTH, PdfDocument
 
 _BOTTOM = 272.0
 _SIGNATORY_HEIGHT = 55.0  # height of the signatory block in millimetres

@@ -6,8 +6,8 @@ from datetime import tzinfo
 
 from services.hours.certificates.domain.labels import LABELS, format_duration, format_spans
 from services.hours.certificates.domain.lines import ServiceLine
-from shared.tables.pdf import GREY, INK, MARGIN, WIDTH, PdfDocument
-from shared.tables.pdf_table import Cell, Column, PdfTable, Row, RowStyle, TextLine
+from shared.pdf.document import GREY, INK, MARGIN, WIDTH, PdfDocument
+from shared.pdf.table import Cell, Column, PdfTable, Row, RowStyle, TextLine
 
 _COLUMNS = (
     ("date", 27.0),

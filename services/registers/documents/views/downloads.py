@@ -23,7 +23,7 @@ def sheet_as_xlsx(*tables: Table) -> bytes:
 
     Programs expect the headings in the first row, so the title is in the page header.
     """
-    from shared.tables import fill_sheet, workbook  # imported lazily to save memory
+    from shared.spreadsheets import fill_sheet, workbook  # imported lazily to save memory
 
     out = io.BytesIO()
     with workbook(out) as book:

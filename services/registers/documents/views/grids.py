@@ -60,7 +60,7 @@ class Grid(NamedTuple):
 
 def grid_as_xlsx(grid: Grid) -> bytes:
     """Render the form as an .xlsx file that prints upright, one page wide."""
-    from shared.tables import fill_sheet, workbook  # imported lazily to save memory
+    from shared.spreadsheets import fill_sheet, workbook  # imported lazily to save memory
 
     out, last_column = io.BytesIO(), len(grid.widths) - 1
     with workbook(out) as book:

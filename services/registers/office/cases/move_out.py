@@ -28,8 +28,8 @@ from shared.cases.display import Names, format_state
 from shared.exports.archive import ExportFile, ExportTable
 from shared.exports.exporter import Exporter, ExportScope
 from shared.pages import t
+from shared.spreadsheets import write_xlsx
 from shared.storage.mongo import Document
-from shared.tables import write_xlsx
 from shared.web import current
 from shared.web.problems import language
 

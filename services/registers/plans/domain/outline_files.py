@@ -10,9 +10,9 @@ from services.registers.plans.domain.outline import (
 )
 from services.registers.plans.domain.outline_reader import read_paragraphs, read_text
 from services.registers.plans.domain.outline_word import WordDocument
-from shared.tables.csv_text import decode_text
-from shared.tables.package import Package
-from shared.tables.sheets import MAX_BYTES, NotATable, TableTooLarge
+from shared.spreadsheets.csv_text import decode_text
+from shared.spreadsheets.package import Package
+from shared.spreadsheets.sheets import MAX_BYTES, NotATable, TableTooLarge
 
 MAX_FILE_BYTES = MAX_BYTES
 _MIN_TEXT_BESIDE_PICTURES = 50  # a scan may have a typed title or a scanner's watermark

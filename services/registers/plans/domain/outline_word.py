@@ -7,8 +7,8 @@ from xml.etree.ElementTree import Element, TreeBuilder
 from services.registers.plans.domain.outline import Cell, Paragraph, Rows, too_long
 from services.registers.plans.domain.outline_numbering import Numbering, Styles, value_of
 from shared.parsing.text import clean_text
-from shared.tables.package import Package
-from shared.tables.xml_reader import Attributes, XmlReader, local_name
+from shared.spreadsheets.package import Package
+from shared.spreadsheets.xml_reader import Attributes, XmlReader, local_name
 
 _MAX_ELEMENTS, _MAX_CELLS = 400_000, 30_000
 _CHARACTERS = {"tab": "\t", "ptab": "\t", "br": "\n", "cr": "\n", "noBreakHyphen": "-"}

@@ -131,7 +131,7 @@ def bar_chart(labels: Sequence[str], series: Mapping[str, Sequence[float]]) -> b
 
 def as_xlsx(report: Report, language: str) -> bytes:
     """Render the report as an .xlsx file."""
-    from shared.tables import fill_sheet, workbook  # imported lazily to save memory
+    from shared.spreadsheets import fill_sheet, workbook  # imported lazily to save memory
 
     out, name = io.BytesIO(), "Report" if language == "en" else "总结"
     with workbook(out) as book:

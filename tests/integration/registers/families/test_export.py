@@ -14,7 +14,7 @@ from services.registers.families.cases.families import FAMILIES
 from services.registers.families.domain import FAMILY_TYPES
 from services.registers.office.cases.jobs import run_imports
 from shared.cases import SYSTEM, CaseRepository
-from shared.tables import read_sheets
+from shared.spreadsheets import read_sheets
 from tests.integration.imports import office
 from tests.integration.registers.desks import COUNTY, OTHER_TOWN, VILLAGE
 from tests.integration.registers.families.village import identity_number

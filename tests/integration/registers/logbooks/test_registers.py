@@ -21,7 +21,7 @@ from webtest import Upload
 from services.registers.logbooks.api.catalogue import REGISTERS
 from shared.contracts import volunteers
 from shared.ids import id_from
-from shared.tables import fill_sheet, read_sheets, workbook, write_xlsx
+from shared.spreadsheets import fill_sheet, read_sheets, workbook, write_xlsx
 from tests.conftest import SettableClock
 from tests.integration.registers.conftest import Deliver
 from tests.integration.registers.office_records import (

@@ -25,7 +25,7 @@ from services.registers.store import Store
 from shared.ids import id_from
 from shared.security.auth import Grant, Identity
 from shared.settings import Settings
-from shared.tables import read_sheets
+from shared.spreadsheets import read_sheets
 from tests.conftest import SettableClock
 from tests.contexts import make_context
 from tests.database_commands import record_commands

@@ -16,7 +16,7 @@ from docx import Document
 from flask.testing import FlaskClient
 
 from services.registers.store import Store
-from shared.tables import read_sheets
+from shared.spreadsheets import read_sheets
 from tests.conftest import SettableClock
 from tests.databases import build_once
 from tests.integration.registers.conftest import Deliver

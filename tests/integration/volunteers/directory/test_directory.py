@@ -25,7 +25,7 @@ from shared.contracts.envelope import new_event
 from shared.ids import new_id
 from shared.messaging.batch import process_events
 from shared.messaging.outcomes import Done
-from shared.tables import read_table
+from shared.spreadsheets import read_table
 from tests.contracts.examples import AT, EXAMPLES
 from tests.integration.volunteers.access_matrix import Factory, erasure, recorded_death, to_merge
 from tests.integration.volunteers.browsing import browser_as, field_errors, form_with

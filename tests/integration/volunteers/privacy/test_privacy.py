@@ -24,9 +24,9 @@ from shared.contracts.catalogue import CONTRACTS
 from shared.contracts.privacy import REPLIES
 from shared.privacy import download, erasure
 from shared.refusal import NotYet
+from shared.spreadsheets.simple import read_table
 from shared.storage import outbox
 from shared.storage.outbox import unpack_events
-from shared.tables.simple import read_table
 from tests.integration.volunteers.access_matrix import Factory
 from tests.migrations import check_migration
 from tests.pages import open_browser

@@ -28,7 +28,7 @@ from shared.imports.columns import (
 from shared.imports.extraction import extract_table
 from shared.imports.mapping import FieldMap, TwinsDiffer, check_header, read_rules
 from shared.imports.reading.meanings import ColumnsMissing
-from shared.tables import write_csv
+from shared.spreadsheets import write_csv
 
 
 def column(name: str, **more: Any) -> Column:

@@ -18,7 +18,7 @@ from shared.imports.columns import Column
 from shared.imports.extraction import ExtractedTable, extract_table
 from shared.imports.reading.meanings import ColumnsMissing
 from shared.refusal import Invalid
-from shared.tables import NotATable, TableTooLarge, write_csv
+from shared.spreadsheets import NotATable, TableTooLarge, write_csv
 
 COLUMNS = (
     Column("name", "姓名", "Name", "", "", required=True),

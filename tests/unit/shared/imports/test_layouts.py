@@ -22,7 +22,7 @@ from shared.imports.parsing import RowParser
 from shared.imports.questions import FileAmbiguous
 from shared.parsing.numbers import HOURS
 from shared.refusal import Invalid
-from shared.tables import write_csv
+from shared.spreadsheets import write_csv
 
 COLUMNS = (
     Column("name", "姓名", "Name", "", "", required=True, identifies=True),

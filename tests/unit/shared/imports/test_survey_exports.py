@@ -13,7 +13,7 @@ from services.activities.import_export.operations.columns import COLUMNS as ACTI
 from services.volunteers.registration.operations.columns import COLUMNS as VOLUNTEERS
 from shared.imports.extraction import extract_table
 from shared.refusal import Refusal
-from shared.tables import write_csv
+from shared.spreadsheets import write_csv
 
 WENJUANXING = {
     "序号": "1",

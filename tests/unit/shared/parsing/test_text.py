@@ -13,8 +13,8 @@ from services.registers.documents.views.tables import Table
 from shared.imports.columns import parse_list
 from shared.parsing.cells import join_list, read_pasted, split_list, strip_list_marker
 from shared.parsing.text import clean_text, has_control_characters
-from shared.tables import read_sheets
-from shared.tables.pdf import PdfDocument
+from shared.pdf.document import PdfDocument
+from shared.spreadsheets import read_sheets
 from shared.web.schemas import Prose
 
 DIRTY = "活动\v名称\x01\ufffe\u200b"

@@ -9,10 +9,10 @@ from collections.abc import Iterator
 from functools import cache
 
 from shared.parsing.cells import clean_cell
-from shared.tables import xls_decoder
-from shared.tables.grid import Grid, Usage
-from shared.tables.number_formats import BUILT_IN_FORMATS, NumberFormats
-from shared.tables.sheets import (
+from shared.spreadsheets import xls_decoder
+from shared.spreadsheets.grid import Grid, Usage
+from shared.spreadsheets.number_formats import BUILT_IN_FORMATS, NumberFormats
+from shared.spreadsheets.sheets import (
     MAX_UNCOMPRESSED,
     ErrorFactory,
     Merge,

@@ -4,7 +4,7 @@ import time
 from bisect import bisect_left, bisect_right
 from dataclasses import dataclass
 
-from shared.tables.sheets import (
+from shared.spreadsheets.sheets import (
     MAX_COLUMNS,
     MAX_MERGES,
     MAX_ROWS,

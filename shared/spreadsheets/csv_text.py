@@ -9,7 +9,7 @@ from collections.abc import Iterator
 from contextlib import suppress
 
 from shared.parsing.cells import UnmatchedQuotes, split_rows
-from shared.tables.sheets import (
+from shared.spreadsheets.sheets import (
     ErrorFactory,
     Line,
     Sheet,

@@ -11,7 +11,7 @@ from xlsxwriter import Workbook
 
 from shared.imports.columns import CellUncalculated, Column
 from shared.parsing.cells import UNCALCULATED
-from shared.tables import Line, Merge, NotATable, Sheet, TableTooLarge, read_sheets, write_csv
+from shared.spreadsheets import Line, Merge, NotATable, Sheet, TableTooLarge, read_sheets, write_csv
 
 MARCH_2019 = 43525
 FORMATTED = [

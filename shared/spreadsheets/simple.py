@@ -5,8 +5,8 @@ from itertools import zip_longest
 
 from xlsxwriter.utility import xl_col_to_name
 
-from shared.tables.reading import read_sheets
-from shared.tables.sheets import NotATable
+from shared.spreadsheets.reading import read_sheets
+from shared.spreadsheets.sheets import NotATable
 
 
 @dataclass(frozen=True, slots=True)

@@ -8,8 +8,8 @@ import html
 import re
 
 from shared.parsing.cells import clean_cell
-from shared.tables.grid import Grid, Usage
-from shared.tables.sheets import MAX_COLUMNS, ErrorFactory, Merge, Sheet, check_area
+from shared.spreadsheets.grid import Grid, Usage
+from shared.spreadsheets.sheets import MAX_COLUMNS, ErrorFactory, Merge, Sheet, check_area
 
 _MARKUP = re.compile(
     r"<!--.*?(?:-->|\Z)|<(script|style|title|xml)[\s>].*?(?:</\1\s*>|\Z)|<[!?][^<>]*+>"

@@ -4,8 +4,8 @@ from collections.abc import Callable, Sequence
 from dataclasses import dataclass
 from typing import Literal, NamedTuple
 
-from shared.tables.pdf import INK, MARGIN, PdfDocument
-from shared.tables.typeface import FONT
+from shared.pdf.document import INK, MARGIN, PdfDocument
+from shared.pdf.typeface import FONT
 
 Rule = Literal["light", "dark"]
 

@@ -4,7 +4,7 @@ import io
 import posixpath
 import zipfile
 
-from shared.tables.sheets import MAX_UNCOMPRESSED, too_large_uncompressed
+from shared.spreadsheets.sheets import MAX_UNCOMPRESSED, too_large_uncompressed
 
 
 class Package:

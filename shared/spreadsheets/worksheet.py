@@ -5,10 +5,10 @@ from functools import lru_cache
 from typing import NamedTuple
 
 from shared.parsing.cells import UNCALCULATED, clean_cell
-from shared.tables.grid import Grid
-from shared.tables.number_formats import NumberFormats
-from shared.tables.sheets import Merge
-from shared.tables.xml_reader import Attributes, XmlReader, is_true, local_name
+from shared.spreadsheets.grid import Grid
+from shared.spreadsheets.number_formats import NumberFormats
+from shared.spreadsheets.sheets import Merge
+from shared.spreadsheets.xml_reader import Attributes, XmlReader, is_true, local_name
 
 _MAX_KNOWN = 100_000
 _ESCAPE = re.compile(r"_x([0-9A-Fa-f]{4})_")

@@ -5,9 +5,9 @@ import re
 import zipfile
 from collections.abc import Iterable, Iterator
 
-from shared.tables.csv_text import decode_text, read_csv
-from shared.tables.html_table import read_html
-from shared.tables.sheets import (
+from shared.spreadsheets.csv_text import decode_text, read_csv
+from shared.spreadsheets.html_table import read_html
+from shared.spreadsheets.sheets import (
     MAX_BYTES,
     MAX_ROWS,
     ErrorFactory,
@@ -16,9 +16,9 @@ from shared.tables.sheets import (
     TableTooLarge,
     too_large,
 )
-from shared.tables.workbook import read_workbook
-from shared.tables.xls import read_xls
-from shared.tables.xml_spreadsheet import read_xml_spreadsheet
+from shared.spreadsheets.workbook import read_workbook
+from shared.spreadsheets.xls import read_xls
+from shared.spreadsheets.xml_spreadsheet import read_xml_spreadsheet
 
 _ZIP, _OLE = b"PK\x03\x04", b"\xd0\xcf\x11\xe0"
 _XML_WORKBOOK = re.compile(r"<(?:\w+:)?Workbook\s")

@@ -5,18 +5,18 @@ from collections.abc import Iterator
 from dataclasses import replace
 from itertools import islice
 
-from shared.tables.grid import Grid, Usage
-from shared.tables.number_formats import BUILT_IN_FORMATS, NumberFormats
-from shared.tables.package import Package
-from shared.tables.sheets import (
+from shared.spreadsheets.grid import Grid, Usage
+from shared.spreadsheets.number_formats import BUILT_IN_FORMATS, NumberFormats
+from shared.spreadsheets.package import Package
+from shared.spreadsheets.sheets import (
     MAX_SHEETS,
     Sheet,
     check_length,
     export_mark,
     max_lines,
 )
-from shared.tables.worksheet import SharedStrings, SheetReader, WorkbookContext
-from shared.tables.xml_reader import Attributes, XmlReader, is_true, local_name
+from shared.spreadsheets.worksheet import SharedStrings, SheetReader, WorkbookContext
+from shared.spreadsheets.xml_reader import Attributes, XmlReader, is_true, local_name
 
 _ROW_END = re.compile(rb"</row>")
 _VALUE = re.compile(rb"<v>([-.\w]+)</v>|<t[^<>]{0,30}>[0-9A-Za-z\xe4-\xe9]")

@@ -12,7 +12,7 @@ from xlsxwriter.worksheet import Worksheet
 
 from shared.parsing.cells import FORMULA_STARTS
 from shared.parsing.text import clean_text
-from shared.tables.sheets import export_mark
+from shared.spreadsheets.sheets import export_mark
 
 _AS_NUMBER = re.compile(r"0\d+|\d{12,}", re.ASCII)
 _MAX_CELL_LENGTH = 32_767  # Excel's limit

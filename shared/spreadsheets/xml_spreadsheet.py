@@ -1,10 +1,10 @@
 """Read XML Spreadsheet 2003, which some platforms export under the name .xls."""
 
 from shared.parsing.cells import UNCALCULATED, clean_cell
-from shared.tables.grid import Grid, Usage
-from shared.tables.number_formats import NumberFormats
-from shared.tables.sheets import Merge, Sheet
-from shared.tables.xml_reader import Attributes, XmlReader, is_true, local_name
+from shared.spreadsheets.grid import Grid, Usage
+from shared.spreadsheets.number_formats import NumberFormats
+from shared.spreadsheets.sheets import Merge, Sheet
+from shared.spreadsheets.xml_reader import Attributes, XmlReader, is_true, local_name
 
 _NAMED_FORMATS = {"Percent": "0%", "Fixed": "0.00", "Standard": "0.00"}
 _NAMED_FORMATS |= {f"{size} Date": "yyyy-m-d" for size in ("General", "Long", "Medium", "Short")}

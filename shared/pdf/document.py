@@ -7,8 +7,8 @@ from fpdf import FPDF
 from fpdf.enums import XPos, YPos
 
 from shared.language.typesetting import to_drawable, wrap_text
+from shared.pdf.typeface import FONT, Output, clear_font_caches, typeface
 from shared.replicas.site import Letterhead
-from shared.tables.typeface import FONT, Output, clear_font_caches, typeface
 
 MARGIN, WIDTH = 16.0, 178.0  # millimetres
 INK, GREY, LINE = (31, 41, 55), (107, 114, 128), (209, 213, 219)

@@ -9,9 +9,16 @@ from hypothesis import given, settings
 from hypothesis import strategies as st
 from xlsxwriter import Workbook
 
-from shared.tables import NotATable, TableTooLarge, fill_sheet, read_sheets, write_csv, write_xlsx
-from shared.tables import workbook as new_workbook
-from shared.tables.sheets import MAX_ROWS
+from shared.spreadsheets import (
+    NotATable,
+    TableTooLarge,
+    fill_sheet,
+    read_sheets,
+    write_csv,
+    write_xlsx,
+)
+from shared.spreadsheets import workbook as new_workbook
+from shared.spreadsheets.sheets import MAX_ROWS
 from tests.tables import read_table
 
 

@@ -1,9 +1,9 @@
 """Read untrusted spreadsheets, and write CSV and XLSX files without formula injection."""
 
-from shared.tables.reading import iter_sheets, read_sheets
-from shared.tables.sheets import Line, Merge, NotATable, Sheet, TableTooLarge
-from shared.tables.simple import Row, Table, read_table
-from shared.tables.writing import fill_sheet, workbook, write_csv, write_xlsx
+from shared.spreadsheets.reading import iter_sheets, read_sheets
+from shared.spreadsheets.sheets import Line, Merge, NotATable, Sheet, TableTooLarge
+from shared.spreadsheets.simple import Row, Table, read_table
+from shared.spreadsheets.writing import fill_sheet, workbook, write_csv, write_xlsx
 
 __all__ = ["Line", "Merge", "NotATable", "Sheet", "TableTooLarge", "iter_sheets", "read_sheets"]
 __all__ += ["fill_sheet", "workbook", "write_csv", "write_xlsx"]

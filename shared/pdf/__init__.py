@@ -1,0 +1,1 @@
+"""Draw PDF documents and their tables, with an embedded Chinese font."""
