@@ -89,6 +89,7 @@ MOVED: dict[str, tuple[str, ...]] = {
     "services.registers.views.confidential_types": (
         "services.registers.figures.views.confidential_types",
     ),
+    "services.volunteers.invitations": ("services.volunteers.staff_invitations",),
     "services.volunteers.moving": ("services.volunteers.import_export",),
     "services.volunteers.operations.people.register_volunteer": (
         "services.volunteers.registration.operations.register",

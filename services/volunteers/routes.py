@@ -31,8 +31,6 @@ from services.volunteers.earlier_hours import api as earlier_hours_api
 from services.volunteers.earlier_hours import pages as earlier_hours_pages
 from services.volunteers.import_export import api as moving_api
 from services.volunteers.import_export import pages as moving_pages
-from services.volunteers.invitations import api as invitations_api
-from services.volunteers.invitations import pages as invitations_pages
 from services.volunteers.organisations import api as organisations_api
 from services.volunteers.organisations.pages import tree
 from services.volunteers.powers import api as powers_api
@@ -47,6 +45,8 @@ from services.volunteers.roles import api as roles_api
 from services.volunteers.roles import pages as roles_pages
 from services.volunteers.search import views as search_views
 from services.volunteers.site import pages as site_pages
+from services.volunteers.staff_invitations import api as invitations_api
+from services.volunteers.staff_invitations import pages as invitations_pages
 from services.volunteers.store import Store
 from services.volunteers.teams import api as teams_api
 from services.volunteers.teams import pages as teams_pages

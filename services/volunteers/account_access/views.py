@@ -7,7 +7,7 @@ from services.volunteers.accounts.store.wechat_links import WeChatLink
 from services.volunteers.accounts.views import SessionRow, list_sessions
 from services.volunteers.api_keys.views import KeyRow, list_keys
 from services.volunteers.context import Context
-from services.volunteers.invitations.views import InvitationRow, list_invitations
+from services.volunteers.staff_invitations.views import InvitationRow, list_invitations
 from shared.security.auth import Identity
 
 

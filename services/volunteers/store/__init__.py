@@ -18,7 +18,6 @@ from services.volunteers.claims.store import Claims
 from services.volunteers.directory import store as directory_store
 from services.volunteers.earlier_hours import store as earlier_hours_store
 from services.volunteers.import_export.store import ImportLookups
-from services.volunteers.invitations.store import Invitations
 from services.volunteers.organisations.store import tree
 from services.volunteers.organisations.store.tree import Organisations
 from services.volunteers.people.store import people
@@ -32,6 +31,7 @@ from services.volunteers.people.store.staff import ProfileStaff
 from services.volunteers.privacy.store import DataRequests
 from services.volunteers.settings import VolunteerSettings
 from services.volunteers.site.store import Setup, SiteSettings
+from services.volunteers.staff_invitations.store import Invitations
 from services.volunteers.store.format import FORMAT
 from services.volunteers.store.inventory import INVENTORY
 from services.volunteers.teams import store as teams_store

@@ -16,11 +16,11 @@ from services.volunteers.api_keys import store as api_keys_store
 from services.volunteers.claims import store as claims_store
 from services.volunteers.directory import store as directory_store
 from services.volunteers.earlier_hours import store as earlier_hours_store
-from services.volunteers.invitations import store as invitations_store
 from services.volunteers.organisations.store import tree
 from services.volunteers.people.store import accesses, people, powers, service_records
 from services.volunteers.privacy import store as privacy_store
 from services.volunteers.site import store as site_store
+from services.volunteers.staff_invitations import store as invitations_store
 from services.volunteers.store.inventory import INVENTORY
 from services.volunteers.store.migrations import (
     publish_closures,

@@ -7,7 +7,12 @@ import pytest
 
 from services.volunteers.people.domain.roles import RoleHolderTooYoung
 from services.volunteers.site.operations import InitialAccount, build_first_person
-from tests.integration.volunteers.invitations.test_invitations import API, accept, invite, statuses
+from tests.integration.volunteers.staff_invitations.test_invitations import (
+    API,
+    accept,
+    invite,
+    statuses,
+)
 from tests.unit.volunteers.samples import PASSWORD, card, registration_body
 
 

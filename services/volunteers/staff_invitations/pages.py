@@ -11,16 +11,16 @@ from services.volunteers.accounts.pages.sign_in import (
     sign_in_with_password,
 )
 from services.volunteers.context import Context
-from services.volunteers.invitations import operations
-from services.volunteers.invitations.api import StaffInvitationInput
-from services.volunteers.invitations.domain import InvitationInvalid
-from services.volunteers.invitations.views import list_invitations
 from services.volunteers.organisations.pages import picker
 from services.volunteers.people.pages import labels
 from services.volunteers.records.pages.labels import options
 from services.volunteers.registration.operations.staff import StaffDetails
 from services.volunteers.registration.pages.forms import StaffPage
 from services.volunteers.roles.pages import grantable_roles
+from services.volunteers.staff_invitations import operations
+from services.volunteers.staff_invitations.api import StaffInvitationInput
+from services.volunteers.staff_invitations.domain import InvitationInvalid
+from services.volunteers.staff_invitations.views import list_invitations
 from shared.pages import Bilingual, Form, Pages, cookies, done, show, t
 from shared.pages.error_pages import status_of
 from shared.web import allow, current, current_or_none
@@ -53,7 +53,7 @@ def office_pages(context: Context) -> Pages:
         if picker.submit_unless_search(form, invite):
             invitation, url = form.result
             return show(
-                "invitations/link.html",
+                "staff_invitations/link.html",
                 title=t("邀请链接", "Invitation link"),
                 back=(URL, t("邀请同事", "Invite colleagues")),
                 url=url,
@@ -63,7 +63,7 @@ def office_pages(context: Context) -> Pages:
                 expires_at=invitation["expires_at"],
             )
         return show(
-            "invitations/list.html",
+            "staff_invitations/list.html",
             title=t("邀请同事", "Invite colleagues"),
             status=form.status,
             form=form,
@@ -133,13 +133,13 @@ def _show_invitation(token: str, form: Form, context: Context) -> Response:
         offer = operations.open_invitation(token, context)
     except InvitationInvalid as refusal:
         return show(
-            "invitations/closed.html",
+            "staff_invitations/closed.html",
             title=title,
             status=status_of(refusal) if token else 200,
             reason=refusal.text(language()),
         )
     response = show(
-        "invitations/invitee.html",
+        "staff_invitations/invitee.html",
         title=title,
         status=form.status,
         form=form,

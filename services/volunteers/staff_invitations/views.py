@@ -4,8 +4,8 @@ from datetime import datetime
 from typing import TypedDict
 
 from services.volunteers.context import Context
-from services.volunteers.invitations.domain import Status, status_of
 from services.volunteers.people.domain import roles
+from services.volunteers.staff_invitations.domain import Status, status_of
 from shared.security.auth import Identity
 
 MAX_LISTED = 200

@@ -5,7 +5,13 @@ from typing import NamedTuple
 from pymongo.client_session import ClientSession
 
 from services.volunteers.context import Context
-from services.volunteers.invitations.domain import (
+from services.volunteers.people.domain import roles
+from services.volunteers.records.domain.types import Organisation, RoleGrant, Volunteer
+from services.volunteers.registration.operations.register import check_phone
+from services.volunteers.registration.operations.staff import StaffDetails, build_staff_account
+from services.volunteers.roles import operations as role_operations
+from services.volunteers.roles.domain import GrantorsAccount, IdentityNumberNeeded
+from services.volunteers.staff_invitations.domain import (
     VALIDITY,
     Invitation,
     InvitationInvalid,
@@ -14,13 +20,7 @@ from services.volunteers.invitations.domain import (
     OwnInvitation,
     status_of,
 )
-from services.volunteers.invitations.store import hash_token
-from services.volunteers.people.domain import roles
-from services.volunteers.records.domain.types import Organisation, RoleGrant, Volunteer
-from services.volunteers.registration.operations.register import check_phone
-from services.volunteers.registration.operations.staff import StaffDetails, build_staff_account
-from services.volunteers.roles import operations as role_operations
-from services.volunteers.roles.domain import GrantorsAccount, IdentityNumberNeeded
+from services.volunteers.staff_invitations.store import hash_token
 from services.volunteers.teams.domain import NotActive
 from shared.ids import command_id
 from shared.refusal import NotFound

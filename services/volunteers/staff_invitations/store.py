@@ -11,9 +11,9 @@ from pymongo import DESCENDING, IndexModel
 from pymongo.client_session import ClientSession
 from pymongo.collection import Collection
 
-from services.volunteers.invitations.domain import Invitation, status_of
 from services.volunteers.organisations.store.tree import Organisations
 from services.volunteers.people.store.people import People
+from services.volunteers.staff_invitations.domain import Invitation, status_of
 from shared.refusal import NotFound
 from shared.storage.mongo import Db
 

@@ -7,14 +7,14 @@ from marshmallow import Schema, fields, validate
 
 from services.volunteers.accounts.api import Secret
 from services.volunteers.context import Context
-from services.volunteers.invitations import operations
-from services.volunteers.invitations.domain import Status
-from services.volunteers.invitations.views import InvitationRow, list_invitations
 from services.volunteers.people.domain import roles
 from services.volunteers.records.domain.types import Volunteer
 from services.volunteers.registration.api import StaffInput
 from services.volunteers.registration.operations.staff import StaffDetails
 from services.volunteers.roles.api import RoleAnswer
+from services.volunteers.staff_invitations import operations
+from services.volunteers.staff_invitations.domain import Status
+from services.volunteers.staff_invitations.views import InvitationRow, list_invitations
 from shared.json_types import JsonDict
 from shared.web import allow, current
 from shared.web.problems import language
