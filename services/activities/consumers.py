@@ -14,7 +14,7 @@ from services.activities.courses.operations.results import (
     replicate_revocations,
     update_course_results,
 )
-from services.activities.credits.operations import replicate_credits
+from services.activities.credited_minutes.operations import replicate_credits
 from services.activities.profile_changes.operations.replication import replicate_volunteers
 from services.activities.publishing.operations.organisation_closure import follow_closures
 from services.activities.sign_ups.operations.eligibility import recheck_activity, recheck_teams

@@ -12,7 +12,7 @@ from services.activities.attendance.store.on_site import OnSite
 from services.activities.browsing.store import Programme
 from services.activities.closing.store import Photos
 from services.activities.courses.store import Learners
-from services.activities.credits.store import Credits
+from services.activities.credited_minutes.store import Credits
 from services.activities.invitations.store import Invitations
 from services.activities.kiosks.store import KioskCodes, Kiosks
 from services.activities.messages import store as messages_store

@@ -14,7 +14,7 @@ from datetime import timedelta
 import pytest
 
 from deploy.verify import attendance, ledger, messages
-from services.activities.credits.domain import Credit, back_entry_interval
+from services.activities.credited_minutes.domain import Credit, back_entry_interval
 from services.hours.corrections.operations.back_entries import approve_back_entry
 from services.hours.settings import HoursSettings
 from services.hours.store import Store

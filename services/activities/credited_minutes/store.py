@@ -6,7 +6,7 @@ from pymongo import UpdateOne
 from pymongo.errors import DuplicateKeyError
 
 from services.activities.attendance.domain.records import BACK_ENTRY
-from services.activities.credits.domain import Credit
+from services.activities.credited_minutes.domain import Credit
 from services.activities.sign_ups.domain.intervals import first_check_in_time
 from services.activities.sign_ups.domain.records import SignUp, SignUpChanges
 from services.activities.sign_ups.store import sign_ups

@@ -10,7 +10,7 @@ from datetime import datetime
 from services.activities.attendance.domain.corrections import find_interval
 from services.activities.attendance.domain.records import BACK_ENTRY
 from services.activities.context import Context
-from services.activities.credits.domain import Credit, back_entry_changes
+from services.activities.credited_minutes.domain import Credit, back_entry_changes
 from services.activities.profile_changes.operations.merges import follow_merges
 from services.activities.programme.domain.records import Shift
 from services.activities.sign_ups.domain import payloads
