@@ -48,6 +48,7 @@ MOVED: dict[str, tuple[str, ...]] = {
         "services.hours.rules.domain.book",
         "services.hours.rules.domain.values",
     ),
+    "services.hours.merges": ("services.hours.profile_merges",),
     "services.hours.moving": ("services.hours.import_export",),
     "services.hours.notices": ("services.hours.public_notices",),
     "services.hours.operations.credit_attendance": ("services.hours.crediting.operations",),
@@ -56,6 +57,7 @@ MOVED: dict[str, tuple[str, ...]] = {
         "services.hours.ledger.operations.events",
         "tell_credit=hours_credited_event",
     ),
+    "services.hours.transfers": ("services.hours.organisation_transfers",),
     "services.notifications.domain.channels": ("services.notifications.channels.domain.channels",),
     "services.notifications.domain.deliveries": (
         "services.notifications.channels.domain.deliveries",

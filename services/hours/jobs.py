@@ -7,7 +7,7 @@ from services.hours.context import Context
 from services.hours.corrections.operations.submissions import clear_proofs, encrypt_proofs
 from services.hours.deadlines.operations import remind_of_duties
 from services.hours.import_export.cases import import_records
-from services.hours.merges.operations import move_leftovers
+from services.hours.profile_merges.operations import move_leftovers
 from services.hours.public_notices.operations import finalise_notices, open_new_notices
 from services.hours.rewards.operations import expire_reservations
 from services.hours.simulations.operations import recount_by_rules

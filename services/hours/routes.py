@@ -20,6 +20,9 @@ from services.hours.health.pages import clock as clock_pages
 from services.hours.health.pages import status as status_pages
 from services.hours.import_export import api as moving_api
 from services.hours.import_export import pages as moving_pages
+from services.hours.organisation_transfers import api as transfers_api
+from services.hours.organisation_transfers import pages as transfers_pages
+from services.hours.organisation_transfers.cases import SUCCESSIONS, TRANSFERS
 from services.hours.page_helpers.pages.office import OfficeContext
 from services.hours.printing import api as printing_api
 from services.hours.printing import pages as printing_pages
@@ -46,9 +49,6 @@ from services.hours.time_credits import pages as time_credits_pages
 from services.hours.time_credits.cases import FREEZES
 from services.hours.today.pages import first_day, review
 from services.hours.today.pages.tasks import list_tasks
-from services.hours.transfers import api as transfers_api
-from services.hours.transfers import pages as transfers_pages
-from services.hours.transfers.cases import SUCCESSIONS, TRANSFERS
 from services.hours.working_days import api as working_days_api
 from services.hours.working_days import pages as working_days_pages
 from services.hours.year_review import api as year_review_api

@@ -20,7 +20,7 @@ from services.hours.import_export.operations.columns import (
     TRAINING_COLUMNS,
     to_minutes,
 )
-from services.hours.merges.operations import move_leftovers
+from services.hours.profile_merges.operations import move_leftovers
 from services.hours.recognition.cases.records import HONOURS, LEVELS, TRAININGS
 from services.hours.recognition.domain import AboutOneself, validate_record_date
 from shared.cases import CaseRepository

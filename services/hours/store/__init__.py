@@ -23,6 +23,8 @@ from services.hours.ledger.store.accounts import Accounts
 from services.hours.ledger.store.chains import RECORD, TIME_CREDITS, Chain
 from services.hours.ledger.store.journals import Journals
 from services.hours.ledger.store.totals import VolunteerTotals
+from services.hours.organisation_transfers import store as transfers_store
+from services.hours.organisation_transfers.store import CustodyChanges
 from services.hours.printing import store as printing_store
 from services.hours.public_notices import store as notices_store
 from services.hours.public_notices.store import Notices, Objections
@@ -41,8 +43,6 @@ from services.hours.store.format import FORMAT
 from services.hours.store.inventory import INVENTORY
 from services.hours.time_credits import store as time_credits_store
 from services.hours.time_credits.store import TimeCreditJournals, Wallets
-from services.hours.transfers import store as transfers_store
-from services.hours.transfers.store import CustodyChanges
 from services.hours.working_days.store import Calendar
 from shared.replicas import api_keys
 from shared.replicas.merges import Merges

@@ -13,6 +13,7 @@ from services.hours.deadlines import store as deadlines_store
 from services.hours.extra_hours import store as extra_hours_store
 from services.hours.health import store as health_store
 from services.hours.ledger.store import accounts, journals
+from services.hours.organisation_transfers import store as transfers_store
 from services.hours.printing import store as printing_store
 from services.hours.public_notices import store as notices_store
 from services.hours.recognition import store as recognition_store
@@ -25,7 +26,6 @@ from services.hours.simulations import store as simulations_store
 from services.hours.statistics.store.memberships import record_initial_memberships
 from services.hours.store.inventory import INVENTORY
 from services.hours.time_credits import store as time_credits_store
-from services.hours.transfers import store as transfers_store
 from shared.health import bus_store
 from shared.imports import jobs
 from shared.replicas import api_keys

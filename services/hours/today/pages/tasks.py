@@ -8,12 +8,12 @@ from services.hours.anomalies.pages import ANOMALY_LABELS
 from services.hours.anomalies.store import FindingFilter
 from services.hours.context import Context
 from services.hours.deadlines.views import MAX_PER_KIND, calendar_warning, load_duties
+from services.hours.organisation_transfers.cases import TRANSFERS
 from services.hours.recognition.cases.stars import STARS
 from services.hours.rules.views import rules_to_confirm
 from services.hours.time_credits.cases import FREEZES
 from services.hours.today.pages import kinds
 from services.hours.today.pages.duties import build_duty_tasks
-from services.hours.transfers.cases import TRANSFERS
 from shared.cases import SYSTEM, CaseRepository, CaseType, CaseView
 from shared.office import tasks as shared_tasks
 from shared.office.task_lists import is_overdue

@@ -1,9 +1,9 @@
 """Expected statuses of the notice, freeze, transfer, deadline, clock and calendar routes."""
 
+from services.hours.organisation_transfers.cases import SUCCESSIONS, TRANSFERS
 from services.hours.public_notices.cases import OBJECTIONS
 from services.hours.public_notices.operations import open_new_notices
 from services.hours.time_credits.cases import FREEZES
-from services.hours.transfers.cases import SUCCESSIONS, TRANSFERS
 from shared.cases import file
 from shared.contracts.volunteers import OrganisationChanged, VolunteerRegistered
 from shared.security.auth import Grant, Identity

@@ -10,7 +10,7 @@ status, outbox and commands. Each transition stores its actor, time and input in
 from pymongo import ASCENDING, IndexModel
 from pymongo.client_session import ClientSession
 
-from services.hours.transfers.domain import find_custodian
+from services.hours.organisation_transfers.domain import find_custodian
 from shared.storage.mongo import Db
 from shared.storage.rows import indexes_by
 

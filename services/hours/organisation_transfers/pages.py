@@ -5,7 +5,7 @@ from typing import Any
 from flask import Response, request
 
 from services.hours.context import Context
-from services.hours.transfers.cases import TRANSFERS
+from services.hours.organisation_transfers.cases import TRANSFERS
 from shared.cases import (
     CaseRepository,
 )
@@ -77,7 +77,7 @@ def _render_page(form: Form, context: Context) -> Response:
         store.copies.organisations_named(search_term, _MAX_SEARCH_RESULTS) if search_term else []
     )
     return show(
-        "transfers/transfer.html",
+        "organisation_transfers/transfer.html",
         title=t("转移我的服务记录", "Transfer my service records"),
         status=form.status,
         back=("/honours", t("荣誉、培训与评价", "Honours, training and evaluations")),

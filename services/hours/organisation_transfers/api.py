@@ -6,7 +6,7 @@ from flask_smorest import Blueprint
 from marshmallow import Schema, fields
 
 from services.hours.context import Context
-from services.hours.transfers.cases import SUCCESSIONS, TRANSFERS
+from services.hours.organisation_transfers.cases import SUCCESSIONS, TRANSFERS
 from shared.cases.routes import CaseRoutes, routes
 from shared.web.conditions import unmet_conditions_field
 from shared.web.schemas import Instant

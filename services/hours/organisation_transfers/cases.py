@@ -12,7 +12,7 @@ from pymongo.client_session import ClientSession
 
 from services.hours.context import Context
 from services.hours.ledger.domain.merges import origin_field
-from services.hours.transfers.domain import (
+from services.hours.organisation_transfers.domain import (
     CannotHandOver,
     HasSuccessor,
     InACircle,
