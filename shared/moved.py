@@ -22,6 +22,7 @@ MOVED: dict[str, tuple[str, ...]] = {
     "services.activities.domain.placing": ("services.activities.sign_ups.domain.rules",),
     "services.activities.domain.sign_up_rules": ("services.activities.sign_ups.domain.rules",),
     "services.activities.http.check_ins": ("services.activities.attendance.api.check_ins",),
+    "services.activities.office": ("services.activities.office_fragments",),
     "services.activities.operations.check_out": (
         "services.activities.attendance.operations.check_out",
     ),
@@ -57,6 +58,7 @@ MOVED: dict[str, tuple[str, ...]] = {
         "services.hours.ledger.operations.events",
         "tell_credit=hours_credited_event",
     ),
+    "services.hours.page_helpers": ("services.hours.page_components",),
     "services.hours.transfers": ("services.hours.organisation_transfers",),
     "services.notifications.domain.channels": ("services.notifications.channels.domain.channels",),
     "services.notifications.domain.deliveries": (
@@ -87,6 +89,7 @@ MOVED: dict[str, tuple[str, ...]] = {
     "services.registers.domain.figures": ("services.registers.figures.domain.figures",),
     "services.registers.domain.report.yearly": ("services.registers.reports.domain.yearly",),
     "services.registers.domain.reported": ("services.registers.figures.domain.indicators",),
+    "services.registers.forms": ("services.registers.case_forms",),
     "services.registers.returns": ("services.registers.notices_and_returns",),
     "services.registers.tables": ("services.registers.logbooks",),
     "services.registers.views.confidential_types": (

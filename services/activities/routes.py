@@ -30,7 +30,7 @@ from services.activities.kiosks.pages import tablet
 from services.activities.messages import api as messages_api
 from services.activities.my_shifts import pages as my_shifts_pages
 from services.activities.news import pages as news_pages
-from services.activities.office import pages as office_pages
+from services.activities.office_fragments import pages as office_pages
 from services.activities.offline_roll_call import pages as offline_roll_call_pages
 from services.activities.own_links import pages as own_links_pages
 from services.activities.past_activities import api as past_activities_api

@@ -23,7 +23,7 @@ from services.hours.import_export import pages as moving_pages
 from services.hours.organisation_transfers import api as transfers_api
 from services.hours.organisation_transfers import pages as transfers_pages
 from services.hours.organisation_transfers.cases import SUCCESSIONS, TRANSFERS
-from services.hours.page_helpers.pages.office import OfficeContext
+from services.hours.page_components.pages.office import OfficeContext
 from services.hours.printing import api as printing_api
 from services.hours.printing import pages as printing_pages
 from services.hours.public_notices import api as notices_api

@@ -8,6 +8,8 @@ import services.registers.notices_and_returns.cases.listeners  # noqa: F401 (reg
 from services.registers.archives import pages as archives_pages
 from services.registers.awards import api as awards_api
 from services.registers.awards.pages import office
+from services.registers.case_forms import api as forms_api
+from services.registers.case_forms import pages as forms_pages
 from services.registers.committee import api as committee_api
 from services.registers.committee.pages import roster
 from services.registers.context import Context
@@ -18,8 +20,6 @@ from services.registers.figures.cases.indicators import INDICATOR
 from services.registers.figures.pages import case_statistics, rows
 from services.registers.figures.pages.indicators import IndicatorPages
 from services.registers.figures.pages.reported import ReportedPages
-from services.registers.forms import api as forms_api
-from services.registers.forms import pages as forms_pages
 from services.registers.logbooks import pages as tables_pages
 from services.registers.logbooks.api import catalogue
 from services.registers.notices_and_returns.api import routes as returns_api

@@ -18,7 +18,7 @@ from services.activities.kiosks.store import KioskCodes, Kiosks
 from services.activities.messages import store as messages_store
 from services.activities.messages.store import Messages
 from services.activities.news.store import News
-from services.activities.office.store import Overview
+from services.activities.office_fragments.store import Overview
 from services.activities.profile_changes.store import MergedSignUps
 from services.activities.programme.store import activities
 from services.activities.programme.store.activities import Activities

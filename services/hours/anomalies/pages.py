@@ -11,8 +11,8 @@ from services.hours.anomalies.domain.refusals import ReviewerInvolved
 from services.hours.anomalies.operations import request_scan
 from services.hours.anomalies.store import FindingFilter
 from services.hours.anomalies.views import findings_in_scope, read_finding
-from services.hours.page_helpers.pages.office import OfficeContext, redirect_to_next
-from services.hours.page_helpers.pages.statuses import (
+from services.hours.page_components.pages.office import OfficeContext, redirect_to_next
+from services.hours.page_components.pages.statuses import (
     BADGES,
     status_options,
 )

@@ -36,8 +36,8 @@ from services.hours.certificates.views.listing import (
 )
 from services.hours.certificates.views.rendering import render_certificate
 from services.hours.context import Context
-from services.hours.page_helpers.pages.display import PAGE_SIZE, cursor, next_page_url
-from services.hours.page_helpers.pages.office import OfficeContext
+from services.hours.page_components.pages.display import PAGE_SIZE, cursor, next_page_url
+from services.hours.page_components.pages.office import OfficeContext
 from shared.language.english import agree
 from shared.language.stored_texts import localise
 from shared.pages import EditForm, Form, Pages, done, show, t

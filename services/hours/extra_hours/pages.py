@@ -19,13 +19,13 @@ from services.hours.extra_hours.views import (
     list_volunteer_long_days,
     read_long_day,
 )
-from services.hours.page_helpers.pages.display import PAGE_SIZE, cursor, next_page_url
-from services.hours.page_helpers.pages.office import (
+from services.hours.page_components.pages.display import PAGE_SIZE, cursor, next_page_url
+from services.hours.page_components.pages.office import (
     OfficeContext,
     get_denial_message,
     redirect_to_next,
 )
-from services.hours.page_helpers.pages.statuses import (
+from services.hours.page_components.pages.statuses import (
     BADGES,
     WAITING_LABEL,
     Badge,

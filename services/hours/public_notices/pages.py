@@ -5,7 +5,7 @@ from typing import Any
 from flask import Response, request
 
 from services.hours.context import Context
-from services.hours.page_helpers.pages.display import PAGE_SIZE, cursor, next_page_url
+from services.hours.page_components.pages.display import PAGE_SIZE, cursor, next_page_url
 from services.hours.public_notices.cases import OBJECTIONS
 from services.hours.public_notices.views import line_in_notice, public_notice, summarise_notice
 from services.hours.store import Store

@@ -11,8 +11,8 @@ from flask import Response, abort, redirect, request
 
 from services.hours.context import Context
 from services.hours.ledger.views.balance import get_balance, get_star_rating
-from services.hours.page_helpers.pages.display import PAGE_SIZE, cursor, next_page_url
-from services.hours.page_helpers.pages.office import OfficeContext, rename_error_fields
+from services.hours.page_components.pages.display import PAGE_SIZE, cursor, next_page_url
+from services.hours.page_components.pages.office import OfficeContext, rename_error_fields
 from services.hours.recognition.api import TrainingBody
 from services.hours.recognition.cases import RECORDS
 from services.hours.recognition.cases.records import record_training

@@ -6,13 +6,13 @@ from typing import Any
 from flask import Response, request
 from marshmallow import fields
 
-from services.hours.page_helpers.pages.office import (
+from services.hours.page_components.pages.office import (
     OfficeContext,
     OrganisationArgs,
     download,
     get_denial_message,
 )
-from services.hours.page_helpers.pages.statuses import Badge
+from services.hours.page_components.pages.statuses import Badge
 from services.hours.replicas.views import with_organisations, with_people
 from services.hours.rules.pages.display import (
     describe_period,

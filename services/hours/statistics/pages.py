@@ -7,7 +7,7 @@ from typing import Any
 from flask import Response
 
 from services.hours.context import Context
-from services.hours.page_helpers.pages.display import format_month, trim_leading_zeros
+from services.hours.page_components.pages.display import format_month, trim_leading_zeros
 from services.hours.statistics.views import public_figures
 from shared.language.english import agree
 from shared.pages import Pages, fragment, show, t

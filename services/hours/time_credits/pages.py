@@ -11,7 +11,7 @@ from flask import Response, request
 from services.hours.access.domain import RateLimit
 from services.hours.access.operations import count_attempt
 from services.hours.context import Context
-from services.hours.page_helpers.pages.display import PAGE_SIZE, cursor, next_page_url
+from services.hours.page_components.pages.display import PAGE_SIZE, cursor, next_page_url
 from services.hours.time_credits.api import DonationBody, Gift, TransferBody
 from services.hours.time_credits.domain.journals import team_wallet, volunteer_wallet
 from services.hours.time_credits.domain.refusals import TooManyReceivers

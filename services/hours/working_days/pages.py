@@ -5,7 +5,7 @@ from datetime import date
 from flask import Response
 from marshmallow import fields
 
-from services.hours.page_helpers.pages.office import OfficeContext
+from services.hours.page_components.pages.office import OfficeContext
 from services.hours.working_days.api import DayArgs, DayBody, require_root_administrator
 from services.hours.working_days.views import calendar_for_year
 from shared.pages import Form, Pages, done, show, t

@@ -17,7 +17,7 @@ from typing import TypedDict
 from pymongo import IndexModel
 from pymongo.client_session import ClientSession
 
-from services.registers.forms.store.collections import HELP_REQUESTS, INCIDENTS, PAUSES
+from services.registers.case_forms.store.collections import HELP_REQUESTS, INCIDENTS, PAUSES
 from shared.cases.context import Filter
 from shared.cases.indexes import LONGEST_WAITING_FIRST, NEWEST_FIRST, case_indexes
 from shared.storage.indexes import Indexes

@@ -5,6 +5,7 @@ from functools import partial
 from pymongo.client_session import ClientSession
 
 from services.registers.awards.store import NOMINATIONS
+from services.registers.case_forms.store.collections import EXPENSES, PLACES, REPORTED
 from services.registers.context import Context
 from services.registers.figures.domain.entries import reported_rows
 from services.registers.figures.domain.office_rows import (
@@ -14,7 +15,6 @@ from services.registers.figures.domain.office_rows import (
     place_rows,
 )
 from services.registers.figures.store import rows
-from services.registers.forms.store.collections import EXPENSES, PLACES, REPORTED
 from services.registers.store.inventory import INVENTORY
 from shared.replicas import moves
 from shared.storage.inventory import Located

@@ -20,7 +20,7 @@ from pymongo import ASCENDING, IndexModel
 from pymongo.client_session import ClientSession
 
 from services.registers.awards import store as awards_store
-from services.registers.forms.store.collections import (
+from services.registers.case_forms.store.collections import (
     APPLICATIONS,
     CALLS,
     DESK_MEMBERS,

@@ -14,7 +14,7 @@ from typing import Any, TypedDict, cast
 from pymongo import ASCENDING, DESCENDING, IndexModel, UpdateOne
 from pymongo.client_session import ClientSession
 
-from services.registers.forms.store.collections import TASKS
+from services.registers.case_forms.store.collections import TASKS
 from services.registers.plans.domain.document import Span, TextBlock, visible
 from services.registers.plans.domain.review import Draft, NoSuchDraft
 from shared.context import command_key

@@ -10,14 +10,14 @@ from typing import TypeVar
 from pymongo.client_session import ClientSession
 
 from services.registers.awards.store import Awards
+from services.registers.case_forms.store import collections
+from services.registers.case_forms.store.settings import Forms
 from services.registers.families.store import Pauses
 from services.registers.figures.store.indicators import Indicators
 from services.registers.figures.store.moves import Moves
 from services.registers.figures.store.releases import Releases
 from services.registers.figures.store.rows import Lines
 from services.registers.figures.store.subjects import Activities, Honours
-from services.registers.forms.store import collections
-from services.registers.forms.store.settings import Forms
 from services.registers.logbooks.store import Layouts
 from services.registers.notices_and_returns.store import NOTICES, RETURNS, Returns
 from services.registers.office import store as office_store

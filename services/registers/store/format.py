@@ -3,11 +3,11 @@
 See docs/develop/storage.md for how to add a migration.
 """
 
+from services.registers.case_forms.store import settings
 from services.registers.committee import store as committee_store
 from services.registers.families import store as families_store
 from services.registers.figures.store import indicators, rows, subjects
 from services.registers.figures.store.recount import count_logged_classes, recount_rows
-from services.registers.forms.store import settings
 from services.registers.logbooks import store as tables_store
 from services.registers.notices_and_returns import store as returns_store
 from services.registers.office import store as office_store

@@ -1,5 +1,6 @@
 """Migrations of confidential cases, which use only what is stored in clear."""
 
+from services.registers.case_forms.store.collections import HELP_REQUESTS, PAUSES
 from services.registers.families.store import (
     CONFIRMED,
     HAS_EXCLUSIONS,
@@ -7,7 +8,6 @@ from services.registers.families.store import (
     SOURCES,
     WHOLE_TEAM,
 )
-from services.registers.forms.store.collections import HELP_REQUESTS, PAUSES
 from shared.cases.facts import FACTS
 from shared.storage.format import Progress, rewrite
 from shared.storage.mongo import Db, Document

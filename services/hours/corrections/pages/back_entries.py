@@ -17,13 +17,13 @@ from services.hours.corrections.operations.conditions import must_be_uninvolved,
 from services.hours.corrections.operations.submissions import withdraw_submission
 from services.hours.corrections.pages.proofs import add_proof_pages
 from services.hours.corrections.views import SubmissionFilter, list_submissions, read_submission
-from services.hours.page_helpers.pages.office import (
+from services.hours.page_components.pages.office import (
     OfficeContext,
     get_denial_message,
     redirect_to_next,
     rename_error_fields,
 )
-from services.hours.page_helpers.pages.statuses import (
+from services.hours.page_components.pages.statuses import (
     ALL_LABEL,
     BADGES,
     WAITING_LABEL,

@@ -11,7 +11,7 @@ from flask import Response
 from services.hours.corrections.api.reversals import ReverseBody
 from services.hours.corrections.views import read_credit
 from services.hours.ledger.operations.reversal import authorise_reversal, reverse_journal
-from services.hours.page_helpers.pages.office import OfficeContext, get_denial_message
+from services.hours.page_components.pages.office import OfficeContext, get_denial_message
 from shared.pages import EditForm, Form, Pages, done, show, t
 from shared.web import allow, current
 from shared.web.problems import language

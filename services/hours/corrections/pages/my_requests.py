@@ -22,7 +22,7 @@ from services.hours.corrections.views import (
     read_proof,
     read_submission,
 )
-from services.hours.page_helpers.pages.display import PAGE_SIZE, cursor, next_page_url
+from services.hours.page_components.pages.display import PAGE_SIZE, cursor, next_page_url
 from services.hours.store import Store
 from shared.pages import Form, Pages, done, show, t
 from shared.pictures import MAX_BYTES

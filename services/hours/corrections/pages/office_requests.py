@@ -17,12 +17,12 @@ from services.hours.corrections.views import (
     list_submissions,
     read_submission,
 )
-from services.hours.page_helpers.pages.office import (
+from services.hours.page_components.pages.office import (
     OfficeContext,
     get_denial_message,
     redirect_to_next,
 )
-from services.hours.page_helpers.pages.statuses import (
+from services.hours.page_components.pages.statuses import (
     ALL_LABEL,
     BADGES,
     status_options,

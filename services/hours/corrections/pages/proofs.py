@@ -7,7 +7,7 @@ from services.hours.corrections.domain.submissions import Upload
 from services.hours.corrections.operations.submissions import attach_proof
 from services.hours.corrections.store import Submissions
 from services.hours.corrections.views import read_proof
-from services.hours.page_helpers.pages.office import OfficeContext
+from services.hours.page_components.pages.office import OfficeContext
 from shared.pages import Form, Pages, done, show, t
 from shared.pictures import MAX_BYTES
 from shared.web import allow, current

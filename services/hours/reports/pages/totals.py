@@ -7,8 +7,8 @@ from typing import Any, NamedTuple
 from flask import Response
 
 from services.hours.access.views import get_authorised_organisation
-from services.hours.page_helpers.pages.display import format_month
-from services.hours.page_helpers.pages.office import OfficeContext
+from services.hours.page_components.pages.display import format_month
+from services.hours.page_components.pages.office import OfficeContext
 from services.hours.statistics.domain import Period
 from services.hours.statistics.views import (
     annual_statistics,

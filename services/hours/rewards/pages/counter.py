@@ -5,8 +5,8 @@ from typing import Any
 from flask import Response, request
 from marshmallow import fields, validate
 
-from services.hours.page_helpers.pages.office import OfficeContext
-from services.hours.page_helpers.pages.statuses import (
+from services.hours.page_components.pages.office import OfficeContext
+from services.hours.page_components.pages.statuses import (
     ALL_LABEL,
     BADGES,
     status_options,

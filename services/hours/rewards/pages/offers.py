@@ -4,7 +4,7 @@ from typing import Any
 
 from flask import Response, request
 
-from services.hours.page_helpers.pages.office import OfficeContext, OrganisationArgs
+from services.hours.page_components.pages.office import OfficeContext, OrganisationArgs
 from services.hours.rewards.api import OfferBody, OfferChanges
 from services.hours.rewards.operations import change_offer, create_offer
 from services.hours.rewards.pages.counter import HREF as SHOP

@@ -4,7 +4,7 @@ from collections.abc import Iterable, Mapping, Sequence
 from datetime import date
 from typing import Any, NamedTuple
 
-from services.hours.page_helpers.pages.statuses import BADGES, Badge
+from services.hours.page_components.pages.statuses import BADGES, Badge
 from services.hours.rules.pages import labels
 from services.hours.rules.pages.labels import RULES, RuleLabel, format_rule_value
 from shared.pages import Bilingual, t

@@ -6,7 +6,7 @@ from typing import Any
 from flask import Response, request
 from marshmallow import fields
 
-from services.hours.page_helpers.pages.office import (
+from services.hours.page_components.pages.office import (
     OfficeContext,
     OrganisationArgs,
     redirect_to_next,

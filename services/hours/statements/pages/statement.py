@@ -13,7 +13,7 @@ from services.hours.access.views import authorise_read
 from services.hours.certificates.pages import OFFICE_HREF
 from services.hours.context import Context
 from services.hours.ledger.views.balance import Month, get_balance, monthly_hours
-from services.hours.page_helpers.pages.display import (
+from services.hours.page_components.pages.display import (
     PAGE_SIZE,
     cursor,
     format_month,

@@ -6,8 +6,8 @@ from services.registers.awards import domain as awards_domain
 from services.registers.awards.cases.nominations import NOMINATIONS, list_in_round, round_details
 from services.registers.awards.cases.policies import RoundPolicy
 from services.registers.awards.domain import LEVELS, NOMINEE_TYPES, PENDING, RoundInUse
+from services.registers.case_forms.cases.options import reopen_transition
 from services.registers.context import Context
-from services.registers.forms.cases.options import reopen_transition
 from shared.cases import (
     SYSTEM,
     CaseChange,

@@ -2,11 +2,11 @@
 
 from collections.abc import Iterable
 
+from services.registers.case_forms.cases.options import ORGANISATION_FIELD, reopen_transition
 from services.registers.committee import domain, store
 from services.registers.committee.views import profile_of
 from services.registers.context import Context
 from services.registers.figures.cases import replace_fact_rows
-from services.registers.forms.cases.options import ORGANISATION_FIELD, reopen_transition
 from shared.cases import (
     SYSTEM,
     CaseChange,

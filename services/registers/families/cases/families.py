@@ -4,6 +4,7 @@ from collections.abc import Iterable, Sequence
 from dataclasses import replace
 from functools import partial
 
+from services.registers.case_forms.cases.options import ORGANISATION_FIELD, reopen_transition
 from services.registers.context import Context
 from services.registers.families.cases.duplicates import (
     FIRST_VALUES,
@@ -43,7 +44,6 @@ from services.registers.families.cases.team_members import (
 )
 from services.registers.families.domain import CHILD_TYPES, check_past, children_of, complete_people
 from services.registers.families.store import CONFIRMED, DECLINED, REGRANTS, Regrant
-from services.registers.forms.cases.options import ORGANISATION_FIELD, reopen_transition
 from shared.cases import (
     SYSTEM,
     AccessRules,

@@ -4,8 +4,8 @@ from dataclasses import replace
 from datetime import UTC, datetime
 from typing import Any
 
+from services.registers.case_forms.cases.options import ORGANISATION_FIELD
 from services.registers.families.domain import FAMILY_TYPES
-from services.registers.forms.cases.options import ORGANISATION_FIELD
 from shared.cases import CaseField, Deadline, Sensitivity, calendar_days
 from shared.cases.indexes import WAITING_SINCE
 from shared.storage.mongo import Document

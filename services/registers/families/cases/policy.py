@@ -7,9 +7,9 @@ pairings.
 from collections.abc import Sequence
 from dataclasses import replace
 
+from services.registers.case_forms.cases.options import ORGANISATION_FIELD
 from services.registers.context import Context
 from services.registers.figures.domain.rows import organisation_id_of
-from services.registers.forms.cases.options import ORGANISATION_FIELD
 from shared.cases import (
     AccessRules,
     Caller,

@@ -11,6 +11,7 @@ from functools import cached_property, partial
 
 from pymongo.client_session import ClientSession
 
+from services.registers.case_forms.store import collections
 from services.registers.context import Context
 from services.registers.families.cases.policy import LOCAL_ORGANISATION, VOID, LocalPolicy
 from services.registers.families.domain import ADULT_AGE, check_past, is_within_years
@@ -24,7 +25,6 @@ from services.registers.families.store import (
     WHOLE_TEAM,
     Regrant,
 )
-from services.registers.forms.store import collections
 from services.registers.rights_desk.cases.help_requests.requests import HELP_REQUESTS
 from services.registers.rights_desk.cases.incidents import INCIDENTS
 from services.registers.rights_desk.cases.policy import exclusion_filters, own_desks

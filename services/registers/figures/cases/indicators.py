@@ -3,6 +3,7 @@
 import unicodedata
 from dataclasses import dataclass, replace
 
+from services.registers.case_forms.cases.options import ORGANISATION_FIELD, reopen_transition
 from services.registers.context import Context
 from services.registers.figures.domain.errors import (
     IndicatorInUse,
@@ -14,7 +15,6 @@ from services.registers.figures.domain.errors import (
 from services.registers.figures.domain.indicators import INDICATORS, KINDS, Indicator
 from services.registers.figures.store.indicators import COLLECTION
 from services.registers.figures.views.indicators import usable_indicators
-from services.registers.forms.cases.options import ORGANISATION_FIELD, reopen_transition
 from shared.cases import (
     AccessRules,
     Caller,

@@ -12,6 +12,8 @@ from dataclasses import dataclass, replace
 
 from pymongo.client_session import ClientSession
 
+from services.registers.case_forms.cases.form_settings import load_form
+from services.registers.case_forms.cases.options import reopen_transition
 from services.registers.context import Context
 from services.registers.figures.cases import replace_fact_rows
 from services.registers.figures.cases.indicators import indicator_options
@@ -38,8 +40,6 @@ from services.registers.figures.domain.indicators import (
 )
 from services.registers.figures.store.reported import reported_read_filter, undecided_entries
 from services.registers.figures.views.indicators import usable_indicators
-from services.registers.forms.cases.form_settings import load_form
-from services.registers.forms.cases.options import reopen_transition
 from shared.cases import (
     AccessRules,
     Caller,

@@ -7,6 +7,7 @@ from typing import Any, NamedTuple
 from flask import Response, request
 from marshmallow import Schema
 
+from services.registers.case_forms.pages import TITLE as FORM_FIELDS
 from services.registers.context import Context
 from services.registers.figures.cases.indicators import enterable_indicators, label_indicators
 from services.registers.figures.cases.reported import CLARIFY, REPORTED, clarify_year
@@ -16,7 +17,6 @@ from services.registers.figures.domain.figures import Figure
 from services.registers.figures.domain.indicators import INSTRUCTIONS, Indicator, parse_value
 from services.registers.figures.views.figures import FigureScope
 from services.registers.figures.views.unclear_entries import UnclearYear, unclear_years
-from services.registers.forms.pages import TITLE as FORM_FIELDS
 from shared.cases import CaseField, CasePage, CaseView, schemas
 from shared.cases.display import CaseDisplay, ListRow, Names, list_row
 from shared.cases.fields import Options

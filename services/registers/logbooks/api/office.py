@@ -3,10 +3,10 @@
 from collections.abc import Mapping
 from functools import partial
 
+from services.registers.case_forms.cases.form_settings import load_form, resolve_form
 from services.registers.context import Context
 from services.registers.documents.cases import cell_of
 from services.registers.figures.views.figures import FigureScope
-from services.registers.forms.cases.form_settings import load_form, resolve_form
 from services.registers.logbooks.api.definition import MAX_ROWS, UNIT, Register, Row
 from services.registers.logbooks.domain import Column
 from services.registers.logbooks.store import active_during

@@ -1,6 +1,6 @@
 """The case types of notices and returns. Only this feature's use cases write them."""
 
-from services.registers.forms.cases.options import ORGANISATION_FIELD
+from services.registers.case_forms.cases.options import ORGANISATION_FIELD
 from services.registers.notices_and_returns import store
 from services.registers.notices_and_returns.domain.errors import NoticeWithdrawn
 from services.registers.notices_and_returns.domain.records import Answer

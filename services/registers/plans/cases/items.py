@@ -2,15 +2,15 @@
 
 from pymongo.client_session import ClientSession
 
-from services.registers.context import Context
-from services.registers.figures.views.figures import figure_page_url
-from services.registers.forms.cases.options import (
+from services.registers.case_forms.cases.options import (
     OFFICE_RECORD,
     ORGANISATION_FIELD,
     cancel_transition,
     publish_change,
     reopen_transition,
 )
+from services.registers.context import Context
+from services.registers.figures.views.figures import figure_page_url
 from services.registers.plans.domain import (
     TARGETS,
     Progress,

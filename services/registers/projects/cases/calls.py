@@ -6,12 +6,12 @@ from typing import Any
 
 from pymongo.client_session import ClientSession
 
-from services.registers.context import Context
-from services.registers.forms.cases.options import (
+from services.registers.case_forms.cases.options import (
     OFFICE_RECORD,
     ORGANISATION_FIELD,
     reopen_transition,
 )
+from services.registers.context import Context
 from services.registers.projects.cases.projects import PROJECT_FIELDS, PROJECTS
 from services.registers.projects.domain.budgets import NoBudget, budget_total
 from services.registers.projects.domain.rules import (

@@ -2,11 +2,8 @@
 
 from collections.abc import Iterable
 
-from services.registers.context import Context
-from services.registers.figures.cases import replace_fact_rows
-from services.registers.figures.domain.office_rows import expense_rows, yuan_to_fen
-from services.registers.forms.cases.form_settings import load_form
-from services.registers.forms.cases.options import (
+from services.registers.case_forms.cases.form_settings import load_form
+from services.registers.case_forms.cases.options import (
     OFFICE_RECORD,
     ORGANISATION_FIELD,
     ORGANISERS,
@@ -14,6 +11,9 @@ from services.registers.forms.cases.options import (
     publish_change,
     reopen_transition,
 )
+from services.registers.context import Context
+from services.registers.figures.cases import replace_fact_rows
+from services.registers.figures.domain.office_rows import expense_rows, yuan_to_fen
 from services.registers.projects.domain.budgets import (
     budget_error,
     budget_lines,

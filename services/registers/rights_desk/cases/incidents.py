@@ -9,8 +9,8 @@ from datetime import datetime
 from functools import partial
 from typing import TypedDict
 
+from services.registers.case_forms.store import collections
 from services.registers.context import Context
-from services.registers.forms.store import collections
 from services.registers.rights_desk.cases.alerts import (
     ALERT_DEADLINE,
     ESCALATION,

@@ -12,8 +12,8 @@ from functools import partial
 
 from pymongo.client_session import ClientSession
 
+from services.registers.case_forms.store import collections
 from services.registers.context import Context
-from services.registers.forms.store import collections
 from services.registers.rights_desk.cases.routing import (
     EXCLUSION_FIELDS,
     exclude_people,

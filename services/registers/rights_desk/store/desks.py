@@ -11,7 +11,7 @@ from collections.abc import Collection, Iterable, Iterator, Mapping
 
 from pymongo.client_session import ClientSession
 
-from services.registers.forms.store.collections import DESK_MEMBERS
+from services.registers.case_forms.store.collections import DESK_MEMBERS
 from services.registers.rights_desk.domain.desks import (
     CURRENT,
     Desk,

@@ -1,15 +1,15 @@
 """Venues (阵地) where activities are held: women's homes, children's homes, service stations."""
 
-from services.registers.context import Context
-from services.registers.figures.cases import replace_fact_rows
-from services.registers.figures.domain.figures import period_of
-from services.registers.figures.domain.office_rows import place_rows
-from services.registers.forms.cases.options import (
+from services.registers.case_forms.cases.options import (
     OFFICE_RECORD,
     ORGANISATION_FIELD,
     publish_change,
     reopen_transition,
 )
+from services.registers.context import Context
+from services.registers.figures.cases import replace_fact_rows
+from services.registers.figures.domain.figures import period_of
+from services.registers.figures.domain.office_rows import place_rows
 from services.registers.venues.domain import parse_coordinates
 from services.registers.venues.views import USAGE_FIGURES, venue_usage
 from shared.cases import (

@@ -2,7 +2,7 @@
 
 from typing import Any
 
-from services.registers.forms.cases.form_settings import load_form
+from services.registers.case_forms.cases.form_settings import load_form
 from shared.cases import (
     CaseChange,
     CaseField,

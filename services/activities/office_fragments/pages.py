@@ -4,7 +4,7 @@ from flask import Response, request
 
 from services.activities.attendance import views as attendance_views
 from services.activities.context import Context
-from services.activities.office.views import get_team_overview
+from services.activities.office_fragments.views import get_team_overview
 from services.activities.publishing.domain.organisation_closure import is_recruiting
 from services.activities.replicas.domain import VolunteerReplica
 from services.activities.sign_ups.domain.enrolment import valid_passes
@@ -30,7 +30,7 @@ def overview_pages(context: Context) -> Pages:
             raise OutOfScope()
         subtree = [unit["_id"] for unit in store.copies.within([organisation["path"]])]
         rows = [row for row in store.activities.unfinished(now, subtree) if is_recruiting(row, now)]
-        return fragment("office/closure.html", rows=rows[:_MAX_ROWS], total=len(rows))
+        return fragment("office_fragments/closure.html", rows=rows[:_MAX_ROWS], total=len(rows))
 
     return routes
 
@@ -54,7 +54,7 @@ def person_pages(context: Context) -> Pages:
             raise OutOfScope()  # renders as an empty fragment
         rows = attendance_views.list_attendance_history(volunteer_id, store=store)
         return fragment(
-            "office/person.html",
+            "office_fragments/person.html",
             rows=rows,
             totals=store.organiser_queries.count_shifts(volunteer_id, context.clock()),
             state=state,
@@ -77,6 +77,6 @@ def team_pages(context: Context) -> Pages:
         if record is None or not current().reaches("coordinator", record["organisation_path"]):
             raise OutOfScope()  # renders as an empty fragment
         overview = get_team_overview(team_id, context=context, now=context.clock())
-        return fragment("office/team.html", overview=overview)
+        return fragment("office_fragments/team.html", overview=overview)
 
     return routes

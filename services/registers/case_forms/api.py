@@ -6,9 +6,9 @@ from flask import request
 from flask_smorest import Blueprint
 from marshmallow import Schema, fields, validate
 
+from services.registers.case_forms.cases.form_settings import change_form
+from services.registers.case_forms.domain import TYPES
 from services.registers.context import Context
-from services.registers.forms.cases.form_settings import change_form
-from services.registers.forms.domain import TYPES
 from services.registers.replicas.views import resolve_organisation
 from shared.cases import CaseType
 from shared.cases.refusals import NoSuchCase

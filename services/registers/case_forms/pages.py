@@ -5,10 +5,10 @@ Each record type (``CaseType``), such as projects or venues, has its own form pe
 
 from flask import Response, request
 
+from services.registers.case_forms.api import NewField
+from services.registers.case_forms.cases.form_settings import add_field, hideable_fields
+from services.registers.case_forms.domain import TYPES
 from services.registers.context import Context
-from services.registers.forms.api import NewField
-from services.registers.forms.cases.form_settings import add_field, hideable_fields
-from services.registers.forms.domain import TYPES
 from services.registers.replicas.pages import selected_organisation
 from shared.cases import (
     CaseType,
@@ -59,7 +59,7 @@ def pages(path: str, kind: CaseType, context: Context) -> Pages:
             context.store.forms.by_organisation(kind.collection).get(home["_id"], {}).get("own", ())
         )
         return show(
-            "forms/form_fields.html",
+            "case_forms/form_fields.html",
             title=str(TITLE),
             home=home,
             back=(f"/desk/{path}", t(*kind.title)),

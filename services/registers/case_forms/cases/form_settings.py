@@ -5,13 +5,13 @@ Stored settings list hidden fields under ``without`` and custom fields under ``o
 
 from collections.abc import Mapping, Sequence
 
-from services.registers.context import Context
-from services.registers.forms.domain import (
+from services.registers.case_forms.domain import (
     MAX_CUSTOM_FIELDS,
     NotHideable,
     TooManyFields,
     validate_new_field,
 )
+from services.registers.context import Context
 from shared.cases import (
     CaseField,
     CaseType,
