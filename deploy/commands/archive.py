@@ -9,7 +9,7 @@ from rich.progress import Progress
 
 from deploy.commands.export import new_folder
 from deploy.commands.import_ import Client, sign_in_options
-from shared.archives.items import RETENTION_CLASSES, SERIES
+from shared.annual_archives.items import RETENTION_CLASSES, SERIES
 from shared.json_types import JsonDict
 
 _PATHS = ("archives", "archives/activities")

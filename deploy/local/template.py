@@ -30,7 +30,12 @@ _SHARED = {
             "shared.replicas.merges",
         ),
         *("shared.imports.http", "shared.imports.pages", "shared.imports.people"),
-        *("shared.exports.routes", "shared.archives.pages", "shared.pictures", "shared.context"),
+        *(
+            "shared.exports.routes",
+            "shared.annual_archives.pages",
+            "shared.pictures",
+            "shared.context",
+        ),
         *("shared.cases.pages", "shared.cases.routes", "shared.replicas.office_calendar", "segno"),
         *("gunicorn.app.wsgiapp", "gunicorn.workers.gthread", "gunicorn.glogging"),
     ),

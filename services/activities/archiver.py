@@ -6,8 +6,8 @@ from services.activities import settings
 from services.activities.annual_archives.views import list_entries
 from services.activities.context import Context
 from services.activities.store import Store
-from shared.archives.builder import build_packages
-from shared.archives.process import builder_process
+from shared.annual_archives.builder import build_packages
+from shared.annual_archives.process import builder_process
 from shared.storage.archives import ArchiveStore
 
 

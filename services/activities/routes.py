@@ -70,8 +70,8 @@ from services.activities.turnout import api as turnout_api
 from services.activities.turnout import pages as turnout_pages
 from services.activities.voiding import api as voiding_api
 from services.activities.voiding import pages as voiding_pages
-from shared.archives import routes as archives
-from shared.archives.service import Archives
+from shared.annual_archives import routes as archives
+from shared.annual_archives.service import Archives
 from shared.exports import routes as exports
 from shared.health.pages import pages as health_pages
 from shared.office import search_routes

@@ -8,7 +8,7 @@ from services.activities.context import Context
 from services.activities.jobs import jobs
 from services.activities.store import OUTBOXES, Store
 from services.activities.store.format import FORMAT
-from shared.archives.process import archive_job
+from shared.annual_archives.process import archive_job
 from shared.settings import Settings
 from shared.storage.mongo import connect
 

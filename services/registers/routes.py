@@ -5,7 +5,7 @@ from functools import partial
 from flask_smorest import Blueprint
 
 import services.registers.notices_and_returns.cases.listeners  # noqa: F401 (registers the listeners)
-from services.registers.archives import pages as archives_pages
+from services.registers.annual_archives import pages as archives_pages
 from services.registers.awards import api as awards_api
 from services.registers.awards.pages import office
 from services.registers.case_forms import api as forms_api
@@ -45,8 +45,8 @@ from services.registers.store import Store
 from services.registers.today import pages as today_pages
 from services.registers.today.pages import list_tasks
 from services.registers.venues import pages as venues_pages
-from shared.archives import routes as archives
-from shared.archives.service import Archives
+from shared.annual_archives import routes as archives
+from shared.annual_archives.service import Archives
 from shared.cases.pages import pages
 from shared.cases.routes import routes
 from shared.health.pages import pages as health_pages

@@ -12,7 +12,7 @@ from services.registers.context import Context
 from services.registers.jobs import jobs
 from services.registers.store import OUTBOXES, Store
 from services.registers.store.format import FORMAT
-from shared.archives.process import archive_job
+from shared.annual_archives.process import archive_job
 from shared.settings import Settings
 from shared.storage.mongo import connect
 

@@ -5,9 +5,9 @@ from typing import cast
 from flask import Response
 
 from services.activities.context import Context
-from shared.archives.pages import URL, package_pages
-from shared.archives.routes import NewArchive
-from shared.archives.service import ArchiveRequest, Archives
+from shared.annual_archives.pages import URL, package_pages
+from shared.annual_archives.routes import NewArchive
+from shared.annual_archives.service import ArchiveRequest, Archives
 from shared.pages import Form, Pages, done
 from shared.web import allow, current
 

@@ -10,7 +10,7 @@ from services.activities.programme.domain.held_dates import get_held_dates
 from services.activities.programme.domain.records import Activity, required, select_fields
 from services.activities.sign_ups.domain.agreements import list_versions
 from services.activities.sign_ups.views import list_signers
-from shared.archives.items import Content, Enclosure, Entry, Scope, Section, facts
+from shared.annual_archives.items import Content, Enclosure, Entry, Scope, Section, facts
 from shared.storage.archives import Notice
 
 _CREDIT_TYPES = {"service": "志愿服务", "training": "培训", "nothing": "不计时"}

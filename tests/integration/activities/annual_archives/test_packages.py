@@ -21,7 +21,7 @@ from pypdf import PdfReader
 
 from services.activities.archiver import build
 from services.activities.store.inventory import INVENTORY
-from shared.archives.builder import MAX_ATTEMPTS
+from shared.annual_archives.builder import MAX_ATTEMPTS
 from shared.ids import id_from, new_id
 from shared.privacy.erasure import ServiceData, erase
 from shared.privacy.redaction import Redactor

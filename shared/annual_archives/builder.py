@@ -13,11 +13,19 @@ from cryptography.exceptions import InvalidTag
 from gridfs.errors import GridFSError
 from pymongo.errors import PyMongoError
 
-from shared.archives.bag import TAG_MANIFEST, tag_files
-from shared.archives.catalogue import CatalogueRow, catalogue_files, to_json, transfer_form
-from shared.archives.items import RETENTION_CLASSES, Content, Enclosure, Entry, Scope, Source, facts
-from shared.archives.numbers import assign_numbers, format_number
-from shared.archives.pdf import ArchivePdf
+from shared.annual_archives.bag import TAG_MANIFEST, tag_files
+from shared.annual_archives.catalogue import CatalogueRow, catalogue_files, to_json, transfer_form
+from shared.annual_archives.items import (
+    RETENTION_CLASSES,
+    Content,
+    Enclosure,
+    Entry,
+    Scope,
+    Source,
+    facts,
+)
+from shared.annual_archives.numbers import assign_numbers, format_number
+from shared.annual_archives.pdf import ArchivePdf
 from shared.observability.logs import logger
 from shared.security.auth import Grant, Identity
 from shared.storage.archives import (

@@ -1,8 +1,12 @@
-"""A year's plans, work reports and registers as archive items."""
+"""A year's plans, work reports and registers as archive items.
+
+This module is in the API layer because the registers that it reads are defined there.
+"""
 
 from collections.abc import Iterator
 from functools import partial
 
+from services.registers.annual_archives.views import table_section
 from services.registers.context import Context
 from services.registers.documents.views.tables import Table
 from services.registers.logbooks.api.catalogue import REGISTERS, register_rows
@@ -13,7 +17,7 @@ from services.registers.plans.views.document import Plan
 from services.registers.reports.views.annex import figure_tables
 from services.registers.reports.views.document import paper_of, photo_of, photos_of, title_of
 from services.registers.reports.views.report import Report
-from shared.archives.items import Content, Enclosure, Entry, Scope, Section
+from shared.annual_archives.items import Content, Enclosure, Entry, Scope, Section
 from shared.cases.display import Names, format_state, format_value
 from shared.storage.archives import Notice
 from shared.storage.mongo import Document
@@ -54,10 +58,6 @@ def list_papers(scope: Scope, context: Context) -> Iterator[Entry | Notice]:
                     day=f"{year}0000",
                     load=partial(_report, organisation, half, scope, context),
                 )
-
-
-def table_section(table: Table) -> Section:
-    return Section(table.title, table.note, table.heads, table.rows_with_total)
 
 
 def _registers(home: Document, scope: Scope, context: Context) -> Iterator[Entry | Notice]:

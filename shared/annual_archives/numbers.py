@@ -3,7 +3,7 @@
 from collections import Counter
 from collections.abc import Iterable
 
-from shared.archives.items import SERIES, Entry
+from shared.annual_archives.items import SERIES, Entry
 from shared.ids import id_from
 from shared.storage.archives import ArchiveStore, FileNumber, Package
 

@@ -10,10 +10,10 @@ from flask import Response, make_response, redirect, request
 
 from services.registers.context import Context
 from services.registers.replicas.views import resolve_organisation
-from shared.archives.items import RETENTION_CLASSES, SERIES
-from shared.archives.pages import URL, package_pages
-from shared.archives.routes import NewArchive
-from shared.archives.service import ArchiveRequest, Archives
+from shared.annual_archives.items import RETENTION_CLASSES, SERIES
+from shared.annual_archives.pages import URL, package_pages
+from shared.annual_archives.routes import NewArchive
+from shared.annual_archives.service import ArchiveRequest, Archives
 from shared.pages import Form, Pages, show, t
 from shared.storage.archives import PACKAGE_ORDER
 from shared.web import allow, current
@@ -48,7 +48,7 @@ def blueprints(context: Context) -> list[Pages]:
             return make_response(redirect("/activities/archives/start", 307))
         watch = "watch" in request.args and not form.sent
         return show(
-            "archives/archives.html",
+            "annual_archives/archives.html",
             title=t("年度归档", "Archives"),
             form=form,
             status=form.status,

@@ -8,9 +8,9 @@ from flask import Response
 from flask_smorest import Blueprint
 from marshmallow import Schema, fields, validate
 
-from shared.archives.bag import bag_name
-from shared.archives.items import KIND_NAMES, RETENTION_CLASSES, SERIES
-from shared.archives.service import ArchiveRequest, Archives
+from shared.annual_archives.bag import bag_name
+from shared.annual_archives.items import KIND_NAMES, RETENTION_CLASSES, SERIES
+from shared.annual_archives.service import ArchiveRequest, Archives
 from shared.json_types import JsonDict
 from shared.refusal import Invalid
 from shared.storage.archives import Package, State

@@ -6,7 +6,7 @@ from io import BytesIO
 
 from PIL import Image
 
-from shared.archives.items import Section
+from shared.annual_archives.items import Section
 from shared.pdf.document import GREY, MARGIN, PdfDocument
 from shared.pdf.table import Column, PdfTable, Row, RowStyle, TextLine
 from shared.pdf.typeface import FONT

@@ -7,8 +7,7 @@ from collections.abc import Iterator, Sequence
 from functools import partial
 from typing import Any
 
-import services.registers.office.cases.catalogue  # noqa: F401 (registers the confidential types)
-from services.registers.archiver.documents import table_section
+from services.registers.annual_archives.views import table_section
 from services.registers.awards.cases.documents import summary_table
 from services.registers.awards.cases.nominations import NOMINATIONS
 from services.registers.awards.cases.rounds import ROUNDS
@@ -19,7 +18,7 @@ from services.registers.projects.cases.calls import APPLICATIONS, CALLS
 from services.registers.projects.cases.projects import EXPENSES, PROJECTS
 from services.registers.projects.views import project_results
 from services.registers.venues.cases.venues import PLACES
-from shared.archives.items import Content, Enclosure, Entry, Scope, Section, facts
+from shared.annual_archives.items import Content, Enclosure, Entry, Scope, Section, facts
 from shared.cases import CaseField, CaseRepository, CaseType, Record
 from shared.cases.display import Names, entry_fields, entry_label, format_state
 from shared.cases.retention import RETENTION

@@ -8,9 +8,9 @@ from typing import NamedTuple
 
 from jinja2 import Template
 
-from shared.archives.bag import TAG_MANIFEST, bag_name
-from shared.archives.items import KIND_NAMES, RETENTION_CLASSES, SERIES, Section, facts
-from shared.archives.pdf import ArchivePdf
+from shared.annual_archives.bag import TAG_MANIFEST, bag_name
+from shared.annual_archives.items import KIND_NAMES, RETENTION_CLASSES, SERIES, Section, facts
+from shared.annual_archives.pdf import ArchivePdf
 from shared.spreadsheets import write_csv
 from shared.storage.archives import Notice, Package
 

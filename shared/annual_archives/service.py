@@ -8,8 +8,8 @@ from collections.abc import Iterator
 from dataclasses import asdict
 from typing import Any, Literal, TypedDict
 
-from shared.archives.bag import stream_zip
-from shared.archives.items import SERIES
+from shared.annual_archives.bag import stream_zip
+from shared.annual_archives.items import SERIES
 from shared.context import Context
 from shared.ids import command_id
 from shared.refusal import Conflict, Invalid, NotFound
