@@ -86,11 +86,12 @@ MOVED: dict[str, tuple[str, ...]] = {
     ),
     "services.notifications.senders.sms": ("services.notifications.channels.senders.sms",),
     "services.registers.archives": ("services.registers.annual_archives",),
-    "services.registers.cases": ("services.registers.office.cases.catalogue",),
+    "services.registers.cases": ("services.registers.case_catalogue.cases",),
     "services.registers.domain.figures": ("services.registers.figures.domain.figures",),
     "services.registers.domain.report.yearly": ("services.registers.reports.domain.yearly",),
     "services.registers.domain.reported": ("services.registers.figures.domain.indicators",),
     "services.registers.forms": ("services.registers.case_forms",),
+    "services.registers.office.cases.catalogue": ("services.registers.case_catalogue.cases",),
     "services.registers.returns": ("services.registers.notices_and_returns",),
     "services.registers.tables": ("services.registers.logbooks",),
     "services.registers.views.confidential_types": (

@@ -8,7 +8,7 @@ from collections.abc import Collection, Iterator, Mapping
 from datetime import UTC, datetime, timedelta
 from typing import Any, cast
 
-import services.registers.office.cases.catalogue  # noqa: F401 (registers the confidential types)
+import services.registers.case_catalogue.cases  # noqa: F401 (registers the confidential types)
 from deploy.example import county
 from deploy.example.manifest_file import ExampleManifest
 from deploy.example.programme import LONGEST_DUTY_HOURS

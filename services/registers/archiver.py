@@ -4,7 +4,7 @@ from itertools import chain
 
 from flask import Flask, g
 
-import services.registers.office.cases.catalogue  # noqa: F401 (registers the confidential types)
+import services.registers.case_catalogue.cases  # noqa: F401 (registers the confidential types)
 from services.registers import settings
 from services.registers.annual_archives.api import list_papers
 from services.registers.annual_archives.cases import list_cases

@@ -9,8 +9,9 @@ statistics. A correction arrives as a later revision and updates its row.
 from collections.abc import Callable, Sequence
 from functools import partial
 
-import services.registers.office.cases.catalogue  # noqa: F401 (registers the confidential types)
+import services.registers.case_catalogue.cases  # noqa: F401 (registers the confidential types)
 from services.registers.awards.cases.nominations import refresh_summaries, update_nominations
+from services.registers.case_catalogue.operations import follow_moves
 from services.registers.committee.cases.records import follow_profiles
 from services.registers.context import Context
 from services.registers.families.cases.confirmation import review_confirmations
@@ -29,7 +30,6 @@ from services.registers.figures.operations import (
     follow_merges,
 )
 from services.registers.notices_and_returns.cases.moves import reassign_collectors
-from services.registers.office.operations import follow_moves
 from services.registers.rights_desk.cases.members import (
     end_lapsed_invitations,
     end_lapsed_seats,

@@ -1,12 +1,14 @@
 """Scheduled jobs of the registers service."""
 
+from services.registers.case_catalogue.cases import TIMED_TYPES
+from services.registers.case_catalogue.operations import count_cases, follow_moves
 from services.registers.context import Context
 from services.registers.families.cases.age_review import AgeReview
 from services.registers.families.cases.confirmation import review_all_confirmations
 from services.registers.families.cases.safeguards import maintain_pauses
-from services.registers.office.cases.catalogue import TIMED_TYPES
-from services.registers.office.cases.jobs import enforce_retention, run_imports, send_reminders
-from services.registers.office.operations import count_cases, follow_moves
+from services.registers.import_export.cases.jobs import run_imports
+from services.registers.reminders.cases import send_reminders
+from services.registers.retention.cases import enforce_retention
 from services.registers.rights_desk.cases.upkeep import maintain_desks
 from services.registers.store.inventory import INVENTORY
 from shared.background.jobs import Job

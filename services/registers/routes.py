@@ -8,6 +8,7 @@ import services.registers.notices_and_returns.cases.listeners  # noqa: F401 (reg
 from services.registers.annual_archives import pages as archives_pages
 from services.registers.awards import api as awards_api
 from services.registers.awards.pages import office
+from services.registers.case_catalogue.cases import KINDS
 from services.registers.case_forms import api as forms_api
 from services.registers.case_forms import pages as forms_pages
 from services.registers.committee import api as committee_api
@@ -20,13 +21,12 @@ from services.registers.figures.cases.indicators import INDICATOR
 from services.registers.figures.pages import case_statistics, rows
 from services.registers.figures.pages.indicators import IndicatorPages
 from services.registers.figures.pages.reported import ReportedPages
+from services.registers.import_export import api as import_export_api
+from services.registers.import_export import pages as import_export_pages
 from services.registers.logbooks import pages as tables_pages
 from services.registers.logbooks.api import catalogue
 from services.registers.notices_and_returns.api import routes as returns_api
 from services.registers.notices_and_returns.pages import received, sent
-from services.registers.office import api as office_api
-from services.registers.office.cases.catalogue import KINDS
-from services.registers.office.pages import home, records
 from services.registers.overview import api as overview_api
 from services.registers.overview import pages as overview_pages
 from services.registers.plans.api import document as plan_text_api
@@ -38,10 +38,12 @@ from services.registers.plans.pages import tables as plan_table_pages
 from services.registers.projects import pages as projects_pages
 from services.registers.reports import api as reports_api
 from services.registers.reports import pages as reports_pages
+from services.registers.retention import pages as retention_pages
 from services.registers.rights_desk import api as rights_desk_api
 from services.registers.rights_desk.pages import desks, help_requests, incidents, public_help
 from services.registers.search import cases as search_cases
 from services.registers.store import Store
+from services.registers.team_figures import pages as team_figures_pages
 from services.registers.today import pages as today_pages
 from services.registers.today.pages import list_tasks
 from services.registers.venues import pages as venues_pages
@@ -83,7 +85,7 @@ def api_blueprints(context: Context) -> list[Blueprint]:
         *families_api.blueprints(context),
         *awards_api.blueprints(context),
         *committee_api.blueprints(context),
-        *office_api.blueprints(context),
+        *import_export_api.blueprints(context),
         *rights_desk_api.help_request_blueprints(context),
         rights_desk_api.incidents_blueprint(context),
         archives.blueprint(Archives("office", context), "/api/v1/archives"),
@@ -123,7 +125,7 @@ def page_blueprints(context: Context) -> list[Pages]:
         IndicatorPages(context).blueprint(),
         ReportedPages(context).blueprint(),
         case_statistics.pages(context),
-        records.retention_pages(context),
+        retention_pages.retention_pages(context),
         *archives_pages.blueprints(context),
         plan_pages.pages(context),
         plan_item_pages.pages(context),
@@ -136,13 +138,13 @@ def page_blueprints(context: Context) -> list[Pages]:
         *visits.blueprints(context),
         *office.blueprints(context),
         *roster.blueprints(context),
-        *records.import_blueprints(context),
+        *import_export_pages.import_blueprints(context),
         *desks.blueprints(context),
         help_requests.HelpRequestPages(context).blueprint(),
         incidents.pages(context),
         public_help.pages(context),
         public_help.link_fragment(context),
-        home.team_fragment(context),
+        team_figures_pages.team_fragment(context),
         *kinds,
         *(forms_pages.pages(path, kind, context) for path, kind in KINDS.items()),
     ]

@@ -23,7 +23,7 @@ from kombu import Connection, Queue, binding
 from pymongo import MongoClient
 
 from deploy.county.waiting import wait_for
-from services.registers.office.cases.catalogue import REGISTERED
+from services.registers.case_catalogue.cases import REGISTERED
 from services.registers.rights_desk.cases.help_requests.requests import HELP_REQUESTS
 from services.registers.store import OUTBOXES
 from shared.cases.schemas import CORRECTION, REASON

@@ -5,6 +5,7 @@ from itertools import islice
 
 from services.registers.awards.cases.nominations import NOMINATIONS
 from services.registers.awards.cases.rounds import ROUNDS
+from services.registers.case_catalogue.cases import KINDS
 from services.registers.committee.cases.records import MEMBERS, MEMBERS_URL
 from services.registers.context import Context
 from services.registers.figures.views.confidential_types import REGISTERED
@@ -12,7 +13,6 @@ from services.registers.notices_and_returns.cases.types import NOTICES, RETURNS
 from services.registers.notices_and_returns.domain.records import NOTICES_URL, RETURNS_URL
 from services.registers.notices_and_returns.store import addressed_to, sent_by
 from services.registers.notices_and_returns.views.organisations import own_organisation_ids
-from services.registers.office.cases.catalogue import KINDS
 from services.registers.plans.domain.document import Span
 from services.registers.plans.domain.review import short_title
 from services.registers.plans.views.document import plan_url

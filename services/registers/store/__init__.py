@@ -10,6 +10,8 @@ from typing import TypeVar
 from pymongo.client_session import ClientSession
 
 from services.registers.awards.store import Awards
+from services.registers.case_catalogue import store as case_store
+from services.registers.case_catalogue.store import Cases
 from services.registers.case_forms.store import collections
 from services.registers.case_forms.store.settings import Forms
 from services.registers.families.store import Pauses
@@ -20,8 +22,6 @@ from services.registers.figures.store.rows import Lines
 from services.registers.figures.store.subjects import Activities, Honours
 from services.registers.logbooks.store import Layouts
 from services.registers.notices_and_returns.store import NOTICES, RETURNS, Returns
-from services.registers.office import store as office_store
-from services.registers.office.store import Cases
 from services.registers.overview.store import Participation
 from services.registers.plans.store import Plans
 from services.registers.replicas.store import Replicas
@@ -45,7 +45,7 @@ from shared.storage.mongo import Db, transaction
 Result = TypeVar("Result")
 
 OUTBOXES = (
-    *office_store.OUTBOXES,
+    *case_store.OUTBOXES,
     "families",
     "gifts",
     "visits",

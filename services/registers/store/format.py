@@ -3,6 +3,7 @@
 See docs/develop/storage.md for how to add a migration.
 """
 
+from services.registers.case_catalogue import store as case_store
 from services.registers.case_forms.store import settings
 from services.registers.committee import store as committee_store
 from services.registers.families import store as families_store
@@ -10,7 +11,6 @@ from services.registers.figures.store import indicators, rows, subjects
 from services.registers.figures.store.recount import count_logged_classes, recount_rows
 from services.registers.logbooks import store as tables_store
 from services.registers.notices_and_returns import store as returns_store
-from services.registers.office import store as office_store
 from services.registers.plans import store as plans_store
 from services.registers.replicas import store as replicas_store
 from services.registers.reports import store as reports_store
@@ -58,7 +58,7 @@ FORMAT = Format(
         returns_store.INDEXES,
         families_store.INDEXES,
         committee_store.INDEXES,
-        office_store.INDEXES,
+        case_store.INDEXES,
         SHARED_INDEXES,
         tables_store.INDEXES,
         settings.INDEXES,

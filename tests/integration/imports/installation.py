@@ -6,7 +6,7 @@ from zipfile import ZipFile
 
 from services.activities.import_export.operations.importer import import_activities
 from services.hours.import_export.cases import import_records
-from services.registers.office.cases.jobs import run_imports as run_register_imports
+from services.registers.import_export.cases.jobs import run_imports as run_register_imports
 from services.registers.settings import RegistersSettings
 from services.volunteers.earlier_hours.operations.decisions import import_hours
 from services.volunteers.import_export.operations.jobs import run_imports

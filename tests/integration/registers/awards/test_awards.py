@@ -23,7 +23,7 @@ from PIL import ExifTags, Image
 from python_calamine import CalamineWorkbook
 
 from services.registers.awards.store import erase_nominee
-from services.registers.office.operations import count_cases
+from services.registers.case_catalogue.operations import count_cases
 from services.registers.store import Store
 from shared.contracts.hours import HoursCorrected
 from shared.contracts.hours_rewards import HonourAwarded, ServiceSummarised

@@ -3,7 +3,7 @@
 VILLAGE starts under TOWN and ends up under the town ELSEWHERE, whose coordinator is "neighbour".
 """
 
-from services.registers.office.operations import follow_moves
+from services.registers.case_catalogue.operations import follow_moves
 from tests.contexts import make_context
 from tests.integration.registers.awards.test_awards import (
     ELSEWHERE,

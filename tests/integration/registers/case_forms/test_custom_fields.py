@@ -13,7 +13,7 @@ from typing import Any
 import pytest
 from flask import Flask
 
-from services.registers.office.cases.catalogue import KINDS
+from services.registers.case_catalogue.cases import KINDS
 from tests.integration.registers.office_records import (
     PLACE,
     PROJECT,

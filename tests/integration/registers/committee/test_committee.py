@@ -8,7 +8,7 @@ import pytest
 
 from services.registers.committee.cases.records import follow_profiles
 from services.registers.committee.store import erase_volunteer
-from services.registers.office.cases.jobs import run_imports
+from services.registers.import_export.cases.jobs import run_imports
 from shared.contracts import volunteers
 from shared.ids import id_from
 from tests.integration.registers.desks import COUNTY, PATHS, TOWN, VILLAGE, add_person

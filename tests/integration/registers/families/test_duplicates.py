@@ -16,7 +16,7 @@ import io
 import pytest
 
 from services.registers.families.cases.families import FAMILIES
-from services.registers.office.cases.jobs import run_imports
+from services.registers.import_export.cases.jobs import run_imports
 from shared.cases import CaseRepository
 from tests.integration.registers.desks import OTHER_TOWN, VILLAGE
 from tests.integration.registers.families.test_visit_hours import read_outbox_events

@@ -12,7 +12,7 @@ import pytest
 
 from services.registers.families.cases.families import FAMILIES
 from services.registers.families.domain import FAMILY_TYPES
-from services.registers.office.cases.jobs import run_imports
+from services.registers.import_export.cases.jobs import run_imports
 from shared.cases import SYSTEM, CaseRepository
 from shared.spreadsheets import read_sheets
 from tests.integration.imports import office

@@ -9,8 +9,8 @@ from typing import Any
 
 import pytest
 
+from services.registers.case_catalogue.operations import count_cases
 from services.registers.figures.domain.figures import period_of
-from services.registers.office.operations import count_cases
 from tests.contexts import make_context
 from tests.integration.registers.office_records import OTHER_USER_ID, USER_ID
 from tests.integration.registers.reports.test_api import organisation_tree

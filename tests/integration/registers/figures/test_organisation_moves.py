@@ -12,7 +12,7 @@ from typing import Any
 
 import pytest
 
-from services.registers.office.operations import follow_moves
+from services.registers.case_catalogue.operations import follow_moves
 from services.registers.store import Store
 from tests.contexts import make_context
 from tests.integration.registers.conftest import Deliver

@@ -16,9 +16,9 @@ import pytest
 from flask import Flask
 from flask.testing import FlaskClient
 
+from services.registers.case_catalogue.operations import count_cases
 from services.registers.figures.store.rollups import MONTHS
 from services.registers.figures.store.rows import COLLECTION
-from services.registers.office.operations import count_cases
 from services.registers.store import Store
 from tests.contexts import make_context
 from tests.integration.registers.conftest import Deliver

@@ -4,7 +4,7 @@ from datetime import UTC, datetime, timedelta
 
 import bson
 
-from services.registers.office.cases.catalogue import TIMED_TYPES
+from services.registers.case_catalogue.cases import TIMED_TYPES
 from services.registers.rights_desk.cases.help_requests.requests import HELP_REQUESTS
 from services.registers.rights_desk.cases.incidents import INCIDENTS
 from services.registers.settings import RegistersSettings

@@ -4,7 +4,7 @@ import io
 from operator import itemgetter
 from zipfile import ZipFile
 
-from services.registers.office.cases.jobs import run_imports
+from services.registers.import_export.cases.jobs import run_imports
 from tests.integration.imports.office import AWKWARD
 from tests.integration.registers.desks import COUNTY, OTHER_TOWN, VILLAGE
 from tests.integration.registers.families.conftest import village

@@ -39,6 +39,6 @@ def team_fragment(context: Context) -> Pages:
             (str(_TEAM_FIGURES[target]), format_exact(number or 0, "", language()))
             for target, number in numbers.items()
         ]
-        return fragment("office/team_part.html", numbers=rows, year=context.today.year)
+        return fragment("team_figures/team_part.html", numbers=rows, year=context.today.year)
 
     return routes

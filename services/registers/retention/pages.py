@@ -1,17 +1,12 @@
-"""Confidential cases by retention stage (/desk/retention), and importing venues and families."""
+"""Confidential cases by retention stage (/desk/retention)."""
 
 from flask import Response, request
 
 from services.registers.context import Context
-from services.registers.families.cases.importing import FamilyImporter
 from services.registers.figures.views.confidential_types import REGISTERED
-from services.registers.office.cases.move_out import build_exporter
-from services.registers.venues.cases.sheets import PlaceImporter
 from shared.cases import CaseRepository
 from shared.cases.retention import STAGES
-from shared.exports import routes as exports
-from shared.imports.replicated import import_pages
-from shared.pages import Bilingual, Form, Pages, show, t
+from shared.pages import Form, Pages, show, t
 from shared.web import allow, current
 
 
@@ -31,7 +26,7 @@ def retention_pages(context: Context) -> Pages:
             if page["items"] or page["next_cursor"]:
                 sections.append((entry, page))
         return show(
-            "office/retention.html",
+            "retention/retention.html",
             title=t("保管与销毁", "Retention"),
             form=Form({"stage": stage}),
             stages=[(name, t(*label)) for name, label in STAGES.items()],
@@ -40,21 +35,3 @@ def retention_pages(context: Context) -> Pages:
         )
 
     return routes
-
-
-def import_blueprints(context: Context) -> list[Pages]:
-    return [
-        import_pages(
-            PlaceImporter,
-            "/desk/places/import",
-            Bilingual("导入阵地", "Import venues"),
-            context,
-        ),
-        import_pages(
-            FamilyImporter,
-            "/desk/families/import",
-            Bilingual("导入家庭", "Import families"),
-            context,
-        ),
-        exports.pages(build_exporter(context)),
-    ]

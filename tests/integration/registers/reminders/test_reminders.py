@@ -13,7 +13,7 @@ from typing import Any
 
 import pytest
 
-from services.registers.office.cases.jobs import send_reminders
+from services.registers.reminders.cases import send_reminders
 from services.registers.settings import RegistersSettings
 from services.registers.store import Store
 from shared.storage.outbox import unpack_events

@@ -1,6 +1,4 @@
-"""Periodic work: reminders, imports, and the statistics and retention of confidential cases.
-
-Reminders are about unscheduled plan items, approaching deadlines and unused venues.
+"""Send reminders about unscheduled plan items, approaching deadlines and unused venues.
 
 Each recipient gets one message per type and deadline, covering all their records.
 """
@@ -9,29 +7,23 @@ from collections import defaultdict
 
 from pymongo.client_session import ClientSession
 
-from services.registers.committee.cases.importing import CommitteeImporter
+from services.registers.case_catalogue import store as case_store
 from services.registers.context import Context
-from services.registers.families.cases.importing import FamilyImporter
-from services.registers.figures.views.case_statistics import released_totals
-from services.registers.figures.views.confidential_types import REGISTERED
-from services.registers.office import store as office_store
-from services.registers.office.domain import (
+from services.registers.plans.cases.items import TASKS
+from services.registers.plans.domain import last_day
+from services.registers.projects.cases.calls import CALLS
+from services.registers.projects.cases.projects import PROJECTS
+from services.registers.projects.domain.rules import next_deadline
+from services.registers.reminders.domain import (
     DEADLINE_NOTICE,
     IDLE_AFTER,
     MILESTONE_NOTICE,
     is_idle,
     months_ending_soon,
 )
-from services.registers.plans.cases.items import TASKS
-from services.registers.plans.domain import last_day
-from services.registers.projects.cases.calls import CALLS
-from services.registers.projects.cases.projects import PROJECTS
-from services.registers.projects.domain.rules import next_deadline
-from services.registers.venues.cases.sheets import PlaceImporter
 from services.registers.venues.cases.venues import PLACES
 from shared.cases import SYSTEM, CaseChange, CaseRepository, CaseType
 from shared.contracts.registers import CallsDue, PlacesUnused, ProjectsDue, TasksDue
-from shared.imports.base import run_pending
 from shared.storage.mongo import Document
 from shared.storage.outbox import OutboxEntry, outbox_entry
 
@@ -62,7 +54,7 @@ def send_reminders(*, context: Context) -> int:
 def _unscheduled_tasks(context: Context) -> DueRecords:
     records: DueRecords = defaultdict(list)
     for year, month in months_ending_soon(context.today):
-        items = _find(TASKS, office_store.unreminded_tasks(year, month), context)
+        items = _find(TASKS, case_store.unreminded_tasks(year, month), context)
         assigned = context.store.cases.assigned_ids([item["_id"] for item in items])
         for item in items:
             if not context.store.lines.last_days([item["_id"], *assigned.get(item["_id"], ())]):
@@ -76,7 +68,7 @@ def _due_projects(context: Context) -> DueRecords:
     records: DueRecords = defaultdict(list)
     days = context.today.isoformat(), (context.today + MILESTONE_NOTICE).isoformat()
     for status, field in (("open", "check_on"), ("open", "ends"), ("midway", "ends")):
-        for project in _find(PROJECTS, office_store.with_milestone(status, field, *days), context):
+        for project in _find(PROJECTS, case_store.with_milestone(status, field, *days), context):
             if (project.get("reminded") or "") < project[field]:
                 records[project["by"], project[field]].append((project, project[field]))
     return records
@@ -84,7 +76,7 @@ def _due_projects(context: Context) -> DueRecords:
 
 def _due_calls(context: Context) -> DueRecords:
     today, records = context.today, defaultdict(list)
-    for call in _find(CALLS, office_store.calls_with_deadlines(today.isoformat()), context):
+    for call in _find(CALLS, case_store.calls_with_deadlines(today.isoformat()), context):
         day = next_deadline(call, today.isoformat())
         if day <= (today + DEADLINE_NOTICE).isoformat() and (call.get("reminded") or "") < day:
             records[call["by"], day].append((call, day))
@@ -93,7 +85,7 @@ def _due_calls(context: Context) -> DueRecords:
 
 def _idle_places(context: Context) -> DueRecords:
     records: DueRecords = defaultdict(list)
-    places = _find(PLACES, office_store.MANAGED_PLACES, context)
+    places = _find(PLACES, case_store.MANAGED_PLACES, context)
     last_used = context.store.lines.last_days(place["_id"] for place in places)
     for place in places:
         recorded = place["at"].astimezone(context.zone).date().isoformat()
@@ -128,17 +120,3 @@ def _remind(
             CaseRepository(case_type, context, session).update(case_id, mark, by=SYSTEM)
 
     context.store.transaction(work)
-
-
-def run_imports(*, context: Context) -> None:
-    importers = (PlaceImporter, FamilyImporter, CommitteeImporter)
-    run_pending(importers, context, context.store.database, context.clock)
-
-
-def enforce_retention(*, context: Context) -> int:
-    """Lock expired cases, destroy those locked long enough, and return their number."""
-    released_totals(context)
-    return sum(
-        CaseRepository(entry.case_type, context).enforce_retention(by=SYSTEM)
-        for entry in REGISTERED.values()
-    )

@@ -1,0 +1,1 @@
+"""The list of this service's case types, with their indexes, queries and upkeep."""

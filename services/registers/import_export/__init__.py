@@ -1,0 +1,1 @@
+"""Import venues, families and committees, and export this service's records."""

@@ -1,0 +1,1 @@
+"""Run the imports, and build the export."""

@@ -1,0 +1,12 @@
+"""The worker job that runs this service's imports."""
+
+from services.registers.committee.cases.importing import CommitteeImporter
+from services.registers.context import Context
+from services.registers.families.cases.importing import FamilyImporter
+from services.registers.venues.cases.sheets import PlaceImporter
+from shared.imports.base import run_pending
+
+
+def run_imports(*, context: Context) -> None:
+    importers = (PlaceImporter, FamilyImporter, CommitteeImporter)
+    run_pending(importers, context, context.store.database, context.clock)

@@ -1,1 +1,0 @@
-"""Work across the other features: start pages, reminders, retention and the list of case types."""

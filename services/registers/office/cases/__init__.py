@@ -1,1 +1,0 @@
-"""The service's case types, and periodic work across them."""

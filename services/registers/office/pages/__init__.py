@@ -1,1 +1,0 @@
-"""Start pages, and pages that span the case types."""

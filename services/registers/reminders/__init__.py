@@ -1,0 +1,1 @@
+"""Reminders of unscheduled plan items, approaching deadlines and unused venues."""

@@ -1,0 +1,1 @@
+"""Lock and destroy confidential cases when their retention period ends."""
