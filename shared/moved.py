@@ -43,6 +43,7 @@ MOVED: dict[str, tuple[str, ...]] = {
         "services.activities.attendance.store.updates",
         "Exit=CheckOutUpdate",
     ),
+    "services.hours.audit": ("services.hours.ledger_audit",),
     "services.hours.cases": ("services.hours.recognition.cases",),
     "services.hours.domain.allocation": ("services.hours.ledger.domain.allocation",),
     "services.hours.domain.rules": (
@@ -59,6 +60,8 @@ MOVED: dict[str, tuple[str, ...]] = {
         "tell_credit=hours_credited_event",
     ),
     "services.hours.page_helpers": ("services.hours.page_components",),
+    "services.hours.printing": ("services.hours.certificate_printing",),
+    "services.hours.simulations": ("services.hours.rule_simulations",),
     "services.hours.transfers": ("services.hours.organisation_transfers",),
     "services.notifications.domain.channels": ("services.notifications.channels.domain.channels",),
     "services.notifications.domain.deliveries": (
@@ -88,10 +91,11 @@ MOVED: dict[str, tuple[str, ...]] = {
     "services.registers.archives": ("services.registers.annual_archives",),
     "services.registers.cases": ("services.registers.case_catalogue.cases",),
     "services.registers.domain.figures": ("services.registers.figures.domain.figures",),
-    "services.registers.domain.report.yearly": ("services.registers.reports.domain.yearly",),
+    "services.registers.domain.report.yearly": ("services.registers.work_reports.domain.yearly",),
     "services.registers.domain.reported": ("services.registers.figures.domain.indicators",),
     "services.registers.forms": ("services.registers.case_forms",),
     "services.registers.office.cases.catalogue": ("services.registers.case_catalogue.cases",),
+    "services.registers.reports": ("services.registers.work_reports",),
     "services.registers.returns": ("services.registers.notices_and_returns",),
     "services.registers.tables": ("services.registers.logbooks",),
     "services.registers.views.confidential_types": (

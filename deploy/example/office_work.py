@@ -8,7 +8,7 @@ from deploy.example import county
 from deploy.example.awards import complete_awards
 from deploy.example.state import ExampleCounty
 from deploy.example.talks import annual_events, log_talk
-from services.registers.reports.pages import default_period
+from services.registers.work_reports.pages import default_period
 from shared.json_types import JsonDict
 
 

@@ -1,16 +1,16 @@
 """Scheduled jobs of the hours service."""
 
 from services.hours.anomalies.operations import detect
-from services.hours.audit.operations import seal_books
 from services.hours.certificates.operations.issuers import renew_signing_keys
 from services.hours.context import Context
 from services.hours.corrections.operations.submissions import clear_proofs, encrypt_proofs
 from services.hours.deadlines.operations import remind_of_duties
 from services.hours.import_export.cases import import_records
+from services.hours.ledger_audit.operations import seal_books
 from services.hours.profile_merges.operations import move_leftovers
 from services.hours.public_notices.operations import finalise_notices, open_new_notices
 from services.hours.rewards.operations import expire_reservations
-from services.hours.simulations.operations import recount_by_rules
+from services.hours.rule_simulations.operations import recount_by_rules
 from services.hours.store.inventory import INVENTORY
 from services.hours.time_credits.operations import expire_minutes
 from shared.background.jobs import Job

@@ -6,6 +6,8 @@ from flask_smorest import Blueprint
 
 from services.hours.anomalies import api as anomalies_api
 from services.hours.anomalies import pages as anomalies_pages
+from services.hours.certificate_printing import api as printing_api
+from services.hours.certificate_printing import pages as printing_pages
 from services.hours.certificates import api as certificates_api
 from services.hours.certificates import pages as certificates_pages
 from services.hours.context import Context
@@ -24,8 +26,6 @@ from services.hours.organisation_transfers import api as transfers_api
 from services.hours.organisation_transfers import pages as transfers_pages
 from services.hours.organisation_transfers.cases import SUCCESSIONS, TRANSFERS
 from services.hours.page_components.pages.office import OfficeContext
-from services.hours.printing import api as printing_api
-from services.hours.printing import pages as printing_pages
 from services.hours.public_notices import api as notices_api
 from services.hours.public_notices import pages as notices_pages
 from services.hours.recognition import api as recognition_api
@@ -35,11 +35,11 @@ from services.hours.reports import api as reports_api
 from services.hours.reports.pages import export, totals
 from services.hours.rewards import api as rewards_api
 from services.hours.rewards.pages import counter, offers, shop
+from services.hours.rule_simulations import api as simulations_api
+from services.hours.rule_simulations import pages as simulations_pages
 from services.hours.rules import api as rules_api
 from services.hours.rules.pages import rules
 from services.hours.search import views as search_views
-from services.hours.simulations import api as simulations_api
-from services.hours.simulations import pages as simulations_pages
 from services.hours.statements import api as statements_api
 from services.hours.statements.pages import record as record_pages
 from services.hours.statements.pages import statement as statements_pages

@@ -36,8 +36,6 @@ from services.registers.plans.pages import items as plan_item_pages
 from services.registers.plans.pages import review as plan_review_pages
 from services.registers.plans.pages import tables as plan_table_pages
 from services.registers.projects import pages as projects_pages
-from services.registers.reports import api as reports_api
-from services.registers.reports import pages as reports_pages
 from services.registers.retention import pages as retention_pages
 from services.registers.rights_desk import api as rights_desk_api
 from services.registers.rights_desk.pages import desks, help_requests, incidents, public_help
@@ -47,6 +45,8 @@ from services.registers.team_figures import pages as team_figures_pages
 from services.registers.today import pages as today_pages
 from services.registers.today.pages import list_tasks
 from services.registers.venues import pages as venues_pages
+from services.registers.work_reports import api as reports_api
+from services.registers.work_reports import pages as reports_pages
 from shared.annual_archives import routes as archives
 from shared.annual_archives.service import Archives
 from shared.cases.pages import pages

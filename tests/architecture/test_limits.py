@@ -18,10 +18,10 @@ from services.activities.publishing.pages import form
 from services.activities.schedule import views as schedule_views
 from services.activities.schedule.operations import MAX_PEOPLE, MAX_SHEET_NAMES
 from services.activities.settings import ActivitySettings
+from services.hours.certificate_printing.domain import MAX_PRINTED_CERTIFICATES, MAX_PRINTED_ENTRIES
 from services.hours.certificates.domain.period import MAX_YEARS
 from services.hours.certificates.operations.issuing import MAX_SERVICES
 from services.hours.corrections.domain import submissions
-from services.hours.printing.domain import MAX_PRINTED_CERTIFICATES, MAX_PRINTED_ENTRIES
 from services.hours.reports import domain as reports_domain
 from services.registers.plans.domain import outline
 from services.volunteers.organisations.domain import tree

@@ -20,10 +20,10 @@ from services.registers.figures.domain.rows import Line
 from services.registers.figures.store.rollups import rollup_deltas
 from services.registers.figures.store.rows import COLLECTION, INDEXES
 from services.registers.plans.views.progress import plan_of
-from services.registers.reports.views.exports import FILE_FORMATS
-from services.registers.reports.views.report import Report
 from services.registers.settings import RegistersSettings
 from services.registers.store import Store
+from services.registers.work_reports.views.exports import FILE_FORMATS
+from services.registers.work_reports.views.report import Report
 from shared.ids import id_from
 from shared.security.auth import Grant, Identity
 from shared.settings import Settings

@@ -7,7 +7,7 @@ from pymongo.client_session import ClientSession
 
 from services.hours.access.store import access_log
 from services.hours.anomalies.store import DetectorQueries, Findings, Traces
-from services.hours.audit.store.seals import Seals
+from services.hours.certificate_printing import store as printing_store
 from services.hours.certificates.store import certificates
 from services.hours.certificates.store.certificates import Certificates
 from services.hours.certificates.store.keys import Keys
@@ -23,9 +23,9 @@ from services.hours.ledger.store.accounts import Accounts
 from services.hours.ledger.store.chains import RECORD, TIME_CREDITS, Chain
 from services.hours.ledger.store.journals import Journals
 from services.hours.ledger.store.totals import VolunteerTotals
+from services.hours.ledger_audit.store.seals import Seals
 from services.hours.organisation_transfers import store as transfers_store
 from services.hours.organisation_transfers.store import CustodyChanges
-from services.hours.printing import store as printing_store
 from services.hours.public_notices import store as notices_store
 from services.hours.public_notices.store import Notices, Objections
 from services.hours.recognition import store as recognition_store
@@ -33,9 +33,9 @@ from services.hours.recognition.store import EVALUATIONS, HONOURS, Records, Star
 from services.hours.replicas.store import TRAININGS, Replicas
 from services.hours.reports.store import People
 from services.hours.rewards.store import RESERVATIONS, Offers, Reservations
+from services.hours.rule_simulations.store import RecountQueries, Trials
 from services.hours.rules.domain.values import Rules
 from services.hours.rules.store import RuleRows
-from services.hours.simulations.store import RecountQueries, Trials
 from services.hours.statistics.store.memberships import Memberships
 from services.hours.statistics.store.public import Figures
 from services.hours.statistics.store.services import ServiceQueries

@@ -5,7 +5,7 @@ See docs/develop/storage.md for how to add a migration.
 
 from services.hours.access.store import access_log, attempts
 from services.hours.anomalies import store as anomalies_store
-from services.hours.audit.store import seals
+from services.hours.certificate_printing import store as printing_store
 from services.hours.certificates.store import certificates, keys
 from services.hours.corrections import store as corrections_store
 from services.hours.crediting import store as crediting_store
@@ -13,16 +13,16 @@ from services.hours.deadlines import store as deadlines_store
 from services.hours.extra_hours import store as extra_hours_store
 from services.hours.health import store as health_store
 from services.hours.ledger.store import accounts, journals
+from services.hours.ledger_audit.store import seals
 from services.hours.organisation_transfers import store as transfers_store
-from services.hours.printing import store as printing_store
 from services.hours.public_notices import store as notices_store
 from services.hours.recognition import store as recognition_store
 from services.hours.recognition.store import publish_revocations
 from services.hours.replicas import store as replicas_store
 from services.hours.reports import store as reports_store
 from services.hours.rewards import store as rewards_store
+from services.hours.rule_simulations import store as simulations_store
 from services.hours.rules import store as rules_store
-from services.hours.simulations import store as simulations_store
 from services.hours.statistics.store.memberships import record_initial_memberships
 from services.hours.store.inventory import INVENTORY
 from services.hours.time_credits import store as time_credits_store

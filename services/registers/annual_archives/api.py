@@ -14,9 +14,9 @@ from services.registers.logbooks.api.definition import MAX_ROWS, NUMBER
 from services.registers.plans.cases.items import TASKS
 from services.registers.plans.domain.document import Span, full_text, has_text, paragraphs
 from services.registers.plans.views.document import Plan
-from services.registers.reports.views.annex import figure_tables
-from services.registers.reports.views.document import paper_of, photo_of, photos_of, title_of
-from services.registers.reports.views.report import Report
+from services.registers.work_reports.views.annex import figure_tables
+from services.registers.work_reports.views.document import paper_of, photo_of, photos_of, title_of
+from services.registers.work_reports.views.report import Report
 from shared.annual_archives.items import Content, Enclosure, Entry, Scope, Section
 from shared.cases.display import Names, format_state, format_value
 from shared.storage.archives import Notice

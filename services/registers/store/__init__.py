@@ -25,12 +25,12 @@ from services.registers.notices_and_returns.store import NOTICES, RETURNS, Retur
 from services.registers.overview.store import Participation
 from services.registers.plans.store import Plans
 from services.registers.replicas.store import Replicas
-from services.registers.reports.store import Items, Reports
 from services.registers.rights_desk.store.alert_deliveries import AlertDeliveries
 from services.registers.rights_desk.store.desks import Desks
 from services.registers.rights_desk.store.throttles import Throttles
 from services.registers.store.format import FORMAT
 from services.registers.store.inventory import INVENTORY
+from services.registers.work_reports.store import Items, Reports
 from shared.replicas import powers
 from shared.replicas.merges import Merges
 from shared.replicas.office_calendar import Calendar

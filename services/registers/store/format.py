@@ -13,7 +13,6 @@ from services.registers.logbooks import store as tables_store
 from services.registers.notices_and_returns import store as returns_store
 from services.registers.plans import store as plans_store
 from services.registers.replicas import store as replicas_store
-from services.registers.reports import store as reports_store
 from services.registers.rights_desk.store import alert_deliveries, throttles
 from services.registers.store.inventory import INVENTORY
 from services.registers.store.migrations import (
@@ -21,6 +20,7 @@ from services.registers.store.migrations import (
     confirm_present_members,
     count_mediations,
 )
+from services.registers.work_reports import store as reports_store
 from shared.cases.indexes import SHARED_INDEXES
 from shared.health import bus_store
 from shared.imports import jobs

@@ -9,14 +9,14 @@ from services.registers.context import Context
 from services.registers.figures.pages.reported import list_figure_tasks
 from services.registers.replicas.domain import NoOrganisation
 from services.registers.replicas.views import resolve_organisation
-from services.registers.reports.domain.outline import due_on
-from services.registers.reports.pages import report_url
 from services.registers.today.cases.committee import list_committee_tasks
 from services.registers.today.cases.families import list_care_tasks
 from services.registers.today.cases.regrants import list_regrant_tasks
 from services.registers.today.cases.returns import list_return_tasks
 from services.registers.today.cases.reviews import list_review_tasks
 from services.registers.today.cases.rights_desk import list_desk_tasks
+from services.registers.work_reports.domain.outline import due_on
+from services.registers.work_reports.pages import report_url
 from shared.office.task_routes import task_fragment
 from shared.office.tasks import Task, TaskKind
 from shared.pages import Bilingual, Pages, t

@@ -5,10 +5,10 @@ from dataclasses import dataclass
 from datetime import UTC, datetime
 from typing import Any
 
-from services.hours.audit.store.reconciliation import Recount, recount
 from services.hours.consumers import handlers
 from services.hours.context import Context
 from services.hours.ledger.domain.journals import volunteer_account
+from services.hours.ledger_audit.store.reconciliation import Recount, recount
 from services.hours.settings import HoursSettings
 from services.hours.store import Store
 from shared.contracts import volunteers

@@ -6,7 +6,7 @@ from typing import Any
 
 from pymongo.client_session import ClientSession
 
-from services.hours.audit.operations import seal_books
+from services.hours.ledger_audit.operations import seal_books
 from services.hours.store import Store
 from services.hours.time_credits.domain.journals import (
     build_earning,

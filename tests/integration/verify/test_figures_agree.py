@@ -34,9 +34,9 @@ from services.registers.figures.views.figures import FigureScope
 from services.registers.logbooks.api.catalogue import REGISTERS
 from services.registers.overview.views import OverviewFigures
 from services.registers.plans.views.progress import progress_of
-from services.registers.reports.views.report import Report
 from services.registers.settings import RegistersSettings
 from services.registers.store import Store as RegistersStore
+from services.registers.work_reports.views.report import Report
 from services.volunteers.organisations.domain.tree import record_move
 from shared.contracts import volunteers
 from shared.contracts.catalogue import SERVICES, SUBSCRIPTIONS

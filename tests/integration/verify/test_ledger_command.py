@@ -14,7 +14,7 @@ import pytest
 from click.testing import CliRunner, Result
 
 from deploy.cli import main
-from services.hours.audit.store.reconciliation import recount
+from services.hours.ledger_audit.store.reconciliation import recount
 from shared.storage import leases
 from shared.storage.mongo import Document
 from tests.integration.verify.dataset import ORGANISATION, PEOPLE, Dataset

@@ -8,7 +8,7 @@ from services.registers.notices_and_returns.cases.writes import Writes
 from services.registers.notices_and_returns.domain.records import ReportPeriod
 from services.registers.plans.cases.assignment import ASSIGNMENT_LISTENERS
 from services.registers.plans.cases.items import ITEM_LISTENERS
-from services.registers.reports.operations import SUBMISSION_LISTENERS
+from services.registers.work_reports.operations import SUBMISSION_LISTENERS
 from shared.storage.mongo import Document
 
 

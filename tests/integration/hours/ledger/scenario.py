@@ -6,9 +6,9 @@ from contextlib import contextmanager
 from datetime import datetime
 from typing import Any
 
-from services.hours.audit.operations import seal_books
 from services.hours.ledger.domain.journals import unreversed_claims
 from services.hours.ledger.operations.reversal import reverse_journal
+from services.hours.ledger_audit.operations import seal_books
 from services.hours.public_notices.operations import finalise_notices, open_new_notices
 from services.hours.store import Store
 from services.hours.time_credits.domain.journals import build_time_credit_journal

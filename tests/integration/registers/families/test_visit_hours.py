@@ -32,8 +32,8 @@ from services.hours.store import Store as HoursStore
 from services.notifications.messages.domain.builders import build_message
 from services.registers import consumers as registers_consumers
 from services.registers.families.cases.confirmation import count_overdue, review_all_confirmations
-from services.registers.reports.views.report import Report
 from services.registers.store.inventory import INVENTORY
+from services.registers.work_reports.views.report import Report
 from shared.contracts.catalogue import SERVICES
 from shared.contracts.volunteers import VolunteerChanged
 from shared.exports.exporter import ExportScope

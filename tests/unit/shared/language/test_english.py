@@ -4,8 +4,8 @@ from itertools import pairwise
 
 import pytest
 
-from services.registers.reports.domain import yearly
-from services.registers.reports.domain.sentences import (
+from services.registers.work_reports.domain import yearly
+from services.registers.work_reports.domain.sentences import (
     Number,
     Sentence,
     compose_sentence,

@@ -1,0 +1,111 @@
+"""API routes and schemas with which coordinators print certificates for volunteers."""
+
+from flask import Response
+from flask_smorest import Blueprint
+from marshmallow import Schema, fields, validate
+
+from services.hours.certificate_printing.domain import SKIP_REASONS, PrintRequest
+from services.hours.certificate_printing.operations.issuing import print_certificates
+from services.hours.certificate_printing.operations.prints import (
+    PrintSummary,
+    get_print,
+    prepare_print,
+    summarise_print,
+)
+from services.hours.certificates.views.rendering import render_certificates
+from services.hours.context import Context
+from shared.contracts.hours_people import MAX_PRINTED_PEOPLE
+from shared.json_types import JsonDict
+from shared.web import allow, current, sends
+from shared.web.files import FileName, serve_file
+from shared.web.schemas import Id, Input, Instant, YesNo
+
+
+class PrintBody(Input):
+    """The volunteers and the inclusive period. Omit the dates to certify all hours up to today."""
+
+    volunteer_ids = fields.List(
+        Id(), required=True, validate=validate.Length(min=1, max=MAX_PRINTED_PEOPLE)
+    )
+    first = fields.Date(load_default=None, allow_none=True, data_key="from")
+    last = fields.Date(load_default=None, allow_none=True, data_key="to")
+    language = fields.String(load_default="zh", validate=validate.OneOf(("zh", "en")))
+    show_sex = YesNo(load_default=True)
+
+
+class PrintedCertificate(Schema):
+    """A certificate of a print. Its verification code is only on the PDF."""
+
+    number = fields.String()
+    volunteer_id = fields.String()
+    name = fields.String()
+    first = fields.String(data_key="from")
+    last = fields.String(data_key="to")
+    minutes = fields.Integer()
+    issuer = fields.String()
+    state = fields.String(metadata={"description": "stands (valid), superseded or revoked"})
+
+
+class SkippedVolunteer(Schema):
+    """A selected volunteer who got no certificate."""
+
+    volunteer_id = fields.String()
+    name = fields.String()
+    reason = fields.String(metadata={"description": ", ".join(SKIP_REASONS.values())})
+
+
+class PrintAnswer(Schema):
+    """A print: one certificate per volunteer and certifying organisation."""
+
+    print_id = fields.String()
+    at = Instant()
+    items = fields.List(fields.Nested(PrintedCertificate()))
+    skipped = fields.List(fields.Nested(SkippedVolunteer()))
+
+
+def pdf_response(print_id: str, context: Context) -> Response:
+    """Return the caller's print as an uncacheable PDF attachment."""
+    certificates = prepare_print(print_id, by=current(), context=context)
+    pdf = render_certificates(certificates, context=context)
+    name = f"certificate{'s' if certificates[1:] else ''}-{certificates[0]['_id']}.pdf"
+    chinese = f"志愿服务记录证明-{certificates[0]['_id']}{'等' if certificates[1:] else ''}"
+    return serve_file(pdf, "application/pdf", FileName(chinese, name))
+
+
+def blueprint(context: Context) -> Blueprint:
+    """Build the routes under /api/v1/certificates/prints."""
+    routes = Blueprint(
+        "certificate_prints",
+        __name__,
+        url_prefix="/api/v1/certificates/prints",
+        description="Certificates printed by coordinators",
+    )
+
+    @routes.post("")
+    @allow("coordinator")
+    @routes.arguments(PrintBody())
+    @routes.response(201, PrintAnswer())
+    def post_print(body: JsonDict) -> PrintSummary:
+        """Issue certificates for volunteers of your organisations.
+
+        Those who cannot get one are listed in `skipped`. If nobody can, the request is refused.
+        """
+        record = print_certificates(PrintRequest(**body), by=current(), context=context)
+        return summarise_print(record, by=current(), context=context)
+
+    @routes.get("/<string:print_id>")
+    @allow("coordinator")
+    @routes.response(200, PrintAnswer())
+    def get_own_print(print_id: str) -> PrintSummary:
+        """Get a print that you made in the last 30 days."""
+        record = get_print(print_id, current().volunteer_id, context=context)
+        return summarise_print(record, by=current(), context=context)
+
+    @routes.get("/<string:print_id>.pdf")
+    @allow("coordinator")
+    @sends(routes, "application/pdf")
+    def get_print_pdf(print_id: str) -> Response:
+        """Download the valid certificates of your print as one PDF, each starting on a new page."""
+        return pdf_response(print_id, context)
+
+    return routes

@@ -1,0 +1,130 @@
+"""Issue certificates at the counter, for volunteers who do not create their own.
+
+A coordinator of the volunteer's organisation gets the same certificates as the volunteer would,
+with the coordinator's name on them and an entry in the volunteer's access log.
+"""
+
+from collections.abc import Sequence
+from datetime import date
+
+from pymongo.client_session import ClientSession
+from pymongo.errors import DuplicateKeyError
+
+from services.hours.access.operations import count_attempt
+from services.hours.certificate_printing.domain import (
+    MAX_PRINTED_CERTIFICATES,
+    MAX_PRINTED_ENTRIES,
+    SKIP_REASONS,
+    Print,
+    PrintRequest,
+    PrintTooLong,
+    Skipped,
+)
+from services.hours.certificate_printing.operations.prints import get_print, load_people
+from services.hours.certificates.domain.certificate import Certificate, CertificateRequest
+from services.hours.certificates.domain.lines import first_imported_day
+from services.hours.certificates.domain.period import DateRange
+from services.hours.certificates.domain.rate_limits import ISSUE_LIMIT
+from services.hours.certificates.domain.refusals import (
+    IssuerNotReplicated,
+)
+from services.hours.certificates.operations.issuing import draft_certificates, sign_certificate
+from services.hours.context import Context
+from services.hours.replicas.domain import NotActive
+from shared.contracts.hours_people import HoursViewed
+from shared.ids import command_id, id_from
+from shared.refusal import Refusal
+from shared.security.auth import Identity
+from shared.storage.mongo import Document
+from shared.storage.outbox import outbox_entry
+
+
+def print_certificates(request: PrintRequest, *, by: Identity, context: Context) -> Print:
+    """Issue the certificates atomically; retrying the command returns the same print.
+
+    People who cannot get one are listed as skipped. If nobody gets one, the reason is raised: one
+    of SKIP_REASONS. Also raises NoSuchVolunteer, OutOfScope, CertificatePeriodInvalid,
+    PrintTooLong, IssuerNotReplicated and TooManyCertificates.
+    """
+    store, print_id, at = context.store, command_id(), context.clock()
+    people = load_people(request.volunteer_ids, by=by, context=context)
+    if existing := store.prints.find(print_id, by.volunteer_id):
+        return existing
+    last = request.last or context.today
+    DateRange(request.first or last, last).must_be_certifiable(context.today, has_imports=True)
+    count_attempt(ISSUE_LIMIT, by.volunteer_id, store=store, at=at)
+    drafts, skipped = _draft_all(request._replace(last=last), people, context)
+    printed_by = {"volunteer_id": by.volunteer_id, "name": _get_name(by, context)}
+    certificates = [
+        sign_certificate(
+            {**draft, "printed_by": printed_by}, id_from(print_id, draft["volunteer_id"]), store
+        )
+        for draft in drafts
+    ]
+    numbers = [certificate["_id"] for certificate in certificates]
+    record = Print(_id=print_id, by=by.volunteer_id, at=at, numbers=numbers, skipped=skipped)
+    return _save(record, certificates, context)
+
+
+def _get_name(by: Identity, context: Context) -> str:
+    name = (context.store.copies.person(by.volunteer_id) or {}).get("name") or by.name
+    if not name:
+        raise IssuerNotReplicated
+    return str(name)
+
+
+def _draft_all(
+    request: PrintRequest, people: Sequence[Document], context: Context
+) -> tuple[list[Certificate], list[Skipped]]:
+    drafts: list[Certificate] = []
+    errors: dict[str, Refusal] = {}
+    for person in people:
+        try:
+            drafts += _draft_for(person, request, context)
+        except tuple(SKIP_REASONS) as error:
+            errors[person["_id"]] = error
+    if not drafts:
+        raise min(errors.values(), key=lambda error: list(SKIP_REASONS).index(type(error)))
+    entries = sum(len(draft["services"]) + len(draft.get("imported", ())) for draft in drafts)
+    if len(drafts) > MAX_PRINTED_CERTIFICATES or entries > MAX_PRINTED_ENTRIES:
+        raise PrintTooLong(certificates=MAX_PRINTED_CERTIFICATES, entries=MAX_PRINTED_ENTRIES)
+    return drafts, [
+        Skipped(volunteer_id=key, reason=SKIP_REASONS[type(error)]) for key, error in errors.items()
+    ]
+
+
+def _draft_for(person: Document, request: PrintRequest, context: Context) -> list[Certificate]:
+    """Draft a person's certificates. An open period starts with the first hours on each."""
+    if person["status"] != "active":
+        raise NotActive
+    period = request.first or date.min, request.last or context.today
+    own_request = CertificateRequest(*period, request.language, show_sex=request.show_sex)
+    drafts = draft_certificates(own_request, person, at=context.clock(), context=context)
+    if request.first:
+        return drafts
+    imports = context.store.imported.active([person["_id"]])
+    for draft in drafts:
+        listed = {line["journal_id"] for line in draft.get("imported", ())}
+        days = [first_imported_day(row).isoformat() for row in imports if row["_id"] in listed]
+        draft["from"] = min([*days, *(line["date"] for line in draft["services"]), draft["to"]])
+    return drafts
+
+
+def _save(record: Print, certificates: Sequence[Certificate], context: Context) -> Print:
+    """Store all or none. If a concurrent retry stored them first, return its print."""
+    store = context.store
+    holder_ids = sorted({certificate["volunteer_id"] for certificate in certificates})
+    data = {"reader_id": record["by"], "volunteer_ids": holder_ids, "action": "certificate"}
+    event = outbox_entry(HoursViewed, record["_id"], data, at=record["at"])
+
+    def write(session: ClientSession) -> None:
+        store.prints.add(record, event, session)
+        for holder_id in holder_ids:
+            store.copies.must_be_active(holder_id, session)
+        store.certificates.issued.add(certificates, session)
+
+    try:
+        store.transaction(write)
+    except DuplicateKeyError:
+        return get_print(record["_id"], record["by"], context=context)
+    return record

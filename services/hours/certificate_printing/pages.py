@@ -1,0 +1,186 @@
+"""The office pages that print certificates for one volunteer or a selection."""
+
+from contextlib import suppress
+from datetime import date
+from typing import NamedTuple
+from urllib.parse import urlencode
+
+from flask import Response, request
+
+from services.hours.access.views import log_read
+from services.hours.certificate_printing.api import PrintBody, pdf_response
+from services.hours.certificate_printing.domain import Print, PrintRequest, TooManyPeople
+from services.hours.certificate_printing.operations.issuing import print_certificates
+from services.hours.certificate_printing.operations.prints import (
+    get_print,
+    load_people,
+    summarise_print,
+)
+from services.hours.certificates.domain.certificate import CertificateRequest
+from services.hours.certificates.domain.period import MAX_YEARS, DateRange
+from services.hours.certificates.operations.issuers import ids_to_root
+from services.hours.certificates.operations.issuing import gather_services
+from services.hours.certificates.pages import OFFICE_HREF
+from services.hours.context import Context
+from services.hours.ledger.domain.journals import volunteer_account
+from shared.contracts.hours_people import MAX_PRINTED_PEOPLE
+from shared.language.english import agree
+from shared.pages import Bilingual, Form, Pages, done, show, t
+from shared.pages.navigation import Link
+from shared.refusal import Refusal
+from shared.storage.mongo import Document
+from shared.web import allow, current
+
+_REASONS = {
+    "no_hours": Bilingual("没有可证明的时长", "No hours to certify"),
+    "not_active": Bilingual("已停用或退出", "Suspended or left"),
+    "no_signatories": Bilingual("记录单位未设置签发人", "The issuer has no signatories"),
+    "too_many_entries": Bilingual("记录过多，请缩短期间", "Too many entries for one period"),
+}
+
+
+class Row(NamedTuple):
+    """A selected volunteer, with the reason why no period would give them a certificate."""
+
+    volunteer_id: str
+    name: str
+    number: str
+    minutes: int
+    obstacle: Bilingual | None
+    certified: int | None
+    """The minutes that the chosen period would certify, if one is chosen and valid."""
+
+    @property
+    def left_out(self) -> int:
+        return 0 if self.certified is None else max(0, self.minutes - self.certified)
+
+
+def pages(context: Context) -> Pages:
+    """Build the form, which takes ``?volunteer_ids=``, the result page and its PDF."""
+    routes = Pages("certificate_prints", __name__, url_prefix=OFFICE_HREF)
+
+    @routes.route("/print", methods=["GET", "POST"])
+    @allow("coordinator")
+    def create_print() -> Response:
+        people = load_people(_selected_ids(), by=current(), context=context)
+        dates = {name: request.args.get(name, "") for name in ("from", "to")}
+        form = Form({**dates, "language": "zh", "show_sex": True})
+
+        def submit() -> Print:
+            body = PrintRequest(**form.load(PrintBody()))
+            return print_certificates(body, by=current(), context=context)
+
+        period = [form.value(name) for name in dates]
+        rows = _build_rows(people, period, context)
+        is_period_new = form.sent and request.form.get("shown_period") != "/".join(period)
+        must_review = is_period_new and any(row.left_out for row in rows)
+        if form.sent and not must_review and form.attempt(submit):
+            count = len(form.result["numbers"])
+            return done(
+                f"{OFFICE_HREF}/prints/{form.result['_id']}",
+                f"已开具 {count} 份证明。",
+                agree(f"{count} certificate[s] issued.", count),
+            )
+        log_read((person["_id"] for person in people), current(), context=context)
+        return show(
+            "certificate_printing/new.html",
+            title=t("打印服务证明", "Print certificates" if people[1:] else "Print a certificate"),
+            status=form.status,
+            back=_back_link(people),
+            form=form,
+            rows=rows,
+            shown_period="/".join(period),
+            must_review=must_review,
+            periods=_list_periods(people, context.today),
+            signatories_href=_link_to_signatories(people, rows, context),
+            max_people=MAX_PRINTED_PEOPLE,
+        )
+
+    @routes.get("/prints/<string:print_id>")
+    @allow("coordinator")
+    def show_print(print_id: str) -> Response:
+        record = get_print(print_id, current().volunteer_id, context=context)
+        return show(
+            "certificate_printing/print.html",
+            title=t("已开具的证明", "Certificates issued"),
+            back=(OFFICE_HREF, t("服务证明", "Certificates")),
+            summary=summarise_print(record, by=current(), context=context),
+            reasons=_REASONS,
+        )
+
+    @routes.get("/prints/<string:print_id>.pdf")
+    @allow("coordinator")
+    def download_print(print_id: str) -> Response:
+        return pdf_response(print_id, context)
+
+    return routes
+
+
+def _selected_ids() -> list[str]:
+    """Return the ids in the query string, repeated or joined by commas. Raises TooManyPeople."""
+    ids = [key for text in request.args.getlist("volunteer_ids") for key in text.split(",") if key]
+    if len(set(ids)) > MAX_PRINTED_PEOPLE:
+        raise TooManyPeople(most=MAX_PRINTED_PEOPLE)
+    return ids
+
+
+def _form_url(people: list[Document], **period: object) -> str:
+    query = {"volunteer_ids": ",".join(person["_id"] for person in people), **period}
+    return f"{OFFICE_HREF}/print?{urlencode(query, safe=',')}"
+
+
+def _back_link(people: list[Document]) -> tuple[str, str]:
+    if len(people) == 1:
+        return f"/office/people/{people[0]['_id']}", people[0]["name"]
+    return OFFICE_HREF, t("服务证明", "Certificates")
+
+
+def _minutes_within(volunteer_id: str, period: list[str], context: Context) -> int | None:
+    """Return None for a period that issuing would refuse, which then gives the reason."""
+    with suppress(ValueError, Refusal):
+        last = date.fromisoformat(period[1]) if period[1] else context.today
+        first = date.fromisoformat(period[0]) if period[0] else None
+        DateRange(first or last, last).must_be_certifiable(context.today, has_imports=True)
+        wanted = CertificateRequest(first or date.min, last, "zh", show_sex=False)
+        parts = gather_services(wanted, volunteer_id, context=context).values()
+        recorded = sum(int(line["minutes"]) for part in parts for line in part.lines)
+        return recorded + sum(line["minutes"] for part in parts for line in part.imported)
+    return None
+
+
+def _build_rows(people: list[Document], period: list[str], context: Context) -> list[Row]:
+    keys = [volunteer_account(person["_id"]) for person in people]
+    accounts = context.store.accounts.get_many(keys, None)
+    rows = []
+    for person, key in zip(people, keys, strict=True):
+        minutes = accounts.get(key, {}).get("minutes", 0)
+        reason = "not_active" if person["status"] != "active" else "" if minutes else "no_hours"
+        is_limited = any(period) and not reason
+        certified = _minutes_within(person["_id"], period, context) if is_limited else None
+        names = person["_id"], person["name"], person["number"]
+        rows.append(Row(*names, minutes, _REASONS.get(reason), certified))
+    return rows
+
+
+def _list_periods(people: list[Document], today: date) -> list[Link]:
+    year = today.year - MAX_YEARS
+    starts = {
+        t("全部时长", "All hours"): "",
+        t(f"近十年（{year}年起）", f"Last ten years (from {year})"): str(date(year, 1, 1)),
+        t("今年", "This year"): str(date(today.year, 1, 1)),
+    }
+    chosen = request.values.get("from", "")
+    return [
+        Link(_form_url(people, **{"from": first} if first else {}), label, first == chosen)
+        for label, first in starts.items()
+    ]
+
+
+def _link_to_signatories(people: list[Document], rows: list[Row], context: Context) -> str:
+    """Return a link that sets the signatories and comes back, if somebody's are missing."""
+    issuers = context.store.certificates.issuers
+    holder_ids = {row.volunteer_id for row in rows if not row.obstacle}
+    paths = {person["organisation_path"] for person in people if person["_id"] in holder_ids}
+    if all(issuers.nearest(ids_to_root(path)) for path in paths):
+        return ""
+    return f"{OFFICE_HREF}?{urlencode({'then': _form_url(people)})}#signatories"

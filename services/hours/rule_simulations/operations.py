@@ -1,0 +1,341 @@
+"""Start a simulation, apply it on a second coordinator's approval, and recount in the background.
+
+A simulation (trial) only records the differences; applying it posts reversals and new credits. The
+job runs in steps and resumes from the last completed step after a crash.
+"""
+
+import time
+from collections import defaultdict
+from collections.abc import Iterable, Mapping, Sequence
+from dataclasses import replace
+from datetime import UTC, date, datetime, timedelta
+from typing import Any
+
+from pymongo.client_session import ClientSession
+
+from services.hours.context import Context
+from services.hours.ledger.domain.allocation import REACH, Allocation, Claims, allocate
+from services.hours.ledger.domain.claims import Claim
+from services.hours.ledger.domain.daily_limits import DailyLimits
+from services.hours.ledger.domain.journals import unreversed_claims
+from services.hours.ledger.operations.posting import Entry, allocate_all, post_journals
+from services.hours.rule_simulations.domain import (
+    ApproverWouldGain,
+    NoSuchTrial,
+    Scope,
+    TrialNotCounted,
+    TrialTooOld,
+    plan_recount,
+    validate_trial,
+)
+from services.hours.rule_simulations.store import APPLIED, APPLYING, COUNTED, COUNTING
+from services.hours.rules.domain.refusals import SamePersonTwice
+from services.hours.rules.store import to_rule_row
+from services.hours.store import Store
+from shared.context import request_id
+from shared.ids import command_id
+from shared.security.auth import Identity
+from shared.sole_decisions.waivers import Waiver, decide_alone, waive
+from shared.storage.mongo import Document
+from shared.time.clock import system_clock
+
+RETENTION = timedelta(days=90)
+
+MAX_TRIAL_AGE_DAYS = 7
+_RULE_FIELDS = ("_id", "organisation_id", "path", "from", "to", "values")
+PROPAGATION_DELAY = timedelta(seconds=15)
+"""Time for every process to load the new row: three times the rule book's cache lifetime, and
+longer than an earlier transaction can keep retrying.
+"""
+
+JOURNALS_PER_STEP = 2_000
+"""Approximate number of journals read per step; a step blocks the other green threads."""
+MAX_CHANGES_PER_STEP = 300
+"""Maximum credits replaced per volunteer in one step, and roughly the maximum per step."""
+_MAX_DATETIME = datetime.max.replace(tzinfo=UTC)
+_TIME_BUDGET_SECONDS = 2.0
+
+
+def simulate_rules(
+    organisation_id: str,
+    first: date,
+    last: date,
+    values: Mapping[str, Any],
+    *,
+    by: Identity,
+    context: Context,
+) -> Document:
+    """Queue a simulation for the worker (recount_by_rules). No hours change.
+
+    A None in ``values`` simulates removing a value applied to the period earlier. Raises
+    NoSuchOrganisation, OutOfScope, RulesEmpty, RuleUnknown, RuleInvalid, RuleNotForThePast,
+    TrialPeriodInvalid.
+    """
+    organisation = context.store.copies.known_organisation(organisation_id)
+    by.must_reach("coordinator", organisation["path"])
+    now = context.clock()
+    validated = validate_trial(values, first, last, now.astimezone(context.zone).date())
+    trial = {
+        "organisation_id": organisation_id,
+        "path": organisation["path"],
+        "values": validated,
+        "from": first.isoformat(),
+        "to": last.isoformat(),
+        "by": by.volunteer_id,
+        "at": now,
+        "total": context.store.recounts.count(),
+    }
+    return context.store.trials.start(trial | _initial_state())
+
+
+def _initial_state() -> Document:
+    return {
+        "_id": command_id(),
+        "state": COUNTING,
+        "working": True,
+        "cursor": "",
+        **dict.fromkeys(("done", "people", "gained", "lost", "tries", "carried"), 0),
+        "applied": None,
+        "request_id": request_id.get(),
+        # MongoDB expires documents by real time, even when the service's clock is simulated.
+        "expires_at": system_clock() + RETENTION,
+    }
+
+
+def apply_rules(trial_id: str, reason: str, *, by: Identity, context: Context) -> Document:
+    """Store the rule change for the past period and queue the recount for the worker.
+
+    The worker posts reversals and new credits with ``reason`` (recount_by_rules). An already
+    applied simulation is returned unchanged.
+
+    Raises NoSuchTrial, OutOfScope, SamePersonTwice (a second person is required), ApproverWouldGain
+    (the caller would gain hours), TrialNotCounted (the simulation is unfinished), TrialTooOld.
+    """
+
+    def write(session: ClientSession) -> Document:
+        trial = context.store.trials.find(trial_id, session)
+        if trial is None:
+            raise NoSuchTrial
+        organisation = context.store.copies.organisation(trial["organisation_id"]) or trial
+        by.must_reach("coordinator", organisation["path"])
+        if trial["state"] not in (COUNTING, COUNTED):
+            return trial
+        waiver = authorise_apply(trial, by, context)
+        now = context.clock()
+        if now - trial["at"] > timedelta(days=MAX_TRIAL_AGE_DAYS):
+            raise TrialTooOld(days=MAX_TRIAL_AGE_DAYS)
+        decide_alone(waiver, "rule_simulation", trial_id, session)
+        approval = {"by": by.volunteer_id, "at": now, "reason": reason}
+        row = {key: trial[key] for key in _RULE_FIELDS}
+        context.store.rules.add(row | approval, session)
+        sums = dict.fromkeys(("people", "gained", "lost", "journals"), 0)
+        changes = {
+            "state": APPLYING,
+            "working": True,
+            "cursor": "",
+            "carried": 0,
+            "done": 0,
+            "total": context.store.recounts.count(),
+            "request_id": request_id.get(),
+            "applied": {**approval, **sums, "begins_at": now + PROPAGATION_DELAY},
+        }
+        return context.store.trials.apply(trial_id, changes, session)
+
+    return context.store.transaction(write)
+
+
+def authorise_apply(trial: Document, by: Identity, context: Context) -> Waiver | None:
+    """Check that the caller may apply the simulation.
+
+    Raises SamePersonTwice, TrialNotCounted, ApproverWouldGain.
+    """
+    path, waiver = (
+        (context.store.copies.organisation(trial["organisation_id"]) or trial)["path"],
+        None,
+    )
+    if by.volunteer_id == trial["by"]:
+        waiver = waive(SamePersonTwice(), by, path, context)
+    if trial["state"] == COUNTING:
+        raise TrialNotCounted
+    own_result = context.store.trials.line(trial["_id"], by.volunteer_id)
+    if own_result and own_result["difference"] > 0:
+        return waive(ApproverWouldGain(), by, path, context)
+    return waiver
+
+
+def recount_by_rules(*, context: Context) -> int:
+    """Process queued simulations for a short time and return the number of steps run."""
+    until, steps = time.monotonic() + _TIME_BUDGET_SECONDS, 0
+    while time.monotonic() < until and (trial := context.store.trials.next(context.clock())):
+        if trial["state"] == COUNTING:
+            _simulate_step(trial, context)
+        else:
+            _apply_step(trial, context, context.clock())
+        steps += 1
+    return steps
+
+
+def _simulate_step(trial: Document, context: Context) -> None:
+    """Simulate the next batch of volunteers and store a result for each who is affected."""
+    people = context.store.recounts.people(trial["cursor"], JOURNALS_PER_STEP)
+    trial_row = replace(to_rule_row(trial), at=_MAX_DATETIME)
+    book = context.store.rules.book(fresh=True).with_row(trial_row)
+    lines = []
+    for person, claims in _load_claims(people, trial, context).items():
+        line = _result_row(
+            trial,
+            person,
+            _simulate_volunteer(
+                person, claims, trial, DailyLimits(book, context.zone), context.store
+            ),
+        )
+        if line["attendances"]:
+            lines.append(line)
+    if trial["tries"] > 1:
+        context.store.trials.delete_lines(trial["_id"], people)
+    context.store.trials.save_lines(lines)
+    sums = {"done": len(people), **_gain_and_loss([result["difference"] for result in lines])}
+    end = {} if people else {"state": COUNTED, "working": False}
+    context.store.trials.advance(trial, {"cursor": people[-1] if people else "", **end}, sums)
+
+
+def _simulate_volunteer(
+    person: str, claims: Claims, trial: Document, days: DailyLimits, store: Store
+) -> Allocation:
+    """Return a volunteer's allocation under the simulated rules, without writing it."""
+    changes, recount_ids, _ = plan_recount(
+        days.source, claims, _scope(trial), days.zone, len(claims)
+    )
+    allocation = allocate(changes, claims, days, recount_ids)
+    if allocation.long_days:
+        approved = store.approvals.approved_limits([(person, day) for day in allocation.long_days])
+        if limits := approved.get(person):
+            return allocate(
+                changes, claims, DailyLimits(days.source, days.zone, limits), recount_ids
+            )
+    return allocation
+
+
+def _result_row(trial: Document, person: str, allocation: Allocation) -> Document:
+    changed = [
+        posting
+        for posting in allocation.postings
+        if posting.reversed and posting.counted != posting.reversed.count
+    ]
+    before = sum(posting.reversed.count.minutes for posting in changed if posting.reversed)
+    after = sum(posting.counted.minutes for posting in changed)
+    return {
+        "_id": f"{trial['_id']}:{person}",
+        "trial_id": trial["_id"],
+        "volunteer_id": person,
+        "before": before,
+        "after": after,
+        "difference": after - before,
+        "attendances": len(changed),
+        "expires_at": trial["expires_at"],
+    }
+
+
+def _apply_step(trial: Document, context: Context, at: datetime) -> None:
+    """Apply one step and advance the cursor in the same transaction, so no step runs twice."""
+    people = context.store.recounts.people(trial["cursor"], JOURNALS_PER_STEP)
+    days = DailyLimits(context.store.rules.book(fresh=True), context.zone)
+
+    def write(session: ClientSession) -> None:
+        current = context.store.trials.find(trial["_id"], session) or trial
+        if (current["state"], current["cursor"]) != (trial["state"], trial["cursor"]):
+            return  # another worker has just completed this step
+        claims_by_person = _load_claims(people, trial, context, session)
+        entries: list[Entry] = []
+        differences: list[int] = []
+        cursor, carried = trial["cursor"], current["carried"]
+        for person in people:
+            allocation, complete = _recount_volunteer(
+                person, claims_by_person.get(person, {}), trial, days, context.store, session
+            )
+            if allocation.postings:
+                provenance = (trial["request_id"], trial["applied"]["reason"])
+                entries.append(Entry(person, allocation, {}, *provenance))
+            carried += _net_minutes(allocation)
+            if not complete:
+                break
+            differences.append(carried)
+            cursor, carried = person, 0
+            if sum(len(entry.allocation.postings) for entry in entries) >= MAX_CHANGES_PER_STEP:
+                break
+        changes: Document = {"cursor": cursor, "carried": carried}
+        if not people:
+            changes |= {"cursor": "", "state": APPLIED, "working": False}
+        context.store.trials.advance(trial, changes, _step_totals(entries, differences), session)
+        post_journals(entries, context=context, session=session, at=at)
+
+    context.store.transaction(write)
+
+
+def _recount_volunteer(
+    person: str,
+    claims: Claims,
+    trial: Document,
+    days: DailyLimits,
+    store: Store,
+    session: ClientSession,
+) -> tuple[Allocation, bool]:
+    """Return a volunteer's next allocation and whether it completes their recount."""
+    changes, recount_ids, complete = plan_recount(
+        days.source, claims, _scope(trial), days.zone, MAX_CHANGES_PER_STEP
+    )
+    if not recount_ids and not changes:
+        return Allocation([], {}), True
+    allocations = allocate_all(
+        {person: changes},
+        {person: claims},
+        days,
+        store=store,
+        session=session,
+        recount_ids=recount_ids,
+    )
+    return allocations[person], complete
+
+
+def _net_minutes(allocation: Allocation) -> int:
+    """Return the net change in the volunteer's minutes."""
+    return sum(
+        posting.counted.minutes - (posting.reversed.count.minutes if posting.reversed else 0)
+        for posting in allocation.postings
+    )
+
+
+def _step_totals(entries: Sequence[Entry], differences: Sequence[int]) -> Document:
+    """Return a step's counter increments; ``differences`` covers the completed volunteers."""
+    written = sum(len(entry.allocation.postings) for entry in entries)
+    figures = {f"applied.{key}": value for key, value in _gain_and_loss(differences).items()}
+    return {"done": len(differences), **figures, "applied.journals": 2 * written}
+
+
+def _gain_and_loss(differences: Sequence[int]) -> Document:
+    return {
+        "people": sum(1 for difference in differences if difference),
+        "gained": sum(difference for difference in differences if difference > 0),
+        "lost": -sum(difference for difference in differences if difference < 0),
+    }
+
+
+def _scope(trial: Document) -> Scope:
+    return Scope(
+        trial["organisation_id"],
+        date.fromisoformat(trial["from"]),
+        date.fromisoformat(trial["to"]),
+    )
+
+
+def _load_claims(
+    people: Iterable[str], trial: Document, context: Context, session: ClientSession | None = None
+) -> dict[str, dict[str, Claim]]:
+    """Load the volunteers' active claims in the period, plus a margin for nearby claims."""
+    scope, reach = _scope(trial), timedelta(minutes=2 * REACH) + timedelta(days=2)
+    first = datetime.combine(scope.first, datetime.min.time(), context.zone) - reach
+    last = datetime.combine(scope.last, datetime.min.time(), context.zone) + reach
+    claims_by_person: defaultdict[str, dict[str, Claim]] = defaultdict(dict)
+    for claim in unreversed_claims(context.store.recounts.between(people, first, last, session)):
+        claims_by_person[claim.volunteer_id][claim.attendance_id] = claim
+    return claims_by_person

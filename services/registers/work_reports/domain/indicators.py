@@ -1,0 +1,68 @@
+"""The work report's sentence for the indicators that no other sentence states."""
+
+from collections.abc import Iterable, Mapping
+from typing import NamedTuple
+
+from services.registers.figures.domain.indicators import Indicator
+from services.registers.plans.domain import Target
+from services.registers.work_reports.domain.sentences import Clause, Sentence, Words
+from shared.parsing.numbers import PERCENT, YUAN
+
+_NO_MARKUP = str.maketrans("{}[]", "()()")
+
+
+class Answer(NamedTuple):
+    """The state of an indicator's value in the report's period."""
+
+    has_value: bool
+    is_zero: bool
+    is_suppressed: bool
+    has_entries: bool
+
+
+class Wording(NamedTuple):
+    zh: str
+    en: str
+    zh_unit: str
+    en_unit: str
+
+    @property
+    def templates(self) -> Words:
+        return f"{self.zh}{{}}{self.zh_unit}", f"{self.en} {{}}{self.en_unit}"
+
+
+def indicator_sentence(
+    indicators: Iterable[Indicator], answers: Mapping[str, Answer], others: Iterable[Sentence]
+) -> Sentence:
+    """Build one clause for each indicator that ``others`` lack, or omit as an entered zero."""
+    figures = [clause.figure for sentence in others for clause in sentence.clauses]
+    stated = {figure.filters["kind"] for figure in figures if figure.filters["what"] == "reported"}
+    denominators = {figure.denominator for figure in figures}
+    clauses = [
+        _clause(indicator, answer)
+        for indicator in indicators
+        if ((answer := answers[indicator.key]).is_zero and answer.has_entries)
+        or indicator.key not in stated | denominators
+    ]
+    return Sentence("indicators", clauses, ("", "Other indicators: "))
+
+
+def wording_of(measure: Indicator | Target) -> Wording:
+    """Return the names and units of a measure as they may stand in a template."""
+    suffixes = measure.suffixes if isinstance(measure, Indicator) else (measure.unit, "")
+    if measure.unit == YUAN:  # the formatted amount includes it
+        suffixes = ("", "")
+    return Wording(*(text.translate(_NO_MARKUP) for text in (measure.zh, measure.en, *suffixes)))
+
+
+def _clause(indicator: Indicator, answer: Answer) -> Clause:
+    is_ratio = indicator.kind == "ratio"
+    is_current = answer.has_entries or not indicator.is_retired
+    return Clause(
+        f"value_{indicator.key}",
+        *wording_of(indicator).templates,
+        # Like any rate, a suppressed ratio must not read "fewer than 5".
+        PERCENT if is_ratio and answer.is_suppressed else indicator.unit,
+        indicator.figure,
+        is_shown=is_current and (answer.has_value or (answer.is_suppressed and not is_ratio)),
+    )

@@ -1,0 +1,200 @@
+"""The records from which a report's draft is written, and its live figures with their names.
+
+<sentence>.<clause>                    a figure of a yearly sentence, plan item or project
+<sentence>.<clause>.before, .change    a headline figure last year, and its change since
+<item>.<target>.goal, .rate, .remaining    progress towards a target; .reached for an indicator
+<activity>.sessions, .guests           an activity that the report names
+<category>.sessions, .guests           all activities of a category, also those in the plan
+classes.courses, .learners             the sessions that were classes
+"""
+
+from collections import Counter
+from collections.abc import Collection, Mapping, Sequence
+from dataclasses import dataclass
+from datetime import date
+from typing import Literal, NamedTuple, TypedDict
+
+from services.registers.plans.domain import Progress
+from services.registers.work_reports.domain.sentences import CHANGE, Clause, Number, Words
+from shared.language.english import agree
+
+HEADLINES = (
+    "held.sessions",
+    "held.guests",
+    "volunteers.people",
+    "volunteers.hours",
+    "volunteers.imported",
+)
+LABELS: dict[str, Words] = {
+    "sessions": ("场次", "sessions"),
+    "guests": ("受益人次", "people reached"),
+    "courses": ("培训期数", "courses"),
+    "learners": ("参训人次", "learners"),
+    "hours": ("服务时长", "hours"),
+    "imported": ("导入时长", "imported hours"),
+    "honours": ("获奖人次", "honours"),
+}
+"""Labels for the clauses whose own wording makes a poor one."""
+LEVELS: dict[str, Words] = {
+    "nation": ("国家级", "national"),
+    "province": ("省级", "provincial"),
+    "city": ("市级", "city"),
+    "county": ("县级", "county"),
+    "town": ("镇级", "town"),
+    "village": ("村级", "village"),
+}
+"""The levels of honours, highest first."""
+
+
+class Citation(TypedDict):
+    """A record that a paragraph draws on."""
+
+    kind: Literal["task", "project", "activity", "team", "honour"]
+    id: str
+    title: str
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Highlight:
+    """An activity that the draft names. ``excerpt`` opens its organiser's summary.
+
+    The months are 0 if only the year is known.
+    """
+
+    id: str
+    title: str
+    host: str
+    location: str
+    first_month: int
+    last_month: int
+    is_course: bool
+    excerpt: str
+    teams: Sequence[Citation]
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class PlanItem:
+    """A plan item, with its progress from January to the end of the report's period."""
+
+    id: str
+    title: str
+    chapter: str
+    last_month: int
+    responsible: str
+    is_done: bool
+    is_due: bool
+    targets: Sequence[Progress]
+    subheading: str = ""
+    """The heading between its chapter and the item in the plan's text, for the outlook."""
+
+
+class Project(NamedTuple):
+    id: str
+    title: str
+    purpose: str
+    partner: str
+    fund: str
+
+
+class Honour(NamedTuple):
+    """All honours or awards of one title and level. ``id`` is that of one of them."""
+
+    id: str
+    title: str
+    awarded_by: str
+    level: str
+    winners: int
+    unit: str = "人次"
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Material:
+    """Everything but the figures. ``as_of`` is today while the period is still running."""
+
+    organisation: str
+    year: int
+    half: int | None
+    as_of: date | None
+    plan: Sequence[PlanItem]
+    next_plan: Sequence[PlanItem]
+    projects: Sequence[Project]
+    former_plan: Sequence[PlanItem]
+    """The items that typed text refers to, but which are no longer in this year's plan."""
+    former_project_ids: Sequence[str]
+    honours: Sequence[Honour]
+    awards: Mapping[str, Sequence[Honour]]
+    """The awards that the organisations made, by paragraph name."""
+    categories: Mapping[str, str]
+    """The main categories of the activities outside the plan, by paragraph name."""
+    planned_categories: Collection[str]
+    """The names of those that also have activities in the plan or in a project."""
+    class_sessions: Mapping[str, int]
+    """The number of each plan item's sessions that were classes."""
+    highlights: Mapping[str, Sequence[Highlight]]
+    """The largest activities of each plan item, project and category, largest first."""
+
+
+class Fact(NamedTuple):
+    """A live figure. ``lines`` is the API URL of the rows or the record behind it."""
+
+    number: Number
+    subject: Words
+    label: Words
+    source: str
+    lines: str
+
+
+def clause_label(clause: Clause) -> Words:
+    zh = clause.zh.replace("{}" + clause.unit, "").replace("{}", "")
+    return LABELS.get(clause.name) or (zh, agree(clause.en, 2).replace("{}", "").strip(" ×"))
+
+
+def comparison_facts(name: str, fact: Fact, before: Number, lines: str) -> dict[str, Fact]:
+    (zh, en), now = fact.label, fact.number.value or 0
+    facts = {
+        f"{name}.before": fact._replace(
+            number=before, label=(f"去年{zh}", f"{en} last year"), lines=lines
+        )
+    }
+    if before.value:
+        change = Number(round(100 * (now / before.value - 1), 1), CHANGE)
+        facts[f"{name}.change"] = fact._replace(
+            number=change, label=(f"{zh}同比", f"change in {en}")
+        )
+    return facts
+
+
+def target_facts(item: PlanItem, subject: Words) -> dict[str, Fact]:
+    facts = {}
+    for progress in item.targets:
+        target = progress.target
+        for name, zh, number in (
+            ("goal", "目标", Number(progress.wanted, target.unit)),
+            *[("reached", "", Number(progress.reached, target.unit))] * bool(progress.indicator),
+            ("rate", "完成率", Number(progress.percent, "%")),
+            ("remaining", "尚差", Number(progress.remaining, target.unit)),
+        ):
+            label = (target.zh + zh, f"{target.en}, {name}")
+            lines = f"/api/v1/tasks/{item.id}" if name == "goal" else progress.lines
+            if lines:
+                facts[f"{item.id}.{progress.name}.{name}"] = Fact(
+                    number, subject, label, "recorded", lines
+                )
+    return facts
+
+
+def placeholder_labels(facts: Mapping[str, Fact], language: str) -> dict[str, str]:
+    """Return the label that stands for each figure in the editor.
+
+    Equal labels get the figure's name, so that none can come to mean another figure.
+    """
+    index, no_braces = int(language == "en"), str.maketrans("{}~\n", "()- ")
+    labels = {
+        name: f"{fact.subject[index]}·{fact.label[index]}".translate(no_braces)
+        for name, fact in facts.items()
+    }
+    uses = Counter(labels.values())
+    return {
+        name: label if uses[label] == 1 else f"{label} {name.translate(no_braces)}"
+        for name, label in labels.items()
+    }

@@ -1,0 +1,178 @@
+"""The structure of a work report: its sections, their order and numbering, and deadlines."""
+
+import re
+from collections.abc import Iterable, Sequence
+from datetime import date, timedelta
+from typing import NamedTuple, TypedDict
+
+from services.registers.work_reports.domain.sentences import Words
+from shared.json_types import JsonDict
+
+ANNEXES = {
+    "charts": ("统计图", "Charts"),
+    "photos": ("活动照片", "Photos"),
+    "sources": ("数据来源和统计表", "Sources and tables"),
+}
+_DIGITS = "零一二三四五六七八九"
+_NUMBERED = re.compile(
+    r"[一二三四五六七八九十]+[是、]|[(（][一二三四五六七八九十\d]+[)）]|\d+(、|[.．](?!\d))"
+)
+_MAX_POINTS = 10
+"""The most paragraphs that are numbered 一是, 二是. Offices do not write 十一是."""
+BESIDES = ("此外，", "In addition: ")
+"""The opening of a paragraph that is not one of a section's numbered points."""
+
+OPENING, OTHER, SHORTCOMINGS, OUTLOOK = "opening", "other", "shortcomings", "outlook"
+SECTIONS: dict[str, Words] = {
+    "projects": ("公益项目实施", "Projects"),
+    "activities": ("经常性活动", "Regular activities"),
+    "care": ("维权服务与关爱帮扶", "Rights and welfare"),
+    "building": ("组织、阵地和队伍建设", "Organisations, venues and teams"),
+    OTHER: ("其他工作", "Other work"),
+    "honours": ("表彰和荣誉", "Honours"),
+    SHORTCOMINGS: ("存在的问题和不足", "Shortcomings"),
+}
+"""These follow the opening and the plan's chapters, and precede the outlook."""
+
+REMIND_BEFORE = timedelta(days=14)
+"""How long before the deadline the reminder appears."""
+_REMIND_AFTER = timedelta(days=30)
+"""How long after the deadline the reminder remains, as some offices submit reports elsewhere."""
+
+
+class Section(TypedDict):
+    """A section; ``heading`` is its numbered title, and ``left`` marks an excluded one."""
+
+    name: str
+    title: str
+    heading: str
+    left: bool
+    paragraphs: list[JsonDict]
+
+
+class Paper(TypedDict):
+    """The report as it is handed in."""
+
+    title: str
+    addressee: str
+    signature: str
+    date: str
+    sections: list[Section]
+
+
+def arrange(names: Iterable[str], chosen: Sequence[str]) -> list[str]:
+    """Put names in the chosen order. Any other follows the name before it in ``names``."""
+    default = [*names]
+    order = [name for name in chosen if name in default]
+    for index, name in enumerate(default):
+        if name not in order:
+            order.insert(order.index(default[index - 1]) + 1 if index else 0, name)
+    return order
+
+
+def move(names: Iterable[str], name: str, position: int | None) -> list[str]:
+    """Move a name to a position counted from 1, or else to the end."""
+    order = [other for other in names if other != name]
+    order.insert(position - 1 if position else len(order), name)
+    return order
+
+
+def included(sections: Iterable[Section]) -> list[Section]:
+    """Drop whatever is excluded, and then the sections without paragraphs."""
+    return [
+        {**section, "paragraphs": paragraphs}
+        for section in sections
+        if not section["left"]
+        and (paragraphs := [row for row in section["paragraphs"] if not row["left"]])
+    ]
+
+
+def spare_section(sections: Sequence[Section]) -> str:
+    """Name the section for typed text whose own is gone, avoiding the excluded ones."""
+    kept = [section["name"] for section in sections if not section["left"]]
+    body = [name for name in kept if name not in (SHORTCOMINGS, OUTLOOK)]
+    return OTHER if OTHER in kept or not body else body[-1]
+
+
+def add_numbering(sections: Sequence[Section], language: str) -> None:
+    """Number the included sections (一、) and paragraphs (一是), unless their author did."""
+    by_name = {section["name"]: section for section in sections}
+    titled = (section for section in included(sections) if section["title"])
+    for number, section in enumerate(titled, 1):
+        if not _NUMBERED.match(section["title"]):
+            prefix = f"{number}. " if language == "en" else f"{chinese_numeral(number)}、"
+            by_name[section["name"]]["heading"] = prefix + section["title"]
+        points = [row for row in section["paragraphs"] if not row["text"].startswith(BESIDES[0])]
+        form = "{}是" if len(points) <= _MAX_POINTS else "（{}）"
+        for index, paragraph in enumerate(points, 1):
+            if language != "en" and points[1:] and not _NUMBERED.match(paragraph["text"]):
+                paragraph["marker"] = form.format(chinese_numeral(index))
+
+
+def chinese_numeral(number: int) -> str:
+    """Write 1 to 99 in Chinese, and larger numbers in digits."""
+    tens, ones = divmod(number, 10)
+    if tens > 9:
+        return str(number)
+    return (
+        (_DIGITS[tens] if tens > 1 else "")
+        + ("十" if tens else "")
+        + (_DIGITS[ones] if ones else "")
+    )
+
+
+class Topic(NamedTuple):
+    """A sentence's section, its name in the editor, and the words that lead into it."""
+
+    section: str
+    label: Words
+    lead: str = ""
+    english_lead: str = ""
+
+
+TOPICS = {
+    "held": Topic(OPENING, ("活动", "Activities")),
+    "volunteers": Topic(OPENING, ("志愿服务", "Volunteering")),
+    "courses": Topic("building", ("培训", "Training"), "组织教育培训。", "Training: "),
+    "help": Topic("care", ("信访", "Help requests"), "受理群众诉求。"),
+    "consoled": Topic("care", ("慰问", "Support visits"), "开展走访慰问。"),
+    "children": Topic("care", ("儿童关爱", "Children"), "关爱儿童成长。"),
+    "home_visits": Topic("care", ("走访", "Home visits"), "关爱困难家庭。"),
+    "schools": Topic("care", ("家长学校", "Parents' schools"), "开展家庭教育。"),
+    "homes": Topic("building", ("现有阵地", "Venues in use"), "妇女阵地方面，"),
+    "others": Topic("care", ("民生实事", "Other bodies"), "关注妇女民生。据有关单位统计，"),
+    "places": Topic("building", ("阵地", "Venues"), "建设服务阵地。", "Venues: "),
+    "teams": Topic("building", ("服务队", "Teams"), "组建志愿队伍。"),
+    "units": Topic("building", ("组织建设", "Federations"), "推进组织覆盖。"),
+    "indicators": Topic(OTHER, ("其他指标", "Other indicators"), "据统计，"),
+    "committee": Topic("building", ("执委与代表", "Committee"), "建设执委和代表队伍。"),
+    "posts": Topic("honours", ("巾帼文明岗", "Model workplaces")),
+    "awards": Topic("honours", ("评选表彰", "Awards")),
+    "honours": Topic("honours", ("荣誉", "Honours")),
+}
+
+
+def topic_of(sentence: str) -> Topic:
+    return TOPICS.get(sentence) or Topic(OTHER, SECTIONS[OTHER])
+
+
+class DueReport(NamedTuple):
+    """A report and its deadline (``day``); ``half`` is None for the annual report."""
+
+    year: int
+    half: int | None
+    day: date
+
+
+def due_on(today: date, days: tuple[str, str]) -> DueReport | None:
+    """Return the report that is currently due, if any.
+
+    ``days`` holds the half-year and annual deadlines, like "07-10". An annual deadline before July
+    refers to the previous year.
+    """
+    for year in (today.year, today.year + 1):
+        for text, half in zip(days, (1, None), strict=True):
+            day = date.fromisoformat(f"{year}-{text}")
+            if day - REMIND_BEFORE <= today <= day + _REMIND_AFTER:
+                return DueReport(year - (half is None and day.month < 7), half, day)
+    return None

@@ -1,0 +1,426 @@
+"""The sentence templates of the work report, in order of appearance.
+
+Each clause has a name, Chinese and English wording, a unit and the figure (statistic) that fills it
+in.
+"""
+
+from services.registers.figures.domain.figures import SCHOOLS as ALL_SCHOOLS
+from services.registers.figures.domain.figures import Figure
+from services.registers.figures.domain.service_rows import IMPORTED
+from services.registers.work_reports.domain.sentences import Clause, Sentence
+
+
+def _figure(
+    what: str, aggregate: str = "rows", timing: str = "in", denominator: str = "", **filters: str
+) -> Figure:
+    """Define a statistic that applies ``aggregate`` to records of type ``what``."""
+    return Figure(aggregate, {"what": what, **filters}, timing, denominator)
+
+
+def _reported_count(kind: str) -> Figure:
+    """Return the figure for a manually reported count."""
+    return _figure("reported", "sum:people", kind=kind)
+
+
+def _reported_money(kind: str) -> Figure:
+    return _figure("reported", "sum:fen", kind=kind)
+
+
+HELD = Sentence(
+    "held",
+    (
+        Clause("sessions", "开展活动{}场", "{} session[s] held", "场", _figure("session")),
+        Clause(
+            "guests",
+            "服务群众{}人次",
+            "{} [person|people] reached",
+            "人次",
+            _figure("session", "sum:people"),
+        ),
+        Clause(
+            "given", "发放慰问款物{}", "{} in aid distributed", "元", _figure("session", "sum:fen")
+        ),
+    ),
+)
+VOLUNTEERS = Sentence(
+    "volunteers",
+    (
+        Clause(
+            "people",
+            "参与志愿者{}人",
+            "{} volunteer[s]",
+            "人",
+            _figure("presence", "different:who"),
+        ),
+        Clause(
+            "times", "服务{}人次", "{} attendance[s]", "人次", _figure("presence", "sum:people")
+        ),
+        Clause("hours", "共{}小时", "{} hour[s]", "小时", _figure("presence", "sum:minutes")),
+        Clause(
+            "imported",
+            "其中导入{}小时",
+            "of which {} imported",
+            "小时",
+            _figure("presence", "sum:minutes", kind=IMPORTED),
+        ),
+    ),
+)
+COURSES = Sentence(
+    "courses",
+    (
+        Clause("courses", "举办{}期培训", "{} course[s]", "期", _figure("course")),
+        Clause("learners", "{}人次", "{} learner[s]", "人次", _figure("learner", "sum:people"), ""),
+    ),
+)
+HELP = Sentence(
+    "help",
+    (
+        Clause(
+            "visits",
+            "接待来信来访{}人次",
+            "{} by letter or in person",
+            "人次",
+            _reported_count("visits"),
+        ),
+        Clause("calls", "来电{}人次", "{} by phone", "人次", _reported_count("calls"), "、"),
+        Clause(
+            "legal_aid", "法律援助{}人", "{} received legal aid", "人", _reported_count("legal_aid")
+        ),
+        Clause("mediated", "调解纠纷{}件", "{} mediated", "件", _reported_count("mediated")),
+        Clause(
+            "handled",
+            "处理率{}%",
+            "{}% handled",
+            "%",
+            _figure("reported", "sum:people", denominator="help", kind="handled"),
+        ),
+    ),
+    ("", "Help requests: "),
+)
+CONSOLED = Sentence(
+    "consoled",
+    (
+        Clause(
+            "consoled",
+            "慰问{}人次",
+            "{} [person|people] received support visits",
+            "人次",
+            _reported_count("consoled"),
+        ),
+        Clause(
+            "money",
+            "发放慰问金{}",
+            "{} in aid distributed",
+            "元",
+            _reported_money("consolation_money"),
+        ),
+        Clause(
+            "parcels", "母亲邮包{}个", "{} parcel[s] for mothers", "个", _reported_count("parcels")
+        ),
+    ),
+)
+CHILDREN = Sentence(
+    "children",
+    (
+        Clause(
+            "visits",
+            "儿童慰问与结对活动{}次",
+            "{} [visit or session|visits and sessions]",
+            "次",
+            _reported_count("children_visits"),
+        ),
+        Clause("gifts", "赠物{}", "gifts worth {}", "元", _reported_money("children_money")),
+        Clause(
+            "children", "受益{}人", "{} [child|children] helped", "人", _reported_count("children")
+        ),
+    ),
+    ("", "For children: "),
+)
+PLACES = Sentence(
+    "places",
+    (
+        Clause(
+            "model",
+            "打造{}个妇女之家示范点",
+            "{} new model women's home[s]",
+            "个",
+            _figure("place", kind="women_model"),
+        ),
+        Clause(
+            "children",
+            "建有儿童之家{}个",
+            "{} children's home[s]",
+            "个",
+            _figure("place", timing="standing", kind="children"),
+            "；",
+        ),
+    ),
+)
+HOMES = Sentence(
+    "homes",
+    (
+        Clause(
+            "women",
+            "妇女之家{}个",
+            "{} women's home[s]",
+            "个",
+            _figure("place", timing="standing", kind="women"),
+        ),
+        Clause(
+            "stations",
+            "志愿服务站{}个",
+            "{} volunteer station[s]",
+            "个",
+            _figure("place", timing="standing", kind="station"),
+            "、",
+        ),
+    ),
+    ("现有", "Venues in use: "),
+)
+SCHOOLS = Sentence(
+    "schools",
+    (
+        Clause(
+            "schools",
+            "建有家长学校{}所",
+            "{} in use",
+            "所",
+            _figure("place", timing="standing", kind="school"),
+        ),
+        Clause(
+            "sessions",
+            "开展活动{}场",
+            "{} session[s] held",
+            "场",
+            _figure("session", ids=ALL_SCHOOLS),
+        ),
+        Clause(
+            "guests",
+            "服务群众{}人次",
+            "{} [person|people] reached",
+            "人次",
+            _figure("session", "sum:people", ids=ALL_SCHOOLS),
+        ),
+    ),
+    ("", "Parents' schools: "),
+)
+VISITS = Sentence(
+    "home_visits",
+    (Clause("visits", "上门走访困难妇女和家庭{}次", "{} home visit[s]", "次", _figure("visit")),),
+    ("", "Women and families in need: "),
+)
+POSTS = Sentence(
+    "posts",
+    (
+        Clause(
+            "county",
+            "县级巾帼文明岗{}个",
+            "{} at county level",
+            "个",
+            _reported_count("posts_county"),
+        ),
+        Clause(
+            "city",
+            "市级巾帼文明岗{}个",
+            "{} at city level",
+            "个",
+            _reported_count("posts_city"),
+            "、",
+        ),
+        Clause(
+            "province",
+            "省级巾帼文明岗{}个",
+            "{} at provincial level",
+            "个",
+            _reported_count("posts_province"),
+            "、",
+        ),
+        Clause(
+            "nation",
+            "国家级巾帼文明岗{}个",
+            "{} at national level",
+            "个",
+            _figure("award", kind="workplace", level="nation"),
+            "、",
+        ),
+    ),
+    ("表彰", "Women's model workplace awards: "),
+)
+AWARDS = Sentence(
+    "awards",
+    (
+        Clause(
+            "people", "先进个人{}人次", "{} to individuals", "人次", _figure("award", kind="person")
+        ),
+        Clause("families", "先进家庭{}户", "{} to families", "个", _figure("award", kind="family")),
+        Clause("groups", "先进集体{}个", "{} to groups", "个", _figure("award", kind="group")),
+    ),
+    ("选树", "Awards made: "),
+)
+HONOURS = Sentence(
+    "honours",
+    (
+        Clause("honours", "{}人次", "{}", "人次", _figure("honour")),
+        Clause(
+            "nation",
+            "国家级{}人次",
+            "{} at national level",
+            "人次",
+            _figure("honour", level="nation"),
+        ),
+        Clause(
+            "province",
+            "省级{}人次",
+            "{} at provincial level",
+            "人次",
+            _figure("honour", level="province"),
+        ),
+        Clause("city", "市级{}人次", "{} at city level", "人次", _figure("honour", level="city")),
+        Clause(
+            "county", "县级{}人次", "{} at county level", "人次", _figure("honour", level="county")
+        ),
+    ),
+    ("志愿者获得荣誉", "Honours awarded to volunteers: "),
+)
+TEAMS = Sentence(
+    "teams",
+    (
+        Clause("founded", "新成立{}支", "{} founded", "支", _figure("team")),
+        Clause("standing", "现有{}支", "{} in total", "支", _figure("team", timing="standing")),
+    ),
+    ("志愿服务队", "Volunteer teams: "),
+)
+UNITS = Sentence(
+    "units",
+    (
+        Clause(
+            "founded",
+            "新建单位妇联组织{}个",
+            "{} founded",
+            "个",
+            _figure("organisation", kind="unit"),
+        ),
+        Clause(
+            "share",
+            "组建率{}%",
+            "{}% coverage",
+            "%",
+            _figure("organisation", timing="standing", denominator="units", kind="unit"),
+        ),
+    ),
+    ("", "Workplace women's federations: "),
+)
+COMMITTEE = Sentence(
+    "committee",
+    (
+        Clause(
+            "members",
+            "有执委{}名",
+            "{} committee member[s]",
+            "名",
+            _figure("seat", timing="standing", kind="member"),
+        ),
+        Clause(
+            "delegates",
+            "有妇女代表{}名",
+            "{} delegate[s]",
+            "名",
+            _figure("seat", timing="standing", kind="delegate"),
+        ),
+        Clause("duties", "执委和代表履职{}次", "{} recorded [duty|duties]", "次", _figure("duty")),
+    ),
+    ("", "Committees: "),
+)
+OTHERS = Sentence(
+    "others",
+    (
+        Clause(
+            "screened",
+            "两癌普查{}人次",
+            "{} [woman|women] screened for cancer",
+            "人次",
+            _reported_count("screened"),
+        ),
+        Clause("loans", "发放小额贷款{}", "{} in small loans", "元", _reported_money("loans")),
+    ),
+    ("", "Reported by other bodies: "),
+)
+OTHERS_FROM_RETURNS = Sentence(OTHERS.name, OTHERS.clauses, ("", "Reported: "))
+"""The wording for figures that the federation's own organisations sent in."""
+BEFORE_THE_PLAN = (HELD, VOLUNTEERS)
+AFTER_THE_PLAN = (
+    COURSES,
+    HELP,
+    VISITS,
+    CONSOLED,
+    CHILDREN,
+    SCHOOLS,
+    HOMES,
+    PLACES,
+    POSTS,
+    AWARDS,
+    HONOURS,
+    TEAMS,
+    UNITS,
+    COMMITTEE,
+    OTHERS,
+)
+"""The sentences for plan items and projects go between these two groups."""
+
+
+def plan_item_sentence(key: str, title: str, goods: tuple[str, ...]) -> Sentence:
+    """Build the sentence for a plan item; ``goods`` names the goods distributed."""
+    sessions, reached = _figure("session", ids=key), _figure("session", "sum:people", ids=key)
+    courses, learners = _figure("course", ids=key), _figure("learner", "sum:people", ids=key)
+    return Sentence(
+        key,
+        (
+            Clause("sessions", "{}场", "{} session[s]", "场", sessions),
+            Clause("courses", "培训{}期", "{} course[s]", "期", courses),
+            Clause("learners", "参训{}人次", "{} learner[s]", "人次", learners),
+            Clause("guests", "受益{}人次", "{} [person|people] reached", "人次", reached),
+            *(
+                Clause(
+                    name,
+                    f"发放{name}{{}}份",
+                    f"{{}} × {name}",
+                    "份",
+                    _figure("session", f"sum:goods.{name}", ids=key),
+                )
+                for name in goods
+            ),
+            Clause(
+                "given",
+                "发放款物{}",
+                "{} in aid distributed",
+                "元",
+                _figure("session", "sum:fen", ids=key),
+            ),
+        ),
+        (title, f"{title}: "),
+    )
+
+
+def project_sentence(key: str, title: str) -> Sentence:
+    """Build the sentence for a project or campaign."""
+    return Sentence(
+        key,
+        (
+            Clause(
+                "people",
+                "参与志愿者{}人",
+                "{} volunteer[s]",
+                "人",
+                _figure("presence", "different:who", ids=key),
+            ),
+            Clause("sessions", "开展活动{}次", "{} session[s]", "次", _figure("session", ids=key)),
+            Clause(
+                "given",
+                "发放款物{}",
+                "{} in aid distributed",
+                "元",
+                _figure("session", "sum:fen", ids=key),
+            ),
+        ),
+        (f"{title}：", f"{title}: "),
+    )

@@ -1,0 +1,176 @@
+"""The ``reports`` collection of edits and submissions, and queries for what a report names.
+
+A report with no record is generated entirely from the data.
+
+_id    derived from organisation, year and half
+organisation_id, organisation_path, year, half (None for the whole year)
+texts  {sentence: {zh: pieces, en: pieces}}: edited sentences (work_reports/domain/sentences.py)
+own    names of added sentences
+left   names of excluded sentences
+order, placed   the paragraph names in their chosen order, and {paragraph: its chosen section}
+section_titles, section_order, left_sections   renamed or added, moved and excluded sections
+layout  the typed title, addressee, signature and date, and the chosen annexes
+photos  [{photo_id, caption, file}], with the images in the service's attachment store
+sent   None, or the submitted snapshot: {at, by, sentences, paper, months, organisations}
+commands  recent command ids, for idempotency
+"""
+
+from collections.abc import Collection, Iterable
+from typing import TypedDict, cast
+
+from pymongo import ASCENDING, IndexModel
+from pymongo.client_session import ClientSession
+
+from services.registers.figures.domain.classes import LOGGED
+from services.registers.figures.domain.figures import Period
+from services.registers.figures.store.rows import COLLECTION
+from shared.ids import id_from
+from shared.storage.mongo import Db, Document
+from shared.storage.subtrees import in_subtrees
+
+REPORTS = "reports"
+INDEXES = {REPORTS: [IndexModel([("year", ASCENDING), ("half", ASCENDING)], name="period")]}
+
+
+class Reports:
+    """Stored work reports. Each query is one round trip."""
+
+    def __init__(self, database: Db) -> None:
+        self._rows = database[REPORTS]
+
+    def get(
+        self,
+        organisation: Document,
+        year: int,
+        half: int | None,
+        session: ClientSession | None = None,
+    ) -> Document:
+        """Return the stored record, or a blank one."""
+        blank = self.blank(organisation, year, half)
+        return blank | (self._rows.find_one({"_id": blank["_id"]}, session=session) or {})
+
+    def blank(self, organisation: Document, year: int, half: int | None) -> Document:
+        """Return the record of an unedited report."""
+        return {
+            "_id": id_from("report", organisation["_id"], str(year), str(half or "")),
+            "organisation_id": organisation["_id"],
+            "organisation_path": organisation["path"],
+            "year": year,
+            "half": half,
+            "texts": {},
+            "own": [],
+            "left": [],
+            "order": [],
+            "placed": {},
+            "section_titles": {},
+            "section_order": [],
+            "left_sections": [],
+            "layout": {},
+            "photos": [],
+            "sent": None,
+            "commands": [],
+        }
+
+    def save(self, report: Document, session: ClientSession) -> None:
+        self._rows.replace_one({"_id": report["_id"]}, report, upsert=True, session=session)
+
+    def sent_below(self, path: str, year: int, half: int | None) -> Iterable[Document]:
+        """List organisation_id and ``sent.at`` of the reports submitted by descendants."""
+        below = {
+            "$and": [in_subtrees("organisation_path", [path]), {"organisation_path": {"$ne": path}}]
+        }
+        query = {"year": year, "half": half, "sent": {"$ne": None}, **below}
+        fields = {"organisation_id": 1, "sent.at": 1}
+        return self._rows.find(query, fields).sort("organisation_path", ASCENDING)
+
+
+class ActivityTotals(TypedDict):
+    """An activity's session and course rows in a period, summed."""
+
+    _id: str
+    ids: list[str]
+    kind: str
+    path: str
+    first: str
+    last: str
+    sessions: int
+    guests: int
+
+
+class Items:
+    """The records named in a work report. Each method is one round trip."""
+
+    def __init__(self, database: Db) -> None:
+        self._lines, self._venues = database[COLLECTION], database["places"]
+        self._projects, self._tasks = database["projects"], database["tasks"]
+        self._nominations = database["nominations"]
+
+    def former(self, ids: Collection[str]) -> tuple[list[Document], list[Document]]:
+        """Return the plan items and projects among these ids, wherever they are now."""
+        if not ids:
+            return [], []
+        query = {"_id": {"$in": [*ids]}}
+        return [*self._tasks.find(query, {"outbox": 0})], [*self._projects.find(query, ["title"])]
+
+    def activity_ids(self, match: Document) -> set[str]:
+        return {row["ids"][0] for row in self._lines.find(match, ["ids"])}
+
+    def school_ids(self) -> list[str]:
+        """List the ids of all parents' schools."""
+        return self._venues.distinct("_id", {"type": "school"})
+
+    def award_titles(self, nomination_ids: Collection[str]) -> dict[str, str]:
+        """Return the title of each nomination's award, which is public."""
+        query = {"_id": {"$in": [*nomination_ids]}}
+        rows = self._nominations.find(query, ["honour"]) if nomination_ids else ()
+        return {row["_id"]: row["honour"] for row in rows}
+
+    def projects(self, organisation_id: str, period: Period) -> Iterable[Document]:
+        """List the projects that overlap the period."""
+        query = {
+            "organisation_id": organisation_id,
+            "status": {"$ne": "void"},
+            "starts": {"$lte": period.last},
+            "ends": {"$gte": period.first},
+        }
+        return self._projects.find(query, ["title", "purpose", "partner", "fund"]).sort(
+            "starts", ASCENDING
+        )
+
+    def largest_first(self, matches: Iterable[Document]) -> list[ActivityTotals]:
+        """Total the matching rows by activity, ordered by people reached and then by sessions."""
+        is_session = {"$eq": ["$what", "session"]}
+        group = {
+            "_id": {"$first": "$ids"},
+            **{name: {"$first": f"${name}"} for name in ("ids", "kind", "path")},
+            "first": {"$min": "$day"},
+            "last": {"$max": "$day"},
+            "sessions": {"$sum": {"$cond": [is_session, 1, 0]}},
+            "guests": {"$sum": {"$cond": [is_session, "$people", 0]}},
+        }
+        order = {"guests": -1, "sessions": -1, "_id": 1}
+        pipeline: list[Document] = [
+            {"$match": {"$or": [*matches], "kind": {"$ne": LOGGED}}},
+            {"$group": group},
+            {"$sort": order},
+        ]
+        return cast(list[ActivityTotals], list(self._lines.aggregate(pipeline)))
+
+    def team_ids(self, activity_ids: Iterable[str], attendances: Document) -> dict[str, list[str]]:
+        """Return the teams whose members served in each activity, most attendances first."""
+        pipeline: list[Document] = [
+            {"$match": {**attendances, "ids": {"$in": [*activity_ids]}}},
+            {"$project": {"activity": {"$first": "$ids"}, "team": "$ids"}},
+            {"$unwind": {"path": "$team", "includeArrayIndex": "index"}},
+            {"$match": {"index": {"$gt": 0}}},
+            {"$group": {"_id": {"activity": "$activity", "team": "$team"}, "rows": {"$sum": 1}}},
+            {"$sort": {"rows": -1, "_id": 1}},
+        ]
+        teams: dict[str, list[str]] = {}
+        for row in self._lines.aggregate(pipeline, hint="ids"):
+            teams.setdefault(row["_id"]["activity"], []).append(row["_id"]["team"])
+        return teams
+
+    def venue_names(self, ids: Iterable[str]) -> dict[str, str]:
+        rows = self._venues.find({"_id": {"$in": [*ids]}}, {"title": 1})
+        return {row["_id"]: row["title"] for row in rows}

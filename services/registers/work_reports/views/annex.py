@@ -1,0 +1,136 @@
+"""The tables annexed to a work report on paper, under the headings that offices use."""
+
+from calendar import month_name
+from collections.abc import Iterator, Sequence
+
+from services.registers.documents.views.tables import Cell, Table
+from services.registers.work_reports.domain.outline import Paper
+from services.registers.work_reports.domain.sentences import CHANGE, Words
+from services.registers.work_reports.views.document import by_month, by_organisation
+from services.registers.work_reports.views.report import Report
+from shared.json_types import JsonDict
+
+_SERIAL = ("序号", "No.")
+_SOURCES = {
+    "checked_in": ("签到记录", "Sign-in records"),
+    "counted": ("现场统计", "Counted on site"),
+    "reported": ("单位填报", "Reported"),
+    "recorded": ("工作台账", "Work records"),
+}
+_MEASURES = {
+    "sessions": ("开展活动（场）", "Sessions"),
+    "guests": ("服务群众（人次）", "People reached"),
+    "presences": ("志愿服务（人次）", "Attendances"),
+    "hours": ("服务时长（小时）", "Hours"),
+}
+_RECORD_KINDS = {
+    "task": ("工作计划", "Work plan"),
+    "project": ("项目台账", "Projects"),
+    "activity": ("活动档案", "Activities"),
+    "team": ("队员签到记录", "Team members' check-ins"),
+    "honour": ("荣誉台账", "Honours"),
+}
+
+
+def imported_note(report: Report, language: str) -> str:
+    """Return the note for tables and charts whose hours include imported ones, or ""."""
+    if not any(
+        year["volunteers.imported"].value for year in (report.numbers, report.previous_year)
+    ):
+        return ""
+    if language == "en":
+        return "Hours include imported hours. Those dated only by a year are in no month."
+    return "注：服务时长含导入时长，其中只有年份的不计入各月。"
+
+
+def figure_tables(report: Report, language: str) -> Iterator[Table]:
+    """Yield the main figures, and those by month and by organisation. Empty tables are left out."""
+    english = language == "en"
+    months = [
+        {**row, "name": month_name[int(row["name"])] if english else f"{row['name']}月"}
+        for row in by_month(report)
+    ]
+    tables = (
+        _main_figures(report, english),
+        _breakdown(report, ("分月统计表", "By month"), ("月份", "Month"), months, english),
+        _breakdown(
+            report,
+            ("分单位统计表", "By organisation"),
+            ("单位名称", "Organisation"),
+            by_organisation(report),
+            english,
+        ),
+    )
+    return (table for table in tables if table.rows)
+
+
+def record_tables(paper: Paper, language: str) -> Iterator[Table]:
+    """Yield the table of the records behind each section, if there are any."""
+    english = language == "en"
+    rows: list[list[Cell]] = []
+    for section in paper["sections"]:
+        records = [record for row in section["paragraphs"] for record in row["records"]]
+        for kind, label in _RECORD_KINDS.items():
+            if titles := dict.fromkeys(row["title"] for row in records if row["kind"] == kind):
+                heading = section["heading"] or ("前言", "Introduction")[english]
+                rows.append([heading, label[english], (", " if english else "、").join(titles)])
+    if rows:
+        heads = (("所在部分", "Section"), ("资料类别", "Kind"), ("资料名称", "Records"))
+        table = _numbered(("资料来源一览表", "Records cited"), heads, rows, english)
+        yield table._replace(widths=(2, 6, 5, 11))
+
+
+def _main_figures(report: Report, english: bool) -> Table:
+    rows: dict[str, list[Cell]] = {}
+    before, compared = report.previous_year, report.has_comparison
+    for sentence in report.included_sentences("en" if english else "zh"):
+        for figure in sentence["figures"]:
+            name = figure["name"]
+            fact = report.facts.get(name)  # a submitted report outlives a deleted plan item
+            rows[name] = [
+                fact.subject[english] if fact else "",
+                fact.label[english] if fact else sentence["text"],
+                "%" if figure["unit"] == CHANGE else figure["unit"],
+                figure["value"],
+                *([before[name].value if name in before else None] * compared),
+                _SOURCES[figure["source"]][english],
+            ]
+    heads = [("类别", "Area"), ("项目", "Item"), ("单位", "Unit"), ("数量", "Amount")]
+    heads += [*([_earlier(report)] * compared), ("数据来源", "Source")]
+    return _numbered(("主要数据统计表", "Main figures"), heads, [*rows.values()], english)
+
+
+def _breakdown(
+    report: Report, title: Words, first: Words, rows: Sequence[JsonDict], english: bool
+) -> Table:
+    periods = ("now", "before") if report.has_comparison else ("now",)
+    heads = [first]
+    for measure in _MEASURES.values():
+        heads += [measure, _earlier(report)][: len(periods)]
+    cells: list[list[Cell]] = [
+        [row["name"], *(row[period][name] for name in _MEASURES for period in periods)]
+        for row in rows
+    ]
+    note = imported_note(report, "en" if english else "zh")
+    return _numbered(title, heads, cells, english)._replace(note=note)
+
+
+def _earlier(report: Report) -> Words:
+    """Head last year's values, which cover the whole period even while this one is running."""
+    if report.has_ended:
+        return ("上年同期", "Last year")
+    return {
+        None: ("上年全年", "All last year"),
+        1: ("上年上半年", "Last year's first half"),
+        2: ("上年下半年", "Last year's second half"),
+    }[report.half]
+
+
+def _numbered(
+    title: Words, heads: Sequence[Words], rows: Sequence[Sequence[Cell]], english: bool
+) -> Table:
+    return Table(
+        title[english],
+        [head[english] for head in (_SERIAL, *heads)],
+        [[number, *row] for number, row in enumerate(rows, 1)],
+    )

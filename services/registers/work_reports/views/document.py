@@ -1,0 +1,179 @@
+"""A work report as it is handed in, with its annexes and breakdowns by month and organisation.
+
+Each row has a ``name``, this period's totals (``now``) and the previous year's (``before``).
+
+Rows are in calendar or tree order and are deliberately not ranked.
+"""
+
+from collections import defaultdict
+from collections.abc import Callable
+from dataclasses import replace
+from typing import TypedDict
+
+from services.registers.figures.domain.figures import Figure
+from services.registers.figures.domain.rows import organisation_id_of
+from services.registers.figures.views.figures import FigureScope
+from services.registers.work_reports.domain.errors import NoSuchReportPhoto
+from services.registers.work_reports.domain.outline import (
+    ANNEXES,
+    OPENING,
+    Paper,
+    Section,
+    included,
+)
+from services.registers.work_reports.views.report import Report
+from shared.cases.attachments import CaseFiles, StoredFile
+from shared.json_types import JsonDict
+
+COLUMNS = {
+    "sessions": ("场次", "Sessions"),
+    "guests": ("服务群众人次", "People reached"),
+    "presences": ("志愿服务人次", "Attendances"),
+    "hours": ("服务小时", "Hours"),
+}
+
+
+class Photo(TypedDict):
+    photo_id: str
+    caption: str
+    file: StoredFile
+
+
+def paper_of(report: Report, language: str) -> Paper:
+    """Return the live draft, or a submitted report's snapshot."""
+    sent, context = report.record["sent"], report.context
+    if not sent:
+        sections = included(report.live_sections(language))
+        return _build(report, language, sections, context.today.isoformat())
+    if "paper" in sent:
+        paper: Paper = sent["paper"][language]
+    else:  # earlier releases submitted only sentences
+        rows = [{**row, "marker": "", "records": []} for row in sent["sentences"][language]]
+        body = Section(name=OPENING, title="", heading="", left=False, paragraphs=rows)
+        paper = _build(report, language, [body], f"{sent['at'].astimezone(context.zone):%Y-%m-%d}")
+    return {
+        **paper,
+        "sections": [
+            {**section, "paragraphs": report.from_snapshot(section["paragraphs"], language)}
+            for section in paper["sections"]
+        ],
+    }
+
+
+def annexes_of(report: Report) -> list[str]:
+    return [name for name in ANNEXES if name in report.record["layout"].get("annexes", ANNEXES)]
+
+
+def photos_of(report: Report) -> list[Photo]:
+    """List the photos. Parent organisations see them only as an annex."""
+    return report.record["photos"] if report.is_own or "photos" in annexes_of(report) else []
+
+
+def photo_of(report: Report, photo_id: str) -> bytes:
+    """Return a photo as a JPEG. Raises NoSuchReportPhoto."""
+    for photo in photos_of(report):
+        if photo["photo_id"] == photo_id:
+            return CaseFiles(report.context).read(photo["file"]).content
+    raise NoSuchReportPhoto
+
+
+def _build(report: Report, language: str, sections: list[Section], day: str) -> Paper:
+    typed, home = report.record["layout"], report.organisation
+    parent_id = organisation_id_of(home["path"].removesuffix(f"{home['_id']}/"))
+    parent = report.context.store.copies.organisation(parent_id) if parent_id else None
+    return Paper(
+        title=typed.get("title") or title_of(report, language),
+        addressee=(typed.get("addressee") or (parent["name"] if parent else "")).rstrip(":："),
+        signature=typed.get("signature") or home["name"],
+        date=typed.get("date") or day,
+        sections=sections,
+    )
+
+
+def title_of(report: Report, language: str) -> str:
+    """Return the report's title, like 文溪县妇女联合会2026年上半年工作总结."""
+    name, year = report.organisation["name"], report.year
+    if language == "en":
+        half = {None: "", 1: "first half of ", 2: "second half of "}[report.half]
+        return f"{name}: work report, {half}{year}"
+    half = {None: "", 1: "上半年", 2: "下半年"}[report.half]
+    return f"{name}{year}年{half}工作总结"
+
+
+def by_month(report: Report) -> list[JsonDict]:
+    """Return {name: "5", now, before} for each active month, with values keyed by COLUMNS.
+
+    A submitted report returns its snapshot.
+    """
+    if (snapshot := _from_snapshot(report, "months")) is not None:
+        return snapshot
+    totals = _totals_by(report, "month", lambda _, month: month[5:].lstrip("0"))
+    totals.pop("", None)  # imported hours that have only a year
+    return [{"name": name, **totals[name]} for name in sorted(totals, key=int)]
+
+
+def by_organisation(report: Report) -> list[JsonDict]:
+    """Return {name, now, before} for the organisation itself and for each child's subtree."""
+    if (snapshot := _from_snapshot(report, "organisations")) is not None:
+        return snapshot
+    scopes = _scopes(report)
+    names = {row["_id"]: row["name"] for scope in scopes.values() for row in scope.members}
+    children = {when: _child_ids(scope) for when, scope in scopes.items()}
+    totals = _totals_by(report, "path", lambda when, path: children[when].get(path, ""))
+    return [{"name": name, **totals[key]} for key, name in names.items() if key in totals]
+
+
+def _child_ids(scope: FigureScope) -> dict[str, str]:
+    """Map each current path to the id of the table row that it rolls up into that year."""
+    root = scope.organisation["_id"]
+    return {
+        row["path"]: row["year_path"].partition(f"/{root}/")[2].partition("/")[0] or root
+        for row in scope.members
+    }
+
+
+def _scopes(report: Report) -> dict[str, FigureScope]:
+    scope = report.scope
+    return {"now": scope, "before": replace(scope, period=scope.period.year_before)}
+
+
+def build_breakdowns(report: Report) -> dict[str, list[JsonDict]]:
+    """Return both breakdowns, for the snapshot of a submitted report."""
+    return {"months": by_month(report), "organisations": by_organisation(report)}
+
+
+def _from_snapshot(report: Report, name: str) -> list[JsonDict] | None:
+    """Return a stored breakdown, or None if not submitted or submitted by an older release."""
+    rows: list[JsonDict] | None = (report.record["sent"] or {}).get(name)
+    return rows
+
+
+def _totals_by(
+    report: Report, over: str, name_of: Callable[[str, str], str]
+) -> dict[str, JsonDict]:
+    totals: dict[str, JsonDict] = defaultdict(
+        lambda: {"now": _zero_totals(), "before": _zero_totals()}
+    )
+    lines = report.context.store.lines
+    for when, scope in _scopes(report).items():
+        for what, fields in (("session", ["people"]), ("presence", ["people", "minutes"])):
+            match = scope.row_filter(Figure(filters={"what": what}))
+            for row in lines.breakdown(match, over, fields, summed=what == "presence"):
+                _add(totals[name_of(when, row[over])][when], what, row)
+    for periods in totals.values():
+        for sums in periods.values():
+            sums["hours"] = round(sums["hours"] / 60, 1)  # summed as minutes, which is exact
+    return totals
+
+
+def _zero_totals() -> JsonDict:
+    return dict.fromkeys(COLUMNS, 0)
+
+
+def _add(sums: JsonDict, what: str, row: JsonDict) -> None:
+    if what == "session":
+        sums["sessions"] += row["rows"]
+        sums["guests"] += row["people"]
+    else:
+        sums["presences"] += row["people"]
+        sums["hours"] += row["minutes"]

@@ -1,0 +1,366 @@
+"""Load the records for a work report's draft, in a fixed number of queries."""
+
+from collections import Counter, defaultdict
+from collections.abc import Collection, Iterable, Mapping, Sequence
+from dataclasses import dataclass, replace
+from datetime import date, timedelta
+from functools import cached_property
+
+from services.registers.figures.domain.classes import LOGGED
+from services.registers.figures.domain.figures import SCHEDULED_TYPES, Figure, Period
+from services.registers.figures.domain.rows import organisation_id_of
+from services.registers.figures.views.figures import FigureScope, figure_api_url
+from services.registers.plans.domain import (
+    TARGETS,
+    Progress,
+    chapter_sort_key,
+    last_day,
+    pro_rata_goal,
+)
+from services.registers.plans.domain.document import Span
+from services.registers.plans.views.progress import indicator_progress
+from services.registers.store import Store
+from services.registers.work_reports.domain.headings import is_list_of_tasks, subheadings
+from services.registers.work_reports.domain.material import (
+    LABELS,
+    LEVELS,
+    Citation,
+    Fact,
+    Highlight,
+    Honour,
+    Material,
+    PlanItem,
+    Project,
+    target_facts,
+)
+from services.registers.work_reports.domain.sentences import Number, Words, source_of
+from services.registers.work_reports.store import ActivityTotals
+from shared.ids import id_from
+from shared.storage.mongo import Document
+
+_MAX_ACTIVITIES, _MAX_CATEGORIES, _LATEST_HONOURS = 4, 6, 20_000
+_AWARD_UNITS = {"person": "人", "family": "户"}
+
+
+@dataclass(frozen=True)
+class MaterialLoader:
+    """The records of one report. ``quoted_ids`` are those that edited text replaces or quotes.
+
+    ``goal_ids`` are the plan items whose goals it quotes, which may be in next year's plan.
+    """
+
+    scope: FigureScope
+    year: int
+    half: int | None
+    plan: Sequence[Document]
+    projects: Sequence[Document]
+    quoted_ids: Collection[str]
+    goal_ids: Collection[str]
+
+    @cached_property
+    def material(self) -> Material:
+        today, home = self.scope.context.today, self.scope.organisation
+        progress = self._progress()
+        plan = self._plan_items(self.plan, progress)
+        if self.half == 1:
+            next_plan = [item for item in plan if not item.is_due]
+        else:
+            next_plan = self._plan_items(self._store.cases.plan(home["_id"], self.year + 1), None)
+        return Material(
+            organisation=home["name"],
+            year=self.year,
+            half=self.half,
+            as_of=today if today.isoformat() < self.scope.period.last else None,
+            plan=plan,
+            next_plan=self._with_subheadings(next_plan),
+            projects=[
+                Project(row["_id"], *(row.get(name) or "" for name in Project._fields[1:]))
+                for row in self.projects
+            ],
+            former_plan=self._plan_items(self.former[0], progress),
+            former_project_ids=[row["_id"] for row in self.former[1]],
+            honours=self._honours(),
+            awards=self._awards(),
+            categories={
+                name: rows[0]["kind"]
+                for name, rows in self._groups.items()
+                if name not in self._linked_ids
+            },
+            planned_categories={
+                _category_name(row["kind"]) for row in self._totals if self._owners(row)
+            },
+            class_sessions=Counter(
+                key for row in self.classes for key in self._owners(row) * row["sessions"]
+            ),
+            highlights=self._highlights(),
+        )
+
+    def _with_subheadings(self, items: list[PlanItem]) -> list[PlanItem]:
+        """Add the themes that the plan's text has below a chapter such as 重点工作."""
+        if not any(is_list_of_tasks(item.chapter) for item in items):
+            return items
+        span = Span(self.year if self.half == 1 else self.year + 1)
+        themes = subheadings(self._store.plans.get(self.scope.organisation, span)["blocks"])
+        return [replace(item, subheading=themes.get(item.id, "")) for item in items]
+
+    @cached_property
+    def former(self) -> tuple[list[Document], list[Document]]:
+        """Return the quoted plan items and projects that were cancelled or moved away."""
+        current = {row["_id"] for row in (*self.plan, *self.projects)}
+        goal_ids = {*self.goal_ids}
+        if goal_ids - current:
+            next_plan = self._store.cases.plan(self.scope.organisation["_id"], self.year + 1)
+            goal_ids -= {item["_id"] for item in next_plan}
+        return self._store.items.former({*self.quoted_ids, *goal_ids} - current)
+
+    def facts(self) -> dict[str, Fact]:
+        """Return the live figures of the plans' targets and of the named activities."""
+        facts: dict[str, Fact] = {}
+        for item in self.material.former_plan:
+            facts |= target_facts(item, (item.title, item.title))
+        for item in self.material.next_plan:
+            facts |= target_facts(item, (f"明年{item.title}", f"{item.title} next year"))
+        for item in self.material.plan:
+            facts |= target_facts(item, (item.title, item.title))
+        for row in (row for row in self._totals if row["_id"] in self._activities):
+            subject = f"“{self._activities[row['_id']]['title']}”"
+            for name, target, value in (
+                ("sessions", TARGETS["sessions"], row["sessions"]),
+                ("guests", TARGETS["people"], row["guests"]),
+            ):
+                figure = target.figure(row["_id"])
+                facts[f"{row['_id']}.{name}"] = Fact(
+                    Number(value, target.unit),
+                    (subject, subject),
+                    LABELS[name],
+                    source_of(figure),
+                    figure_api_url(figure, self.scope),
+                )
+        return facts | self._category_facts() | self._class_facts()
+
+    def _category_facts(self) -> dict[str, Fact]:
+        facts = {}
+        for kind in sorted({row["kind"] for row in self._totals}):
+            if (category := _category_name(kind)) in (*self._groups, *self.quoted_ids):
+                rows = [row for row in self._totals if row["kind"] == kind]
+                for name, target, value in (
+                    ("sessions", "sessions", sum(row["sessions"] for row in rows)),
+                    ("guests", "people", sum(row["guests"] for row in rows)),
+                ):
+                    subject = (f"{kind}类", f"{kind} category")
+                    facts[f"{category}.{name}"] = self._fact(subject, name, target, kind, value)
+        return facts
+
+    def _class_facts(self) -> dict[str, Fact]:
+        subject, learners = ("活动中的培训", "Classes"), sum(row["guests"] for row in self.classes)
+        return {
+            f"classes.{name}": self._fact(subject, name, name, LOGGED, value)
+            for name, value in (("courses", len(self.classes)), ("learners", learners))
+        }
+
+    def _fact(self, subject: Words, label: str, target: str, kind: str, value: int) -> Fact:
+        """Build the figure that measures ``target`` over the rows of one kind."""
+        measure = TARGETS[target]
+        figure = Figure(measure.aggregate, {"what": measure.what, "kind": kind})
+        url = figure_api_url(figure, self.scope)
+        return Fact(Number(value, measure.unit), subject, LABELS[label], source_of(figure), url)
+
+    @cached_property
+    def classes(self) -> list[ActivityTotals]:
+        """Return the totals of the activities that also count as courses."""
+        ids = self._store.items.activity_ids(self._filter("course") | {"kind": LOGGED})
+        return [row for row in self._totals if row["_id"] in ids]
+
+    def _owners(self, row: ActivityTotals) -> list[str]:
+        """List the plan items and projects that an activity counts towards."""
+        if self._all_linked_ids.isdisjoint(row["ids"]):
+            return []
+        return [key for key, ids in self._linked_ids.items() if not ids.isdisjoint(row["ids"])]
+
+    @cached_property
+    def _all_linked_ids(self) -> set[str]:
+        return set[str]().union(*self._linked_ids.values())
+
+    @property
+    def _store(self) -> Store:
+        return self.scope.context.store
+
+    @property
+    def _cut_off(self) -> date:
+        """Return the first day that the report does not fully cover."""
+        after = date.fromisoformat(self.scope.period.last) + timedelta(days=1)
+        return min(self.scope.context.today, after)
+
+    def _is_due(self, item: Document) -> bool:
+        """Check whether an item's result is final. It may have been completed after June."""
+        return last_day(item) < self._cut_off or (item["status"] == "done" and self.half != 1)
+
+    def _progress(self) -> dict[tuple[str, str], Progress]:
+        """Measure each target from January, because targets are annual."""
+        scope = replace(self.scope, period=Period(f"{self.year}-01-01", self.scope.period.last))
+        items = {item["_id"]: item for item in (*self.plan, *self.former[0])}
+        figures = {
+            (key, name): target.figure(key)
+            for key, item in items.items()
+            for name, target in TARGETS.items()
+            if item.get(name)
+        }
+        progress = {}
+        for (key, name), value in scope.compute_many(figures).items():
+            goal, reached = items[key][name], int(value or 0)
+            item = items[key]
+            due = goal if self._is_due(item) else pro_rata_goal(item, goal, self._cut_off)
+            behind = max(due - reached, 0)
+            url = figure_api_url(figures[key, name], scope)
+            progress[key, name] = Progress(name, goal, reached, reached, behind, url)
+        return progress
+
+    def _indicator_targets(
+        self, items: Sequence[Document], *, is_measured: bool
+    ) -> dict[str, list[Progress]]:
+        """Return each item's goals in indicators, except confidential ones and unknown results."""
+        period = Period(f"{self.year}-01-01", self.scope.period.last)
+        due = {item["_id"] for item in items if self._is_due(item)}
+        targets: dict[str, list[Progress]] = defaultdict(list)
+        for key, row in indicator_progress(items, period, self.scope.by, self.scope.context):
+            if row.indicator is None or row.indicator.confidential:
+                continue
+            if not is_measured:
+                targets[key].append(Progress(row.name, row.wanted, 0, 0, indicator=row.indicator))
+            elif row.has_value:
+                behind = row.remaining if key in due else 0
+                targets[key].append(row._replace(behind=behind, lines=f"/api/v1/tasks/{key}"))
+        return targets
+
+    def _plan_items(
+        self, items: Sequence[Document], progress: Mapping[tuple[str, str], Progress] | None
+    ) -> list[PlanItem]:
+        """List items in the order of the plan's text. Without ``progress`` they have only goals."""
+        by_indicator = self._indicator_targets(items, is_measured=progress is not None)
+        return [
+            PlanItem(
+                id=item["_id"],
+                title=item["title"],
+                chapter=item.get("chapter") or "",
+                last_month=item["last_month"],
+                responsible=item.get("unit") or "",
+                is_done=item["status"] == "done",
+                is_due=self._is_due(item),
+                targets=[
+                    (progress or {}).get((item["_id"], name)) or Progress(name, item[name], 0, 0)
+                    for name in TARGETS
+                    if item.get(name)
+                ]
+                + by_indicator.get(item["_id"], []),
+            )
+            for item in sorted(items, key=_plan_order)
+        ]
+
+    @cached_property
+    def _totals(self) -> list[ActivityTotals]:
+        return self._store.items.largest_first(map(self._filter, SCHEDULED_TYPES))
+
+    @cached_property
+    def _linked_ids(self) -> dict[str, set[str]]:
+        """Map each plan item and project to the ids whose activities count towards it."""
+        keys = [row["_id"] for row in (*self.plan, *self.projects)]
+        assigned = self._store.cases.assigned_ids(keys)
+        return {key: {key, *assigned.get(key, ())} for key in keys}
+
+    @cached_property
+    def _groups(self) -> dict[str, list[ActivityTotals]]:
+        """Choose each paragraph's largest activities. None is described in two paragraphs."""
+        groups: dict[str, list[ActivityTotals]] = {key: [] for key in self._linked_ids}
+        unplanned: dict[str, list[ActivityTotals]] = defaultdict(list)
+        for row in self._totals:
+            if not (owners := self._owners(row)):
+                unplanned[row["kind"]].append(row)
+            elif vacant := [key for key in owners if len(groups[key]) < _MAX_ACTIVITIES]:
+                groups[vacant[0]].append(row)
+        for kind in sorted(unplanned, key=lambda kind: -len(unplanned[kind]))[:_MAX_CATEGORIES]:
+            groups[_category_name(kind)] = unplanned[kind][:_MAX_ACTIVITIES]
+        return groups
+
+    @cached_property
+    def _activities(self) -> dict[str, Document]:
+        chosen = {row["_id"] for rows in self._groups.values() for row in rows}
+        return self._store.activities.get_many({*chosen, *self.quoted_ids})
+
+    def _highlights(self) -> dict[str, list[Highlight]]:
+        store, activities = self._store, self._activities
+        hosts = {row["_id"]: row["name"] for row in self.scope.members}
+        venues = store.items.venue_names(
+            {key for row in activities.values() for key in row["belongings"]}
+        )
+        team_ids = store.items.team_ids(activities, self._filter("presence"))
+        teams = store.copies.teams({key for keys in team_ids.values() for key in keys})
+
+        def highlight(row: ActivityTotals) -> Highlight:
+            activity = activities[row["_id"]]
+            venue = next((venues[key] for key in row["ids"] if key in venues), "")
+            return Highlight(
+                id=row["_id"],
+                title=activity["title"],
+                host=hosts.get(organisation_id_of(row["path"]), ""),
+                location=venue or activity.get("address", ""),
+                first_month=int(row["first"][5:7] or 0),
+                last_month=int(row["last"][5:7] or 0),
+                is_course=not row["sessions"],
+                excerpt=activity.get("summary_excerpt", ""),
+                teams=[
+                    Citation(kind="team", id=key, title=teams[key]["name"])
+                    for key in team_ids.get(row["_id"], ())
+                    if key in teams
+                ],
+            )
+
+        highlights = {}
+        for name, rows in self._groups.items():
+            by_title: dict[str, Highlight] = {}
+            for activity in (highlight(row) for row in rows if row["_id"] in activities):
+                by_title.setdefault(activity.title, activity)
+            highlights[name] = [*by_title.values()]
+        return highlights
+
+    def _honours(self) -> list[Honour]:
+        rows, _ = self._store.lines.page(self._filter("honour"), None, _LATEST_HONOURS)
+        records = self._store.honours.get_many(row["_id"] for row in rows)
+        return _by_title(
+            Honour(row["_id"], record["title"], record["unit"], row.get("level") or "", 1)
+            for row in rows
+            if (record := records.get(row["_id"]))
+        )
+
+    def _awards(self) -> dict[str, list[Honour]]:
+        rows, _ = self._store.lines.page(self._filter("award"), None, _LATEST_HONOURS)
+        by_id = {row["_id"].partition("-")[0]: row for row in rows}
+        titles = self._store.items.award_titles(by_id)
+        awards: dict[str, list[Honour]] = defaultdict(list)
+        for key, title in titles.items():
+            kind, level = by_id[key]["kind"], by_id[key]["level"]
+            award = Honour(key, title, "", level, 1, _AWARD_UNITS.get(kind, "个"))
+            awards["posts" if kind == "workplace" else "awards"].append(award)
+        return {name: _by_title(rows) for name, rows in awards.items()}
+
+    def _filter(self, what: str) -> Document:
+        return self.scope.row_filter(Figure(filters={"what": what}))
+
+
+def _plan_order(item: Document) -> tuple[float, str]:
+    return item.get("line", float("inf")), chapter_sort_key(item.get("chapter") or "")
+
+
+def _category_name(kind: str) -> str:
+    return "activities-" + id_from(kind)
+
+
+def _by_title(honours: Iterable[Honour]) -> list[Honour]:
+    """Count equal honours together: highest level first, then most winners."""
+    groups: dict[Honour, list[str]] = defaultdict(list)
+    for honour in honours:
+        groups[honour._replace(id="")].append(honour.id)
+    ranks = {level: rank for rank, level in enumerate(LEVELS)}
+    return sorted(
+        (honour._replace(id=ids[0], winners=len(ids)) for honour, ids in groups.items()),
+        key=lambda honour: (ranks.get(honour.level, len(ranks)), -honour.winners, honour.title),
+    )

@@ -1,0 +1,69 @@
+"""The start page links to the report from two weeks before it is due.
+
+USUAL holds the due dates (month-day) of the half-year and the annual report. ``DueReport`` is
+(year, half, due date), where half is None for the annual report. PART is this service's section of
+the start page.
+"""
+
+from datetime import UTC, date, datetime
+from typing import Any
+
+import pytest
+from environs import EnvValidationError
+from flask import Flask
+
+from services.registers.settings import read
+from services.registers.work_reports.domain.outline import DueReport, due_on
+from tests.conftest import SettableClock
+from tests.integration.registers.work_reports.test_api import organisation_tree
+from tests.unit.registers.sample_events import TOWN_PATH
+
+__all__ = ["organisation_tree"]
+PART = "/registers/parts/office"
+USUAL = ("07-10", "01-10")
+
+
+@pytest.mark.parametrize(
+    ("today", "days", "due"),
+    [
+        ("2026-06-25", USUAL, None),
+        ("2026-06-26", USUAL, DueReport(2026, 1, date(2026, 7, 10))),
+        ("2026-08-09", USUAL, DueReport(2026, 1, date(2026, 7, 10))),
+        ("2026-08-10", USUAL, None),
+        ("2026-12-28", USUAL, DueReport(2026, None, date(2027, 1, 10))),
+        ("2027-01-20", USUAL, DueReport(2026, None, date(2027, 1, 10))),
+        ("2026-12-20", ("06-30", "12-20"), DueReport(2026, None, date(2026, 12, 20))),
+    ],
+)
+def test_report_is_due_from_two_weeks_before_until_a_month_after_its_date(
+    today: str, days: tuple[str, str], due: DueReport | None
+) -> None:
+    assert due_on(date.fromisoformat(today), days) == due
+
+
+def test_start_page_lists_the_report_until_it_is_submitted(
+    app: Flask, visitor: Any, clock: SettableClock
+) -> None:
+    browser = visitor(app, "0" * 24, [("coordinator", TOWN_PATH)])
+    clock.now = datetime(2026, 6, 1, 4, tzinfo=UTC)
+    assert not browser.get(PART).text
+    clock.now = datetime(2026, 7, 1, 4, tzinfo=UTC)
+    part = browser.get(PART)
+    assert "2026年上半年工作总结待报送" in part.text
+    page = part.click("办理")
+    send = next(
+        form
+        for form in page.forms.values()
+        if "form" in form.fields and form["form"].value == "send"
+    )
+    send.submit().follow()
+    assert not browser.get(PART).text
+
+
+def test_report_days_setting_needs_two_valid_dates(monkeypatch: pytest.MonkeyPatch) -> None:
+    for wrong in ("07-10", "07-32,01-10", "July,January"):
+        monkeypatch.setenv("REPORT_DAYS", wrong)
+        with pytest.raises(EnvValidationError, match="must be two dates"):
+            read()
+    monkeypatch.setenv("REPORT_DAYS", "06-30,12-20")
+    assert read().report_days == ("06-30", "12-20")

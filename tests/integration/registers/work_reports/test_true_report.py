@@ -1,0 +1,159 @@
+"""The work report states what happened, and keeps what was typed.
+
+``call(path, body)`` calls the API of the 2026 report as the village's coordinator on 5 January
+2027. ``item`` is a plan item in the chapter 关爱服务, with two sessions for 384 people.
+``talk(title, guests)`` is the event of a one-session activity in March.
+"""
+
+from datetime import UTC, datetime
+
+import pytest
+
+from services.registers.figures.store.recount import count_logged_classes
+from shared.contracts.hours_rewards import HonourAwarded
+from shared.storage.format import Migration
+from tests.integration.registers.work_reports.test_draft import (
+    call,
+    item,
+    paragraphs,
+    talk,
+    word_lines,
+)
+from tests.migrations import check_migration
+from tests.unit.registers.sample_events import TOWN, TOWN_PATH, VILLAGE, VILLAGE_PATH, event
+from tests.unit.registers.sample_events import volunteers as contracts
+
+__all__ = ["call", "item"]
+pytestmark = pytest.mark.usefixtures("item")
+TASK = {"organisation_id": VILLAGE, "year": 2026, "first_month": 1, "last_month": 12}
+TYPED = "全年累计放贷727.32万元。"
+
+
+def test_logged_classes_count_once_as_training(call, deliver):
+    body = {**TASK, "title": "技能提升", "courses": 2, "learners": 100}
+    key = call("/api/v1/tasks", body, status=201)["task_id"]
+    held = [("插花", 60, "技能培训"), ("育婴师培训班（二期）", 50, "文化")]
+    deliver([talk(title, guests, kind=kind, belongs_to=[key]) for title, guests, kind in held] * 2)
+    deliver([talk("培训基地揭牌仪式", 9, kind="技能培训"), talk("培训需求调研", 9, kind="文化")])
+    rows = paragraphs(call())
+    assert rows[key]["text"].startswith("技能提升。举办培训2期，参训110人次。")
+    assert "100%、110%" in rows[key]["text"]
+    assert "其中培训2期、110人次" in rows["held"]["text"]
+    assert "2期培训110人次" in rows["courses"]["text"]
+    deliver([talk("插花", 60, kind="技能培训", belongs_to=[key], revision=2, voided=True)])
+    assert "1期培训50人次" in paragraphs(call())["courses"]["text"]
+
+
+def test_the_upgrade_counts_classes_logged_earlier(deliver, store, make_database):
+    deliver([talk("家政培训班", 60)])
+    rows = store.database["lines"]
+    expected = list(rows.find({"kind": "logged"}).sort("_id"))
+    rows.delete_many({"kind": "logged"})
+    before = {name: list(store.database[name].find()) for name in ("lines", "activities")}
+    after = check_migration(make_database("old"), Migration(5, "", count_logged_classes), before)
+    assert [row["what"] for row in expected] == ["course", "learner"]
+    assert [row for row in after["lines"] if row.get("kind") == "logged"] == expected
+
+
+def test_moved_in_teams_count_as_founded_only_in_their_stated_year(call, deliver):
+    """The fixture's own team was created in 2026."""
+    team = {"organisation_id": VILLAGE, "status": "active"}
+    deliver(
+        [
+            event(contracts.TeamChanged, **team, team_id=f"{number:024}", founded_on=founded_on)
+            for number, founded_on in enumerate(("2015-03", "", "2026-02-01"))
+        ]
+    )
+    assert "新成立志愿服务队2支，现有服务队4支" in paragraphs(call())["teams"]["text"]
+    assert "新成立志愿服务队1支" in paragraphs(call("/api/v1/reports/2015"))["teams"]["text"]
+
+
+def test_typed_text_and_its_figures_outlive_a_cancelled_item(call, item, app, visitor):
+    call("/sentences", {"name": item, "text": TYPED + "共{{助老行动·场次}}场。"})
+    call(f"/api/v1/tasks/{item}/drop", {"reason": "并入其他工作"})
+    lines = word_lines(call)
+    assert lines[lines.index("一、关爱服务") + 1] == TYPED + "共2场。"
+    page = visitor(app, "0" * 24, [("coordinator", VILLAGE_PATH)]).get("/desk/report/2026")
+    assert "已不在本期" in page.html.select_one(f"#sentence-{item}").text
+
+
+def test_typed_text_outlives_a_record_that_is_gone(call, item, store):
+    call("/sentences", {"name": item, "text": TYPED})
+    call("/sections", {"name": "other", "left": True})
+    store.database["tasks"].delete_one({"_id": item})
+    assert any(line.endswith(TYPED) for line in word_lines(call))
+
+
+def test_the_successor_reads_a_merged_villages_draft(call, deliver):
+    call("/sentences", {"text": TYPED})
+    url = f"?organisation_id={VILLAGE}"
+    assert TYPED not in str(call(url, at=TOWN_PATH))
+    village = {"organisation_id": VILLAGE, "path": VILLAGE_PATH, "level": "village"}
+    merged = {"status": "closed", "successor_id": TOWN, "revision": 9}
+    deliver([event(contracts.OrganisationChanged, **village, **merged)])
+    assert TYPED in str(call(url, at=TOWN_PATH))
+
+
+def test_no_verb_is_put_before_a_title(call, deliver):
+    titles = ("制定镇妇联培训方案", "着力为返乡妇女提供就业服务", "邀请专家作报告")
+    for title in titles:
+        call("/api/v1/tasks", {**TASK, "title": title, "year": 2027}, status=201)
+        key = call("/api/v1/tasks", {**TASK, "title": title}, status=201)["task_id"]
+        deliver([talk(title, 5, belongs_to=[key])])
+    text = "".join(word_lines(call)).replace("“", "")
+    verbs = ("开展", "实施", "推进", "组织", "举办", "组织了", "开展了")
+    assert [verb + title for verb in verbs for title in titles if verb + title in text] == []
+
+
+def test_a_category_gives_its_totals_before_its_events(call, deliver):
+    deliver([talk(f"晚会{number}", 10, kind="文艺") for number in range(6)])
+    [text] = [row["text"] for row in paragraphs(call()).values() if "晚会" in row["text"]]
+    assert text.startswith("文艺类活动。共开展6场，服务群众60人次。")
+
+
+def test_parents_schools_are_reported_with_their_sessions(call, deliver):
+    school = {
+        "title": "村家长学校",
+        "type": "school",
+        "organisation_id": VILLAGE,
+        "address": "礼堂",
+    }
+    key = call("/api/v1/places", school, status=201)["place_id"]
+    deliver([talk("家教课", 40, datetime(2027, 1, 2, tzinfo=UTC), place_id=key)])
+    text = paragraphs(call("/api/v1/reports/2027"))["schools"]["text"]
+    assert text.endswith("建有家长学校1所，开展活动1场，服务群众40人次。")
+
+
+def test_an_imported_activity_with_only_a_year_is_given_no_month(call, deliver):
+    dates = {"shifts": [], "held_at": "2026-01-01T00:00:00.000+00:00", "held_in": "2026"}
+    deliver([talk("旧台账晚会", 10, kind="文艺", status="closed", **dates)])
+    assert "年内" in next(line for line in word_lines(call) if "旧台账晚会" in line)
+
+
+def test_honours_are_listed_by_level_and_title(call, deliver):
+    honours = [("优秀志愿者", "county"), ("三八红旗手", "province"), ("优秀志愿者", "county")]
+    common = {"date": "2026-03-08", "unit": "妇联"}
+    deliver(
+        [
+            event(HonourAwarded, **common, honour_id=f"{number:024}", title=title, level=level)
+            for number, (title, level) in enumerate(honours)
+        ]
+    )
+    assert paragraphs(call())["honours"]["text"] == (
+        "志愿者获得荣誉3人次。其中，省级“三八红旗手”1人次（妇联授予）；"
+        "县级“优秀志愿者”2人次（妇联授予）。"
+    )
+
+
+def test_the_report_states_progress_towards_a_target_in_an_indicator(call):
+    goal = {"indicator": "screened", "amount": 800}
+    for year in (2026, 2027):
+        body = {**TASK, "year": year, "title": "两癌筛查", "chapter": "妇女健康"}
+        key = call("/api/v1/tasks", body, status=201)["task_id"]
+        call(f"/api/v1/tasks/{key}/targets", {"targets": [goal]}, method="PUT")
+    entry = {"organisation_id": VILLAGE, "fact": "screened", "paper": "卫生院年报"}
+    call("/api/v1/reported", entry | {"number": 600, "day": "2026-12-31"}, status=201)
+    text = "".join(row["text"] for row in paragraphs(call()).values())
+    assert "两癌筛查。两癌普查600人次。" in text
+    assert "两癌普查目标为800人次，完成率75%，尚差200人次" in text
+    assert "全年目标为两癌普查800人次" in text
