@@ -1,4 +1,4 @@
-"""Decode one .xls workbook with xlrd in a confined process; ``shared.spreadsheets.xls`` runs this file.
+"""Decode one .xls workbook with xlrd in a confined process; xls.py runs this file.
 
 Arguments: the most lines per sheet, the most characters and the first sheet. Reads the file from
 stdin and writes a ``DecodedBook`` to stdout as JSON. xlrd trusts the sizes and sector chains that a
