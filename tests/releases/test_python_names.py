@@ -107,6 +107,32 @@ def test_a_moved_module_can_be_a_programs_first_import(statement):
     assert result.returncode == 0, result.stderr
 
 
+def test_every_module_that_a_released_manual_names_imports():
+    modules = Path(__file__).with_name("documented_modules.txt").read_text().split()
+    program = "\n".join(f"import {name}" for name in ("shared.worker", *modules))
+    result = subprocess.run([sys.executable, "-c", program], capture_output=True, text=True)
+    assert modules
+    assert result.returncode == 0, result.stderr
+
+
+@pytest.mark.parametrize(
+    ("old", "new"),
+    [
+        ("shared.picture_decoder", "shared.pictures.decoder"),
+        ("shared.tables.xls_decoder", "shared.spreadsheets.xls_decoder"),
+    ],
+)
+def test_python_m_runs_a_moved_entry_point(old, new):
+    def run_without_arguments(module):
+        command = [sys.executable, "-m", module]
+        result = subprocess.run(command, input="", capture_output=True, text=True)
+        return result.returncode, result.stderr.splitlines()[-1]
+
+    status, error = run_without_arguments(old)
+    assert "not enough values to unpack" in error  # its main() read the command line
+    assert (status, error) == run_without_arguments(new)
+
+
 def test_an_unknown_module_in_a_former_package_is_still_missing():
     with pytest.raises(ModuleNotFoundError):
         import_module("services.hours.domain.unknown")
