@@ -6,6 +6,8 @@ from flask_smorest import Blueprint
 
 from services.activities.add_people import api as add_people_api
 from services.activities.add_people import pages as add_people_pages
+from services.activities.agreements import api as agreements_api
+from services.activities.agreements import pages as agreements_pages
 from services.activities.annual_archives import pages as annual_archives_pages
 from services.activities.applicants import pages as applicants_pages
 from services.activities.attendance.api import check_ins
@@ -56,12 +58,10 @@ from services.activities.schedule.pages import board, duty_sheet
 from services.activities.search import views as search_views
 from services.activities.sign_in_sheets import api as sign_in_sheets_api
 from services.activities.sign_in_sheets import pages as sign_in_sheets_pages
-from services.activities.sign_ups.api import agreements as agreements_api
 from services.activities.sign_ups.api import sign_ups
-from services.activities.sign_ups.api import stand_ins as stand_ins_api
-from services.activities.sign_ups.pages import agreements as agreements_pages
 from services.activities.sign_ups.pages import form, move, questions
-from services.activities.sign_ups.pages import stand_ins as stand_ins_pages
+from services.activities.stand_ins import api as stand_ins_api
+from services.activities.stand_ins import pages as stand_ins_pages
 from services.activities.store import Store
 from services.activities.today import pages as today_pages
 from services.activities.today.views import list_tasks

@@ -29,10 +29,10 @@ from services.activities.sign_ups.domain.records import SignUp
 from services.activities.sign_ups.domain.rules import ACTIVE_STATUSES
 from services.activities.sign_ups.operations.form import list_children, may_hide_children
 from services.activities.sign_ups.operations.sign_up import SignUpRequest, sign_up
-from services.activities.sign_ups.operations.stand_ins import list_offers
 from services.activities.sign_ups.pages.labels import CONFIRMATIONS, can_check_in_or_out, state
 from services.activities.sign_ups.pages.next_step import NextStep, find_next_step
 from services.activities.sign_ups.pages.offers import Offers
+from services.activities.stand_ins.operations import list_offers
 from services.activities.store import Store
 from shared.json_types import JsonDict
 from shared.pages import Bilingual, Form, Pages, done, show, t

@@ -18,7 +18,6 @@ from services.activities.sign_ups.domain.questions import has_form
 from services.activities.sign_ups.domain.records import SignUp
 from services.activities.sign_ups.domain.roster_rows import UNMET_LABELS, roster_flags
 from services.activities.sign_ups.operations.series import has_later_dates
-from services.activities.sign_ups.operations.stand_ins import list_offers
 from services.activities.sign_ups.operations.withdrawal import Withdraw, list_party, withdraw
 from services.activities.sign_ups.pages.labels import (
     METHOD_LABELS,
@@ -26,7 +25,8 @@ from services.activities.sign_ups.pages.labels import (
     has_attended,
     state,
 )
-from services.activities.sign_ups.pages.stand_ins import describe_own_offer
+from services.activities.stand_ins.operations import list_offers
+from services.activities.stand_ins.pages import describe_own_offer
 from shared.pages import Form, Pages, done, show, t
 from shared.pages.maps import map_url
 from shared.pages.words import dial

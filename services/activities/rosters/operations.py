@@ -2,6 +2,7 @@
 
 from collections.abc import Iterator
 
+from services.activities.agreements.operations import flag_pending
 from services.activities.context import Context
 from services.activities.programme.operations.permissions import can_manage_activity
 from services.activities.sign_ups.domain.roster_rows import (
@@ -10,7 +11,6 @@ from services.activities.sign_ups.domain.roster_rows import (
     export_cells,
     serialise_roster_row,
 )
-from services.activities.sign_ups.operations.agreements import flag_pending
 from services.activities.sign_ups.operations.roster_access import (
     AuthorisedRoster,
     Criteria,

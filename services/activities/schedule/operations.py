@@ -6,11 +6,11 @@ from datetime import datetime
 from operator import itemgetter
 from typing import NamedTuple
 
+from services.activities.agreements.operations import flag_pending
 from services.activities.context import Context
 from services.activities.schedule.domain import ScheduledShift
 from services.activities.sign_ups.domain.records import SignUp
 from services.activities.sign_ups.domain.roster_rows import RosterRow, serialise_roster_row
-from services.activities.sign_ups.operations.agreements import flag_pending
 from services.activities.sign_ups.operations.roster_access import (
     Criteria,
     authorise_roster,

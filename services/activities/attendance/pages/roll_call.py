@@ -6,6 +6,7 @@ from urllib.parse import urlencode
 
 from flask import Response, request
 
+from services.activities.agreements.operations import flag_pending
 from services.activities.attendance.api.schemas import CallInput
 from services.activities.attendance.domain.roll_call import Outcome, RollCallEntry, undoable_action
 from services.activities.attendance.operations.roll_call import (
@@ -29,7 +30,6 @@ from services.activities.sign_ups.domain.roster_rows import (
     serialise_roster_row,
 )
 from services.activities.sign_ups.domain.rules import ShiftFull
-from services.activities.sign_ups.operations.agreements import flag_pending
 from services.activities.sign_ups.operations.roster_access import Criteria
 from shared.json_types import JsonDict
 from shared.pages import Form, Pages, done, fragment, show, t

@@ -7,9 +7,9 @@ from services.activities.context import Context
 from services.activities.programme.views import get_visible_activity
 from services.activities.sign_ups.api.schemas import ResponsesInput, SignUpAnswer, to_responses
 from services.activities.sign_ups.domain.records import StandInOffer
-from services.activities.sign_ups.operations import stand_ins
 from services.activities.sign_ups.operations.sign_up import SignUpRequest
 from services.activities.sign_ups.views import SignUpView, serialise_sign_up
+from services.activities.stand_ins import operations
 from shared.json_types import JsonDict
 from shared.web import allow, current, current_or_none
 from shared.web.schemas import Instant, WholeNumber
@@ -62,7 +62,7 @@ def blueprint(context: Context) -> Blueprint:
     @routes.response(200, OwnStandInOffer())
     def offer_place(sign_up_id: str) -> StandInOffer:
         """Offer your place after the cancellation deadline. You keep it until it is taken."""
-        row = stand_ins.offer_place(sign_up_id, current().volunteer_id, context=context)
+        row = operations.offer_place(sign_up_id, current().volunteer_id, context=context)
         return row["stand_in_offer"]
 
     @routes.delete("/sign-ups/<string:sign_up_id>/stand-in-offer")
@@ -70,7 +70,7 @@ def blueprint(context: Context) -> Blueprint:
     @routes.response(204)
     def withdraw_offer(sign_up_id: str) -> None:
         """Withdraw your offer and keep the place."""
-        stand_ins.withdraw_offer(sign_up_id, current().volunteer_id, context=context)
+        operations.withdraw_offer(sign_up_id, current().volunteer_id, context=context)
 
     @routes.get("/activities/<string:activity_id>/stand-in-offers")
     @allow("public")
@@ -80,7 +80,7 @@ def blueprint(context: Context) -> Blueprint:
         caller = current_or_none()
         activity = get_visible_activity(activity_id, caller, store=context.store)
         volunteer_id = caller.volunteer_id if caller else None
-        return {"items": stand_ins.list_offers(activity, volunteer_id, context)}
+        return {"items": operations.list_offers(activity, volunteer_id, context)}
 
     @routes.post("/shifts/<string:shift_id>/stand-in-offers/<string:offer_id>/take")
     @allow("volunteer", provisional=True)
@@ -92,7 +92,7 @@ def blueprint(context: Context) -> Blueprint:
         If the organiser selects volunteers this is an application, and accepting it hands over
         the place.
         """
-        row = stand_ins.take_place(offer_id, to_request(body, shift_id), context=context)
+        row = operations.take_place(offer_id, to_request(body, shift_id), context=context)
         return serialise_sign_up(row, context=context, now=context.clock())
 
     return routes

@@ -5,12 +5,12 @@ from typing import Any
 from flask import Response, request
 from marshmallow import ValidationError
 
+from services.activities.agreements import operations
+from services.activities.agreements.api import AcceptanceInput, AgreementInput
 from services.activities.context import Context
 from services.activities.programme.pages import show_activity_tab
 from services.activities.programme.views import get_managed_activity, get_visible_activity
-from services.activities.sign_ups.api.agreements import AcceptanceInput, AgreementInput
 from services.activities.sign_ups.domain import agreements
-from services.activities.sign_ups.operations import agreements as operations
 from services.activities.sign_ups.views import list_own_signers, list_signers
 from shared.pages import Bilingual, Form, Pages, done, show, t
 from shared.pages.edit_forms import EditForm
@@ -50,7 +50,7 @@ def pages(context: Context) -> Pages:
         signers = list_own_signers(activity, caller, context) if caller else []
         own_id = caller.volunteer_id if caller else None
         return show(
-            "sign_ups/agreement.html",
+            "agreements/agreement.html",
             title=t("志愿服务协议", "Service agreement"),
             status=form.status,
             back=(f"/activities/{activity_id}", activity["title"]),
@@ -102,7 +102,7 @@ def pages(context: Context) -> Pages:
         ):
             return done(request.path, "纸质协议已登记。", "The signed paper has been recorded.")
         return show_activity_tab(
-            "sign_ups/manage_agreement.html",
+            "agreements/manage_agreement.html",
             activity,
             "agreement",
             context,

@@ -8,13 +8,13 @@ from flask import Response, request
 
 from services.activities.context import Context
 from services.activities.programme.views import describe_location, get_visible_activity
-from services.activities.sign_ups.api.stand_ins import StandInInput, to_request
 from services.activities.sign_ups.domain import agreements, questions, stand_ins
-from services.activities.sign_ups.operations import stand_ins as operations
 from services.activities.sign_ups.operations.form import is_minor
 from services.activities.sign_ups.pages.form import load_responses
 from services.activities.sign_ups.pages.labels import CONFIRMATIONS
 from services.activities.sign_ups.views import SignUpDetails
+from services.activities.stand_ins import operations
+from services.activities.stand_ins.api import StandInInput, to_request
 from shared.pages import Form, Pages, done, show, t
 from shared.web import allow, current, current_or_none
 
@@ -49,7 +49,7 @@ def pages(context: Context) -> Pages:
         activity = get_visible_activity(activity_id, caller, store=context.store)
         offers = operations.list_offers(activity, caller.volunteer_id if caller else None, context)
         return show(
-            "sign_ups/stand_in.html",
+            "stand_ins/stand_in.html",
             title=t("找人替班：", "Stand-in wanted: ") + activity["title"],
             status=form.status,
             back=(f"/activities/{activity_id}", t("活动详情", "Activity details")),

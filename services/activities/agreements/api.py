@@ -3,11 +3,11 @@
 from flask_smorest import Blueprint
 from marshmallow import Schema, fields, validate
 
+from services.activities.agreements import operations
 from services.activities.context import Context
 from services.activities.programme.domain.records import Activity
 from services.activities.programme.views import get_managed_activity, get_visible_activity
 from services.activities.sign_ups.domain import agreements
-from services.activities.sign_ups.operations import agreements as operations
 from services.activities.sign_ups.views import list_own_signers, list_signers
 from shared.json_types import JsonDict
 from shared.web import allow, current, current_or_none
