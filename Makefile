@@ -20,7 +20,8 @@ help: ## list the targets
 setup: ## install what is missing: Python, locked packages, MongoDB, RabbitMQ, nginx (done by every other target)
 	@sh deploy/setup.sh
 
-run: setup ## start everything on this machine; LAN=yes to try it on a phone, SETUP=yes for your own office
+run: ## start everything on this machine; LAN=yes to try it on a phone, SETUP=yes for your own office
+	@sh deploy/setup.sh run
 	@$(PYTHON) -m deploy.cli run
 
 demo: setup ## simulate a season and verify the hours; make demo VOLUNTEERS=300 for a small one

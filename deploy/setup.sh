@@ -1,6 +1,7 @@
 #!/bin/sh
 # Install what the Makefile's targets need: Python, the locked packages, MongoDB, RabbitMQ, nginx.
 # Needs only Python 3.11 or later: no root, pip, ensurepip or compiler. Never prompts.
+#   setup.sh run               leaves each module to be compiled at its first import
 #   setup.sh bench             uses a separate environment, var/bench, with the tools to compare against
 #   setup.sh browser           also requires Chromium and a Chinese font, from apt-get if permitted
 #   setup.sh faults            as root, also iproute2 and nftables, to cut off test hosts
@@ -13,8 +14,11 @@ log=var/setup.log
 environment=.venv
 groups="--extra local --extra sms"
 [ -z "${OTEL_EXPORTER_OTLP_ENDPOINT:-}" ] || groups="$groups --extra traces"
+compile=1
 export UV_PYTHON_DOWNLOADS=never
-if [ "${1:-}" = bench ]; then
+if [ "${1:-}" = run ]; then
+    compile=0 # compiling all 7,000 modules is most of the set-up, and a start imports few of them
+elif [ "${1:-}" = bench ]; then
     environment=var/bench
     groups="$groups --group bench"
 elif [ "${1:-}" = docs ]; then
@@ -196,7 +200,7 @@ if ! synced; then
     works "$environment/bin/python" || "$uv" venv --quiet --clear "$environment"
     index=$("$environment/bin/python" -m deploy.mirrors)
     # shellcheck disable=SC2086 # a list of options
-    UV_COMPILE_BYTECODE=1 sh deploy/packages.sh "$uv" "$environment/bin/python" "$index" \
+    UV_COMPILE_BYTECODE=$compile sh deploy/packages.sh "$uv" "$environment/bin/python" "$index" \
         $groups </dev/null
     [ "${1:-}" = command ] || touch "$environment/.synced"
 fi
