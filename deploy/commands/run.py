@@ -28,10 +28,12 @@ from deploy.local.discovery import STATE
 from deploy.local.first_people import ensure_initial_accounts
 from deploy.local.ports import PortTaken, is_free
 from deploy.local.processes import StartFailed
+from deploy.local.progress import throttle
 from deploy.local.run_file import DEFAULT_HTTP_PORT, AlreadyRunning
 from deploy.local.stack import Stack
 
 _SHUTDOWN_SIGNALS = (signal.SIGINT, signal.SIGTERM, signal.SIGHUP)
+_LOG_SECONDS = 4
 _EXTERNAL_SETTINGS = (
     "MONGO_URI",
     "AMQP_URI",
@@ -205,12 +207,12 @@ def _stop_starting(_: int, __: FrameType | None) -> None:
 def _show_progress(console: Console, stack: Stack) -> Iterator[Callable[[str], None]]:
     """Show start-up progress: a status line in a terminal, otherwise plain lines.
 
-    Yields a callback for frequent updates, which appear only in a terminal. After the block,
-    restarts are printed as separate lines.
+    Yields a callback for frequent updates, of which a log gets one every few seconds. After the
+    block, restarts are printed as separate lines.
     """
     if not console.is_terminal:
         stack.on_status = console.print
-        yield lambda _: None
+        yield throttle(console.print, _LOG_SECONDS)
         return
     with console.status("starting …") as status:
         stack.on_status = lambda line: status.update(line + " …")

@@ -30,6 +30,7 @@ from deploy.local.banner import SignIn
 from deploy.local.stack import Stack
 
 _MORNING, _EVENING = 8, 20
+_STEPS = 7
 ProgressCallback = Callable[[str], None]
 
 
@@ -53,18 +54,24 @@ class ExampleBuilder:
         """
         example = ExampleCounty(stack, accounts, self.clock, self.today, self.language)
         rota = Rota()
+
+        def report(subject: str, step: int) -> None:
+            on_progress(f"example data, step {step} of {_STEPS}: {subject}")
+
         with closing(example):
             before = list_record_ids(example.databases)
-            on_progress("example data: a small county")
+            report("organisations and people", 1)
             found_county(example)
-            simulate_early_history(example, lambda day: on_progress(f"example data: {day:%B %Y}"))
+            simulate_early_history(example, lambda day: report(f"activities of {day:%B %Y}", 2))
             self.clock.move_to(example.at(programme.FIRST_DAY, _MORNING))
+            report("teams and the plan", 3)
             form_teams(example)
             create_plan(example)
             elect_committee(example)
             shift, absent_id = simulate_history(
-                example, rota, lambda day: on_progress(f"example data: {day:%d %B}")
+                example, rota, lambda day: report(f"shifts of {day:%d %B}", 4)
             )
+            report("office work", 5)
             self.clock.move_to(example.at(-1, _EVENING))
             example.run_concurrently(
                 lambda: create_office_work(example, shift, absent_id),
@@ -73,9 +80,11 @@ class ExampleBuilder:
             )
             create_timed_visits(example)
             send_notice(example)
+            report("the next two weeks", 6)
             publish_upcoming(example, rota)
             current_shift = start_current_shift(example, rota, self.now)
             finish_last_year(example)
+            report("hours and news", 7)
             self.clock.catch_up()
             example.run_concurrently(
                 lambda: add_former_volunteer(example),
