@@ -5,9 +5,21 @@ PYTHON := .venv/bin/python
 # Otherwise each of the many processes that commands and tests start would compile the source again.
 unexport PYTHONDONTWRITEBYTECODE
 ARGS ?=
-PARALLEL := -n 2 --dist loadfile --no-loadscope-reorder -p tests.durations
+# The number of test processes; auto follows the cores (tests/cores.py).
+JOBS ?= auto
+PARALLEL := -n $(JOBS) -p tests.cores --dist loadfile --no-loadscope-reorder -p tests.durations
 # tests/suites.py divides the tests between the quick suite and the system suite.
 QUICK := $(if $(ARGS),,SUITE=quick)
+# A complete `make test` records what each test uses, for CHANGED=yes (tests/selection).
+CHANGED ?= no
+BASE ?=
+ifeq ($(CHANGED),yes)
+TEST := SUITE=quick $(PYTHON) -m pytest -p tests.selection.plugin --base='$(BASE)' $(PARALLEL) $(ARGS)
+else ifneq ($(filter-out no,$(CHANGED)),)
+$(if $(filter test,$(MAKECMDGOALS)),$(error CHANGED must be yes or no, not "$(CHANGED)"))
+else
+TEST := $(QUICK) $(PYTHON) -m pytest $(or $(ARGS),-p tests.selection.recorder $(PARALLEL))
+endif
 VOLUNTEERS ?= 3000
 ONLY ?=
 EVENTS ?= 50000
@@ -27,8 +39,8 @@ run: ## start everything on this machine; LAN=yes to try it on a phone, SETUP=ye
 demo: setup ## simulate a season and verify the hours; make demo VOLUNTEERS=300 for a small one
 	@$(PYTHON) -m deploy.cli demo --volunteers $(VOLUNTEERS)
 
-test: setup ## run unit and integration tests; make test ARGS="tests/unit -k hours" for a subset
-	@$(QUICK) $(PYTHON) -m pytest $(or $(ARGS),$(PARALLEL))
+test: setup ## run unit and integration tests; CHANGED=yes for those your change affects, ARGS="tests/unit -k hours" for a subset
+	@$(TEST)
 
 system: setup ## run system tests: browser, fault injection, installation, upgrade, backup
 	@sh deploy/setup.sh browser
