@@ -10,6 +10,7 @@ from deploy.verify.readers import Databases, Db, Document, merge_join
 from shared.contracts.catalogue import SERVICES, SUBSCRIPTIONS
 from shared.messaging import dead_letters
 from shared.messaging.connection import connection_to
+from shared.storage import outbox
 
 _OUTBOX = {"outbox.id": {"$exists": True}}
 _REPLICAS = {
@@ -44,9 +45,11 @@ _REPLICATED_FIELDS = (
 def check_outboxes(databases: Databases) -> Iterator[str]:
     """Check that the outboxes are empty."""
     for service in SERVICES:
-        for collection in import_module(f"services.{service}.store").OUTBOXES:
-            rows = databases.of(service)[collection]
-            if waiting := rows.count_documents(_OUTBOX, hint="outbox"):
+        database = databases.of(service)
+        outboxes = import_module(f"services.{service}.store").OUTBOXES
+        # One query for each service, because this check is polled.
+        for collection in outbox.list_pending_collections(database, outboxes):
+            if waiting := database[collection].count_documents(_OUTBOX, hint="outbox"):
                 yield f"{waiting} records of {service}.{collection} have unpublished events"
 
 
