@@ -32,6 +32,7 @@ def test_page(time): assert pages.get_template("page.html").render() == "Hours"
 
 def run_pytest(folder: Path, plugin: str) -> str:
     options = ["--disable-plugin-autoload", "-p", f"tests.selection.{plugin}", "--tb=no"]
+    options += ["-p", "xdist", "-n", "2"]
     command = [sys.executable, "-m", "pytest", *options]
     return subprocess.run(command, cwd=folder, capture_output=True, text=True, check=False).stdout
 
@@ -50,4 +51,4 @@ def test_planted_faults_are_found_and_other_tests_are_left_out(tmp_path: Path) -
     (tmp_path / "shared/templates/title.html").write_text("Days")
     output = run_pytest(tmp_path, "plugin")
     assert "Selected 3 of the 4 recorded tests" in output
-    assert "3 failed, 1 deselected" in output
+    assert "= 3 failed in " in output
