@@ -11,8 +11,18 @@ from playwright.sync_api import Browser, sync_playwright
 
 from deploy.local.chromium import BrowserMissing, find_chromium
 
-# Otherwise each window spends time drawing the address bar's suggestions.
-_NO_POPUPS = "--disable-features=WebUIOmniboxPopup,WebUIOmniboxAimPopup"
+# Chromium takes half of a browser test's processor time. None of these features changes a page.
+_UNUSED_FEATURES = (
+    *("WebUIOmniboxPopup", "WebUIOmniboxAimPopup"),  # the address bar's suggestions
+    "RenderDocument",  # a new frame for each navigation
+    "SpareRendererForSitePerProcess",  # a process in reserve for each context
+    "PaintHolding",  # the previous page's picture during a navigation
+)
+_ARGUMENTS = (
+    "--disable-dev-shm-usage",
+    *("--disable-gpu", "--disable-software-rasterizer"),  # draw directly, without an emulated GPU
+    f"--disable-features={','.join(_UNUSED_FEATURES)}",
+)
 
 
 def launch_options() -> dict[str, Any]:
@@ -22,7 +32,7 @@ def launch_options() -> dict[str, Any]:
     except BrowserMissing as missing:
         pytest.fail(missing.message, pytrace=False)
     as_root = ["--no-sandbox"] if os.geteuid() == 0 else []
-    return {"executable_path": program, "args": [*as_root, "--disable-dev-shm-usage", _NO_POPUPS]}
+    return {"executable_path": program, "args": [*as_root, *_ARGUMENTS]}
 
 
 @contextmanager
