@@ -4,6 +4,10 @@ Each test file is one group. Files that need the whole system or Chromium form o
 these start once; test_every_page.py takes as long as all of them, and is a group of its own. Files
 that need a broker also form one group, because they empty its queues and it may be supplied from
 outside. Each process has its own MongoDB.
+
+``make system`` starts one process more than there are cores, because the installation trial and
+the tests of faults, brokers and workers often wait. The first three groups then start together. A
+system test must therefore pass on a busy machine: wait for a condition, never for a fixed time.
 """
 
 import re
