@@ -30,6 +30,7 @@ from tests.simulation.features.intruders import (
     secrets_of,
     token_of,
 )
+from tests.simulation.features.ties import note_ties
 from tests.simulation.violations import Violation
 
 feature = Feature()
@@ -91,10 +92,12 @@ def _may_read(county: County, secret: Secret, text: PrivateText) -> bool:
     intruder = secret.intruder
     if intruder.staff:
         staff = county.person(intruder.staff)
-        is_appointee = staff.role == "administrator" and not owners_of(county, secret.account)
-        return text.may_read(county, staff) or (
-            is_appointee and text.may_read(county, secret.account)
-        )
+        if text.may_read(county, staff):
+            return True
+        if staff.role != "administrator" or owners_of(county, secret.account):
+            return False
+        note_ties(county)  # she may have appointed the account in this very step
+        return text.may_read(county, secret.account)
     is_hers = text.kind in _OWN_TEXTS and county.person(text.author).woman == intruder.relative_of
     return is_hers and secret.used_her_phone
 
