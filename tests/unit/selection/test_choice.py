@@ -42,7 +42,7 @@ TESTS = {
     "check": [f"call {API} check"],
     "price": ["call shared/prices.py price"],
     "page": [f"read {TEMPLATE}", "fixture conftest app"],
-    "manual": ["list docs", "read docs/guide.md"],
+    "manual": ["list docs", "read docs/guide/tour.md"],
 }
 SCOPES = {
     "fixture conftest app": [f"call {RULES} build"],
@@ -91,7 +91,7 @@ def test_a_deleted_module_selects_its_callers_and_importers() -> None:
 
 def test_a_template_selects_its_readers_and_a_new_page_those_that_list_its_folder() -> None:
     assert edit(TEMPLATE, b"a", b"b", make_record()).tests == {"page"}
-    new_page = Change("docs/api/new.md", None, b"")
+    new_page = Change("docs/api/events.md", None, b"")
     assert choose(new_page, Sources(FILES), make_record()).tests == {"manual"}
 
 
