@@ -55,7 +55,32 @@ def on_refusal(error: Refusal) -> Any:
         return redirect(f"/sign-in?next={quote_local_url(request.full_path)}", 303)
     if error.can_decide_alone and request.accept_mimetypes.best != "application/json":
         return _ask_for_alone_reason(error)
-    return _render_error(error, status_of(error), error.text(language()), retry_after(error))
+    return _render_error(error, status_of(error), explain(error), retry_after(error))
+
+
+def explain(error: Refusal) -> str:
+    """Return a refusal's text for a page, which adds ``find_confirmation_part`` below it."""
+    if isinstance(error, NotVouched):
+        return t(
+            "您的密码或手机号是经管理员办理设置的，此事须先请另一位管理员当面确认是您本人。"
+            "报名、签到、签退和查看不受影响。",
+            "A coordinator helped to set your password or phone number, so another coordinator "
+            "must first confirm your identity in person. You can still sign up, check in and out, "
+            "and view pages.",
+        )
+    if _needs_confirmation(error):
+        return t(
+            "为防止他人冒用您的账号，此事须先当面确认是您本人。",
+            "To keep others out of your account, your identity must first be confirmed in person.",
+        )
+    return error.text(language())
+
+
+def find_confirmation_part(error: Exception) -> str | None:
+    """Return the path of the fragment that says who can confirm the caller, if that would help."""
+    if not _needs_confirmation(error):
+        return None
+    return f"/volunteers/parts/confirmation?next={_quote_wanted_page()}"
 
 
 def _ask_for_alone_reason(error: Refusal) -> Response:
@@ -120,16 +145,12 @@ def _render_error(error: Exception, status: int, text: str, wait: int | None = N
         503: t("请稍候", "Try again shortly"),
         500: t("系统异常", "Something went wrong"),
     }
+    is_refused_form = request.method == "POST" and status == 403
+    if is_refused_form:
+        del titles[403]
     title = titles.get(status, t("操作未完成", "There is a problem"))
-    confirmation_part = None
-    if _needs_confirmation(error):
+    if confirmation_part := find_confirmation_part(error):
         title = t("当面确认", "Confirmation in person")
-        if not isinstance(error, NotVouched):  # whose own text says what still works
-            text = t(
-                "为防止他人冒用您的账号，此事须经当面确认后办理。",
-                "To keep others out of your account, this needs a confirmation in person.",
-            )
-        confirmation_part = f"/volunteers/parts/confirmation?next={_quote_wanted_page()}"
     g.retry_after = wait
     return show(
         "error.html",
@@ -139,6 +160,7 @@ def _render_error(error: Exception, status: int, text: str, wait: int | None = N
         wait=wait,
         name=request_id.get(),
         confirmation_part=confirmation_part,
+        is_refused_form=is_refused_form,
     )
 
 

@@ -8,7 +8,7 @@ from flask import g, request
 from marshmallow import Schema, ValidationError
 from werkzeug.datastructures import MultiDict
 
-from shared.pages.error_pages import retry_after, status_of
+from shared.pages.error_pages import explain, find_confirmation_part, retry_after, status_of
 from shared.pages.form_data import flatten_record, form_to_json
 from shared.refusal import Refusal
 from shared.security.tokens import NotSignedIn
@@ -59,6 +59,7 @@ class Form:
         self.error_labels: dict[str, str] = {}
         """Names for the error summary, where a field's own label does not identify it."""
         self.trouble: str | None = None
+        self.confirmation_part: str | None = None
         self.status = 200
         self.result: Any = None
         self.seconds: int | None = None
@@ -94,7 +95,8 @@ class Form:
             if refusal.field:
                 self.add_error(refusal.field, refusal.text(language()))
             else:
-                self.trouble = refusal.text(language())
+                self.trouble = explain(refusal)
+                self.confirmation_part = find_confirmation_part(refusal)
         return self.status == 200
 
     def wrong(self, field: str, message: str) -> None:

@@ -120,6 +120,9 @@ def test_reset_by_phone_opens_roles_only_after_a_confirmation_in_person(service)
     browser = open_browser(service.app, headers["Authorization"].partition(" ")[2])
     browser.get("/me").mustcontain("系统管理员", "东区", no=["卸任", "角色变更记录", "服务器"])
     browser.get("/office/people", status=403).mustcontain("/volunteers/parts/confirmation")
+    form = form_with(browser.get("/me/contact"), "phone")
+    form["phone"], form["password"] = "13855557777", NEW_PASSWORD
+    form.submit(status=403).mustcontain("/volunteers/parts/confirmation", no="退出后重新登录")
     assert vouch(service, person["_id"], "administrator").get_json()["unconfirmed"] == []
     headers = service.sign_in(person["phone"], NEW_PASSWORD)
     assert service.call("GET", "/volunteers", headers=headers).status_code == 200

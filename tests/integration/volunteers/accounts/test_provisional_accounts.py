@@ -169,7 +169,10 @@ def test_pages_explain_the_provisional_state_and_let_staff_vouch(
     assert "由另一位管理员（非经办人）当面确认" in browser.get("/me").text
     form = browser.get("/me/leave").forms[0]
     form.submit(status=403).mustcontain(
-        "请另一位管理员当面确认是您本人", "/volunteers/parts/confirmation"
+        "请另一位管理员当面确认是您本人",
+        "没有保存",
+        "/volunteers/parts/confirmation",
+        no="退出后重新登录",
     )
     url = f"/office/people/{service.person('volunteer')['_id']}"
     issuer, second = browser_as(service, "coordinator"), browser_as(service, "administrator")

@@ -254,3 +254,16 @@ def test_password_replaces_the_browsers_code_session(service, language):
     assert form.submit().status_int == 303
     assert list_methods() == ["password", "password"]
     assert "/me/wechat" not in browser.get("/me", status=200).text
+
+
+def test_contact_page_offers_a_code_session_the_password_sign_in(service):
+    service.signed_in("volunteer")
+    browser = open_browser(service.app)
+    form = browser.get("/sign-in").forms[0]
+    form["phone"] = PHONE
+    form = form.submit("by", value="sms").forms[0]
+    form["code"] = sent_codes(service)[-1]
+    form.submit()
+    page = browser.get("/me/contact")
+    assert "password" not in form_with(page, "phone").fields
+    page.mustcontain("须先用密码登录", 'href="/sign-in?next=/me/contact"')
