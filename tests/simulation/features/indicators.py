@@ -46,16 +46,20 @@ def report_value(county, turn):
     county.call(coordinator, "POST reported", **body)
 
 
-def _expected(organisation_id, entries, tree):
-    """Return the latest total, or else the organisation's own work plus its children's values."""
+def _expected(organisation_id, entries, tree, merged_at):
+    """Return the latest total, or else the organisation's own work plus its children's values.
+
+    A total does not include an organisation that was merged into its own afterwards.
+    """
     own = [row for row in entries if row["organisation_id"] == organisation_id]
-    if totals := [row["number"] for row in own if row["is_total"]]:
-        return totals[-1]
+    children = [key for key, path in tree.items() if path.endswith(f"/{organisation_id}/{key}/")]
+    if totals := [row for row in own if row["is_total"]]:
+        later = [key for key in children if key in merged_at and merged_at[key] > totals[-1]["at"]]
+        return totals[-1]["number"] + sum(_expected(key, entries, tree, merged_at) for key in later)
     running = [row for row in own if row["meaning"] == "running"][-1:]
     since = running[0]["day"] if running else ""
     counted = running + [row for row in own if row["meaning"] == "amount" and row["day"] > since]
-    children = [key for key, path in tree.items() if path.endswith(f"/{organisation_id}/{key}/")]
-    below = sum(_expected(key, entries, tree) for key in children)
+    below = sum(_expected(key, entries, tree, merged_at) for key in children)
     return below + sum(row["number"] for row in counted)
 
 
@@ -67,10 +71,12 @@ def read_indicators(county, turn):
     url = f"figures/indicators?organisation_id={organisation.id}&year={year}"
     values = {row["key"]: row["value"] for row in county.call(coordinator, f"GET {url}")["items"]}
     tree = {row["_id"]: row["path"] for row in county.db.volunteers["organisations"].find()}
+    mergers = county.system.contexts["registers"].store.copies.mergers()
+    merged_at = {row["_id"]: at for row, at in mergers}
     for indicator in county.things("indicator") if is_settled else ():
         query = {"fact": indicator.id, "status": "open", "day": {"$regex": f"^{year}"}}
         entries = list(county.db.registers["reported"].find(query).sort("number"))
-        expected = _expected(organisation.id, entries, tree)
+        expected = _expected(organisation.id, entries, tree, merged_at)
         if indicator.id in values and (values[indicator.id] or 0) != expected:
             detail = f"{indicator} of {organisation} is {values[indicator.id]}, not {expected}."
             county.report(Violation("Exact", "an indicator has a wrong sum", detail))

@@ -8,6 +8,7 @@ from collections.abc import Iterator
 from contextlib import contextmanager
 from dataclasses import dataclass, field
 
+from services.notifications.messages.domain.catalogue import POWER_KINDS
 from tests.simulation.cast import Person
 from tests.simulation.county import County
 from tests.simulation.violations import Violation
@@ -121,19 +122,28 @@ def _check_restored(county: County, person: Person, trail: _Trail) -> None:
 
 
 def messages_follow_their_owner(county: County) -> Iterator[Violation]:
-    """Check that a message from before a merge is with its owner, or the profile that holds her."""
+    """Check that a message from before a merge is with its owner, or the profile that holds her.
+
+    One that she received because of a power stays behind.
+    """
     owners = county.notes(_Trails).message_owners
     if not owners:
         return
     holders = {key: county.holder(county.person(key)) for key in set(owners.values())}
     for row in county.db.notifications["messages"].find({"_id": {"$in": list(owners)}}):
         owner_id = owners[row["_id"]]
+        if row["kind"] in POWER_KINDS:
+            if row["volunteer_id"] != owner_id:
+                yield Violation("No gain", "a power's message follows a merge", row["kind"])
+            continue
         if row["volunteer_id"] == holders[owner_id].id:
             continue
         inbox = county.send(holders[owner_id], "GET messages?limit=100")
         if not inbox.ok or inbox.data["next_cursor"] or row["_id"] in str(inbox.data):
             continue
-        detail = f"{holders[owner_id]} lacks a message to {county.label_of(owner_id)}."
+        detail = (
+            f"{holders[owner_id]} lacks the message {row['kind']} to {county.label_of(owner_id)}."
+        )
         if holders[owner_id].id == owner_id:
             yield Violation("Reversible", "undoing a merge does not return a message", detail)
         else:
