@@ -332,6 +332,8 @@ class CasePages:
             if transition not in permissions.transitions:
                 raise permissions.obstacle or ActionNotAllowed
         elif form.attempt(lambda: self._apply(key, transition, form)):
+            if transition.saved_message and form.result.has_content:
+                return done(self.case_url(form.result), *transition.saved_message)
             return self.after_write(form.result)
         if transition.conditions:
             unmet = self.cases.unmet_by_transition(key, by=current()).get(transition.name, [])

@@ -63,6 +63,8 @@ class Transition:
     stored_as: str = ""
     reopens: bool = False
     """Whether the transition reopens a closed case and clears its closing summary."""
+    saved_message: tuple[str, str] | None = None
+    """What the page says afterwards, in Chinese and English, if "Record saved" is too little."""
 
     @property
     def route_name(self) -> str:

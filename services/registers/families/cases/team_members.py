@@ -92,6 +92,10 @@ CONFIRM_MEMBER = Transition(
     when=has_member_decisions,
     inputs=(VOLUNTEER,),
     on_apply=partial(_decide, CONFIRMED),
+    saved_message=(
+        "已确认。该队员可在“我的结对”中看到这个家庭。",
+        "Confirmed. This member now finds the family under My pairings.",
+    ),
 )
 DECLINE_MEMBER = Transition(
     "decline_member",
@@ -100,4 +104,8 @@ DECLINE_MEMBER = Transition(
     when=has_member_decisions,
     inputs=(VOLUNTEER,),
     on_apply=partial(_decide, DECLINED),
+    saved_message=(
+        "已设为不安排走访。该队员看不到这个家庭，以后仍可确认。",
+        "Declined. This member cannot see the family. You can still confirm them later.",
+    ),
 )

@@ -102,6 +102,7 @@ def _member_tasks(where: Filter, by: Identity, context: Context) -> Iterator[Tas
     cases = CaseRepository(PAIRINGS, context)
     pairings = [*cases.iterate(where, by=by)] if cases.exists(where, by=SYSTEM) else []
     members = list_members(pairings, context)
+    teams = context.store.copies.teams(row["team_id"] for row in pairings if row["_id"] in members)
     for pairing in pairings:
         href = f"{MEMBER.href}/{pairing['_id']}"
         for member in members.get(pairing["_id"], ()):
@@ -109,14 +110,17 @@ def _member_tasks(where: Filter, by: Identity, context: Context) -> Iterator[Tas
                 continue
             name, values = member["name"], {"volunteer_id": member["volunteer_id"]}
             question = t(
-                f"已核实{name}是本人，并同意其查看该家庭的档案和住址？",
-                f"Do you know {name}, and may they see this family's record and address?",
+                f"已核实{name}是本人，并同意其查看结对家庭的档案和住址？"
+                "点标题可查看是哪个家庭，或不安排其走访。",
+                f"Do you know {name}, and may they see the paired family's record and address? "
+                "To see which family, or to decline, open the task.",
             )
             url = f"{href}/{CONFIRM_MEMBER.name}"
             yield MEMBER.task(
                 pairing["_id"],
                 t(f"确认新队员{name}", f"Confirm new team member {name}"),
                 member["number"],
+                teams[pairing["team_id"]]["name"],
                 format_title(PAIRINGS, pairing),
                 href=f"{href}#members",
                 actions=[Action(t("确认", "Confirm"), url, values, question)],

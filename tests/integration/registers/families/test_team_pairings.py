@@ -111,9 +111,10 @@ def test_waiting_member_gets_an_explanation_and_the_coordinator_a_button(village
     page.mustcontain("爱心妈妈队", "确认", no=["李秀兰", pairing_id, "没有结对"])
     assert village.refusal("visits/start", member, pairing_id=pairing_id) == "member-not-confirmed"
 
+    assert "爱心妈妈队" in str(village.get("today/registers")["items"])
     page = village.browser().get(f"/desk/{pairing}")
     [form] = [form for form in page.forms.values() if form.action.endswith("/confirm_member")]
-    form.submit().follow().mustcontain("周敏", "· 已确认")
+    form.submit().follow().mustcontain("周敏", "· 已确认", "该队员可在“我的结对”中看到")
     assert village.can_open(family, member)
     village.browser(member).get("/pairings").mustcontain("李秀兰", "开始走访")
 
