@@ -16,6 +16,10 @@ _SERVER_RESET = (
     "没有其他管理员的，请安装人员在服务器上运行 kindhours reset-password。",
     " If there is none, ask whoever runs the server to use kindhours reset-password.",
 )
+_COLLEAGUE_FIRST = (
+    "该管理员自己的账号也待确认的，须先为其办理。",
+    " If that coordinator's own account awaits confirmation, deal with it first.",
+)
 
 
 class IssuerVouches(Forbidden):
@@ -125,23 +129,27 @@ def _verify_check_number(person: Volunteer, entered: str | None, context: Contex
     context.store.throttles.reset("check number", person["_id"])
 
 
-def _waive(person: Volunteer, actor: Identity, context: Context) -> Waiver:
-    """Let a sole coordinator confirm her own step, unless that could take over a colleague's."""
+def needs_second_person(person: Volunteer) -> bool:
+    """Return whether confirming one's own step could take over a colleague's account."""
     held = {entry["role"] for entry in roles.history(person)}
     was_in_use = (
         not person.get("created_by") or person.get("had_own_password") or person["standings"]
     )
-    if held - {"organiser"} and was_in_use:
-        refusal = IssuerVouches()
+    return bool(held - {"organiser"} and was_in_use)
+
+
+def _waive(person: Volunteer, actor: Identity, context: Context) -> Waiver:
+    """Let a sole coordinator confirm her own step, unless that needs a second person."""
+    refusal = IssuerVouches()
+    if needs_second_person(person):
         refusal.note = _SERVER_RESET
         raise refusal
     # Only an administrator may manage a coordinator's account; see roles.check_rank.
     is_office_staff = any(grant["role"] != "organiser" for grant in person["grants"])
-    return waive(
-        IssuerVouches(),
-        actor,
-        person["organisation_path"],
-        context,
-        role="administrator" if is_office_staff else "coordinator",
-        excluding=[person["_id"]],
-    )
+    role = "administrator" if is_office_staff else "coordinator"
+    try:
+        path = person["organisation_path"]
+        return waive(refusal, actor, path, context, role=role, excluding=[person["_id"]])
+    except IssuerVouches:
+        refusal.note = refusal.note if any(refusal.note) else _COLLEAGUE_FIRST
+        raise

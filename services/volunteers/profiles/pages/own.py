@@ -7,6 +7,7 @@ from typing import Any, NamedTuple
 from flask import Response, request
 
 from services.volunteers.accounts.api import Phone
+from services.volunteers.accounts.operations.confirmation import needs_second_person
 from services.volunteers.accounts.operations.phone_proofs import should_prove_phone
 from services.volunteers.accounts.operations.sessions import is_newly_confirmed
 from services.volunteers.accounts.pages import cookies
@@ -57,7 +58,7 @@ class AccountNotices(NamedTuple):
 
     has_closed_powers: bool
     confirmation: Confirmation
-    is_administrator: bool
+    needs_second_person: bool
     is_newly_confirmed: bool
     offers_wechat: bool
     is_password_set_aside: bool
@@ -70,7 +71,7 @@ def _build_notices(context: Context) -> AccountNotices:
     return AccountNotices(
         has_closed_powers=not actor.limited and has_closed_powers(person, context.store),
         confirmation=describe_confirmation(person, actor, context.store),
-        is_administrator=any(grant["role"] == "administrator" for grant in person["grants"]),
+        needs_second_person=needs_second_person(person),
         is_newly_confirmed=is_newly_confirmed(actor, context.store),
         offers_wechat=context.store.channels.wechat_account() is not None,
         is_password_set_aside=bool(person.get("set_aside")),

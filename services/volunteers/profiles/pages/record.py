@@ -4,6 +4,7 @@ from dataclasses import dataclass
 from datetime import datetime
 from typing import NamedTuple
 
+from services.volunteers.accounts.operations.confirmation import needs_second_person
 from services.volunteers.claims.views import ClaimSummary, list_for_profile
 from services.volunteers.context import Context
 from services.volunteers.duplicates.views import merge_history
@@ -99,6 +100,7 @@ class Record:
     document: str
     missing: str  # the details that an incomplete profile lacks
     password: str
+    needs_second_person: bool
     unconfirmed: list[Detail]  # the steps to confirm in person
     qualifications: list[Badge]
     volunteering: list[Detail]
@@ -138,6 +140,7 @@ def build_record(volunteer: Volunteer, tab: str, reader_id: str, context: Contex
         document=names["document"],
         missing=t("、", ", ").join(str(labels.MISSING_DETAILS[name]) for name in person["missing"]),
         password=_describe_password(person),
+        needs_second_person=tab == "account" and needs_second_person(volunteer),
         unconfirmed=_list_unconfirmed(volunteer, context) if tab == "account" else [],
         qualifications=[
             qualification_badge(entry, context.today, dated=True)

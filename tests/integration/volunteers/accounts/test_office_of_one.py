@@ -10,6 +10,8 @@ from datetime import timedelta
 from click.testing import CliRunner
 
 from deploy.commands import reset_password
+from services.volunteers.accounts.views import describe_confirmation
+from shared.security.auth import Identity
 from tests.integration.volunteers.accounts.test_second_factor import enable_second_factor
 from tests.integration.volunteers.browsing import browser_as, form_posting_to, form_with
 
@@ -73,8 +75,12 @@ def test_reason_does_not_help_while_a_colleague_exists_or_has_just_been_removed(
 
 def test_administrator_cannot_take_over_her_only_colleagues_account(service):
     appoint(service, "stranger", "西区")
+    record = f"/office/people/{service.person('stranger')['_id']}?tab=account"
+    browser_as(service, "root").get(record).mustcontain("改由安装人员在服务器上重设密码")
     refused = service.call("POST", make_provisional(service, "stranger"), "root", json=REASON)
     assert refused.status_code == 403
+    person, root = service.person("stranger"), Identity(service.person("root")["_id"], "")
+    assert describe_confirmation(person, root, service.store)["confirmers"] == []
     assert "reset-password" in refused.json["detail"]
 
 
