@@ -107,4 +107,5 @@ def test_an_administrator_adds_closes_and_reopens_organisation(
         submit_form(page.locator("main details.ask-once form"))
         expect(page.locator("main .badge-warning")).to_be_visible()
         submit_form(page.locator("main form[action$='/open']"))
+        expect(page.locator("h1")).to_contain_text(name)
         expect(page.locator("main .badge-warning")).to_have_count(0)

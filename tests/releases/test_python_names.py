@@ -108,6 +108,7 @@ def test_a_moved_module_can_be_a_programs_first_import(statement):
 
 
 def test_every_module_that_a_released_manual_names_imports():
+    """The list omits the site's hooks, which need the packages of `make docs` and load there."""
     modules = Path(__file__).with_name("documented_modules.txt").read_text().split()
     program = "\n".join(f"import {name}" for name in ("shared.worker", *modules))
     result = subprocess.run([sys.executable, "-c", program], capture_output=True, text=True)
