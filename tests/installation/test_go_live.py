@@ -128,14 +128,15 @@ def assert_old_release_is_back(lab, server, phone, state):
     assert_whole(server, state)
 
 
-def test_the_installer_names_a_port_in_use_and_installs_nothing(server):
-    with subprocess.Popen([*server.enter, sys.executable, "-m", "http.server", "443"]) as other:
+@pytest.mark.parametrize("port", ["80", "443"])
+def test_the_installer_names_a_port_in_use_and_installs_nothing(server, port):
+    with subprocess.Popen([*server.enter, sys.executable, "-m", "http.server", port]) as other:
         try:
-            wait_for(lambda: ":443" in server.sh("ss -ltn").stdout, "the other server")
+            wait_for(lambda: f":{port} " in server.sh("ss -ltn").stdout, "the other server")
             line = refusal(server, f"{INSTALL} --domain {DOMAIN} {PEBBLE}")
         finally:
             other.terminate()
-    assert "port 443 is in use" in line
+    assert f"port {port} is in use" in line
     assert server.sh(TRACES, check=False).stdout == ""
 
 
