@@ -14,8 +14,8 @@ from tests.selection.probes import UseLog
 from tests.selection.uses import ROOT
 
 _NOT_SOURCE = (".venv/", ".git/", "var/")
-# These read source files to load, quote or mine them, which is no part of a test.
-_TOOLS = ("_pytest", "hypothesis", "xdist", __package__)
+# These read source files to load, quote or mine them, or start pytest's own processes.
+_TOOLS = ("_pytest", "execnet", "hypothesis", "xdist", __package__)
 _IMPORT_SYSTEM_AND_TRACEBACKS = ("importlib._bootstrap", "traceback", "warnings")
 
 
@@ -31,6 +31,8 @@ def _watch_system_calls(log: UseLog) -> None:
             log.note(name_use(path))
 
     def on_process(command: Any) -> None:
+        if _is_called_by_tool(sys._getframe(3)):
+            return
         words = [command] if isinstance(command, str | bytes | os.PathLike) else command
         log.note(uses.process(" ".join(map(os.fsdecode, words)).replace(f"{ROOT}/", "")))
 

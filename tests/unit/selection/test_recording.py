@@ -51,4 +51,5 @@ def test_planted_faults_are_found_and_other_tests_are_left_out(tmp_path: Path) -
     (tmp_path / "shared/templates/title.html").write_text("Days")
     output = run_pytest(tmp_path, "plugin")
     assert "Selected 3 of the 4 recorded tests" in output
-    assert "= 3 failed in " in output
+    assert "[3 items]" in output
+    assert "= 3 failed" in output
