@@ -42,11 +42,9 @@ demo: setup ## simulate a season and verify the hours; make demo VOLUNTEERS=300 
 test: setup ## run unit and integration tests; CHANGED=yes for those your change affects, ARGS="tests/unit -k hours" for a subset
 	@$(TEST)
 
-# One process more than the cores, as system tests often wait (tests/scheduling.py).
-SYSTEM_JOBS ?= $(shell expr $$(nproc) + 1)
 system: setup ## run system tests: browser, fault injection, installation, upgrade, backup
 	@sh deploy/setup.sh browser
-	@SUITE=system $(PYTHON) -m pytest $(PARALLEL) -n $(SYSTEM_JOBS) $(ARGS)
+	@SUITE=system $(PYTHON) -m pytest $(PARALLEL) $(ARGS)
 
 simulate: setup ## play random histories in a simulated county; make simulate MINUTES=60 for longer
 	@$(PYTHON) -m tests.simulation --minutes $(MINUTES) $(ARGS)

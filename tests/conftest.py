@@ -150,8 +150,8 @@ def pytest_xdist_make_scheduler(config: pytest.Config, log: Any) -> GroupSchedul
 def pytest_collection_modifyitems(config: pytest.Config, items: list[pytest.Item]) -> None:
     """Select the suite's tests and order them.
 
-    A single process runs the tests of the whole system last, so that it slows no other test. Of two
-    processes, one starts with them.
+    A single process runs the tests of the whole system last, so that it slows no other test. Of
+    several, one starts with them.
     """
     config.hook.pytest_deselected(items=[item for item in items if not is_selected(item)])
     items[:] = filter(is_selected, items)

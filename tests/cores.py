@@ -1,6 +1,7 @@
 """A pytest plugin that gives ``-n auto`` one process for each core that this run may use.
 
-xdist would count the machine's cores, whatever the CPU affinity or the container allows.
+xdist would count the machine's cores, whatever the CPU affinity or the container allows. The system
+suite gets one process more, because its tests often wait.
 """
 
 import math
@@ -16,16 +17,17 @@ _MEMORY_PER_PROCESS = 1_500_000_000  # bytes, with its own MongoDB
 
 @pytest.hookimpl(tryfirst=True)
 def pytest_xdist_auto_num_workers() -> int:
-    return count_processes(len(os.sched_getaffinity(0)), psutil.virtual_memory().total)
+    cores, memory = len(os.sched_getaffinity(0)), psutil.virtual_memory().total
+    return count_processes(cores, memory, extra=int(os.environ.get("SUITE") == "system"))
 
 
-def count_processes(cores: int, memory: int, root: Path = Path("/")) -> int:
+def count_processes(cores: int, memory: int, root: Path = Path("/"), extra: int = 0) -> int:
     """Return how many test processes fit, given the limits of this process's control groups."""
-    limits = [cores, memory // _MEMORY_PER_PROCESS]
+    limits = [cores + extra, memory // _MEMORY_PER_PROCESS]
     for group in _list_control_groups(root):
         quota = _read_numbers(group, "cpu.max", "cpu.cfs_quota_us", "cpu.cfs_period_us")
         if len(quota) == 2:
-            limits.append(math.ceil(quota[0] / quota[1]))
+            limits.append(math.ceil(quota[0] / quota[1]) + extra)
         sizes = _read_numbers(group, "memory.max", "memory.limit_in_bytes")
         limits += [size // _MEMORY_PER_PROCESS for size in sizes]
     return max(1, min(limits))

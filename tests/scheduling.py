@@ -1,4 +1,4 @@
-"""Distribute the tests between two pytest processes.
+"""Distribute the tests between pytest's processes.
 
 Each test file is one group. Files that need the whole system or Chromium form one group, so that
 these start once; test_every_page.py takes as long as all of them, and is a group of its own. Files
@@ -20,7 +20,7 @@ from xdist.scheduler import LoadScopeScheduling
 ROOT = Path(__file__).parents[1]
 LIVE_SYSTEM, PAGES, BROKER = "whole", "pages", "broker"
 FIXTURES = {"live_system": LIVE_SYSTEM, "chromium": LIVE_SYSTEM, "amqp_uri": BROKER}
-# Longest first: short groups at the end balance the two processes best.
+# Longest first: short groups at the end balance the processes best.
 _ORDER = (
     LIVE_SYSTEM,
     "tests/installation/",

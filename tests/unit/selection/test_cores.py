@@ -28,3 +28,8 @@ def test_limits_reduce_eight_cores(
         (tmp_path / name).parent.mkdir(parents=True, exist_ok=True)
         (tmp_path / name).write_text(text)
     assert count_processes(8, 64 * 10**9, tmp_path) == count
+
+
+def test_an_extra_process_is_added_only_if_the_memory_allows(tmp_path: Path) -> None:
+    assert count_processes(2, 64 * 10**9, tmp_path, extra=1) == 3
+    assert count_processes(2, 4 * 10**9, tmp_path, extra=1) == 2
