@@ -4,7 +4,6 @@ from datetime import datetime
 from typing import Any, TypedDict
 
 from services.volunteers.accounts.domain import device_name
-from services.volunteers.accounts.operations.confirmation import needs_second_person
 from services.volunteers.organisations.views import get_by_ids
 from services.volunteers.people.domain import evidence, roles
 from services.volunteers.records.domain.types import Volunteer
@@ -84,7 +83,7 @@ def _list_confirmers(person: Volunteer, store: Store) -> list[Confirmer]:
     uninvolved = [row for row in staff if row["_id"] not in participants]
     offices = {
         (-len(grant["organisation_path"]), grant["organisation_id"], grant["role"])
-        for row in (uninvolved if uninvolved or needs_second_person(person) else staff)
+        for row in (uninvolved if uninvolved or roles.needs_second_person(person) else staff)
         for grant in row["grants"]
         if grant["role"] != "organiser" and path.startswith(grant["organisation_path"])
     }

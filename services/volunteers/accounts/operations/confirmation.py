@@ -129,19 +129,10 @@ def _verify_check_number(person: Volunteer, entered: str | None, context: Contex
     context.store.throttles.reset("check number", person["_id"])
 
 
-def needs_second_person(person: Volunteer) -> bool:
-    """Return whether confirming one's own step could take over a colleague's account."""
-    held = {entry["role"] for entry in roles.history(person)}
-    was_in_use = (
-        not person.get("created_by") or person.get("had_own_password") or person["standings"]
-    )
-    return bool(held - {"organiser"} and was_in_use)
-
-
 def _waive(person: Volunteer, actor: Identity, context: Context) -> Waiver:
     """Let a sole coordinator confirm her own step, unless that needs a second person."""
     refusal = IssuerVouches()
-    if needs_second_person(person):
+    if roles.needs_second_person(person):
         refusal.note = _SERVER_RESET
         raise refusal
     # Only an administrator may manage a coordinator's account; see roles.check_rank.

@@ -193,3 +193,12 @@ def without_role(grants: Iterable[RoleGrant], role: str, organisation_id: str) -
         for grant in grants
         if (grant["role"], grant["organisation_id"]) != (role, organisation_id)
     ]
+
+
+def needs_second_person(person: Volunteer) -> bool:
+    """Return whether confirming one's own step could take over a colleague's account."""
+    held = {entry["role"] for entry in history(person)}
+    was_in_use = (
+        not person.get("created_by") or person.get("had_own_password") or person["standings"]
+    )
+    return bool(held - {"organiser"} and was_in_use)

@@ -7,7 +7,6 @@ from typing import Any, NamedTuple
 from flask import Response, request
 
 from services.volunteers.accounts.api import Phone
-from services.volunteers.accounts.operations.confirmation import needs_second_person
 from services.volunteers.accounts.operations.phone_proofs import should_prove_phone
 from services.volunteers.accounts.operations.sessions import is_newly_confirmed
 from services.volunteers.accounts.pages import cookies
@@ -16,6 +15,7 @@ from services.volunteers.accounts.views import Confirmation, describe_confirmati
 from services.volunteers.context import Context
 from services.volunteers.organisations.pages import picker
 from services.volunteers.people import views as people_views
+from services.volunteers.people.domain.roles import needs_second_person
 from services.volunteers.people.operations import change_status, view_volunteer
 from services.volunteers.people.pages import labels
 from services.volunteers.people.pages.profile import profile_context

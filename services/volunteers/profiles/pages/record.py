@@ -4,14 +4,13 @@ from dataclasses import dataclass
 from datetime import datetime
 from typing import NamedTuple
 
-from services.volunteers.accounts.operations.confirmation import needs_second_person
 from services.volunteers.claims.views import ClaimSummary, list_for_profile
 from services.volunteers.context import Context
 from services.volunteers.duplicates.views import merge_history
 from services.volunteers.people.domain import evidence
 from services.volunteers.people.domain.attributes import is_minor
 from services.volunteers.people.domain.documents import UNVERIFIED
-from services.volunteers.people.domain.roles import can_manage
+from services.volunteers.people.domain.roles import can_manage, needs_second_person
 from services.volunteers.people.pages import labels
 from services.volunteers.people.pages.badges import Badge, qualification_badge, status_badge
 from services.volunteers.people.pages.profile import describe_birth_date, profile_context
