@@ -64,7 +64,7 @@ class Transition:
     reopens: bool = False
     """Whether the transition reopens a closed case and clears its closing summary."""
     saved_message: tuple[str, str] | None = None
-    """What the page says afterwards, in Chinese and English, if "Record saved" is too little."""
+    """A confirmation message in Chinese and English that replaces "Record saved"."""
 
     @property
     def route_name(self) -> str:
