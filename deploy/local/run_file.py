@@ -115,17 +115,17 @@ def launcher_pid(folder: Path) -> int | None:
 def lock(folder: Path) -> IO[str]:
     """Lock the folder until this process and its children have closed the returned file.
 
-    Raises AlreadyRunning. If only the children of a killed supervisor remain, waits for them to
-    exit.
+    Raises AlreadyRunning. If only the children of the last holder remain, waits for them to exit.
     """
-    lock_file = (folder / "lock").open("a+")
     deadline = time.monotonic() + SHUTDOWN_SECONDS
     while True:
+        lock_file = (folder / "lock").open("a+")
         try:
             fcntl.flock(lock_file, fcntl.LOCK_EX | fcntl.LOCK_NB)
         except OSError:
+            # While it is open, a process that held the lock before would pass for the launcher.
+            lock_file.close()
             if (launcher_pid(folder) and is_running(folder)) or time.monotonic() > deadline:
-                lock_file.close()
                 url = read(folder).url
                 raise AlreadyRunning(
                     f"already running at {url}" if url else "already starting"

@@ -55,6 +55,13 @@ def test_a_reused_pid_is_not_mistaken_for_the_launcher(tmp_path, unrelated):
         run_file.lock(tmp_path).close()
 
 
+def test_a_launcher_waits_for_its_own_exiting_server(tmp_path):
+    with run_file.lock(tmp_path) as lock_file:
+        server = subprocess.Popen(["sleep", "0.3"], pass_fds=[lock_file.fileno()])
+    with run_file.lock(tmp_path):
+        assert server.wait() == 0
+
+
 def test_a_dead_childs_pid_is_not_killed_after_it_is_reused(tmp_path, unrelated):
     process = Process("web", ["true"], tmp_path / "web.log")
     process.start()
