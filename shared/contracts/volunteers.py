@@ -266,6 +266,9 @@ class SignInChanged(Contract):
     phone_before = fields.String(
         allow_none=True, metadata={"description": "The replaced number, if the phone changed."}
     )
+    merged = fields.Boolean(
+        metadata={"description": "The profile was merged into one with another phone number."}
+    )
 
 
 class WechatLinkChanged(Contract):

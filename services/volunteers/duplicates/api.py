@@ -155,6 +155,14 @@ class MergeInput(UnmergeInput):
         load_default=False,
         metadata={"description": "Must be true if both profiles have an ID document."},
     )
+    phone_checked = YesNo(
+        metadata={
+            "description": (
+                "Whether the duplicate's owner confirmed that the kept profile's phone is hers. "
+                "If false, profiles with different phones are not merged."
+            )
+        },
+    )
 
 
 class NotDuplicateInput(Input):

@@ -64,6 +64,14 @@ class DocumentsDiffer(Invalid):
     en = "The profiles have different ID documents. Check both in person, then confirm this."
 
 
+class PhoneNotChecked(Invalid):
+    zh = "合并后，持有保留资料手机号的人可以看到两份资料的全部场次。请先向本人核实，再勾选此项。"
+    en = (
+        "Whoever holds the kept profile's phone will see the shifts of both. "
+        "Ask the volunteer whether it is hers, then confirm this."
+    )
+
+
 class MergeTooLarge(Conflict):
     zh = "合并后服务队、资格、技能或服务类别将超过{most}项，请先删除多余的项。"
     en = "The merge would exceed {most} teams, qualifications, skills or interests. Remove some."
@@ -86,6 +94,11 @@ class LaterMergeFirst(Conflict):
 
 def has_document(person: Volunteer) -> bool:
     return person["identity"]["kind"] != UNVERIFIED
+
+
+def opens_to_another_phone(duplicate: Volunteer, survivor: Volunteer) -> bool:
+    """Return whether the merge shows the duplicate's shifts to a phone that it does not list."""
+    return survivor["phone"] not in (None, duplicate["phone"])
 
 
 def check_not_closed(*people: Volunteer) -> None:

@@ -4,6 +4,9 @@ Each is one transaction that writes both records, so concurrent merges conflict 
 checked again. The other services follow the published states (shared/replicas/merges.py).
 """
 
+from collections.abc import Sequence
+from datetime import datetime
+
 from pymongo.client_session import ClientSession
 
 from services.volunteers.context import Context
@@ -19,10 +22,10 @@ from services.volunteers.records.domain.types import (
 from services.volunteers.store import Store
 from services.volunteers.teams.operations import hand_back_leadership, restore_leadership
 from shared.contracts.envelope import Contract
-from shared.contracts.volunteers import ProfilesMerged, ProfilesSeparated
+from shared.contracts.volunteers import ProfilesMerged, ProfilesSeparated, SignInChanged
 from shared.security.auth import Identity
 from shared.sole_decisions.waivers import Waiver, decide_alone, waive
-from shared.storage.outbox import outbox_entry
+from shared.storage.outbox import OutboxEntry, outbox_entry
 from shared.storage.repeats import is_retry
 
 
@@ -53,11 +56,13 @@ def merge_volunteers(
     into: str,
     reason: str,
     documents_checked: bool = False,
+    phone_checked: bool | None = None,
     actor: Identity,
     context: Context,
 ) -> Volunteer:
     """Merge a duplicate, and any records merged into it, into the survivor; return the duplicate.
 
+    ``phone_checked`` is None for a program written before that question existed.
     Raises OutOfScope, RanksAbove, UnknownVolunteer and the errors of duplicates/domain.py.
     """
     store = context.store
@@ -70,6 +75,8 @@ def merge_volunteers(
         waiver = check_merge(duplicate, survivor, actor, context, session)
         if duplicates_domain.has_document(duplicate) and not documents_checked:
             raise duplicates_domain.DocumentsDiffer(field="documents_checked")
+        if phone_checked is False and duplicates_domain.opens_to_another_phone(duplicate, survivor):
+            raise duplicates_domain.PhoneNotChecked(field="phone_checked")
         decide_alone(waiver, "own_profile", into, session)
         return apply_merge(duplicate, survivor, actor.volunteer_id, reason, context, session)
 
@@ -116,9 +123,25 @@ def apply_merge(
         "sign_in_code": None,
         "before_merge": before,
     }
-    return _save(
-        duplicate, changes, step | {"step": "merged", "other_id": into}, None, store, session
-    )
+    step |= {"step": "merged", "other_id": into}
+    notices = _notify_replaced_phone(duplicate, survivor, at)
+    return _save(duplicate, changes, step, None, store, session, notices)
+
+
+def _notify_replaced_phone(
+    duplicate: Volunteer, survivor: Volunteer, at: datetime
+) -> list[OutboxEntry]:
+    """Alert the duplicate's own phone and email, which may be another woman's."""
+    if duplicate["phone"] in (None, survivor["phone"]):
+        return []
+    data = {
+        "volunteer_id": duplicate["_id"],
+        "what": "phone",
+        "phone_before": duplicate["phone"],
+        "email_before": duplicate["email"],
+        "merged": True,
+    }
+    return [outbox_entry(SignInChanged, duplicate["_id"], data, at=at)]
 
 
 def _note_merge(
@@ -142,7 +165,7 @@ def _note_merge(
         name = "merge" if has_powers(survivor, context.store, session) else "handover"
         return evidence.add_step(survivor, name, by, at, record_id)
     # Whoever has the survivor's phone could now claim the duplicate's hours.
-    is_new_number = survivor["phone"] not in (None, duplicate["phone"])
+    is_new_number = duplicates_domain.opens_to_another_phone(duplicate, survivor)
     if is_new_number and not duplicate.get("by_name_only"):
         return evidence.add_step(survivor, "phone", by, at, record_id)
     return {}
@@ -278,11 +301,13 @@ def _save(
     notification: type[Contract] | None,
     store: Store,
     session: ClientSession,
+    notices: Sequence[OutboxEntry] = (),
 ) -> Volunteer:
     """Save the changes with their history entry, access log entry and notification."""
     key, at = person["_id"], step["at"]
     data = {"volunteer_id": key, "number": store.people.get(step["other_id"], session)["number"]}
     events = [outbox_entry(notification, key, data, at=at)] if notification else []
+    events += notices
     store.accesses.record(step["by"], [key], "change", at, session)
     status = changes.get("status", person["status"])
     told = "details" if status == person["status"] else "left" if status == "left" else "returned"

@@ -7,7 +7,7 @@ from flask import Response, request
 
 from services.volunteers.context import Context
 from services.volunteers.duplicates.api import MergeInput, NotDuplicateInput, UnmergeInput
-from services.volunteers.duplicates.domain import SameProfile, has_document
+from services.volunteers.duplicates.domain import SameProfile, has_document, opens_to_another_phone
 from services.volunteers.duplicates.operations import (
     check_merge,
     dismiss_duplicate,
@@ -103,7 +103,9 @@ def _add_actions(routes: Pages, context: Context) -> None:
     def merge(volunteer_id: str) -> Response:
         """Merge this profile into the one that is kept."""
         form = Form()
-        submit = partial(merge_volunteers, volunteer_id, actor=current(), context=context)
+        submit = partial(
+            merge_volunteers, volunteer_id, phone_checked=False, actor=current(), context=context
+        )
         if form.attempt(lambda: submit(**form.load(MergeInput()))):
             return done(
                 f"/office/people/{form.result['merged_into']}",
@@ -171,6 +173,7 @@ def _render_comparison(duplicate: Volunteer, into: str, form: Form, context: Con
         rows=_compare(survivor, duplicate, context),
         obstacle=check.trouble,
         documents_differ=has_document(duplicate),
+        phones_differ=opens_to_another_phone(duplicate, survivor),
     )
 
 

@@ -213,6 +213,19 @@ ACCOUNT_TEMPLATES: dict[str, dict[str, MessageTemplate]] = {
             "sign-ups again.",
         ),
     },
+    "sign_in_changed.merged": {
+        "zh": MessageTemplate(
+            "您的资料已并入另一份资料",
+            "您的资料已并入另一份手机号不同的资料，原手机号不能再登录。"
+            "如您没有两份资料，请立即联系所在村（社区）妇联撤销合并。",
+        ),
+        "en": MessageTemplate(
+            "Your profile was merged into another",
+            "Your profile was merged into one with another phone number, and its own number no "
+            "longer signs in. If you do not have two profiles, ask your local women's federation "
+            "to undo this immediately.",
+        ),
+    },
     "sign_in_changed": {
         "zh": MessageTemplate(
             "您的{what}已更改",

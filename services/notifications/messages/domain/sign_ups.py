@@ -385,6 +385,8 @@ def template_variant(kind: str, data: Data) -> str:
     for name in ("restored", "profiles_changed", "reopened_revision", "family", "handed_over"):
         if data.get(name):
             return name
+    if kind == "sign_in_changed" and data.get("merged"):
+        return "merged"
     if kind == "sign_up_eligibility_changed":
         return str(data["status"]) if data["unmet"] else "met"
     if kind == "course_passed" and data.get("revoked"):

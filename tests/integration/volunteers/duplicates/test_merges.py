@@ -14,6 +14,7 @@ from concurrent.futures import ThreadPoolExecutor
 
 from services.volunteers.registration.operations.register import register_entered
 from services.volunteers.store.migrations import trace_inheritance
+from shared.contracts.volunteers import SignInChanged
 from shared.ids import new_id
 from shared.storage.format import Migration
 from tests.integration.volunteers.access_matrix import Factory
@@ -235,6 +236,31 @@ def test_a_merged_record_is_closed_and_its_number_finds_the_survivor(service):
     assert service.call("POST", "/sessions", json=credentials).status_code == 201
 
 
+def test_merge_alerts_the_duplicates_own_phone_unless_it_is_the_kept_one(service):
+    survivor = service.person("volunteer")
+    phones = "+8613900139077", survivor["phone"], None
+    alerted = []
+    for phone in phones:
+        duplicate = walk_in(service, "王小芳", phone=phone)
+        assert merge(service, duplicate, survivor["_id"]).status_code == 200
+        stored = service.store.database["people"].find_one({"_id": duplicate})
+        alerted.append([phones[0] in str(entry) for entry in stored["outbox"] if _is_alert(entry)])
+    assert alerted == [[True], [], []]
+
+
+def _is_alert(entry):
+    return SignInChanged.type in str(entry)
+
+
+def test_unchecked_phone_stops_only_a_merge_of_different_phones(service):
+    survivor = service.person("volunteer")
+    other = walk_in(service, "王小芳", phone="+8613900139077")
+    refused = merge(service, other, survivor["_id"], phone_checked=False)
+    assert problem(refused) == "phone-not-checked"
+    same = walk_in(service, "王小芳", phone=survivor["phone"])
+    assert merge(service, same, survivor["_id"], phone_checked=False).status_code == 200
+
+
 def test_only_one_of_two_opposite_merges_succeeds(service):
     first, second = Factory(service).new_volunteer(), Factory(service).new_volunteer()
     requests = [(first, second, "coordinator"), (second, first, "administrator")]
@@ -253,6 +279,10 @@ def test_compare_merge_and_undo_in_the_pages(service):
     def submit(page, action):
         [form] = {form for form in page.forms.values() if form.action.endswith(action)}
         form["reason"] = "checked in person"
+        if action == "/merge":
+            assert "Ask the volunteer whether it is hers" in form.submit(status=422).text
+            assert not service.store.people.get(duplicate["_id"]).get("merged_into")
+            form["phone_checked"] = True
         return form.submit().follow()
 
     search = browser.get(f"/office/people/{duplicate['_id']}/merge", {"q": "王小芳"}, status="*")
