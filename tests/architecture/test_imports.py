@@ -40,6 +40,7 @@ PURE = {
     "shared.contracts.event",
     "shared.contracts.volunteer_fields",
     "shared.fields",
+    "shared.integer_programs",  # a pure function, though computed in a child process
     "shared.json_types",
     "shared.language.english",
     "shared.language.stored_texts",
@@ -148,6 +149,15 @@ def test_a_web_process_never_loads_the_bus(service):
         f"print(sorted(name for name in {BUS} if name in sys.modules))"
     )
     assert run_python(program) == "[]"
+
+
+def test_neither_drawing_a_pdf_nor_filling_a_rota_loads_numpy():
+    """NumPy takes 10 MB and a thread per core. Only the solver's own process needs it."""
+    program = (
+        "import sys, shared.pdf.document, services.activities.duties.domain.filling\n"
+        "print('numpy' in sys.modules)"
+    )
+    assert run_python(program) == "False"
 
 
 @pytest.mark.parametrize("entry_point", ["consumers", "archiver"])

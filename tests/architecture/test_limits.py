@@ -10,6 +10,7 @@ from collections import Counter
 import pytest
 
 from services.activities.attendance.api.schemas import MAX_ROLL_CALL_ROWS
+from services.activities.duties.domain import filling
 from services.activities.import_export.domain.rows import MAX_SHIFTS
 from services.activities.messages import domain as messages_domain
 from services.activities.offline_roll_call.operations.sync import MAX_TAPS
@@ -59,6 +60,11 @@ LIMITS = {
     "Shift length": [OWN.longest_shift_hours],
     "Weekly repeats": [weekly_series.MAX_WEEKS],
     "[Schedule](schedule.md)": [schedule_views.MAX_SHIFTS, schedule_views.MAX_DAYS],
+    "Filling a month of duty automatically": [
+        filling.MAX_SHIFTS,
+        filling.MAX_PEOPLE,
+        filling.TIME_LIMIT_SECONDS,
+    ],
     "Duty sheet": [schedule_views.MAX_SHIFTS, MAX_SHEET_NAMES],
     "People in a shift's panel": [MAX_PEOPLE],
     "Tasks on [Today](today.md)": [MAX_PER_KIND],

@@ -1,0 +1,1 @@
+"""Standing duties (值班) and their monthly rotas."""
