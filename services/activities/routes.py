@@ -194,6 +194,7 @@ _HANDLER_LABELS = {
     "activities.cancel_sign_ups": Bilingual("活动取消后取消报名", "Cancelling sign-ups"),
     "activities.settle_course": Bilingual("结算培训课程", "Calculating course results"),
     "activities.keep_revocation": Bilingual("同步培训撤销", "Applying training revocations"),
+    "activities.keep_identity_rule": Bilingual("更新证件计时规则", "Updating the ID rule"),
     "activities.keep_credit": Bilingual("同步已计入的时长", "Recording credited hours"),
     "activities.accept_correction": Bilingual(
         "按审核结果更正考勤", "Applying approved corrections"

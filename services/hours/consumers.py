@@ -13,7 +13,7 @@ from services.hours.context import Context
 from services.hours.crediting.operations import (
     apply_voiding,
     credit_attendance,
-    credit_identified,
+    credit_held,
     credit_or_hold,
     volunteer_ids_in,
 )
@@ -49,13 +49,13 @@ def handlers(context: Context, amqp_uri: str = "") -> dict[str, Handler]:
     credit_now = partial(credit_attendance, context=context)
 
     def credit(batch: Batch) -> list[Outcome]:
-        return credit_or_hold(batch.events, credit_now, store=context.store)
+        return credit_or_hold(batch.events, credit_now, context=context)
 
     def people(batch: Batch) -> None:
         replicate_volunteers(batch.events, store=context.store, zone=context.zone)
         ids = volunteer_ids_in(batch.events)
         merged = {merge.origin for merge in context.store.merges.involving(ids)}
-        credit_identified(ids | merged, credit_now, store=context.store)
+        credit_held(ids | merged, credit_now, context=context)
         follow_merges(merged, context=context)
 
     def activities(batch: Batch) -> None:

@@ -4,6 +4,7 @@ from services.hours.anomalies.operations import detect
 from services.hours.certificates.operations.issuers import renew_signing_keys
 from services.hours.context import Context
 from services.hours.corrections.operations.submissions import clear_proofs, encrypt_proofs
+from services.hours.crediting.operations import release_held_hours
 from services.hours.deadlines.operations import remind_of_duties
 from services.hours.import_export.cases import import_records
 from services.hours.ledger_audit.operations import seal_books
@@ -42,6 +43,7 @@ def jobs(context: Context) -> tuple[Job, ...]:
             on_any_clock=True,
         ),
         Job("move_leftovers", 600, lambda: move_leftovers(context=context), on_any_clock=True),
+        Job("release_held_hours", 30, lambda: release_held_hours(context=context), rest=60),
         Job("import_records", 2, lambda: import_records(context=context), rest=60),
         Job("seal_books", 300, lambda: seal_books(context=context)),
         Job("expire_minutes", 1_800, lambda: expire_minutes(context=context)),

@@ -69,6 +69,21 @@ class CalendarChanged(Contract):
     revision = integer()
 
 
+class IdentityRuleChanged(Contract):
+    """The hour rule ``identity_required`` changed. The highest ``revision`` is in force."""
+
+    type = "hours.identity_rule_changed"
+    rule_id = text()
+    default = fields.Boolean(required=True)
+    organisations = fields.Dict(
+        keys=fields.String(),
+        values=fields.Boolean(),
+        required=True,
+        metadata={"description": "The values set by organisations, which those below inherit."},
+    )
+    revision = integer()
+
+
 class PurseFact(Contract):
     """The fields common to events about a wallet. Freezing does not affect recorded hours."""
 

@@ -94,8 +94,24 @@ class VolunteerState(Contract):
     identified = fields.Boolean(
         metadata={
             "description": (
-                "False for someone entered or imported by name only. Hours are withheld until the "
-                "office confirms the person's identity."
+                "False for someone entered or imported by name only. Hours are withheld unless the "
+                "person is listed and the hour rule identity_required is off."
+            )
+        }
+    )
+    listed = fields.Boolean(
+        metadata={
+            "description": (
+                "True for someone without an ID whom a coordinator imported, entered or confirmed. "
+                "Absent otherwise."
+            )
+        }
+    )
+    adult = fields.Boolean(
+        metadata={
+            "description": (
+                "True if a coordinator stated that the person is an adult, false if that was "
+                "withdrawn. It counts only while birth_date is empty."
             )
         }
     )

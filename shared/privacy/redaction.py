@@ -18,7 +18,7 @@ _STATE_TYPES = (volunteers.VolunteerRegistered.type, volunteers.VolunteerChanged
 _RETAINED_STATE = frozenset(
     {
         *("volunteer_id", "number", "sex", "birth_date", "language", "status", "identified"),
-        *("organisation_id", "organisation_path", "team_ids", "revision", "change"),
+        *("organisation_id", "organisation_path", "team_ids", "revision", "change", "listed"),
         *("merged_into", "merged_ids", "merge_chain", "merge_targets"),
         *PAST_FIELDS,
     }

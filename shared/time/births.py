@@ -4,8 +4,9 @@ A birth date is stored as "1970-05-03", "1970-05" or "1970", or as "" if it is u
 age must therefore ask what is certain: someone who is not known to be an adult may be a child.
 """
 
+from collections.abc import Mapping
 from datetime import date
-from typing import NamedTuple
+from typing import Any, NamedTuple
 
 from shared.time.dates import ADULT_AGE, age_on
 from shared.time.periods import first_day, last_day
@@ -50,6 +51,17 @@ def age_range(born: str, day: date) -> AgeRange:
         return AgeRange(0, _MAX_AGE)
     first, last = birth_span(born)
     return AgeRange(age_on(last, day), age_on(first, day))
+
+
+def age_of(person: Mapping[str, Any], day: date) -> AgeRange:
+    """Return a volunteer's ages on a day, given her record or its replica.
+
+    A coordinator's statement that she is an adult counts only while no birth date is known. Rules
+    that protect children from a visitor need the birth date itself, and use ``age_range``.
+    """
+    if person.get("adult") and not person["birth_date"]:
+        return AgeRange(ADULT_AGE, _MAX_AGE)
+    return age_range(person["birth_date"], day)
 
 
 def is_too_young_for_staff(born: str, day: date) -> bool:

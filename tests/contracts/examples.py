@@ -176,6 +176,12 @@ EXAMPLES: dict[str, dict[str, Any]] = {
     "hours.held_credit_decided": {**_CREDIT, "verdict": "dismissed"},
     "hours.hours_viewed": {"reader_id": "v2", "volunteer_ids": ["v1"]},
     "hours.clock_confirmed": {"confirmation_id": "c1", "time": "2026-11-21T01:00:00.000Z"},
+    "hours.identity_rule_changed": {
+        "rule_id": "identity_required",
+        "default": True,
+        "organisations": {"6650a1b2c3d4e5f601234567": False},
+        "revision": 2,
+    },
     "hours.calendar_changed": {
         "calendar_id": "published_calendar",
         "overrides": {"2027-02-08": False},

@@ -27,6 +27,8 @@ class Credit:
     check_out_at: datetime
     minutes: int
     stands: bool
+    explanation: dict[str, str] | None = None
+    """The ledger's reason in each language, if ``minutes`` are not the minutes attended."""
 
 
 def back_entry_interval(credit: Credit) -> Interval:
@@ -43,6 +45,7 @@ def back_entry_interval(credit: Credit) -> Interval:
         "void": not credit.stands,
         "credited": credit.minutes,
         "journal_id": credit.journal_id,
+        **({"explanation": credit.explanation} if credit.explanation else {}),
     }
 
 

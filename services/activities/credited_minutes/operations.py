@@ -53,12 +53,15 @@ def _parse_credit(event: Event) -> Credit:
     data = event["data"]
     names = ("attendance_id", "journal_id", "shift_id", "activity_id", "minutes")
     is_reversed = event["type"] == HoursCorrected.type and data["minutes"] == 0
+    check_in, check_out = (datetime.fromisoformat(data[f"check_{way}_at"]) for way in ("in", "out"))
+    attended = check_out.timestamp() // 60 - check_in.timestamp() // 60
     return Credit(
         **{name: data[name] for name in names},
         volunteer_id=data.get("merged_from") or data["volunteer_id"],
-        check_in_at=datetime.fromisoformat(data["check_in_at"]),
-        check_out_at=datetime.fromisoformat(data["check_out_at"]),
+        check_in_at=check_in,
+        check_out_at=check_out,
         stands=not is_reversed,
+        explanation=data["explanation"] if data["minutes"] != attended else None,
     )
 
 

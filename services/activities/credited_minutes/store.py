@@ -1,17 +1,18 @@
 """Minutes credited by the hours service, stored on the attendance intervals of sign-ups."""
 
-from collections.abc import Collection
+from collections.abc import Collection, Iterable
 
 from pymongo import UpdateOne
 from pymongo.errors import DuplicateKeyError
 
 from services.activities.attendance.domain.records import BACK_ENTRY
 from services.activities.credited_minutes.domain import Credit
+from services.activities.replicas.store import people
 from services.activities.sign_ups.domain.intervals import first_check_in_time
 from services.activities.sign_ups.domain.records import SignUp, SignUpChanges
 from services.activities.sign_ups.store import sign_ups
 from shared.ids import id_from
-from shared.storage.mongo import Db
+from shared.storage.mongo import Db, Document
 
 
 class Credits:
@@ -19,6 +20,12 @@ class Credits:
 
     def __init__(self, database: Db) -> None:
         self._rows = database[sign_ups.COLLECTION]
+        self._people = database[people.COLLECTION]
+
+    def list_unidentified(self, volunteer_ids: Iterable[str]) -> list[Document]:
+        """Return those of the volunteers who have no ID number, with whether they are listed."""
+        query = {"_id": {"$in": list(volunteer_ids)}, "identified": False}
+        return list(self._people.find(query, ["identified", "listed"]))
 
     def apply_credits(self, new_credits: Collection[Credit]) -> list[Credit]:
         """Store the credits for attendance recorded by this service, and return the others.
@@ -75,5 +82,9 @@ def _build_credit_write(credit: Credit) -> UpdateOne:
         "it.journal_id": {"$not": {"$gte": credit.journal_id}},
     }
     fields = {"credited": credit.minutes, "journal_id": credit.journal_id}
-    change = {"$set": {f"intervals.$[it].{name}": value for name, value in fields.items()}}
+    change: Document = {"$set": {f"intervals.$[it].{key}": value for key, value in fields.items()}}
+    if credit.explanation:
+        change["$set"]["intervals.$[it].explanation"] = credit.explanation
+    else:
+        change["$unset"] = {"intervals.$[it].explanation": ""}
     return UpdateOne({"_id": _sign_up_id(credit)}, change, array_filters=[outdated])

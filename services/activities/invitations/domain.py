@@ -66,7 +66,7 @@ class Screening:
         availability = person.get("availability")
         checks = {
             "not_active": person["status"] != "active",
-            "no_account": not person.get("identified", True),
+            "no_account": not (person.get("identified", True) or person.get("listed")),
             "already_invited": person["_id"] in self.invited_ids,
             "opted_out": not person.get("accepts_invitations", True),
             "unavailable": bool(availability and not self.slots <= set(availability)),

@@ -41,6 +41,8 @@ class VolunteerReplica(TypedDict, total=False):
 
     # Replicated, but absent in documents from earlier releases.
     identified: bool  # False while only the name is known
+    listed: bool  # has no ID, but a coordinator put her on the office's list
+    adult: bool  # a coordinator's statement; read it with ``age_of``
     qualification_expiry: list[dict[str, str]]
     availability: list[str]
     accepts_invitations: bool

@@ -44,6 +44,7 @@ from services.activities.store.inventory import INVENTORY
 from services.activities.turnout.store import Turnout
 from services.activities.voiding.store import Voiding
 from shared.replicas import api_keys, powers
+from shared.replicas.identity_rule import IdentityRule
 from shared.replicas.merges import Merges
 from shared.storage.batching import Batcher
 from shared.storage.format import migrate
@@ -86,6 +87,7 @@ class Store:
         self.sign_up_sync = SignUpSync(database)
         self.attendance = Attendance(database, self.batches)
         self.credits = Credits(database)
+        self.identity_rule = IdentityRule(database)
         self.rosters = Rosters(database, clock)
         self.schedule = Schedule(database)
         self.access_log = AccessLog(database)

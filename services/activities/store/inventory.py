@@ -134,6 +134,7 @@ INVENTORY = Inventory(
     erasure_steps=(_erase_reasons, _erase_guardians_responses),
     office=("cases", "kiosks", "looks", "news"),
     exempt=(
+        "identity_rule",
         "kiosk_attempts",
         *("photos", "photo_files.chunks", "photo_files.files", "photo_files.pending"),
         "pictures",
@@ -149,6 +150,7 @@ INVENTORY = Inventory(
         *located("replicate", "people", "teams"),
     ),
     unlocated=(
+        "identity_rule",
         *("generations", "kiosk_attempts", "kiosk_codes", "kiosks"),
         "agreement_acceptances",
         *("invitations", "merged_sign_ups", "messages", "pictures", "places"),
@@ -156,6 +158,7 @@ INVENTORY = Inventory(
     ),
     moved_out=("activities",),
     left_behind=(
+        "identity_rule",
         "published_powers",
         *("agreement_acceptances", "api_keys", "cases", "invitations", "kiosk_attempts"),
         *("kiosk_codes", "kiosks", "looks", "merged_sign_ups", "messages", "news", "people"),

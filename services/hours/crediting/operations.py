@@ -3,8 +3,8 @@
 Crediting ``attendance_recorded`` and ``visit_hours_decided`` events is idempotent: journals store
 each attendance's revision, so duplicates and older revisions are ignored.
 
-A credit must belong to an identified person, so the attendances of people known only by name are
-held outside the ledger until they are identified.
+The attendances of someone without an ID number are held outside the ledger until a coordinator has
+put her on the office's list and, where the rule ``identity_required`` is on, her ID is added.
 
 Voiding an activity reverses its back-entries and evaluations, and a restore reinstates them. Such a
 back-entry is flagged ``voided``, so a restore leaves other reversals alone. Checked-in hours need
@@ -21,21 +21,25 @@ from services.hours.anomalies.domain.evidence import extract_device_trace
 from services.hours.context import Context
 from services.hours.corrections.operations.back_entries import credit_back_entry
 from services.hours.crediting.domain import interacting_claims, newer_claims, next_entry_numbers
+from services.hours.held_hours.views import held_attendance, list_hold_reasons
 from services.hours.ledger.domain.claims import Claim, Impossible, build_claim
 from services.hours.ledger.domain.daily_limits import DailyLimits
 from services.hours.ledger.domain.journal_types import Journal
 from services.hours.ledger.domain.journals import entry_number, unreversed_claims
-from services.hours.ledger.domain.merges import origin_of, with_current_holders
+from services.hours.ledger.domain.merges import last_journals, origin_of, with_current_holders
 from services.hours.ledger.domain.visits import visit_attendance
 from services.hours.ledger.operations.posting import Entry, allocate_all, post_journals
 from services.hours.ledger.operations.reversal import reverse_in_transaction
+from services.hours.profile_merges.operations import follow_merges
 from services.hours.store import Store
 from shared.contracts.envelope import Event
 from shared.contracts.registers_visits import VisitHoursDecided
 from shared.messaging.outcomes import Done, Outcome, Poison
+from shared.replicas.identity_rule import RULE_ID, RuleState
 from shared.storage.mongo import Document
 
 _DONE = Done()
+_RELEASE_BATCH = 20  # volunteers in one transaction
 
 Credit = Callable[..., list[Outcome]]
 """``credit_attendance`` with its context bound."""
@@ -147,39 +151,61 @@ def volunteer_ids_in(events: Iterable[Event]) -> set[str]:
     return {event["data"]["volunteer_id"] for event in events}
 
 
-def credit_or_hold(events: Sequence[Event], credit: Credit, *, store: Store) -> list[Outcome]:
-    """Credit identified volunteers' events and hold the rest. Returns one outcome per event."""
-    if not any(map(is_unidentified, events)):
+def credit_or_hold(events: Sequence[Event], credit: Credit, *, context: Context) -> list[Outcome]:
+    """Credit the events whose hours need not wait and hold the rest. Returns one outcome each."""
+    flagged = [event for event in events if is_unidentified(event)]
+    if not flagged:
         return credit(events)
-    flagged = volunteer_ids_in(filter(is_unidentified, events))
-    people = store.copies.people(flagged)
+    store = context.store
+    reasons = list_hold_reasons([event["data"] for event in flagged], context)
     waiting = {
-        person_id for person_id in flagged if not people.get(person_id, {}).get("identified", False)
+        event["data"]["attendance_id"]
+        for event, reason in zip(flagged, reasons, strict=True)
+        if reason
     }
-    held = [is_unidentified(e) and e["data"]["volunteer_id"] in waiting for e in events]
+    if waiting:  # a credit from before the rule was switched on still follows its corrections
+        last = last_journals(store.journals.chains(waiting))
+        waiting -= {key for key, journal in last.items() if journal["kind"] == "credit"}
+    held = [is_unidentified(e) and e["data"]["attendance_id"] in waiting for e in events]
     rest = [event for event, is_held in zip(events, held, strict=True) if not is_held]
     outcomes = iter(credit(rest) if rest else [])
     store.unidentified.save([event for event, is_held in zip(events, held, strict=True) if is_held])
-    # In case of a merge, or of identification between the reads.
-    origins = {origin_of(event["data"]) for event in filter(is_unidentified, events)}
-    credit_identified(origins, credit, store=store)
+    # In case of a merge, or of a confirmation between the reads.
+    credit_held({origin_of(event["data"]) for event in flagged}, credit, context=context)
     return [Done() if is_held else next(outcomes) for is_held in held]
 
 
-def credit_identified(volunteer_ids: Iterable[str], credit: Credit, *, store: Store) -> None:
-    """Credit the held attendances of volunteers who are now identified. Safe to rerun.
+def credit_held(volunteer_ids: Iterable[str], credit: Credit, *, context: Context) -> None:
+    """Credit those of the volunteers' held attendances that need wait no longer. Safe to rerun.
 
-    A merge into an identified volunteer counts as identification; the merge then moves the credit.
+    A duplicate is credited if the kept profile would be; the merge then moves the credit.
     """
-    rows = store.unidentified.list_for_volunteers(volunteer_ids)
-    people = store.copies.people({row["volunteer_id"] for row in rows})
-    holders = {key: person.get("merged_into") or key for key, person in people.items()}
-    people |= store.copies.people(set(holders.values()) - people.keys())
-    identified = {key for key, person in people.items() if person.get("identified", True)}
-    ready = [row for row in rows if holders.get(row["volunteer_id"]) in identified]
-    if ready:
+    rows = context.store.unidentified.list_for_volunteers(volunteer_ids)
+    reasons = list_hold_reasons(list(map(held_attendance, rows)), context)
+    if ready := [row for row, reason in zip(rows, reasons, strict=True) if not reason]:
         credit([row["event"] for row in ready])
-        store.unidentified.drop(ready)
+        context.store.unidentified.drop(ready)
+
+
+def release_held_hours(*, context: Context) -> None:
+    """Publish today's ``identity_required``, and credit the hours that it no longer holds."""
+    store, book = context.store, context.store.rules.book()
+
+    def credit(events: Sequence[Event]) -> list[Outcome]:
+        outcomes = credit_attendance(events, context=context)
+        follow_merges({origin_of(event["data"]) for event in events}, context=context)
+        return outcomes
+
+    state = RuleState(
+        default=book.defaults.identity_required,
+        organisations=book.own_values(RULE_ID, context.today),
+    )
+    store.identity_rule.publish(state, context.clock())
+    hosts = store.unidentified.list_hosts()
+    reasons = list_hold_reasons(hosts, context)
+    ids = [*{row["volunteer_id"] for row, reason in zip(hosts, reasons, strict=True) if not reason}]
+    for start in range(0, len(ids), _RELEASE_BATCH):
+        credit_held(ids[start : start + _RELEASE_BATCH], credit, context=context)
 
 
 def apply_voiding(events: Sequence[Event], *, context: Context) -> None:

@@ -1,4 +1,4 @@
-"""The ``unidentified`` collection: attendances held until staff complete the person's identity.
+"""The ``unidentified`` collection: attendances held for a confirmation or an ID number.
 
 _id            the attendance id
 volunteer_id
@@ -15,7 +15,10 @@ from pymongo.client_session import ClientSession
 
 from services.hours.ledger.domain.merges import origin_of
 from shared.contracts.envelope import Event
-from shared.storage.mongo import Db, Document
+from shared.contracts.hours_people import IdentityRuleChanged
+from shared.replicas.identity_rule import RULE_ID, IdentityRule, RuleState
+from shared.storage.mongo import Db, Document, transaction
+from shared.storage.outbox import FIELD, outbox_entry
 
 COLLECTION = "unidentified"
 INDEXES = [IndexModel([("volunteer_id", ASCENDING)], name="volunteer_id")]
@@ -49,6 +52,15 @@ class Unidentified:
         """Return these volunteers' held attendances."""
         return list(self._rows.find({"volunteer_id": {"$in": list(volunteer_ids)}}))
 
+    def list_hosts(self) -> list[Document]:
+        """Return each volunteer and host organisation that has held attendances."""
+        key = {
+            "volunteer_id": "$volunteer_id",
+            "organisation_id": "$event.data.organisation_id",
+            "organisation_path": "$event.data.organisation_path",
+        }
+        return [row["_id"] for row in self._rows.aggregate([{"$group": {"_id": key}}])]
+
     def minutes(self, volunteer_id: str) -> int:
         """Return a volunteer's total held minutes."""
         return sum(row["minutes"] for row in self.list_for_volunteers([volunteer_id]))
@@ -58,6 +70,24 @@ class Unidentified:
         for row in rows:
             query = {"_id": row["_id"], "event.data.revision": row["event"]["data"]["revision"]}
             self._rows.delete_one(query)
+
+
+class PublishedIdentityRule(IdentityRule):
+    """The rule's published state, in the service that owns the rule."""
+
+    def publish(self, state: RuleState, at: datetime) -> None:
+        """Publish the state if it differs from the last published one."""
+
+        def write(session: ClientSession) -> None:
+            last = self.rows.find_one({"_id": RULE_ID}, ["revision"], session=session)
+            fields = {**state, "revision": last["revision"] + 1 if last else 1}
+            data = {"rule_id": RULE_ID, **fields}
+            event = outbox_entry(IdentityRuleChanged, RULE_ID, data, at=at)
+            change = {"$set": fields, "$push": {FIELD: event}}
+            self.rows.update_one({"_id": RULE_ID}, change, upsert=True, session=session)
+
+        if state != self.state():
+            transaction(self.rows.database, write)
 
 
 def _minutes(event: Event) -> int:

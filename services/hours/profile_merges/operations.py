@@ -13,9 +13,11 @@ from pymongo.client_session import ClientSession
 
 from services.hours.context import Context
 from services.hours.earlier_hours.operations import move_imported_hours
+from services.hours.held_hours.views import find_requiring_hosts
 from services.hours.ledger.domain import merges
 from services.hours.ledger.domain.claims import Claim
 from services.hours.ledger.domain.daily_limits import DailyLimits
+from services.hours.ledger.domain.journal_types import Journal
 from services.hours.ledger.domain.journals import claim_from_journal, unreversed_claims
 from services.hours.ledger.operations.posting import Entry, allocate_all, post_journals
 from services.hours.time_credits.domain.journals import (
@@ -27,6 +29,7 @@ from services.hours.time_credits.operations import post_time_credits
 from shared.context import request_id
 from shared.ids import new_id
 from shared.language.stored_texts import MERGED, UNMERGED
+from shared.replicas.identity_rule import hold_reason
 from shared.replicas.merges import Merge
 
 BATCH_SIZE = 200
@@ -75,9 +78,16 @@ def _move_credits(origin: str, context: Context, session: ClientSession) -> bool
     people = store.copies.people({merge.holder, *origins}, session)
     if merge.holder not in people:  # the holder's own event resumes the merge
         return False
-    is_identified = people[merge.holder].get("identified", True)
-    moves = merges.plan_moves(journals, origin, merge.chain, is_identified=is_identified)
-    moves = moves[:BATCH_SIZE]
+    kept = people[merge.holder]
+    requiring = set() if kept.get("identified", True) else find_requiring_hosts(journals, context)
+
+    def is_held(last: Journal) -> bool:
+        """Switching the rule on takes back no credit that a listed person already has."""
+        has_it = last["kind"] == "credit" and last["volunteer_id"] == merge.holder
+        is_id_required = last["organisation_id"] in requiring and not has_it
+        return hold_reason(kept, is_id_required=is_id_required) is not None
+
+    moves = merges.plan_moves(journals, origin, merge.chain, is_held=is_held)[:BATCH_SIZE]
     if not moves:
         return False
 
@@ -88,7 +98,7 @@ def _move_credits(origin: str, context: Context, session: ClientSession) -> bool
             changes[journal["volunteer_id"]][key] = None
         if holder:
             changes[holder][key] = merges.reassign(claim_from_journal(journal), holder)
-        elif not is_identified:
+        elif is_held(journal):
             store.unidentified.hold_again(merges.attendance_data(journal), session)
     credited: defaultdict[str, dict[str, Claim]] = defaultdict(dict)
     for claim in unreversed_claims(journals):

@@ -2,7 +2,7 @@
 
 people         _id = volunteer_id, number, name, sex, birth_date, phone, language, organisation_id,
                organisation_path, team_ids, status, closed, died_on, revision, identified (False if
-               known only by name; absent in older documents)
+               known only by name; absent in older documents), listed (on the office's list)
 organisations  _id = organisation_id, name, level, code, parent_id, path, status, revision
 teams          _id = team_id, name, organisation_id, organisation_path, leader_ids, status, revision
 activities     _id = activity_id, title, kind, organisation_id, organisation_path,
@@ -39,6 +39,7 @@ _PERSON = (
     "team_ids",
     "status",
     "identified",
+    "listed",
     "handed_over",
     "closed",
     "died_on",

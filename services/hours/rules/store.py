@@ -8,9 +8,13 @@ by, at, reason    author, time and, for a retroactive row, the reason
 confirmed         {by, at} of the second approver; None until confirmed. Absent in retroactive
                   rows, which a second person has already applied
 taken_back        {by, at} if withdrawn before taking effect
+
+An upgraded installation has one more document, with the _id "upgrade". Its ``defaults`` keep what
+the earlier release did, and ``kept`` is {by, at} once a coordinator has decided to stay with that.
 """
 
 from collections.abc import Mapping, Sequence
+from dataclasses import replace
 from time import monotonic
 from typing import Any
 
@@ -20,6 +24,7 @@ from pymongo.client_session import ClientSession
 from services.hours.rules.domain.book import NO_END_DATE, Row, RuleBook
 from services.hours.rules.domain.values import Rules
 from shared.storage import paging
+from shared.storage.format import Progress
 from shared.storage.mongo import Db, Document
 from shared.storage.subtrees import in_subtrees
 
@@ -31,6 +36,7 @@ INDEXES = [
     )
 ]
 CACHE_SECONDS = 5.0
+_UPGRADE_ID = "upgrade"
 _EFFECTIVE_QUERY: Document = {
     "taken_back": None,
     "$or": [{"confirmed": {"$exists": False}}, {"confirmed": {"$ne": None}}],
@@ -54,9 +60,12 @@ class RuleRows:
         """
         if fresh or monotonic() - self._read_at > CACHE_SECONDS:
             read_at = monotonic()
-            rows = [to_rule_row(document) for document in self._rows.find(_EFFECTIVE_QUERY)]
-            if rows != list(self._book.rows):
-                self._book = RuleBook(rows, self._defaults)
+            documents = {row["_id"]: row for row in self._rows.find(_EFFECTIVE_QUERY)}
+            upgrade = documents.pop(_UPGRADE_ID, None)
+            defaults = replace(self._defaults, **upgrade["defaults"]) if upgrade else self._defaults
+            rows = [to_rule_row(document) for document in documents.values()]
+            if rows != list(self._book.rows) or defaults != self._book.defaults:
+                self._book = RuleBook(rows, defaults)
             self._read_at = read_at
         return self._book
 
@@ -73,7 +82,14 @@ class RuleRows:
         return stored or row
 
     def find(self, row_id: str) -> Document | None:
-        return self._rows.find_one({"_id": row_id})
+        return None if row_id == _UPGRADE_ID else self._rows.find_one({"_id": row_id})
+
+    def keep_upgrade_defaults(self, decision: Document) -> None:
+        """Record the first decision ({by, at}) to stay with the earlier release's behaviour."""
+        self._rows.update_one({"_id": _UPGRADE_ID, "kept": None}, {"$set": {"kept": decision}})
+
+    def is_upgrade_undecided(self) -> bool:
+        return self._rows.find_one({"_id": _UPGRADE_ID, "kept": None}) is not None
 
     def withdraw(self, row_id: str, withdrawal: Document) -> Document:
         """Record a withdrawal ({by, at}) unless there already is one, and return the row."""
@@ -118,3 +134,10 @@ def to_rule_row(document: Mapping[str, Any]) -> Row:
         document["at"],
         document.get("to") or NO_END_DATE,
     )
+
+
+def keep_requiring_identity(database: Db, progress: Progress) -> None:
+    """Go on holding the hours of people without an ID number, until the office decides."""
+    change = {"$setOnInsert": {"defaults": {"identity_required": True}}}
+    database[COLLECTION].update_one({"_id": _UPGRADE_ID}, change, upsert=True)
+    progress(1, 1)

@@ -12,7 +12,7 @@ from services.hours.certificates.store import certificates
 from services.hours.certificates.store.certificates import Certificates
 from services.hours.certificates.store.keys import Keys
 from services.hours.corrections.store import BACK_ENTRIES, CORRECTIONS, Proofs, Submissions
-from services.hours.crediting.store import Unidentified
+from services.hours.crediting.store import PublishedIdentityRule, Unidentified
 from services.hours.deadlines import store as deadlines_store
 from services.hours.deadlines.store import PendingTasks
 from services.hours.earlier_hours.store import ImportedJournals
@@ -44,7 +44,7 @@ from services.hours.store.inventory import INVENTORY
 from services.hours.time_credits import store as time_credits_store
 from services.hours.time_credits.store import TimeCreditJournals, Wallets
 from services.hours.working_days.store import Calendar
-from shared.replicas import api_keys
+from shared.replicas import api_keys, identity_rule
 from shared.replicas.merges import Merges
 from shared.replicas.office_calendar import PUBLISHED
 from shared.settings import Keys as MasterKeys
@@ -61,6 +61,7 @@ OUTBOXES = (
     time_credits_store.JOURNALS,
     deadlines_store.COLLECTION,
     PUBLISHED,
+    identity_rule.COLLECTION,
     BACK_ENTRIES,
     CORRECTIONS,
     RESERVATIONS,
@@ -123,6 +124,7 @@ class Store:
         self.detector_queries = DetectorQueries(database)
         self.traces = Traces(database)
         self.unidentified = Unidentified(database)
+        self.identity_rule = PublishedIdentityRule(database)
         self.reads = access_log.Reads(database)
         self.pending_tasks = PendingTasks(database)
         self.back_entries = Submissions(database, BACK_ENTRIES)

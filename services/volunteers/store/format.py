@@ -25,6 +25,7 @@ from services.volunteers.store.inventory import INVENTORY
 from services.volunteers.store.migrations import (
     publish_closures,
     publish_guardians,
+    publish_listed,
     publish_past_ties,
     publish_roles,
     trace_inheritance,
@@ -45,6 +46,7 @@ STEPS: tuple[Migration, ...] = (
     Migration(5, "record what each merged profile brought", trace_inheritance),
     catch_up_migration(6, INVENTORY),
     Migration(7, "publish children's guardians", publish_guardians),
+    Migration(8, "publish who is on the office's list", publish_listed),
 )
 
 

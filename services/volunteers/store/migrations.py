@@ -122,6 +122,14 @@ def publish_guardians(database: Db, progress: Progress) -> None:
         progress(done, len(children))
 
 
+def publish_listed(database: Db, progress: Progress) -> None:
+    """Publish the state of everyone imported without an ID, now marked as listed."""
+    people = _find(database, {"by_name_only": True, "from_list": True})
+    for done, person in enumerate(people, 1):
+        _republish(database, person, "listed", person["created_at"])
+        progress(done, len(people))
+
+
 def _last_change(person: Volunteer) -> datetime:
     return max(
         [

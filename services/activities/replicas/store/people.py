@@ -43,6 +43,8 @@ _FIELDS = (
     "availability",
     "accepts_invitations",
     "identified",
+    "listed",
+    "adult",
     "guardian_ids",
     "closed",
     "died_on",

@@ -12,7 +12,7 @@ from typing import Literal, NamedTuple, TypedDict
 from services.activities.programme.domain.records import ActivityBase
 from services.activities.replicas.domain import VolunteerReplica
 from shared.refusal import Conflict, Invalid
-from shared.time.births import age_range
+from shared.time.births import age_of
 from shared.time.dates import ADULT_AGE
 
 MAX_LENGTH = 5000
@@ -97,7 +97,7 @@ def require_current(activity: ActivityBase, version: int | None) -> Agreement:
 
 
 def needs_guardian_consent(person: VolunteerReplica, now: datetime, zone: tzinfo) -> bool:
-    return age_range(person["birth_date"], now.astimezone(zone).date()).may_be_under(ADULT_AGE)
+    return age_of(person, now.astimezone(zone).date()).may_be_under(ADULT_AGE)
 
 
 def build_acceptance(

@@ -13,7 +13,7 @@ from services.activities.replicas.domain import VolunteerReplica
 from services.activities.sign_ups.domain.enrolment import qualifications_on
 from services.activities.sign_ups.domain.records import SignUp
 from shared.refusal import Conflict, Forbidden, Invalid, Refusal
-from shared.time.births import AgeRange, age_range
+from shared.time.births import AgeRange, age_of
 
 
 class NotOpen(Conflict):
@@ -90,10 +90,10 @@ class TooOld(Conflict):
 class AgeUnknown(Conflict):
     """Raised when the birth date is missing, or too imprecise to decide an age limit."""
 
-    zh = "出生日期未登记或不完整，无法确认是否符合年龄要求。请管理员在志愿者资料中补填出生日期。"
+    zh = "出生日期未登记或不完整，无法确认是否符合年龄要求。请管理员确认已成年，或补填出生日期。"
     en = (
         "The date of birth is missing or incomplete, so the age limits cannot be checked. "
-        "Ask a coordinator to add it to the profile."
+        "Ask a coordinator to confirm adulthood or add the date."
     )
 
 
@@ -281,7 +281,7 @@ def initial_flags(
 def _age(shift: ShiftBase | SignUp, person: VolunteerReplica, zone: tzinfo) -> AgeRange:
     """Return the volunteer's age on the shift's local date."""
     day = shift["start"].astimezone(zone).date()
-    return age_range(person["birth_date"], day)
+    return age_of(person, day)
 
 
 def format_local_time(moment: datetime, zone: tzinfo) -> str:

@@ -58,6 +58,7 @@ class Interval(KeyUsed):
     void: bool
     credited: NotRequired[int]  # minutes, once the hours service reports them
     journal_id: NotRequired[str]  # the journal that credited them; later ones sort higher
+    explanation: NotRequired[dict[str, str]]  # by language, if credited is not as attended
     corrected_at: NotRequired[datetime]
     corrections: NotRequired[list[str]]  # ids of the approved requests already applied
     history: NotRequired[list[dict[str, object]]]  # earlier revisions

@@ -22,7 +22,7 @@ from shared.ids import id_from
 from shared.refusal import Changed
 from shared.security.auth import Identity
 from shared.storage.repeats import is_retry
-from shared.time.births import age_range
+from shared.time.births import age_of
 from shared.time.dates import ADULT_AGE
 
 _EDITABLE = ("draft", "published")
@@ -182,7 +182,7 @@ def list_children(caller: Identity, context: Context) -> list[Child]:
     minors = {
         key: person["name"]
         for key, person in people.items()
-        if age_range(person["birth_date"], today).may_be_under(ADULT_AGE)
+        if age_of(person, today).may_be_under(ADULT_AGE)
     }
     if caller.volunteer_id in minors:
         return []

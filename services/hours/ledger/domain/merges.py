@@ -9,7 +9,7 @@ objections), objections and time credits. A credit that no profile may hold is *
 reversed, and credited again once a profile may.
 """
 
-from collections.abc import Iterable, Mapping, Sequence
+from collections.abc import Callable, Iterable, Mapping, Sequence
 from dataclasses import replace
 from datetime import datetime
 from typing import Any
@@ -62,12 +62,16 @@ def with_current_holders(claims: Sequence[Claim], journals: Iterable[Journal]) -
 
 
 def plan_moves(
-    journals: Iterable[Journal], origin: str, chain: Sequence[str], *, is_identified: bool
+    journals: Iterable[Journal],
+    origin: str,
+    chain: Sequence[str],
+    *,
+    is_held: Callable[[Journal], bool],
 ) -> list[tuple[Journal, str | None]]:
     """Return the last journal and the new holder (None to withhold) of each misplaced credit.
 
     ``chain`` lists the records that ``origin`` is merged into. Nobody gains hours that they
-    recorded or approved themselves, and a holder who is known only by name gets none.
+    recorded or approved themselves, and the holder gets none that ``is_held`` for her.
     """
     moves = []
     for last in last_journals(journals).values():
@@ -76,7 +80,7 @@ def plan_moves(
             continue
         approver = last["evidence"]["approved_by"] if "evidence" in last else None
         is_own_entry = last["recorded_by"] in chain or approver in chain
-        is_allowed = (is_identified or approver) and not is_own_entry
+        is_allowed = (approver or not is_held(last)) and not is_own_entry
         holder = [origin, *chain][-1] if is_allowed else None
         if holder != (last["volunteer_id"] if is_active else None):
             moves.append((last, holder))
@@ -125,7 +129,7 @@ def active_successor(key: str, chain: Iterable[Journal]) -> Journal | None:
 
 
 def attendance_data(journal: Journal) -> dict[str, Any]:
-    """Rebuild a journal's attendance event, to credit it once the volunteer shows an ID."""
+    """Rebuild a journal's attendance event, to credit it once it need wait no longer."""
     data = {
         name: value.isoformat() if isinstance(value, datetime) else value
         for name, value in journal.items()

@@ -100,6 +100,11 @@ class RuleBook:
                 return Origin(row.values[key], row)
         return Origin(getattr(self.defaults, key), None)
 
+    def own_values(self, key: str, day: date) -> dict[str, Any]:
+        """Return the value of each organisation that sets ``key`` itself, by its id."""
+        rows = (self._effective_row(owner, key, day.isoformat()) for owner in self._own)
+        return {row.organisation_id: row.values[key] for row in rows if row}
+
     def with_row(self, row: Row) -> "RuleBook":
         """Return a copy of this book with ``row`` added."""
         return RuleBook((*self.rows, row), self.defaults)

@@ -29,6 +29,7 @@ CHOICES: Mapping[str, tuple[object, ...]] = {
     "rounding": (DOWN, NEAREST),
     "stars_on_application": (False, True),
     "back_entry_allowed": (False, True),
+    "identity_required": (False, True),
 }
 _MAX_STARS, _MAX_WEIGHTS, _MAX_KIND_LENGTH, _MAX_WEIGHT = 20, 100, 50, 1_000
 

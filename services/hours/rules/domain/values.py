@@ -129,6 +129,8 @@ class Rules:
     """Whether back-entries are allowed; they need proof and a second approver."""
     recording_days: int = 10
     """Working days after an activity's end within which it is recorded (order 67, article 11)."""
+    identity_required: bool = False
+    """Whether hours wait for an ID number. Today's value applies, whenever they were served."""
     version: str = field(init=False, compare=False)
     """A label for the values that affect credited minutes, stored in each journal."""
     terms: Terms = field(init=False, compare=False)

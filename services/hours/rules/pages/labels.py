@@ -138,6 +138,15 @@ RULES: dict[str, RuleLabel] = {
             "Hours can be added after an activity, with evidence and a second approver.",
         ),
     ),
+    "identity_required": RuleLabel(
+        YES,
+        Bilingual("先登记证件再计时", "Require an ID first"),
+        Bilingual(
+            "没有证件号码的人，时长暂不计入。改为“否”后，名单上的人暂存的时长随即计入。",
+            "Hours of people without an ID number are held. "
+            "Switching this off credits the held hours of everyone on the office's list.",
+        ),
+    ),
     "weights": RuleLabel(
         WEIGHTS,
         Bilingual("时间币系数", "Time credit rates"),

@@ -9,7 +9,7 @@ from services.volunteers.organisations.store.queries import retry_on_conflict
 from services.volunteers.people.domain import volunteers
 from services.volunteers.records.domain.types import Consent, Volunteer, VolunteerChanges
 from shared.security.auth import Identity
-from shared.time.births import age_range
+from shared.time.births import age_of
 
 
 def renew_consent(version: str, *, actor: Identity, context: Context) -> Volunteer:
@@ -30,9 +30,7 @@ def renew_consent(version: str, *, actor: Identity, context: Context) -> Volunte
         entry: Consent = {"version": version, "at": at, "entered_by": None}
         changes: VolunteerChanges = {"consents": [*person["consents"], entry]}
         today = at.astimezone(context.zone).date()
-        is_child = age_range(person["birth_date"], today).may_be_under(
-            context.settings.guardian_age
-        )
+        is_child = age_of(person, today).may_be_under(context.settings.guardian_age)
         if is_child and person["guardian"]:
             changes["guardian"] = {**person["guardian"], "consented_at": at}
         return context.store.people.change_silently(person, changes)

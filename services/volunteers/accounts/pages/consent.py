@@ -14,7 +14,7 @@ from services.volunteers.people.domain.volunteers import has_consented
 from services.volunteers.records.domain.types import Volunteer
 from shared.pages import Form, Pages, done, show, t
 from shared.pages.return_urls import quote_local_url, safe_local_url
-from shared.time.births import age_range
+from shared.time.births import age_of
 from shared.web import allow, current
 
 _EXEMPT_PATHS = ("/c", "/my/code", "/onsite", "/me/consent", "/me/leave", "/sign-out")
@@ -74,6 +74,6 @@ def _record_consent(form: Form, context: Context) -> Volunteer:
 
 def _guardian_name(person: Volunteer, context: Context) -> str | None:
     """Return the guardian's name if the volunteer is a child."""
-    age = age_range(person["birth_date"], context.today)
+    age = age_of(person, context.today)
     is_child = age.may_be_under(context.settings.guardian_age)
     return person["guardian"]["name"] if is_child and person["guardian"] else None

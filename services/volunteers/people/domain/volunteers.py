@@ -135,6 +135,12 @@ def is_unclaimed(person: Volunteer) -> bool:
     return bool(is_from_staff) and not (person["password_hash"] or is_gone)
 
 
+def is_listed(person: Volunteer) -> bool:
+    """Return whether a coordinator imported, entered or confirmed someone who has no ID."""
+    has_word = person.get("from_list") or "entry_confirmed" in person
+    return bool(person.get("by_name_only") and has_word)
+
+
 def list_missing_details(person: Volunteer) -> list[str]:
     """Name the details that Order 67 requires and a record entered by name only still lacks."""
     lacks = {
@@ -229,6 +235,8 @@ def event_payload(person: Volunteer) -> dict[str, Any]:
         **_guardians_payload(person),
         **({"handed_over": evidence.is_handed_over(person)} if "unconfirmed" in person else {}),
         "identified": not person.get("by_name_only"),
+        **({"listed": True} if is_listed(person) else {}),
+        **({"adult": bool(person["adult"])} if "adult" in person else {}),
     }
 
 

@@ -207,6 +207,13 @@ class GuardianLink(TypedDict):
     confirmed_at: datetime
 
 
+class Statement(TypedDict):
+    """A coordinator's word about a person who has shown no document."""
+
+    by: str
+    at: datetime
+
+
 class AccountState(MergeFields, SearchFields):
     """The volunteer fields that do not come from registration input."""
 
@@ -248,6 +255,8 @@ class AccountState(MergeFields, SearchFields):
     by_name_only: NotRequired[bool]  # entered on site or from a list, and still incomplete
     claim_asked_at: NotRequired[datetime]  # when she last asked, whether or not a record matched
     from_list: NotRequired[bool]  # imported by name only, so the birth date is no estimate
+    entry_confirmed: NotRequired[Statement]  # entered on site, and since put on the office's list
+    adult: NotRequired[Statement | None]  # stated to be an adult; None once that is withdrawn
     imported: NotRequired[ImportOrigin]
     second_factor: NotRequired[SecondFactor | None]
     second_factor_offered: NotRequired[SecondFactor]
@@ -319,6 +328,8 @@ class VolunteerChanges(MergeFields, ProfileFields, SearchFields, total=False):
     had_own_password: bool
     reached_by: dict[str, str | None]
     by_name_only: bool
+    entry_confirmed: Statement
+    adult: Statement | None
     handover: Handover | None
     former_homes: list[FormerHome]
     former_identities: list[str]

@@ -4,7 +4,8 @@ Birth date and sex default to those in the ID number, and the area of residence 
 organisation's area.
 
 Staff add the ID document and other required details later (Order 67, article 5). Until then the
-volunteer is not ``identified`` and their hours are held.
+volunteer is not ``identified``. Someone whom an organiser enters on site earns hours only once a
+coordinator confirms the entry.
 """
 
 import secrets
@@ -379,6 +380,9 @@ def register_entered(data: Mapping[str, Any], *, context: Context) -> None:
         **initial_fields(at, data["entered_by"]),
         "by_name_only": True,
     }
+    coordinators = context.store.people.list_coordinators_over(organisation["path"])
+    if any(row["_id"] == data["entered_by"] for row in coordinators):
+        person["entry_confirmed"] = {"by": data["entered_by"], "at": at}
     if organisation["_id"] != host_id:  # a merged organisation's activity goes on
         person["handover"] = {"from_id": host_id, "to_id": organisation["_id"]}
     insert_volunteer(person, at, context.store)

@@ -39,7 +39,7 @@ def test_page_explains_each_rule_and_its_source(office_site: OfficeSite) -> None
     page = office_site.open(FILER, ORGANISERS).get("/office/rules")
     assert "Time allowed before a shift" in page.text
     assert "15 min" in page.text
-    assert page.text.count("Default") == 19
+    assert page.text.count("Default") == 20
     assert "Change rules" not in page.text
     chinese = office_site.open(language="zh").get("/office/rules")
     assert "提前到场准备的" in chinese.text

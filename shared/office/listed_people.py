@@ -1,0 +1,22 @@
+"""The volunteers service's pages that settle what a list of names leaves open.
+
+Other services link to them wherever held hours or an unknown age get in the way.
+"""
+
+from shared.pages import Bilingual
+from shared.replicas.identity_rule import HoldReason
+
+ADULTS_URL = "/office/people/adults"
+CONFIRM_URL = "/office/people/confirm-entries"
+ID_NUMBERS_URL = "/office/people/id-numbers"
+
+HOLD_LABELS: dict[HoldReason, Bilingual] = {
+    "unconfirmed": Bilingual(
+        "现场登记的人员，管理员确认后计入时长。",
+        "Entered on site. The hours are credited once a coordinator confirms the person.",
+    ),
+    "identity_required": Bilingual(
+        "计时规则要求先登记证件，补填证件号码后计入时长。",
+        "The hour rules require an ID first. The hours are credited once it is added.",
+    ),
+}
