@@ -35,6 +35,8 @@ from services.activities.news import pages as news_pages
 from services.activities.office_fragments import pages as office_pages
 from services.activities.offline_roll_call import pages as offline_roll_call_pages
 from services.activities.own_links import pages as own_links_pages
+from services.activities.pairs import api as pairs_api
+from services.activities.pairs import pages as pairs_pages
 from services.activities.past_activities import api as past_activities_api
 from services.activities.past_activities import pages as past_activities_pages
 from services.activities.posters import api as posters_api
@@ -111,6 +113,7 @@ def api_blueprints(context: Context) -> list[Blueprint]:
         sign_ups.form_blueprint(context),
         agreements_api.blueprint(context),
         stand_ins_api.blueprint(context),
+        pairs_api.blueprint(context),
     ]
 
 
@@ -148,6 +151,7 @@ def page_blueprints(context: Context) -> list[Pages]:
         form.pages(context),
         agreements_pages.pages(context),
         stand_ins_pages.pages(context),
+        pairs_pages.pages(context),
         plan_links.pages(context),
         editing.pages(context),
         applicants_pages.pages(context),

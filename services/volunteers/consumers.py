@@ -7,6 +7,7 @@ volunteer, and replicate credits, course passes, powers and the email and SMS se
 from functools import partial
 
 from services.volunteers.api_keys.operations import log_key_uses
+from services.volunteers.claims.operations.pairs import open_checks
 from services.volunteers.context import Context
 from services.volunteers.directory.operations import replicate_service
 from services.volunteers.people.operations import log_reads
@@ -30,6 +31,7 @@ def handlers(context: Context, amqp_uri: str = "") -> dict[str, Handler]:
 
     return {
         "volunteers.register_entered": Handler(register_batch),
+        "volunteers.open_pair_check": replication_handler(partial(open_checks, context=context)),
         "volunteers.confirm_clock": replication_handler(
             partial(save_confirmations, context.store.database)
         ),

@@ -2,6 +2,7 @@
 
 from services.volunteers.accounts.store.generation_checks import confirm_generations
 from services.volunteers.api_keys.operations import revoke_void_keys
+from services.volunteers.claims.operations.pairs import publish_pairs, review_pairs
 from services.volunteers.context import Context
 from services.volunteers.earlier_hours.operations.decisions import import_hours
 from services.volunteers.import_export.operations.jobs import run_imports
@@ -30,6 +31,8 @@ def jobs(context: Context) -> tuple[Job, ...]:
             rest=60,
             on_any_clock=True,
         ),
+        Job("publish_pairs", 2, lambda: publish_pairs(context=context), rest=60),
+        Job("review_pairs", 600, lambda: review_pairs(context=context)),
         Job("import_volunteers", 1, lambda: run_imports(context=context)),
         Job("import_hours", 1, lambda: import_hours(context=context)),
         Job(

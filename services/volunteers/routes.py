@@ -22,6 +22,7 @@ from services.volunteers.checklist import pages as checklist_pages
 from services.volunteers.claims import api as claims_api
 from services.volunteers.claims.pages import claimant
 from services.volunteers.claims.pages import office as claims_pages
+from services.volunteers.claims.pages import pairs as pairs_pages
 from services.volunteers.context import Context
 from services.volunteers.directory import api as directory_api
 from services.volunteers.directory.pages import people as directory_pages
@@ -60,6 +61,7 @@ _HANDLER_LABELS = {
     "volunteers.register_entered": Bilingual(
         "登记现场录入人员", "Registering people entered by name"
     ),
+    "volunteers.open_pair_check": Bilingual("准备现场核对", "Preparing checks in person"),
     "volunteers.confirm_clock": Bilingual("接收服务器时间确认", "Receiving clock confirmations"),
     "volunteers.log_hours_read": Bilingual("记录时长查阅日志", "Logging who viewed hours"),
     "volunteers.log_look_up": Bilingual("记录人员查找日志", "Logging who looked people up"),
@@ -125,6 +127,7 @@ def page_blueprints(context: Context) -> list[Pages]:
         registration_pages.pages(context, partial(claimant.claim_by_document, context=context)),
         claimant.pages(context),
         claims_pages.pages(context),
+        pairs_pages.pages(context),
         own.me_pages(context),
         own.confirmation_part(context),
         consent.pages(context),

@@ -180,6 +180,18 @@ class PersonEntered(Contract):
     entered_by = text()
 
 
+class PairCheckOpened(Contract):
+    """One of a shift's staff is about to ask a person on it whether two profiles are both hers.
+
+    The volunteers service accepts the answer of ``checker_id`` up to ``until``.
+    """
+
+    type = "activities.pair_check_opened"
+    volunteer_id = text(metadata={"description": "The profile that is on the shift."})
+    checker_id = text()
+    until = Instant(required=True)
+
+
 class AttendanceRecorded(Contract):
     """An attendance interval was completed by a check-out, or was corrected or voided.
 

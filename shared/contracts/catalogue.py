@@ -146,6 +146,7 @@ KEY_USES: dict[str, type[Contract]] = {
 
 SUBSCRIPTIONS: dict[str, tuple[type[Contract], ...]] = {
     "volunteers.register_entered": (activities.PersonEntered,),
+    "volunteers.open_pair_check": (activities.PairCheckOpened,),
     "volunteers.confirm_clock": (hours.ClockConfirmed,),
     "volunteers.log_hours_read": (hours_people.HoursViewed,),
     "volunteers.log_look_up": (activities.PeopleSearched,),

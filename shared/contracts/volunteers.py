@@ -126,6 +126,15 @@ class VolunteerState(Contract):
     guardian_ids = fields.List(
         fields.String(), metadata={"description": "A child's linked guardians, if ever any."}
     )
+    claimant_ids = fields.List(
+        fields.String(),
+        metadata={
+            "description": (
+                "Accounts that may belong to the same person as this listed profile, and await a "
+                "check in person. Their owners must not learn of it."
+            )
+        },
+    )
     merged_into = fields.String(
         allow_none=True,
         metadata={"description": "The surviving volunteer, while this record is merged."},

@@ -21,6 +21,7 @@ KINDS = {
     "qualifications": Kind("本人的资格", "Own qualifications", "/office/people/{}"),
     "guardian_link": Kind("本人的监护关系", "Own guardian link", "/office/people/{}"),
     "own_profile": Kind("本人的重复档案", "Own duplicate profile", "/office/people/{}"),
+    "claim": Kind("本人核对的认领", "Claim checked by oneself", "/office/people/claims/{}"),
     "back_entry": Kind("补录", "Back-entry", "/office/back-entries/{}"),
     "correction": Kind("更正申请", "Correction", "/office/corrections/{}"),
     "extra_hours": Kind("超时服务", "Extra hours", "/office/approvals/{}"),

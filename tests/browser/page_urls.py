@@ -138,6 +138,7 @@ _EXCLUDED = {
     "/desk": "leads to Today",
     "/office/settings/keys/<string:api_key_id>": "an API key: see test_api_keys.py",
     "/office/people/claims/<string:claim_id>": "an imported person who registers",
+    "/me/pair-checks/<string:volunteer_id>": "opened from the day's list: see test_pairs.py",
     "/office/hours/certificates/prints/<string:print_id>": "only for the coordinator who printed",
     "/office/organisations/import/<string:job_id>": "as an import of volunteers",
     "/office/teams/import/<string:job_id>": "as an import of volunteers",

@@ -61,6 +61,11 @@ ACTIVITY_EXAMPLES: dict[str, dict[str, Any]] = {
         "organisation_id": "o1",
         "entered_by": "v2",
     },
+    "activities.pair_check_opened": {
+        "volunteer_id": "v1",
+        "checker_id": "v2",
+        "until": "2026-05-01T01:15:00.000+00:00",
+    },
     "activities.message_sent": {
         "message_id": "m1",
         "sign_up_id": "s1",

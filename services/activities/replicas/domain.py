@@ -47,6 +47,7 @@ class VolunteerReplica(TypedDict, total=False):
     availability: list[str]
     accepts_invitations: bool
     guardian_ids: list[str]  # absent if no guardian's account was ever linked
+    claimant_ids: list[str]  # accounts that may be this listed person's; see pairs/
     closed: str | None  # "erased" or "deceased"
     died_on: str | None
     merged_into: str | None

@@ -78,6 +78,7 @@ INVENTORY = Inventory(
             "pseudonymous",
             drop=("invited_at", "availability", "qualification_expiry", "calendar_fetch"),
             owner=("_id",),
+            hidden=("claimant_ids",),
             on_merge="stay",
         ),
         Personal(

@@ -5,7 +5,7 @@ from marshmallow import Schema, fields, validate
 
 from services.volunteers.claims import views
 from services.volunteers.claims.domain import EVIDENCE, STATUSES
-from services.volunteers.claims.operations import decisions, proof
+from services.volunteers.claims.operations import decisions, pairs, proof
 from services.volunteers.claims.views import ClaimDetails, ClaimSummary
 from services.volunteers.context import Context
 from services.volunteers.duplicates.api import UnmergeInput
@@ -31,6 +31,35 @@ class AcceptClaimInput(Input):
         load_default=False,
         metadata={"description": "Must be true if the two have different ID documents."},
     )
+
+
+class PairCheckInput(Input):
+    """The result of asking her in person. "unsure" withdraws your earlier answer."""
+
+    answer = fields.String(required=True, validate=validate.OneOf(pairs.ANSWERS))
+    number_tail = TypedCode(
+        load_default=None,
+        allow_none=True,
+        max=12,
+        metadata={
+            "description": (
+                "The last four digits of the volunteer number that her phone shows. "
+                'Needed with "same" if she is on the shift under the listed profile.'
+            )
+        },
+    )
+
+
+class PairCheckOutcome(Schema):
+    outcome = fields.String(required=True, validate=validate.OneOf(pairs.OUTCOMES))
+
+
+class ClaimCheck(Schema):
+    """What a shift's staff found out in person."""
+
+    by = text_field()
+    at = Instant(required=True)
+    is_same = fields.Boolean(required=True)
 
 
 class ClaimCodeAnswer(Schema):
@@ -60,6 +89,7 @@ class ClaimSummaryAnswer(Schema):
     at = Instant(required=True)
     decided_at = Instant(required=True, allow_none=True)
     decided_by = text_field(null=True)
+    check = fields.Nested(ClaimCheck(), required=True, allow_none=True)
 
 
 class ClaimSideAnswer(Schema):
@@ -90,6 +120,7 @@ def blueprint(context: Context) -> Blueprint:
     _add_document_routes(routes, context)
     _add_account_routes(routes, context)
     _add_office_routes(routes, context)
+    _add_pair_routes(routes, context)
     return routes
 
 
@@ -190,3 +221,18 @@ def _add_office_routes(routes: Blueprint, context: Context) -> None:
         """Undo an accepted claim."""
         claim = decisions.undo_claim(claim_id, **body, actor=current(), context=context)
         return views.summarise_claim(claim, context.store)
+
+
+def _add_pair_routes(routes: Blueprint, context: Context) -> None:
+    @routes.put("/<string:volunteer_id>/pair-check")
+    @allow("volunteer")
+    @routes.arguments(PairCheckInput())
+    @routes.response(200, PairCheckOutcome())
+    def answer_pair_check(body: JsonDict, volunteer_id: str) -> JsonDict:
+        """Record whether an account and a listed profile belong to the woman in front of you.
+
+        Open the check with `POST /shifts/{shift_id}/pairs/{volunteer_id}/check` first. That takes
+        effect a moment later; until then the response is 409.
+        """
+        outcome = pairs.answer_check(volunteer_id, **body, actor=current(), context=context)
+        return {"outcome": outcome}

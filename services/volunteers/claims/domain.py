@@ -1,12 +1,13 @@
 """Rules for recognising a claimant's record, and for when a code is enough to claim it."""
 
+from collections.abc import Sequence
 from datetime import date, datetime, timedelta
 from typing import Final, Literal, NotRequired, TypedDict, cast
 
 from services.volunteers.duplicates.domain import has_document
 from services.volunteers.people.domain.volunteers import get_profile_fields, is_unclaimed
 from services.volunteers.records.domain.types import Volunteer, VolunteerChanges
-from shared.refusal import Conflict, Forbidden, NotFound
+from shared.refusal import Conflict, Forbidden, Invalid, NotFound
 from shared.time.births import age_range
 from shared.time.dates import ADULT_AGE
 
@@ -17,12 +18,29 @@ STATUSES: Final = ("pending", "accepted", "declined", "closed", "undone")
 
 MAX_CANDIDATES = 10
 PENDING_DAYS = 90
+NUMBER_TAIL = 4
 
 _ENTERED_FIELDS: Final = (
     *("name", "sex", "birth_date", "organisation_id", "phone", "email", "wants_email"),
     *("language", "residence_code", "guardian", "consents", "password_hash"),
 )
 _OWN_FIELDS: Final = ("phone", "email", "wants_email", "language", "password_hash")
+
+
+class Checker(TypedDict):
+    """A member of a shift's staff who may check the pair for the moment."""
+
+    by: str
+    volunteer_id: str  # the profile that is on the shift
+    until: datetime
+
+
+class Check(TypedDict):
+    """The result of asking the woman in person."""
+
+    by: str
+    at: datetime
+    is_same: bool
 
 
 class Claim(TypedDict):
@@ -40,6 +58,9 @@ class Claim(TypedDict):
     decided_at: NotRequired[datetime]
     before: NotRequired[VolunteerChanges | None]  # the record's values that ``entered`` replaced
     undo_reason: NotRequired[str]
+    checkers: NotRequired[list[Checker]]
+    check: NotRequired[Check | None]
+    is_published: NotRequired[bool]  # the record's ``claimant_ids`` reflect this claim
 
 
 class NoSuchClaim(NotFound):
@@ -60,6 +81,26 @@ class ClaimNotAccepted(Conflict):
 class OwnClaim(Forbidden):
     zh = "不能办理自己的认领申请，请由另一位管理员办理。"
     en = "You cannot decide your own claim. Ask another coordinator."
+
+
+class OwnCheck(Forbidden):
+    zh = "这条认领是您当面核对的，须由另一位管理员确认。"
+    en = "You checked this claim in person, so another coordinator has to accept it."
+
+
+class CheckNotOpen(Conflict):
+    """Raised alike whether or not the profile is part of a pair."""
+
+    zh = "没有需要您核对的记录，或已经有人核对。请从当天的名单重新打开。"
+    en = "There is nothing for you to check, or it has been done. Start again from the day's list."
+
+
+class NumberTailWrong(Invalid):
+    zh = "请填写她手机上志愿者编号的后4位。如确实对不上，请选“不是”。"
+    en = (
+        "Enter the last 4 digits of the volunteer number on her phone. "
+        "If they really do not match, choose “No”."
+    )
 
 
 def new_claim(
@@ -95,8 +136,8 @@ def find_evidence(record: Volunteer, account: Volunteer) -> Evidence | None:
     """Return why the record of a namesake may be the account owner's, or None."""
     if not is_unclaimed(record) or account["_id"] in record.get("not_duplicates", ()):
         return None
-    if record["phone"]:
-        return "phone" if record["phone"] == account["phone"] else None
+    if record["phone"] and record["phone"] == account["phone"]:
+        return "phone"
     upper, lower = sorted((record["organisation_path"], account["organisation_path"]))
     is_plausible = lower.startswith(upper) and not has_conflict(record, account)
     return "organisation" if is_plausible and not has_document(record) else None
@@ -110,6 +151,22 @@ def is_open(claim: Claim, record: Volunteer, account: Volunteer | None) -> bool:
         return True
     is_gone = account["status"] == "left"  # also if merged, erased or deceased
     return not is_gone and account["_id"] not in record.get("not_duplicates", ())
+
+
+def is_pair(claim: Claim, claims_of_account: Sequence[Claim]) -> bool:
+    """Return whether the claim can be checked without seeing the record.
+
+    Only a coordinator, who sees their details, can choose between namesakes.
+    """
+    others = (row for row in claims_of_account if row["_id"] != claim["_id"])
+    is_only = all(row["status"] == "declined" for row in others)
+    return claim["account_id"] is not None and (claim["evidence"] == "phone" or is_only)
+
+
+def get_witness(claim: Claim) -> str | None:
+    """Return who confirmed in person that the account and the record are one woman's."""
+    check = claim.get("check")
+    return check["by"] if check and check["is_same"] else None
 
 
 def is_in_effect(claim: Claim, record: Volunteer) -> bool:

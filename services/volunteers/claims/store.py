@@ -13,6 +13,7 @@ from pymongo.collection import Collection
 
 from services.volunteers.claims.domain import (
     MAX_CANDIDATES,
+    Checker,
     Claim,
     NoSuchClaim,
     find_evidence,
@@ -36,8 +37,10 @@ INDEXES = [
     IndexModel([("record_id", ASCENDING)], name="record"),
     IndexModel([("account_id", ASCENDING)], name="account"),
     IndexModel([("status", ASCENDING), ("_id", ASCENDING)], name="status"),
+    IndexModel([("is_published", ASCENDING)], name="published"),
     ExpiryIndex("expires_at", name="over"),
 ]
+_MAX_CHECKERS = 10
 _UNCLAIMED = {"password_hash": None, "closed": None, "merged_into": None}
 
 
@@ -57,15 +60,22 @@ class Claims:
         key, root_id = account["_id"], split_path(account["organisation_path"])[0]
         namesakes = {"ancestors": root_id, "sort_name": account["sort_name"]}
         alike = [namesakes, *([{"phone": account["phone"]}] if account["phone"] else [])]
-        claims = [
-            new_claim(id_from("claim", row["_id"], key), row["_id"], key, why, at)
+        matches = [
+            (row, why)
             for row in self._people.collection.find({"$or": alike, **_UNCLAIMED}, WITHOUT_OUTBOX)
             if normalise_name(row["name"]) == normalise_name(account["name"])
             and (why := find_evidence(row, account))
         ]
+        has_phone_match = any(why == "phone" for _, why in matches)
+        claims = [
+            new_claim(id_from("claim", row["_id"], key), row["_id"], key, why, at)
+            for row, why in matches
+            if why == "phone" or not (has_phone_match and row["phone"])
+        ]
         for claim in sorted(claims, key=lambda row: row["evidence"] != "phone")[:MAX_CANDIDATES]:
             self.add(claim)
-            reopen = {"$set": {"status": "pending"}}  # the claim that closed it has been undone
+            # The claim that closed it has been undone.
+            reopen = {"$set": {"status": "pending", "check": None, "is_published": False}}
             self._rows.update_one({"_id": claim["_id"], "status": "closed"}, reopen)
 
     def find(self, claim_id: str, session: ClientSession | None = None) -> Claim | None:
@@ -92,7 +102,13 @@ class Claims:
         return list(self._rows.find(query, session=session).sort([("at", 1), ("_id", 1)]))
 
     def list_open(
-        self, paths: Sequence[str], but_id: str, cursor: str | None, limit: int
+        self,
+        paths: Sequence[str],
+        but_id: str,
+        cursor: str | None,
+        limit: int,
+        *,
+        only_confirmed: bool,
     ) -> paging.Page[Claim]:
         """Return the open claims whose profiles both lie in these subtrees, ordered by id.
 
@@ -100,7 +116,9 @@ class Claims:
         """
         scope = in_subtrees("organisation_path", paths)
         is_present = {"status": {"$ne": "left"}}
-        pending = {"status": "pending", "account_id": {"$ne": but_id}}
+        pending: Document = {"status": "pending", "account_id": {"$ne": but_id}}
+        if only_confirmed:
+            pending["check.is_same"] = True
         stages: list[Document] = [
             self._join("record", _UNCLAIMED | scope),
             {"$unwind": "$record"},
@@ -135,7 +153,28 @@ class Claims:
 
     def change(self, claim_id: str, changes: Mapping[str, object], session: ClientSession) -> None:
         push = {"$push": mark} if (mark := push_command_id()) else {}
-        self._rows.update_one({"_id": claim_id}, {"$set": changes, **push}, session=session)
+        update = {"$set": {**changes, "is_published": False}, **push}
+        self._rows.update_one({"_id": claim_id}, update, session=session)
+
+    def add_checker(self, checker: Checker) -> None:
+        """Add the checker to the pending claims of the profile on her shift. Safe to repeat."""
+        key = checker["volunteer_id"]
+        query = {"$or": [{"record_id": key}, {"account_id": key}], "status": "pending"}
+        latest = {"$each": [checker], "$sort": {"until": 1}, "$slice": -_MAX_CHECKERS}
+        self._rows.update_many(
+            query | {"checkers": {"$ne": checker}}, {"$push": {"checkers": latest}}
+        )
+
+    def list_unpublished_record_ids(self, limit: int) -> list[str]:
+        rows = self._rows.find({"is_published": {"$in": [None, False]}}, ["record_id"], limit=limit)
+        return sorted({row["record_id"] for row in rows})
+
+    def list_paired_record_ids(self) -> list[str]:
+        return self._people.collection.distinct("_id", {"claimant_ids": {"$gt": ""}})
+
+    def mark_published(self, record_id: str, session: ClientSession) -> None:
+        query = {"record_id": record_id, "is_published": {"$ne": True}}
+        self._rows.update_many(query, {"$set": {"is_published": True}}, session=session)
 
     def close_pending(self, record_id: str, session: ClientSession) -> None:
         """Close the record's pending claims, and delete what their claimants entered."""

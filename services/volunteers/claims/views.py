@@ -4,7 +4,7 @@ from datetime import datetime
 from typing import TypedDict, cast
 
 from services.volunteers.claims import domain
-from services.volunteers.claims.domain import Claim
+from services.volunteers.claims.domain import Check, Claim
 from services.volunteers.context import Context
 from services.volunteers.records.domain.types import Volunteer
 from services.volunteers.store import Store
@@ -31,6 +31,7 @@ class ClaimSummary(TypedDict):
     at: datetime
     decided_at: datetime | None
     decided_by: str | None
+    check: Check | None
 
 
 class Side(TypedDict):
@@ -53,11 +54,11 @@ class ClaimDetails(ClaimSummary):
 
 
 def list_open_claims(
-    actor: Identity, cursor: str | None, limit: int, store: Store
+    actor: Identity, cursor: str | None, limit: int, store: Store, *, only_confirmed: bool = False
 ) -> paging.CursorPage[ClaimSummary]:
     """Return a page of the claims that the actor may decide. Raises CursorInvalid."""
     page, next_cursor = store.claims.list_open(
-        actor.paths("coordinator"), actor.volunteer_id, cursor, limit
+        actor.paths("coordinator"), actor.volunteer_id, cursor, limit, only_confirmed=only_confirmed
     )
     rows = store.people.find_many((claim["record_id"] for claim in page), "name", "number")
     records = {row["_id"]: row for row in rows}
@@ -149,6 +150,7 @@ def _summarise(claim: Claim, record: Volunteer, status: str) -> ClaimSummary:
         "at": claim["at"],
         "decided_at": claim.get("decided_at"),
         "decided_by": claim.get("decided_by"),
+        "check": claim.get("check"),
     }
 
 

@@ -53,7 +53,7 @@ INVENTORY = Inventory(
             "Profile",
             "pseudonymous",
             owner=("_id",),
-            hidden=(*_SECRETS, *_SEARCH_FIELDS),
+            hidden=(*_SECRETS, *_SEARCH_FIELDS, "claimant_ids"),
             on_merge="stay",
         ),
         Personal(

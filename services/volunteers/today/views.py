@@ -110,18 +110,40 @@ def _api_key_tasks(by: Identity, context: Context) -> Iterator[Task]:
 
 
 def _claim_tasks(by: Identity, context: Context) -> list[Task]:
+    """List the open claims, first those that were confirmed in person."""
     page = claims_views.list_open_claims(by, None, _MAX_CLAIMS, context.store)
-    tasks = [
-        CLAIM.task(
-            claim["claim_id"],
-            t(f"{claim['name']}的记录待认领确认", f"Confirm the claim on {claim['name']}'s record"),
-            str(claims_views.EVIDENCE_LABELS[claim["evidence"]]),
-            when(claim["at"]),
-            href=f"{CLAIM.href}/{claim['claim_id']}",
+    claims = {claim["claim_id"]: claim for claim in page["items"]}
+    if page["next_cursor"]:
+        more = claims_views.list_open_claims(
+            by, None, MAX_PER_KIND, context.store, only_confirmed=True
         )
-        for claim in page["items"]
-    ]
+        claims |= {claim["claim_id"]: claim for claim in more["items"]}
+    checker_ids = [claim["check"]["by"] for claim in claims.values() if claim["check"]]
+    names = context.store.people.names(checker_ids) if checker_ids else {}
+    tasks = [_claim_task(claim, names, by) for claim in claims.values()]
     return CLAIM.shorten(tasks, is_capped=bool(page["next_cursor"]))
+
+
+def _claim_task(claim: claims_views.ClaimSummary, names: dict[str, str], by: Identity) -> Task:
+    href, check = f"{CLAIM.href}/{claim['claim_id']}", claim["check"]
+    finding, actions = "", None
+    if check and check["is_same"]:
+        finding = t("{}已当面核对", "{} checked in person").format(names[check["by"]])
+        if check["by"] != by.volunteer_id:
+            accept = f"{href}/accept?then=/office"
+            actions = [Action(t("同意认领", "Accept"), accept, {"documents_checked": ""})]
+    elif check:
+        finding = t("{}核对后认为不是同一人", "{} found two people").format(names[check["by"]])
+    return CLAIM.task(
+        claim["claim_id"],
+        t(f"{claim['name']}的记录待认领确认", f"Confirm the claim on {claim['name']}'s record"),
+        finding,
+        str(claims_views.EVIDENCE_LABELS[claim["evidence"]]),
+        when(claim["at"]),
+        href=href,
+        actions=actions,
+        urgency="soon" if check and check["is_same"] else None,
+    )
 
 
 def _person_tasks(

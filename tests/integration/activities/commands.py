@@ -275,6 +275,13 @@ def take_place(service: ActivitiesService) -> Call:
     return Call(path, {}, service.put_volunteer())
 
 
+def open_pair_check(service: ActivitiesService) -> Call:
+    sign_up_id, volunteer_id = create_sign_up(service)
+    service.put_volunteer(claimant_ids=[volunteer_id])
+    shift_id = service.get_sign_up(sign_up_id)["shift_id"]
+    return Call(f"/shifts/{shift_id}/pairs/{volunteer_id}/check", None, service.organiser_headers())
+
+
 def sign_up_again(service: ActivitiesService) -> Call:
     call = withdraw(service)
     assert service.request("POST", call.path, by=call.by).status_code == 200

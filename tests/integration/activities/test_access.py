@@ -76,6 +76,8 @@ TABLE = {
     "DELETE /sign-ups/{sign_up}/stand-in-offer": "-oxxxxx",
     "GET /activities/{draft}/stand-in-offers": "xxxxooo",
     "POST /shifts/{shift}/stand-in-offers/{view}/take": "-oooooo",
+    "GET /shifts/{shift}/pairs": "-xxxooo",
+    "POST /shifts/{shift}/pairs/{person}/check": "-xxxooo",
     "GET /sign-ups/children": "-oooooo",
     "GET /shifts/{shift}/suggestions": "-xxxooo",
     "GET /shifts/{shift}/invitations": "-xxxooo",

@@ -306,6 +306,7 @@ REFUSED = {
     "PUT /volunteers/forgotten-password",
     "PUT /volunteers/claims/<string:claim_id>/code",
     "PUT /volunteers/me/claim-code",
+    "PUT /volunteers/<string:volunteer_id>/pair-check",
     "PUT /volunteers/me/phone-proof",
     "PUT /sessions/sms-code",
     "POST /sessions/choice",
@@ -359,6 +360,9 @@ ROUTES: dict[str, Entry] = {
     "POST /volunteers/me/phone-proof": Entry(SIGNED_IN, get("/volunteers/me/phone-proof")),
     "PUT /volunteers/me/phone-proof": Entry(
         SIGNED_IN, with_json("/volunteers/me/phone-proof", code="1")
+    ),
+    f"PUT /volunteers/{VOLUNTEER}/pair-check": Entry(  # claims/test_pairs.py has its access rules
+        SIGNED_IN, with_json(f"/volunteers/{'0' * 24}/pair-check", answer="")
     ),
     "GET /volunteers/claims": Entry(ANY_COORDINATOR, get("/volunteers/claims")),
     f"GET {CLAIM}": Entry(COORDINATORS, on_claim("")),

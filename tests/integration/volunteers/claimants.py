@@ -1,7 +1,9 @@
 """Helpers for claims: a record as an import stores it, and the codes that were sent."""
 
+from datetime import timedelta
 from typing import Any
 
+from services.volunteers.claims.operations.pairs import open_checks
 from services.volunteers.people.domain.documents import placeholder_document
 from services.volunteers.registration.operations.register import Registration, register_volunteer
 from shared.ids import new_id
@@ -50,3 +52,10 @@ def codes_sent_to(service: VolunteersService, record_id: str) -> list[str]:
     """Return the codes for the phone of this record, oldest first."""
     events = service.events(_id=record_id)
     return [event["data"]["code"] for event in events if event["type"].endswith("code_requested")]
+
+
+def open_check(service: VolunteersService, volunteer_id: str, role: str = "organiser") -> None:
+    """Deliver the event with which the activities service lets a shift's staff check a person."""
+    until = (service.clock.now + timedelta(minutes=15)).isoformat()
+    data = {"volunteer_id": volunteer_id, "checker_id": service.person(role)["_id"], "until": until}
+    open_checks([data], context=service.context)

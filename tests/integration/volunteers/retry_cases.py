@@ -34,6 +34,7 @@ from tests.integration.volunteers.claimants import (
     codes_sent_to,
     enter_with_document,
     file_claim,
+    open_check,
 )
 from tests.unit.volunteers.samples import PASSWORD, registration_body
 
@@ -466,6 +467,14 @@ def enter_own_claim_code(factory: Factory) -> Send:
     return prepare_request(factory, "PUT", path, "volunteer", json={"code": code})
 
 
+def answer_pair_check(factory: Factory) -> Send:
+    add_listed(factory.service, "核对人")
+    account_id = factory.service.register("东一村", name="核对人").get_json()["volunteer_id"]
+    open_check(factory.service, account_id)
+    path = f"/volunteers/{account_id}/pair-check"
+    return prepare_request(factory, "PUT", path, "organiser", json={"answer": "same"})
+
+
 def accept_claim(factory: Factory) -> Send:
     return prepare_request(factory, "POST", f"{new_claim(factory)}/accept", "coordinator", json={})
 
@@ -514,6 +523,7 @@ COMMANDS: dict[str, RetryCase] = {
     "POST /volunteers/me/phone-proof": RetryCase("mark", [request_phone_code]),
     "PUT /volunteers/me/phone-proof": RetryCase("mark", [enter_phone_code], noted=("throttles",)),
     "PUT /volunteers/me/claim-code": RetryCase("mark", [enter_own_claim_code]),
+    "PUT /volunteers/<volunteer_id>/pair-check": RetryCase("mark", [answer_pair_check]),
     "POST /volunteers/claims/<claim_id>/accept": RetryCase("mark", [accept_claim]),
     "POST /volunteers/claims/<claim_id>/decline": RetryCase("mark", [decline_claim]),
     "POST /volunteers/claims/<claim_id>/undo": RetryCase("mark", [undo_claim]),

@@ -19,12 +19,14 @@ from shared.storage.mongo import Db, Document
 
 COLLECTION = "people"
 _IS_MERGED = {"merged_into": {"$type": "string"}}
+_PAIRS = "pairs"
 INDEXES = [
     IndexModel([("number", ASCENDING)]),
     IndexModel([("organisation_path", ASCENDING), ("name", ASCENDING)]),
     IndexModel([("phone", ASCENDING)]),
     IndexModel([("team_ids", ASCENDING)]),
     IndexModel([("availability", ASCENDING)], sparse=True),  # finds people to invite
+    IndexModel([("claimant_ids", ASCENDING)], name=_PAIRS, sparse=True),
     IndexModel([("merged_into", ASCENDING)], partialFilterExpression=_IS_MERGED),
 ]
 _FIELDS = (
@@ -46,6 +48,7 @@ _FIELDS = (
     "listed",
     "adult",
     "guardian_ids",
+    "claimant_ids",
     "closed",
     "died_on",
     *MERGE_FIELDS,
@@ -73,6 +76,15 @@ class People(TypedReplica[VolunteerReplica]):
         return sorted(
             {row["merged_into"] for row in self.rows.find(search | _IS_MERGED, ["merged_into"])}
         )
+
+    def find_paired(self, volunteer_ids: Iterable[str]) -> set[str]:
+        """Return those of these people who are either side of a pair that awaits a check."""
+        ids = list(volunteer_ids)
+        sides = [{"_id": {"$in": ids}}, {"claimant_ids": {"$in": ids}}]
+        query = {"claimant_ids": {"$gt": ""}, "status": {"$ne": "left"}, "$or": sides}
+        records = self.rows.find(query, ["claimant_ids"], hint=_PAIRS)
+        paired = {key for row in records for key in (row["_id"], *row["claimant_ids"])}
+        return paired.intersection(ids)
 
     def list_team_members(self, team_id: str, limit: int) -> list[VolunteerReplica]:
         """Return a team's active members with their qualifications and course results."""

@@ -153,6 +153,10 @@ class SignUps:
         if writes:
             self.rows.bulk_write(writes, session=session)
 
+    def add_event(self, sign_up_id: str, event: OutboxEntry) -> None:
+        """Publish an event that changes no sign-up, and note the command that caused it."""
+        self.rows.update_one({"_id": sign_up_id}, {"$push": {"outbox": event, **push_command_id()}})
+
     def get_for_shift(self, shift_id: str, volunteer_id: str) -> SignUp | None:
         """Return a volunteer's sign-up for a shift."""
         return self.get(id_from(shift_id, volunteer_id))

@@ -1,1 +1,1 @@
-"""Claim a record with a code, and decide or undo a claim as a coordinator."""
+"""Claim a record with a code, check a pair in person, and decide or undo a claim."""

@@ -20,6 +20,7 @@ from services.volunteers.registration.operations.register import check_phone
 from services.volunteers.store import Store
 from shared.language.stored_texts import CLAIMED
 from shared.security.auth import Identity
+from shared.sole_decisions.waivers import Waiver, decide_alone, waive
 from shared.storage.repeats import is_retry
 
 
@@ -38,7 +39,7 @@ def _authorise(
 
 def check_acceptance(
     claim_id: str, *, actor: Identity, context: Context, session: ClientSession | None = None
-) -> None:
+) -> Waiver | None:
     """Raise the reason why the actor cannot accept the claim, if there is one."""
     claim, record, account = _authorise(claim_id, actor, context.store, session)
     if not domain.is_open(claim, record, account):
@@ -47,6 +48,9 @@ def check_acceptance(
         merges.check_merge(record, account, actor, context, session, is_claim=True)
     elif record["status"] != "active":
         raise duplicates_domain.MergeInactive(number=record["number"])
+    if domain.get_witness(claim) == actor.volunteer_id:
+        return waive(domain.OwnCheck(), actor, record["organisation_path"], context)
+    return None
 
 
 def accept_claim(
@@ -54,8 +58,8 @@ def accept_claim(
 ) -> Claim:
     """Give the claimant the record.
 
-    Raises NoSuchClaim, OutOfScope, RanksAbove, OwnClaim, ClaimNotPending, PhoneOverused and the
-    errors of a merge.
+    Raises NoSuchClaim, OutOfScope, RanksAbove, OwnClaim, OwnCheck, ClaimNotPending, PhoneOverused
+    and the errors of a merge.
     """
     store = context.store
 
@@ -63,9 +67,10 @@ def accept_claim(
         claim, record, account = _authorise(claim_id, actor, store, session)
         if is_retry(claim):
             return claim
-        check_acceptance(claim_id, actor=actor, context=context, session=session)
+        waiver = check_acceptance(claim_id, actor=actor, context=context, session=session)
         if account and duplicates_domain.has_document(record) and not documents_checked:
             raise duplicates_domain.DocumentsDiffer(field="documents_checked")
+        decide_alone(waiver, "claim", claim_id, session)
         return grant_claim(claim, actor.volunteer_id, context, session)
 
     return store.transaction(work)

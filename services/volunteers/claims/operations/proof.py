@@ -124,7 +124,7 @@ def _request(claims: Sequence[Claim], claimant: str, address: str, context: Cont
 
 def _send(claims: Sequence[Claim], claimant: str, context: Context) -> None:
     if can_send_codes(context):
-        provable = (claim for claim in claims if _is_provable(claim, context))
+        provable = (claim for claim in claims if is_provable(claim, context))
         records = [context.store.people.get(claim["record_id"]) for claim in provable]
         # A retry sends nothing, but is counted, or the rate limit would reveal a record.
         recipients = [] if any(map(is_retry, records)) else records
@@ -145,7 +145,7 @@ def _prove(
         codes.spend_code(stored, session, context=context)
         ids = [row["_id"] for row in claims if row["record_id"] in stored["volunteer_ids"]]
         current = (store.claims.get(claim_id, session) for claim_id in ids)
-        provable = [claim for claim in current if _is_provable(claim, context, session)]
+        provable = [claim for claim in current if is_provable(claim, context, session)]
         if not provable:
             raise codes.OwnCodeWrong(field="code")
         for claim in provable:
@@ -155,7 +155,7 @@ def _prove(
     return store.transaction(work)
 
 
-def _is_provable(claim: Claim, context: Context, session: ClientSession | None = None) -> bool:
+def is_provable(claim: Claim, context: Context, session: ClientSession | None = None) -> bool:
     """Return whether holding the record's phone is enough. Otherwise a coordinator decides."""
     store = context.store
     record, account = store.claims.load_profiles(claim, session)

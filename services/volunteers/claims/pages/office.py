@@ -97,6 +97,9 @@ def _render(claim_id: str, form: Form, context: Context) -> Response:
         check.attempt(
             partial(decisions.check_acceptance, claim_id, actor=current(), context=context)
         )
+    names = context.store.people.names(
+        [claim["decided_by"], claim["check"] and claim["check"]["by"]]
+    )
     return show(
         "claims/claim.html",
         title=t(f"认领：{claim['name']}", f"Claim: {claim['name']}"),
@@ -107,7 +110,8 @@ def _render(claim_id: str, form: Form, context: Context) -> Response:
         claim=claim,
         badge=_BADGES[claim["status"]],
         evidence=EVIDENCE_LABELS[claim["evidence"]],
-        decider=context.store.people.names([claim["decided_by"]]).get(claim["decided_by"] or ""),
+        decider=names.get(claim["decided_by"] or ""),
+        checker=names.get(claim["check"]["by"]) if claim["check"] else None,
         rows=_compare(claim),
         obstacle=check.trouble,
         documents_differ=_has_two_documents(claim),

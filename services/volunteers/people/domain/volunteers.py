@@ -233,6 +233,7 @@ def event_payload(person: Volunteer) -> dict[str, Any]:
         **({"registered_on": person["registered_on"]} if "registered_on" in person else {}),
         **past_payload(person),
         **_guardians_payload(person),
+        **({"claimant_ids": person["claimant_ids"]} if "claimant_ids" in person else {}),
         **({"handed_over": evidence.is_handed_over(person)} if "unconfirmed" in person else {}),
         "identified": not person.get("by_name_only"),
         **({"listed": True} if is_listed(person) else {}),

@@ -54,6 +54,7 @@ INDEXES = [
     IndexModel([("number", ASCENDING)], name="number", unique=True),
     IndexModel([("phone", ASCENDING)], name="phone"),
     IndexModel([("guardian_links.guardian_id", ASCENDING)], name="guardians", sparse=True),
+    IndexModel([("claimant_ids", ASCENDING)], name="pairs", sparse=True),
     IndexModel([("phone_reversed", ASCENDING)], name="phone_tail"),
     IndexModel([("ancestors", ASCENDING), ("sort_name", ASCENDING), ("_id", ASCENDING)]),
     IndexModel(

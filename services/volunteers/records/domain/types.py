@@ -254,6 +254,7 @@ class AccountState(MergeFields, SearchFields):
     former_account_ids: NotRequired[list[str]]  # the accounts whose hashes this one has matched
     by_name_only: NotRequired[bool]  # entered on site or from a list, and still incomplete
     claim_asked_at: NotRequired[datetime]  # when she last asked, whether or not a record matched
+    claimant_ids: NotRequired[list[str]]  # of a record: the accounts in its unchecked pairs
     from_list: NotRequired[bool]  # imported by name only, so the birth date is no estimate
     entry_confirmed: NotRequired[Statement]  # entered on site, and since put on the office's list
     adult: NotRequired[Statement | None]  # stated to be an adult; None once that is withdrawn
@@ -296,6 +297,7 @@ class VolunteerChanges(MergeFields, ProfileFields, SearchFields, total=False):
     birth_date: str
     identity: EncryptedIdentity
     claim_asked_at: datetime
+    claimant_ids: list[str]
     residence_code: str | None
     phone: str | None
     email: str | None

@@ -1,0 +1,59 @@
+"""List a shift's pairs, and let one of its staff check a pair in the volunteers service."""
+
+from datetime import datetime, timedelta
+
+from services.activities.context import Context
+from services.activities.programme.domain.payloads import format_timestamp
+from services.activities.programme.operations.permissions import get_managed_activity_by_shift
+from services.activities.sign_ups.domain import rules
+from services.activities.sign_ups.domain.records import SignUp
+from shared.contracts.activities import PairCheckOpened
+from shared.ids import id_from
+from shared.refusal import Conflict
+from shared.security.auth import Identity
+from shared.storage.outbox import outbox_entry
+from shared.storage.repeats import is_retry
+
+_TIME_TO_ANSWER = timedelta(minutes=15)
+_TIME_AFTER_SHIFT = timedelta(days=7)
+
+
+class NothingToCheck(Conflict):
+    zh = "此人无须核对，或不在本场次的名单上。场次结束7天后不能再核对。"
+    en = (
+        "This person needs no check, or has no place on this shift. "
+        "Checks end 7 days after the shift."
+    )
+
+
+def can_be_checked(row: SignUp, checker: Identity, now: datetime) -> bool:
+    """Return whether the sign-up lets the shift's staff meet the person."""
+    is_there = row["status"] == "accepted" or rules.has_attendance(row)
+    is_own = row["volunteer_id"] == checker.volunteer_id
+    return is_there and not is_own and now < row["end"] + _TIME_AFTER_SHIFT
+
+
+def open_check(shift_id: str, volunteer_id: str, by: Identity, *, context: Context) -> None:
+    """Raises NoSuchShift, OutOfScope, NothingToCheck."""
+    store, now = context.store, context.clock()
+    get_managed_activity_by_shift(shift_id, by, store)
+    row = store.sign_ups.get_for_shift(shift_id, volunteer_id)
+    if row and is_retry(row):
+        return
+    if not (row and can_be_checked(row, by, now) and store.people.find_paired([volunteer_id])):
+        raise NothingToCheck()
+    data = {
+        "volunteer_id": volunteer_id,
+        "checker_id": by.volunteer_id,
+        "until": format_timestamp(now + _TIME_TO_ANSWER),
+    }
+    store.sign_ups.add_event(row["_id"], outbox_entry(PairCheckOpened, row["_id"], data, at=now))
+
+
+def list_paired(shift_id: str, by: Identity, *, context: Context) -> list[str]:
+    """Return the people on the shift whom the caller can check. Raises NoSuchShift, OutOfScope."""
+    store, now = context.store, context.clock()
+    get_managed_activity_by_shift(shift_id, by, store)
+    paired = store.people.find_paired(store.sign_ups.volunteer_ids_for_shift(shift_id))
+    rows = store.sign_ups.get_many(id_from(shift_id, key) for key in paired).values()
+    return sorted(row["volunteer_id"] for row in rows if can_be_checked(row, by, now))
