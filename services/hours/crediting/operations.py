@@ -21,7 +21,7 @@ from services.hours.anomalies.domain.evidence import extract_device_trace
 from services.hours.context import Context
 from services.hours.corrections.operations.back_entries import credit_back_entry
 from services.hours.crediting.domain import interacting_claims, newer_claims, next_entry_numbers
-from services.hours.held_hours.views import held_attendance, list_hold_reasons
+from services.hours.held_hours.operations import held_attendance, list_hold_reasons
 from services.hours.ledger.domain.claims import Claim, Impossible, build_claim
 from services.hours.ledger.domain.daily_limits import DailyLimits
 from services.hours.ledger.domain.journal_types import Journal

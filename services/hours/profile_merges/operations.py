@@ -13,7 +13,7 @@ from pymongo.client_session import ClientSession
 
 from services.hours.context import Context
 from services.hours.earlier_hours.operations import move_imported_hours
-from services.hours.held_hours.views import find_requiring_hosts
+from services.hours.held_hours.operations import find_requiring_hosts
 from services.hours.ledger.domain import merges
 from services.hours.ledger.domain.claims import Claim
 from services.hours.ledger.domain.daily_limits import DailyLimits
