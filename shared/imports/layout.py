@@ -4,12 +4,11 @@ from collections.abc import Callable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field
 from typing import Any, NamedTuple
 
-from xlsxwriter.utility import xl_col_to_name
-
 from shared.imports.choices import Choices
 from shared.imports.questions import Question
 from shared.refusal import Invalid
 from shared.spreadsheets import Line, Merge
+from shared.spreadsheets.columns import column_name
 
 Reason = tuple[str, str]
 """The reason for skipping rows, in Chinese and English."""
@@ -26,7 +25,7 @@ class Heading(NamedTuple):
 
     @property
     def letter(self) -> str:
-        return str(xl_col_to_name(self.position))
+        return column_name(self.position)
 
     def text_in(self, line: Line) -> str:
         return line.cells[self.position] if self.position < len(line.cells) else ""
@@ -148,7 +147,7 @@ class Layout:
 
     def address(self, number: int, position: int) -> str:
         """Return a cell's address, as in the ``cells`` of a mapping."""
-        return f"{self.sheet}!" * bool(self.sheet) + f"{xl_col_to_name(position)}{number}"
+        return f"{self.sheet}!" * bool(self.sheet) + f"{column_name(position)}{number}"
 
     def reference(self, number: int) -> str:
         """Return a row's name in the ``rows`` of a mapping."""

@@ -4,14 +4,14 @@ import hashlib
 from functools import cache, lru_cache
 from pathlib import Path
 
-import flask_bootstrap
 from flask import Blueprint, Response, abort, current_app
 
 from shared.pages.bootstrap import trim
+from shared.pages.icons import BOOTSTRAP_FOLDER
 from shared.replicas.site import load_logo
 
 _SHARED_FOLDER = Path(__file__).parent
-_BOOTSTRAP = Path(flask_bootstrap.__file__).parent / "static/bootstrap5/css/bootstrap.min.css"
+_BOOTSTRAP = BOOTSTRAP_FOLDER / "css/bootstrap.min.css"
 _MIME_TYPES = {
     ".css": "text/css",
     ".js": "text/javascript",

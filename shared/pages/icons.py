@@ -2,12 +2,14 @@
 
 import re
 from functools import cache
+from importlib.util import find_spec
 from pathlib import Path
 
-import flask_bootstrap
 from markupsafe import Markup
 
-_SPRITE = Path(flask_bootstrap.__file__).parent / "static/bootstrap5/icons/bootstrap-icons.svg"
+_PACKAGE = find_spec("flask_bootstrap")  # only its files are used; importing it loads WTForms
+BOOTSTRAP_FOLDER = Path(str(_PACKAGE and _PACKAGE.origin)).parent / "static/bootstrap5"
+_SPRITE = BOOTSTRAP_FOLDER / "icons/bootstrap-icons.svg"
 _SVG = Markup('<svg class="icon" viewBox="0 0 16 16" aria-hidden="true">{}</svg>')
 
 

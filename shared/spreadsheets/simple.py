@@ -3,8 +3,7 @@
 from dataclasses import dataclass
 from itertools import zip_longest
 
-from xlsxwriter.utility import xl_col_to_name
-
+from shared.spreadsheets.columns import column_name
 from shared.spreadsheets.reading import read_sheets
 from shared.spreadsheets.sheets import NotATable
 
@@ -41,7 +40,7 @@ def _column_names(headings: list[str]) -> tuple[str, ...]:
         headings = headings[:-1]
     names: list[str] = []
     for index, heading in enumerate(headings):
-        name, repeat = heading or xl_col_to_name(index), 2
+        name, repeat = heading or column_name(index), 2
         while name in names:
             name, repeat = f"{heading} ({repeat})", repeat + 1
         names.append(name)

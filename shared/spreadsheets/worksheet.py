@@ -1,10 +1,10 @@
 """Read the cells of one XLSX worksheet, and the strings that the worksheets share."""
 
 import re
-from functools import lru_cache
 from typing import NamedTuple
 
 from shared.parsing.cells import UNCALCULATED, clean_cell
+from shared.spreadsheets.columns import column_index
 from shared.spreadsheets.grid import Grid
 from shared.spreadsheets.number_formats import NumberFormats
 from shared.spreadsheets.sheets import Merge
@@ -117,14 +117,14 @@ class SheetReader(XmlReader):
         elif tag == "col" and is_true(attributes.get("hidden")):
             self._grid.hide_columns(int(attributes["min"]) - 1, int(attributes["max"]) - 1)
         elif tag == "mergeCell" and (match := _RANGE.fullmatch(attributes.get("ref", ""))):
-            left, right = _column_index(match[1]), _column_index(match[3])
+            left, right = column_index(match[1]), column_index(match[3])
             self._grid.merge(Merge(int(match[2]), left, int(match[4]), right))
 
     def _end_cell(self) -> None:
         cell, value = self._cell, self._value
         if reference := cell.get("r"):
             letters = reference.rstrip("0123456789")
-            self._number, self._column = int(reference[len(letters) :]), _column_index(letters)
+            self._number, self._column = int(reference[len(letters) :]), column_index(letters)
         else:
             self._column += 1
         kind = cell.get("t")
@@ -167,14 +167,6 @@ class SheetReader(XmlReader):
         except ValueError:
             return _clean(value)
         return context.formats.number_text(number, code)
-
-
-@lru_cache(maxsize=1024)
-def _column_index(letters: str) -> int:
-    if not re.fullmatch("[A-Za-z]{1,3}", letters):
-        raise ValueError("a cell has no valid column")
-    places = enumerate(reversed(letters.upper()))
-    return sum((ord(letter) - ord("A") + 1) * int(26**place) for place, letter in places) - 1
 
 
 def _clean(text: str) -> str:

@@ -1,18 +1,22 @@
 """Write CSV and XLSX files that open correctly in Excel and cannot inject formulas."""
 
+from __future__ import annotations
+
 import csv
 import io
 import re
 from collections.abc import Iterable, Mapping, Sequence, Set
 from datetime import datetime
 from itertools import count
-
-from xlsxwriter import Workbook
-from xlsxwriter.worksheet import Worksheet
+from typing import TYPE_CHECKING
 
 from shared.parsing.cells import FORMULA_STARTS
 from shared.parsing.text import clean_text
 from shared.spreadsheets.sheets import export_mark
+
+if TYPE_CHECKING:
+    from xlsxwriter import Workbook
+    from xlsxwriter.worksheet import Worksheet
 
 _AS_NUMBER = re.compile(r"0\d+|\d{12,}", re.ASCII)
 _MAX_CELL_LENGTH = 32_767  # Excel's limit
@@ -66,6 +70,8 @@ def write_xlsx(
 
 def workbook(out: io.BytesIO) -> Workbook:
     """Create a workbook that does not convert text to formulas or links."""
+    from xlsxwriter import Workbook  # 2 MB that most processes never need
+
     return Workbook(out, {"strings_to_formulas": False, "strings_to_urls": False})
 
 

@@ -160,6 +160,15 @@ def test_neither_drawing_a_pdf_nor_filling_a_rota_loads_numpy():
     assert run_python(program) == "False"
 
 
+@pytest.mark.parametrize("kind", ["web", "worker"])
+def test_an_idle_process_does_not_load_rarely_used_libraries(kind):
+    program = (
+        f"import sys, deploy.local.template as template; template.load({kind!r})\n"
+        "print(sorted({'xlsxwriter', 'wtforms', 'numpy', 'fpdf'} & {*sys.modules}))"
+    )
+    assert run_python(program) == "[]"
+
+
 @pytest.mark.parametrize("entry_point", ["consumers", "archiver"])
 def test_background_code_knows_every_confidential_case_type(entry_point):
     program = (

@@ -4,14 +4,13 @@ import re
 from bisect import bisect_left, bisect_right
 from collections.abc import Mapping
 
-from xlsxwriter.utility import xl_cell_to_rowcol
-
 from shared.imports.choices import BadMapping
 from shared.parsing.cells import clean_cell
 from shared.spreadsheets import Sheet
+from shared.spreadsheets.columns import column_index
 from shared.spreadsheets.sheets import MAX_COLUMNS
 
-_ADDRESS = re.compile(r"[A-Z]{1,2}[1-9]\d{0,6}")
+_ADDRESS = re.compile(r"([A-Z]{1,2})([1-9]\d{0,6})")
 
 
 def remove_merged_copies(sheet: Sheet) -> None:
@@ -36,8 +35,9 @@ def edit_cells(sheets: Mapping[str, Sheet], edits: Mapping[str, str]) -> dict[st
     lines = {(name, line.number): line for name, sheet in sheets.items() for line in sheet.lines}
     for address, text in edits.items():
         name, _, cell = address.rpartition("!")
-        row, position = xl_cell_to_rowcol(cell) if _ADDRESS.fullmatch(cell) else (-1, 0)
-        line = lines.get((name, row + 1))
+        match = _ADDRESS.fullmatch(cell)
+        number, position = (int(match[2]), column_index(match[1])) if match else (0, 0)
+        line = lines.get((name, number))
         if line is None or position >= MAX_COLUMNS:
             raise BadMapping(
                 field="mapping", zh=f"表格没有单元格 {address}", en=f"there is no cell {address}"

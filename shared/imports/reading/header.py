@@ -6,11 +6,10 @@ from collections.abc import Callable, Sequence
 from itertools import pairwise
 from typing import NamedTuple
 
-from xlsxwriter.utility import xl_col_to_name
-
 from shared.imports.layout import Heading
 from shared.imports.units import is_unit
 from shared.spreadsheets import Merge, Sheet
+from shared.spreadsheets.columns import column_name
 
 _SEARCHED_LINES, _MAX_LINES, _MAX_GROUP_LENGTH = 50, 5, 16
 _NUMBER = re.compile(r"[\d\s.,:/+-]+")
@@ -118,10 +117,10 @@ class HeaderFinder:
             own = parts[position] if position < len(parts) else ()
             is_alone = sum(other[:1] == own[:1] for other in parts) == 1
             title = self._name(own, is_alone=is_alone)
-            name, occurrence = title or xl_col_to_name(position), 2
+            name, occurrence = title or column_name(position), 2
             while name in headings:
                 name, occurrence = (
-                    f"{title or xl_col_to_name(position)} ({occurrence})",
+                    f"{title or column_name(position)} ({occurrence})",
                     occurrence + 1,
                 )
             headings[name] = Heading(name, position, own)

@@ -6,14 +6,13 @@ from collections.abc import Callable, Iterator, Sequence, Set
 from dataclasses import replace
 from itertools import pairwise
 
-from xlsxwriter.utility import xl_col_to_name
-
 from shared.imports.choices import HEADER, Choices
 from shared.imports.headings import normalise_heading
 from shared.imports.layout import Layout
 from shared.imports.reading.header import Header, HeaderFinder, Parts
 from shared.imports.reading.lines import is_form_line, is_signature, is_total
 from shared.spreadsheets import Line, Sheet
+from shared.spreadsheets.columns import column_name
 
 
 def find_tables(
@@ -140,7 +139,7 @@ def _narrow(layout: Layout, finder: HeaderFinder, parts: Sequence[Parts], block:
         )
         return [line for line in narrowed if any(line.cells)]
 
-    letters = f"{xl_col_to_name(block.start)}:{xl_col_to_name(block.stop - 1)}"
+    letters = f"{column_name(block.start)}:{column_name(block.stop - 1)}"
     return Layout(
         sheet_name=layout.sheet_name,
         sheet=layout.sheet,

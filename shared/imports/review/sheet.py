@@ -2,8 +2,6 @@
 
 from collections.abc import Mapping, Sequence
 
-from xlsxwriter.utility import xl_col_to_name
-
 from shared.imports.captions import SECTION_TITLE, SHEET_NAME, TITLE
 from shared.imports.choices import SKIP
 from shared.imports.columns import Column
@@ -13,6 +11,7 @@ from shared.imports.review.model import Caption, Result, SheetColumn, SheetRow, 
 from shared.imports.rows import Row
 from shared.refusal import Refusal
 from shared.spreadsheets import Line
+from shared.spreadsheets.columns import column_name
 
 _MAX_HEAD_LINES = 30
 _MAX_UNNAMED_COLUMNS = 20
@@ -110,7 +109,7 @@ class SheetDescriber:
             "name": name,
             "index": self._indexes.setdefault(name, len(self._indexes)) if name else -1,
             "position": heading.position,
-            "letter": str(xl_col_to_name(heading.position)),
+            "letter": column_name(heading.position),
             "field": layout.fields.get(name, ""),
             "unit": layout.units.get(name, ""),
             "blanks": layout.choices.blanks.get(name) or layout.blanks.get(name, ""),

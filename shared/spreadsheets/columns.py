@@ -1,0 +1,18 @@
+"""Convert between a column's letters, such as "AB", and its position from zero."""
+
+import re
+from functools import lru_cache
+
+
+@lru_cache(maxsize=1024)
+def column_index(letters: str) -> int:
+    """Return the position. Raises ValueError unless given one to three letters."""
+    if not re.fullmatch("[A-Za-z]{1,3}", letters):
+        raise ValueError("a cell has no valid column")
+    places = enumerate(reversed(letters.upper()))
+    return sum((ord(letter) - ord("A") + 1) * int(26**place) for place, letter in places) - 1
+
+
+def column_name(position: int) -> str:
+    leading, last = divmod(position, 26)
+    return (column_name(leading - 1) if leading else "") + chr(ord("A") + last)
