@@ -56,7 +56,7 @@ from services.activities.rosters import pages as rosters_pages
 from services.activities.rotas import api as rotas_api
 from services.activities.rotas import pages as rotas_pages
 from services.activities.schedule import api as schedule_api
-from services.activities.schedule.pages import board, duty_sheet
+from services.activities.schedule.pages import assigning, board, duty_sheet
 from services.activities.search import views as search_views
 from services.activities.sign_in_sheets import api as sign_in_sheets_api
 from services.activities.sign_in_sheets import pages as sign_in_sheets_pages
@@ -139,6 +139,7 @@ def page_blueprints(context: Context) -> list[Pages]:
         office_pages.team_pages(context),
         rosters_pages.pages(context),
         board.pages(context),
+        assigning.pages(context),
         duty_sheet.pages(context),
         past_activities_pages.pages(context),
         activity_lists.pages(context),

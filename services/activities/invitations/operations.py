@@ -135,18 +135,16 @@ class SentInvitation(TypedDict):
     status: str  # pending | declined | signed_up | sign_up_ended
 
 
-def suggest_people(
-    vacancy: Vacancy,
-    context: Context,
-    *,
-    limit: int = MAX_SUGGESTIONS,
-    max_ranked: int = _MAX_RANKED,
-) -> list[Suggestion]:
-    """Return the most suitable of the first ``max_ranked`` people in the caller's scope.
-
-    Raises the errors of check_open.
-    """
+def suggest_people(vacancy: Vacancy, context: Context) -> list[Suggestion]:
+    """Return the most suitable people to invite. Raises the errors of check_open."""
     check_open(vacancy, context)
+    return rank_free_people(vacancy, context, limit=MAX_SUGGESTIONS, max_ranked=_MAX_RANKED)
+
+
+def rank_free_people(
+    vacancy: Vacancy, context: Context, *, limit: int, max_ranked: int
+) -> list[Suggestion]:
+    """Return the most suitable of the first ``max_ranked`` people in the caller's scope."""
     screening, paths = load_screening(vacancy, context), vacancy.caller.paths("organiser")
     staff = {vacancy.caller.volunteer_id, vacancy.activity["person_in_charge_id"]}
     candidates = context.store.invitations.iter_candidates(vacancy.activity, paths, screening.slots)

@@ -1,6 +1,6 @@
-"""The side panel of one shift: its people, and those who could be invited.
+"""The side panel of one shift: its people, and those who could be assigned or invited.
 
-Its forms post to the activity's own routes, which return to the schedule by ``?then=``.
+Its forms post to other routes, which return to the schedule by ``?then=``.
 """
 
 from collections import Counter
@@ -12,8 +12,9 @@ from services.activities.context import Context
 from services.activities.invitations.operations import (
     MAX_SUGGESTIONS,
     Vacancy,
+    check_open,
     list_sent_invitations,
-    suggest_people,
+    rank_free_people,
 )
 from services.activities.invitations.pages import REASONS, REPLIES
 from services.activities.programme.domain.lifecycle import find_shift
@@ -62,7 +63,7 @@ class Invited(NamedTuple):
 
 
 class Invitees(NamedTuple):
-    """The people to invite for one role. ``obstacle`` says why there are none.
+    """The people to assign or invite for one role. ``obstacle`` says why none can be invited.
 
     ``enough`` says why inviting them all is not offered.
     """
@@ -72,6 +73,8 @@ class Invitees(NamedTuple):
     obstacle: str
     enough: str
     action: str
+    assign_action: str
+    role_id: str
 
 
 @dataclass(frozen=True, slots=True)
@@ -156,31 +159,29 @@ def _find_invitees(
     limit = min(
         MAX_SUGGESTIONS, max(_MIN_SUGGESTIONS, _INVITATIONS_PER_PLACE * count_missing(role))
     )
-    vacancy, candidates = (
-        Vacancy(caller, activity, find_shift(activity, shift.shift_id), role, role["free"]),
-        [],
-    )
-    obstacle = t(
-        "没有符合条件、有空且尚未邀请的志愿者。",
-        "No one else is eligible, free and not yet invited.",
-    )
+    vacancy = Vacancy(caller, activity, find_shift(activity, shift.shift_id), role, role["free"])
+    candidates = [
+        Candidate(row["volunteer_id"], row["name"], str(REASONS[row["reasons"][0]]))
+        for row in rank_free_people(vacancy, context, limit=limit, max_ranked=_CANDIDATES)
+    ]
+    obstacle = ""
     try:
-        for row in suggest_people(vacancy, context, limit=limit, max_ranked=_CANDIDATES):
-            reason = str(REASONS[row["reasons"][0]])
-            candidates.append(Candidate(row["volunteer_id"], row["name"], reason))
+        check_open(vacancy, context)  # outside the sign-up window, people can still be assigned
     except Refusal as refusal:
         obstacle = refusal.text(language())
 
     def url(row: RoleView) -> str:
         return selection.url(shift=shift.shift_id, role=row["role_id"] if roles[1:] else "")
 
-    query = urlencode({"role_id": role["role_id"], "then": url(role)})
+    then = urlencode({"then": url(role)})
     return Invitees(
         roles=[
             Link(f"{url(row)}#shift", row["name"], row is role, count_missing(row)) for row in roles
         ],
         candidates=candidates,
-        obstacle="" if candidates else obstacle,
+        obstacle=obstacle,
         enough=_explain_enough(count_missing(role), pending[role["role_id"]]),
-        action=f"/organise/shifts/{shift.shift_id}/invite?{query}",
+        action=f"/organise/shifts/{shift.shift_id}/invite?role_id={role['role_id']}&{then}",
+        assign_action=f"/office/schedule/shifts/{shift.shift_id}/assign?{then}",
+        role_id=role["role_id"],
     )

@@ -187,6 +187,28 @@ def test_organiser_is_not_offered_invite_all_once_enough_are_invited(
     assert "Invite all" not in text
 
 
+def test_organiser_assigns_from_the_panel_and_the_volunteer_is_told_and_can_leave(
+    service: ActivitiesService,
+) -> None:
+    service.publish_activity(
+        mode="organiser_chooses", shifts=[shift_fields(service, hours=7 * 24, places=1)]
+    )
+    service.put_volunteers(2)
+    panel = organiser_browser(service, "en").get("/office/schedule").click("重阳节敬老")
+    forms = [form for key, form in panel.forms.items() if isinstance(key, int)]
+    first, second = (form for form in forms if "/assign" in form.action)
+    page = first.submit().follow()
+    assert (page.request.url, "is assigned" in page.text) == (panel.request.url, True)
+    assert texts(second.submit().follow(), ".notice.alert-warning"), "the only place is taken"
+    [row] = service.sign_ups()
+    assert (row["volunteer_id"], row["status"]) == (first["volunteer_id"].value, "accepted")
+    [event] = [row for row in service.publish_events() if row["type"].endswith("up_accepted")]
+    assert (event["data"]["done_by"], event["data"]["done_by_name"]) == ("organiser", "王组织")
+    own = browser_for(service, row["volunteer_id"]).get(f"/my/shifts/{row['_id']}")
+    form_posting_to(own, "/withdraw").submit()
+    assert service.sign_ups()[0]["status"] == "withdrawn"
+
+
 def test_duty_sheet_names_the_accepted_people_and_is_logged(
     service: ActivitiesService, full_activity: Any
 ) -> None:
