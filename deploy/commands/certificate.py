@@ -26,7 +26,8 @@ def command() -> None:
 def check(what: str, key_file: Path) -> None:
     """Verify a certificate's signature.
 
-    WHAT is the PDF, the text of its second QR code, a file with that text, or - for standard input.
+    WHAT is the PDF, its signed text, a file with that text, or - for standard input. The text is
+    on the verification page, and in the second QR code of certificates printed before 0.5.
     Genuine means signed with this key and unchanged since. Only the verification page shows whether
     the certificate is still valid.
     """
@@ -36,7 +37,7 @@ def check(what: str, key_file: Path) -> None:
         if content.startswith(b"%PDF"):
             text = verify_file(content, key)
         else:
-            text = verify_text(content.decode().removesuffix("\n"), key)
+            text = verify_text(content.decode("utf-8-sig").replace("\r\n", "\n").strip(), key)
     except (NotSigned, Forged, UnicodeDecodeError) as error:
         raise click.ClickException(f"NOT GENUINE 不可信: {error}") from None
     click.secho("GENUINE 真实", fg="green", bold=True)

@@ -41,6 +41,7 @@ class PrintedCertificate(Schema):
     name = fields.String()
     first = fields.String(data_key="from")
     last = fields.String(data_key="to")
+    served = fields.List(fields.String(), metadata={"description": "The period that it states."})
     minutes = fields.Integer()
     issuer = fields.String()
     state = fields.String(metadata={"description": "stands (valid), superseded or revoked"})

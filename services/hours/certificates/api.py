@@ -24,6 +24,13 @@ from shared.web.files import FileName, serve_file
 from shared.web.revisions import Tagged, etag, if_match
 from shared.web.schemas import CursorArgs, Id, Input, Instant, Prose
 
+_SERVED = {
+    "description": (
+        "The period stated on the certificate: its first and last day, month or year of service. "
+        "Empty if some hours have no date. `from` and `to` are the range that was selected."
+    )
+}
+
 
 class CertificateBody(Input):
     """A certificate request for an inclusive period of up to ten years. Omit ``activity_ids`` to
@@ -103,6 +110,7 @@ class CertificateAnswer(Schema):
     language = fields.String()
     first = fields.String(data_key="from", attribute="from")
     last = fields.String(data_key="to", attribute="to")
+    served = fields.List(fields.String(), metadata=_SERVED)
     issued_on = fields.String()
     at = Instant()
     issuer_id = fields.String()
@@ -156,6 +164,7 @@ class PrintedFacts(Schema):
     language = fields.String()
     first = fields.String(data_key="from", attribute="from")
     last = fields.String(data_key="to", attribute="to")
+    served = fields.List(fields.String(), metadata=_SERVED)
     issued_on = fields.String()
     person = fields.Nested(Person())
     issuer = fields.Nested(Signatories())
@@ -167,6 +176,7 @@ class PrintedFacts(Schema):
     printed_by = fields.String(metadata={"description": "The coordinator who issued it, if any."})
     left_out = fields.Integer()
     key_id = fields.String()
+    text = fields.String(metadata={"description": "The signed text, for offline verification."})
 
 
 class CheckAnswer(Schema):

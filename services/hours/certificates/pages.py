@@ -19,9 +19,9 @@ from services.hours.certificates.domain.labels import (
     format_date,
     format_duration,
     format_gender,
+    format_period,
     format_spans,
 )
-from services.hours.certificates.domain.lines import undated_note
 from services.hours.certificates.domain.period import DateRange
 from services.hours.certificates.domain.refusals import CertificatePeriodInvalid, TooManyChecks
 from services.hours.certificates.operations.issuers import set_signatories
@@ -87,6 +87,7 @@ def volunteer_pages(context: Context) -> Pages:
             items=page["items"],
             next_href=next_page_url(VOLUNTEER_HREF, page["next_cursor"]),
             printed_day=lambda iso: format_date(iso, language()),
+            printed_period=lambda period: format_period(period, language()),
         )
 
     @routes.get("/<string:number>.pdf")
@@ -221,7 +222,7 @@ def _render(result: Mapping[str, Any], zone: ZoneInfo) -> Response:
         state=state,
         more=labels[f"{state}_more"].format_map(params) if state else "",
         certificate=result.get("certificate"),
-        undated_note=undated_note(result.get("certificate") or {}, lang),
+        printed_period=lambda period: format_period(period, lang),
         printed_day=lambda iso: format_date(iso, lang),
         length=lambda minutes: format_duration(minutes, lang),
         sex=lambda value: format_gender(value, lang),

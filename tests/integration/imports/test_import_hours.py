@@ -484,7 +484,8 @@ def test_certificates_list_imports_until_they_are_reversed(services, app):
     printed = text_of(client.get(f"{path}.pdf", headers=headers).data)
     for text in (printed, client.get(certificate["check_url"]).text):
         assert "志愿汇" in text
-        assert "10 小时 未注明日期，可能早于" in text
+        assert "未注明日期" in text
+        assert "2012年" not in text, "undated hours leave the period unstated"
     services.apply(job, "reverse")
     assert client.get(f"{path}/check?c={certificate['code']}").json["state"] == "superseded"
     services.deliver(services.hours.events("_reversed"), "hours.supersede_certificates")

@@ -7,6 +7,7 @@ from typing import TypedDict
 from services.hours.access.operations import count_attempt
 from services.hours.certificate_printing.domain import NoSuchPrint, Print
 from services.hours.certificates.domain.certificate import Certificate
+from services.hours.certificates.domain.lines import stated_period
 from services.hours.certificates.domain.rate_limits import ISSUE_LIMIT
 from services.hours.certificates.domain.refusals import CertificateNoLongerValid
 from services.hours.certificates.operations.verification import current_state, is_valid
@@ -22,6 +23,7 @@ class PrintedRow(TypedDict):
     name: str
     first: str
     last: str
+    served: list[str]
     minutes: int
     issuer: str
     state: str
@@ -90,6 +92,7 @@ def summarise_print(record: Print, *, by: Identity, context: Context) -> PrintSu
             name=names[row["volunteer_id"]],
             first=row["from"],
             last=row["to"],
+            served=stated_period(row),
             minutes=row["minutes"],
             issuer=row["issuer"]["name"],
             state=current_state(row, store=context.store)[0],

@@ -4,7 +4,9 @@ _id            certificate number
 code           verification code; appears only on paper and in the QR code
 command        id of the issuing command, for idempotent retries
 volunteer_id   the holder; issuer_id: the certifying organisation
-language       "zh" | "en"; from, to, issued_on: local dates, "2026-11-21"; at: time of issue
+language       "zh" | "en"; issued_on: local date, "2026-11-21"; at: time of issue
+from, to       the local dates between which its services were selected
+served         the period that it states (``service_period``); absent before release 0.5
 person         {name, sex, number}; sex is None if hidden or unknown. Never holds an ID number
 issuer         {name, responsible, handler, contact} at the time of issue
 services       service lines (certificates/domain/lines.py)
@@ -26,7 +28,7 @@ from collections.abc import Mapping, Sequence
 from datetime import date, datetime
 from typing import Any, NamedTuple
 
-from services.hours.certificates.domain.lines import ImportedLine, ServiceLine
+from services.hours.certificates.domain.lines import ImportedLine, ServiceLine, service_period
 from shared.language.stored_texts import localise
 from shared.parsing.text import clean_code
 
@@ -79,6 +81,7 @@ def draft_certificate(
         "language": request.language,
         "from": request.first.isoformat(),
         "to": request.last.isoformat(),
+        "served": service_period([*lines, *imported]),
         "issued_on": issued_on.isoformat(),
         "at": at,
         "person": {

@@ -1,7 +1,7 @@
 """Chinese and English labels, durations and dates for a certificate and its verification page."""
 
 from collections.abc import Iterable, Sequence
-from datetime import date, datetime, tzinfo
+from datetime import datetime, tzinfo
 
 from services.hours.ledger.domain.times import to_epoch_minute, to_local_time
 
@@ -13,16 +13,8 @@ LABELS: dict[str, dict[str, str]] = {
         "title": "志愿服务记录证明",
         "subtitle": "Certificate of Volunteer Service",
         "number": "证明编号",
-        "statement": (
-            "兹证明 {name}（{about}）于{first}至{last}期间参加志愿服务 {times} 次，"
-            "服务时间共计 {total}。"
-        ),
+        "statement": "兹证明 {name}（{about}）{when}参加志愿服务{times}，服务时间共计 {total}。",
         "volunteer_number": "志愿者编号 {number}",
-        "statement_imported": (
-            "兹证明 {name}（{about}）于{first}至{last}期间参加志愿服务，服务时间共计 {total}。"
-        ),
-        "imported_part": "其中 {imported} 从以往记录导入，来源见下表。",
-        "undated_note": "导入的时长中有 {undated} 未注明日期，可能早于上述期间。",
         "imported": "导入的历史时长（经审核）",
         "imported_sum": "导入的历史时长",
         "source": "来源",
@@ -30,7 +22,6 @@ LABELS: dict[str, dict[str, str]] = {
         "honorary": "荣誉时数",
         "period_of_service": "日期",
         "activity_title": "活动名称",
-        "apart": "其中签到记录 {checked_in}，事后补录 {back}。",
         "checked_in": "签到记录的服务",
         "back_entries": "事后补录的服务（附凭证，经审核）",
         "date": "日期与时间",
@@ -39,9 +30,7 @@ LABELS: dict[str, dict[str, str]] = {
         "place": "地点",
         "in_charge": "负责人",
         "time": "服务时间",
-        "sum": "小计",
         "in_notice": "公示期内",
-        "in_notice_sum": "其中 {in_notice} 次尚在公示期内。",
         "left_out": "另有 {left_out} 次服务因公示异议尚未处理完毕，未列入本证明。",
         "issuer": "记录与出具单位",
         "responsible": "单位负责人",
@@ -51,7 +40,7 @@ LABELS: dict[str, dict[str, str]] = {
         "issued_on": "出具日期",
         "scan": "扫码查验",
         "code": "查验码 {code}",
-        "offline": "离线查验文本",
+        "offline": "离线查验",
         "key": "公钥编号 {key_id}",
         "printed_by": "由 {name} 代为开具",
         "printed_by_label": "代为开具",
@@ -69,16 +58,10 @@ LABELS: dict[str, dict[str, str]] = {
         "subtitle": "志愿服务记录证明",
         "number": "Certificate number",
         "statement": (
-            "This certifies that {name} ({about}) gave volunteer service {times} between {first} "
-            "and {last}: {total} in all."
+            "This certifies that {name} ({about}) gave volunteer service{times}{when}: "
+            "{total} in all."
         ),
         "volunteer_number": "volunteer number {number}",
-        "statement_imported": (
-            "This certifies that {name} ({about}) gave volunteer service between {first} "
-            "and {last}: {total} in all."
-        ),
-        "imported_part": "This includes {imported} imported from the earlier records named below.",
-        "undated_note": "Imported hours without a date, which may precede this period: {undated}.",
         "imported": "Hours imported from earlier records, reviewed and approved",
         "imported_sum": "Imported hours",
         "source": "Source",
@@ -86,7 +69,6 @@ LABELS: dict[str, dict[str, str]] = {
         "honorary": "honorary hours",
         "period_of_service": "Date",
         "activity_title": "Activity",
-        "apart": "Of these, {checked_in} were recorded by check-in and {back} entered afterwards.",
         "checked_in": "Services recorded by check-in",
         "back_entries": "Services entered afterwards, with proof, reviewed and approved",
         "date": "Date and time",
@@ -95,9 +77,7 @@ LABELS: dict[str, dict[str, str]] = {
         "place": "Location",
         "in_charge": "In charge",
         "time": "Service time",
-        "sum": "Subtotal",
         "in_notice": "in public notice",
-        "in_notice_sum": "Of these services, still in public notice: {in_notice}.",
         "left_out": (
             "Services not listed because an objection to them is not yet decided: {left_out}."
         ),
@@ -109,7 +89,7 @@ LABELS: dict[str, dict[str, str]] = {
         "issued_on": "Date of issue",
         "scan": "Scan to verify",
         "code": "Code {code}",
-        "offline": "Offline verification text",
+        "offline": "Verify offline",
         "key": "Public key ID {key_id}",
         "printed_by": "Printed by {name}",
         "printed_by_label": "Printed by",
@@ -127,10 +107,10 @@ LABELS: dict[str, dict[str, str]] = {
 
 
 def format_times(count: int, language: str) -> str:
-    """Format an attendance count: "12" (次), "once", "12 times"."""
+    """Format an attendance count as it follows the verb: " 12 次", " once", " 12 times"."""
     if language == "zh":
-        return str(count)
-    return "once" if count == 1 else f"{count} times"
+        return f" {count} 次"
+    return " once" if count == 1 else f" {count} times"
 
 
 PAGE_LABELS: dict[str, dict[str, str]] = {
@@ -155,12 +135,13 @@ PAGE_LABELS: dict[str, dict[str, str]] = {
         "sex": "性别",
         "volunteer_number": "志愿者编号",
         "period": "服务期间",
-        "to": "至",
         "total": "服务时间合计",
         "checked_in": "签到记录",
         "back_entries": "事后补录",
         "services": "服务明细",
         "back_entry": "补录",
+        "offline_more": "保存下面的签名文本和出具单位的公钥，不联网也能查验：",
+        "download_key": "下载公钥",
         "only": "本页仅显示证明是否有效及证明上载明的内容。",
     },
     "en": {
@@ -193,12 +174,13 @@ PAGE_LABELS: dict[str, dict[str, str]] = {
         "sex": "Gender",
         "volunteer_number": "Volunteer number",
         "period": "Period",
-        "to": "to",
         "total": "Total hours volunteered",
         "checked_in": "Recorded by check-in",
         "back_entries": "Back-entries",
         "services": "Service details",
         "back_entry": "back-entry",
+        "offline_more": "Save this signed text and the issuer's public key to verify it offline:",
+        "download_key": "Download the public key",
         "only": (
             "This page shows only whether a certificate is valid and the details printed on it."
         ),
@@ -229,11 +211,29 @@ def format_duration(minutes: int, language: str) -> str:
 
 
 def format_date(iso: str, language: str) -> str:
-    """Format "2026-05-03" as 2026年5月3日 or 3 May 2026."""
-    parsed = date.fromisoformat(iso)
+    """Format a day, month or year: "2026-05-03" as 2026年5月3日 or 3 May 2026."""
+    parts = [int(part) for part in iso.split("-")]
     if language == "zh":
-        return f"{parsed.year}年{parsed.month}月{parsed.day}日"
-    return f"{parsed.day} {_MONTHS[parsed.month - 1]} {parsed.year}"
+        return "".join(f"{part}{unit}" for part, unit in zip(parts, "年月日", strict=False))
+    words = [_MONTHS[part - 1] if place == 1 else str(part) for place, part in enumerate(parts)]
+    return " ".join(reversed(words))
+
+
+def format_period(period: Sequence[str], language: str) -> str:
+    """Format a stated period: "3 May 2026 to June 2026", a single date, or "" if there is none."""
+    dates = (format_date(iso, language) for iso in dict.fromkeys(period))
+    return ("至" if language == "zh" else " to ").join(dates)
+
+
+def format_when(period: Sequence[str], language: str) -> str:
+    """Format a stated period for the certifying sentence, or return "" if there is none."""
+    if not (text := format_period(period, language)):
+        return ""
+    if language == "zh":
+        return f"于{text}"
+    if period[0] != period[-1]:
+        return f" from {text}"
+    return f" on {text}" if period[0].count("-") == 2 else f" in {text}"
 
 
 def format_spans(spans: Iterable[Sequence[datetime]], zone: tzinfo, language: str) -> list[str]:

@@ -18,7 +18,6 @@ from collections.abc import Iterable, Mapping, Sequence
 from datetime import date, datetime, tzinfo
 from typing import Any, NamedTuple, TypedDict
 
-from services.hours.certificates.domain.labels import LABELS, format_duration
 from services.hours.certificates.domain.period import MAX_YEARS, DateRange
 from services.hours.ledger.domain.imported import ImportedJournal, imported_minutes, lies_within
 from services.hours.ledger.domain.journal_types import Journal
@@ -163,8 +162,20 @@ def build_imported_line(journal: ImportedJournal) -> ImportedLine:
     }
 
 
-def undated_note(certificate: Mapping[str, Any], language: str) -> str:
-    """Return the sentence that qualifies a certificate's undated hours, or ""."""
-    minutes = sum(line["minutes"] for line in certificate.get("imported", ()) if not line["date"])
-    note = LABELS[language]["undated_note"].format(undated=format_duration(minutes, language))
-    return note if minutes else ""
+def service_period(lines: Iterable[Mapping[str, Any]]) -> list[str]:
+    """Return the first and last date of the lines, as recorded: each a day, a month or a year.
+
+    Return nothing if a line has no date, as any period would then be invented.
+    """
+    dates = [line["date"] for line in lines]
+    if not (dates and all(dates)):
+        return []
+    return [min(dates), max(dates, key=lambda iso: f"{iso}-99")]  # a year ends after its months
+
+
+def stated_period(certificate: Mapping[str, Any]) -> list[str]:
+    """Return the period that a certificate states. Before release 0.5 it was the one requested."""
+    if "served" in certificate:
+        return list(certificate["served"])
+    is_dated = all(line["date"] for line in certificate.get("imported", ()))
+    return [certificate["from"], certificate["to"]] if is_dated else []

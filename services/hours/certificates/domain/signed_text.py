@@ -1,6 +1,7 @@
-"""Build and parse the signed text in a certificate's second QR code, for offline verification.
+"""Build and parse a certificate's signed text, for offline verification.
 
-The text is human-readable. Its last line holds the key id and the signature:
+The text is inside the PDF and on the verification page; earlier releases printed it as a second QR
+code. It is human-readable, and its last line holds the key id and the signature:
 
     志愿服务记录证明
     编号：20261121-7K3M9Q2XAB
@@ -16,16 +17,18 @@ import re
 from collections.abc import Mapping
 from typing import Any, NamedTuple
 
-from services.hours.certificates.domain.lines import count_attendances
+from services.hours.certificates.domain.lines import count_attendances, stated_period
 
 _SIGNED = re.compile(r"(.+\nEd25519 ([0-9a-f]{16}) )([A-Za-z0-9_-]{86})", re.DOTALL)
 _TITLES = {"zh": "志愿服务记录证明", "en": "Certificate of volunteer service"}
 _IMPORTED = {"zh": "，导入 {} 分钟", "en": ", imported: {} min"}
+_PERIODS = {"zh": "{} 至 {}", "en": "{} to {}"}
+_NO_PERIOD = {"zh": "未注明", "en": "not stated"}
 _ROWS = {
     "zh": (
         "编号：{_id}",
         "志愿者：{name}，{number}",
-        "期间：{from} 至 {to}",
+        "期间：{period}",
         "服务时间：{minutes} 分钟，{services} 次",
         "其中签到 {checked_in} 分钟，补录 {back} 分钟{imported}",
         "出具单位：{issuer}",
@@ -34,7 +37,7 @@ _ROWS = {
     "en": (
         "Number: {_id}",
         "Volunteer: {name}, {number}",
-        "Period: {from} to {to}",
+        "Period: {period}",
         "Service time: {minutes} min, times served: {services}",
         "Checked in: {checked_in} min, back-entered: {back} min{imported}",
         "Issued by: {issuer}",
@@ -58,17 +61,18 @@ class NotSigned(ValueError):
 def text_to_sign(certificate: Mapping[str, Any], key_id: str) -> str:
     """Return the text to sign: eight lines of content and the prefix of the signature line."""
     back_minutes, imported = certificate["back_minutes"], certificate.get("imported_minutes", 0)
+    language, period = certificate["language"], stated_period(certificate)
     values = {
-        **{key: certificate[key] for key in ("_id", "from", "to", "issued_on", "minutes")},
+        **{key: certificate[key] for key in ("_id", "issued_on", "minutes")},
+        "period": _PERIODS[language].format(*period) if period else _NO_PERIOD[language],
         "name": _on_one_line(certificate["person"]["name"]),
         "number": certificate["person"]["number"],
         "services": count_attendances(certificate["services"]),
         "checked_in": certificate["minutes"] - back_minutes - imported,
-        "imported": _IMPORTED[certificate["language"]].format(imported) if imported else "",
+        "imported": _IMPORTED[language].format(imported) if imported else "",
         "back": back_minutes,
         "issuer": _on_one_line(certificate["issuer"]["name"]),
     }
-    language = certificate["language"]
     rows = [_TITLES[language], *(row.format_map(values) for row in _ROWS[language])]
     return "\n".join([*rows, f"Ed25519 {key_id} "])
 

@@ -17,6 +17,7 @@ from services.hours.certificates.domain.certificate import (
     parse_number,
     reversal_ids_for,
 )
+from services.hours.certificates.domain.lines import stated_period
 from services.hours.certificates.domain.rate_limits import ISSUE_LIMIT, VERIFY_LIMIT
 from services.hours.certificates.domain.refusals import CertificateNoLongerValid, NoSuchCertificate
 from services.hours.certificates.store.keys import Signer
@@ -52,6 +53,7 @@ _PRINTED_FIELDS = (
     "back_minutes",
     "left_out",
     "key_id",
+    "text",
 )
 
 
@@ -105,6 +107,7 @@ def _code_matches(code: str, entered_code: str) -> bool:
 
 def _printed_fields(certificate: Certificate) -> dict[str, Any]:
     printed = {key: certificate[key] for key in _PRINTED_FIELDS}
+    printed["served"] = stated_period(certificate)
     lines = certificate["services"]
     printed["services"] = [{key: line[key] for key in _PRINTED_LINE_FIELDS} for line in lines]
     if "printed_by" in certificate:

@@ -8,6 +8,7 @@ from services.hours.certificates.domain.certificate import (
     certificate_state,
     parse_number,
 )
+from services.hours.certificates.domain.lines import stated_period
 from services.hours.context import Context
 from shared.people.directory import Directory
 from shared.refusal import Invalid
@@ -24,8 +25,7 @@ class IssuedRow(NamedTuple):
     number: str
     volunteer_id: str
     holder: str | None
-    first_day: str
-    last_day: str
+    served: list[str]
     issued_on: str
     minutes: int
     issuer: str
@@ -77,8 +77,7 @@ def _issued_row(certificate: Certificate, holder: Document | None, by: Identity)
         number=certificate["_id"],
         volunteer_id=certificate["volunteer_id"],
         holder=holder["name"] if holder else None,
-        first_day=certificate["from"],
-        last_day=certificate["to"],
+        served=stated_period(certificate),
         issued_on=certificate["issued_on"],
         minutes=certificate["minutes"],
         issuer=certificate["issuer"]["name"],

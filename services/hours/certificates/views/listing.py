@@ -13,6 +13,7 @@ from services.hours.certificates.domain.lines import (
     active_credits,
     certifiable_imports,
     first_imported_day,
+    stated_period,
 )
 from services.hours.certificates.domain.period import DateRange
 from services.hours.context import Context
@@ -56,6 +57,7 @@ def summarise_certificate(certificate: Certificate, url: str) -> dict[str, Any]:
         "code": format_code(certificate["code"]),
         "check_url": verification_url(certificate, url),
         **{name: certificate[name] for name in _COPIED_FIELDS},
+        "served": stated_period(certificate),
         **imported_part(certificate),
         "state": certificate_state(certificate, None),
         "since": revoked["at"] if revoked else certificate["superseded_at"],

@@ -13,8 +13,9 @@ from services.hours.certificates.domain.labels import (
     format_duration,
     format_gender,
     format_times,
+    format_when,
 )
-from services.hours.certificates.domain.lines import count_attendances, undated_note
+from services.hours.certificates.domain.lines import count_attendances, stated_period
 from services.hours.certificates.views.listing import verification_url
 from services.hours.certificates.views.signatures import sign_pdf, to_pdf_keyword
 from services.hours.certificates.views.table import ImportedTable, Table
@@ -53,7 +54,7 @@ def build_bundle(
 ) -> bytes:
     """Return one PDF of certificates in one language, each starting on a new page.
 
-    The file has several issuers and so no signature; each certificate has its own in a QR code.
+    The file has several issuers and so no signature; each one's is on its verification page.
     """
     first, sheet = certificates[0], PdfDocument()
     sheet.set_title(LABELS[first["language"]]["title"])
@@ -84,7 +85,7 @@ def _draw_certificate(
     for number, (table, heading, lines) in enumerate(sections, 1):
         # An official seal must share its page with some of what it certifies.
         reserve = _SIGNATORY_HEIGHT if number == len(sections) else 0
-        y = table.draw(labels[heading], lines, y + 3, reserve)
+        y = table.draw(labels[heading], lines, y + 5, reserve)
     if y + _SIGNATORY_HEIGHT > _BOTTOM:
         sheet.add_page()
         y = MARGIN + 9
@@ -104,49 +105,34 @@ def _draw_title(sheet: PdfDocument, certificate: Certificate, labels: Mapping[st
         number += "　·　" + labels["printed_by"].format(name=sheet.clean(printed_by["name"]))
     sheet.write_at(MARGIN, 44, number, 10, width=WIDTH, align="C")
     y = 54.0
-    for text in _statement(certificate, labels):
-        for line in sheet.wrap(text, 12, WIDTH):
-            sheet.write_at(MARGIN, y, line, 12)
-            y += 7.5
+    for line in sheet.wrap(_statement(certificate, labels), 12, WIDTH):
+        sheet.write_at(MARGIN, y, line, 12)
+        y += 7.5
+    if certificate["left_out"]:
+        note = labels["left_out"].format(left_out=certificate["left_out"])
+        sheet.write_at(MARGIN, y, note, 8.5, colour=GREY)
+        y += 5
     return y
 
 
-def _statement(certificate: Certificate, labels: Mapping[str, str]) -> list[str]:
+def _statement(certificate: Certificate, labels: Mapping[str, str]) -> str:
     language, person = certificate["language"], certificate["person"]
-    minutes, back = certificate["minutes"], certificate["back_minutes"]
     number = labels["volunteer_number"].format(number=person["number"])
     about = [format_gender(person["sex"], language), number]
-    imported = certificate.get("imported_minutes", 0)  # served an unknown number of times
-    sentence = labels["statement_imported" if imported else "statement"].format(
+    times = format_times(count_attendances(certificate["services"]), language)
+    return labels["statement"].format(
         name=person["name"],
         about=("，" if language == "zh" else ", ").join(detail for detail in about if detail),
-        first=format_date(certificate["from"], language),
-        last=format_date(certificate["to"], language),
-        times=format_times(count_attendances(certificate["services"]), language),
-        total=format_duration(minutes, language),
+        when=format_when(stated_period(certificate), language),
+        times="" if certificate.get("imported") else times,  # imported hours have no count
+        total=format_duration(certificate["minutes"], language),
     )
-    parts = [sentence]
-    if back:
-        durations = {
-            "checked_in": format_duration(minutes - back - imported, language),
-            "back": format_duration(back, language),
-        }
-        parts.append(labels["apart"].format(**durations))
-    if imported:
-        parts.append(labels["imported_part"].format(imported=format_duration(imported, language)))
-    if note := undated_note(certificate, language):
-        parts.append(note)
-    if in_notice := sum(line["in_notice"] for line in certificate["services"]):
-        parts.append(labels["in_notice_sum"].format(in_notice=in_notice))
-    if certificate["left_out"]:
-        parts.append(labels["left_out"].format(left_out=certificate["left_out"]))
-    return parts
 
 
 def _draw_signatories(
     sheet: PdfDocument, certificate: Certificate, labels: Mapping[str, str], y: float, url: str
 ) -> None:
-    """Draw the issuer's details, the place for its seal and the two QR codes."""
+    """Draw the issuer's details, the place for its seal and the QR code."""
     top = y + 6
     issuer: dict[str, Any] = {**certificate["issuer"], "issuer": certificate["issuer"]["name"]}
     issuer["issued_on"] = format_date(certificate["issued_on"], certificate["language"])
@@ -164,15 +150,11 @@ def _draw_signatories(
             sheet.write_at(MARGIN, y + 4, line, 10.5)
             y += 5
         y += 5.2
-    check, text = MARGIN + WIDTH - 82, MARGIN + WIDTH - 42
-    sheet.qr(verification_url(certificate, url), check, top + 4, 34, error="Q")
-    sheet.qr(certificate["text"], text, top, 42, error="L")
+    left = MARGIN + WIDTH - 42
+    sheet.qr(verification_url(certificate, url), left + 3, top + 2, 36, error="Q")
     code = labels["code"].format(code=format_code(certificate["code"]))
-    sheet.write_at(check - 3, top + 44, labels["scan"], 8, width=40, align="C")
-    sheet.write_at(check - 3, top + 48, code, 7.5, width=40, align="C", colour=GREY)
-    key = labels["key"].format(key_id=certificate["key_id"])
-    sheet.write_at(text, top + 44, labels["offline"], 8, width=42, align="C")
-    sheet.write_at(text, top + 48, key, 7.5, width=42, align="C", colour=GREY)
+    sheet.write_at(left, top + 40, labels["scan"], 8, width=42, align="C")
+    sheet.write_at(left, top + 44, code, 7.5, width=42, align="C", colour=GREY)
 
 
 def _draw_headers_and_footers(
@@ -183,6 +165,7 @@ def _draw_headers_and_footers(
     origin = labels["by_office" if "printed_by" in certificate else "by_holder"]
     head = f"{labels['title']}　{certificate['_id']}　{sheet.clean(certificate['person']['name'])}"
     address = labels["check_at"].format(address=f"{url.rstrip('/')}/certificates/")
+    address += "　·　" + labels["key"].format(key_id=certificate["key_id"])
     for page in range(1, pages + 1):
         sheet.page = first + page - 1
         if page > 1:

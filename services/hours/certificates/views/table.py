@@ -1,4 +1,4 @@
-"""The columns, cells and subtotal of a certificate's tables of services."""
+"""The columns and cells of a certificate's tables of services."""
 
 from collections.abc import Sequence
 from dataclasses import replace
@@ -6,7 +6,7 @@ from datetime import tzinfo
 
 from services.hours.certificates.domain.labels import LABELS, format_duration, format_spans
 from services.hours.certificates.domain.lines import ServiceLine
-from shared.pdf.document import GREY, INK, MARGIN, WIDTH, PdfDocument
+from shared.pdf.document import GREY, INK, MARGIN, PdfDocument
 from shared.pdf.table import Cell, Column, PdfTable, Row, RowStyle, TextLine
 
 _COLUMNS = (
@@ -39,13 +39,12 @@ class Table:
     def draw(
         self, heading: str, lines: Sequence[ServiceLine], y: float, reserve: float = 0
     ) -> float:
-        """Draw the heading, rows and subtotal from ``y``; return the y position below them.
+        """Draw the heading and rows from ``y``; return the y position below them.
 
-        The last rows share their page with the subtotal and ``reserve`` millimetres of free space.
+        The last rows share their page with ``reserve`` millimetres of free space.
         """
         rows = [Row(self._cells(line), _ROW_STYLE) for line in lines]
         together = _ROWS_WITH_SEAL if reserve else 1
-        reserve += _LINE_HEIGHT
         first_row = rows[0].height if rows[together:] else sum(r.height for r in rows) + reserve
         if y + 8 + _LINE_HEIGHT + first_row > self._bottom:
             y = self._next_page()
@@ -54,11 +53,7 @@ class Table:
         headings = [[TextLine(self._labels[name], 8, GREY)] for name, _ in self.columns]
         header = Row(headings, _HEADER_STYLE)
         table = PdfTable(self._sheet, columns, header, self._bottom, self._next_page)
-        y = table.draw(rows, y + 8, reserve, together)
-        total = format_duration(sum(line["minutes"] for line in lines), self._language)
-        subtotal = f"{self._labels['sum']} {total}"
-        self._sheet.write_at(MARGIN, y + _ROW_STYLE.padding, subtotal, 9.5, width=WIDTH, align="R")
-        return y + _LINE_HEIGHT
+        return table.draw(rows, y + 8, reserve, together)
 
     def _next_page(self) -> float:
         self._sheet.add_page()

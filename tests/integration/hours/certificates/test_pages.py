@@ -71,7 +71,7 @@ def test_volunteer_issues_and_downloads_a_certificate_that_anyone_can_verify(
     assert "敬老院陪伴" in page.text
     result_page = page.forms[1].submit().follow()
     assert "已开具 1 份证明" in result_page.text
-    assert "2026年5月1日 至 2026年5月4日" in result_page.text
+    assert "2026年5月3日" in result_page.text
     assert "2026-05-0" not in result_page.html.get_text(), "dates are formatted as in the PDF"
     paper = result_page.click("下载 PDF")
     assert paper.content_type == "application/pdf"

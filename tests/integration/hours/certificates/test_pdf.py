@@ -14,9 +14,10 @@ from pypdf import PdfReader
 
 from deploy.commands.certificate import command
 from services.hours.certificates.domain.signed_text import NotSigned
-from services.hours.certificates.views.signatures import Forged, read_key, verify_file
+from services.hours.certificates.views.signatures import Forged, read_key, verify_file, verify_text
 from shared.ids import id_from
 from tests.integration.hours.certificates.client import NAMES, TOWN, URL, CertificateClient, text_of
+from tests.pages import open_browser
 
 
 def issue_pdf(client: CertificateClient, **body: object) -> bytes:
@@ -156,6 +157,30 @@ def test_pdf_is_verified_offline_with_the_public_key(
     for what, key in ((more, "key.pem"), (row["text"], "other.pem"), ("x", "key.pem")):
         result = CliRunner().invoke(command, ["check", what, "--key", str(tmp_path / key)])
         assert (result.exit_code, "NOT GENUINE" in result.output) == (1, True), result.output
+
+
+def test_a_paper_copy_is_verified_offline_with_the_text_on_its_verification_page(
+    client: CertificateClient,
+) -> None:
+    client.credit_attendance()
+    url = client.issue()["check_url"].removeprefix(URL)
+    offline = open_browser(client.api.application).get(url).html.find(id="offline")
+    key = read_key(client.api.get(offline.a["href"]).data)
+    assert "期间：2026-05-03 至 2026-05-03" in verify_text(offline.textarea.text, key)
+
+
+def test_a_certificate_of_an_earlier_release_keeps_the_period_printed_on_it(
+    client: CertificateClient,
+) -> None:
+    client.credit_attendance()
+    certificate = client.issue()
+    assert "）于2026年5月3日参加" in text_of(client.download(certificate["number"]).data)
+    client.service.database["certificates"].update_one({}, {"$unset": {"served": 1}})
+    for text in (
+        text_of(client.download(certificate["number"]).data),
+        client.api.get(certificate["check_url"].removeprefix(URL)).text,
+    ):
+        assert "2026年5月1日至2026年5月31日" in text
 
 
 def test_public_key_is_public_and_an_unknown_one_returns_404(client: CertificateClient) -> None:

@@ -36,7 +36,7 @@ def staff_and_imported_volunteer(client: CertificateClient) -> None:
     client.service.replicate(
         VolunteerRegistered,
         person(COORDINATOR, PATHS[TOWN], name="周雅静", number="V3"),
-        person(IMPORTED, PATHS[TOWN], name="赵春梅", number="V4"),
+        person(IMPORTED, PATHS[TOWN], name="赵春梅", number="V4", identified=False),  # no ID number
     )
 
 
@@ -92,6 +92,25 @@ def test_selection_gives_one_pdf_and_names_the_person_without_hours(
             "action": "certificate",
         }
     ]
+
+
+@pytest.mark.parametrize(
+    ("dates", "when"),
+    [
+        (["2009"], "于2009年"),
+        (["2019-03", "2009", "2009-05-02"], "于2009年至2019年3月"),
+        (["2009", None], ""),
+    ],
+)
+def test_the_sentence_has_one_total_and_only_dates_that_were_recorded(
+    client: CertificateClient, dates: list[str | None], when: str
+) -> None:
+    for day in dates:
+        import_hours(client, day, 60)
+    pdf = download(client, request_print(client, IMPORTED)).data
+    text = "".join(PdfReader(BytesIO(pdf)).pages[0].extract_text().split())
+    assert f"）{when}参加志愿服务，服务时间共计{len(dates)}小时。导入的历史时长（经审核）" in text
+    assert "1月1日" not in text
 
 
 def test_period_of_ten_years_leaves_out_older_hours(client: CertificateClient) -> None:

@@ -57,9 +57,9 @@ def test_dates_counts_genders_and_spans_are_localised() -> None:
         "3 May 2026",
     )
     assert (format_times(1, "en"), format_times(2, "en"), format_times(1, "zh")) == (
-        "once",
-        "2 times",
-        "1",
+        " once",
+        " 2 times",
+        " 1 次",
     )
     assert (
         format_gender("female", "zh"),

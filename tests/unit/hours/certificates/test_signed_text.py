@@ -27,12 +27,6 @@ def test_signed_text_is_human_readable() -> None:
     assert signed(KEY, language="en").startswith("Certificate of volunteer service\nNumber: 2026")
 
 
-def test_signed_text_fits_in_a_qr_code() -> None:
-    """A version 20 QR code holds 858 bytes at the lowest level of error correction."""
-    longest = signed(KEY, person={"name": "王" * 50, "number": "V000123"})
-    assert len(longest.encode()) < 858
-
-
 def test_any_changed_byte_fails_verification() -> None:
     text = signed(KEY)
     assert verify_text(text, KEY.public_key()) == text
