@@ -97,7 +97,9 @@ def _render_sign_up(sign_up_id: str, form: Form, context: Context) -> Response:
     family = list_party(sign_up, context.store)[1:]
     is_waiting = sign_up["status"] in ("waitlisted", "applied")
     offers = (
-        list_offers(sign_up["activity"], sign_up["volunteer_id"], context) if is_waiting else []
+        list_offers(sign_up["activity"], sign_up["volunteer_id"], context, may_be_waiting=True)
+        if is_waiting
+        else []
     )
     return show(
         "my_shifts/shift.html",

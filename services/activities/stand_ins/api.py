@@ -6,7 +6,6 @@ from marshmallow import Schema, fields
 from services.activities.context import Context
 from services.activities.programme.views import get_visible_activity
 from services.activities.sign_ups.api.schemas import ResponsesInput, SignUpAnswer, to_responses
-from services.activities.sign_ups.domain.records import StandInOffer
 from services.activities.sign_ups.operations.sign_up import SignUpRequest
 from services.activities.sign_ups.views import SignUpView, serialise_sign_up
 from services.activities.stand_ins import operations
@@ -21,14 +20,22 @@ class StandInInput(ResponsesInput):
     agreement_version = WholeNumber(load_default=None, allow_none=True, min=1)
 
 
-class OwnStandInOffer(Schema):
+class OfferArgs(Schema):
+    offer_id = fields.String(load_default=None, metadata={"description": "The id in a link."})
+
+
+class OfferTimes(Schema):
     """Until ``open_at`` only people on the waitlist can take the place."""
 
     offer_id = fields.String(required=True)
     open_at = Instant(required=True)
 
 
-class OfferedPlace(OwnStandInOffer):
+class OwnStandInOffer(OfferTimes):
+    link = fields.String(required=True)
+
+
+class OfferedPlace(OfferTimes):
     """``claim_at`` is when the caller may take the place."""
 
     shift_id = fields.String(required=True)
@@ -60,10 +67,10 @@ def blueprint(context: Context) -> Blueprint:
     @routes.post("/sign-ups/<string:sign_up_id>/stand-in-offer")
     @allow("volunteer", provisional=True)
     @routes.response(200, OwnStandInOffer())
-    def offer_place(sign_up_id: str) -> StandInOffer:
-        """Offer your place after the cancellation deadline. You keep it until it is taken."""
-        row = operations.offer_place(sign_up_id, current().volunteer_id, context=context)
-        return row["stand_in_offer"]
+    def offer_place(sign_up_id: str) -> JsonDict:
+        """Offer your place, and get a link for a friend. You keep the place until it is taken."""
+        row = operations.offer_place(sign_up_id, current(), context=context)
+        return {**row["stand_in_offer"], "link": operations.build_link(row, context)}
 
     @routes.delete("/sign-ups/<string:sign_up_id>/stand-in-offer")
     @allow("volunteer", provisional=True)
@@ -74,13 +81,20 @@ def blueprint(context: Context) -> Blueprint:
 
     @routes.get("/activities/<string:activity_id>/stand-in-offers")
     @allow("public")
+    @routes.arguments(OfferArgs(), location="query")
     @routes.response(200, OfferedPlaceList())
-    def list_offered_places(activity_id: str) -> JsonDict:
-        """List the places for which a stand-in is wanted."""
+    def list_offered_places(args: JsonDict, activity_id: str) -> JsonDict:
+        """List the places for which a stand-in is wanted.
+
+        Before the cancellation deadline a place shows only to the waitlist, or with its `offer_id`.
+        """
         caller = current_or_none()
         activity = get_visible_activity(activity_id, caller, store=context.store)
         volunteer_id = caller.volunteer_id if caller else None
-        return {"items": operations.list_offers(activity, volunteer_id, context)}
+        offers = operations.list_offers(
+            activity, volunteer_id, context, link_id=args["offer_id"], may_be_waiting=bool(caller)
+        )
+        return {"items": offers}
 
     @routes.post("/shifts/<string:shift_id>/stand-in-offers/<string:offer_id>/take")
     @allow("volunteer", provisional=True)

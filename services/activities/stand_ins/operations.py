@@ -4,6 +4,7 @@ One transaction ends the giver's sign-up and makes the taker's by the ordinary r
 leaves the place with the giver, and of two takers one gets it.
 """
 
+import secrets
 from dataclasses import dataclass, replace
 from datetime import datetime, timedelta
 from itertools import islice
@@ -30,8 +31,9 @@ from services.activities.sign_ups.operations.transaction import TransactionConte
 from services.activities.sign_ups.operations.withdrawal import list_party
 from services.activities.sign_ups.store.sign_ups import Change
 from shared.contracts.activities_sign_ups import PlaceOffered
-from shared.ids import id_from, new_id
+from shared.ids import id_from
 from shared.refusal import Changed
+from shared.security.auth import Identity
 from shared.storage.outbox import outbox_entry
 from shared.storage.repeats import is_retry
 
@@ -53,25 +55,25 @@ class OfferView:
     own_status: str | None  # of the caller's sign-up for the shift
 
 
-def offer_place(sign_up_id: str, volunteer_id: str, *, context: Context) -> SignUp:
-    """Offer the volunteer's place, and notify the waitlist and the person in charge.
+def offer_place(sign_up_id: str, caller: Identity, *, context: Context) -> SignUp:
+    """Offer the caller's place, and notify the waitlist and the person in charge.
 
-    Raises NoSuchSignUp, NotOpen, NotOfferable, CanStillCancel, FamilyStaysTogether,
-    OfferedTooOften.
+    Raises NoSuchSignUp, NotOpen, NotOfferable, FamilyStaysTogether, OfferedTooOften,
+    TokenOutdated.
     """
-    store = context.store
+    store, volunteer_id = context.store, caller.volunteer_id
+    generation = store.generations.get_for_caller(caller)
 
     def work(session: ClientSession) -> SignUp:
         transaction = TransactionContext(store, context.settings, context.clock(), session)
         row, now = _get_own(sign_up_id, volunteer_id, transaction), transaction.now
-        if is_retry(row) or stand_ins.is_open(row, now):
+        if is_retry(row) or stand_ins.is_open(row, now, generation):
             return row
         activity = store.activities.require(row["activity_id"], session)
         _check_offerable(row, activity, transaction)
         waiting = _list_claimants(row, activity, transaction)
-        offer = stand_ins.build_offer(
-            row, new_id(), [required(other["queue"]) for other in waiting], now
-        )
+        queues = [required(other["queue"]) for other in waiting]
+        offer = stand_ins.build_offer(row, secrets.token_hex(12), generation, queues, now)
         offered: SignUp = {**row, "stand_in_offer": offer}
         _save(row, offer, transaction)
         events = []
@@ -95,10 +97,6 @@ def _check_offerable(row: SignUp, activity: Activity, transaction: TransactionCo
     eligibility.check_shift_active(activity, find_shift(activity, row["shift_id"]))
     if not stand_ins.can_be_offered(row, now):
         raise stand_ins.NotOfferable()
-    busy = store.people.require(row["volunteer_id"], session)["busy"]
-    until = rules.withdraw_until(activity, row, transaction.settings.withdrawal_grace, busy)
-    if until and now <= until:
-        raise stand_ins.CanStillCancel()
     if list_party(row, store, session)[1:]:
         raise stand_ins.FamilyStaysTogether()
 
@@ -195,26 +193,44 @@ def _check_taker(giver: SignUp, own: SignUp | None, transaction: TransactionCont
         raise stand_ins.WaitlistGoesFirst(time=time)
 
 
-def list_offers(activity: Activity, volunteer_id: str | None, context: Context) -> list[OfferView]:
-    """Return the activity's open offers, oldest first. They do not name the givers."""
+def list_offers(
+    activity: Activity,
+    volunteer_id: str | None,
+    context: Context,
+    *,
+    link_id: str | None = None,
+    may_be_waiting: bool = False,
+) -> list[OfferView]:
+    """Return the open offers that the caller may see, oldest first. They do not name the givers.
+
+    Until the cancellation deadline an offer shows only to the waitlist, and to whoever has the id
+    from its link. Without either argument, an activity before its deadline costs no query.
+    """
     store, now = context.store, context.clock()
-    notice = timedelta(minutes=activity["withdrawal_minutes"])
-    is_due = any(shift["start"] - notice < now < shift["start"] for shift in activity["shifts"])
-    if not is_due or activity["status"] != "published":
+    public_until = now + timedelta(minutes=activity["withdrawal_minutes"])
+    is_due = any(now < shift["start"] < public_until for shift in activity["shifts"])
+    if not (is_due or link_id or may_be_waiting) or activity["status"] != "published":
         return []
-    givers = [
-        row
-        for row in store.sign_ups.list_with_offers(activity["_id"], now)
-        if stand_ins.is_open(row, now)
+    rows = store.sign_ups.list_with_offers(activity["_id"], now)
+    if not (rows := [row for row in rows if stand_ins.is_offered(row)]):
+        return []
+    generations = store.generations.get_many(row["volunteer_id"] for row in rows)
+    own = store.own_sign_ups.in_activity(volunteer_id, activity["_id"]) if volunteer_id else {}
+    offers = (
+        _view(row, own.get(row["shift_id"]), activity)
+        for row in rows
+        if stand_ins.is_open(row, now, generations.get(row["volunteer_id"], 0))
         and row["shift_id"] in active_shift_ids(activity)
         and not list_party(row, store)[1:]
-    ]
-    own = (
-        store.own_sign_ups.in_activity(volunteer_id, activity["_id"])
-        if givers and volunteer_id
-        else {}
     )
-    return [_view(giver, own.get(giver["shift_id"]), activity) for giver in givers]
+    if link_id:
+        return [offer for offer in offers if offer.offer_id == link_id]
+    return [row for row in offers if row.start < public_until or row.own_status == "waitlisted"]
+
+
+def build_link(giver: SignUp, context: Context) -> str:
+    offer_id = giver["stand_in_offer"]["offer_id"]
+    return f"{context.url}/activities/{giver['activity_id']}/stand-in/{offer_id}"
 
 
 def _view(giver: SignUp, own: SignUp | None, activity: Activity) -> OfferView:

@@ -1,7 +1,7 @@
 """The buttons with which a volunteer offers a place, and the page on which a stand-in takes it."""
 
 from dataclasses import dataclass
-from datetime import datetime
+from datetime import datetime, timedelta
 from typing import Any
 
 from flask import Response, request
@@ -25,6 +25,7 @@ class OwnOffer:
 
     link: str = ""
     reserved_until: datetime | None = None  # for the waitlist
+    public_from: datetime | None = None  # if the activity's page is yet to show it
 
 
 def describe_own_offer(
@@ -34,11 +35,17 @@ def describe_own_offer(
     now = context.clock()
     if has_family or not stand_ins.can_be_offered(row, now):
         return None
-    if not stand_ins.is_open(row, now):
-        return None if row["withdraw_until"] else OwnOffer()
-    offer = row["stand_in_offer"]
-    link = f"{context.url}/activities/{row['activity_id']}/stand-in/{offer['offer_id']}"
-    return OwnOffer(link, offer["open_at"] if now < offer["open_at"] else None)
+    if not stand_ins.is_offered(row):
+        return OwnOffer()
+    if not stand_ins.is_open(row, now, context.store.generations.get(row["volunteer_id"])):
+        return OwnOffer()
+    open_at = row["stand_in_offer"]["open_at"]
+    deadline = row["start"] - timedelta(minutes=row["activity"]["withdrawal_minutes"])
+    return OwnOffer(
+        operations.build_link(row, context),
+        reserved_until=open_at if now < open_at else None,
+        public_from=deadline if now < deadline < row["start"] else None,
+    )
 
 
 def pages(context: Context) -> Pages:
@@ -47,7 +54,8 @@ def pages(context: Context) -> Pages:
     def render_offer(activity_id: str, offer_id: str, form: Form) -> Response:
         caller = current_or_none()
         activity = get_visible_activity(activity_id, caller, store=context.store)
-        offers = operations.list_offers(activity, caller.volunteer_id if caller else None, context)
+        volunteer_id = caller.volunteer_id if caller else None
+        offers = operations.list_offers(activity, volunteer_id, context, link_id=offer_id)
         return show(
             "stand_ins/stand_in.html",
             title=t("找人替班：", "Stand-in wanted: ") + activity["title"],
@@ -56,7 +64,7 @@ def pages(context: Context) -> Pages:
             form=form,
             activity=activity,
             location=describe_location(activity, context.store),
-            offer=next((offer for offer in offers if offer.offer_id == offer_id), None),
+            offer=offers[0] if offers else None,
             sign_in_url=f"/sign-in?next={request.path}",
             now=context.clock(),
             sign_up_form=questions.get_form(activity),
@@ -86,7 +94,7 @@ def pages(context: Context) -> Pages:
     @routes.post("/my/shifts/<string:sign_up_id>/offer")
     @allow("volunteer", provisional=True)
     def offer_place(sign_up_id: str) -> Any:
-        operations.offer_place(sign_up_id, current().volunteer_id, context=context)
+        operations.offer_place(sign_up_id, current(), context=context)
         return done(f"/my/shifts/{sign_up_id}", "已开始找人替班。", "Your place is on offer.")
 
     @routes.post("/my/shifts/<string:sign_up_id>/keep")

@@ -1,4 +1,4 @@
-"""Volunteers offer their places after the cancellation deadline, and others take them."""
+"""Volunteers offer their places, and others take them."""
 
 from services.activities.sign_ups.domain.stand_ins import is_offered
 from tests.simulation.feature import Feature

@@ -78,8 +78,9 @@ class TerminationDetails(TypedDict):
 class StandInOffer(TypedDict):
     """A volunteer's offer of their place; see stand_ins.py."""
 
-    offer_id: str  # in the link; stays when the place is offered again
+    offer_id: str  # the link's secret; new each time the place is offered
     offered_by: str
+    generation: NotRequired[int]  # of the giver's account; 0 if absent
     bound_at: datetime | None  # the sign-up's when it was offered; None once it is withdrawn
     offered_at: datetime
     open_at: datetime  # from then on anyone may take it

@@ -1,8 +1,8 @@
-"""Rules for offering a place to a stand-in after the cancellation deadline.
+"""Rules for offering a place to a stand-in.
 
 The offer is stored on the giver's sign-up, and holds only while that is the place which was
 offered. A check-in, an end, a move, a notified change or a merge into another profile therefore
-closes it without writing to it.
+closes it without writing to it. So does a new generation of the giver's account.
 """
 
 from collections.abc import Sequence
@@ -19,11 +19,6 @@ MAX_CLAIMS = 10
 MAX_OFFERS = 3  # each one notifies the waitlist, possibly by SMS
 _TURN = timedelta(minutes=15)
 _LONGEST_CLAIMS = timedelta(hours=1)
-
-
-class CanStillCancel(Conflict):
-    zh = "尚未过取消报名截止时间，请直接取消报名。"
-    en = "The cancellation deadline has not passed. Cancel your sign-up instead."
 
 
 class NotOfferable(Conflict):
@@ -70,8 +65,13 @@ def is_offered(row: SignUp) -> bool:
     )
 
 
-def is_open(row: SignUp, now: datetime) -> bool:
-    return is_offered(row) and now < row["start"]
+def is_open(row: SignUp, now: datetime, generation: int) -> bool:
+    """Return whether the place can be taken. ``generation`` is that of the giver's account."""
+    return is_offered(row) and now < row["start"] and _is_current(row["stand_in_offer"], generation)
+
+
+def _is_current(offer: StandInOffer, generation: int) -> bool:
+    return offer.get("generation", 0) >= generation
 
 
 def get_offer_id(taker: SignUp) -> str | None:
@@ -79,16 +79,21 @@ def get_offer_id(taker: SignUp) -> str | None:
     return taker.get("stands_in_for") if STAND_IN in taker["marks"] else None
 
 
-def build_offer(row: SignUp, new_id: str, queues: Sequence[int], now: datetime) -> StandInOffer:
+def build_offer(
+    row: SignUp, new_id: str, generation: int, queues: Sequence[int], now: datetime
+) -> StandInOffer:
     """Build an offer. The claims take at most half the time left. Raises OfferedTooOften."""
     earlier = row.get("stand_in_offer")
-    if earlier and earlier["offered_by"] != row["volunteer_id"]:
+    if earlier and not (
+        earlier["offered_by"] == row["volunteer_id"] and _is_current(earlier, generation)
+    ):
         earlier = None
     if earlier and earlier["times"] >= MAX_OFFERS:
         raise OfferedTooOften(limit=MAX_OFFERS)
     claims = min(_TURN * len(queues), _LONGEST_CLAIMS, (row["start"] - now) / 2)
     return {
-        "offer_id": earlier["offer_id"] if earlier else new_id,
+        "offer_id": new_id,
+        "generation": generation,
         "offered_by": row["volunteer_id"],
         "bound_at": _bound_at(row),
         "offered_at": now,

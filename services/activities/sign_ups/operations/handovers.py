@@ -16,8 +16,9 @@ def find_giver(activity_id: str, offer_id: str, transaction: TransactionContext)
     """Return the sign-up behind an open offer, unless a child has since come to depend on it."""
     store, session, now = transaction.store, transaction.session, transaction.now
     for row in store.sign_ups.list_with_offers(activity_id, now, session):
-        if row["stand_in_offer"]["offer_id"] == offer_id and stand_ins.is_open(row, now):
-            return None if list_party(row, store, session)[1:] else row
+        if row["stand_in_offer"]["offer_id"] == offer_id:
+            is_open = stand_ins.is_open(row, now, store.generations.get(row["volunteer_id"]))
+            return row if is_open and not list_party(row, store, session)[1:] else None
     return None
 
 

@@ -1,17 +1,18 @@
-"""After the cancellation deadline a volunteer keeps her place until a stand-in takes it.
+"""A volunteer keeps her place until a stand-in takes it.
 
 ``Shift`` has one place, held by ``giver``, and ``waiting`` people on its waitlist. Its clock is
-past the deadline, nine hours before the start.
+past the deadline, nine hours before the start, unless it ``is_early``.
 """
 
 from services.activities.attendance.operations.after_shift import mark_no_shows
+from shared.contracts.volunteers import GenerationStarted
 from tests.integration.activities.browsers import browser_for, form_posting_to, main_text
 from tests.integration.activities.samples import problem_type, shift_and_role_ids, shift_fields
 from tests.integration.activities.scenario import in_parallel
 
 
 class Shift:
-    def __init__(self, service, waiting=0, places=1, **fields):
+    def __init__(self, service, waiting=0, places=1, is_early=False, **fields):
         self.service, shifts = service, [shift_fields(service, places=places)]
         self.activity = service.publish_activity(shifts=shifts, withdrawal_minutes=1440, **fields)
         self.id, self.role_id = shift_and_role_ids(self.activity)
@@ -20,7 +21,7 @@ class Shift:
         self.accept(self.sign_up_id)
         for person in self.waiting:
             service.sign_up(self.id, person)
-        service.clock.advance(hours=40)
+        service.clock.advance(hours=1 if is_early else 40)
         service.publish_events()
 
     def accept(self, sign_up_id):
@@ -36,6 +37,10 @@ class Shift:
         path = f"/api/v1/shifts/{self.id}/stand-in-offers/{offer_id}/take"
         client = self.service.client.application.test_client()
         return client.post(path, json=body, headers=self.service.bearer(person))
+
+    def offers(self, person, query=""):
+        path = f"/activities/{self.activity['activity_id']}/stand-in-offers{query}"
+        return self.service.request("GET", path, by=person).json["items"]
 
     def holders(self):
         """Return who has a place, after checking the counter."""
@@ -154,3 +159,31 @@ def test_giver_is_not_asked_to_call_and_then_sees_that_she_was_replaced(service)
     shift.take(service.put_volunteer())
     badges = giver.get("/my/shifts").html.select(".item .badge")
     assert [badge.text.strip() for badge in badges] == ["已录取", "已由他人替班"]
+
+
+def test_early_offer_shows_only_to_the_waitlist_and_through_its_link(service):
+    shift, friend = Shift(service, waiting=1, is_early=True), service.put_volunteer()
+    offer = shift.offer().json
+    assert shift.offers(friend) == shift.offers(friend, f"?offer_id={shift.id}") == []
+    assert len(shift.offers(shift.waiting[0])) == 1
+    assert len(shift.offers(friend, f"?offer_id={offer['offer_id']}")) == 1
+    own = browser_for(service, shift.giver).get(f"/my/shifts/{shift.sign_up_id}")
+    assert "活动页也会显示" in main_text(own)
+    service.clock.advance(minutes=15)
+    page = browser_for(service, friend).get(offer["link"].removeprefix("http://kindhours.test"))
+    page.forms["stand-in"].submit()
+    assert shift.holders() == {friend}
+
+
+def test_link_ends_with_its_withdrawal_and_with_the_accounts_generation(service):
+    shift, friend = Shift(service, is_early=True), service.put_volunteer()
+    withdrawn = shift.offer().json["offer_id"]
+    shift.offer("DELETE")
+    current = shift.offer().json["offer_id"]
+    assert shift.offers(friend, f"?offer_id={withdrawn}") == []
+    data = {"volunteer_id": shift.giver, "generation": 7, "not_before": None}
+    service.deliver(GenerationStarted, data)
+    assert shift.offers(friend, f"?offer_id={current}") == []
+    assert problem_type(shift.take(friend)) == "offer-closed"
+    assert shift.offer().json["offer_id"] != current
+    assert shift.take(friend).json["status"] == "accepted"
