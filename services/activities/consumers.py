@@ -101,6 +101,7 @@ def handlers(context: Context, amqp_uri: str = "") -> dict[str, Handler]:
         "activities.keep_revocation": Handler(
             lambda batch: replicate_revocations(batch.events, context=context)
         ),
+        "activities.keep_counting_rules": replication_handler(context.store.counting_rules.keep),
         "activities.keep_identity_rule": replication_handler(context.store.identity_rule.keep),
         "activities.keep_credit": Handler(
             lambda batch: replicate_credits(batch.events, context=context), gathers=True

@@ -5,6 +5,7 @@ from services.activities.attendance.operations.after_shift import (
     mark_no_shows,
 )
 from services.activities.closing.operations.closing import close_overdue_activities, end_activities
+from services.activities.closing.operations.ending import publish_absences
 from services.activities.context import Context
 from services.activities.courses.operations.results import remind_of_expiry
 from services.activities.import_export.operations.importer import import_activities
@@ -50,5 +51,6 @@ def jobs(context: Context) -> tuple[Job, ...]:
         Job("recheck_everyone", 3600, lambda: recheck_everyone(context=context)),
         Job("delete_expired_contacts", 3600, lambda: delete_expired_contacts(context=context)),
         Job("reencrypt_kiosk_codes", 3600, lambda: reencrypt_codes(context=context)),
+        Job("publish_absences", 60, lambda: publish_absences(context=context), rest=60),
         Job("close_old", 600, lambda: close_overdue_activities(context=context)),
     )

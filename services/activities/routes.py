@@ -15,8 +15,9 @@ from services.activities.attendance.pages import check_in, correction, dashboard
 from services.activities.browsing import pages as browsing_pages
 from services.activities.calendar_feed import api as calendar_api
 from services.activities.calendar_feed.pages import feed
-from services.activities.closing import api as closing_api
-from services.activities.closing.pages import archive, closing
+from services.activities.closing.api import archive as closing_api
+from services.activities.closing.api import ending as ending_api
+from services.activities.closing.pages import archive, ending, summary
 from services.activities.context import Context
 from services.activities.courses import api as courses_api
 from services.activities.courses import pages as courses_pages
@@ -106,6 +107,7 @@ def api_blueprints(context: Context) -> list[Blueprint]:
         add_people_api.blueprint(context),
         sign_in_sheets_api.blueprint(context),
         closing_api.blueprint(context),
+        ending_api.blueprint(context),
         publishing_api.series_blueprint(context),
         publishing_api.picture_blueprint(context),
         posters_api.blueprint(context),
@@ -157,7 +159,8 @@ def page_blueprints(context: Context) -> list[Pages]:
         editing.pages(context),
         applicants_pages.pages(context),
         invitations_pages.pages(context),
-        closing.pages(context),
+        ending.pages(context),
+        summary.pages(context),
         correction.pages(context),
         archive.pages(context),
         annual_archives_pages.pages(context),
@@ -199,6 +202,7 @@ _HANDLER_LABELS = {
     "activities.cancel_sign_ups": Bilingual("活动取消后取消报名", "Cancelling sign-ups"),
     "activities.settle_course": Bilingual("结算培训课程", "Calculating course results"),
     "activities.keep_revocation": Bilingual("同步培训撤销", "Applying training revocations"),
+    "activities.keep_counting_rules": Bilingual("同步计时规则", "Updating hour rules"),
     "activities.keep_identity_rule": Bilingual("更新证件计时规则", "Updating the ID rule"),
     "activities.keep_credit": Bilingual("同步已计入的时长", "Recording credited hours"),
     "activities.accept_correction": Bilingual(

@@ -24,6 +24,13 @@ def jobs(context: Context) -> tuple[Job, ...]:
         Job("list_credits", 5, lambda: open_new_notices(context=context), on_any_clock=True),
         Job("settle_notices", 5, lambda: finalise_notices(context=context)),
         Job("remind_of_duties", 600, lambda: remind_of_duties(context=context)),
+        Job(
+            "publish_counting_rules",
+            10,
+            lambda: context.store.rules.publish_changes(context.clock()),
+            rest=600,
+            on_any_clock=True,
+        ),
         Job("detect", 60, lambda: detect(context=context, limits=context.settings.limits)),
         Job("clear_proofs", 600, lambda: clear_proofs(context=context)),
         Job("seal_proofs", 60, lambda: encrypt_proofs(context=context), on_any_clock=True),

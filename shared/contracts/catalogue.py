@@ -183,6 +183,7 @@ SUBSCRIPTIONS: dict[str, tuple[type[Contract], ...]] = {
     "activities.keep_case": (registers.CaseChanged,),
     "activities.settle_course": (activities.AttendanceRecorded, activities.ActivityClosed),
     "activities.keep_revocation": _TRAINING_EVENTS,
+    "activities.keep_counting_rules": (hours.CountingRulesChanged,),
     "activities.keep_identity_rule": (hours_people.IdentityRuleChanged,),
     "activities.keep_credit": (hours.HoursCredited, hours.HoursCorrected),
     "hours.keep_volunteer": _VOLUNTEER_EVENTS,

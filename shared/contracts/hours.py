@@ -109,3 +109,35 @@ class ClockConfirmed(Contract):
     type = "hours.clock_confirmed"
     confirmation_id = text()
     time = Instant(required=True)
+
+
+class CountingValues(Schema):
+    """The rules that decide an attendance's minutes. `minimum_share` is a percentage."""
+
+    grace_before = fields.Integer(strict=True)
+    grace_after = fields.Integer(strict=True)
+    step = fields.Integer(strict=True)
+    rounding = fields.String()
+    minimum_share = fields.Integer(strict=True)
+    break_after = fields.Integer(strict=True)
+    break_minutes = fields.Integer(strict=True)
+    travel_minutes = fields.Integer(strict=True)
+    day_limit = fields.Integer(strict=True)
+
+
+class CountingPeriod(Schema):
+    """An organisation's own values from `first` until its next period. It inherits the others."""
+
+    organisation_id = text()
+    first = text(metadata={"description": "YYYY-MM-DD"})
+    values = fields.Nested(CountingValues(), required=True)
+
+
+class CountingRulesChanged(Contract):
+    """The rules for counting minutes changed. The highest ``revision`` is current."""
+
+    type = "hours.counting_rules_changed"
+    rules_id = text()
+    defaults = fields.Nested(CountingValues(), required=True)
+    periods = fields.List(fields.Nested(CountingPeriod()), required=True)
+    revision = integer()

@@ -9,6 +9,9 @@ OVERLAP_REASON = (
     "与另一次服务重叠的时间重新计算 / time shared with another service was counted anew"
 )
 CORRECTED_REASON = "考勤已更正 / the attendance was corrected"
+ACTIVITY_ENDED = "负责人结束了活动 / the organiser ended the activity"
+CHECKED_AT_ENDING = "结束活动时核对 / checked when the activity was ended"
+ENDING_UNDONE = "已撤销结束活动 / ending the activity was undone"
 VISIT_TITLE = "关爱服务（走访）"
 VISIT_WITHDRAWN = "走访已作废或时长被驳回 / the visit was voided or its hours were rejected"
 
@@ -19,6 +22,7 @@ TRANSLATIONS = {
         text: text.split(" / ")
         for text in (MERGED, UNMERGED, CLAIMED, OVERLAP_REASON, CORRECTED_REASON, VISIT_WITHDRAWN)
     },
+    **{text: text.split(" / ") for text in (ACTIVITY_ENDED, CHECKED_AT_ENDING, ENDING_UNDONE)},
 }
 
 

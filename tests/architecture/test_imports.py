@@ -40,6 +40,7 @@ PURE = {
     "shared.contracts.event",
     "shared.contracts.volunteer_fields",
     "shared.fields",
+    "shared.hour_counting",
     "shared.integer_programs",  # a pure function, though computed in a child process
     "shared.json_types",
     "shared.language.english",

@@ -30,6 +30,7 @@ _PARTS = {
     **sample_awards.PARTS,
     "/organise/<string:activity_id>/archive": {"activity_id": "over_id"},
     "/organise/<string:activity_id>/close": {"activity_id": "over_id"},
+    "/organise/<string:activity_id>/summary": {"activity_id": "over_id"},
     "/organise/<string:activity_id>": {"activity_id": "chosen_id"},
     "/c/attendances/<string:sign_up_id>": {"sign_up_id": "over_sign_up_id"},
     "/onsite/<string:shift_id>/move/<string:sign_up_id>": {"sign_up_id": "here_sign_up_id"},

@@ -180,7 +180,7 @@ def _pictures() -> list[Any]:
 def test_an_organiser_closes_a_shift_and_sees_refused_photos(
     browsers: Browsers, office: SampleOffice
 ) -> None:
-    """Space ticks boxes, Enter opens the file dialog, and the focus returns to the button."""
+    """Enter ends the activity and opens the file dialog, and the focus returns to the button."""
     activity, _, rows = publish_starting_soon(office, "键盘收尾")
     office.call(activity, "in", rows)
     office.advance_clock(hours=2, minutes=20)
@@ -189,15 +189,11 @@ def test_an_organiser_closes_a_shift_and_sees_refused_photos(
         page.on("filechooser", lambda one: dialogs.append(one))  # must listen before it opens
         page.goto(f"/organise/{activity['activity_id']}/close")
         skip_navigation(page)
-        tab_to(page, "#still-in [name=people]")
-        page.keyboard.press("Space")
-        page.keyboard.press("Space")  # it starts ticked, so this ticks it again
-        expect(page.locator("#still-in [name=people]")).to_be_checked()
-        tab_to(page, "#still-in button", back=True)
+        tab_to(page, "button[value=end]")
         with page.expect_navigation():
             page.keyboard.press("Enter")
-        expect(page.locator("#still-in [name=people]")).to_have_count(0)
-        page.reload()  # from the top, not from the redirect's anchor
+        expect(page.locator("#end-form")).to_have_count(0)
+        page.goto(f"/organise/{activity['activity_id']}/summary")
         skip_navigation(page)
         tab_to(page, "#f-photo")
         page.keyboard.press("Enter")

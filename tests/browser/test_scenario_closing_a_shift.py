@@ -34,17 +34,18 @@ def test_the_organiser_closes_activity_with_photos_and_the_summary(
     with browsers.open_in_profile(profile, "organiser") as page:
         open_office_page(page, "/organise/to-close")
         activity_row(page, title).locator("a[href$='/close']").click()
-        expect(page.locator("#absent")).to_contain_text(absent.name)
+        absent_row = page.locator("#people .person", has_text=absent.name)
+        expect(absent_row).to_contain_text(profile.translate("缺席", "Absent"))
         assert_layout(page)
-        _check_out_remaining(page, profile)
+        page.locator("button[value=end]").click()
+        expect(page.locator("#end-form")).to_have_count(0)
+        assert_layout(page)
+        page.locator("main a[href$='/summary']").click()
         _add_photos(page, profile)
         page.locator("#f-summary").fill("清理垃圾三十袋。")
-        if not profile.script:  # with JavaScript, closing saves it
-            page.get_by_role("button", name=profile.translate("保存总结", "Save summary")).click()
-            expect(page.get_by_role("status").first).to_be_visible()
-        page.get_by_role(
-            "button", name=profile.translate("结项", "Close activity"), exact=True
-        ).click()
+        page.get_by_role("button", name=profile.translate("保存总结", "Save summary")).click()
+        expect(page.get_by_role("status").first).to_be_visible()
+        page.goto(f"/organise/{activity['activity_id']}/archive")
         expect(page.locator("main")).to_contain_text("清理垃圾三十袋。")
         expect(page.locator("main img")).to_have_count(3)
         assert_layout(page)
@@ -52,15 +53,6 @@ def test_the_organiser_closes_activity_with_photos_and_the_summary(
         expect(activity_row(page, title).locator("a[href$='/archive']")).to_be_visible()
     now = office.get(f"activities/{activity['activity_id']}", office.organiser)
     assert now["status"] == "closed"
-
-
-def _check_out_remaining(page: Page, profile: BrowserProfile) -> None:
-    waiting = page.locator("#still-in [name=people]")
-    expect(waiting).to_have_count(1)
-    page.get_by_role(
-        "button", name=profile.translate("为所选人员签退", "Check out selected")
-    ).click()
-    expect(waiting).to_have_count(0)
 
 
 def _add_photos(page: Page, profile: BrowserProfile) -> None:

@@ -182,6 +182,12 @@ EXAMPLES: dict[str, dict[str, Any]] = {
         "organisations": {"6650a1b2c3d4e5f601234567": False},
         "revision": 2,
     },
+    "hours.counting_rules_changed": {
+        "rules_id": "counting_rules",
+        "defaults": {"grace_before": 15, "step": 1, "rounding": "down", "day_limit": 480},
+        "periods": [{"organisation_id": "o1", "first": "2027-01-01", "values": {"step": 30}}],
+        "revision": 1,
+    },
     "hours.calendar_changed": {
         "calendar_id": "published_calendar",
         "overrides": {"2027-02-08": False},

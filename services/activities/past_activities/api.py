@@ -5,7 +5,7 @@ from typing import Any, ClassVar
 from flask_smorest import Blueprint
 from marshmallow import fields
 
-from services.activities.closing.api import ResultsInput
+from services.activities.closing.api.archive import ResultsInput
 from services.activities.context import Context
 from services.activities.past_activities.operations import LogPastActivity, log_past_activity
 from services.activities.programme.api import ActivityAnswer, created_response

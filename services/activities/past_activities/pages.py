@@ -62,7 +62,7 @@ def _save_activity(form: Form, context: Context) -> Any:
             " Another activity has the same title and time but different results. If it is "
             "a duplicate, void one of them."
         )
-    return done(f"/organise/{activity['_id']}/{'archive' if closed else 'close#photos'}", zh, en)
+    return done(f"/organise/{activity['_id']}/{'archive' if closed else 'summary#photos'}", zh, en)
 
 
 def _default_values(context: Context) -> dict[str, Any]:

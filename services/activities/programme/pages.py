@@ -45,7 +45,7 @@ _TABS = {
     "lessons": ("/lessons", Bilingual("出勤簿", "Attendance sheet")),
     "contacts": ("/emergency-contacts", Bilingual("紧急联系人", "Emergency contacts")),
     "message": ("/message", Bilingual("消息", "Messages")),
-    "close": ("/close", Bilingual("照片和总结", "Photos and summary")),
+    "summary": ("/summary", Bilingual("照片和总结", "Photos and summary")),
     "archive": ("/archive", Bilingual("活动档案", "Archive")),
 }
 
@@ -189,7 +189,7 @@ def _primary_action(state: _Situation) -> Action | None:
     if state.stage == "draft":
         return Action(f"{state.url}/publish", t("发布", "Publish"), "send", is_post=True)
     if state.stage == "ended":
-        return Action(f"{state.url}/close", t("结项", "Close activity"), "check2-circle")
+        return Action(f"{state.url}/close", t("结束并结项", "End and close"), "check2-circle")
     return _copy(state)
 
 
@@ -217,7 +217,12 @@ def _more_actions(state: _Situation) -> list[Action]:
     void = (
         t("恢复活动", "Restore activity") if stage == "voided" else t("作废活动", "Void activity")
     )
+    has_started = bool(activity["starts_at"] and activity["starts_at"] < state.now)
     candidates = [
+        (
+            has_started and (state.is_open or (stage == "ended" and not manages)),
+            Action(f"{state.url}/close", t("结束活动", "End activity"), "check2-circle"),
+        ),
         (
             state.is_open or stage == "ended",
             Action(public_url, t("查看公开页面", "View public page"), "box-arrow-up-right"),
@@ -319,7 +324,7 @@ def _tabs(state: _Situation, current_tab: str) -> list[Link]:
         "lessons": has_people and bool(get_course_terms(activity)),
         "contacts": has_people and "sign_up_form" in activity,
         "message": has_people and activity["status"] != "cancelled",
-        "close": state.is_open or stage == "ended",
+        "summary": state.is_open or stage == "ended",
         "archive": stage in ("closed", "voided"),
     }
     applied = sum(role["applied"] for shift in state.shifts for role in shift["roles"])

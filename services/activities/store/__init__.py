@@ -10,7 +10,8 @@ from pymongo.client_session import ClientSession
 from services.activities.attendance.store.attendance import Attendance
 from services.activities.attendance.store.on_site import OnSite
 from services.activities.browsing.store import Programme
-from services.activities.closing.store import Photos
+from services.activities.closing.store.endings import Endings
+from services.activities.closing.store.photos import Photos
 from services.activities.courses.store import Learners
 from services.activities.credited_minutes.store import Credits
 from services.activities.invitations.store import Invitations
@@ -44,6 +45,7 @@ from services.activities.store.inventory import INVENTORY
 from services.activities.turnout.store import Turnout
 from services.activities.voiding.store import Voiding
 from shared.replicas import api_keys, powers
+from shared.replicas.counting_rules import CountingRulesReplica
 from shared.replicas.identity_rule import IdentityRule
 from shared.replicas.merges import Merges
 from shared.storage.batching import Batcher
@@ -106,6 +108,8 @@ class Store:
         self.messages = Messages(database)
         self.reminders = Reminders(database)
         self.photos = Photos(database)
+        self.endings = Endings(database)
+        self.counting_rules = CountingRulesReplica(database)
         self.turnout = Turnout(database)
         self.voiding = Voiding(database)
         self.news = News(database)

@@ -6,7 +6,8 @@ docs/develop/storage.md explains how to add a migration.
 from typing import cast
 
 from services.activities.attendance.store import attendance
-from services.activities.closing import store as closing_store
+from services.activities.closing.store import endings
+from services.activities.closing.store import photos as closing_store
 from services.activities.courses import store as courses_store
 from services.activities.invitations import store as invitations_store
 from services.activities.kiosks import store as kiosks_store
@@ -82,7 +83,7 @@ FORMAT = Format(
         organisations.INDEXES,
         {module.COLLECTION: module.INDEXES for module in _COLLECTIONS},
         {sign_ups.COLLECTION: attendance.INDEXES + rosters.INDEXES},
-        {sign_ups.COLLECTION: invitations_store.SIGN_UP_INDEXES},
+        {sign_ups.COLLECTION: invitations_store.SIGN_UP_INDEXES + endings.SIGN_UP_INDEXES},
         {
             invitations_store.COLLECTION: invitations_store.INDEXES,
             "roster_views": saved_views.INDEXES,

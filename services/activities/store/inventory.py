@@ -135,6 +135,7 @@ INVENTORY = Inventory(
     erasure_steps=(_erase_reasons, _erase_guardians_responses),
     office=("cases", "kiosks", "looks", "news"),
     exempt=(
+        "counting_rules",
         "identity_rule",
         "kiosk_attempts",
         *("photos", "photo_files.chunks", "photo_files.files", "photo_files.pending"),
@@ -153,12 +154,13 @@ INVENTORY = Inventory(
     unlocated=(
         "identity_rule",
         *("generations", "kiosk_attempts", "kiosk_codes", "kiosks"),
-        "agreement_acceptances",
+        *("agreement_acceptances", "counting_rules"),
         *("invitations", "merged_sign_ups", "messages", "pictures", "places"),
         *("photos", "photo_files.chunks", "photo_files.files", "photo_files.pending"),
     ),
     moved_out=("activities",),
     left_behind=(
+        "counting_rules",
         "identity_rule",
         "published_powers",
         *("agreement_acceptances", "api_keys", "cases", "invitations", "kiosk_attempts"),

@@ -17,7 +17,7 @@ from services.activities.programme.domain.records import (
     VoidLogEntry,
     required,
 )
-from services.activities.sign_ups.domain.intervals import first_check_in_time, key_used
+from services.activities.sign_ups.domain.intervals import first_check_in_time, is_reversed, key_used
 from services.activities.sign_ups.domain.records import (
     Interval,
     SignUp,
@@ -112,7 +112,7 @@ def void_sign_up(row: SignUp, activity: Activity, now: datetime) -> SignUpUpdate
         "first_in_at": row.get("first_in_at"),
         "attendance_ids": [],
     }
-    restorable = [interval["attendance_id"] for interval in to_void if not _is_reversed(interval)]
+    restorable = [interval["attendance_id"] for interval in to_void if not is_reversed(interval)]
     changed = [_with_void(interval, True, decision, now) for interval in to_void]
     fields: SignUpChanges = {
         "voided": {**previous, "attendance_ids": [*previous["attendance_ids"], *restorable]},
@@ -142,11 +142,6 @@ def restore_sign_up(row: SignUp, activity: Activity, now: datetime) -> SignUpUpd
     return SignUpUpdate(
         fields, changed, first_check_in_time(row, intervals) or previous["first_in_at"]
     )
-
-
-def _is_reversed(interval: Interval) -> bool:
-    """Return whether a coordinator reversed the credit; see ``journal_id`` in the hours events."""
-    return int(interval.get("journal_id", "0").rpartition("-")[2]) % 2 == 1
 
 
 def _with_void(

@@ -15,6 +15,7 @@ the earlier release did, and ``kept`` is {by, at} once a coordinator has decided
 
 from collections.abc import Mapping, Sequence
 from dataclasses import replace
+from datetime import datetime
 from time import monotonic
 from typing import Any
 
@@ -23,9 +24,12 @@ from pymongo.client_session import ClientSession
 
 from services.hours.rules.domain.book import NO_END_DATE, Row, RuleBook
 from services.hours.rules.domain.values import Rules
+from shared.contracts.hours import CountingRulesChanged
+from shared.replicas import counting_rules
 from shared.storage import paging
 from shared.storage.format import Progress
-from shared.storage.mongo import Db, Document
+from shared.storage.mongo import Db, Document, transaction
+from shared.storage.outbox import FIELD, outbox_entry
 from shared.storage.subtrees import in_subtrees
 
 COLLECTION = "rules"
@@ -68,6 +72,21 @@ class RuleRows:
                 self._book = RuleBook(rows, defaults)
             self._read_at = read_at
         return self._book
+
+    def publish_changes(self, at: datetime) -> None:
+        """Publish the rules for counting minutes if they differ from the last published ones."""
+        key, database = counting_rules.COLLECTION, self._rows.database
+        state = self.book(fresh=True).counting_state()
+
+        def publish(session: ClientSession) -> None:
+            last = database[key].find_one({"_id": key}, session=session) or {"revision": 0}
+            fields = {**state, "revision": last["revision"] + 1}
+            event = outbox_entry(CountingRulesChanged, key, {"rules_id": key, **fields}, at=at)
+            change = {"$set": fields, "$push": {FIELD: event}}
+            database[key].update_one({"_id": key}, change, upsert=True, session=session)
+
+        if database[key].find_one({"_id": key}, {"_id": 0, "defaults": 1, "periods": 1}) != state:
+            transaction(database, publish)
 
     def add(self, row: Document, session: ClientSession | None = None) -> Document:
         """Insert the row unless its id exists, and return the stored row."""

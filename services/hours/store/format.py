@@ -28,7 +28,7 @@ from services.hours.store.inventory import INVENTORY
 from services.hours.time_credits import store as time_credits_store
 from shared.health import bus_store
 from shared.imports import jobs
-from shared.replicas import api_keys, identity_rule
+from shared.replicas import api_keys, counting_rules, identity_rule
 from shared.replicas.moves import catch_up_migration
 from shared.replicas.office_calendar import PUBLISHED
 from shared.sole_decisions import store as sole_decisions_store
@@ -81,6 +81,7 @@ FORMAT = Format(
             crediting_store.COLLECTION: crediting_store.INDEXES,
             health_store.COLLECTION: health_store.INDEXES,
             PUBLISHED: [outbox_index()],
+            counting_rules.COLLECTION: [outbox_index()],
             identity_rule.COLLECTION: [outbox_index()],
         },
     ),

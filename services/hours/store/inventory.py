@@ -104,7 +104,7 @@ INVENTORY = Inventory(
     exempt=(
         *("calendar", "followed", "issuers", "knocks", "looks", "seals", "signing_keys"),
         *("proofs", "proofs.chunks", "proofs.files", "proofs.pending"),
-        *("clock_confirmations", "identity_rule", "published_calendar"),
+        *("clock_confirmations", "counting_rules", "identity_rule", "published_calendar"),
     ),
     located=(
         *located("rewrite", "activities", "back_entries", "corrections", "findings", "freezes"),
@@ -132,7 +132,13 @@ INVENTORY = Inventory(
     unlocated=(
         *("calendar", "followed", "knocks", "looks", "reads", "reminders", "seals", "traces"),
         *("proofs", "proofs.chunks", "proofs.files", "proofs.pending"),
-        *("clock_confirmations", "identity_rule", "published_calendar", "certificate_prints"),
+        *(
+            "clock_confirmations",
+            "counting_rules",
+            "identity_rule",
+            "published_calendar",
+            "certificate_prints",
+        ),
     ),
     move_steps=(reassign_approvals,),
     moved_out=("honours", "journals", "trainings"),
@@ -144,6 +150,6 @@ INVENTORY = Inventory(
         *("people", "proofs", "proofs.chunks", "proofs.files", "proofs.pending"),
         *("published_calendar", "purses", "reads", "registrations", "reminders", "reservations"),
         *("rules", "seals", "signing_keys", "sole_decisions", "star_applications", "teams"),
-        *("identity_rule", "traces", "trial_lines", "trials", "unidentified"),
+        *("counting_rules", "identity_rule", "traces", "trial_lines", "trials", "unidentified"),
     ),
 )

@@ -82,6 +82,25 @@ def close(service: ActivitiesService) -> Call:
     return Call(f"/activities/{scenario.activity_id}/close", None, service.organiser_headers())
 
 
+def end(service: ActivitiesService) -> Call:
+    scenario = ShiftScenario(service)
+    scenario.check_in(scenario.people[0])
+    scenario.advance(hours=1)
+    return Call(f"/activities/{scenario.activity_id}/end", {}, service.organiser_headers())
+
+
+def preview_ending(service: ActivitiesService) -> Call:
+    call = end(service)
+    service.clock.advance(hours=2)
+    return Call(f"{call.path}/preview", {}, service.organiser_headers())
+
+
+def undo_ending(service: ActivitiesService) -> Call:
+    call = end(service)
+    assert service.request("POST", call.path, call.body, by=call.by).status_code == 200
+    return Call(f"{call.path}/undo", None, call.by)
+
+
 def reopen(service: ActivitiesService) -> Call:
     call = close(service)
     assert service.request("POST", call.path, by=call.by).status_code == 200

@@ -46,6 +46,7 @@ PAGES = {
     "/organise/{id}/agreement": "-xxooo",
     "/organise/{id}/emergency-contacts": "-xxooo",
     "/organise/{id}/close": "-xxooo",
+    "/organise/{id}/summary": "-xxooo",
     "/organise/{id}/archive": "-xxooo",
 }
 
@@ -62,7 +63,7 @@ def test_page_admits_only_the_listed_users(service: ActivitiesService, page: str
 
 
 @pytest.mark.parametrize(
-    "step", ["publish", "cancel", "decide", "close", "summary", "check-out", "picture/remove"]
+    "step", ["publish", "cancel", "decide", "close", "summary", "end", "end/undo", "picture/remove"]
 )
 def test_action_by_another_organisation_is_refused(service: ActivitiesService, step: str) -> None:
     activity_id = service.publish_activity()["activity_id"]

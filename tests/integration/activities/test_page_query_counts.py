@@ -36,6 +36,7 @@ ORGANISER_PAGES = (
     "/organise",
     "/organise/{activity}",
     "/organise/{activity}/close",
+    "/organise/{activity}/summary",
     "/organise/{activity}/archive",
     "/onsite/{shift}",
     "/onsite/{shift}/now",

@@ -122,7 +122,7 @@ def undoable_action(row: SignUp, now: datetime, minutes: int) -> str | None:
     since = now - timedelta(minutes=minutes)
     if opened := row["open"]:
         return "in" if opened["by"] in ORGANISER_METHODS and opened["at"] >= since else None
-    if not row["intervals"] or now > row["closes_at"]:
+    if not row["intervals"] or now > row["closes_at"] or "ending" in row["intervals"][-1]:
         return None
     last = row["intervals"][-1]
     is_undoable = (

@@ -9,7 +9,7 @@ from dataclasses import dataclass
 from datetime import datetime
 from typing import Any
 
-from services.activities.closing import domain as closing_domain
+from services.activities.closing.domain import archive as closing_domain
 from services.activities.context import Context
 from services.activities.programme.domain import lifecycle, payloads
 from services.activities.programme.domain.records import Activity, ActivityChanges
@@ -51,9 +51,7 @@ def save_activity_summary(message: SaveSummary, *, context: Context) -> Activity
         return activity
     lifecycle.check_archive_editable(activity, context.clock())
     changes = archive_changes(activity, None, message.summary, message.seen)
-    if not context.store.activities.save(activity, changes):
-        raise Changed()
-    return {**activity, **changes, "revision": activity["revision"] + 1}
+    return _save(activity, changes, context)
 
 
 @retry_on_conflict
@@ -78,15 +76,17 @@ def save_activity_results(
     changes = {} if is_retry(activity) else archive_changes(activity, results, summary, seen)
     if not changes:
         return activity
-    is_closed = activity["status"] == "closed"
-    if not is_closed or "summary" in changes:
+    if activity["status"] != "closed" or "summary" in changes:
         lifecycle.check_archive_editable(activity, now)
+    return _save(activity, changes, context)
+
+
+def _save(activity: Activity, changes: ActivityChanges, context: Context) -> Activity:
+    """Save changes to the archive, and publish a closed activity again. Raises Changed."""
     updated: Activity = {**activity, **changes, "revision": activity["revision"] + 1}
-    events = (
-        [outbox_entry(ActivityClosed, activity_id, payloads.activity_data(updated), at=now)]
-        if is_closed
-        else []
-    )
+    data, now = payloads.activity_data(updated), context.clock()
+    is_closed = activity["status"] == "closed"
+    events = [outbox_entry(ActivityClosed, activity["_id"], data, at=now)] if is_closed else []
     if not context.store.activities.save(activity, changes, events):
         raise Changed()
     return updated

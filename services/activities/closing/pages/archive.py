@@ -4,8 +4,7 @@ from typing import Any
 
 from flask import Response, request
 
-from services.activities.closing import views as closing_views
-from services.activities.closing.api import PhotoForm
+from services.activities.closing.api.archive import PhotoForm
 from services.activities.closing.operations.archive import (
     AddPhoto,
     add_photo,
@@ -13,8 +12,10 @@ from services.activities.closing.operations.archive import (
     remove_photo,
 )
 from services.activities.closing.operations.closing import reopen_activity
-from services.activities.closing.pages import closing
+from services.activities.closing.pages import summary
+from services.activities.closing.views import archive as closing_views
 from services.activities.context import Context
+from services.activities.programme.domain.lifecycle import is_archive_editable
 from services.activities.programme.pages import show_activity_tab
 from services.activities.programme.views import get_managed_activity, serialise_activity
 from shared.pages import Form, Pages, done, t
@@ -48,6 +49,8 @@ def _add_read_routes(routes: Pages, context: Context) -> None:
             context,
             activity=serialise_activity(record, store),
             archive=closing_views.load_archive(record, store=store, now=context.clock()),
+            is_editable=record["status"] == "closed"
+            and is_archive_editable(record, context.clock()),
             can_reopen=record["status"] == "closed"
             and current().reaches("organiser", record["organisation_path"]),
         )
@@ -70,8 +73,8 @@ def _add_upload_route(routes: Pages, context: Context) -> None:
     def upload_photos(activity_id: str) -> Any:
         form = Form()
         if not form.attempt(lambda: _save_uploads(activity_id, form, context)):
-            return closing.render_page(activity_id, context, form=form)
-        url, number = f"/organise/{activity_id}/close#photos", form.result
+            return summary.render_page(activity_id, context, form=form)
+        url, number = f"/organise/{activity_id}/summary#photos", form.result
         if number == 1:
             return done(url, "照片已添加。", "Photo added.")
         return done(url, f"{number}张照片已添加。", f"{number} photos added.")
@@ -113,14 +116,14 @@ def _add_edit_routes(routes: Pages, context: Context) -> None:
     @allow("organiser")
     def reopen_closed_activity(activity_id: str) -> Response:
         reopen_activity(activity_id, current(), context=context)
-        url = f"/organise/{activity_id}/close"
+        url = f"/organise/{activity_id}/summary"
         return done(url, "已撤销结项，改好后请重新结项。", "Reopened. Close it again when done.")
 
     @routes.post("/<string:activity_id>/photos/<string:photo_id>/remove")
     @allow("volunteer")
     def delete_photo(activity_id: str, photo_id: str) -> Any:
         remove_photo(activity_id, photo_id, current(), context=context)
-        url = f"/organise/{activity_id}/close#photos"
+        url = f"/organise/{activity_id}/summary#photos"
         return done(url, "照片已删除。", "Photo deleted.")
 
     @routes.post("/<string:activity_id>/photos/<string:photo_id>/about")
@@ -130,7 +133,7 @@ def _add_edit_routes(routes: Pages, context: Context) -> None:
         photo = closing_views.get_archive_photo(
             activity_id, photo_id, current(), store=context.store
         )
-        form = closing.caption_form(photo, sent=True)
+        form = summary.caption_form(photo, sent=True)
 
         def save_caption() -> Any:
             return describe_photo(
@@ -138,6 +141,6 @@ def _add_edit_routes(routes: Pages, context: Context) -> None:
             )
 
         if not form.attempt(save_caption):
-            return closing.render_page(activity_id, context, form=form)
-        url = f"/organise/{activity_id}/close#photos"
+            return summary.render_page(activity_id, context, form=form)
+        url = f"/organise/{activity_id}/summary#photos"
         return done(url, "说明已保存。", "Caption saved.")

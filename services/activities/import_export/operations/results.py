@@ -6,7 +6,7 @@ from collections.abc import Mapping, Sequence
 from decimal import Decimal
 from typing import Any
 
-from services.activities.closing.domain import MAX_GOODS, MAX_QUANTITY
+from services.activities.closing.domain.archive import MAX_GOODS, MAX_QUANTITY
 from services.activities.programme.domain.records import Activity, ActivityChanges
 from shared.exports.archive import Cells
 from shared.imports.columns import CellUnreadable

@@ -29,6 +29,7 @@ from services.activities.sign_ups.domain.intervals import (
     attendance_data,
     check_not_own_attendance,
     close_interval,
+    is_closed_by_ending,
     may_check_out,
     new_check_in,
 )
@@ -89,7 +90,8 @@ def apply_offline_check_out(
     last = row["intervals"][-1] if row["intervals"] else None
     if row["open"] and at < row["open"]["at"]:
         raise LaterRecord()
-    if not row["open"] and last and last["checked_out_by"] == "system":
+    left_earlier = last and is_closed_by_ending(last) and at < last["check_out_at"]
+    if not row["open"] and last and (last["checked_out_by"] == "system" or left_earlier):
         return _correct_auto_check_out(tap, at, row, last, sync, session)
     if not may_check_out(row, at):
         return Outcome("repeated", serialise_interval(row, required(last)))

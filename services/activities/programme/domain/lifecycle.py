@@ -9,6 +9,7 @@ from datetime import datetime, timedelta
 from services.activities.programme.domain.records import (
     Activity,
     ActivityChanges,
+    Ending,
     Record,
     Shift,
     required,
@@ -17,6 +18,9 @@ from services.activities.programme.domain.records import (
 from shared.refusal import Conflict, Invalid
 
 REQUIRED_FIELDS = ("title", "kind", "description", "risks", "address")
+
+ARCHIVE_GRACE = timedelta(days=30)
+"""How long a summary and photos can still be added after an ending has closed the activity."""
 
 _STATUS_LABELS = {
     "draft": ("草稿", "a draft"),
@@ -159,9 +163,32 @@ def check_closable(activity: Activity, now: datetime) -> None:
         raise NotOver()
 
 
+def find_ending(activity: Activity, shift_id: str) -> Ending | None:
+    """Return the ending of a shift that was ended by hand."""
+    endings = activity.get("endings", ())
+    return next((ending for ending in endings if shift_id in ending["planned_ends"]), None)
+
+
+def undoable_ending(activity: Activity, now: datetime) -> Ending | None:
+    """Return the last ending, unless its undo has expired or the activity has moved on."""
+    if not (endings := activity.get("endings")):
+        return None
+    last = endings[-1]
+    statuses = ("published", "ended", "closed") if last["closed"] else ("published", "ended")
+    return last if now <= last["undo_until"] and activity["status"] in statuses else None
+
+
+def is_archive_editable(activity: Activity, now: datetime) -> bool:
+    """Return whether the status allows changes to the summary and photos."""
+    if activity["status"] == "closed" and (endings := activity.get("endings")):
+        return endings[-1]["closed"] and now <= endings[-1]["undo_until"] + ARCHIVE_GRACE
+    return activity["status"] in ("published", "ended")
+
+
 def check_archive_editable(activity: Activity, now: datetime) -> None:
     """Allow a summary and photos from the start until closing. Raises WrongStatus, NotBegun."""
-    check_status(activity, "published", "ended")
+    if not is_archive_editable(activity, now):
+        raise WrongStatus(activity)
     if activity["starts_at"] is None or activity["starts_at"] > now:
         raise NotBegun()
 
@@ -218,7 +245,9 @@ def undo_deadline(activity: Activity, now: datetime) -> datetime | None:
 
 def is_over(activity: Activity, now: datetime) -> bool:
     """Return whether the last shift has ended and no undo could restore a later one."""
-    ends_at = activity["ends_at"]
+    ends_at, ending = activity["ends_at"], undoable_ending(activity, now)
+    if ending and not ending["closed"] and any(e > now for e in ending["planned_ends"].values()):
+        return False
     return bool(ends_at and ends_at <= now) and undo_deadline(activity, now) is None
 
 

@@ -87,6 +87,17 @@ class VoidLogEntry(TypedDict):
     at: datetime
 
 
+class Ending(TypedDict):
+    """A record of who ended shifts by hand, with what its undo restores."""
+
+    ending_id: str
+    by: str
+    at: datetime  # the check-out time
+    undo_until: datetime
+    planned_ends: dict[str, datetime]  # by the id of each shift that it ended
+    closed: bool  # it also closed the activity
+
+
 class HeadCount(TypedDict):
     """The number of volunteers that an imported register gives for a session."""
 
@@ -165,6 +176,7 @@ class ActivityBase(TypedDict, total=False):
     results: dict[str, Any]  # {guests: people reached, goods: {name: quantity}, fen}
     results_revision: int
     reopened_at: datetime
+    endings: list[Ending]  # oldest first; an undo removes the last
     series: str  # id of the first activity in its weekly series
     exceptions: list[str]  # values edited in this week alone; see weekly_series.py
     before_series_edit: "ActivityChanges"  # previous values, for a retry of that command

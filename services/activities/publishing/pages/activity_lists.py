@@ -238,10 +238,10 @@ def _pending_tasks(activity: CountedActivity) -> list[Action]:
             "%d 份报名待审核",
             "%d application[s] to review",
         ),
-        (numbers["still_in"], "/close#still-in", "%d 人未签退", "%d not checked out"),
+        (numbers["still_in"], "/close#people", "%d 人未签退", "%d not checked out"),
         (
             numbers["forgotten"],
-            "/close#forgotten",
+            "/close#people",
             "%d 人忘记签退，请核对",
             "Review %d missed check-out[s]",
         ),

@@ -141,7 +141,8 @@ def check_walk_in(activity: Activity, shift: Shift, now: datetime, early: timede
     They are not allowed sooner because they bypass the sign-up window and waitlist. A walk-in
     recorded offline may be synced after the activity has ended. Raises NotOpen.
     """
-    if activity["status"] != "ended":
+    was_ended = activity["status"] == "closed" and activity.get("endings")
+    if activity["status"] != "ended" and not was_ended:
         check_shift_active(activity, shift)
     if shift["cancelled"] is not None:
         raise NotOpen()

@@ -139,6 +139,22 @@ def auto_close_interval(row: SignUp) -> Interval:
     return close_interval(opened, end, "system", None)
 
 
+def is_closed_by_ending(interval: Interval) -> bool:
+    """Return whether the check-out time is only that at which the activity was ended."""
+    trace = interval.get("ending")
+    return bool(
+        trace
+        and trace["was"] == "open"
+        and not interval["void"]
+        and interval["checked_out_by"] == "roll_call"
+    )
+
+
+def is_reversed(interval: Interval) -> bool:
+    """Return whether a coordinator reversed the credit; see ``journal_id`` in the hours events."""
+    return int(interval.get("journal_id", "0").rpartition("-")[2]) % 2 == 1
+
+
 def first_check_in_time(row: SignUp, intervals: Iterable[Interval]) -> datetime | None:
     """Return the earliest check-in time, ignoring void intervals, or None."""
     check_in_times = [interval["check_in_at"] for interval in intervals if not interval["void"]]

@@ -44,6 +44,17 @@ class OpenCheckIn(DeviceData, KeyUsed):
     until: NotRequired[datetime]  # latest automatic check-out, if not the shift's current end
 
 
+class EndingTrace(TypedDict):
+    """The state of an attendance before an ending wrote it."""
+
+    ending_id: str
+    revision: int  # as the ending left it; an undo keeps a later correction
+    was: str  # open | closed | missing
+    is_edited: bool  # the organiser changed its times
+    before: "Interval"
+    opened: OpenCheckIn | None
+
+
 class Interval(KeyUsed):
     """A completed attendance: a check-in with its check-out, or a back-entry."""
 
@@ -62,6 +73,7 @@ class Interval(KeyUsed):
     corrected_at: NotRequired[datetime]
     corrections: NotRequired[list[str]]  # ids of the approved requests already applied
     history: NotRequired[list[dict[str, object]]]  # earlier revisions
+    ending: NotRequired[EndingTrace]
 
 
 class TerminationDetails(TypedDict):
@@ -174,6 +186,7 @@ class SignUp(TypedDict, total=False):
     stand_in_offer: StandInOffer
     stands_in_for: str  # the offer's id, while the sign-up is flagged "stand_in"
     first_in_at: datetime  # first check-in
+    absence_notice_at: datetime  # when to publish a no-show that an ending recorded
     pairs: dict[str, int]  # check-ins per local date
     tries: FailedAttempts  # recent incorrect check-in codes
     shows_code: bool  # this person has displayed the shift's check-in code

@@ -8,7 +8,6 @@ from pymongo import ASCENDING, DESCENDING, IndexModel
 
 from services.activities.programme.domain.records import Activity
 from services.activities.programme.store.search import text_filter
-from services.activities.sign_ups.domain.records import SignUp
 from services.activities.sign_ups.store.count_cache import TOTALS_TTL, CountCache, is_large
 from shared.storage.mongo import Db, Document
 from shared.storage.subtrees import in_subtrees
@@ -206,11 +205,6 @@ class OrganiserQueries:
         ]
         return {row["_id"]: row["rows"] for row in self._rows.aggregate(pipeline, hint=hint)}
 
-    def list_names(self, activity_id: str, sign_up_ids: Sequence[str]) -> list[SignUp]:
-        """Return {_id, shift_id, name} for the given sign-ups that belong to the activity."""
-        query = {"_id": {"$in": list(sign_up_ids)}, "activity_id": activity_id}
-        return cast(list[SignUp], list(self._rows.find(query, {"shift_id": 1, "name": 1})))
-
     def attendance_totals(self, activity_id: str, now: datetime) -> dict[str, int]:
         """Return an activity's attendance totals.
 
@@ -251,31 +245,3 @@ class OrganiserQueries:
             {"$group": {"_id": {"$cond": [attended, "attended", otherwise]}, "rows": {"$sum": 1}}},
         ]
         return ShiftTotals(**{row["_id"]: row["rows"] for row in self._rows.aggregate(pipeline)})
-
-    def list_for_review(
-        self, activity_id: str, now: datetime, limit: int, *, absent: bool
-    ) -> dict[str, list[SignUp]]:
-        """Return the sign-ups to review before closing, as three lists.
-
-        ``still_in`` have not checked out, ``forgotten`` were checked out automatically, and
-        ``absent`` are no-shows. Each list is sorted by name and has up to ``limit`` rows. No-shows
-        have no selective index, so they are fetched only if ``absent`` is set.
-        """
-        missing: Document = {
-            "first_in_at": None,
-            "end": {"$lte": now},
-            "status": {"$in": [*EXPECTED_STATUSES]},
-        }
-        queries: dict[str, tuple[Document, str]] = {
-            "still_in": (_OPEN, "open"),
-            "forgotten": (_FORGOTTEN, "forgotten"),
-            "absent": (missing, "roster_activity_id_check_in"),
-        }
-        groups: dict[str, list[Document]] = {"absent": []}
-        for group, (match, index) in queries.items():
-            if group == "absent" and not absent:
-                continue
-            query = {**match, "activity_id": activity_id}
-            rows = self._rows.find(query, {"outbox": 0}, limit=limit).hint(index)
-            groups[group] = sorted(rows, key=lambda row: str(row["name_key"]))
-        return cast(dict[str, list[SignUp]], groups)

@@ -18,11 +18,11 @@ from services.hours.ledger.domain.times import (
     volume_of,
 )
 from services.hours.rules.domain.book import Source
-from services.hours.rules.domain.values import DAY, Rules, Terms
+from services.hours.rules.domain.values import DAY, Rules
+from shared.hour_counting import Count, Terms, session_start
 
 BACK_ENTRY = "back_entry"
 """The check-in method of a back-entered attendance."""
-_SESSION_LEAD_MINUTES = 2 * 60
 _YEARS = range(2000, 2101)
 _FIRST, _LAST = (to_epoch_minute(datetime(year, 1, 2, tzinfo=UTC)) for year in (2000, 2100))
 _MAX_REASON_LENGTH = 500
@@ -30,24 +30,6 @@ _MAX_REASON_LENGTH = 500
 
 class Impossible(ValueError):
     """Raised when attendance data is impossible, such as a check-out before the check-in."""
-
-
-class Count(NamedTuple):
-    """A claim's credited minutes and the adjustments that led to them."""
-
-    minutes: int
-    overlap: int = 0
-    """Minutes of the window already credited to an earlier claim."""
-    short: bool = False
-    """Whether attendance was below the required share of the shift."""
-    rest: int = 0
-    """Minutes deducted for breaks."""
-    travel: int = 0
-    """Minutes added for travel."""
-    held: int = 0
-    """Minutes over the daily limit, held for approval."""
-    limit: int = 0
-    """The daily limit, set only when minutes are held."""
 
 
 ZERO_COUNT = Count(0)
@@ -108,7 +90,7 @@ def build_claim(data: Mapping[str, Any], source: Source, zone: tzinfo) -> Claim:
     start, end = rules.window(check_in, check_out, begins, ends)
     if void:
         end = start
-    day = begins + (check_in - begins + _SESSION_LEAD_MINUTES) // DAY * DAY
+    day = session_start(check_in, begins)
     account = f"issued:{data['organisation_id']}:{to_local_month(day, zone)}"
     needed = rules.required_minutes(begins, ends) if rules.minimum_share and not void else 0
     rules_snapshot = rules.to_snapshot(end - start, needed)

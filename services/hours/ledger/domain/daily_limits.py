@@ -9,11 +9,12 @@ from dataclasses import dataclass, field
 from datetime import date, datetime, tzinfo
 from typing import Any, Final, NamedTuple
 
-from services.hours.ledger.domain.claims import Claim, Count
+from services.hours.ledger.domain.claims import Claim
 from services.hours.ledger.domain.times import to_epoch_minute, to_local_time
 from services.hours.rules.domain.approval_levels import combine_approvals, required_approval
 from services.hours.rules.domain.book import Source
 from services.hours.rules.domain.values import Rules
+from shared.hour_counting import Count
 
 _SUMMARY_FIELDS: Final = ("attendance_id", "activity_title", "organisation_id", "organisation_path")
 

@@ -9,7 +9,7 @@ from datetime import datetime
 from typing import Any, Final, cast
 
 from services.hours.ledger.domain.allocation import Posting
-from services.hours.ledger.domain.claims import BACK_ENTRY, Claim, Count, Session
+from services.hours.ledger.domain.claims import BACK_ENTRY, Claim, Session
 from services.hours.ledger.domain.journal_types import (
     AttendanceSnapshot,
     Journal,
@@ -17,7 +17,7 @@ from services.hours.ledger.domain.journal_types import (
     OptionalFields,
 )
 from services.hours.ledger.domain.times import to_epoch_minute
-from services.hours.rules.domain.values import Terms
+from shared.hour_counting import Count, Terms
 from shared.language.stored_texts import CORRECTED_REASON, OVERLAP_REASON
 
 _JOURNAL_ONLY_FIELDS = Journal.__annotations__.keys() - AttendanceSnapshot.__annotations__.keys()

@@ -7,10 +7,11 @@ inherited from the nearest ancestor that sets them, and finally from the deploym
 from collections import defaultdict
 from collections.abc import Iterable, Mapping
 from dataclasses import dataclass, fields, replace
-from datetime import date, datetime
+from datetime import date, datetime, timedelta
 from typing import Any, NamedTuple, Protocol
 
 from services.hours.rules.domain.values import Rules
+from shared.hour_counting import CountingRules
 
 RULE_NAMES = tuple(rule_field.name for rule_field in fields(Rules) if rule_field.init)
 NO_END_DATE = "9999-12-31"
@@ -104,6 +105,24 @@ class RuleBook:
         """Return the value of each organisation that sets ``key`` itself, by its id."""
         rows = (self._effective_row(owner, key, day.isoformat()) for owner in self._own)
         return {row.organisation_id: row.values[key] for row in rows if row}
+
+    def counting_state(self) -> dict[str, Any]:
+        """Return the ``defaults`` and ``periods`` of ``counting_rules_changed``."""
+        names, periods = list(CountingRules.__annotations__), []
+        for organisation_id, rows in sorted(self._own.items()):
+            ends = (date.fromisoformat(row.last) + timedelta(1) for row in rows if row.bounded)
+            for first in sorted({row.first for row in rows} | {day.isoformat() for day in ends}):
+                origins = {
+                    name: self._effective_row(organisation_id, name, first) for name in names
+                }
+                values = {name: row.values[name] for name, row in origins.items() if row}
+                periods.append(
+                    {"organisation_id": organisation_id, "first": first, "values": values}
+                )
+        return {
+            "defaults": {name: getattr(self.defaults, name) for name in names},
+            "periods": periods,
+        }
 
     def with_row(self, row: Row) -> "RuleBook":
         """Return a copy of this book with ``row`` added."""

@@ -1,7 +1,5 @@
 """The hour rules that an organisation can configure, with their defaults.
 
-``Terms`` converts minutes attended into credited minutes: breaks, rounding and travel time.
-
 Order 67 (article 7) requires the actual time to be recorded but does not specify rounding, grace
 periods, breaks, daily limits, travel or public notice, so each is a setting. The defaults follow
 common office practice.
@@ -10,21 +8,13 @@ common office practice.
 from collections.abc import Mapping
 from dataclasses import dataclass, field, replace
 from datetime import date
-from typing import NamedTuple, NotRequired, Self, TypedDict
+from typing import Self
 
-DAY = 24 * 60
+from shared.hour_counting import DAY as DAY
+from shared.hour_counting import Terms, TermsSnapshot, clip_window, required_minutes
+
 DOWN, NEAREST = "down", "nearest"
 _DEFAULT_DAY_LIMIT = 8 * 60
-
-
-class TermsSnapshot(TypedDict):
-    """The rounding, break and travel settings that applied, in minutes."""
-
-    step: int
-    nearest: NotRequired[bool]  # round to the nearest step instead of down
-    break_after: NotRequired[int]
-    break_minutes: NotRequired[int]
-    travel: NotRequired[int]
 
 
 class RulesSnapshot(TermsSnapshot):
@@ -32,56 +22,6 @@ class RulesSnapshot(TermsSnapshot):
 
     version: str
     needed: int  # minimum minutes in the session; 0 if this attendance alone meets it
-
-
-class Terms(NamedTuple):
-    """The rounding, break and travel settings, in minutes. The defaults disable all three."""
-
-    step: int = 1
-    nearest: bool = False
-    """Round to the nearest multiple of ``step`` instead of down."""
-    break_after: int = 0
-    break_minutes: int = 0
-    travel: int = 0
-
-    @property
-    def plain(self) -> bool:
-        """Return whether credited minutes always equal minutes attended."""
-        return self.step == 1 and not self.break_minutes and not self.travel
-
-    def credited_minutes(self, present: int) -> tuple[int, int]:
-        """Return the credited minutes, before travel, and the break deducted.
-
-        Only time beyond ``break_after`` is deducted, so staying longer never earns less.
-        """
-        rest = max(0, min(self.break_minutes, present - self.break_after))
-        minutes = present - rest
-        if self.nearest:
-            return (2 * minutes + self.step) // (2 * self.step) * self.step, rest
-        return minutes - minutes % self.step, rest
-
-    def to_snapshot(self, present: int) -> TermsSnapshot:
-        """Return the settings relevant to a claim of ``present`` minutes, for its journal."""
-        snapshot: TermsSnapshot = {"step": self.step}
-        if self.nearest:
-            snapshot["nearest"] = True
-        if self.break_minutes and present > self.break_after:
-            snapshot["break_after"] = self.break_after
-            snapshot["break_minutes"] = self.break_minutes
-        if self.travel:
-            snapshot["travel"] = self.travel
-        return snapshot
-
-    @classmethod
-    def from_snapshot(cls, snapshot: TermsSnapshot) -> "Terms":
-        """Rebuild the terms from a journal's stored settings."""
-        return cls(
-            snapshot.get("step", 1),
-            snapshot.get("nearest", False),
-            snapshot.get("break_after", 0),
-            snapshot.get("break_minutes", 0),
-            snapshot.get("travel", 0),
-        )
 
 
 @dataclass(frozen=True, slots=True)
@@ -171,12 +111,12 @@ class Rules:
         self, check_in: int, check_out: int, shift_start: int, shift_end: int
     ) -> tuple[int, int]:
         """Clip an attendance to the shift and its grace periods; empty when start == end."""
-        start = max(check_in, shift_start - self.grace_before)
-        return start, max(start, min(check_out, shift_end + self.grace_after))
+        opens, closes = shift_start - self.grace_before, shift_end + self.grace_after
+        return clip_window(check_in, check_out, opens, closes)
 
     def required_minutes(self, shift_start: int, shift_end: int) -> int:
         """Return the minimum minutes of attendance for a shift, per day if it spans several."""
-        return -(-min(shift_end - shift_start, DAY) * self.minimum_share // 100)
+        return required_minutes(shift_start, shift_end, self.minimum_share)
 
     def to_snapshot(self, present: int, needed: int) -> RulesSnapshot:
         """Return the rule values to store in the journal of a claim of ``present`` minutes.

@@ -1,4 +1,4 @@
-"""The closing page (check-outs, no-shows, photos, summary) and the activity's archive.
+"""The page for photos and the summary, and the activity's archive.
 
 Closing is the organiser's last step after an activity; the archive page then shows its record.
 ``closing.browser`` is a county organiser (OTHER_ORGANISER), and ``closing.scenario.row(n)`` is
@@ -11,8 +11,7 @@ from typing import Any
 import pytest
 from PIL import Image
 
-from services.activities.attendance.operations.after_shift import close_forgotten_check_ins
-from services.activities.closing import domain as closing_domain
+from services.activities.closing.domain import archive as closing_domain
 from shared import pictures
 from tests.integration.activities.browsers import browser_for, form_posting_to, main_text
 from tests.integration.activities.harness import ActivitiesService
@@ -49,7 +48,7 @@ class ClosingScenario:
         self.base = f"/organise/{self.scenario.activity_id}"
 
     def page(self) -> Any:
-        return self.browser.get(f"{self.base}/close")
+        return self.browser.get(f"{self.base}/summary")
 
     def upload(self, data: bytes, name: str = "a.jpg", **overrides: Any) -> Any:
         form = form_posting_to(self.page(), "/photos")
@@ -61,60 +60,6 @@ class ClosingScenario:
 @pytest.fixture
 def closing(service: ActivitiesService) -> ClosingScenario:
     return ClosingScenario(service)
-
-
-def test_page_counts_open_check_ins_and_no_shows(closing: ClosingScenario) -> None:
-    text = main_text(closing.page())
-    assert "未签退（1）" in text
-    assert "缺席（1）" in text
-    closing.service.store.activities.rows.update_one({}, {"$set": {"created_by": OTHER_ORGANISER}})
-    listing = closing.browser.get("/organise/to-close")
-    assert "待结项" in main_text(listing)
-    assert "1 人未签退" in main_text(listing.click("1 人未签退").html and listing)
-
-
-def test_organiser_checks_out_the_remaining_volunteers(closing: ClosingScenario) -> None:
-    result_page = form_posting_to(closing.page(), "/check-out").submit().follow()
-    assert "已签退1人" in main_text(result_page)
-    row = closing.scenario.row(0)
-    assert row["open"] is None
-    assert row["intervals"][0]["checked_out_by"] == "roll_call"
-
-
-def test_organiser_cannot_check_themselves_out(closing: ClosingScenario) -> None:
-    browser = browser_for(
-        closing.service, closing.scenario.people[0], [("organiser", PATHS[COUNTY])]
-    )
-    page = browser.get(f"{closing.base}/close")
-    assert "不能为本人签退" in main_text(page)
-    form = form_posting_to(page, "/check-out")
-    fields = [("csrf", form["csrf"].value), ("people", closing.scenario.sign_up_ids[0])]
-    result_page = browser.post(f"{closing.base}/check-out", fields).follow()
-    assert "不能为自己登记" in main_text(result_page)
-    assert closing.scenario.row(0)["open"] is not None
-
-
-def test_a_forgotten_check_out_is_corrected_with_a_reason(closing: ClosingScenario) -> None:
-    closing.scenario.advance(hours=2)
-    close_forgotten_check_ins(context=closing.service.context)
-    form = form_posting_to(closing.page(), closing.scenario.row(0)["intervals"][0]["attendance_id"])
-    form["check_out_at"], form["reason"] = "2026-11-23T23:59", "同组的人看到她先走了"
-    refused = form.submit(status=409)
-    assert "2026-11-23T23:59" in refused.text, "the form keeps the input"
-    form["check_out_at"] = "2026-11-23T11:00"
-    assert "已更正" in main_text(form.submit().follow())
-    [interval] = closing.scenario.row(0)["intervals"]
-    assert (interval["reason"], interval["revision"]) == ("同组的人看到她先走了", 2)
-    assert "忘记签退，请核对时间" not in main_text(closing.page())
-
-
-def test_organiser_voids_a_wrong_interval(closing: ClosingScenario) -> None:
-    closing.scenario.advance(hours=2)
-    close_forgotten_check_ins(context=closing.service.context)
-    form = form_posting_to(closing.page(), closing.scenario.row(0)["intervals"][0]["attendance_id"])
-    form["reason"] = "登记错误，人没有来"
-    form.submit("void", value="on").follow()
-    assert closing.scenario.row(0)["intervals"][0]["void"] is True
 
 
 def test_photo_is_resized_rotated_and_stripped_of_metadata(closing: ClosingScenario) -> None:
@@ -241,7 +186,7 @@ def test_closing_form_also_saves_the_summary(closing: ClosingScenario) -> None:
 def test_activity_cannot_be_closed_before_it_ends(service: ActivitiesService) -> None:
     scenario = ShiftScenario(service)
     browser = browser_for(service, OTHER_ORGANISER, [("organiser", PATHS[COUNTY])])
-    page = browser.get(f"/organise/{scenario.activity_id}/close")
+    page = browser.get(f"/organise/{scenario.activity_id}/summary")
     assert page.html.find("button", string="结项") is None
     csrf = form_posting_to(page, "/summary")["csrf"].value
     wrong = browser.post(f"/organise/{scenario.activity_id}/close", {"csrf": csrf}, status=409)

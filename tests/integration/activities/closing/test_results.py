@@ -60,7 +60,7 @@ def test_closing_form_saves_results_and_is_empty_for_the_next_activity(
     finished: ShiftScenario,
 ) -> None:
     browser = browser_for(finished.service, OTHER_ORGANISER, [("organiser", PATHS[COUNTY])])
-    path = f"/organise/{finished.activity_id}/close"
+    path = f"/organise/{finished.activity_id}/summary"
     form = form_posting_to(browser.get(path), "/close")
     form["guests"], form["fen"] = "120人", "0.05万"
     form["goods.0.name"], form["goods.0.number"] = "宣传册", "1,000份"
@@ -69,7 +69,7 @@ def test_closing_form_saves_results_and_is_empty_for_the_next_activity(
     stored = finished.service.store.activities.require(finished.activity_id)
     assert stored["results"] == {"guests": 120, "goods": {"宣传册": 1000}, "fen": 50000}
     following = ShiftScenario(finished.service, people=1)
-    page = browser.get(f"/organise/{following.activity_id}/close")
+    page = browser.get(f"/organise/{following.activity_id}/summary")
     first = form_posting_to(page, "/close")
     values = [first[name].value for name in ("guests", "fen", "goods.0.name")]
     assert values == ["", "", ""]
@@ -87,7 +87,7 @@ def test_invalid_number_shows_a_field_error(
     finished: ShiftScenario, field: str, text: str, expected: str
 ) -> None:
     browser = browser_for(finished.service, OTHER_ORGANISER, [("organiser", PATHS[COUNTY])])
-    form = form_posting_to(browser.get(f"/organise/{finished.activity_id}/close"), "/close")
+    form = form_posting_to(browser.get(f"/organise/{finished.activity_id}/summary"), "/close")
     form["goods.0.name"], form[field] = "雨伞", text
     refused = form.submit(status=422)
     assert expected in main_text(refused)
@@ -124,7 +124,7 @@ def test_second_editor_sees_the_conflicting_values(finished: ShiftScenario) -> N
         browser_for(finished.service, user_id, grants) for user_id in (OTHER_ORGANISER, "e1" * 12)
     )
     url, load_activity = (
-        f"/organise/{finished.activity_id}/close",
+        f"/organise/{finished.activity_id}/summary",
         finished.service.store.activities.require,
     )
     forms = {

@@ -175,7 +175,7 @@ def test_user_text_is_escaped(service: ActivitiesService) -> None:
     script = "<script>alert(1)</script>"
     old = service.publish_activity(title=f"敬老{script}", address=script, description=script)
     browser = organiser_browser(service)
-    for path in ("", "/edit", "/close", "/archive", "/repeat", "/message"):
+    for path in ("", "/edit", "/close", "/summary", "/archive", "/repeat", "/message"):
         page = browser.get(f"/organise/{old['activity_id']}{path}")
         assert script not in page.text, path
     assert script not in browser.get("/organise").text

@@ -7,8 +7,7 @@ from flask_smorest import Blueprint
 from marshmallow import Schema, fields, validate
 from werkzeug.datastructures import FileStorage
 
-from services.activities.closing import views as closing_views
-from services.activities.closing.domain import MAX_GOODS, MAX_QUANTITY
+from services.activities.closing.domain.archive import MAX_GOODS, MAX_QUANTITY
 from services.activities.closing.operations.archive import (
     AddPhoto,
     SaveSummary,
@@ -17,6 +16,7 @@ from services.activities.closing.operations.archive import (
     save_activity_results,
     save_activity_summary,
 )
+from services.activities.closing.views import archive as closing_views
 from services.activities.context import Context
 from services.activities.programme.api import ActivityAnswer, optional_revision
 from services.activities.programme.domain.records import Activity
@@ -145,7 +145,8 @@ def blueprint(context: Context) -> Blueprint:
     def update_summary(body: JsonDict, activity_id: str) -> Activity:
         """Save an activity's summary.
 
-        Allowed from its start until it is closed. Send If-Match to detect concurrent edits.
+        Allowed from its start until it is closed, or for 30 days after `end` has closed it.
+        Send If-Match to detect concurrent edits.
         """
         message = SaveSummary(activity_id, body["summary"], current(), optional_revision())
         return save_activity_summary(message, context=context)

@@ -1,0 +1,1 @@
+"""API routes for ending an activity and for its archive."""

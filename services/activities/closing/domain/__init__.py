@@ -1,0 +1,1 @@
+"""Rules for ending and closing an activity."""

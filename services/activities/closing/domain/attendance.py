@@ -1,0 +1,272 @@
+"""Complete one sign-up's attendance when its shift is ended, and restore it on an undo.
+
+Each interval that an ending writes keeps a trace of its earlier state. An undo publishes a new
+revision, so the ledger reverses its credit and edits nothing.
+"""
+
+from collections.abc import Callable
+from dataclasses import dataclass, field
+from datetime import datetime, timedelta
+from zoneinfo import ZoneInfo
+
+from services.activities.attendance.domain.corrections import (
+    Correction,
+    apply_correction,
+    revise_interval,
+)
+from services.activities.attendance.domain.records import BACK_ENTRY
+from services.activities.attendance.domain.roll_call import ORGANISER_METHODS
+from services.activities.programme.domain.records import Ending, required
+from services.activities.sign_ups.domain.intervals import (
+    check_not_own_attendance,
+    close_interval,
+    first_check_in_time,
+    is_reversed,
+    new_check_in,
+)
+from services.activities.sign_ups.domain.records import Interval, OpenCheckIn, SignUp
+from services.activities.sign_ups.domain.terminations import close_interval_early
+from shared.language.stored_texts import ACTIVITY_ENDED, CHECKED_AT_ENDING, ENDING_UNDONE
+from shared.refusal import Conflict, Invalid
+
+EXPECTED = ("accepted", "no_show")
+
+
+class NotExpected(Invalid):
+    """Raised when times are given for somebody who is not on the shifts being ended."""
+
+    zh = "此人不在要结束的场次名单上。"
+    en = "This person is not on the list of the shifts being ended."
+
+
+class ArrivalMissing(Invalid):
+    """Raised when somebody without a check-in is given only a leaving time."""
+
+    zh = "此人没有签到，请填写到达时间。"
+    en = "This person did not check in. Enter the arrival time."
+
+
+class TooLateToAdd(Conflict):
+    """Raised when attendance would be added after check-out has closed."""
+
+    zh = "签退时间已过，未签到的人请按补录办理。"
+    en = "Check-out has closed. Submit a back-entry for anyone who did not check in."
+
+
+@dataclass(frozen=True, slots=True)
+class Times:
+    """An organiser's edit: a person's first arrival and last departure, or that she was absent."""
+
+    check_in_at: datetime | None = None
+    check_out_at: datetime | None = None
+    absent: bool = False
+
+
+@dataclass(frozen=True, slots=True)
+class Terms:
+    """The facts of an ending, or of its undo by ``by``, that apply to every sign-up.
+
+    ``from_start`` counts everyone whom an organiser checked in from the start of the shift.
+    ``recount`` publishes finished attendance again, because the required share of a shortened
+    shift has changed.
+    """
+
+    ending_id: str
+    by: str
+    at: datetime
+    now: datetime
+    zone: ZoneInfo
+    new_id: Callable[[], str]
+    from_start: bool = False
+    recount: bool = False
+
+
+@dataclass(frozen=True, slots=True)
+class Outcome:
+    """A sign-up as read and as it becomes, with the intervals to publish."""
+
+    before: SignUp
+    after: SignUp
+    written: list[Interval] = field(default_factory=list)
+
+
+def complete_attendance(row: SignUp, times: Times | None, terms: Terms) -> Outcome:
+    """Check the person out, apply the organiser's edit, and mark her absent if she did not come.
+
+    Raises OwnAttendance, ArrivalMissing, TooLateToAdd and the errors of a correction.
+    """
+    if times:
+        check_not_own_attendance(terms.by, row["volunteer_id"])
+    was = {interval["attendance_id"]: "closed" for interval in row["intervals"]}
+    intervals = list(row["intervals"])
+    if added := _check_out(row, terms) or _add_missing(row, times, terms):
+        was[added["attendance_id"]] = "open" if row["open"] else "missing"
+        intervals.append(added)
+    draft: SignUp = {**row, "open": None, "intervals": intervals}
+    edited = _edit(draft, times or Times(), terms)
+    results, written = [], []
+    for before in intervals:
+        key = before["attendance_id"]
+        after = edited.get(key) or _recount(row, before, was[key], terms)
+        if after is None and was[key] == "closed":
+            results.append(before)
+            continue
+        traced = (after or before).copy()
+        traced["ending"] = {
+            "ending_id": terms.ending_id,
+            "revision": traced["revision"],
+            "was": was[key],
+            "is_edited": key in edited,
+            "before": _without_past(before),
+            "opened": _without_device(required(row["open"])) if was[key] == "open" else None,
+        }
+        results.append(traced)
+        written.append(traced)
+    status = "accepted" if first_check_in_time(draft, results) else "no_show"
+    return Outcome(row, {**draft, "intervals": results, "status": status}, written)
+
+
+def _check_out(row: SignUp, terms: Terms) -> Interval | None:
+    """Close the open check-in. The organiser's own is closed as the system would close it."""
+    if not row["open"]:
+        return None
+    if row["volunteer_id"] == terms.by:
+        return close_interval_early(row, terms.at, ACTIVITY_ENDED)
+    return close_interval(row["open"], min(terms.at, row["end"]), "roll_call", terms.by)
+
+
+def _add_missing(row: SignUp, times: Times | None, terms: Terms) -> Interval | None:
+    """Start an interval for somebody who came without checking in; ``_edit`` sets its times."""
+    if times is None or times.absent or first_check_in_time(row, row["intervals"]):
+        return None
+    if times.check_in_at is None:
+        raise ArrivalMissing(field="check_in_at")
+    if terms.now > row["closes_at"]:
+        raise TooLateToAdd(field="check_in_at")
+    end = min(terms.at, row["end"])
+    opened = new_check_in(terms.new_id(), end, "roll_call", terms.by)
+    return close_interval(opened, end, "roll_call", terms.by)
+
+
+def _edit(row: SignUp, times: Times, terms: Terms) -> dict[str, Interval]:
+    """Return the corrected intervals by id."""
+    valid = [interval for interval in row["intervals"] if not interval["void"]]
+    valid.sort(key=lambda interval: interval["check_in_at"])
+    edited = {}
+    for interval in valid:
+        begin = times.check_in_at or _start_for(row, interval, terms)
+        correction = Correction(
+            CHECKED_AT_ENDING,
+            begin if interval is valid[0] else None,
+            times.check_out_at if interval is valid[-1] else None,
+        )
+        if times.absent:
+            correction = Correction(CHECKED_AT_ENDING, void=True)
+        elif not (correction.check_in_at or correction.check_out_at):
+            continue
+        key = interval["attendance_id"]
+        if revised := apply_correction(
+            row, key, correction, by=terms.by, now=terms.now, zone=terms.zone
+        ):
+            edited[key] = revised
+    return edited
+
+
+def _start_for(row: SignUp, interval: Interval, terms: Terms) -> datetime | None:
+    return row["start"] if terms.from_start and tick_delay(row, interval, terms.by) else None
+
+
+def tick_delay(row: SignUp, interval: Interval, by: str) -> timedelta:
+    """Return how long after the start an organiser checked her in, if ``by`` may change that."""
+    is_tick = interval["checked_in_by"] in ORGANISER_METHODS and not is_reversed(interval)
+    if not is_tick or interval["void"] or row["volunteer_id"] == by:
+        return timedelta()
+    return max(timedelta(), interval["check_in_at"] - row["start"])
+
+
+def _is_back_entry(interval: Interval) -> bool:
+    return interval["checked_in_by"] == BACK_ENTRY
+
+
+def _recount(row: SignUp, interval: Interval, was: str, terms: Terms) -> Interval | None:
+    is_counted = not (interval["void"] or is_reversed(interval) or _is_back_entry(interval))
+    if terms.recount and was == "closed" and is_counted and terms.at < row["end"]:
+        return revise_interval(
+            interval, interval, interval["recorded_by"], ACTIVITY_ENDED, terms.now
+        )
+    return None
+
+
+def _without_past(interval: Interval) -> Interval:
+    copy = interval.copy()
+    copy.pop("ending", None)
+    copy.pop("history", None)
+    return copy
+
+
+def _without_device(opened: OpenCheckIn) -> OpenCheckIn:
+    copy = opened.copy()
+    copy.pop("device", None)
+    copy.pop("distance", None)
+    return copy
+
+
+def restore_attendance(row: SignUp, ending: Ending, terms: Terms) -> Outcome:
+    """Undo what the ending wrote, except what was corrected or reversed since.
+
+    Raises OwnAttendance if the caller would undo an edit of her own times.
+    """
+    by, now = terms.by, terms.now
+    opened, intervals, written = row["open"], [], []
+    for interval in row["intervals"]:
+        if not _is_as_ended(interval, ending):
+            intervals.append(interval)
+            continue
+        trace = interval["ending"]
+        if trace["is_edited"]:
+            check_not_own_attendance(by, row["volunteer_id"])
+        reopens = trace["was"] == "open" and opened is None
+        if reopens:
+            opened = _reopen(
+                interval, terms.new_id(), is_capped=ending["by"] != by == row["volunteer_id"]
+            )
+        restored = _restore(interval, by, now, void=reopens or trace["was"] == "missing")
+        intervals.append(restored)
+        written.append(restored)
+    after: SignUp = {**row, "open": opened, "intervals": intervals}
+    was_marked = "absence_notice_at" in row and row["shift_id"] in ending["planned_ends"]
+    if row["status"] == "no_show" and (was_marked or first_check_in_time(after, intervals)):
+        after["status"] = "accepted"
+    return Outcome(row, after, written)
+
+
+def _is_as_ended(interval: Interval, ending: Ending) -> bool:
+    trace = interval.get("ending")
+    if not trace or (is_reversed(interval) and not interval["void"]):
+        return False
+    return (trace["ending_id"], trace["revision"]) == (ending["ending_id"], interval["revision"])
+
+
+def _restore(interval: Interval, by: str, now: datetime, *, void: bool) -> Interval:
+    before = interval["ending"]["before"]
+    restored = revise_interval(interval, interval, by, ENDING_UNDONE, now)
+    del restored["ending"]
+    restored["void"] = void
+    if not void:
+        restored["check_in_at"] = before["check_in_at"]
+        restored["check_out_at"] = before["check_out_at"]
+        restored["checked_in_by"] = before["checked_in_by"]
+        restored["checked_out_by"] = before["checked_out_by"]
+        restored["recorded_by"] = before["recorded_by"]
+    return restored
+
+
+def _reopen(interval: Interval, key: str, *, is_capped: bool) -> OpenCheckIn:
+    """Reopen a check-in under a new id.
+
+    It is capped if the caller undoes a colleague's ending, which must not add to her own hours.
+    """
+    opened: OpenCheckIn = {**required(interval["ending"]["opened"]), "attendance_id": key}
+    if is_capped:
+        opened["until"] = interval["check_out_at"]
+    return opened

@@ -1,0 +1,278 @@
+"""End an activity or one of its shifts by hand, and undo that.
+
+Each is one transaction, so a restart leaves all of it or nothing, and of two concurrent endings one
+is refused. A no-show is published only once the ending can no longer be undone.
+"""
+
+from collections.abc import Mapping, Sequence
+from dataclasses import dataclass, field
+from datetime import datetime
+from hashlib import blake2b
+from typing import Any
+
+from pymongo.client_session import ClientSession
+
+from services.activities.closing.domain import attendance
+from services.activities.closing.domain import ending as rules
+from services.activities.closing.domain.attendance import Outcome, Times
+from services.activities.closing.operations.archive import archive_changes
+from services.activities.context import Context
+from services.activities.programme.domain import lifecycle, payloads
+from services.activities.programme.domain.not_found import NoSuchActivity
+from services.activities.programme.domain.records import Activity, ActivityChanges, Ending
+from services.activities.programme.operations.permissions import require_activity_manager
+from services.activities.sign_ups.domain.intervals import attendance_data, get_device_data
+from services.activities.sign_ups.domain.payloads import sign_up_data
+from services.activities.sign_ups.domain.records import SignUp
+from services.activities.sign_ups.operations.lifetime import check_within_lifetime
+from shared.contracts.activities import ActivityChanged, ActivityClosed, AttendanceRecorded
+from shared.contracts.activities_sign_ups import NoShowMarked
+from shared.ids import new_id
+from shared.refusal import Changed, Refusal
+from shared.security.auth import Identity
+from shared.storage.outbox import OutboxEntry, outbox_entry
+from shared.storage.repeats import is_retry
+
+_NOTICE_BATCH_SIZE, _MAX_BATCHES = 200, 50
+
+
+@dataclass(frozen=True, slots=True)
+class EndActivity:
+    """A request to end an activity. See ``domain.ending`` for ``shift_id`` and ``at``.
+
+    ``times`` are edits by sign-up id. ``fingerprint`` is that of the preview that the caller saw.
+    """
+
+    activity_id: str
+    by: Identity
+    shift_id: str | None = None
+    at: datetime | None = None
+    from_start: bool = False
+    times: Mapping[str, Times] = field(default_factory=dict)
+    fingerprint: str | None = None
+    results: Mapping[str, Any] | None = None
+    summary: str | None = None
+
+
+@dataclass(frozen=True, slots=True)
+class Plan:
+    """An ending that is checked but not stored. ``fingerprint`` identifies its inputs."""
+
+    activity: Activity
+    scope: rules.Scope
+    ending: Ending
+    outcomes: list[Outcome]
+    fingerprint: str
+
+
+def plan_ending(
+    message: EndActivity, *, context: Context, session: ClientSession | None = None
+) -> Plan:
+    """Work out an ending without writing.
+
+    Raises NoSuchActivity, OutOfScope, and the errors of ``domain.ending`` and
+    ``domain.attendance``, whose field names the sign-up.
+    """
+    activity, now = _load(message.activity_id, message.by, context, session), context.clock()
+    can_close = message.by.reaches("organiser", activity["organisation_path"])
+    scope = rules.decide_scope(activity, message.shift_id, message.at, now, can_close=can_close)
+    rows = list_expected([shift["shift_id"] for shift in scope.shifts], context, session)
+    if unknown := message.times.keys() - {row["_id"] for row in rows}:
+        raise attendance.NotExpected(field=f"times.{min(unknown)}")
+    ending: Ending = {
+        "ending_id": new_id(),
+        "by": message.by.volunteer_id,
+        "at": scope.at,
+        "undo_until": now + rules.UNDO_PERIOD,
+        "planned_ends": scope.planned_ends,
+        "closed": scope.closes,
+    }
+    terms = attendance.Terms(
+        ending["ending_id"],
+        ending["by"],
+        scope.at,
+        now,
+        context.zone,
+        new_id,
+        from_start=message.from_start,
+        recount=_needs_share(activity, scope, context),
+    )
+    outcomes = [_complete(row, message.times.get(row["_id"]), terms, context) for row in rows]
+    return Plan(activity, scope, ending, outcomes, _fingerprint(scope, rows))
+
+
+def list_expected(
+    shift_ids: Sequence[str], context: Context, session: ClientSession | None = None
+) -> list[SignUp]:
+    """Return the shifts' accepted and absent people. Raises TooManyToEnd."""
+    rows = context.store.endings.list_expected(shift_ids, rules.MAX_PEOPLE + 1, session)
+    if len(rows) > rules.MAX_PEOPLE:
+        raise rules.TooManyToEnd(maximum=rules.MAX_PEOPLE)
+    return rows
+
+
+def _load(
+    activity_id: str, by: Identity, context: Context, session: ClientSession | None
+) -> Activity:
+    activity = context.store.activities.get(activity_id, session)
+    if activity is None:
+        raise NoSuchActivity()
+    require_activity_manager(by, activity)
+    return activity
+
+
+def _needs_share(activity: Activity, scope: rules.Scope, context: Context) -> bool:
+    book = context.store.counting_rules.book() if scope.at < scope.planned_end else None
+    days = {shift["start"].astimezone(context.zone).date() for shift in scope.shifts}
+    return book is not None and any(
+        book.rules_for(activity["organisation_path"], day)["minimum_share"] for day in days
+    )
+
+
+def _complete(
+    row: SignUp, times: Times | None, terms: attendance.Terms, context: Context
+) -> Outcome:
+    try:
+        outcome = attendance.complete_attendance(row, times, terms)
+        if times and times.check_in_at and not times.absent:
+            check_within_lifetime(row, times.check_in_at, context.store, context.zone)
+    except Refusal as error:
+        error.field = f"times.{row['_id']}.{error.field or 'check_in_at'}"
+        raise
+    return outcome
+
+
+def _fingerprint(scope: rules.Scope, rows: Sequence[SignUp]) -> str:
+    """Digest who attends, so that the job marking an absence does not outdate a preview."""
+    states = sorted(
+        (
+            row["_id"],
+            row["open"]["attendance_id"] if row["open"] else "",
+            [(interval["attendance_id"], interval["revision"]) for interval in row["intervals"]],
+        )
+        for row in rows
+    )
+    return blake2b(
+        repr((scope.planned_ends, scope.closes, states)).encode(), digest_size=12
+    ).hexdigest()
+
+
+def end_activity(message: EndActivity, *, context: Context) -> Activity:
+    """Check everyone out, mark the absent, close the activity if nothing remains, and return it.
+
+    Raises PreviewOutdated and the errors of ``plan_ending``.
+    """
+
+    def work(session: ClientSession) -> Activity:
+        activity = _load(message.activity_id, message.by, context, session)
+        if is_retry(activity):
+            return activity
+        plan = plan_ending(message, context=context, session=session)
+        if message.fingerprint not in (None, plan.fingerprint):
+            raise rules.PreviewOutdated()
+        changes = rules.ending_changes(activity, plan.scope, plan.ending)
+        changes |= archive_changes(activity, message.results, message.summary, None)
+        ended = _save(activity, changes, plan.outcomes, plan.ending["undo_until"], context, session)
+        return _close(ended, context, session) if plan.scope.closes else ended
+
+    return context.store.transaction(work)
+
+
+def undo_ending(activity_id: str, by: Identity, *, context: Context) -> Activity:
+    """Undo the activity's last ending and return the activity. Results and photos stay.
+
+    Raises NoSuchActivity, OutOfScope, NoEndingToUndo, OwnAttendance.
+    """
+
+    def work(session: ClientSession) -> Activity:
+        activity, now = _load(activity_id, by, context, session), context.clock()
+        if is_retry(activity):
+            return activity
+        ending = lifecycle.undoable_ending(activity, now)
+        if ending is None:
+            raise rules.NoEndingToUndo(hours=rules.UNDO_HOURS)
+        if ending["closed"]:
+            by.must_reach("organiser", activity["organisation_path"])
+        ended_ids = [
+            shift["shift_id"]
+            for shift in activity["shifts"]
+            if shift["cancelled"] is None and lifecycle.find_ending(activity, shift["shift_id"])
+        ]
+        terms = attendance.Terms(
+            ending["ending_id"], by.volunteer_id, ending["at"], now, context.zone, new_id
+        )
+        outcomes = [
+            attendance.restore_attendance(row, ending, terms)
+            for row in context.store.endings.list_expected(ended_ids, 0, session)
+        ]
+        changes = rules.undo_changes(activity, ending, now)
+        return _save(activity, changes, outcomes, None, context, session)
+
+    return context.store.transaction(work)
+
+
+def _save(
+    activity: Activity,
+    changes: ActivityChanges,
+    outcomes: Sequence[Outcome],
+    notice_at: datetime | None,
+    context: Context,
+    session: ClientSession,
+) -> Activity:
+    """Store the activity and its sign-ups. These get the new times here, so nobody is notified."""
+    store, now = context.store, context.clock()
+    updated: Activity = {**activity, **changes, "revision": activity["revision"] + 1}
+    data = payloads.activity_data(updated, changes=["endings"])
+    event = outbox_entry(ActivityChanged, activity["_id"], data, at=now)
+    if not store.activities.save(activity, changes, [event], session):
+        raise Changed()
+    store.places.set_places(updated, updated["revision"], session)
+    ends = {shift["shift_id"]: shift["end"] for shift in updated["shifts"]}
+    store.endings.save(
+        ((outcome, _attendance_events(outcome, ends, now)) for outcome in outcomes),
+        notice_at,
+        session,
+    )
+    for old, shift in zip(activity["shifts"], updated["shifts"], strict=True):
+        if old["end"] != shift["end"]:
+            store.endings.move_end(shift, context.settings.window_of(shift)[1], session)
+    return updated
+
+
+def _attendance_events(
+    outcome: Outcome, ends: Mapping[str, datetime], now: datetime
+) -> list[OutboxEntry]:
+    row: SignUp = {**outcome.after, "end": ends[outcome.after["shift_id"]]}
+    opened, events = outcome.before["open"], []
+    for interval in outcome.written:
+        data = attendance_data(row, interval)
+        if opened and opened["attendance_id"] == interval["attendance_id"]:
+            data |= get_device_data(opened)
+        events.append(outbox_entry(AttendanceRecorded, row["_id"], data, at=now))
+    return events
+
+
+def _close(activity: Activity, context: Context, session: ClientSession) -> Activity:
+    changes: ActivityChanges = {"status": "closed", "ended_at": activity["ends_at"]}
+    closed: Activity = {**activity, **changes, "revision": activity["revision"] + 1}
+    data = payloads.activity_data(closed)
+    event = outbox_entry(ActivityClosed, activity["_id"], data, at=context.clock())
+    if not context.store.activities.save(activity, changes, [event], session):
+        raise Changed()
+    return closed
+
+
+def publish_absences(*, context: Context) -> None:
+    """Publish the no-shows of endings that can no longer be undone."""
+    now = context.clock()
+    for _ in range(_MAX_BATCHES):
+        rows = context.store.endings.list_due_notices(now, _NOTICE_BATCH_SIZE)
+        if not context.store.endings.finish_notices((row, _notices(row, now)) for row in rows):
+            break
+
+
+def _notices(row: SignUp, now: datetime) -> list[OutboxEntry]:
+    if row["status"] != "no_show":  # attendance arrived later
+        return []
+    data = sign_up_data(row | {"revision": row["revision"] + 1})
+    return [outbox_entry(NoShowMarked, row["_id"], data, at=now)]

@@ -1,0 +1,312 @@
+"""The page that ends an activity, and afterwards shows each person's hours."""
+
+from dataclasses import dataclass, replace
+from datetime import datetime, timedelta
+from typing import Any
+
+from flask import Response, request
+
+from services.activities.attendance.pages.correction import HREF as CORRECTION_URL
+from services.activities.closing.domain import ending as rules
+from services.activities.closing.domain.attendance import Outcome, tick_delay
+from services.activities.closing.domain.hours import Adjustment
+from services.activities.closing.operations.archive import AddPhoto, add_photo
+from services.activities.closing.operations.ending import (
+    EndActivity,
+    Plan,
+    end_activity,
+    list_expected,
+    plan_ending,
+    undo_ending,
+)
+from services.activities.closing.pages.ending_form import read_request
+from services.activities.closing.views.hours import Hours, Line, load_hours
+from services.activities.context import Context
+from services.activities.programme.domain import lifecycle
+from services.activities.programme.domain.courses import get_course_terms
+from services.activities.programme.domain.records import Activity
+from services.activities.programme.views import get_managed_activity
+from services.activities.sign_ups.domain.intervals import first_check_in_time
+from shared.office import listed_people
+from shared.pages import Bilingual, Form, Pages, done, show, t
+from shared.pages.notices import Undo
+from shared.pages.words import minutes
+from shared.refusal import Refusal
+from shared.web import allow, current
+from shared.web.problems import language
+
+MAX_LINES = 100
+_LATE_ROLL_CALL = timedelta(minutes=15)
+
+_ADJUSTMENTS = {
+    "outside": Bilingual("{0}不在场次时间内，不计时。", "{0} outside the shift does not count."),
+    "overlap": Bilingual(
+        "{0}与另一次服务重叠，只计一次。", "{0} overlaps other service and counts only once."
+    ),
+    "short": Bilingual(
+        "按计时规则，在场不足{0}不计时。如时间有误，请修改。",
+        "The hour rules require at least {0}. Change the times if they are wrong.",
+    ),
+    "rest": Bilingual("按计时规则扣除休息{0}。", "The hour rules deduct {0} for a break."),
+    "rounded": Bilingual("按计时规则以{0}为单位取整。", "The hour rules round to steps of {0}."),
+    "travel": Bilingual("含路途{0}。", "Includes {0} of travel."),
+    "day_limit": Bilingual(
+        "另有{0}超出每日上限，上级组织批准后计入。",
+        "Another {0} is over the daily limit, and counts once the parent organisation approves it.",
+    ),
+}
+
+
+@dataclass(frozen=True, slots=True)
+class Row:
+    """A line with its notes."""
+
+    line: Line
+    notes: list[str]
+    is_own: bool
+
+
+def pages(context: Context) -> Pages:
+    """Build the pages. A person in charge without a role can end a shift, but not close."""
+    routes = Pages("ending", __name__, url_prefix="/organise")
+
+    @routes.get("/<string:activity_id>/close")
+    @allow("volunteer")
+    def show_ending(activity_id: str) -> Any:
+        activity = get_managed_activity(activity_id, current(), store=context.store)
+        return _render(activity, Form(), None, context)
+
+    @routes.post("/<string:activity_id>/end")
+    @allow("volunteer")
+    def submit_ending(activity_id: str) -> Any:
+        activity = get_managed_activity(activity_id, current(), store=context.store)
+        form = Form()
+        if not form.attempt(lambda: read_request(form, activity, _shift_id())):
+            return _render(activity, form, None, context)
+        message = form.result
+        if request.form.get("do") != "end":
+            return _render(activity, form, message, context)
+        if not form.attempt(lambda: end_activity(message, context=context)):
+            activity = get_managed_activity(activity_id, current(), store=context.store)
+            return _render(activity, form, message, context)
+        return _confirm(activity_id, _save_photos(activity_id, context))
+
+    @routes.post("/<string:activity_id>/end/undo")
+    @allow("volunteer")
+    def undo(activity_id: str) -> Response:
+        undo_ending(activity_id, current(), context=context)
+        return done(
+            _url(activity_id, "close"),
+            "已撤销结束，考勤已恢复，这次记录的时长已冲销。",
+            "Ending undone. Attendance is restored and its hours are reversed.",
+        )
+
+    @routes.post("/<string:activity_id>/check-out")
+    @routes.post("/<string:activity_id>/correct/<string:attendance_id>")
+    @allow("volunteer")
+    def refuse_retired_form(activity_id: str, attendance_id: str = "") -> Response:
+        get_managed_activity(activity_id, current(), store=context.store)
+        zh, en = "页面已更新，请在这里重新操作。", "This page has changed. Please do that here."
+        return done(_url(activity_id, "close"), zh, en, is_refusal=True)
+
+    return routes
+
+
+def _shift_id() -> str | None:
+    return request.args.get("shift") or None
+
+
+def _url(activity_id: str, path: str) -> str:
+    shift_id = _shift_id()
+    query = f"?shift={shift_id}" if shift_id and shift_id.isalnum() else ""
+    return f"/organise/{activity_id}/{path}{query}"
+
+
+def _save_photos(activity_id: str, context: Context) -> Refusal | None:
+    """Add the chosen photos, and return the last error. A bad photo never prevents an ending."""
+    error = None
+    for upload in filter(None, request.files.getlist("photo")):
+        try:
+            add_photo(AddPhoto(activity_id, upload.read(), "", current()), context=context)
+        except Refusal as refusal:
+            error = refusal
+    return error
+
+
+def _confirm(activity_id: str, photo_error: Refusal | None) -> Response:
+    zh, en = "已结束。", "Ended."
+    if photo_error:
+        zh += f"有照片未能添加：{photo_error.text('zh')}"
+        en += f" A photo was not added: {photo_error.text('en')}"
+    return done(_url(activity_id, "close"), zh, en, undo=Undo(_url(activity_id, "end/undo")))
+
+
+def _render(
+    activity: Activity, form: Form, message: EndActivity | None, context: Context
+) -> Response:
+    """Render the preview, or the hours if there is nothing left to end."""
+    key = activity["_id"]
+    if activity["status"] in ("draft", "cancelled") or not activity["shifts"]:
+        return _redirect_without_hours(activity, form)
+    totals = context.store.organiser_queries.attendance_totals(key, context.clock())
+    if totals["stand"] and not form.sent and "all" not in request.args:
+        return _show("closing/large.html", activity, form, totals=totals)
+    try:
+        plan = _plan_unedited(key, message, form, context)
+    except rules.NotStarted:
+        return _show("closing/not_started.html", activity, form)
+    except (rules.AlreadyEnded, lifecycle.WrongStatus):
+        return _show_hours(activity, form, context)
+    if message and (message.times or message.from_start):
+        edited = replace(message, at=plan.scope.at)
+        check = form if form.status == 200 else Form()
+        if check.attempt(lambda: plan_ending(edited, context=context)):
+            plan = check.result
+    return _show_preview(plan, form, context)
+
+
+def _redirect_without_hours(activity: Activity, form: Form) -> Response:
+    url = f"/organise/{activity['_id']}" + ("/summary" if activity["status"] == "closed" else "")
+    if form.sent:
+        raise lifecycle.WrongStatus(activity)
+    return Response(status=303, headers={"Location": url})
+
+
+def _plan_unedited(
+    activity_id: str, message: EndActivity | None, form: Form, context: Context
+) -> Plan:
+    """Plan at the submitted time, or now if that is invalid or attendance has changed since."""
+    request_now = EndActivity(activity_id, current(), _shift_id())
+    if message is None:
+        return plan_ending(request_now, context=context)
+    try:
+        plan = plan_ending(replace(request_now, at=message.at), context=context)
+    except rules.EndOutsideShift as error:
+        form.wrong("at", error.text(language()))
+        return plan_ending(request_now, context=context)
+    is_default = request.form.get("at") == request.form.get("at.was")
+    is_outdated = message.fingerprint != plan.fingerprint
+    return plan_ending(request_now, context=context) if is_default and is_outdated else plan
+
+
+def _show(template: str, activity: Activity, form: Form, **values: Any) -> Response:
+    key, shift_id = activity["_id"], _shift_id()
+    is_known = shift_id in {shift["shift_id"] for shift in activity["shifts"]}
+    return show(
+        template,
+        title=values.pop("title", t("结束活动", "End activity")),
+        status=form.status,
+        back=(f"/onsite/{shift_id}" if is_known else f"/organise/{key}", activity["title"]),
+        activity=activity,
+        form=form,
+        url=f"/organise/{key}",
+        here_url=_url(key, "close"),
+        **values,
+    )
+
+
+def _show_preview(plan: Plan, form: Form, context: Context) -> Response:
+    activity, scope = plan.activity, plan.scope
+    hours = load_hours(activity, plan.outcomes, scope.at, context)
+    rows = _build_rows(hours)
+    for row in rows:
+        for name in ("check_in_at", "check_out_at"):
+            form.error_labels[f"times.{row.line.sign_up_id}.{name}"] = row.line.name
+    form.first["guests"] = activity.get("results", {}).get("guests") or ""
+    form.first["summary"] = activity.get("summary", "")
+    return _show(
+        "closing/end.html",
+        activity,
+        form,
+        title=t("结束本场", "End this shift") if scope.remaining else t("结束活动", "End activity"),
+        scope=scope,
+        early_minutes=_minutes_between(scope.at, scope.planned_end),
+        fingerprint=plan.fingerprint,
+        late_ticks=_count_late_ticks(plan),
+        action=_url(activity["_id"], "end"),
+        hours=hours,
+        rows=rows,
+        is_course=get_course_terms(activity) is not None,
+        undo_hours=rules.UNDO_HOURS,
+    )
+
+
+def _count_late_ticks(plan: Plan) -> int:
+    """Count the people whom an organiser first checked in well after the start."""
+    rows = [outcome.after for outcome in plan.outcomes]
+    return sum(
+        tick_delay(row, interval, plan.ending["by"]) >= _LATE_ROLL_CALL
+        for row in rows
+        for interval in row["intervals"]
+        if interval["check_in_at"] == first_check_in_time(row, row["intervals"])
+    )
+
+
+def _minutes_between(first: datetime, last: datetime) -> int:
+    return int(last.timestamp() // 60 - first.timestamp() // 60)
+
+
+def _show_hours(activity: Activity, form: Form, context: Context) -> Response:
+    now = context.clock()
+    shifts = [shift for shift in activity["shifts"] if shift["cancelled"] is None]
+    if activity["status"] != "closed":
+        shifts, _ = rules.select_shifts(activity, _shift_id(), now)
+    stored = list_expected([shift["shift_id"] for shift in shifts], context)
+    hours = load_hours(activity, [Outcome(row, row) for row in stored], None, context)
+    ending = lifecycle.undoable_ending(activity, now)
+    caller, path = current(), activity["organisation_path"]
+    is_shown = ending and (
+        ending["closed"] or any(shift["shift_id"] in ending["planned_ends"] for shift in shifts)
+    )
+    can_undo = ending and is_shown and (not ending["closed"] or caller.reaches("organiser", path))
+    return _show(
+        "closing/ended.html",
+        activity,
+        form,
+        title=t("服务时长", "Hours"),
+        hours=hours,
+        rows=_build_rows(hours),
+        is_due=any(line.state == "due" for line in hours.counted),
+        ended_at=max(shift["end"] for shift in shifts),
+        has_several=len(shifts) > 1,
+        undo_until=ending["undo_until"] if ending and can_undo else None,
+        undo_url=_url(activity["_id"], "end/undo"),
+        is_coordinator=caller.reaches("coordinator", path),
+        correction_url=CORRECTION_URL,
+        links=listed_people,
+        is_course=get_course_terms(activity) is not None,
+    )
+
+
+def _build_rows(hours: Hours) -> list[Row]:
+    """Return the first rows: those that need attention, then those who came, then the absent."""
+    lines = sorted(
+        hours.lines, key=lambda line: (not (line.held or line.is_forgotten), line.state == "absent")
+    )
+    own_id = current().volunteer_id
+    return [Row(line, _notes(line), line.volunteer_id == own_id) for line in lines[:MAX_LINES]]
+
+
+def _notes(line: Line) -> list[str]:
+    notes = [str(listed_people.HOLD_LABELS[line.held])] if line.held else []
+    notes += [_describe(adjustment) for adjustment in line.adjustments]
+    notes += [explanation[language()] for explanation in line.explanations]
+    if line.state == "no_hours":
+        notes.append(t("这个岗位不计服务时长。", "This role earns no service hours."))
+    if line.is_forgotten:
+        notes.append(
+            t("忘记签退，请核对离开时间。", "Missed the check-out. Check the leaving time.")
+        )
+    arrived, left = line.check_in_at, line.check_out_at
+    if arrived and left and not _minutes_between(arrived, left):
+        notes.append(
+            t(
+                "在场不足1分钟。如时间有误，请修改。",
+                "Under a minute. Change the times if they are wrong.",
+            )
+        )
+    return notes
+
+
+def _describe(adjustment: Adjustment) -> str:
+    return str(_ADJUSTMENTS[adjustment.rule]).format(minutes(adjustment.minutes))

@@ -1,0 +1,76 @@
+"""Read the form that ends an activity. Only times that the organiser changed become edits."""
+
+import re
+import unicodedata
+from collections.abc import Mapping
+from datetime import datetime, time, timedelta
+
+from flask import request
+from marshmallow import ValidationError
+
+from services.activities.closing.api.archive import SummaryInput
+from services.activities.closing.domain.attendance import Times
+from services.activities.closing.operations.ending import EndActivity
+from services.activities.closing.pages.results_form import parse_results
+from services.activities.programme.domain.records import Activity
+from shared.pages import Form, t
+from shared.pages.words import zone
+from shared.web import current
+
+_TIME_FIELD = re.compile(r"times\.([0-9a-f]{24})\.(check_in_at|check_out_at|absent)")
+_CLOCK = re.compile(r"([01]?[0-9]|2[0-3]):([0-5][0-9])(?::00)?")
+
+
+def read_request(form: Form, activity: Activity, shift_id: str | None) -> EndActivity:
+    """Return the submitted ending. Raises ValidationError."""
+    values = request.form
+    results = None
+    if values.get("guests", "").strip():
+        results = {**activity.get("results", {}), "guests": parse_results(form)["guests"]}
+        results = {"goods": {}, "fen": 0} | results
+    return EndActivity(
+        activity["_id"],
+        current(),
+        shift_id,
+        at=_read_time(values, "at") or _read_shown(values, "at"),
+        from_start="from_start" in values,
+        times=_read_edits(values),
+        fingerprint=values.get("fingerprint"),
+        results=results,
+        summary=form.load(SummaryInput(partial=True)).get("summary") or None,
+    )
+
+
+def _read_edits(values: Mapping[str, str]) -> dict[str, Times]:
+    keys = {match[1] for name in values if (match := _TIME_FIELD.fullmatch(name))}
+    edits = {
+        key: Times(
+            _read_time(values, f"times.{key}.check_in_at"),
+            _read_time(values, f"times.{key}.check_out_at"),
+            f"times.{key}.absent" in values,
+        )
+        for key in keys
+    }
+    return {key: times for key, times in edits.items() if times != Times()}
+
+
+def _read_shown(values: Mapping[str, str], name: str) -> datetime | None:
+    """Return the exact time that the page showed in a field."""
+    try:
+        shown = datetime.fromisoformat(values.get(f"{name}.shown", ""))
+        return shown.astimezone(zone()) if shown.tzinfo and 2000 <= shown.year <= 2100 else None
+    except ValueError:
+        return None
+
+
+def _read_time(values: Mapping[str, str], name: str) -> datetime | None:
+    """Return a typed time of day, on the date nearest to the one shown, or None if unchanged."""
+    text = unicodedata.normalize("NFKC", values.get(name, "")).strip()
+    if not text or (text == values.get(f"{name}.was")):
+        return None
+    shown, match = _read_shown(values, name), _CLOCK.fullmatch(text)
+    if shown is None or match is None:
+        raise ValidationError({name: [t("请填写时间，例如 9:30。", "Enter a time, like 9:30.")]})
+    typed = datetime.combine(shown.date(), time(int(match[1]), int(match[2])), zone())
+    candidates = [typed + timedelta(days=days) for days in (0, -1, 1)]
+    return min(candidates, key=lambda moment: abs(moment - shown))

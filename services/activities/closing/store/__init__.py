@@ -1,0 +1,1 @@
+"""Database access for closing an activity."""

@@ -1,0 +1,1 @@
+"""Read models for ending and closing an activity."""

@@ -1,0 +1,165 @@
+"""Each person's times and hours, before an ending or after it."""
+
+from collections import defaultdict
+from collections.abc import Mapping, Sequence
+from dataclasses import dataclass
+from datetime import date, datetime
+
+from services.activities.closing.domain.attendance import Outcome
+from services.activities.closing.domain.hours import Adjustment, Counted, count_hours
+from services.activities.context import Context
+from services.activities.credited_minutes.views import hold_reasons
+from services.activities.programme.domain.records import Activity
+from services.activities.programme.domain.role_credits import SERVICE, get_credit_type
+from services.activities.sign_ups.domain.records import Interval, SignUp
+from shared.hour_counting import DAY, CountingRules
+from shared.replicas.identity_rule import HoldReason
+
+_AS_ATTENDED = CountingRules(
+    grace_before=DAY,
+    grace_after=DAY,
+    step=1,
+    rounding="down",
+    minimum_share=0,
+    break_after=0,
+    break_minutes=0,
+    travel_minutes=0,
+    day_limit=DAY,
+)
+
+
+@dataclass(frozen=True, slots=True)
+class Line:
+    """One sign-up's hours. ``minutes`` count only if ``held`` is None.
+
+    ``state`` is "due" (not yet in the ledger), "credited", "checked_in", "no_hours" (her role earns
+    none) or "absent". ``explanations`` are the ledger's own, by language.
+    """
+
+    sign_up_id: str
+    volunteer_id: str
+    name: str
+    role: str
+    shift_id: str
+    start: datetime
+    state: str
+    check_in_at: datetime | None
+    check_out_at: datetime | None
+    attendance_id: str | None
+    minutes: int
+    held: HoldReason | None
+    adjustments: list[Adjustment]
+    explanations: list[Mapping[str, str]]
+    is_forgotten: bool  # checked out automatically and not reviewed
+
+
+@dataclass(frozen=True, slots=True)
+class Hours:
+    """The lines of some shifts. Without ``has_rules``, minutes not yet credited are as attended."""
+
+    lines: list[Line]
+    has_rules: bool
+
+    @property
+    def counted(self) -> list[Line]:
+        return [line for line in self.lines if line.state in ("due", "credited") and not line.held]
+
+    @property
+    def people(self) -> int:
+        return len({line.volunteer_id for line in self.counted})
+
+    @property
+    def minutes(self) -> int:
+        return sum(line.minutes for line in self.counted)
+
+    @property
+    def held(self) -> list[Line]:
+        return [line for line in self.lines if line.held]
+
+    @property
+    def held_minutes(self) -> int:
+        return sum(line.minutes for line in self.held)
+
+    @property
+    def absent(self) -> int:
+        return sum(line.state == "absent" for line in self.lines)
+
+
+def load_hours(
+    activity: Activity, outcomes: Sequence[Outcome], at: datetime | None, context: Context
+) -> Hours:
+    """Count the outcomes of an ending at ``at``, or stored sign-ups if that is None.
+
+    The caller has checked access.
+    """
+    book = context.store.counting_rules.book()
+
+    def rules_for(path: str, day: date) -> CountingRules:
+        return book.rules_for(path, day) if book else _AS_ATTENDED
+
+    uncredited = [outcome for outcome in outcomes if not _is_credited(outcome)]
+    people = {outcome.after["volunteer_id"] for outcome in uncredited}
+    rows = [_as_published(o, at) for o in outcomes if o.after["volunteer_id"] in people]
+    by_person: defaultdict[str, list[SignUp]] = defaultdict(list)
+    for row in (*rows, *context.store.endings.list_nearby(rows)):
+        by_person[row["volunteer_id"]].append(row)
+    counts: dict[str, Counted] = {}
+    for own_rows in by_person.values():
+        counts |= count_hours(own_rows, rules_for, context.zone)
+    holds = hold_reasons(people, activity, context) if people else {}
+    return Hours([_build_line(outcome, counts, holds) for outcome in outcomes], book is not None)
+
+
+def _valid_intervals(row: SignUp) -> list[Interval]:
+    valid = (interval for interval in row["intervals"] if not interval["void"])
+    return sorted(valid, key=lambda interval: interval["check_in_at"])
+
+
+def _is_credited(outcome: Outcome) -> bool:
+    intervals = _valid_intervals(outcome.after)
+    return not outcome.written and all("credited" in interval for interval in intervals)
+
+
+def _as_published(outcome: Outcome, at: datetime | None) -> SignUp:
+    """Return the sign-up with the shift's end that the ledger gets for its attendance."""
+    row = outcome.after
+    return {**row, "end": min(row["end"], at)} if at and outcome.written else row
+
+
+def _build_line(
+    outcome: Outcome, counts: Mapping[str, Counted], holds: Mapping[str, HoldReason]
+) -> Line:
+    row = outcome.after
+    intervals, state = _valid_intervals(row), _get_state(outcome)
+    due = [counts[interval["attendance_id"]] for interval in intervals] if state == "due" else []
+    settled = [] if state == "due" else intervals
+    opened_at = row["open"]["at"] if row["open"] else None
+    last = intervals[-1] if intervals else None
+    return Line(
+        sign_up_id=row["_id"],
+        volunteer_id=row["volunteer_id"],
+        name=row["name"],
+        role=row["role"],
+        shift_id=row["shift_id"],
+        start=row["start"],
+        state=state,
+        check_in_at=intervals[0]["check_in_at"] if intervals else opened_at,
+        check_out_at=last["check_out_at"] if last and not opened_at else None,
+        attendance_id=last["attendance_id"] if last else None,
+        minutes=sum(count.minutes for count in due) + sum(i.get("credited", 0) for i in settled),
+        held=holds.get(row["volunteer_id"]) if state == "due" else None,
+        adjustments=[adjustment for count in due for adjustment in count.adjustments],
+        explanations=[text for interval in settled if (text := interval.get("explanation"))],
+        is_forgotten=bool(last and last["checked_out_by"] == "system" and not last["reason"]),
+    )
+
+
+def _get_state(outcome: Outcome) -> str:
+    row = outcome.after
+    if row["open"]:
+        return "checked_in"
+    if not _valid_intervals(row):
+        return "absent"
+    if get_credit_type(row) != SERVICE:
+        return "no_hours"
+    return "credited" if _is_credited(outcome) else "due"

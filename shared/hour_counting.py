@@ -1,0 +1,223 @@
+"""Convert attendance to credited minutes, for the ledger and for the preview of an ending.
+
+Times are whole minutes since 1970. Where claims overlap, the earlier check-in gets the minutes, so
+no minute counts twice and the result depends only on the set of claims, not on their order of
+arrival. A claim too short for its shift takes nothing from others. The daily limit is also applied
+in check-in order.
+"""
+
+from bisect import bisect_left, bisect_right, insort
+from collections.abc import Hashable, Iterable, Sequence
+from datetime import date
+from typing import NamedTuple, NotRequired, Protocol, TypedDict, TypeVar
+
+DAY = 24 * 60
+_SESSION_LEAD_MINUTES = 2 * 60
+
+
+class CountingRules(TypedDict):
+    """The hour rules that decide an attendance's minutes; see the hours service's ``Rules``."""
+
+    grace_before: int
+    grace_after: int
+    step: int
+    rounding: str
+    minimum_share: int
+    break_after: int
+    break_minutes: int
+    travel_minutes: int
+    day_limit: int
+
+
+class TermsSnapshot(TypedDict):
+    """The rounding, break and travel settings that applied, in minutes."""
+
+    step: int
+    nearest: NotRequired[bool]  # round to the nearest step instead of down
+    break_after: NotRequired[int]
+    break_minutes: NotRequired[int]
+    travel: NotRequired[int]
+
+
+class Terms(NamedTuple):
+    """The rounding, break and travel settings, in minutes. The defaults disable all three."""
+
+    step: int = 1
+    nearest: bool = False
+    """Round to the nearest multiple of ``step`` instead of down."""
+    break_after: int = 0
+    break_minutes: int = 0
+    travel: int = 0
+
+    @property
+    def plain(self) -> bool:
+        """Return whether credited minutes always equal minutes attended."""
+        return self.step == 1 and not self.break_minutes and not self.travel
+
+    def credited_minutes(self, present: int) -> tuple[int, int]:
+        """Return the credited minutes, before travel, and the break deducted.
+
+        Only time beyond ``break_after`` is deducted, so staying longer never earns less.
+        """
+        rest = max(0, min(self.break_minutes, present - self.break_after))
+        minutes = present - rest
+        if self.nearest:
+            return (2 * minutes + self.step) // (2 * self.step) * self.step, rest
+        return minutes - minutes % self.step, rest
+
+    def to_snapshot(self, present: int) -> TermsSnapshot:
+        """Return the settings relevant to a claim of ``present`` minutes, for its journal."""
+        snapshot: TermsSnapshot = {"step": self.step}
+        if self.nearest:
+            snapshot["nearest"] = True
+        if self.break_minutes and present > self.break_after:
+            snapshot["break_after"] = self.break_after
+            snapshot["break_minutes"] = self.break_minutes
+        if self.travel:
+            snapshot["travel"] = self.travel
+        return snapshot
+
+    @classmethod
+    def from_snapshot(cls, snapshot: TermsSnapshot) -> "Terms":
+        """Rebuild the terms from a journal's stored settings."""
+        return cls(
+            snapshot.get("step", 1),
+            snapshot.get("nearest", False),
+            snapshot.get("break_after", 0),
+            snapshot.get("break_minutes", 0),
+            snapshot.get("travel", 0),
+        )
+
+
+class Count(NamedTuple):
+    """A claim's credited minutes and the adjustments that led to them."""
+
+    minutes: int
+    overlap: int = 0
+    """Minutes of the window already credited to an earlier claim."""
+    short: bool = False
+    """Whether attendance was below the required share of the shift."""
+    rest: int = 0
+    """Minutes deducted for breaks."""
+    travel: int = 0
+    """Minutes added for travel."""
+    held: int = 0
+    """Minutes over the daily limit, held for approval."""
+    limit: int = 0
+    """The daily limit, set only when minutes are held."""
+
+
+class Countable(Protocol):
+    """A claim: an attendance whose window from ``start`` to ``end`` is clipped to its shift."""
+
+    attendance_id: str
+    check_in: int
+    start: int
+    end: int
+    void: bool
+    needed: int
+    terms: Terms
+
+    @property
+    def session(self) -> Hashable: ...
+
+
+ClaimT = TypeVar("ClaimT", bound=Countable, contravariant=True)
+
+
+class Limits(Protocol[ClaimT]):
+    """One volunteer's daily limits."""
+
+    def day_of(self, claim: ClaimT) -> date: ...
+
+    def limit_of(self, claim: ClaimT, day: date) -> int: ...
+
+
+def clip_window(check_in: int, check_out: int, opens: int, closes: int) -> tuple[int, int]:
+    """Clip an attendance to the period that counts; the window is empty when start == end."""
+    start = max(check_in, opens)
+    return start, max(start, min(check_out, closes))
+
+
+def required_minutes(shift_start: int, shift_end: int, share: int) -> int:
+    """Return ``share`` percent of a shift, per day if it spans several."""
+    return -(-min(shift_end - shift_start, DAY) * share // 100)
+
+
+def session_start(check_in: int, shift_start: int) -> int:
+    """Return the shift's start, plus whole days if the check-in is on a later day of it."""
+    return shift_start + (check_in - shift_start + _SESSION_LEAD_MINUTES) // DAY * DAY
+
+
+def count_all(claims: Iterable[ClaimT], days: Limits[ClaimT]) -> dict[str, Count]:
+    """Return each claim's count by attendance id."""
+    ordered = sorted(claims, key=lambda claim: (claim.check_in, claim.attendance_id))
+    present = _minutes_by_session(ordered)
+    covered: list[tuple[int, int]] = []
+    travelled: set[Hashable] = set()
+    used: dict[date, int] = {}
+    counts = {}
+    for claim in ordered:
+        if claim.void or claim.end <= claim.start:
+            counts[claim.attendance_id] = Count(0, short=_is_too_short(claim, present))
+        elif _is_too_short(claim, present):
+            counts[claim.attendance_id] = Count(0, short=True)
+        else:
+            overlap = _merge_window(covered, claim.start, claim.end)
+            count = count_one(claim, overlap, travelled=claim.session in travelled)
+            if count.travel:
+                travelled.add(claim.session)
+            counts[claim.attendance_id] = _apply_daily_limit(claim, count, used, days)
+    return counts
+
+
+def count_one(claim: Countable, overlap: int, *, travelled: bool) -> Count:
+    """Count one claim, ignoring the daily limit.
+
+    ``overlap`` is the minutes already credited to other claims; ``travelled`` is whether travel
+    time for this shift has already been added.
+    """
+    minutes, rest = claim.terms.credited_minutes(claim.end - claim.start - overlap)
+    travel = claim.terms.travel if minutes and not travelled else 0
+    return Count(minutes + travel, overlap, False, rest, travel)
+
+
+def _apply_daily_limit(
+    claim: ClaimT, count: Count, used: dict[date, int], days: Limits[ClaimT]
+) -> Count:
+    """Return the count with any minutes over the daily limit held for approval."""
+    day = days.day_of(claim)
+    limit = days.limit_of(claim, day)
+    before = used.get(day, 0)
+    counts = max(0, min(count.minutes, limit - before))
+    used[day] = before + counts
+    if counts == count.minutes:
+        return count
+    return count._replace(minutes=counts, held=count.minutes - counts, limit=limit)
+
+
+def _minutes_by_session(claims: Sequence[Countable]) -> dict[Hashable, int]:
+    """Return the minutes attended per session."""
+    minutes_by_session: dict[Hashable, int] = {}
+    for claim in claims:
+        minutes_by_session[claim.session] = (
+            minutes_by_session.get(claim.session, 0) + claim.end - claim.start
+        )
+    return minutes_by_session
+
+
+def _is_too_short(claim: Countable, present: dict[Hashable, int]) -> bool:
+    return not claim.void and present[claim.session] < claim.needed
+
+
+def _merge_window(covered: list[tuple[int, int]], start: int, end: int) -> int:
+    """Merge a window into the sorted, disjoint ``covered``; return the overlap in minutes."""
+    first = bisect_left(covered, start, key=lambda part: part[1])
+    last = bisect_right(covered, end, key=lambda part: part[0])
+    overlapping = covered[first:last]
+    overlap = sum(max(0, min(end, stop) - max(start, begin)) for begin, stop in overlapping)
+    if overlapping:
+        start, end = min(start, overlapping[0][0]), max(end, overlapping[-1][1])
+    del covered[first:last]
+    insort(covered, (start, end))
+    return overlap

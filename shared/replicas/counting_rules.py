@@ -1,0 +1,44 @@
+"""The ``counting_rules`` collection: the hours service's last ``counting_rules_changed``."""
+
+from collections.abc import Mapping
+from dataclasses import dataclass
+from datetime import date
+from typing import Any, cast
+
+from shared.hour_counting import CountingRules
+from shared.replicas.volunteers import Replica
+from shared.storage.mongo import Db
+
+COLLECTION = "counting_rules"
+"""The collection, and the id of its one document."""
+
+
+@dataclass(frozen=True, slots=True)
+class CountingBook:
+    """The published rules of all organisations. Each one's periods are in date order."""
+
+    state: Mapping[str, Any]
+
+    def rules_for(self, path: str, day: date) -> CountingRules:
+        """Return the rules of the organisation at ``path`` on the local ``day``."""
+        own = {
+            period["organisation_id"]: period["values"]
+            for period in self.state["periods"]
+            if period["first"] <= day.isoformat()
+        }
+        values = dict(self.state["defaults"])
+        for organisation_id in path.strip("/").split("/"):
+            values |= own.get(organisation_id, {})
+        return cast(CountingRules, values)
+
+
+class CountingRulesReplica(Replica):
+    """Repository of the published rules."""
+
+    def __init__(self, database: Db) -> None:
+        super().__init__(database, COLLECTION, "rules_id", ("defaults", "periods"))
+
+    def book(self) -> CountingBook | None:
+        """Return the rules, or None until the hours service has published them."""
+        state = self.get(COLLECTION)
+        return CountingBook(state) if state else None
