@@ -32,6 +32,8 @@ from services.volunteers.earlier_hours import api as earlier_hours_api
 from services.volunteers.earlier_hours import pages as earlier_hours_pages
 from services.volunteers.import_export import api as moving_api
 from services.volunteers.import_export import pages as moving_pages
+from services.volunteers.listed_people import api as listed_people_api
+from services.volunteers.listed_people import pages as listed_people_pages
 from services.volunteers.organisations import api as organisations_api
 from services.volunteers.organisations.pages import tree
 from services.volunteers.powers import api as powers_api
@@ -90,6 +92,7 @@ def api_blueprints(context: Context) -> list[Blueprint]:
         duplicates_api.blueprint(context),
         claims_api.blueprint(context),
         profiles_api.guardians_blueprint(context),
+        listed_people_api.blueprint(context),
         powers_api.blueprint(context),
         profiles_api.people_blueprint(context),
         privacy_api.blueprint(context),
@@ -144,6 +147,7 @@ def page_blueprints(context: Context) -> list[Pages]:
         office.person_change_pages(context),
         duplicates_pages.pages(context),
         office.guardians_pages(context),
+        listed_people_pages.pages(context),
         powers_pages.pages(context),
         teams_pages.team_list_pages(context),
         teams_pages.team_pages(context),

@@ -7,6 +7,7 @@ from services.volunteers.api_keys import views as api_keys_views
 from services.volunteers.claims import views as claims_views
 from services.volunteers.context import Context
 from services.volunteers.earlier_hours.views import list_imports
+from services.volunteers.listed_people.views import build_search
 from services.volunteers.people.domain.documents import UNVERIFIED
 from services.volunteers.people.domain.roles import can_manage, is_second_factor_overdue
 from services.volunteers.people.store.search import Search
@@ -14,14 +15,14 @@ from services.volunteers.people.views import list_with_closed_powers
 from services.volunteers.powers.views import list_regrant_tasks
 from services.volunteers.records.domain.types import Volunteer
 from shared.office.import_tasks import list_import_tasks
-from shared.office.tasks import MAX_PER_KIND, Action, Task, TaskKind, Urgency
+from shared.office.listed_people import ADULTS_URL, CONFIRM_URL
+from shared.office.tasks import MAX_PER_KIND, Action, Task, TaskKind
 from shared.pages import Bilingual, now, t
 from shared.pages.words import when
 from shared.security.auth import Identity
 from shared.sole_decisions.waivers import is_alone
 
 _MAX_COUNT = 1000
-_MAX_UNVERIFIED = 3
 _MAX_CLAIMS = 100
 IMPORT = TaskKind(
     "volunteer_import",
@@ -49,12 +50,14 @@ PROVISIONAL = TaskKind(
     "/office/people?provisional=true",
     "key",
 )
-ID_CHECK = TaskKind(
-    "id_check",
-    Bilingual("待核验的证件", "ID documents to check"),
-    "/office/people?unverified=true",
-    "person-vcard",
+ENTRY = TaskKind(
+    "on_site_entry",
+    Bilingual("待确认的现场登记", "On-site entries to confirm"),
+    CONFIRM_URL,
+    "person-plus",
+    is_decision=True,
 )
+ADULTS = TaskKind("unknown_age", Bilingual("年龄不明", "Unknown ages"), ADULTS_URL, "people")
 API_KEY = TaskKind("api_key", Bilingual("API 密钥", "API keys"), api_keys_views.URL, "key")
 SETUP = TaskKind("setup", Bilingual("设置", "Settings"), "/office/settings/all", "gear")
 
@@ -66,19 +69,16 @@ def list_tasks(by: Identity, *, context: Context) -> list[Task]:
     active = Search(paths=paths, status="active")
     closed_ids = list_with_closed_powers(paths, context.store)
     resets = replace(active, provisional=True, closed_power_ids=closed_ids, limit=MAX_PER_KIND)
-    unverified = replace(active, unverified=True, from_list=False, limit=_MAX_UNVERIFIED)
-    reset_title = Bilingual("当面确认{}的账号", "Confirm {}'s account in person")
-    check_title = Bilingual("核验{}的证件", "Check {}'s ID document")
     return [
         *list_import_tasks(IMPORT, "volunteers", by, context.store.database),
         *EARLIER_HOURS.shorten(_earlier_hours_tasks(by, context)),
         *_claim_tasks(by, context),
-        *_person_tasks(PROVISIONAL, resets, reset_title, "normal", by, context),
+        *_entry_tasks(by, context),
+        *_unknown_age_task(by, context),
+        *_reset_tasks(resets, by, context),
         *_setup_tasks(by, context),
         *list_regrant_tasks(by, context=context),
         *API_KEY.shorten(_api_key_tasks(by, context)),
-        *_person_tasks(ID_CHECK, unverified, check_title, "advice", by, context),
-        *_listed_people_task(replace(unverified, from_list=True), context),
     ]
 
 
@@ -146,31 +146,44 @@ def _claim_task(claim: claims_views.ClaimSummary, names: dict[str, str], by: Ide
     )
 
 
-def _person_tasks(
-    kind: TaskKind,
-    search: Search,
-    title: Bilingual,
-    urgency: Urgency,
-    by: Identity,
-    context: Context,
-) -> list[Task]:
-    """List a task for each match but the caller, who cannot check herself."""
+def _reset_tasks(search: Search, by: Identity, context: Context) -> list[Task]:
     people, has_more = context.store.people.search(replace(search, limit=search.limit + 1))
-    if kind is PROVISIONAL and people:
-        people = _filter_manageable(people, by, context)
     tasks = [
-        kind.task(
+        PROVISIONAL.task(
             person["_id"],
-            str(title).format(person["name"]),
+            t(f"当面确认{person['name']}的账号", f"Confirm {person['name']}'s account in person"),
             person["number"],
-            href=f"/office/people/{person['_id']}{'?tab=account' if kind is PROVISIONAL else ''}",
-            urgency=urgency,
+            href=f"/office/people/{person['_id']}?tab=account",
+            urgency="normal",
+        )
+        for person in (_filter_manageable(people, by, context) if people else ())
+        if person["_id"] != by.volunteer_id
+    ]
+    return _shorten(PROVISIONAL, tasks, search if has_more else None, context)
+
+
+def _entry_tasks(by: Identity, context: Context) -> list[Task]:
+    search = build_search("confirmation", by, MAX_PER_KIND)
+    people, has_more = context.store.people.search(search)
+    tasks = [
+        ENTRY.task(
+            person["_id"],
+            t(f"确认现场登记的{person['name']}", f"Confirm {person['name']}, entered on site"),
+            t("确认后计入时长", "The hours wait for your confirmation"),
+            href=f"/office/people/{person['_id']}",
+            actions=[Action(t("确认", "Confirm"), CONFIRM_URL, {"volunteer_id": person["_id"]})],
         )
         for person in people
         if person["_id"] != by.volunteer_id
     ]
-    total = context.store.people.count(search, _MAX_COUNT) if has_more else len(tasks)
-    return kind.shorten(tasks, search.limit, total=total, is_capped=total == _MAX_COUNT)
+    return _shorten(ENTRY, tasks, search if has_more else None, context)
+
+
+def _shorten(
+    kind: TaskKind, tasks: list[Task], more: Search | None, context: Context
+) -> list[Task]:
+    total = context.store.people.count(more, _MAX_COUNT) if more else len(tasks)
+    return kind.shorten(tasks, total=total, is_capped=total == _MAX_COUNT)
 
 
 def _filter_manageable(people: list[Volunteer], by: Identity, context: Context) -> list[Volunteer]:
@@ -180,20 +193,15 @@ def _filter_manageable(people: list[Volunteer], by: Identity, context: Context) 
     return [row for row in people if not actor or can_manage(actor, roles[row["_id"]])]
 
 
-def _listed_people_task(search: Search, context: Context) -> Iterator[Task]:
-    """Yield one task for all who were imported without an ID document, as none is urgent."""
-    if count := context.store.people.count(search, _MAX_COUNT):
+def _unknown_age_task(by: Identity, context: Context) -> Iterator[Task]:
+    if count := context.store.people.count(build_search("age", by), _MAX_COUNT):
         number = f"{count:,}{'+' if count == _MAX_COUNT else ''}"
-        yield ID_CHECK.task(
+        yield ADULTS.task(
             "",
-            t(
-                f"导入的志愿者中有 {number} 人未登记证件",
-                f"Imported people without an ID: {number}",
-            ),
-            t("可在本人到场时补录。", "Add it when you next meet them."),
-            href=ID_CHECK.href,
-            actions=[Action(t("查看全部", "See all"), ID_CHECK.href)],
-            urgency="advice",
+            t(f"名单中有 {number} 人年龄不明", f"People of unknown age: {number}"),
+            t("确认已成年后即可排班", "They can take shifts once you confirm that they are adults"),
+            href=ADULTS_URL,
+            actions=[Action(t("确认已成年", "Confirm adults"), ADULTS_URL)],
         )
 
 

@@ -141,6 +141,16 @@ def is_listed(person: Volunteer) -> bool:
     return bool(person.get("by_name_only") and has_word)
 
 
+def awaits_confirmation(person: Volunteer) -> bool:
+    """Return whether an organiser entered the person on site, and no coordinator has confirmed."""
+    is_gone = person.get("merged_into") or person.get("closed") == "erased"
+    return bool(person.get("by_name_only")) and not (is_listed(person) or is_gone)
+
+
+def has_age_on_record(person: Volunteer) -> bool:
+    return bool(person["birth_date"] or person["guardian"] or person.get("guardian_links"))
+
+
 def list_missing_details(person: Volunteer) -> list[str]:
     """Name the details that Order 67 requires and a record entered by name only still lacks."""
     lacks = {

@@ -88,7 +88,8 @@ class Search:
     team_id: str | None = None
     unverified: bool = False
     incomplete: bool = False
-    from_list: bool | None = None  # None matches both
+    unconfirmed_entry: bool = False  # with ``incomplete``: entered on site by an organiser
+    age_unknown: bool = False  # no birth date, guardian or statement of adulthood
     provisional: bool = False
     closed_power_ids: Sequence[str] = ()  # ``provisional`` matches these volunteers too
     sort: str = "name"
@@ -261,8 +262,10 @@ def _identity_conditions(people: Collection[Document], filters: Search) -> Itera
         yield {"identity.kind": UNVERIFIED}
     if filters.incomplete:
         yield {"identity.kind": UNVERIFIED, "by_name_only": True}
-    if filters.from_list is not None:
-        yield {"from_list": True if filters.from_list else {"$ne": True}}
+    if filters.unconfirmed_entry:
+        yield {"from_list": {"$ne": True}, "entry_confirmed": None}
+    if filters.age_unknown:
+        yield {"birth_date": "", "adult": None, "guardian": None}
     if filters.provisional:
         yield {"$or": [PROVISIONAL, {"_id": {"$in": list(filters.closed_power_ids)}}]}
     if filters.volunteer_ids:

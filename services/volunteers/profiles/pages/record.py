@@ -11,6 +11,7 @@ from services.volunteers.people.domain import evidence
 from services.volunteers.people.domain.attributes import is_minor
 from services.volunteers.people.domain.documents import UNVERIFIED
 from services.volunteers.people.domain.roles import can_manage, needs_second_person
+from services.volunteers.people.domain.volunteers import awaits_confirmation, has_age_on_record
 from services.volunteers.people.pages import labels
 from services.volunteers.people.pages.badges import Badge, qualification_badge, status_badge
 from services.volunteers.people.pages.profile import describe_birth_date, profile_context
@@ -98,6 +99,9 @@ class Record:
     status_reason: str | None
     document: str
     missing: str  # the details that an incomplete profile lacks
+    awaits_confirmation: bool  # an organiser entered her on site
+    is_age_unknown: bool
+    is_stated_adult: bool
     password: str
     needs_second_person: bool
     unconfirmed: list[Detail]  # the steps to confirm in person
@@ -138,6 +142,9 @@ def build_record(volunteer: Volunteer, tab: str, reader_id: str, context: Contex
         status_reason=person["standings"][-1]["reason"] if person["standings"] else None,
         document=names["document"],
         missing=t("、", ", ").join(str(labels.MISSING_DETAILS[name]) for name in person["missing"]),
+        awaits_confirmation=awaits_confirmation(volunteer),
+        is_age_unknown=not (has_age_on_record(volunteer) or volunteer.get("adult")),
+        is_stated_adult=bool(volunteer.get("adult") and not volunteer["birth_date"]),
         password=_describe_password(person),
         needs_second_person=tab == "account" and needs_second_person(volunteer),
         unconfirmed=_list_unconfirmed(volunteer, context) if tab == "account" else [],
@@ -146,7 +153,7 @@ def build_record(volunteer: Volunteer, tab: str, reader_id: str, context: Contex
             for entry in person["all_qualifications"]
         ],
         volunteering=_list_volunteering_details(person, names["teams"]),
-        personal=_list_personal_details(volunteer, person),
+        personal=_list_personal_details(volunteer, person) + _list_statements(volunteer, context),
         roles=[Detail(str(role), where) for role, where, _ in names["roles"]],
         claims=_list_claims(volunteer, tab, context),
         history=sorted(history, key=lambda entry: entry.at)[::-1],
@@ -189,8 +196,8 @@ def _list_badges(volunteer: Volunteer, person: Profile, context: Context) -> lis
         return [Badge(text.strip(), "secondary")]
     badges = [status_badge(person["status"])]
     if person["incomplete"]:
-        badges.append(Badge(str(labels.INCOMPLETE), "warning"))
-    if person["identity_kind"] == UNVERIFIED:
+        badges.append(Badge(str(labels.INCOMPLETE), "secondary"))
+    elif person["identity_kind"] == UNVERIFIED:
         badges.append(Badge(str(labels.UNVERIFIED), "warning"))
     if person["provisional"] or has_closed_powers(volunteer, context.store):
         badges.append(Badge(t("密码待当面确认", "Password to be confirmed"), "warning"))
@@ -262,6 +269,19 @@ def _list_personal_details(volunteer: Volunteer, person: Profile) -> list[Detail
         parts = guardian["name"], labels.RELATIONS[guardian["relation"]], guardian["phone"]
         details.append(Detail(t("监护人", "Guardian"), " · ".join(map(str, parts))))
     return details
+
+
+def _list_statements(volunteer: Volunteer, context: Context) -> list[Detail]:
+    statements = {
+        t("现场登记已确认", "On-site entry confirmed"): volunteer.get("entry_confirmed"),
+        t("已确认成年", "Stated to be an adult"): volunteer.get("adult"),
+    }
+    given = {label: statement for label, statement in statements.items() if statement}
+    names = context.store.people.names(row["by"] for row in given.values()) if given else {}
+    return [
+        Detail(label, f"{when(row['at'])} · {_handled_by(names.get(row['by']))}")
+        for label, row in given.items()
+    ]
 
 
 def _list_changes(person: Profile) -> list[HistoryEntry]:

@@ -1,0 +1,51 @@
+"""The rules for a coordinator's statements about people who have shown no document."""
+
+from services.volunteers.people.domain.documents import IdentityDocument
+from services.volunteers.people.domain.volunteers import AlreadyMerged
+from services.volunteers.records.domain.types import Volunteer
+from shared.refusal import Conflict, Forbidden, Invalid
+
+MAX_PEOPLE = 100
+"""The most people in one request, and on one page."""
+
+
+class OwnEntry(Forbidden):
+    zh = "不能确认本人的现场登记，请由另一位管理员确认。"
+    en = "You cannot confirm your own entry. Ask another coordinator."
+
+
+class AgeOnRecord(Conflict):
+    """Raised when stating that someone is an adult whose profile speaks of her age."""
+
+    zh = "{name}的资料中已有出生日期或监护人，请在其资料中修改出生日期。"
+    en = "The profile of {name} has a date of birth or a guardian. Edit the date of birth there."
+
+
+class DocumentOnRecord(Conflict):
+    zh = "此人已登记证件。如需更正，请打开其资料。"
+    en = "This person has an ID document by now. To correct it, open their profile."
+
+
+class DocumentContradictsList(Invalid):
+    """Raised when an ID number was probably typed into another person's row."""
+
+    zh = "号码中的出生日期或性别与名单不符。请核对是否填错了行；名单有误的，请在其资料中更正证件。"
+    en = (
+        "The date of birth or gender in this number differs from the list. Check the row. "
+        "If the list is wrong, update the ID document on the profile."
+    )
+
+
+def check_not_merged(person: Volunteer) -> None:
+    """Raises AlreadyMerged."""
+    if person.get("merged_into"):
+        raise AlreadyMerged(number=person["number"])
+
+
+def check_document_fits(person: Volunteer, document: IdentityDocument) -> None:
+    """Raises DocumentOnRecord, DocumentContradictsList. An age given on site is an estimate."""
+    if not person.get("by_name_only"):
+        raise DocumentOnRecord()
+    born = person["birth_date"] if person.get("from_list") else ""
+    if person["sex"] not in ("", document.sex()) or not str(document.birth_date()).startswith(born):
+        raise DocumentContradictsList()
