@@ -66,6 +66,9 @@ class Importer(Protocol):
     Rows with the same value in the column ``group_by`` belong to one record. Records are written in
     file order, or sorted by the field that an optional ``write_order`` names.
 
+    An optional ``people_from`` lists the importers that may have created the people of the same
+    file, and that seal files alike. Their jobs are then listed in the job's ``same_file_jobs``.
+
     An importer may also have these methods:
 
     - ``interpret(layouts)`` corrects the meanings of columns before rows are built. See ``Layout``.

@@ -35,10 +35,12 @@ A job's document:
     file_size, sealed_choices   of an imported file: see shared.imports.review.same_file
     imported_at        when the identical file was imported before
     repeats_choices    True if the choices of that import were applied
+    follows            the confirmed job of another importer, whose file this preview reads too
+    same_file_jobs     the jobs that created people from the identical file
 """
 
 import zlib
-from collections.abc import Mapping, Sequence
+from collections.abc import Callable, Mapping, Sequence
 from contextlib import suppress
 from datetime import datetime, timedelta
 from types import MappingProxyType
@@ -52,6 +54,7 @@ from shared.ids import command_id
 from shared.imports.choices import BadMapping
 from shared.imports.extraction import ExtractedTable, extract_table
 from shared.imports.importer import Importer, interpreter_of, is_confidential, row_limit
+from shared.imports.layout import Layout
 from shared.imports.mapping import add_choices, read_rules
 from shared.imports.questions import FileAmbiguous
 from shared.imports.reading.meanings import ColumnsMissing
@@ -152,6 +155,11 @@ def start(
             with suppress(BadMapping):  # they were made for an earlier release's columns
                 read_rules(earlier.mapping, importer.columns)
                 upload, facts = Upload(file, earlier.mapping), {**facts, "repeats_choices": True}
+    if is_from_page(facts) and (names := getattr(importer, "people_from", ())):
+        query = {"name": {"$in": names}, "state": "done", "file_size": len(file[1])}
+        done = database[COLLECTION].find(query, ["sealed_choices", "finished_at"])
+        same = (row["_id"] for row in done if same_file.find_import(importer, file[1], [row]))
+        facts = {**facts, "same_file_jobs": list(same)}
     table = extract(importer, upload)
     if use_remembered and not any(layout.is_mapped for layout in table.layouts):
         key = remembered.layout_id(importer, table.layouts, facts)
@@ -171,6 +179,39 @@ def start(
     release_free_memory()  # before the worker reads the same file
     database[COLLECTION].update_one({"_id": job["_id"]}, {"$setOnInsert": job}, upsert=True)
     return get(database, importer.name, job["_id"])
+
+
+def keep_for_sequel(
+    importer: Importer,
+    upload: Upload,
+    job: Document,
+    facts: Mapping[str, Any],
+    *,
+    has_content: Callable[[Layout], bool],
+    database: Db,
+    now: datetime,
+) -> None:
+    """Keep a job's file as another importer's preview, if a table ``has_content`` for that one.
+
+    It is checked only when it is opened, so that it sees the records that the job creates.
+    """
+    table = extract(importer, upload)
+    if not any(map(has_content, table.layouts)):
+        return
+    shared = ("organisation_id", "organisation_path", "dry_run", "preview", "confirms_names")
+    facts = {**facts, **{name: job[name] for name in shared}, "accept_valid": False}
+    facts |= {"follows": job["_id"], "same_file_jobs": [job["_id"]]}
+    facts |= {"earlier_by": submitters(job)}
+    sequel = _build_job(importer, upload, table, facts, now)
+    sequel |= {"state": "done", "unmapped": True, "kept_until": now + PREVIEW_LIFETIME}
+    key = {"name": importer.name, "follows": job["_id"]}
+    database[COLLECTION].update_one(key, {"$setOnInsert": sequel}, upsert=True)
+
+
+def find_sequel(database: Db, name: str, job: Document, now: datetime) -> Document | None:
+    """Return the preview that ``keep_for_sequel`` left, while it awaits confirmation."""
+    query = {"name": name, "follows": job["_id"], "kept_until": {"$gt": now}}
+    return database[COLLECTION].find_one(query, ["_id"])
 
 
 def is_from_page(job: Mapping[str, Any]) -> bool:

@@ -8,8 +8,11 @@ from urllib.parse import parse_qsl
 from flask import Response, make_response, redirect, request
 
 from shared.imports import display, jobs, sheets
+from shared.imports.choices import Choices
 from shared.imports.http import file_response, mapping_response, raise_upload_limit
 from shared.imports.importer import Importer, is_confidential
+from shared.imports.layout import Layout
+from shared.imports.mapping import add_choices, read_rules
 from shared.imports.processing import check_preview
 from shared.imports.review.form import read_changes
 from shared.imports.review.repairs import Review
@@ -38,6 +41,16 @@ class Begin(Input):
 
 
 @dataclass(frozen=True)
+class Sequel:
+    """Another import that goes on with the same file. ``facts`` fills in its upload form."""
+
+    config: "ImportPageConfig"
+    label: Bilingual
+    facts: Callable[[Document], Document]
+    has_content: Callable[[Layout], bool]
+
+
+@dataclass(frozen=True)
 class ImportPageConfig:
     """The configuration and dependencies of one importer's pages.
 
@@ -59,6 +72,7 @@ class ImportPageConfig:
     templates: str = "imports"
     """The folder of begin.html and job.html, which may extend the shared ones."""
     done_label: Bilingual = _COMPLETED
+    sequel: Sequel | None = None
 
     @cached_property
     def importer(self) -> Importer:
@@ -188,6 +202,8 @@ def _confirm(config: ImportPageConfig, job: Document) -> Response:
         zh = "这份预览刚被修改过，尚未导入。请核对最新的结果。"
         en = "This preview has just been changed, so it was not imported. Check the new results."
         return done(config.url_of(config.latest(job)), zh, en, is_refusal=True)
+    if config.sequel and config.is_undecided(job) and not job.get("unmapped"):
+        _keep_for_sequel(config, config.sequel, job)
     jobs.confirm_preview(
         job["_id"],
         request.form.get("accept_valid") == "on",
@@ -198,6 +214,34 @@ def _confirm(config: ImportPageConfig, job: Document) -> Response:
         seen=job["accepted"],
     )
     return done(config.url_of(job), "开始导入。", "Import started.")
+
+
+def _keep_for_sequel(config: ImportPageConfig, sequel: Sequel, job: Document) -> None:
+    """Pass on the file with its corrected cells. Other choices are about this import's columns."""
+    if not (job["ignored"] or job["left_out"]):
+        return
+    database, now = config.database, config.clock()
+    upload = jobs.read_upload(config.importer, job, database=database, now=now)
+    cells = read_rules(upload.mapping, config.importer.columns)[1].cells
+    upload = jobs.Upload(upload.file, add_choices(None, Choices(cells=cells)) if cells else None)
+    facts = {**sequel.facts(job), "by": current().volunteer_id}
+    jobs.keep_for_sequel(
+        sequel.config.importer,
+        upload,
+        job,
+        facts,
+        has_content=sequel.has_content,
+        database=database,
+        now=now,
+    )
+
+
+def _find_next_step(config: ImportPageConfig, job: Document) -> tuple[str, Bilingual]:
+    if (sequel := config.sequel) and job["state"] == "done" and not job["dry_run"]:
+        name = sequel.config.importer.name
+        if preview := jobs.find_sequel(config.database, name, job, config.clock()):
+            return sequel.config.url_of(preview), sequel.label
+    return display.find_next_step(job)
 
 
 def _open_job(config: ImportPageConfig, job: Document) -> Response:
@@ -227,7 +271,7 @@ def _show_job(config: ImportPageConfig, job: Document, form: Form) -> Response:
         other_import=_suggest_import(review) if overview else None,
         badge=config.status(job),
         imported=display.count_imported(job),
-        next_step=display.find_next_step(job),
+        next_step=_find_next_step(config, job),
         mistakes=[] if overview else sheets.group_problems(job["problems"]),
         job=job,
         href=config.href,

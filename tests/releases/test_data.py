@@ -45,6 +45,14 @@ def test_all_hours_survive_the_upgrade(old: InProcess) -> None:
     assert old.databases.hours["journals"].count_documents({}) > 100
 
 
+def test_an_upgraded_office_goes_on_requiring_an_id_and_is_asked_once(old: InProcess) -> None:
+    tasks = old.get("/api/v1/today/hours", "administrator").json()["items"]
+    assert [task["kind"] for task in tasks].count("identity_rule") == 1
+    replica = old.databases.activities["identity_rule"]
+    old.settle(all_jobs=True)
+    assert replica.find_one({"default": True})
+
+
 def test_new_handlers_receive_past_events(old: InProcess) -> None:
     """Rosters show credits from before their service consumed credit events."""
     rows = old.databases.activities["sign_ups"]

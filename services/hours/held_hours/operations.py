@@ -39,3 +39,15 @@ def list_hold_reasons(records: Sequence[Document], context: Context) -> list[Hol
 def held_attendance(row: Document) -> Document:
     """Return a held row's attendance, as that of the volunteer it was first recorded for."""
     return {**row["event"]["data"], "volunteer_id": row["volunteer_id"]}
+
+
+def sum_held_minutes(volunteer_id: str, context: Context) -> dict[HoldReason, int]:
+    """Return a volunteer's held minutes by their reason."""
+    held = context.store.unidentified.list_for_volunteers([volunteer_id])
+    rows = [row for row in held if row["minutes"]]
+    reasons = list_hold_reasons(list(map(held_attendance, rows)), context)
+    totals: dict[HoldReason, int] = {}
+    for row, reason in zip(rows, reasons, strict=True):
+        if reason:
+            totals[reason] = totals.get(reason, 0) + row["minutes"]
+    return totals

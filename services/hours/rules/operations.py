@@ -96,3 +96,13 @@ def withdraw_rules(row_id: str, *, by: Identity, context: Context) -> Document:
     if row["from"] <= now.astimezone(context.zone).date().isoformat():
         raise RuleInForce
     return context.store.rules.withdraw(row_id, {"by": by.volunteer_id, "at": now})
+
+
+def keep_requiring_identity(organisation_id: str, *, by: Identity, context: Context) -> None:
+    """Record that an upgraded office stays with the ID rule. No rule changes, so one person may.
+
+    Raises NoSuchOrganisation, OutOfScope (also for a coordinator below the top organisation).
+    """
+    path = context.store.copies.known_organisation(organisation_id)["path"]
+    by.must_reach("coordinator", f"/{path.split('/')[1]}/")
+    context.store.rules.keep_upgrade_defaults({"by": by.volunteer_id, "at": context.clock()})

@@ -107,8 +107,15 @@ class RuleRows:
         """Record the first decision ({by, at}) to stay with the earlier release's behaviour."""
         self._rows.update_one({"_id": _UPGRADE_ID, "kept": None}, {"$set": {"kept": decision}})
 
-    def is_upgrade_undecided(self) -> bool:
-        return self._rows.find_one({"_id": _UPGRADE_ID, "kept": None}) is not None
+    def is_upgrade_undecided(self, key: str, path: str, today: str) -> bool:
+        """Return whether the earlier behaviour was neither kept nor changed at this path.
+
+        A proposal counts until it is withdrawn or lapses.
+        """
+        kept = {"_id": _UPGRADE_ID, "kept": {"$ne": None}}
+        changed: Document = {"path": path, f"values.{key}": {"$exists": True}, "taken_back": None}
+        changed |= {"$or": [*_EFFECTIVE_QUERY["$or"], {"from": {"$gt": today}}]}
+        return self._rows.find_one({"$or": [kept, changed]}, ["_id"]) is None
 
     def withdraw(self, row_id: str, withdrawal: Document) -> Document:
         """Record a withdrawal ({by, at}) unless there already is one, and return the row."""

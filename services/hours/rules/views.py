@@ -9,6 +9,7 @@ from services.hours.replicas.views import with_organisations, with_people
 from services.hours.rules.domain.book import NO_END_DATE, RULE_NAMES, Row
 from services.hours.rules.domain.refusals import NoSuchRule
 from services.hours.store import Store
+from shared.replicas.identity_rule import RULE_ID
 from shared.security.auth import Identity
 from shared.sole_decisions.waivers import is_alone
 from shared.storage.mongo import Document
@@ -80,3 +81,15 @@ def read_rule_change(key: str, *, by: Identity, store: Store) -> Document:
     actors = [{"by": (row.get(name) or {}).get("by")} for name in ("confirmed", "taken_back")]
     people = with_people([{"by": row["by"]}, *actors], "by", store=store)[0]["people"]
     return {**with_organisations([row], "organisation_id", store=store)[0], "people": people}
+
+
+def find_undecided_upgrade(by: Identity, *, context: Context) -> str | None:
+    """Return the caller's top organisation, if it has yet to decide on requiring an ID first."""
+    rules, today = context.store.rules, context.today.isoformat()
+    tops = (path for path in by.paths(COORDINATOR) if path.count("/") == 2)
+    for path in tops:
+        if rules.book().defaults.identity_required and rules.is_upgrade_undecided(
+            RULE_ID, path, today
+        ):
+            return path.strip("/")
+    return None

@@ -44,7 +44,7 @@ class Balance(Schema):
         allow_none=True, metadata={"description": "The star the volunteer can apply for, if any."}
     )
     waiting_minutes = fields.Integer(
-        metadata={"description": "Minutes held until the volunteer's identity is recorded."}
+        metadata={"description": "Minutes held for a coordinator's confirmation or an ID."}
     )
 
 

@@ -1,11 +1,14 @@
 """Pages for reviewing, approving and reversing imports of earlier hours."""
 
+from pathlib import PurePath
+
 from flask import Response, request
 
 from services.volunteers.context import Context
 from services.volunteers.earlier_hours.api import HoursImportReason, HoursImportTerms, HoursSource
 from services.volunteers.earlier_hours.domain import HoursImport
 from services.volunteers.earlier_hours.operations import decisions
+from services.volunteers.earlier_hours.operations.columns import MAX_SOURCE_LENGTH
 from services.volunteers.earlier_hours.views import (
     list_imports,
     read_left_out,
@@ -18,7 +21,9 @@ from shared.imports.jobs import list_edits
 from shared.imports.pages import Begin
 from shared.pages import Bilingual, Form, Pages, done, fragment, show, t
 from shared.pages.rendering import empty_fragment
+from shared.parsing.identity_numbers import redact
 from shared.refusal import Invalid
+from shared.storage.mongo import Document
 from shared.web import allow, current
 from shared.web.problems import language
 
@@ -45,6 +50,12 @@ _DECISIONS = {
 
 class HoursUpload(Begin, HoursSource):
     """The upload form's fields other than the files."""
+
+
+def name_source(job: Document) -> Document:
+    """Name the source of the hours that came with a list of people: the file."""
+    name = PurePath(job["file_name"]).stem
+    return {"source": " ".join(redact(name).split())[:MAX_SOURCE_LENGTH] or job["file_name"]}
 
 
 def pages(context: Context) -> Pages:

@@ -5,8 +5,23 @@ from flask_smorest import Blueprint
 from services.volunteers.context import Context
 from services.volunteers.import_export.operations.exports import build_exporter
 from services.volunteers.import_export.operations.jobs import IMPORTERS
+from services.volunteers.import_export.operations.volunteers import VolunteerImporter
 from shared.exports import routes as exports
 from shared.imports import http
+from shared.web.schemas import Input, YesNo
+
+
+class AdultStatement(Input):
+    """The uploader's statement about the people of a list."""
+
+    adults = YesNo(
+        load_default=False,
+        metadata={"description": "Record that the new people without a birth date are adults."},
+    )
+
+
+class PeopleList(http.List, AdultStatement):
+    """The list of people and the import options."""
 
 
 def blueprints(context: Context) -> list[Blueprint]:
@@ -21,7 +36,13 @@ def blueprints(context: Context) -> list[Blueprint]:
     database, clock = context.store.database, context.clock
     return [
         *(
-            http.blueprint(importer(context), scope_of, database=database, clock=clock)
+            http.blueprint(
+                importer(context),
+                scope_of,
+                database=database,
+                clock=clock,
+                upload_schema=PeopleList if importer is VolunteerImporter else http.List,
+            )
             for importer in IMPORTERS
         ),
         exports.blueprint(build_exporter(context), exports.MoveOutPeopleArgs),

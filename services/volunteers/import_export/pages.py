@@ -10,6 +10,8 @@ from flask import Response, request
 from services.volunteers.context import Context
 from services.volunteers.earlier_hours import pages as earlier_hours_pages
 from services.volunteers.earlier_hours.operations.importer import HoursImporter
+from services.volunteers.earlier_hours.operations.reading.interpret import has_durations
+from services.volunteers.import_export.api import AdultStatement
 from services.volunteers.import_export.operations.exports import build_exporter
 from services.volunteers.import_export.operations.organisations import OrganisationImporter
 from services.volunteers.import_export.operations.qualifications import QualificationImporter
@@ -23,6 +25,12 @@ from shared.imports import pages as imports
 from shared.imports.importer import Importer
 from shared.pages import Bilingual, Form, Pages, show, t
 from shared.web import allow, current
+
+_CONTINUE = Bilingual("继续导入表中的时长", "Continue with the hours in this file")
+
+
+class PeopleUpload(imports.Begin, AdultStatement):
+    """The upload form's fields other than the files."""
 
 
 class Step(NamedTuple):
@@ -210,7 +218,13 @@ def pages(context: Context) -> list[Pages]:
             Bilingual("导入资格", "Import qualifications"),
         ),
     ]
-    configs = [config, hours] + [
+    people = replace(
+        config,
+        form_schema=PeopleUpload,
+        templates="import_export/people",
+        sequel=imports.Sequel(hours, _CONTINUE, earlier_hours_pages.name_source, has_durations),
+    )
+    configs = [people, hours] + [
         replace(
             config,
             new_importer=partial(factory, context),

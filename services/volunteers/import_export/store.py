@@ -69,6 +69,12 @@ class ImportLookups:
         row = self._people.find_one({"imported.key": key}, WITHOUT_OUTBOX, session=session)
         return cast(Volunteer | None, row)
 
+    def created_by_jobs(self, job_ids: Sequence[str], path: str) -> dict[str, str]:
+        """Map the ids of a subtree's people whom these imports created to their row keys."""
+        query = {"ancestors": path.split("/")[-2], "imported.job_id": {"$in": list(job_ids)}}
+        rows = self._people.find(query, ["imported"])
+        return {row["_id"]: row["imported"].get("row", "") for row in rows}
+
     def phone_counts(self, phones: Iterable[str]) -> dict[str, int]:
         """Count the accounts per phone number, excluding volunteers who have left."""
         query = {"phone": {"$in": list(phones)}, "status": {"$ne": "left"}}

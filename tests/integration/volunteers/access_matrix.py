@@ -13,7 +13,12 @@ from typing import Any, ClassVar
 
 from services.volunteers.earlier_hours.operations.decisions import import_hours
 from services.volunteers.import_export.operations.jobs import run_imports
-from tests.integration.volunteers.claimants import enter_with_document, file_claim
+from tests.integration.volunteers.claimants import (
+    add_listed,
+    enter_on_site,
+    enter_with_document,
+    file_claim,
+)
 from tests.integration.volunteers.conftest import VolunteersService
 from tests.unit.volunteers.samples import PASSWORD, registration_body
 
@@ -227,6 +232,22 @@ def to_unlink(factory):
     return f"{path}/{request['json']['guardian_id']}", {}
 
 
+def to_confirm_entry(factory):
+    body = {"volunteer_ids": [enter_on_site(factory.service)]}
+    return "/volunteers/entry-confirmations", {"json": body}
+
+
+def to_state_adult(factory):
+    body = {"volunteer_ids": [add_listed(factory.service)]}
+    return "/volunteers/adult-statements", {"json": body}
+
+
+def to_withdraw_adult(factory):
+    path, request = to_state_adult(factory)
+    assert factory.service.call("POST", path, "root", **request).status_code == 204
+    return f"{path}/withdraw", request
+
+
 def to_dismiss(factory):
     return f"/volunteers/{factory.new_volunteer()}/not-duplicate", {
         "json": {"other_id": factory.new_volunteer()}
@@ -395,6 +416,9 @@ ROUTES: dict[str, Entry] = {
     f"DELETE /volunteers/{VOLUNTEER}/guardians/<string:guardian_id>": Entry(
         COORDINATORS, to_unlink
     ),
+    "POST /volunteers/entry-confirmations": Entry(COORDINATORS, to_confirm_entry),
+    "POST /volunteers/adult-statements": Entry(COORDINATORS, to_state_adult),
+    "POST /volunteers/adult-statements/withdraw": Entry(COORDINATORS, to_withdraw_adult),
     f"POST /volunteers/{VOLUNTEER}/not-duplicate": Entry(COORDINATORS, to_dismiss),
     f"POST /volunteers/{VOLUNTEER}/vouch": Entry(COORDINATORS, provisional),
     f"POST /volunteers/{VOLUNTEER}/suspend": Entry(COORDINATORS, on_person("/suspend", reason="x")),

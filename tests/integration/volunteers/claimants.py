@@ -5,7 +5,11 @@ from typing import Any
 
 from services.volunteers.claims.operations.pairs import open_checks
 from services.volunteers.people.domain.documents import placeholder_document
-from services.volunteers.registration.operations.register import Registration, register_volunteer
+from services.volunteers.registration.operations.register import (
+    Registration,
+    register_entered,
+    register_volunteer,
+)
 from shared.ids import new_id
 from tests.integration.volunteers.conftest import VolunteersService
 from tests.unit.volunteers.samples import registration_body
@@ -30,6 +34,14 @@ def add_listed(
     )
     by = service.person("coordinator")["_id"]
     return register_volunteer(registration, context=service.context, by=by)["_id"]
+
+
+def enter_on_site(service: VolunteersService, by: str = "organiser") -> str:
+    """Add 周小红 of 东一镇 as entered on site by this account. Return her id."""
+    data = {"volunteer_id": new_id(), "name": "周小红", "sex": "female", "phone": None}
+    data |= {"birth_date": "1975-01-01", "organisation_id": service.organisation_id("东一镇")}
+    register_entered(data | {"entered_by": service.person(by)["_id"]}, context=service.context)
+    return str(data["volunteer_id"])
 
 
 def enter_with_document(service: VolunteersService, **details: Any) -> tuple[str, dict[str, Any]]:

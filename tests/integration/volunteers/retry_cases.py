@@ -18,12 +18,15 @@ from tests.integration.volunteers.access_matrix import (
     recorded_death,
     register_by_invitation,
     revoke_invitation,
+    to_confirm_entry,
     to_dismiss,
     to_link,
     to_merge,
+    to_state_adult,
     to_undo_claim,
     to_unlink,
     to_unmerge,
+    to_withdraw_adult,
 )
 from tests.integration.volunteers.accounts.test_second_factor import (
     current_code,
@@ -142,6 +145,21 @@ def unmerge(factory):
 
 def link_guardian(factory):
     path, request = to_link(factory)
+    return prepare_request(factory, "POST", path, "coordinator", **request)
+
+
+def confirm_entry(factory):
+    path, request = to_confirm_entry(factory)
+    return prepare_request(factory, "POST", path, "coordinator", **request)
+
+
+def state_adult(factory):
+    path, request = to_state_adult(factory)
+    return prepare_request(factory, "POST", path, "coordinator", **request)
+
+
+def withdraw_adult(factory):
+    path, request = to_withdraw_adult(factory)
     return prepare_request(factory, "POST", path, "coordinator", **request)
 
 
@@ -548,6 +566,9 @@ COMMANDS: dict[str, RetryCase] = {
     "DELETE /volunteers/<volunteer_id>/guardians/<guardian_id>": RetryCase(
         "mark", [unlink_guardian]
     ),
+    "POST /volunteers/entry-confirmations": RetryCase("mark", [confirm_entry]),
+    "POST /volunteers/adult-statements": RetryCase("mark", [state_adult]),
+    "POST /volunteers/adult-statements/withdraw": RetryCase("mark", [withdraw_adult]),
     "POST /volunteers/<volunteer_id>/not-duplicate": RetryCase("mark", [dismiss]),
     "POST /volunteers/<volunteer_id>/suspend": RetryCase("mark", [suspend, suspend_self]),
     "POST /volunteers/<volunteer_id>/leave": RetryCase("mark", [leave]),

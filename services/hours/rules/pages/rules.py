@@ -13,7 +13,12 @@ from services.hours.page_components.pages.office import (
 )
 from services.hours.replicas.views import with_people
 from services.hours.rules.domain.refusals import RuleInForce, SamePersonTwice
-from services.hours.rules.operations import confirm_rules, set_rules, withdraw_rules
+from services.hours.rules.operations import (
+    confirm_rules,
+    keep_requiring_identity,
+    set_rules,
+    withdraw_rules,
+)
 from services.hours.rules.pages.display import (
     change_status,
     describe_period,
@@ -125,6 +130,13 @@ def pages(context: OfficeContext) -> Pages:
             is_partial=len(keys) < len(RULES),
             back=(f"{HREF}?organisation_id={selected_id}", t("计时规则", "Hour rules")),
         )
+
+    @routes.post("/keep-identity-rule")
+    @allow("coordinator")
+    def keep_identity_rule() -> Response:
+        organisation_id = request.form.get("organisation_id", "")
+        keep_requiring_identity(organisation_id, by=current(), context=context)
+        return done("/office", "仍须先登记证件再计时。", "Hours still require an ID first.")
 
     _add_review_routes(routes, context)
     return routes

@@ -9,6 +9,7 @@ from flask import Response, request
 from services.hours.access.views import authorise_read
 from services.hours.certificates.views.listing import list_own_certificates
 from services.hours.context import Context
+from services.hours.held_hours.pages import list_hold_notices
 from services.hours.ledger.views.balance import Month, get_balance, monthly_hours
 from services.hours.ledger.views.entries import StatementEntry
 from services.hours.recognition.cases import RECORDS
@@ -87,7 +88,8 @@ def _load_overview(volunteer_id: str, context: Context) -> dict[str, Any]:
     return {
         "rows": _list_latest(volunteer_id, _OVERVIEW_ROWS, context),
         "year": _compare_years(volunteer_id, context),
-        "waiting_minutes": context.store.unidentified.minutes(volunteer_id),
+        "holds": list_hold_notices(volunteer_id, context),
+        "can_release": True,
     }
 
 

@@ -12,6 +12,7 @@ from flask import Response, request
 from services.hours.access.views import authorise_read
 from services.hours.certificates.pages import OFFICE_HREF
 from services.hours.context import Context
+from services.hours.held_hours.pages import list_hold_notices
 from services.hours.ledger.views.balance import Month, get_balance, monthly_hours
 from services.hours.page_components.pages.display import (
     PAGE_SIZE,
@@ -78,6 +79,8 @@ def volunteer_pages(context: Context) -> Pages:
             next_href=next_page_url("/hours", lines["next_cursor"]),
             first_href="/hours" if cursor() else "",
             summary=summary,
+            holds=list_hold_notices(volunteer_id, context),
+            can_release=False,
         )
 
     @routes.get("/parts/me")
@@ -176,6 +179,8 @@ def coordinator_pages(context: Context) -> Pages:
             title=t(f"时长明细：{name}", f"Statement: {name}"),
             back=(f"/office/people/{volunteer_id}", name or t("志愿者资料", "Volunteer profile")),
             name=name,
+            holds=list_hold_notices(volunteer_id, context),
+            can_release=True,
             print_href=f"{OFFICE_HREF}/print?volunteer_ids={volunteer_id}" if is_active else "",
             rows=entry_rows(statement["items"], volunteer_id),
             imported=imported_page(

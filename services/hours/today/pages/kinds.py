@@ -27,6 +27,9 @@ FREEZE = TaskKind(
 CALENDAR = TaskKind(
     "working_days", Bilingual("工作日历", "Working days"), "/office/hours/calendar", "calendar-x"
 )
+IDENTITY_RULE = TaskKind(
+    "identity_rule", Bilingual("计时规则", "Hour rules"), "/office/rules", "person-vcard"
+)
 
 QUEUES = (
     *(BACK_ENTRY, CORRECTION, EXTRA_HOURS, OBJECTION, ANOMALY),

@@ -10,14 +10,14 @@ from services.hours.context import Context
 from services.hours.deadlines.views import MAX_PER_KIND, calendar_warning, load_duties
 from services.hours.organisation_transfers.cases import TRANSFERS
 from services.hours.recognition.cases.stars import STARS
-from services.hours.rules.views import rules_to_confirm
+from services.hours.rules.views import find_undecided_upgrade, rules_to_confirm
 from services.hours.time_credits.cases import FREEZES
 from services.hours.today.pages import kinds
 from services.hours.today.pages.duties import build_duty_tasks
 from shared.cases import SYSTEM, CaseRepository, CaseType, CaseView
 from shared.office import tasks as shared_tasks
 from shared.office.task_lists import is_overdue
-from shared.office.tasks import Task, TaskKind
+from shared.office.tasks import Action, Task, TaskKind
 from shared.pages import now, t
 from shared.pages.words import day, on_day
 from shared.security.auth import Identity
@@ -42,7 +42,28 @@ def list_tasks(by: Identity, *, context: Context) -> list[Task]:
         title = t("节假日安排尚未录入", "The holiday schedule is missing")
         calendar = kinds.CALENDAR
         listed.append(calendar.task("", title, warning, href=calendar.href, urgency="advice"))
+    if top_id := find_undecided_upgrade(by, context=context):
+        listed.append(_identity_rule_task(top_id))
     return listed
+
+
+def _identity_rule_task(organisation_id: str) -> Task:
+    kind = kinds.IDENTITY_RULE
+    change = f"{kind.href}/change?organisation_id={organisation_id}&key=identity_required"
+    keep = f"{kind.href}/keep-identity-rule"
+    return kind.task(
+        "",
+        t("没有证件号码的人，是否也计入时长？", "Credit people who have no ID number?"),
+        t(
+            "现在须先登记证件。修改规则后，名单上的人即可计时",
+            "Their hours are held for now. Change the rule to credit everyone on your list",
+        ),
+        href=change,
+        actions=[
+            Action(t("修改规则", "Change the rule"), change),
+            Action(t("保持不变", "Keep it"), keep, {"organisation_id": organisation_id}),
+        ],
+    )
 
 
 @cached_reads()

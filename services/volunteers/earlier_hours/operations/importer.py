@@ -53,6 +53,7 @@ class HoursImporter:
     name = "hours"
     columns = COLUMNS
     group_by = None
+    people_from = ("volunteers", "hours")
     max_rows = 100_000
     write_order = "volunteer_id"  # one write per volunteer instead of one per row
 

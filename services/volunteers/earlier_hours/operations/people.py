@@ -1,4 +1,7 @@
-"""Find the volunteer that an imported row names. A name alone has to be confirmed."""
+"""Find the volunteer that an imported row names.
+
+A name alone has to be confirmed, unless the person was created from the same file.
+"""
 
 import re
 from collections import defaultdict
@@ -11,6 +14,7 @@ from services.volunteers.earlier_hours.operations.unknown_people import QUESTION
 from services.volunteers.people.domain import documents
 from services.volunteers.people.domain.documents import UNVERIFIED
 from services.volunteers.records.domain.types import Volunteer
+from services.volunteers.registration.operations.listed import row_key
 from services.volunteers.registration.operations.newcomers import ADD, UNKNOWN_PEOPLE
 from shared.imports.columns import CellMissing
 from shared.imports.importer import ParsedRow
@@ -91,6 +95,9 @@ class PersonFinder:
         self._added: dict[tuple[NamedPerson, str | None], MatchedPerson | None] = {}
         self._results: dict[NamedPerson, MatchedPerson | Invalid] = {}
         self._previous: ParsedRow | None = None
+        self._job_ids: list[str] = job.get("same_file_jobs", [])
+        lookups = context.store.import_lookups
+        self._row_keys = lookups.created_by_jobs(self._job_ids, self._path) if self._job_ids else {}
 
     def look_up(self, rows: Iterable[ParsedRow]) -> list[MatchedPerson]:
         """Match a batch, and return the volunteers that its cells prove."""
@@ -109,6 +116,8 @@ class PersonFinder:
         if not isinstance(error, _OPEN_TO_CHOICE):
             raise error
         can_add = not (row.values["number"] or self._namesakes.is_answered(row))
+        if can_add and self._row_keys and (created := self._find_created(row)):
+            return created
         is_unknown = isinstance(error, NobodyMatches) and not self._namesakes.named(row)
         if can_add and (added := self._add_if_asked(row, is_unknown=is_unknown)):
             return added
@@ -122,6 +131,15 @@ class PersonFinder:
         if not (people := self._find({NamedPerson(chosen["number"], None, None, None)})):
             raise error
         return people[0]
+
+    def _find_created(self, row: ParsedRow) -> MatchedPerson | None:
+        """Return whom this very row created or, if nobody else fits, another row of its file."""
+        people = [item for item in self._namesakes.named(row) if item["_id"] in self._row_keys]
+        own_keys = {row_key(job_id, row) for job_id in self._job_ids}
+        own = [person for person in people if self._row_keys[person["_id"]] in own_keys]
+        if len(fitting := own or (people if self._namesakes.is_certain(row) else [])) != 1:
+            return None
+        return next(iter(self._find({NamedPerson(fitting[0]["number"], None, None, None)})), None)
 
     def _add_if_asked(self, row: ParsedRow, *, is_unknown: bool) -> MatchedPerson | None:
         key = NamedPerson.from_values(row.values), row.values["organisation"]

@@ -125,8 +125,7 @@ def build_registration(
     if values["consent"] is None and "consent" in row.present:
         raise CellMissing(field="consent")
     guardian = _parse_guardian(values)
-    ages = (values["age"], values["birth_date"] and values["birth_date"].age)
-    if not (born or guardian) and any(age and age < settings.guardian_age for age in ages):
+    if not (born or guardian) and gives_age_under(settings.guardian_age, values):
         raise GuardianNeeded(field="guardian", below=settings.guardian_age)
     is_known_elsewhere = has_external_id(values) and sex and is_full_date(born)
     return Registration(
@@ -149,6 +148,11 @@ def build_registration(
         guardian=guardian,
         by_name_only=not (document or is_known_elsewhere),
     )
+
+
+def gives_age_under(limit: int, values: Mapping[str, Any]) -> bool:
+    ages = (values["age"], values["birth_date"] and values["birth_date"].age)
+    return any(age and age < limit for age in ages)
 
 
 def has_external_id(values: Mapping[str, Any]) -> bool:

@@ -20,6 +20,7 @@ from services.volunteers.import_export.operations.places import Places
 from services.volunteers.import_export.operations.rows import (
     Doubts,
     build_registration,
+    gives_age_under,
     has_external_id,
     read_birth_date,
     read_document,
@@ -37,7 +38,7 @@ from services.volunteers.people.domain.documents import (
     build_external_key,
     placeholder_document,
 )
-from services.volunteers.people.domain.volunteers import PhoneOverused
+from services.volunteers.people.domain.volunteers import PhoneOverused, has_age_on_record
 from services.volunteers.records.domain import formats
 from services.volunteers.records.domain.stated_dates import check_stated
 from services.volunteers.records.domain.types import Organisation, Volunteer
@@ -50,12 +51,14 @@ from services.volunteers.registration.operations.listed import (
     check_consent_declared,
     import_key,
     list_additions,
+    row_key,
 )
 from services.volunteers.registration.operations.register import build_person, find_area_code
 from services.volunteers.teams import domain as teams_domain
 from shared.ids import new_id
 from shared.imports.columns import OWN_SOURCE
 from shared.imports.importer import Entry, ParsedRow, failures
+from shared.imports.jobs import submitters
 from shared.imports.questions import unknown_value
 from shared.parsing.phones import PhoneUnreadable, mask_phone
 from shared.people.details import PersonDetails
@@ -63,6 +66,7 @@ from shared.people.matching import differences
 from shared.refusal import Invalid, Refusal
 from shared.storage.mongo import Document
 from shared.storage.names import normalise_name
+from shared.time.dates import ADULT_AGE
 
 _EXPORTED_FIELDS: Final = (
     "number",
@@ -244,6 +248,7 @@ class VolunteerImporter:
         if external_key:
             keys.append(import_key(external_key))
             person["imported"] = {"key": keys[-1], "source": source, "job_id": job["_id"]}
+            person["imported"]["row"] = row_key(job["_id"], row)
         keys += [person["number"]] if values["number"] else []
         holder = self._find_holder(person, keys)
         memberships = self._find_teams(row, listed.organisation, doubts)
@@ -312,6 +317,9 @@ class VolunteerImporter:
         stated, today = row.values["registered_on"], self._context.today
         person["registered_on"] = check_stated(stated, today, "registered_on")
         _restore_exported_state(person, row.values)
+        is_minor = gives_age_under(ADULT_AGE, row.values)
+        if job.get("adults") and not (has_age_on_record(person) or is_minor):
+            person["adult"] = {"by": submitters(job)[0], "at": person["created_at"]}
         return person
 
     def _find_holder(self, person: Volunteer, keys: Sequence[str]) -> Volunteer | None:

@@ -266,6 +266,7 @@ def _identity_conditions(people: Collection[Document], filters: Search) -> Itera
         yield {"from_list": {"$ne": True}, "entry_confirmed": None}
     if filters.age_unknown:
         yield {"birth_date": "", "adult": None, "guardian": None}
+        yield {"guardian_links.0": {"$exists": False}, "stated_age": None}
     if filters.provisional:
         yield {"$or": [PROVISIONAL, {"_id": {"$in": list(filters.closed_power_ids)}}]}
     if filters.volunteer_ids:

@@ -120,6 +120,7 @@ class ImportOrigin(TypedDict):
     key: str  # derived from the source system and the volunteer's ID there
     source: str
     job_id: str
+    row: NotRequired[str]  # derived from the job and the row of its file
 
 
 class QualificationExpiry(TypedDict):

@@ -72,6 +72,11 @@ def import_key(external_key: str) -> str:
     return id_from("listed person", external_key)
 
 
+def row_key(job_id: str, row: ParsedRow) -> str:
+    """Identify a row of a job's file, without its sheet's name, which may be a person's."""
+    return id_from("imported row", job_id, row.reference)
+
+
 def check_consent_declared(row: ParsedRow) -> None:
     if row.answers.get(CONSENT.key) != "declared":
         raise ConsentUndeclared(field="name").asking(CONSENT)

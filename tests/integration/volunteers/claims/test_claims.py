@@ -326,7 +326,7 @@ def test_people_from_a_list_are_one_task_on_today(service: VolunteersService) ->
         record = service.store.people.get(add_listed(service, name))
         service.store.people.change_silently(record, {"from_list": True})
     tasks = service.call("GET", "/today/volunteers", "coordinator").get_json()["items"]
-    [task] = [task for task in tasks if task["kind"] == "id_check"]
+    [task] = [task for task in tasks if task["kind"] == "unknown_age"]
     assert "4" in task["title"]
     assert not task.get("more")
 

@@ -43,7 +43,7 @@ def _interpret_table(layout: Layout, plan: Plan, *, is_alone: bool) -> None:
     grid = GridFinder(layout, plan)
     grid.run()
     settle_durations(layout, plan, grid.meanings)
-    if not (layout.questions or _has_durations(layout)):
+    if not (layout.questions or has_durations(layout)):
         return
     dating.settle_captions(layout, plan, is_alone=is_alone)
     if not layout.questions:
@@ -53,7 +53,7 @@ def _interpret_table(layout: Layout, plan: Plan, *, is_alone: bool) -> None:
     summaries.check_total_rows(layout, plan)
 
 
-def _has_durations(layout: Layout) -> bool:
+def has_durations(layout: Layout) -> bool:
     """Check for any source of hours, which may be the times in 2019-03-05 9:00-11:30."""
     if any(map(layout.headings_of, (*DURATION_FIELDS, "amounts", "end", "times"))):
         return True

@@ -1,0 +1,24 @@
+"""The notices that explain a volunteer's held hours on her statement and in her record."""
+
+from typing import NamedTuple
+
+from services.hours.context import Context
+from services.hours.held_hours.operations import sum_held_minutes
+from shared.office.listed_people import CONFIRM_URL, HOLD_LABELS, ID_NUMBERS_URL
+
+
+class HoldNotice(NamedTuple):
+    minutes: int
+    reason: str
+    href: str  # where a coordinator releases the hours
+
+
+def list_hold_notices(volunteer_id: str, context: Context) -> list[HoldNotice]:
+    return [
+        HoldNotice(
+            minutes,
+            str(HOLD_LABELS[reason]),
+            CONFIRM_URL if reason == "unconfirmed" else ID_NUMBERS_URL,
+        )
+        for reason, minutes in sum_held_minutes(volunteer_id, context).items()
+    ]

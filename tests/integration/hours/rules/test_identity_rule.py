@@ -1,0 +1,91 @@
+"""Whose hours are held under the rule ``identity_required``, and the decision after an upgrade.
+
+VOLUNTEER serves in a town under COUNTY. Today is 3 May 2026.
+"""
+
+from datetime import timedelta
+
+import pytest
+
+from services.hours.crediting.operations import release_held_hours
+from services.hours.rules.store import keep_requiring_identity
+from shared.contracts.volunteers import VolunteerRegistered
+from tests.integration.hours.access_matrix.callers import COUNTY, PATH, TOWN, VOLUNTEER
+from tests.integration.hours.office_site import SECOND, OfficeSite, find_form, submit
+from tests.integration.hours.service import person
+from tests.unit.hours.attendances import attendance
+
+pytestmark = pytest.mark.usefixtures("fresh_rules")
+QUESTION = "Credit people who have no ID number?"
+TODAY = "/hours/parts/office"
+
+
+def replicate(site: OfficeSite, revision: int, **state: bool) -> None:
+    data = person(VOLUNTEER, PATH, identified=False, revision=revision, **state)
+    site.service.replicate(VolunteerRegistered, data)
+
+
+def serve(site: OfficeSite) -> None:
+    where = {"organisation_id": TOWN, "organisation_path": PATH, "volunteer_id": VOLUNTEER}
+    site.service.credit(attendance("09:00", "11:00", identified=False, **where))
+
+
+def statement(site: OfficeSite) -> str:
+    return str(site.open().get(f"/hours/people/{VOLUNTEER}").text)
+
+
+@pytest.fixture
+def upgraded(office_site: OfficeSite) -> OfficeSite:
+    keep_requiring_identity(office_site.service.database, lambda done, total: None)
+    return office_site
+
+
+def test_a_new_office_credits_a_listed_person_at_once(office_site: OfficeSite) -> None:
+    replicate(office_site, 10, listed=True)
+    serve(office_site)
+    assert office_site.service.minutes(VOLUNTEER) == 120
+    assert QUESTION not in office_site.open().get(TODAY).text
+
+
+def test_an_on_site_entry_waits_for_a_coordinator_and_says_so(office_site: OfficeSite) -> None:
+    replicate(office_site, 10)
+    serve(office_site)
+    release_held_hours(context=office_site.service.context)
+    assert office_site.service.minutes(VOLUNTEER) == 0
+    assert "once a coordinator confirms" in statement(office_site)
+    own = office_site.open(VOLUNTEER, [("volunteer", PATH)]).get("/hours")
+    own.mustcontain("once a coordinator confirms", no="confirm-entries")
+    replicate(office_site, 11, listed=True)
+    assert office_site.service.minutes(VOLUNTEER) == 120
+    assert "Not credited yet" not in statement(office_site)
+
+
+def test_an_upgraded_office_holds_until_two_people_change_the_rule(upgraded: OfficeSite) -> None:
+    service = upgraded.service
+    replicate(upgraded, 10, listed=True)
+    serve(upgraded)
+    assert "require an ID first" in statement(upgraded)
+    form = find_form(upgraded.open().get(TODAY).click("Change the rule"), "from")
+    form["values.identity_required"].select(text="No")
+    change = submit(form, **{"from": "2026-05-04"})
+    assert QUESTION not in upgraded.open().get(TODAY).text
+    page = upgraded.open(SECOND).get(change.request.path)
+    next(form for form in page.forms.values() if "confirm" in form.text).submit(status=303)
+    release_held_hours(context=service.context)
+    assert service.minutes(VOLUNTEER) == 0
+    service.clock.now += timedelta(days=1)
+    for _ in range(2):
+        release_held_hours(context=service.context)
+    assert (service.minutes(VOLUNTEER), service.store.unidentified.minutes(VOLUNTEER)) == (120, 0)
+    assert service.store.identity_rule.state()["organisations"] == {COUNTY: False}
+    service.verify_ledger()
+
+
+def test_keeping_the_rule_ends_the_task_and_is_for_the_top_office(upgraded: OfficeSite) -> None:
+    town = upgraded.open(SECOND, [("coordinator", PATH)])
+    assert QUESTION not in town.get(TODAY).text
+    browser = upgraded.open()
+    browser.get("/office/rules/change")  # a whole page, which sets the form token
+    find_form(browser.get(TODAY), "organisation_id").submit(status=303)
+    assert QUESTION not in browser.get(TODAY).text
+    assert upgraded.service.store.rules.book().defaults.identity_required

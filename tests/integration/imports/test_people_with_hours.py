@@ -1,0 +1,81 @@
+"""One upload brings a list's people, the statement that they are adults, and their hours."""
+
+import pytest
+from webtest import Upload
+
+from services.volunteers.earlier_hours.operations.decisions import import_hours
+from tests.contexts import make_context
+from tests.integration.imports.lists import TOWN
+from tests.integration.imports.test_hours_review import stats
+from tests.integration.imports.test_hours_review import upload as upload_hours
+from tests.integration.volunteers.browsing import form_posting_to, form_with
+from tests.pages import open_browser
+
+CONTINUE = "继续导入表中的时长"
+TABLE = "姓名,出生年月,本人同意,服务时长\n李梅,,是,12\n王芳,1960年3月,是,5\n王芳,1975年8月,是,7\n"
+
+
+@pytest.fixture
+def browser(volunteers):
+    token = volunteers.headers["Authorization"].removeprefix("Bearer ")
+    return open_browser(volunteers.client.application, token)
+
+
+def confirm(page):
+    return form_posting_to(page, f"{page.request.path}/decide").submit()
+
+
+def import_people(volunteers, browser, table, **fields):
+    form = form_with(browser.get("/office/people/import"), "file")
+    form["organisation_id"], form["file"] = TOWN, Upload("2025年台账.csv", table.encode())
+    for name, value in fields.items():
+        form[name] = value
+    started = confirm(form.submit().follow())
+    volunteers.work()
+    return started.follow()
+
+
+def stored_people(volunteers):
+    return list(volunteers.store.database["people"].find({"from_list": True}))
+
+
+def test_hours_follow_the_people_without_an_upload_or_a_question(volunteers, browser, clock):
+    result = import_people(volunteers, browser, TABLE)
+    page = result.click(CONTINUE)
+    assert stats(page)[:3] == ["可导入 3 行", "系统中已有 0 行", "有误 0 行"]
+    assert "2025年台账" in page.text
+    confirm(page)
+    import_hours(context=make_context(volunteers.store, clock, volunteers.settings))
+    people = stored_people(volunteers)
+    groups = volunteers.store.earlier_hours.stored_rows(
+        {person["_id"]: (person["_id"],) for person in people}, ""
+    )
+    minutes = {row["birth_date"]: [each.minutes for each in groups[row["_id"]]] for row in people}
+    assert minutes == {"": [720], "1960-03": [300], "1975-08": [420]}
+    assert CONTINUE not in browser.get(result.request.path).text
+
+
+def test_uploading_the_same_file_for_its_hours_asks_nothing_but_another_file_does(
+    volunteers, browser
+):
+    import_people(volunteers, browser, TABLE)
+    assert stats(upload_hours(browser, TABLE))[0] == "可导入 3 行"
+    assert "待回答 3 行" in stats(upload_hours(browser, TABLE.replace("12", "13")))
+
+
+def test_a_list_without_hours_is_not_kept(volunteers, browser):
+    result = import_people(volunteers, browser, "姓名,本人同意,备注\n李梅,是,热心\n")
+    assert CONTINUE not in result.text
+    assert not volunteers.store.database["imports"].find_one({"file": {"$exists": True}})
+
+
+@pytest.mark.parametrize("is_ticked", [True, False])
+def test_the_tick_states_only_those_adult_whose_row_does_not_say_otherwise(
+    volunteers, browser, is_ticked
+):
+    table = "姓名,年龄,出生年月,本人同意\n李梅,,,是\n王小雨,16,,是\n赵兰,,1970年5月,是\n"
+    import_people(volunteers, browser, table, adults=is_ticked)
+    people = stored_people(volunteers)
+    assert len(people) == 3
+    stated = {person["name"]: person["adult"]["by"] for person in people if person.get("adult")}
+    assert stated == ({"李梅": people[0]["created_by"]} if is_ticked else {})
