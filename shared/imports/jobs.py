@@ -193,10 +193,12 @@ def keep_for_sequel(
 ) -> None:
     """Keep a job's file as another importer's preview, if a table ``has_content`` for that one.
 
-    It is checked only when it is opened, so that it sees the records that the job creates.
+    That table must use a column that the job did not. The preview is checked only when it is
+    opened, so that it sees the records that the job creates.
     """
     table = extract(importer, upload)
-    if not any(map(has_content, table.layouts)):
+    tables = (item for item in table.layouts if not item.fields.keys().isdisjoint(job["ignored"]))
+    if not any(map(has_content, tables)):
         return
     shared = ("organisation_id", "organisation_path", "dry_run", "preview", "confirms_names")
     facts = {**facts, **{name: job[name] for name in shared}, "accept_valid": False}

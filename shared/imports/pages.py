@@ -218,7 +218,7 @@ def _confirm(config: ImportPageConfig, job: Document) -> Response:
 
 def _keep_for_sequel(config: ImportPageConfig, sequel: Sequel, job: Document) -> None:
     """Pass on the file with its corrected cells. Other choices are about this import's columns."""
-    if not (job["ignored"] or job["left_out"]):
+    if not job["ignored"]:
         return
     database, now = config.database, config.clock()
     upload = jobs.read_upload(config.importer, job, database=database, now=now)

@@ -33,7 +33,7 @@ class Credit:
 
 def back_entry_interval(credit: Credit) -> Interval:
     """Build the attendance interval for a back-entry."""
-    return {
+    interval: Interval = {
         "attendance_id": credit.attendance_id,
         "check_in_at": credit.check_in_at,
         "check_out_at": credit.check_out_at,
@@ -45,8 +45,10 @@ def back_entry_interval(credit: Credit) -> Interval:
         "void": not credit.stands,
         "credited": credit.minutes,
         "journal_id": credit.journal_id,
-        **({"explanation": credit.explanation} if credit.explanation else {}),
     }
+    if credit.explanation:
+        interval["explanation"] = credit.explanation
+    return interval
 
 
 def back_entry_changes(row: SignUp, credit: Credit) -> SignUpChanges | None:

@@ -6,10 +6,11 @@ from webtest import Upload
 from services.volunteers.earlier_hours.operations.decisions import import_hours
 from tests.contexts import make_context
 from tests.integration.imports.lists import TOWN
-from tests.integration.imports.test_hours_review import stats
+from tests.integration.imports.test_hours_review import save, stats
 from tests.integration.imports.test_hours_review import upload as upload_hours
 from tests.integration.volunteers.browsing import form_posting_to, form_with
 from tests.pages import open_browser
+from tests.unit.volunteers.earlier_hours.files import workbook
 
 CONTINUE = "继续导入表中的时长"
 TABLE = "姓名,出生年月,本人同意,服务时长\n李梅,,是,12\n王芳,1960年3月,是,5\n王芳,1975年8月,是,7\n"
@@ -27,7 +28,10 @@ def confirm(page):
 
 def import_people(volunteers, browser, table, **fields):
     form = form_with(browser.get("/office/people/import"), "file")
-    form["organisation_id"], form["file"] = TOWN, Upload("2025年台账.csv", table.encode())
+    form["organisation_id"], form["file"] = (
+        TOWN,
+        Upload("2025年台账.csv", table.encode() if isinstance(table, str) else table),
+    )
     for name, value in fields.items():
         form[name] = value
     started = confirm(form.submit().follow())
@@ -61,6 +65,15 @@ def test_uploading_the_same_file_for_its_hours_asks_nothing_but_another_file_doe
     import_people(volunteers, browser, TABLE)
     assert stats(upload_hours(browser, TABLE))[0] == "可导入 3 行"
     assert "待回答 3 行" in stats(upload_hours(browser, TABLE.replace("12", "13")))
+
+
+def test_hours_on_a_second_sheet_follow_too(volunteers, browser):
+    people = [["姓名", "本人同意"], ["李梅", "是"]]
+    hours = [["姓名", "本人同意", "1月", "2月"], ["李梅", "是", "2", "3"]]
+    result = import_people(volunteers, browser, workbook(("名单", people), ("2025年", hours)))
+    page = save(result.click(CONTINUE), answer_0="0")  # skips the sheet without hours
+    assert stats(page)[:3] == ["可导入 1 行", "系统中已有 0 行", "有误 0 行"]
+    page.mustcontain("2025-01 2 小时", "2025-02 3 小时")
 
 
 def test_a_list_without_hours_is_not_kept(volunteers, browser):

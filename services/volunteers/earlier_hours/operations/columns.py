@@ -20,6 +20,8 @@ FIRST_DATE_HEADINGS = (
 ACTIVITY_HEADINGS = ("活动内容", "服务事项")
 PER_PERSON_HEADINGS = ("每人时长", "人均时长", "每人服务时长", "人均服务时长")
 _PEOPLE_HEADINGS = {column.name: (column.zh, column.en, *column.also) for column in PEOPLE_COLUMNS}
+CONSENT_HEADINGS = _PEOPLE_HEADINGS["consent"]
+"""A list of people has 是 under these, which is no attendance."""
 
 
 def _unlisted(name: str, zh: str, en: str, parse: Parse, *also: str) -> Column:

@@ -6,6 +6,7 @@ from collections.abc import Sequence
 
 from services.volunteers.earlier_hours.operations import cells
 from services.volunteers.earlier_hours.operations.cells import When
+from services.volunteers.earlier_hours.operations.columns import CONSENT_HEADINGS
 from services.volunteers.earlier_hours.operations.reading.calendar import (
     continue_years,
     date_numbers,
@@ -107,7 +108,7 @@ class GridFinder:
             rivals = len(layout.headings_of(field)) > 1 and len(heading.parts) > 1
             is_divided = is_grouped or (rivals and bool(meaning.title or meaning.number))
             return field in DURATION_FIELDS and is_divided
-        if not heading.parts:
+        if not heading.parts or heading.name in CONSENT_HEADINGS:
             return False
         if meaning.is_other or is_serial_heading(heading.name) or NOT_SERVED.search(heading.name):
             return False
