@@ -15,6 +15,7 @@ from services.activities.courses.operations.results import (
     update_course_results,
 )
 from services.activities.credited_minutes.operations import replicate_credits
+from services.activities.duties.operations.days import note_staffing
 from services.activities.profile_changes.operations.replication import replicate_volunteers
 from services.activities.publishing.operations.organisation_closure import follow_closures
 from services.activities.sign_ups.operations.eligibility import recheck_activity, recheck_teams
@@ -69,6 +70,7 @@ def handlers(context: Context, amqp_uri: str = "") -> dict[str, Handler]:
     def on_attendance(batch: Batch) -> None:
         apply_voiding(batch.events, context=context)  # attendance that raced with a voiding
         update_course_results(batch.events, context=context)
+        note_staffing({event["data"]["activity_id"] for event in batch.events}, context=context)
 
     return {
         "activities.handle_data_request": data_request_handler(

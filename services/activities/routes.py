@@ -21,6 +21,11 @@ from services.activities.closing.pages import archive, ending, summary
 from services.activities.context import Context
 from services.activities.courses import api as courses_api
 from services.activities.courses import pages as courses_pages
+from services.activities.duties.api import duties as duties_api
+from services.activities.duties.api import months as duty_months_api
+from services.activities.duties.pages import duties as duties_pages
+from services.activities.duties.pages import month as duty_month
+from services.activities.duties.pages import people as duty_people
 from services.activities.import_export import api as import_export_api
 from services.activities.import_export import pages as import_export_pages
 from services.activities.import_export.operations.exporter import build_exporter
@@ -102,6 +107,10 @@ def api_blueprints(context: Context) -> list[Blueprint]:
         calendar_api.blueprint(context),
         rosters_api.blueprint(context),
         schedule_api.blueprint(context),
+        duties_api.duty_blueprint(context),
+        duties_api.people_blueprint(context),
+        duties_api.leave_blueprint(context),
+        duty_months_api.blueprint(context),
         turnout_api.blueprint(context),
         messages_api.blueprint(context),
         add_people_api.blueprint(context),
@@ -143,6 +152,11 @@ def page_blueprints(context: Context) -> list[Pages]:
         board.pages(context),
         assigning.pages(context),
         duty_sheet.pages(context),
+        duties_pages.pages(context),
+        duty_month.pages(context),
+        duty_month.rota_pages(context),
+        duty_people.adding_pages(context),
+        duty_people.person_pages(context),
         past_activities_pages.pages(context),
         activity_lists.pages(context),
         hand_over.pages(context),

@@ -37,7 +37,9 @@ def handlers(
 
     def handle_volunteer_events(batch: Batch) -> None:
         # A merge has one message of its own, not one for each credit that it moves.
-        if events := [event for event in batch.events if "merged_ids" not in event["data"]]:
+        # So has a duty's month, not one for each of its shifts.
+        covered = {"merged_ids", "summarised"}
+        if events := [event for event in batch.events if covered.isdisjoint(event["data"])]:
             notify_volunteers(events, context=context, by=by())
 
     def replicate_volunteers(states: Sequence[State]) -> None:

@@ -108,6 +108,11 @@ class ActivityState(Contract):
         metadata={"description": "The opening sentences of the organiser's summary."}
     )
     head_counts = fields.List(fields.Nested(HeadCount()))
+    duty_id = fields.String(metadata={"description": "Set if it is one day of a standing duty."})
+    staffed_shift_ids = fields.List(
+        fields.String(),
+        metadata={"description": "Of a duty's day: the shifts that somebody attended so far."},
+    )
     voided = fields.Boolean(
         metadata={"description": "True: no shift counts, even past ones. False: just restored."}
     )

@@ -1,6 +1,6 @@
 """Events about sign-ups, published by the activities service."""
 
-from marshmallow import fields, validate
+from marshmallow import Schema, fields, validate
 
 from shared.contracts.envelope import Contract, Instant, integer, merge_origin, text
 
@@ -45,6 +45,9 @@ class SignUpFact(Contract):
     dates = fields.Integer(
         strict=True,
         metadata={"description": "For a series: dates affected, starting with this one."},
+    )
+    summarised = fields.Boolean(
+        metadata={"description": "A duty_roster_changed event notifies the volunteer instead."}
     )
     family = fields.Boolean(
         metadata={"description": "Ended because a member of the family cannot attend."}
@@ -173,6 +176,30 @@ class AgreementRevised(Contract):
     volunteer_id = text()
     agreement_version = integer()
     is_about_child = fields.Boolean(metadata={"description": "Set if only a child is signed up."})
+
+
+class DutyShift(Schema):
+    start = Instant(required=True)
+    end = Instant(required=True)
+
+
+def _duty_shifts(description: str) -> fields.List[DutyShift]:
+    return fields.List(fields.Nested(DutyShift()), metadata={"description": description})
+
+
+class DutyRosterChanged(Contract):
+    """Staff confirmed a duty's month or edited the duty. Published once per affected volunteer."""
+
+    type = "activities.duty_roster_changed"
+    duty_id = text(metadata={"description": "The id of the duty or weekly series."})
+    activity_title = text()
+    address = text()
+    volunteer_id = text()
+    added = _duty_shifts("The shifts that the volunteer was given.")
+    removed = _duty_shifts("Those that were taken away or cancelled.")
+    changed = _duty_shifts("Those with a new time, title or location.")
+    clashing = _duty_shifts("Those that now overlap another of the volunteer's shifts.")
+    ineligible = _duty_shifts("Those whose requirements the volunteer no longer meets.")
 
 
 class OfferFact(Contract):

@@ -5,7 +5,7 @@ Administrators enter overrides in the hours service, which publishes them as ``c
 
 import time
 from collections.abc import Mapping
-from datetime import date
+from datetime import date, timedelta
 from functools import cache
 
 import holidays
@@ -46,6 +46,36 @@ class Calendar:
 def official_calendar() -> WorkingDays:
     """Return the State Council's schedule, without the office's overrides."""
     return WorkingDays(*_official_schedule())
+
+
+def holiday_on(day: date) -> str:
+    """Return the name of the public holiday that a day belongs to, as "中文 · English", or "".
+
+    A weekend belongs to the holiday that it adjoins. A year without a published schedule has only
+    its statutory holidays.
+    """
+    calendar = official_calendar()
+    if day.year not in calendar.years:
+        return _holiday_names(day.year, observed=False).get(day, "")
+    days_off = []
+    for step in (timedelta(days=1), timedelta(days=-1)):
+        other = day
+        while not calendar.is_working_day(other):
+            days_off.append(other)
+            other += step
+    statutory = (_holiday_names(other.year, observed=False).get(other) for other in days_off)
+    observed = (_holiday_names(other.year, observed=True).get(other) for other in days_off)
+    return next(filter(None, (*statutory, *observed)), "")
+
+
+@cache
+def _holiday_names(year: int, *, observed: bool) -> dict[date, str]:
+    zh, en = (
+        holidays.country_holidays("CN", years=year, observed=observed, language=language)
+        for language in ("zh_CN", "en_US")
+    )
+    # The package lists the days off that are swapped for working weekends even if not ``observed``.
+    return {day: f"{name} · {en[day]}" for day, name in zh.items() if observed or "休" not in name}
 
 
 @cache

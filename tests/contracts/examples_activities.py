@@ -125,6 +125,13 @@ ACTIVITY_EXAMPLES: dict[str, dict[str, Any]] = {
         "open_at": _SIGN_UP["start"],
     },
     "activities.stand_in_changed": {**_OFFER, "change": "taken"},
+    "activities.duty_roster_changed": {
+        "duty_id": "d1",
+        "activity_title": "妇女之家值班",
+        "address": "东风村妇女之家",
+        "volunteer_id": "v1",
+        "added": [{"start": _SIGN_UP["start"], "end": _SIGN_UP["end"]}],
+    },
     "activities.agreement_revised": {
         "activity_id": "a1",
         "activity_title": "重阳敬老",

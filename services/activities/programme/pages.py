@@ -41,7 +41,7 @@ _TABS = {
     "people": ("?tab=people", Bilingual("报名名单", "People")),
     "questions": ("/questions", Bilingual("报名表", "Sign-up form")),
     "agreement": ("/agreement", Bilingual("服务协议", "Agreement")),
-    "rota": ("/rota", Bilingual("排班表", "Rota")),
+    "rota": ("/rota", Bilingual("排班", "Rota")),
     "lessons": ("/lessons", Bilingual("出勤簿", "Attendance sheet")),
     "contacts": ("/emergency-contacts", Bilingual("紧急联系人", "Emergency contacts")),
     "message": ("/message", Bilingual("消息", "Messages")),

@@ -80,6 +80,7 @@ def _build_query(
         status=args["status"],
         since=args["from_"] or (now if args["status"] == "published" else None),
         until=args["to"],
+        shows_duty_once=not (args["from_"] or args["to"] or args["free"]),
         kind=args["kind"],
         place_id=args["place_id"],
         text=args["q"],

@@ -38,7 +38,8 @@ def find_activities(
     No index finds a part of a text, so ``depth`` limits the search to that many of the latest.
     """
     rows = database["activities"]
-    matching = {"$or": [condition for word in words for condition in text_conditions(word)]}
+    conditions = [condition for word in words for condition in text_conditions(word)]
+    matching = {"$or": conditions, "is_folded": {"$ne": True}}
     upcoming: Document = {"status": "published", "ends_at": {"$gt": now}}
     activities = list(rows.find(upcoming | matching, _FIELDS).sort("starts_at").limit(limit))
     if len(activities) == limit:

@@ -14,6 +14,7 @@ from services.activities.closing.store.endings import Endings
 from services.activities.closing.store.photos import Photos
 from services.activities.courses.store import Learners
 from services.activities.credited_minutes.store import Credits
+from services.activities.duties.store import Duties, DutyEntries
 from services.activities.invitations.store import Invitations
 from services.activities.kiosks.store import KioskCodes, Kiosks
 from services.activities.messages import store as messages_store
@@ -92,6 +93,8 @@ class Store:
         self.identity_rule = IdentityRule(database)
         self.rosters = Rosters(database, clock)
         self.schedule = Schedule(database)
+        self.duties = Duties(database)
+        self.duty_entries = DutyEntries(database)
         self.access_log = AccessLog(database)
         self.overview = Overview(database)
         self.roster_views = SavedViews(database, "roster_views", "roster view")

@@ -9,6 +9,7 @@ from services.activities.attendance.store import attendance
 from services.activities.closing.store import endings
 from services.activities.closing.store import photos as closing_store
 from services.activities.courses import store as courses_store
+from services.activities.duties import store as duties_store
 from services.activities.invitations import store as invitations_store
 from services.activities.kiosks import store as kiosks_store
 from services.activities.messages import store as messages_store
@@ -94,6 +95,7 @@ FORMAT = Format(
         organiser_queries.INDEXES,
         courses_store.INDEXES,
         series.INDEXES,
+        duties_store.INDEXES,
         reminders.INDEXES,
         agreements.INDEXES,
     ),

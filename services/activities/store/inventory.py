@@ -68,6 +68,7 @@ INVENTORY = Inventory(
     powers=_POWERS,
     not_powers=(
         "agreement_acceptances.guardian_id",  # records who accepted
+        "duties.person_in_charge_id",  # opens nothing; each day carries the power
         "roster_views.owner",
     ),
     personal=(
@@ -115,6 +116,13 @@ INVENTORY = Inventory(
             owner=("sent_by",),
             on_merge="stay",
         ),
+        Personal(
+            "duty_entries",
+            "值班安排和请假",
+            "Duty assignments and leave",
+            "delete",
+            on_merge="move",
+        ),
         Personal("invitations", "活动邀请", "Invitations", "delete", on_merge="stay"),
         Personal(
             "kiosk_codes",
@@ -127,6 +135,7 @@ INVENTORY = Inventory(
         ),
         derived("generations", "_id"),
         derived("activities", "person_in_charge_id"),
+        derived("duties", "person_in_charge_id"),
         derived("merged_sign_ups"),
         derived("teams", "leader_ids"),
         derived("published_powers", "_id"),
@@ -136,6 +145,7 @@ INVENTORY = Inventory(
     office=("cases", "kiosks", "looks", "news"),
     exempt=(
         "counting_rules",
+        "duty_locks",
         "identity_rule",
         "kiosk_attempts",
         *("photos", "photo_files.chunks", "photo_files.files", "photo_files.pending"),
@@ -144,7 +154,7 @@ INVENTORY = Inventory(
     ),
     located=(
         *located("custom", "published_powers"),  # published again when it differs
-        *located("rewrite", "activities", "cases", "news"),
+        *located("rewrite", "activities", "cases", "duties", "news"),
         Located("sign_ups", "rewrite", ancestors="organisation_ids"),
         Located("looks", "rewrite", path="scope"),
         *located("lookup", "roster_views"),
@@ -152,15 +162,17 @@ INVENTORY = Inventory(
         *located("replicate", "people", "teams"),
     ),
     unlocated=(
+        *("duty_entries", "duty_locks"),
         "identity_rule",
         *("generations", "kiosk_attempts", "kiosk_codes", "kiosks"),
         *("agreement_acceptances", "counting_rules"),
         *("invitations", "merged_sign_ups", "messages", "pictures", "places"),
         *("photos", "photo_files.chunks", "photo_files.files", "photo_files.pending"),
     ),
-    moved_out=("activities",),
+    moved_out=("activities", "duties", "duty_entries"),
     left_behind=(
         "counting_rules",
+        "duty_locks",
         "identity_rule",
         "published_powers",
         *("agreement_acceptances", "api_keys", "cases", "invitations", "kiosk_attempts"),

@@ -33,6 +33,8 @@ def activity_data(activity: Activity, **extra: Any) -> dict[str, Any]:
         extra["held_in"] = periods[0]
     if excerpt := summary_excerpt(activity.get("summary") or ""):
         extra["summary_excerpt"] = excerpt
+    if duty_id := activity.get("duty_id"):
+        extra |= {"duty_id": duty_id, "staffed_shift_ids": activity.get("staffed_shift_ids", [])}
     credit_types = role_credits.credit_types_by_shift(activity["shifts"])
     return {
         "activity_id": activity["_id"],

@@ -178,6 +178,12 @@ class ActivityBase(TypedDict, total=False):
     reopened_at: datetime
     endings: list[Ending]  # oldest first; an undo removes the last
     series: str  # id of the first activity in its weekly series
+    duty_id: str  # of a duty's day; also its ``series``
+    duty_day: str  # the ISO date that it was created for
+    is_folded: bool  # a duty's day for which another stands in activity lists
+    is_dropped: bool  # a duty's day that an edit of the duty cancelled
+    staffed_shift_ids: list[str]  # of a duty's day: the shifts that somebody attended
+    summarised_revision: int  # made by an edit of its duty, which sent its own messages
     exceptions: list[str]  # values edited in this week alone; see weekly_series.py
     before_series_edit: "ActivityChanges"  # previous values, for a retry of that command
     drafted_under: str  # id of the command that created it as one of several

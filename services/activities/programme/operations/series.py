@@ -8,8 +8,11 @@ _EDITABLE_STATUSES = ("draft", "published")
 
 
 def list_later_weeks(activity: Activity, store: Store) -> list[Activity]:
-    """Return the series' later weeks that are editable or were already changed by this command."""
-    if activity["starts_at"] is None:
+    """Return the series' later weeks that are editable or were already changed by this command.
+
+    A duty's day has none: its later days are edited through the duty.
+    """
+    if activity["starts_at"] is None or activity.get("duty_id"):
         return []
     weeks = store.series.list_activities(
         store.series.find_series_id(activity), activity["starts_at"]

@@ -29,6 +29,7 @@ class ActivityQuery:
     near: Point | None
     radius: float  # metres around ``near``
     paths: list[str] | None  # organisation subtrees
+    shows_duty_once: bool = False
 
     def filter(self) -> Document:
         match: Document = {"status": self.status}
@@ -40,6 +41,8 @@ class ActivityQuery:
             if self.since:
                 shift["end"] = {"$gt": self.since}
             match["shifts"] = {"$elemMatch": shift}
+        if self.shows_duty_once:
+            match["is_folded"] = {"$ne": True}
         if self.kind:
             match["kind"] = self.kind
         if self.place_id:

@@ -73,6 +73,17 @@ class SeriesQueries:
             list[Activity], list(activities.sort([("starts_at", ASCENDING), ("_id", ASCENDING)]))
         )
 
+    def list_between(self, series: str, since: datetime, until: datetime) -> list[Activity]:
+        """Return the series' activities, in any status, that overlap the period."""
+        period = {"starts_at": {"$lt": until}, "ends_at": {"$gt": since}}
+        rows = self._rows.find(self._members_filter(series) | period, {"outbox": 0})
+        return cast(list[Activity], list(rows))
+
+    def has_in_charge(self, series: str, holder_id: str | None) -> bool:
+        """Return whether this person is in charge of any of the series' activities."""
+        match = self._members_filter(series) | {"person_in_charge_id": holder_id or ""}
+        return self._rows.find_one(match, {"_id": 1}) is not None
+
     def set_sign_up_form(
         self, activity_ids: list[str], form: SignUpForm, session: ClientSession
     ) -> None:

@@ -24,5 +24,7 @@ def hand_over_activities(from_id: str, to_id: str, by: Identity, *, context: Con
         for row in activities:
             edit = ChangeActivity(row["_id"], row["revision"], {"person_in_charge_id": to_id}, by)
             apply_change(edit, context, session)
+        if activities:  # their edits have checked the new person
+            context.store.duties.hand_over(from_id, to_id, by.paths("organiser"), session)
 
     context.store.transaction(work)

@@ -33,6 +33,11 @@ from shared.security.auth import Identity
 from shared.storage.repeats import is_retry
 
 
+class DutyRepeatsItself(Conflict):
+    zh = "这是值班中的一天，以后的班次会自动生成。如需调整，请修改值班。"
+    en = "This is a day of a duty, whose later shifts appear by themselves. Edit the duty instead."
+
+
 @dataclass(frozen=True, slots=True)
 class RepeatWeekly:
     """A request to repeat for ``times`` weeks (1 to 26), or for ``only`` these week numbers."""
@@ -91,7 +96,12 @@ def repeat_weekly(message: RepeatWeekly, *, context: Context) -> list[WeekOutcom
 
 
 def weeks_ahead(activity: Activity, times: int, *, context: Context) -> list[Week]:
-    """List the following weeks with their existing activities. Raises NothingToRepeat."""
+    """List the following weeks with their existing activities.
+
+    Raises NothingToRepeat, DutyRepeatsItself.
+    """
+    if activity.get("duty_id"):
+        raise DutyRepeatsItself()
     if activity["starts_at"] is None:
         raise weekly_series.NothingToRepeat()
     series = context.store.series.find_series_id(activity)

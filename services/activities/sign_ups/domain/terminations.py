@@ -40,6 +40,7 @@ class Termination:
     again: bool = True
     dates: int = 1
     handed_over: bool = False  # to a stand-in
+    is_summarised: bool = False  # a duty's one message covers it
 
 
 def termination_fields(row: SignUp, termination: Termination) -> SignUpChanges:
@@ -135,6 +136,8 @@ def termination_event_data(
         data["dates"] = termination.dates
     if termination.handed_over:
         data["handed_over"] = True
+    if termination.is_summarised:
+        data["summarised"] = True
     if termination.name:
         data["done_by_name"] = termination.name
     if interval:

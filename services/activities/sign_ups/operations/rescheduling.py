@@ -107,6 +107,11 @@ def _update_batch(
     return context.store.sign_ups.save_many(changes)
 
 
+def _is_summarised(activity: Activity) -> bool:
+    """Return whether the latest change was an edit of its duty, which has notified everyone."""
+    return activity.get("summarised_revision") == activity["revision"]
+
+
 def _target_fields(row: SignUp, activity: Activity, settings: ActivitySettings) -> SignUpChanges:
     """Return the sign-up's field values according to the current activity."""
     shift = lifecycle.find_shift(activity, row["shift_id"])
@@ -143,7 +148,9 @@ def _cancel_rows(rows: Rows, activity: Activity, store: Store, now: datetime) ->
     for row, _ in rows:
         shift = lifecycle.find_shift(activity, row["shift_id"])
         reason, since = edit_effects.get_cancellation(activity, shift) or ("", None)
-        termination = Termination("cancelled", ACTIVITY, reason)
+        termination = Termination(
+            "cancelled", ACTIVITY, reason, is_summarised=_is_summarised(activity)
+        )
         yield end_sign_up(
             row,
             termination,
@@ -248,6 +255,7 @@ def _update_row(
         person = people.get(row["volunteer_id"])
         extra: dict[str, Any] = edit_effects.overlap_event_data(row, target, person)
         extra |= {"lessons": lessons} if lessons > 1 else {}
+        extra |= {"summarised": True} if _is_summarised(activity) else {}
         after: SignUp = {**row, **fields, "open": None if interval else row["open"]}
         busy = person["busy"] if person else ()
         data = placement_event_data(after, activity, settings, busy, changes=names, **extra)

@@ -37,6 +37,7 @@ INDEXES = {
 }
 _FORGOTTEN: Document = {"$and": [{"marks": FORGOTTEN}, {"marks": {"$ne": "corrected"}}]}
 _COUNTED = {"$in": ["published", "ended", "closed"]}
+_DUTY_ONCE: Document = {"is_folded": {"$ne": True}}
 _OPEN = {"open.at": {"$exists": True}}
 _VALID_INTERVALS: Document = {"$filter": {"input": "$intervals", "cond": {"$not": "$$this.void"}}}
 _LENGTH: Document = {"startDate": "$$this.check_in_at", "endDate": "$$this.check_out_at"}
@@ -71,6 +72,10 @@ class StageQuery(NamedTuple):
             "cancelled": {"status": "cancelled"},
         }
         conditions = [stages[self.stage]]
+        if self.stage == "to_close":
+            conditions.append({"duty_id": None})  # its days close by themselves
+        elif self.stage != "running":
+            conditions.append(_DUTY_ONCE)
         if self.text:
             conditions.append(text_filter(self.text))
         if self.kind:
@@ -122,8 +127,9 @@ class OrganiserQueries:
         return self._activities.find_one(owner_filter, {"_id": 1}) is not None
 
     def list_recent(self, owner_filter: Document, limit: int) -> list[Activity]:
-        """Return the latest activities other than drafts."""
-        return self._find_activities(owner_filter, {"status": {"$ne": "draft"}}, limit, newest=True)
+        """Return the latest activities other than drafts and the days of duties."""
+        query = {"status": {"$ne": "draft"}, "duty_id": None}
+        return self._find_activities(owner_filter, query, limit, newest=True)
 
     def list_for_team(
         self, team_id: str, now: datetime, limit: int, *, past: bool
@@ -144,6 +150,7 @@ class OrganiserQueries:
         """Return the period's activities linked to any, or to none, of the items, latest first."""
         query = {
             "status": _COUNTED,
+            "duty_id": None,
             "starts_at": {"$lt": period[1]},
             "$or": [{name: {"$gte": period[0]}} for name in ("starts_at", "shifts.start")],
             "belongs_to": {"$in" if linked else "$nin": list(item_ids)},

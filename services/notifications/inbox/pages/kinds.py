@@ -22,6 +22,7 @@ _SHIFT = ("/my/shifts/{sign_up_id}", Bilingual("查看我的报名", "View my sh
 _AGREEMENT = ("/activities/{activity_id}/agreement", Bilingual("阅读协议", "Read the agreement"))
 _PEOPLE = ("/organise/{activity_id}?tab=people", Bilingual("查看报名名单", "View the roster"))
 _INVITATIONS = ("/my/shifts", Bilingual("查看我的报名", "View my shifts"))
+_DUTY = ("/my/shifts", Bilingual("查看、取消或找人替班", "View, decline or find a stand-in"))
 _AVAILABILITY = ("/me/availability", Bilingual("设置是否接收", "Choose what you receive"))
 _HOURS = ("/hours", Bilingual("查看我的时长", "View my hours"))
 _CORRECTIONS = ("/my/corrections", Bilingual("查看我的更正申请", "View my requests"))
@@ -67,6 +68,7 @@ CATEGORIES: Mapping[str, tuple[Bilingual, Mapping[str, Kind]]] = {
             "sign_up_reminded": _kind("活动提醒", "Reminders", _SHIFT),
             "message_sent": _kind("负责人留言", "Messages from the organiser", _ACTIVITY),
             "invitation_sent": _kind("活动邀请", "Invitations", _INVITATIONS),
+            "duty_roster_changed": _kind("值班安排", "Duty rota", _DUTY),
             "place_offered": _kind("有名额可接替", "Places on offer", _SHIFT),
             "stand_in_changed": _kind("替班动态", "Stand-ins", _PEOPLE),
             "agreement_revised": _kind("服务协议更新", "Agreement changed", _AGREEMENT),

@@ -11,6 +11,7 @@ from typing import Any
 
 from services.notifications.messages.domain.catalogue import TEMPLATES
 from services.notifications.messages.domain.courses import course_placeholders
+from services.notifications.messages.domain.duties import duty_placeholders
 from services.notifications.messages.domain.formatting import (
     CREDENTIAL_LABELS,
     LANGUAGES,
@@ -116,6 +117,8 @@ def build_message(event: Event, zone: tzinfo) -> Message:
         template, values = templates[language], _placeholders(data, language, zone)
         if "sign_up_id" in data:
             values |= sign_up_placeholders(data, at, language, zone)
+        if "duty_id" in data:
+            values |= duty_placeholders(data, language, zone)
         if "qualification" in data:
             values |= course_placeholders(data, language)
         title = " ".join(template.title.format_map(values).split())
@@ -190,7 +193,7 @@ def build_group_message(event: Event, zone: tzinfo, url: str) -> Message | None:
     Returns None if the activity has ended, or if a change leaves status, shifts and address alone.
     """
     kind, data = event["type"].split(".", 1)[-1], event["data"]
-    if "voided" in data:  # only a correction to the records
+    if "voided" in data or "duty_id" in data:  # a correction to the records, or a routine day
         return None
     at, changes = datetime.fromisoformat(event["time"]), data.get("changes", [])
     ends = [datetime.fromisoformat(shift["end"]) for shift in data["shifts"]]

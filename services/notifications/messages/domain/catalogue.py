@@ -6,6 +6,7 @@ placeholders.
 """
 
 from services.notifications.messages.domain.courses import COURSE_TEMPLATES
+from services.notifications.messages.domain.duties import DUTY_TEMPLATES
 from services.notifications.messages.domain.formatting import MessageTemplate
 from services.notifications.messages.domain.hours import DECISION_TEMPLATES, REWARD_TEMPLATES
 from services.notifications.messages.domain.office import ACCOUNT_TEMPLATES, OFFICE_TEMPLATES
@@ -20,6 +21,7 @@ TEMPLATES: dict[str, dict[str, MessageTemplate]] = {
     **RETURN_TEMPLATES,
     **REWARD_TEMPLATES,
     **SIGN_UP_TEMPLATES,
+    **DUTY_TEMPLATES,
     "message_sent": {
         "zh": MessageTemplate(
             "负责人留言：{activity}",

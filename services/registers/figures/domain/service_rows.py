@@ -42,12 +42,14 @@ def activity_rows(activity: EventData, event_time: str, zone: tzinfo) -> list[Li
     """Build the rows for an activity's latest state.
 
     Results go on the course row, or else on the last shift's. For a cancelled activity, only shifts
-    that ended before the cancellation count.
+    that ended before the cancellation count, and for a duty's day only those that were attended.
     """
     if activity.get("voided"):
         return []
     event_time = activity.get("cancelled_at", event_time)
     shifts = sorted(activity["shifts"], key=lambda shift: (shift["start"], shift["shift_id"]))
+    if "duty_id" in activity:
+        shifts = [shift for shift in shifts if shift["shift_id"] in activity["staffed_shift_ids"]]
     held_at: str = activity.get("held_at") or ""
     if activity["status"] not in _COUNTED_STATUSES:
         cancelled = activity["status"] == "cancelled"

@@ -1,0 +1,118 @@
+"""API routes for a month of a duty or a weekly series. Each responds with the month."""
+
+from flask_smorest import Blueprint
+
+from services.activities.context import Context
+from services.activities.duties.api import schemas
+from services.activities.duties.api.duties import PREFIX
+from services.activities.duties.domain.filling import Gap
+from services.activities.duties.domain.month import Cell, Month
+from services.activities.duties.domain.pattern import parse_month
+from services.activities.duties.operations import confirmation, draft, months
+from shared.json_types import JsonDict
+from shared.web import allow, current
+from shared.web.problems import language
+
+
+def blueprint(context: Context) -> Blueprint:
+    prefix = f"{PREFIX}/<string:duty_id>/months/<string:month>"
+    routes = Blueprint("duty_months", __name__, url_prefix=prefix)
+
+    def read(duty_id: str, month: str) -> JsonDict:
+        opened = months.open_month(duty_id, parse_month(month), current(), context=context)
+        return _serialise(opened, months.read_gaps(opened, current(), context))
+
+    @routes.get("")
+    @allow("volunteer")
+    @routes.response(200, schemas.DutyMonth())
+    def get_duty_month(duty_id: str, month: str) -> JsonDict:
+        """Get a month (YYYY-MM) of a duty or weekly series, with its draft.
+
+        A person in charge who is no organiser gets her own days, without the draft.
+        """
+        return read(duty_id, month)
+
+    @routes.post("/assignments")
+    @allow("organiser")
+    @routes.arguments(schemas.DutyAssignmentInput())
+    @routes.response(200, schemas.DutyMonth())
+    def draft_duty_assignment(body: JsonDict, duty_id: str, month: str) -> JsonDict:
+        """Draft a person for a shift: that day, every week or every other week."""
+        repeat = body.pop("repeat")
+        seat = draft.SeatRequest(duty_id, parse_month(month), by=current(), **body)
+        draft.assign(seat, repeat, context=context)
+        return read(duty_id, month)
+
+    @routes.post("/removals")
+    @allow("organiser")
+    @routes.arguments(schemas.DutyRemovalInput())
+    @routes.response(200, schemas.DutyMonth())
+    def draft_duty_removal(body: JsonDict, duty_id: str, month: str) -> JsonDict:
+        """Draft a person's removal from a shift."""
+        onwards = body.pop("onwards")
+        seat = draft.SeatRequest(duty_id, parse_month(month), by=current(), **body)
+        draft.unassign(seat, onwards=onwards, context=context)
+        return read(duty_id, month)
+
+    @routes.post("/copy")
+    @allow("organiser")
+    @routes.response(200, schemas.DutyMonth())
+    def copy_duty_month(duty_id: str, month: str) -> JsonDict:
+        """Draft the people of the month before, where they can come."""
+        draft.copy_last_month(duty_id, parse_month(month), current(), context=context)
+        return read(duty_id, month)
+
+    @routes.post("/fill")
+    @allow("organiser")
+    @routes.response(200, schemas.DutyMonth())
+    def fill_duty_month(duty_id: str, month: str) -> JsonDict:
+        """Draft the fullest rota, and among those the fairest, around the present assignments."""
+        draft.fill_gaps(duty_id, parse_month(month), current(), context=context)
+        return read(duty_id, month)
+
+    @routes.post("/discard")
+    @allow("organiser")
+    @routes.response(200, schemas.DutyMonth())
+    def discard_duty_draft(duty_id: str, month: str) -> JsonDict:
+        """Discard the month's draft."""
+        draft.discard_draft(duty_id, parse_month(month), current(), context=context)
+        return read(duty_id, month)
+
+    @routes.post("/confirm")
+    @allow("organiser")
+    @routes.arguments(schemas.DutyConfirmationInput())
+    @routes.response(200, schemas.DutyMonth())
+    def confirm_duty_month(body: JsonDict, duty_id: str, month: str) -> JsonDict:
+        """Check the draft again, confirm it and send each person one message."""
+        first = parse_month(month)
+        confirmation.confirm_month(duty_id, first, body["version"], current(), context=context)
+        return read(duty_id, month)
+
+    return routes
+
+
+def _serialise(month: Month, gaps: list[Gap]) -> JsonDict:
+    reasons = {gap.shift_id: str(gap.reason or "nobody") for gap in gaps}
+    return {
+        "duty_id": month.duty["_id"],
+        "month": month.key,
+        "version": confirmation.draft_version(month),
+        "has_draft": month.has_draft(),
+        "shifts": [_serialise_cell(cell) | {"gap": reasons.get(cell.id)} for cell in month.cells],
+    }
+
+
+def _serialise_cell(cell: Cell) -> JsonDict:
+    names = ("activity_id", "shift_id", "role_id", "role", "start", "end", "places", "missing")
+    people = [
+        {
+            "volunteer_id": seat.volunteer_id,
+            "name": seat.name,
+            "state": seat.state,
+            "sign_up_id": seat.sign_up_id,
+            "is_standing": seat.is_standing,
+            "problem": seat.problem and seat.problem.text(language()),
+        }
+        for seat in cell.seats
+    ]
+    return {name: getattr(cell, name) for name in names} | {"people": people}

@@ -1,0 +1,325 @@
+"""A month of a duty: its cells, who sits in them once the draft is applied, and who else could."""
+
+from collections import defaultdict
+from collections.abc import Iterable, Mapping, Sequence
+from dataclasses import dataclass, field
+from datetime import date, datetime
+from typing import Literal
+
+from services.activities.duties.domain.filling import Gap, Obstacle
+from services.activities.duties.domain.pattern import month_key, weekday_key
+from services.activities.duties.domain.records import Duty, Entry, EntryKind
+from services.activities.programme.domain.records import Shift, counter_id
+from services.activities.replicas.domain import VolunteerReplica
+from services.activities.sign_ups.domain import eligibility, rules
+from services.activities.sign_ups.domain.records import SignUp
+from shared.refusal import Conflict, Refusal
+
+SeatState = Literal["confirmed", "drafted", "removing"]
+_HOLDING = ("accepted", "no_show")
+
+
+class OnLeave(Conflict):
+    zh = "这一天已请假。"
+    en = "On leave that day."
+
+
+class NotFreeThen(Conflict):
+    """Raised for a clash. It names no other shift, whoever asks."""
+
+    zh = "这个时间已有安排。"
+    en = "Not free at that time."
+
+
+class CellFull(Conflict):
+    zh = "这一班已经排满。"
+    en = "This shift is full."
+
+
+class CellOver(Conflict):
+    zh = "这一班已经结束，不能再调整。"
+    en = "This shift is over and cannot be changed."
+
+
+class ChildAlone(Conflict):
+    zh = "儿童须由监护人陪同，请在当天的名单中和监护人一起添加。"
+    en = "A child must come with a guardian. Add them together on that day's list."
+
+
+@dataclass(slots=True)
+class Seat:
+    """A person in a cell. A drafted seat with a ``problem`` takes no place and is not confirmed."""
+
+    volunteer_id: str
+    name: str
+    state: SeatState
+    sign_up_id: str | None = None
+    is_standing: bool = False
+    is_absent: bool = False
+    problem: Refusal | None = None
+
+    @property
+    def takes_place(self) -> bool:
+        return self.state != "removing" and self.problem is None
+
+
+@dataclass(slots=True, eq=False)
+class Cell:
+    """One role of one shift. ``slot`` is the same for its repeats in other weeks."""
+
+    activity_id: str
+    shift: Shift
+    role_id: str
+    role: str
+    start: datetime  # local
+    end: datetime
+    places: int
+    slot: str
+    day_parts: set[str]  # as in a profile's availability
+    requirements: eligibility.Requirements
+    is_open: bool  # it can still be changed
+    seats: list[Seat] = field(default_factory=list)
+
+    @property
+    def shift_id(self) -> str:
+        return self.shift["shift_id"]
+
+    @property
+    def id(self) -> str:
+        return counter_id(self.shift_id, self.role_id)
+
+    @property
+    def day(self) -> date:
+        return self.start.date()
+
+    @property
+    def confirmed(self) -> list[Seat]:
+        """The people who have been notified of this shift, whatever the draft holds."""
+        return [seat for seat in self.seats if seat.state != "drafted"]
+
+    @property
+    def missing(self) -> int:
+        taken = sum(seat.takes_place for seat in self.seats)
+        return max(0, self.places - taken) if self.is_open else 0
+
+    def find_seat(self, volunteer_id: str) -> Seat | None:
+        return next((seat for seat in self.seats if seat.volunteer_id == volunteer_id), None)
+
+
+def basis_of(row: SignUp | None) -> str:
+    """Describe a sign-up's state. A drafted change lapses once the volunteer has changed that."""
+    return f"{row['status']} {row['signed_up_at']:%Y%m%d%H%M%S}" if row else ""
+
+
+def applies_to(standing: Entry, cell: Cell) -> bool:
+    """Return whether a standing assignment covers the cell."""
+    days = (cell.day - date.fromisoformat(standing["first_day"])).days
+    is_in_period = days >= 0 and cell.day.isoformat() <= (standing["last_day"] or "9999")
+    return standing["slot"] == cell.slot and is_in_period and days // 7 % standing["weeks"] == 0
+
+
+class Month:
+    """The cells of one month in time order, with the confirmed people and the draft seated."""
+
+    def __init__(
+        self,
+        duty: Duty,
+        first: date,
+        cells: list[Cell],
+        sign_ups: Iterable[SignUp],
+        entries: Sequence[Entry],
+        people: Mapping[str, VolunteerReplica],
+        *,
+        closed_days: Mapping[date, str],
+        can_edit: bool,
+        accompanied_below: int,
+    ) -> None:
+        self.duty, self.first, self.cells, self.people = duty, first, cells, people
+        self.key = month_key(first)
+        self.closed_days, self.can_edit = closed_days, can_edit
+        self._accompanied_below = accompanied_below
+        self.sign_ups = {(row["shift_id"], row["volunteer_id"]): row for row in sign_ups}
+        self.entries = [entry for entry in entries if entry["volunteer_id"] in people]
+        self._entries: dict[tuple[str, str], list[Entry]] = defaultdict(list)
+        for entry in self.entries:
+            self._entries[entry["kind"], entry["volunteer_id"]].append(entry)
+        self.members = {
+            entry["volunteer_id"]: entry
+            for entry in self.entries
+            if entry["kind"] == "member" and people[entry["volunteer_id"]]["status"] != "left"
+        }
+        self.cells_by_id = {cell.id: cell for cell in cells}
+        self._shift_ids = {cell.shift_id for cell in cells}
+        self._taken: dict[str, list[Cell]] = defaultdict(list)
+        self._seat_confirmed()
+        self._seat_draft()
+
+    def entries_of(self, kind: EntryKind, volunteer_id: str) -> list[Entry]:
+        return self._entries.get((kind, volunteer_id), [])
+
+    def count(self, volunteer_id: str) -> int:
+        """Count the person's shifts in this month, as they will be once the draft is confirmed."""
+        return len(self._taken.get(volunteer_id, ()))
+
+    def limit(self, volunteer_id: str) -> int | None:
+        own = self.members.get(volunteer_id, {}).get("monthly_limit")
+        return self.duty.get("monthly_limit") if own is None else own
+
+    def changes(self) -> list[tuple[Cell, Seat]]:
+        """Return the draft: the seats to add, with or without a problem, and those to remove."""
+        seats = ((cell, seat) for cell in self.cells for seat in cell.seats)
+        return [(cell, seat) for cell, seat in seats if seat.state != "confirmed"]
+
+    def has_draft(self) -> bool:
+        """Return whether there is anything to confirm."""
+        is_rule_drafted = any(
+            entry["kind"] == "standing" and self.key in (entry["month"], entry["stopped_in"])
+            for entry in self.entries
+        )
+        return is_rule_drafted or any(not seat.problem for _, seat in self.changes())
+
+    def basis(self, volunteer_id: str, cell: Cell) -> str:
+        return basis_of(self.sign_ups.get((cell.shift_id, volunteer_id)))
+
+    def find_leave(self, volunteer_id: str, day: date) -> Entry | None:
+        leave = self.entries_of("leave", volunteer_id)
+        return next((row for row in leave if _covers(row, day)), None)
+
+    def find_standing(self, volunteer_id: str, cell: Cell) -> Entry | None:
+        standing = self.entries_of("standing", volunteer_id)
+        return next((entry for entry in standing if applies_to(entry, cell)), None)
+
+    def commitments(self, volunteer_id: str) -> list[tuple[datetime, datetime]]:
+        """Return the times of the person's shifts elsewhere."""
+        busy = self.people[volunteer_id]["busy"]
+        return [
+            (row["start"], row["end"]) for row in busy if row["shift_id"] not in self._shift_ids
+        ]
+
+    def find_bar(self, volunteer_id: str, cell: Cell) -> Refusal | None:
+        """Return why the person does not meet the shift's requirements, if she does not."""
+        return self.find_bar_for(self.people[volunteer_id], cell)
+
+    def find_bar_for(self, person: VolunteerReplica, cell: Cell) -> Refusal | None:
+        zone = cell.requirements.zone
+        if refusal := cell.requirements.find_refusal(person, cell.shift):
+            return refusal.word_for_staff()
+        is_child = eligibility.initial_flags(cell.shift, person, zone, self._accompanied_below)
+        return ChildAlone() if is_child else None
+
+    def find_refusal(self, volunteer_id: str, cell: Cell) -> Refusal | None:
+        """Return why nobody may put the person into the cell, if there is a reason."""
+        if refusal := self.find_bar(volunteer_id, cell):
+            return refusal
+        if self.find_leave(volunteer_id, cell.day):
+            return OnLeave()
+        return NotFreeThen() if self._is_busy(volunteer_id, cell) else None
+
+    def has_left(self, volunteer_id: str, cell: Cell) -> bool:
+        """Return whether the person gave up this shift or was taken off it."""
+        row = self.sign_ups.get((cell.shift_id, volunteer_id))
+        has_ended = row is not None and row["status"] not in rules.ACTIVE_STATUSES
+        return has_ended or self._find_change("removal", volunteer_id, cell) is not None
+
+    def is_available(self, volunteer_id: str, cell: Cell) -> bool:
+        """Return whether the shift may be proposed to the person. Staff may still choose her."""
+        if self.has_left(volunteer_id, cell):
+            return False
+        if weekdays := self.members.get(volunteer_id, {}).get("weekdays"):
+            return weekday_key(cell.day) in weekdays
+        availability = self.people[volunteer_id].get("availability")
+        return not availability or cell.day_parts <= set(availability)
+
+    def find_obstacle(self, volunteer_id: str, cell: Cell) -> Obstacle | None:
+        """Return the first reason not to propose the person for the cell."""
+        if self.find_bar(volunteer_id, cell):
+            return Obstacle.UNQUALIFIED
+        if not self.is_available(volunteer_id, cell):
+            return Obstacle.UNAVAILABLE
+        if self.find_leave(volunteer_id, cell.day):
+            return Obstacle.ON_LEAVE
+        if self._is_busy(volunteer_id, cell):
+            return Obstacle.BUSY
+        limit = self.limit(volunteer_id)
+        return (
+            Obstacle.AT_LIMIT if limit is not None and self.count(volunteer_id) >= limit else None
+        )
+
+    def gaps(self) -> list[Gap]:
+        """Return the cells with a free place that none of the duty's people can take."""
+        gaps = (self._find_gap(cell) for cell in self.cells if cell.missing and self.members)
+        return [gap for gap in gaps if gap]
+
+    def _find_gap(self, cell: Cell) -> Gap | None:
+        obstacles: dict[Obstacle, tuple[str, ...]] = {}
+        for volunteer_id in self.members:
+            if cell not in self._taken.get(volunteer_id, ()):
+                if (obstacle := self.find_obstacle(volunteer_id, cell)) is None:
+                    return None
+                obstacles[obstacle] = (*obstacles.get(obstacle, ()), volunteer_id)
+        return Gap(cell.id, cell.missing, obstacles)
+
+    def draft(self, volunteer_id: str, cell: Cell) -> None:
+        """Seat a drafted person, with the problem that would stop her confirmation."""
+        problem = self.find_refusal(volunteer_id, cell) or (None if cell.missing else CellFull())
+        name = self.people[volunteer_id]["name"]
+        self._seat(cell, Seat(volunteer_id, name, "drafted", problem=problem))
+
+    def _seat(self, cell: Cell, seat: Seat) -> None:
+        seat.is_standing = self.find_standing(seat.volunteer_id, cell) is not None
+        cell.seats.append(seat)
+        if seat.takes_place:
+            self._taken[seat.volunteer_id].append(cell)
+
+    def _is_busy(self, volunteer_id: str, cell: Cell) -> bool:
+        here = [(other.start, other.end) for other in self._taken.get(volunteer_id, ())]
+        times = (*here, *self.commitments(volunteer_id))
+        return any(start < cell.end and cell.start < end for start, end in times)
+
+    def _find_change(self, kind: EntryKind, volunteer_id: str, cell: Cell) -> Entry | None:
+        for entry in self.entries_of(kind, volunteer_id):
+            if entry["cell_id"] == cell.id and entry["basis"] == self.basis(volunteer_id, cell):
+                return entry
+        return None
+
+    def _seat_confirmed(self) -> None:
+        for row in sorted(self.sign_ups.values(), key=lambda row: (row["name_key"], row["_id"])):
+            cell = self.cells_by_id.get(counter_id(row["shift_id"], row["role_id"]))
+            if cell and row["status"] in _HOLDING:
+                state: SeatState = "removing" if self._is_leaving(row, cell) else "confirmed"
+                is_absent = row["status"] == "no_show"
+                seat = Seat(
+                    row["volunteer_id"], row["name"], state, row["_id"], is_absent=is_absent
+                )
+                self._seat(cell, seat)
+
+    def _is_leaving(self, row: SignUp, cell: Cell) -> bool:
+        """Return whether the draft removes the sign-up: by hand, or by leave recorded since."""
+        if not (cell.is_open and rules.may_be_released(row)):
+            return False
+        leave = self.find_leave(row["volunteer_id"], cell.day)
+        is_on_leave = leave is not None and leave["at"] >= row["signed_up_at"]
+        return is_on_leave or self._find_change("removal", row["volunteer_id"], cell) is not None
+
+    def _seat_draft(self) -> None:
+        """Seat what was drafted by hand, and then the standing assignments where there is room."""
+        for entry in (row for row in self.entries if row["kind"] == "addition"):
+            key, cell = entry["volunteer_id"], self.cells_by_id.get(entry["cell_id"])
+            if cell and self._can_appear(key, cell) and entry["basis"] == self.basis(key, cell):
+                self.draft(key, cell)
+        for entry in (row for row in self.entries if row["kind"] == "standing"):
+            key = entry["volunteer_id"]
+            for cell in self.cells if self.people[key]["status"] == "active" else ():
+                is_due = applies_to(entry, cell) and cell.missing and not self.has_left(key, cell)
+                if is_due and self._can_appear(key, cell):
+                    self.draft(key, cell)
+
+    def _can_appear(self, volunteer_id: str, cell: Cell) -> bool:
+        is_away = self.people[volunteer_id]["status"] == "left" or self.find_leave(
+            volunteer_id, cell.day
+        )
+        return cell.is_open and not is_away and cell.find_seat(volunteer_id) is None
+
+
+def _covers(leave: Entry, day: date) -> bool:
+    return leave["first_day"] <= day.isoformat() <= (leave["last_day"] or "")

@@ -1,0 +1,132 @@
+"""The days and shifts that a duty's weekdays and times describe."""
+
+import re
+from collections.abc import Callable, Mapping, Sequence
+from datetime import date, datetime, time, timedelta, tzinfo
+from itertools import pairwise
+
+from services.activities.duties.domain.records import Duty, DutyTime
+from shared.contracts.volunteer_fields import WEEKDAYS
+from shared.refusal import Invalid, NotFound
+
+MAX_TIMES = 4
+MAX_PLACES = 20
+MONTHS_AHEAD = 12
+_DAY = timedelta(days=1)
+_WEEKDAY_KEYS = tuple(WEEKDAYS)
+
+
+class NoSuchMonth(NotFound):
+    zh = "没有这个月份。月份的写法如 2027-04。"
+    en = "No such month. A month is written like 2027-04."
+
+
+class DutyTimesOverlap(Invalid):
+    zh = "各班的时间不能重叠。"
+    en = "The shifts of a day must not overlap."
+
+
+class DutyTimeUnlikely(Invalid):
+    zh = "{start}至{end}不是有效的一班：结束须晚于开始（跨夜的班须在中午后开始），最长{hours}小时。"
+    en = (
+        "{start} to {end} is not a valid shift. It must end after it starts, unless it starts "
+        "after noon and runs overnight, and last at most {hours} hours."
+    )
+
+
+class DutyEndsEarly(Invalid):
+    zh = "结束日期不能早于开始日期或今天。"
+    en = "The last day cannot be before the first day or before today."
+
+
+class DutyStartsLate(Invalid):
+    zh = "开始日期须在{months}个月以内。"
+    en = "The first day must be within {months} months."
+
+
+def add_months(first: date, months: int) -> date:
+    """Return the first day of the month that lies ``months`` after this date's."""
+    year, month = divmod(first.year * 12 + first.month - 1 + months, 12)
+    return date(year, month + 1, 1)
+
+
+def month_key(day: date) -> str:
+    return day.isoformat()[:7]
+
+
+def parse_month(text: str) -> date:
+    """Return the first day of a month written as 2027-04. Raises NoSuchMonth."""
+    if not re.fullmatch(r"2[01][0-9]{2}-(0[1-9]|1[0-2])", text):
+        raise NoSuchMonth()
+    return date.fromisoformat(f"{text}-01")
+
+
+def days_of_month(first: date) -> list[date]:
+    return [first + _DAY * number for number in range((add_months(first, 1) - first).days)]
+
+
+def weekday_key(day: date) -> str:
+    return _WEEKDAY_KEYS[day.weekday()]
+
+
+def falls_on(duty: Duty, day: date) -> bool:
+    """Return whether the day is one of the duty's weekdays within its period, holiday or not."""
+    is_in_period = duty["starts_on"] <= day.isoformat() <= (duty["ends_on"] or "9999")
+    return is_in_period and weekday_key(day) in duty["weekdays"]
+
+
+def period_on(day: date, shift: Mapping[str, object], zone: tzinfo) -> tuple[datetime, datetime]:
+    """Return the start and end of a shift that begins on this day."""
+    start, end = (
+        datetime.combine(day, time.fromisoformat(str(shift[name])), zone)
+        for name in ("start", "end")
+    )
+    return start, end if end > start else end + _DAY
+
+
+def check_pattern(duty: Duty, today: date, longest_hours: int, zone: tzinfo) -> None:
+    """Raises DutyTimeUnlikely, DutyTimesOverlap, DutyStartsLate."""
+    periods = sorted(period_on(today, shift, zone) for shift in duty["times"])
+    for start, end in periods:
+        is_reversed = end.date() > start.date() and (start.hour < 12 or end.hour >= 12)
+        if is_reversed or end - start > timedelta(hours=longest_hours):
+            raise DutyTimeUnlikely(
+                field="times", start=f"{start:%H:%M}", end=f"{end:%H:%M}", hours=longest_hours
+            )
+    next_morning = (periods[0][0] + _DAY, periods[0][1] + _DAY)
+    if any(later[0] < earlier[1] for earlier, later in pairwise([*periods, next_morning])):
+        raise DutyTimesOverlap(field="times")
+    if duty["starts_on"] >= add_months(today, MONTHS_AHEAD + 1).isoformat():
+        raise DutyStartsLate(field="starts_on", months=MONTHS_AHEAD)
+
+
+def check_last_day(duty: Duty, today: date) -> None:
+    """Raises DutyEndsEarly."""
+    if duty["ends_on"] and duty["ends_on"] < max(duty["starts_on"], today.isoformat()):
+        raise DutyEndsEarly(field="ends_on")
+
+
+def identify_times(
+    sent: Sequence[Mapping[str, str]], before: Sequence[DutyTime], new_id: Callable[[], str]
+) -> list[DutyTime]:
+    """Give each time the id of the earlier one that it overlaps, so that its people stay on it.
+
+    A duty's only time keeps its id wherever it moves.
+    """
+    unused, times = list(before), []
+    for shift in sorted(sent, key=lambda shift: shift["start"]):
+        is_only = len(sent) == len(before) == 1
+        match = next((old for old in unused if is_only or _overlap(old, shift)), None)
+        unused = [old for old in unused if old is not match]
+        time_id = match["time_id"] if match else new_id()
+        times.append(DutyTime(time_id=time_id, start=shift["start"], end=shift["end"]))
+    return times
+
+
+def _overlap(old: DutyTime, new: Mapping[str, str]) -> bool:
+    def end(start: str, end: str) -> str:
+        return end if end > start else "24:00"
+
+    return old["start"] < end(new["start"], new["end"]) and new["start"] < end(
+        old["start"], old["end"]
+    )

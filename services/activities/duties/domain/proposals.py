@@ -1,0 +1,55 @@
+"""Propose people for a month's free places: as in the month before, or by the solver."""
+
+from collections import defaultdict
+from datetime import date
+
+from services.activities.duties.domain import filling
+from services.activities.duties.domain.month import Cell, Month
+
+Proposed = list[tuple[str, str]]
+"""Pairs of a cell's id and a volunteer's id."""
+
+
+def copy_month(earlier: Month, month: Month) -> Proposed:
+    """Give the first Monday the people of the earlier month's first Monday, and so on.
+
+    A cell whose counterpart does not exist, such as a fifth Monday, gets nobody.
+    """
+    people: dict[tuple[str, int], list[str]] = defaultdict(list)
+    for cell in earlier.cells:
+        people[cell.slot, _week(cell.day)] += (
+            seat.volunteer_id for seat in cell.seats if seat.takes_place
+        )
+    return [
+        (cell.id, volunteer_id)
+        for cell in month.cells
+        for volunteer_id in people[cell.slot, _week(cell.day)]
+    ]
+
+
+def _week(day: date) -> int:
+    return (day.day - 1) // 7
+
+
+def fill_month(month: Month) -> Proposed:
+    """Return the solver's additions. Raises the errors of ``filling.fill``."""
+    people = [_describe_person(key, month) for key in month.members]
+    proposal = filling.fill([_describe_shift(cell) for cell in month.cells], people)
+    return [(cell_id, key) for cell_id, added in proposal.added.items() for key in added]
+
+
+def _describe_shift(cell: Cell) -> filling.Shift:
+    staying = frozenset(seat.volunteer_id for seat in cell.seats if seat.takes_place)
+    return filling.Shift(cell.id, cell.start, cell.end, len(staying) + cell.missing, staying)
+
+
+def _describe_person(key: str, month: Month) -> filling.Person:
+    cells = [cell for cell in month.cells if cell.missing]
+    return filling.Person(
+        key,
+        unavailable=frozenset(cell.id for cell in cells if not month.is_available(key, cell)),
+        on_leave=frozenset(cell.id for cell in cells if month.find_leave(key, cell.day)),
+        unqualified=frozenset(cell.id for cell in cells if month.find_bar(key, cell)),
+        commitments=tuple(month.commitments(key)),
+        limit=month.limit(key),
+    )

@@ -1,0 +1,88 @@
+"""Types of a duty and its entries. Days are ISO dates and times are HH:MM, in local time."""
+
+from datetime import datetime
+from typing import Literal, TypedDict
+
+from shared.refusal import NotFound
+
+Repeat = Literal["once", "weekly", "fortnightly"]
+EntryKind = Literal["member", "leave", "standing", "addition", "removal"]
+
+
+class NoSuchDuty(NotFound):
+    """Raised when an id is neither a duty's nor a published series'."""
+
+    zh = "未找到该值班。"
+    en = "Duty not found."
+
+
+class DutyTime(TypedDict):
+    """One shift of each day. An end before the start lies on the next day."""
+
+    time_id: str  # stays when the time is changed
+    start: str
+    end: str
+
+
+class Duty(TypedDict, total=False):
+    """A document of the ``duties`` collection. A weekly series has only the first group of keys."""
+
+    _id: str  # also the id of its series
+    title: str
+    address: str
+    organisation_id: str
+    organisation_path: str
+    person_in_charge_id: str  # of the days that are created from now on
+
+    kind: str
+    description: str
+    risks: str
+    qualifications: list[str]
+    weekdays: list[str]  # keys of WEEKDAYS
+    times: list[DutyTime]
+    places: int  # per shift
+    on_holidays: bool
+    starts_on: str
+    ends_on: str | None
+    monthly_limit: int | None  # shifts per person
+    months: list[str]  # YYYY-MM of the months whose days exist
+    created_by: str
+    created_at: datetime
+    revision: int
+    commands: list[str]
+
+
+class Entry(TypedDict, total=False):
+    """A document of the ``duty_entries`` collection: one fact about one person in one duty."""
+
+    _id: str
+    duty_id: str
+    volunteer_id: str
+    kind: EntryKind
+    at: datetime
+    merged_from: str
+
+    # A member.
+    weekdays: list[str]  # when she is available; empty: as in her profile
+    monthly_limit: int | None  # None: the duty's
+
+    # Leave, and a standing assignment.
+    first_day: str
+    last_day: str | None
+
+    # A standing assignment.
+    slot: str  # see Cell.slot
+    weeks: int  # 1 or 2
+    stopped_in: str | None  # the month whose draft sets ``last_day``
+
+    # A standing assignment while it is a draft, an addition and a removal.
+    month: str | None
+
+    # An addition and a removal.
+    cell_id: str
+    basis: str  # the state of her sign-up when it was drafted; see month.basis_of
+
+
+def is_series(duty: Duty) -> bool:
+    """Return whether this describes a weekly series, which has no duty record."""
+    return "times" not in duty

@@ -1,0 +1,1 @@
+"""Use cases of duties: the record, its days, its people and the draft of a month."""

@@ -1,0 +1,53 @@
+"""Find the people to offer for a cell, by name, pinyin or number."""
+
+from dataclasses import dataclass
+
+from services.activities.context import Context
+from services.activities.duties.domain.filling import Obstacle
+from services.activities.duties.domain.month import Cell, Month
+from services.activities.duties.operations.months import log_availability
+from services.activities.replicas.domain import VolunteerReplica
+from shared.refusal import Refusal
+from shared.security.auth import Identity
+
+MAX_CHOICES = 8
+
+
+@dataclass(frozen=True, slots=True)
+class Choice:
+    """With a ``refusal`` she cannot be chosen. An ``obstacle`` alone only advises against it."""
+
+    person: VolunteerReplica
+    refusal: Refusal | None
+    obstacle: Obstacle | None = None
+
+
+def list_choices(
+    month: Month, cell: Cell, text: str, by: Identity, *, context: Context
+) -> list[Choice]:
+    """Return the duty's people, the most suitable first, and then others of the caller's.
+
+    Whether one of the others is free shows only when she is chosen.
+    """
+    store, seated = context.store.duties, [seat.volunteer_id for seat in cell.seats]
+    ids = [key for key in month.members if key not in seated]
+    if text:
+        ids = store.filter_people(text, ids)
+    choices = [
+        Choice(month.people[key], month.find_refusal(key, cell), month.find_obstacle(key, cell))
+        for key in ids
+    ]
+    choices.sort(key=lambda choice: _rank(choice, month))
+    del choices[MAX_CHOICES:]
+    log_availability([choice.person["_id"] for choice in choices], month, by, context)
+    if text and len(choices) < MAX_CHOICES:
+        others = store.find_other_people(
+            text, by.paths("organiser"), [*month.members, *seated], MAX_CHOICES - len(choices)
+        )
+        choices += (Choice(person, month.find_bar_for(person, cell)) for person in others)
+    return sorted(choices, key=lambda choice: choice.refusal is not None)
+
+
+def _rank(choice: Choice, month: Month) -> tuple[bool, bool, int, list[str]]:
+    count = month.count(choice.person["_id"])
+    return bool(choice.refusal), bool(choice.obstacle), count, choice.person["pinyin"]

@@ -1,0 +1,137 @@
+"""Confirm a month's draft.
+
+One transaction checks it again, writes the sign-ups and each person's one event, and clears the
+draft. An interrupted confirmation has therefore sent either everything or nothing.
+"""
+
+from dataclasses import dataclass
+from datetime import date
+
+from pymongo.client_session import ClientSession
+
+from services.activities.context import Context
+from services.activities.duties.domain.month import Cell, Month, Seat
+from services.activities.duties.domain.records import Entry
+from services.activities.duties.operations.months import change_month
+from services.activities.duties.operations.notices import Notices
+from services.activities.programme.domain.records import required
+from services.activities.programme.operations.permissions import organiser_attribution
+from services.activities.sign_ups.domain import rules
+from services.activities.sign_ups.domain.terminations import Termination
+from services.activities.sign_ups.operations import withdrawal
+from services.activities.sign_ups.operations.sign_up import (
+    SignUpRequest,
+    prepare_sign_ups,
+    save_prepared,
+)
+from services.activities.sign_ups.operations.transaction import TransactionContext
+from services.activities.sign_ups.operations.waitlist import promote_next
+from services.activities.sign_ups.store.bookings import Bookings
+from shared.ids import id_from
+from shared.refusal import Conflict, Forbidden
+from shared.security.auth import Identity
+
+_HOW_CONFIRMED = "值班表 · duty rota"
+Changes = list[tuple[Cell, Seat]]
+
+
+class DraftChanged(Conflict):
+    zh = "您打开此页后，这个月的安排又有改动，尚未通知任何人。请核对后再次确认。"
+    en = "The month changed after you opened it. Nobody was notified. Check it and confirm again."
+
+
+class SeatRefused(Conflict):
+    zh = "{name}（{day}）：{zh}尚未通知任何人。"
+    en = "{name} ({day}): {en} Nobody was notified."
+
+
+@dataclass(frozen=True, slots=True)
+class Confirmed:
+    """How many people's shifts changed, and how many seats stay in the draft with a problem."""
+
+    people: int
+    left: int
+
+
+def draft_version(month: Month) -> str:
+    """Return a digest of what confirming would do."""
+    changes = [(cell, seat) for cell, seat in month.changes() if not seat.problem]
+    return id_from(*sorted(f"{cell.id} {seat.volunteer_id} {seat.state}" for cell, seat in changes))
+
+
+def confirm_month(
+    duty_id: str, first: date, version: str | None, by: Identity, *, context: Context
+) -> Confirmed | None:
+    """Confirm the seats that have no problem. A retry returns None.
+
+    ``version`` is the draft that the caller saw. Raises DraftChanged, SeatRefused.
+    """
+
+    def change(month: Month, session: ClientSession) -> Confirmed:
+        if version not in (None, draft_version(month)):
+            raise DraftChanged()
+        transaction = TransactionContext(context.store, context.settings, context.clock(), session)
+        changes, notices = month.changes(), Notices(month.duty)
+        leaving = [(cell, seat) for cell, seat in changes if seat.state == "removing"]
+        joining = [pair for pair in changes if pair[1].state == "drafted" and not pair[1].problem]
+        _remove(leaving, by, notices, transaction)
+        _add(joining, by, notices, context, session)
+        for cell_id in dict.fromkeys(cell.id for cell, _ in leaving):
+            while promote_next(cell_id, transaction):
+                continue
+        notices.publish(context, session)
+        _clear_draft(month, context, session)
+        return Confirmed(len(notices), len(changes) - len(leaving) - len(joining))
+
+    return change_month(duty_id, first, by, change, context)
+
+
+def _remove(
+    leaving: Changes, by: Identity, notices: Notices, transaction: TransactionContext
+) -> None:
+    """Free the places for the draft first; the waitlist gets those that it leaves."""
+    store, session = transaction.store, transaction.session
+    name = organiser_attribution(by.volunteer_id, store, by.key_name).get("done_by_name")
+    for cell, seat in leaving:
+        row = store.sign_ups.get(required(seat.sign_up_id), session)
+        if row and rules.may_be_released(row):
+            for member in filter(rules.may_be_released, withdrawal.list_party(row, store, session)):
+                ending = Termination("withdrawn", "organiser", name=name, is_summarised=True)
+                withdrawal.release_one(member, ending, 1, transaction)
+                notices.add("removed", member, cell.start, cell.end)
+
+
+def _add(
+    joining: Changes, by: Identity, notices: Notices, context: Context, session: ClientSession
+) -> None:
+    bookings = Bookings(context.store, session)
+    bookings.list_sign_ups([id_from(cell.shift_id, seat.volunteer_id) for cell, seat in joining])
+    for cell, seat in joining:
+        request = SignUpRequest(
+            cell.shift_id, seat.volunteer_id, cell.role_id, organiser=by, entered=_HOW_CONFIRMED
+        )
+        try:
+            [pending] = prepare_sign_ups(request, context, bookings)
+        except (Conflict, Forbidden) as refusal:  # changed since the month was loaded
+            texts = {language: refusal.word_for_staff().text(language) for language in ("zh", "en")}
+            raise SeatRefused(field=None, name=seat.name, day=cell.day, **texts) from refusal
+        pending.extra["summarised"] = True
+        notices.add("added", save_prepared(pending, 1, context, bookings), cell.start, cell.end)
+    bookings.flush()
+
+
+def _clear_draft(month: Month, context: Context, session: ClientSession) -> None:
+    """Keep the seats with a problem, and the removals that hold off a standing assignment."""
+    waiting = {(cell.id, seat.volunteer_id) for cell, seat in month.changes() if seat.problem}
+    done: list[Entry] = []
+    settled: list[Entry] = []
+    for entry in month.entries:
+        if entry["kind"] == "standing" and month.key in (entry["month"], entry["stopped_in"]):
+            stopped_in = None if entry["stopped_in"] == month.key else entry["stopped_in"]
+            settled.append(entry | {"month": None, "stopped_in": stopped_in})
+        elif entry["kind"] == "addition":
+            done += [] if (entry["cell_id"], entry["volunteer_id"]) in waiting else [entry]
+        elif entry["kind"] == "removal" and entry["basis"]:
+            done.append(entry)
+    context.store.duty_entries.delete(done, session)
+    context.store.duty_entries.put(settled, session)

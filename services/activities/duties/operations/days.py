@@ -1,0 +1,182 @@
+"""Create a duty's days ahead, record which were staffed, and close them."""
+
+from collections.abc import Iterable
+from datetime import UTC, date, datetime, time, timedelta
+from functools import partial
+
+from pymongo.client_session import ClientSession
+
+from services.activities.context import Context
+from services.activities.duties.domain import pattern
+from services.activities.duties.domain.records import Duty, DutyTime
+from services.activities.programme.domain import payloads, validation
+from services.activities.programme.domain.records import (
+    Activity,
+    ActivityChanges,
+    Shift,
+    select_fields,
+)
+from services.activities.programme.store.search import title_search_keys
+from shared.contracts.activities import ActivityChanged, ActivityClosed, ActivityPublished
+from shared.contracts.activity_fields import with_defaults
+from shared.contracts.envelope import Contract
+from shared.ids import id_from, new_id
+from shared.refusal import Changed
+from shared.replicas.office_calendar import holiday_on
+from shared.storage.outbox import outbox_entry
+
+CLOSE_AFTER = timedelta(days=3)
+_ATTEMPTS = 5
+ROLE = "志愿者"
+COPIED_FIELDS = ("title", "kind", "description", "risks", "address", "qualifications")
+
+
+def keep_duties(*, context: Context) -> None:
+    """Create the days of this month and the next, and close those that are over. Idempotent."""
+    store, now = context.store, context.clock()
+    for first in (pattern.add_months(context.today, ahead) for ahead in (0, 1)):
+        for duty_id in store.duties.ids_without_month(pattern.month_key(first)):
+            ensure_month(duty_id, first, context)
+    for duty_id in store.duties.ids_with_past_lead(now):
+        store.transaction(partial(store.duties.choose_lead, duty_id, now))
+    for day in store.duties.list_days_to_close(now - CLOSE_AFTER):
+        _save(day, {"status": "closed"}, ActivityClosed, context)
+    store.duty_entries.delete_outdated(pattern.month_key(pattern.add_months(context.today, -1)))
+
+
+def ensure_month(duty_id: str, first: date, context: Context) -> None:
+    """Create a month's days, unless they exist."""
+
+    def work(session: ClientSession) -> None:
+        context.store.duties.lock(duty_id, session)
+        duty = context.store.duties.get(duty_id, session)
+        if duty and pattern.month_key(first) not in duty["months"]:
+            create_days(duty, [first], context, session)
+
+    context.store.transaction(work)
+
+
+def create_days(
+    duty: Duty, months: Iterable[date], context: Context, session: ClientSession
+) -> None:
+    """Create the months' missing days. A day that staff cancelled is not missing.
+
+    A closed organisation gets none until it is reopened, and a merged one's go to its successor.
+    """
+    store, now = context.store, context.clock()
+    host = store.copies.final_successor(duty["organisation_id"])
+    if host is None or host["status"] != "active":
+        return
+    person = store.people.get(duty["person_in_charge_id"])
+    common: Activity = {
+        "organisation_id": host["_id"],
+        "organisation_path": host["path"],
+        "in_charge_gone": bool(person and person["status"] != "active"),
+    }
+    if host["_id"] != duty["organisation_id"]:
+        common["handed_over_from"] = duty["organisation_id"]
+    today = datetime.combine(context.today, time(), context.zone)
+    days = store.duties.list_days(duty["_id"], today, session)
+    existing = {day["duty_day"] for day in days if not day.get("is_dropped")}
+    for first in months:
+        for day in pattern.days_of_month(first):
+            if is_duty_day(duty, day) and day.isoformat() not in existing:
+                shifts = [build_shift(duty, day, shift, context) for shift in duty["times"]]
+                if coming := [shift for shift in shifts if shift["end"] > now]:
+                    _publish(_build_day(duty, day, coming, context) | common, context, session)
+        store.duties.add_month(duty["_id"], pattern.month_key(first), session)
+    store.duties.choose_lead(duty["_id"], now, session)
+
+
+def is_duty_day(duty: Duty, day: date) -> bool:
+    return pattern.falls_on(duty, day) and (duty["on_holidays"] or not holiday_on(day))
+
+
+def shift_origin(duty: Duty, day: date, time_id: str) -> str:
+    """Return the id that a shift shares with those at the same time in other weeks."""
+    return id_from(duty["_id"], pattern.weekday_key(day), time_id)
+
+
+def build_shift(duty: Duty, day: date, shift: DutyTime, context: Context) -> Shift:
+    start, end = pattern.period_on(day, shift, context.zone)
+    origin = shift_origin(duty, day, shift["time_id"])
+    return {
+        "shift_id": new_id(),
+        "start": start.astimezone(UTC),
+        "end": end.astimezone(UTC),
+        "cancelled": None,
+        "origin": origin,
+        "roles": [
+            {
+                "role_id": new_id(),
+                "name": ROLE,
+                "places": duty["places"],
+                "origin": id_from(origin, "role"),
+            }
+        ],
+    }
+
+
+def copied_fields(duty: Duty) -> ActivityChanges:
+    """Return the fields that each day takes from its duty."""
+    fields = select_fields(duty, (*COPIED_FIELDS, "person_in_charge_id"))  # type: ignore[arg-type]
+    fields["description"] = duty["description"] or duty["title"]
+    return fields | {"search": title_search_keys(duty["title"])}
+
+
+def _build_day(duty: Duty, day: date, shifts: list[Shift], context: Context) -> Activity:
+    fields = {"withdrawal_minutes": context.settings.withdrawal_minutes, "shifts": shifts}
+    activity = validation.normalise_activity(
+        with_defaults({**copied_fields(duty), **fields}), new_id
+    )
+    return activity | {
+        "_id": new_id(),
+        "status": "published",
+        "reason": None,
+        "copied_from": None,
+        "created_by": duty["person_in_charge_id"],
+        "created_at": context.clock(),
+        "published_at": context.clock(),
+        "ended_at": None,
+        "revision": 1,
+        "series": duty["_id"],
+        "duty_id": duty["_id"],
+        "duty_day": day.isoformat(),
+        "is_folded": True,
+    }
+
+
+def _publish(day: Activity, context: Context, session: ClientSession) -> None:
+    data = payloads.activity_data(day)
+    event = outbox_entry(ActivityPublished, day["_id"], data, at=context.clock())
+    context.store.activities.insert(day, [event], session)
+    context.store.places.set_places(day, day["revision"], session)
+
+
+def note_staffing(activity_ids: Iterable[str], *, context: Context) -> None:
+    """Publish which shifts of these duty days somebody attended: only those count as held.
+
+    Raises Changed if a day keeps being edited meanwhile.
+    """
+    for day in context.store.activities.get_many(activity_ids).values():
+        if day.get("duty_id"):
+            _note_staffed_shifts(day, context)
+
+
+def _note_staffed_shifts(day: Activity, context: Context) -> None:
+    for _ in range(_ATTEMPTS):
+        staffed = context.store.duties.list_staffed_shift_ids(day)
+        if staffed == day.get("staffed_shift_ids", []):
+            return
+        if _save(day, {"staffed_shift_ids": staffed}, ActivityChanged, context, changes=[]):
+            return
+        day = context.store.activities.require(day["_id"])
+    raise Changed()
+
+
+def _save(
+    day: Activity, fields: ActivityChanges, event: type[Contract], context: Context, **extra: object
+) -> bool:
+    data = payloads.activity_data({**day, **fields, "revision": day["revision"] + 1}, **extra)
+    entry = outbox_entry(event, day["_id"], data, at=context.clock())
+    return context.store.activities.save(day, fields, [entry])

@@ -1,0 +1,193 @@
+"""A duty's people, when each is available, and their leave."""
+
+from collections.abc import Callable, Iterable, Sequence
+from dataclasses import dataclass
+from datetime import date
+from typing import Any, cast
+
+from pymongo.client_session import ClientSession
+
+from services.activities.context import Context
+from services.activities.duties.domain.filling import MAX_PEOPLE
+from services.activities.duties.domain.month import Month
+from services.activities.duties.domain.records import Duty, Entry, EntryKind
+from services.activities.duties.operations.months import change_month, get_editable, load_month
+from services.activities.publishing.operations.drafts import UnknownPerson, UnknownTeam
+from services.activities.replicas.domain import VolunteerReplica
+from shared.ids import command_id, new_id
+from shared.refusal import Conflict, Invalid, NotFound
+from shared.security.auth import Identity
+
+MAX_LEAVE_DAYS = 366
+
+
+class TooManyMembers(Conflict):
+    zh = "一项值班最多{limit}人。请按服务队或姓名添加。"
+    en = "A duty can have at most {limit} people. Add a team, or people by name."
+
+
+class NotAMember(NotFound):
+    zh = "这位志愿者不在值班人员中。"
+    en = "This volunteer is not one of the duty's people."
+
+
+class NoSuchLeave(NotFound):
+    zh = "未找到这条请假记录。"
+    en = "Leave not found."
+
+
+class LeavePeriodInvalid(Invalid):
+    zh = "请假的最后一天不能早于第一天或今天，一次最长{days}天。"
+    en = "Leave cannot end before it starts or before today, and lasts at most {days} days."
+
+
+@dataclass(frozen=True, slots=True)
+class AddMembers:
+    """A request to add people by id, a team's members, or everyone in the duty's organisation."""
+
+    duty_id: str
+    by: Identity
+    volunteer_ids: Sequence[str] = ()
+    team_id: str | None = None
+    everyone: bool = False
+
+
+def build_entry(
+    kind: EntryKind, month: Month, volunteer_id: str, context: Context, /, **fields: Any
+) -> Entry:
+    common = {"_id": new_id(), "duty_id": month.duty["_id"], "at": context.clock()}
+    return cast(Entry, {**common, "kind": kind, "volunteer_id": volunteer_id, **fields})
+
+
+def require_in_scope(person: VolunteerReplica | None, by: Identity, field: str) -> None:
+    """Allow only the people of the caller's organisations. Raises UnknownPerson."""
+    is_known = person is not None and person["status"] != "left"
+    if not (person and is_known and by.reaches("organiser", person["organisation_path"])):
+        raise UnknownPerson(field=field)
+
+
+def enrol(volunteer_ids: Iterable[str], month: Month, context: Context) -> list[Entry]:
+    """Return member entries for those who have none. Raises TooManyMembers."""
+    new_ids = [key for key in dict.fromkeys(volunteer_ids) if key not in month.members]
+    if new_ids and len(month.members) + len(new_ids) > MAX_PEOPLE:
+        raise TooManyMembers(limit=MAX_PEOPLE)
+    return [
+        build_entry("member", month, key, context, weekdays=[], monthly_limit=None)
+        for key in new_ids
+    ]
+
+
+def list_everyone(duty: Duty, by: Identity, context: Context) -> list[str]:
+    """Return the active people of the duty's organisation, up to one more than a duty may have."""
+    host = context.store.copies.final_successor(duty["organisation_id"])
+    is_reached = host is not None and by.reaches("organiser", host["path"])
+    path = host["path"] if host and is_reached else duty["organisation_path"]
+    return [
+        row["_id"] for row in context.store.duties.list_active_people([path], None, MAX_PEOPLE + 1)
+    ]
+
+
+def add_members(message: AddMembers, *, context: Context) -> int:
+    """Return how many were new. Raises UnknownPerson, UnknownTeam, TooManyMembers."""
+    store, by = context.store, message.by
+    duty, ids = get_editable(message.duty_id, by, context), list(message.volunteer_ids)
+    people = store.people.get_many(ids)
+    for key in ids:
+        require_in_scope(people.get(key), by, "volunteer_ids")
+    if message.team_id:
+        team = store.copies.teams([message.team_id]).get(message.team_id)
+        if not (team and team["status"] == "active"):
+            raise UnknownTeam(field="team_id")
+        by.must_reach("organiser", team["organisation_path"])
+        members = store.duties.list_active_people(
+            by.paths("organiser"), team["_id"], MAX_PEOPLE + 1
+        )
+        ids += (person["_id"] for person in members)
+    if message.everyone:
+        ids += list_everyone(duty, by, context)
+
+    def change(month: Month, session: ClientSession) -> int:
+        entries = enrol(ids, month, context)
+        store.duty_entries.put(entries, session)
+        return len(entries)
+
+    return _change(message.duty_id, by, change, context) or 0
+
+
+def change_member(
+    duty_id: str, volunteer_id: str, fields: Entry, by: Identity, *, context: Context
+) -> None:
+    """Set a member's ``weekdays`` and ``monthly_limit``. Raises NotAMember."""
+
+    def change(month: Month, session: ClientSession) -> None:
+        context.store.duty_entries.put([require_member(month, volunteer_id) | fields], session)
+
+    _change(duty_id, by, change, context)
+
+
+def remove_member(duty_id: str, volunteer_id: str, by: Identity, *, context: Context) -> None:
+    """End her standing assignments and drafted shifts. Confirmed ones stay. Raises NotAMember."""
+
+    def change(month: Month, session: ClientSession) -> None:
+        require_member(month, volunteer_id)
+        context.store.duty_entries.delete_member(duty_id, volunteer_id, session)
+
+    _change(duty_id, by, change, context)
+
+
+def record_leave(
+    duty_id: str, volunteer_id: str, period: tuple[date, date], by: Identity, *, context: Context
+) -> Entry:
+    """Record leave, which drafts the removal of her shifts in it. No reason is stored.
+
+    Raises NotAMember, LeavePeriodInvalid.
+    """
+    (first, last), leave_id = period, command_id()
+
+    def change(month: Month, session: ClientSession) -> None:
+        require_member(month, volunteer_id)
+        if last < max(first, context.today) or (last - first).days >= MAX_LEAVE_DAYS:
+            raise LeavePeriodInvalid(field="last_day", days=MAX_LEAVE_DAYS)
+        days = {"first_day": first.isoformat(), "last_day": last.isoformat()}
+        entry = build_entry("leave", month, volunteer_id, context, _id=leave_id, **days)
+        context.store.duty_entries.put([entry], session)
+
+    _change(duty_id, by, change, context)
+    return _require_leave(duty_id, leave_id, context)
+
+
+def cancel_leave(duty_id: str, leave_id: str, by: Identity, *, context: Context) -> None:
+    """Raises NoSuchLeave."""
+
+    def change(_: Month, session: ClientSession) -> None:
+        context.store.duty_entries.delete([_require_leave(duty_id, leave_id, context)], session)
+
+    _change(duty_id, by, change, context)
+
+
+def load_members(duty_id: str, by: Identity, context: Context) -> Month:
+    """Return this month, which holds the duty's people and all their coming leave."""
+    duty = get_editable(duty_id, by, context)
+    return load_month(duty, context.today.replace(day=1), by, context)
+
+
+def require_member(month: Month, volunteer_id: str) -> Entry:
+    if volunteer_id not in month.members:
+        raise NotAMember()
+    return month.members[volunteer_id]
+
+
+def _require_leave(duty_id: str, leave_id: str, context: Context) -> Entry:
+    entry = context.store.duty_entries.get(duty_id, leave_id)
+    if entry is None or entry["kind"] != "leave":
+        raise NoSuchLeave()
+    return entry
+
+
+def _change(
+    duty_id: str,
+    by: Identity,
+    change: Callable[[Month, ClientSession], int | None],
+    context: Context,
+) -> int | None:
+    return change_month(duty_id, context.today.replace(day=1), by, change, context)

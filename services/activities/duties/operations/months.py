@@ -1,0 +1,216 @@
+"""Load a month of a duty or a weekly series for a caller, and change it under the duty's lock."""
+
+from collections.abc import Callable, Collection, Iterable, Iterator
+from datetime import date, datetime, time
+from typing import TypeVar, cast
+
+from pymongo.client_session import ClientSession
+
+from services.activities.context import Context
+from services.activities.duties.domain import pattern
+from services.activities.duties.domain.filling import Gap, Obstacle
+from services.activities.duties.domain.month import Cell, Month, NotFreeThen
+from services.activities.duties.domain.records import Duty, NoSuchDuty, is_series
+from services.activities.duties.operations.days import ensure_month
+from services.activities.invitations.domain import weekly_slots
+from services.activities.programme.domain.records import Activity
+from services.activities.programme.operations.permissions import can_manage_activity
+from services.activities.sign_ups.domain.edit_effects import get_cancellation
+from services.activities.sign_ups.operations.requirements import load_requirements
+from services.activities.sign_ups.operations.whereabouts import log_look_up
+from shared.refusal import Conflict
+from shared.replicas.office_calendar import holiday_on
+from shared.security.auth import Identity
+from shared.storage.repeats import is_retry
+
+Result = TypeVar("Result")
+MAX_SEATS = 5_000
+_SERIES_FIELDS = ("title", "address", "organisation_id", "organisation_path", "person_in_charge_id")
+
+
+class MonthTooLarge(Conflict):
+    zh = "这个月超过{limit}人次，请改用花名册查看。"
+    en = "This month has more than {limit} sign-ups. Use the roster instead."
+
+
+def find_duty(duty_id: str, context: Context) -> Duty:
+    """Return the duty, or describe the weekly series with this id. Raises NoSuchDuty."""
+    if duty := context.store.duties.get(duty_id):
+        return duty
+    first = context.store.activities.get(duty_id)
+    if first and context.store.series.find_series_id(first) != duty_id:
+        raise NoSuchDuty()
+    if first is None or first["status"] == "draft":
+        weeks = context.store.series.list_activities(duty_id)
+        first = next((week for week in weeks if week["status"] != "draft"), None)
+    if first is None:
+        raise NoSuchDuty()
+    return cast(Duty, {"_id": duty_id, **{name: first.get(name) for name in _SERIES_FIELDS}})
+
+
+def open_month(duty_id: str, first: date, by: Identity, *, context: Context) -> Month:
+    """Return a month and log the read. A coming month gets its days when it is first opened.
+
+    A person in charge who is no organiser sees her own days, without the draft. Raises NoSuchDuty,
+    OutOfScope, MonthTooLarge.
+    """
+    duty = find_duty(duty_id, context)
+    if by.reaches("organiser", duty["organisation_path"]):
+        _create_days(duty, first, context)
+    elif not context.store.series.has_in_charge(duty_id, by.holder_id):
+        by.must_reach("organiser", duty["organisation_path"])
+    month = load_month(duty, first, by, context)
+    entry = {
+        "number": by.number,
+        "scope": duty["organisation_path"],
+        "filter": {"duty_id": duty_id, "month": month.key},
+        "form": "page",
+        "rows": len({seat.volunteer_id for cell in month.cells for seat in cell.seats}),
+        "whole_phones": 0,
+        **({"api_key": by.key_name} if by.key else {}),
+    }
+    context.store.access_log.append(by.volunteer_id, context.clock(), entry)
+    return month
+
+
+def get_editable(duty_id: str, by: Identity, context: Context) -> Duty:
+    """Return the duty or series if the caller is its organiser. Raises NoSuchDuty, OutOfScope."""
+    duty = find_duty(duty_id, context)
+    by.must_reach("organiser", duty["organisation_path"])
+    return duty
+
+
+def load_editable(duty_id: str, first: date, by: Identity, context: Context) -> Month:
+    """Return a month, with its days created, for its organiser. Raises as get_editable does."""
+    duty = get_editable(duty_id, by, context)
+    _create_days(duty, first, context)
+    return load_month(duty, first, by, context)
+
+
+def change_month(
+    duty_id: str,
+    first: date,
+    by: Identity,
+    change: Callable[[Month, ClientSession], Result],
+    context: Context,
+    *,
+    also: Collection[str] = (),
+) -> Result | None:
+    """Apply ``change`` to the month's latest state, atomically. A retry returns None.
+
+    ``also`` names further people to load. Raises the errors of get_editable.
+    """
+    get_editable(duty_id, by, context)
+
+    def work(session: ClientSession) -> Result | None:
+        if is_retry(context.store.duties.lock(duty_id, session)):
+            return None
+        # With the lock held, plain reads see every earlier change.
+        return change(load_month(find_duty(duty_id, context), first, by, context, also), session)
+
+    return context.store.transaction(work, lock_key=duty_id)
+
+
+def _create_days(duty: Duty, first: date, context: Context) -> None:
+    horizon = pattern.add_months(context.today, pattern.MONTHS_AHEAD)
+    is_coming = context.today.replace(day=1) <= first <= horizon
+    if is_coming and not is_series(duty) and pattern.month_key(first) not in duty["months"]:
+        ensure_month(duty["_id"], first, context)
+
+
+def load_month(
+    duty: Duty, first: date, by: Identity, context: Context, also: Collection[str] = ()
+) -> Month:
+    """Load the shifts that the caller manages. Raises MonthTooLarge."""
+    store, can_edit = context.store, by.reaches("organiser", duty["organisation_path"])
+    since, until = (
+        datetime.combine(day, time(), context.zone) for day in (first, pattern.add_months(first, 1))
+    )
+    activities = [
+        activity
+        for activity in store.series.list_between(duty["_id"], since, until)
+        if activity["status"] != "draft" and can_manage_activity(by, activity)
+    ]
+    cells = [
+        cell
+        for activity in activities
+        for cell in _build_cells(activity, can_edit, context)
+        if since <= cell.start < until
+    ]
+    cells.sort(key=lambda cell: cell.start)
+    sign_ups = store.duties.list_seats({cell.shift_id for cell in cells}, MAX_SEATS + 1)
+    if len(sign_ups) > MAX_SEATS:
+        raise MonthTooLarge(limit=MAX_SEATS)
+    key = pattern.month_key(first)
+    entries = store.duty_entries.list_for_month(duty["_id"], key) if can_edit else []
+    ids = {*also, *(row["volunteer_id"] for row in entries)}
+    return Month(
+        duty,
+        first,
+        cells,
+        sign_ups,
+        entries,
+        store.people.get_many(ids | {row["volunteer_id"] for row in sign_ups}),
+        closed_days=_find_closed_days(duty, first, activities, cells, context),
+        can_edit=can_edit,
+        accompanied_below=context.settings.accompanied_below_age,
+    )
+
+
+def _build_cells(activity: Activity, can_edit: bool, context: Context) -> Iterator[Cell]:
+    requirements, now = load_requirements(activity, context), context.clock()
+    # A course's lessons are taken together, not one by one.
+    is_open = can_edit and activity["status"] == "published" and not activity.get("course")
+    for shift in activity["shifts"]:
+        start, end = shift["start"].astimezone(context.zone), shift["end"].astimezone(context.zone)
+        cancellation = get_cancellation(activity, shift)
+        is_held = not cancellation or (cancellation[1] is not None and end <= cancellation[1])
+        for role in shift["roles"] if is_held and not activity.get("voided") else ():
+            by_time = f"{pattern.weekday_key(start)} {start:%H:%M} {role['name']}"
+            yield Cell(
+                activity_id=activity["_id"],
+                shift=shift,
+                role_id=role["role_id"],
+                role=role["name"],
+                start=start,
+                end=end,
+                places=role["places"],
+                slot=role.get("origin", by_time) if activity.get("duty_id") else by_time,
+                day_parts=weekly_slots(shift, context.zone),
+                requirements=requirements,
+                is_open=is_open and end > now,
+            )
+
+
+def _find_closed_days(
+    duty: Duty, first: date, activities: Iterable[Activity], cells: list[Cell], context: Context
+) -> dict[date, str]:
+    """Return why there is no shift on a usual day: a holiday's name, or a cancellation's reason."""
+    days, reasons = pattern.days_of_month(first), {}
+    if not is_series(duty) and not duty["on_holidays"]:
+        reasons = {day: holiday_on(day) for day in days if pattern.falls_on(duty, day)}
+    for activity in activities:
+        if activity["status"] == "cancelled" and not activity.get("is_dropped"):
+            for shift in activity["shifts"]:
+                reasons[shift["start"].astimezone(context.zone).date()] = activity["reason"] or ""
+    free_days = {*days} - {cell.day for cell in cells}
+    return {day: reason for day, reason in reasons.items() if reason and day in free_days}
+
+
+def log_availability(
+    volunteer_ids: Collection[str], month: Month, by: Identity, context: Context
+) -> None:
+    """Log that the caller learns whether these people are free. Call it before responding."""
+    filters = {"duty_id": month.duty["_id"], "month": month.key}
+    scope: Activity = {"organisation_path": month.duty["organisation_path"]}
+    log_look_up(volunteer_ids, "search", filters, scope, by, context)
+
+
+def read_gaps(month: Month, by: Identity, context: Context) -> list[Gap]:
+    """Return the month's gaps, and log whom they or the draft show to be busy elsewhere."""
+    gaps = month.gaps()
+    busy = {key for gap in gaps for key in gap.obstacles.get(Obstacle.BUSY, ())}
+    busy |= {row.volunteer_id for _, row in month.changes() if isinstance(row.problem, NotFreeThen)}
+    if busy:
+        log_availability(busy, month, by, context)
+    return gaps

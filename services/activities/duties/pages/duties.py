@@ -1,0 +1,130 @@
+"""The list of duties, and the form that creates or edits one."""
+
+from datetime import date
+from typing import Any
+
+from flask import Response
+from werkzeug.datastructures import MultiDict
+
+from services.activities.context import Context
+from services.activities.duties.api import schemas
+from services.activities.duties.domain import pattern
+from services.activities.duties.domain.records import Duty
+from services.activities.duties.operations import duties
+from services.activities.duties.pages import labels
+from services.activities.publishing.pages.form import organisation_options
+from shared.pages import EditForm, Form, Pages, done, show, t
+from shared.pages.form_data import form_to_json
+from shared.people.directory import Directory
+from shared.web import allow, current
+from shared.web.revisions import lock_for_edit
+
+_MAX_SERIES = 200
+_LAST_DAYS = 7  # in a month's last days, an office plans the next
+
+
+def pages(context: Context) -> Pages:
+    routes = Pages("duties", __name__, url_prefix=labels.PREFIX)
+
+    @routes.get("")
+    @allow("organiser")
+    def list_duties() -> Response:
+        store, paths, today = context.store.duties, current().paths("organiser"), context.today
+        rows = [(duty, labels.describe_duty(duty, today)) for duty in store.list_within(paths)]
+        ended = [row for row in rows if (row[0]["ends_on"] or "9999") < today.isoformat()]
+        return show(
+            "duties/list.html",
+            title=t("值班", "Duties"),
+            duties=[row for row in rows if row not in ended],
+            ended=ended,
+            series=store.list_series(paths, context.clock(), _MAX_SERIES),
+        )
+
+    @routes.route("/new", methods=["GET", "POST"])
+    @allow("organiser")
+    def create_duty() -> Response:
+        organisations = organisation_options(current(), context.store)
+        only = {"organisation_id": organisations[0][0]} if len(organisations) == 1 else {}
+        form = Form({"times": [{"start": "09:00", "end": "11:30"}], "places": 2, **only})
+
+        def submit() -> Duty:
+            fields = _load(form, schemas.NewDuty(), context)
+            return duties.create_duty(fields, current(), context=context)
+
+        if form.sent and form.attempt(submit):
+            url = labels.month_url(form.result["_id"], _month_to_plan(form.result, context.today))
+            return done(
+                url,
+                "值班已建立，班次会自动生成。",
+                "Duty created. Its shifts appear by themselves.",
+            )
+        return _show_form(form, t("新建值班", "New duty"), None, organisations)
+
+    @routes.route("/<string:duty_id>/edit", methods=["GET", "POST"])
+    @allow("organiser")
+    def edit_duty(duty_id: str) -> Response:
+        lock_for_edit(duty_id)
+        duty = duties.get_duty(duty_id, current(), context)
+        person = context.store.people.get(duty["person_in_charge_id"])
+        in_charge = f"{person['name']} {person['number']}" if person else ""
+        form = EditForm({**duty, "person_in_charge_id": in_charge}, record=duty)
+
+        def submit() -> None:
+            fields = _load(form, schemas.DutyInput(), context, unchanged=in_charge)
+            duties.change_duty(duty_id, fields, current(), context=context)
+
+        if form.sent and form.attempt(submit):
+            return done(f"{labels.PREFIX}/{duty_id}", "值班已保存。", "The duty has been saved.")
+        return _show_form(form, t("修改值班", "Edit duty"), duty, [])
+
+    @routes.post("/<string:duty_id>/end")
+    @allow("organiser")
+    def end_duty(duty_id: str) -> Response:
+        duties.end_duty(duty_id, current(), context=context)
+        zh, en = (
+            "值班到今天为止，以后的班次已取消。",
+            "The duty ends today. Later shifts are cancelled.",
+        )
+        return done(f"{labels.PREFIX}/{duty_id}", zh, en)
+
+    return routes
+
+
+def _month_to_plan(duty: Duty, today: date) -> date:
+    first = max(today, date.fromisoformat(duty["starts_on"]))
+    following = pattern.add_months(first, 1)
+    goes_on = (duty["ends_on"] or "9999") >= following.isoformat()
+    return following if goes_on and (following - first).days <= _LAST_DAYS else first
+
+
+def _load(
+    form: Form, schema: schemas.DutyInput, context: Context, unchanged: str = ""
+) -> dict[str, Any]:
+    """Load the form without its blank last times, and with the person in charge by name."""
+    values = MultiDict(form.submitted)
+    in_charge = values.pop("person_in_charge_id", "").strip()
+    body = form_to_json(schema, values)
+    body["times"] = [time for time in body.get("times", ()) if time]
+    if in_charge not in ("", unchanged):
+        directory = Directory(
+            context.store.people.rows, current().paths("organiser"), context.today
+        )
+        body["person_in_charge_id"] = directory.require(in_charge, "person_in_charge_id")["_id"]
+    fields: dict[str, Any] = schema.load(body)
+    return fields
+
+
+def _show_form(
+    form: Form, title: str, duty: Duty | None, organisations: list[tuple[str, str]]
+) -> Response:
+    return show(
+        "duties/form.html",
+        title=title,
+        status=form.status,
+        back=(f"{labels.PREFIX}/{duty['_id']}", duty["title"]) if duty else None,
+        form=form,
+        duty=duty,
+        organisations=organisations,
+        weekdays=labels.weekday_options(),
+        max_times=pattern.MAX_TIMES,
+    )

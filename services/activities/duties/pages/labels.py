@@ -1,0 +1,102 @@
+"""The addresses and wording that the duty pages share."""
+
+from collections import Counter
+from collections.abc import Iterable
+from datetime import date
+
+from flask import request
+
+from services.activities.context import Context
+from services.activities.duties.domain.filling import Gap, Obstacle
+from services.activities.duties.domain.pattern import month_key, parse_month
+from services.activities.duties.domain.records import Duty, Entry, is_series
+from services.activities.replicas.domain import VolunteerReplica
+from shared.contracts.volunteer_fields import WEEKDAYS
+from shared.pages import t
+from shared.pages.words import short_date
+
+PREFIX = "/office/schedule/duties"
+_GAP_REASONS = {
+    Obstacle.AT_LIMIT: ("有空的{}人本月都已排满。", "Everyone free is at the monthly limit ({})."),
+    Obstacle.BUSY: (
+        "能来的{}人这个时间已有安排。",
+        "Everyone who could come has another shift ({}).",
+    ),
+    Obstacle.ON_LEAVE: ("能来的{}人已请假。", "Everyone who could come is on leave ({})."),
+    Obstacle.UNAVAILABLE: ("符合条件的{}人这时都没空。", "Nobody eligible is available then ({})."),
+    Obstacle.UNQUALIFIED: ("其余{}人都不符合条件。", "None of the others is eligible ({})."),
+}
+
+
+def chosen_month(context: Context) -> date:
+    """Return the first day of ``?month=``, or of this month. Raises NoSuchMonth."""
+    return parse_month(request.args.get("month") or month_key(context.today))
+
+
+def month_url(duty_id: str, first: date) -> str:
+    return f"{PREFIX}/{duty_id}?month={month_key(first)}"
+
+
+def month_name(first: date) -> str:
+    return t(f"{first.year}年{first.month}月", f"{first:%B %Y}")
+
+
+def weekday_options() -> list[tuple[str, str]]:
+    return [(key, t(*names)) for key, names in WEEKDAYS.items()]
+
+
+def list_weekdays(keys: Iterable[str]) -> str:
+    """Return 周一、三、五 or Mon, Wed, Fri."""
+    names = [names for key, names in WEEKDAYS.items() if key in keys]
+    return t("周" + "、".join(zh[1:] for zh, _ in names), ", ".join(en[:3] for _, en in names))
+
+
+def local_text(text: str) -> str:
+    """Return the user's half of a stored "中文 · English" text, such as a holiday's name."""
+    zh, _, en = text.partition(" · ")
+    return t(zh, en or zh)
+
+
+def describe_duty(duty: Duty, today: date) -> list[str]:
+    """Return the parts of the line under a duty's title."""
+    if is_series(duty):
+        return [duty["address"], t("每周重复的活动", "Weekly series")]
+    times = t("、", ", ").join(f"{time['start']}–{time['end']}" for time in duty["times"])
+    first, period = date.fromisoformat(duty["starts_on"]), t("长期", "No end date")
+    if duty["ends_on"]:
+        last = short_date(date.fromisoformat(duty["ends_on"]), today)
+        period = t(f"至{last}", f"Until {last}")
+    start = short_date(first, today)
+    return [
+        duty["address"],
+        f"{t('每', '')}{list_weekdays(duty['weekdays'])} {times}",
+        t(f"每班{duty['places']}人", f"{duty['places']} per shift"),
+        *([t(f"{start}起", f"From {start}")] if first > today else []),
+        period,
+        t("节假日照常", "Also on holidays")
+        if duty["on_holidays"]
+        else t("节假日不值班", "Not on holidays"),
+    ]
+
+
+def describe_leave(leave: Entry, today: date) -> str:
+    days = dict.fromkeys((leave["first_day"], leave["last_day"] or leave["first_day"]))
+    return "–".join(short_date(date.fromisoformat(day), today) for day in days)
+
+
+def describe_gap(gap: Gap) -> str:
+    if gap.reason is None:
+        return t("值班人员不够。", "The duty has nobody else.")
+    return t(*_GAP_REASONS[gap.reason]).format(len(gap.obstacles[gap.reason]))
+
+
+def distinct_names(people: Iterable[VolunteerReplica]) -> dict[str, str]:
+    """Return names by id. Namesakes have their numbers."""
+    by_id = {person["_id"]: person for person in people}
+    counts = Counter(person["name"] for person in by_id.values())
+    return {
+        key: f"{person['name']} {person['number']}"
+        if counts[person["name"]] > 1
+        else person["name"]
+        for key, person in by_id.items()
+    }

@@ -1,0 +1,178 @@
+"""The view model of the month page."""
+
+from collections import defaultdict
+from dataclasses import dataclass
+from datetime import date, timedelta
+from typing import NamedTuple
+
+from services.activities.duties.domain import pattern
+from services.activities.duties.domain.filling import Gap, Obstacle
+from services.activities.duties.domain.month import Cell, Month
+from services.activities.duties.domain.records import is_series
+from services.activities.duties.operations.choices import Choice
+from services.activities.duties.pages import labels
+from services.activities.sign_ups.domain.eligibility import AgeUnknown
+from shared.pages import t
+from shared.pages.words import short_date, weekday_name
+from shared.web.problems import language
+
+
+class Day(NamedTuple):
+    date: date
+    cells: list[Cell]
+    closed: str  # why there is no shift
+    on_leave: list[str]  # names
+
+
+class Member(NamedTuple):
+    volunteer_id: str
+    name: str
+    notes: list[str]
+    shifts: str
+
+
+class Option(NamedTuple):
+    volunteer_id: str
+    name: str
+    note: str
+    is_allowed: bool
+
+
+@dataclass(frozen=True, slots=True)
+class MonthView:
+    url: str
+    name: str
+    previous_url: str
+    next_url: str
+    subtitle: str
+    is_series: bool
+    weekdays: dict[int, str]
+    weeks: list[list[Day | None]]
+    shows_times: bool
+    shows_roles: bool
+    names: dict[str, str]
+    members: list[Member]
+    drafted: int
+    problems: int
+    missing: int
+    can_end: bool
+    has_unknown_ages: bool
+    gaps: list[str]
+
+
+def build_view(month: Month, gaps: list[Gap], today: date) -> MonthView:
+    duty_id, changes = month.duty["_id"], [seat for _, seat in month.changes()]
+    names = labels.distinct_names(month.people.values())
+    columns, weeks = _build_weeks(month, names)
+    usual = [(time["start"], time["end"]) for time in month.duty.get("times", ())]
+    times = {(f"{cell.start:%H:%M}", f"{cell.end:%H:%M}") for cell in month.cells}
+    open_cells = [cell for cell in month.cells if cell.is_open]
+    return MonthView(
+        url=labels.month_url(duty_id, month.first),
+        name=labels.month_name(month.first),
+        previous_url=labels.month_url(duty_id, pattern.add_months(month.first, -1)),
+        next_url=labels.month_url(duty_id, pattern.add_months(month.first, 1)),
+        subtitle=" · ".join(filter(None, labels.describe_duty(month.duty, today))),
+        is_series=is_series(month.duty),
+        weekdays={day.weekday(): weekday_name(day) for day in columns},
+        weeks=weeks,
+        shows_times=len(usual) != 1 or times != {*usual},
+        shows_roles=len({cell.role for cell in month.cells}) > 1,
+        names=names,
+        members=_list_members(month, names, today),
+        drafted=sum(not seat.problem for seat in changes),
+        problems=sum(bool(seat.problem) for seat in changes),
+        missing=sum(cell.missing for cell in month.cells),
+        can_end=month.can_edit and bool(usual) and (month.duty["ends_on"] or "9") > str(today),
+        has_unknown_ages=any(
+            isinstance(month.find_bar(key, cell), AgeUnknown)
+            for cell in open_cells[:1]
+            for key in month.members
+        ),
+        gaps=_describe_gaps(month, gaps),
+    )
+
+
+def _build_weeks(month: Month, names: dict[str, str]) -> tuple[list[date], list[list[Day | None]]]:
+    """Return a date for each weekday in use, and the weeks that have any day."""
+    cells: dict[date, list[Cell]] = defaultdict(list)
+    for cell in month.cells:
+        cells[cell.day].append(cell)
+    away = [key for key in month.members if month.entries_of("leave", key)]
+    days = {
+        day: Day(
+            day,
+            cells.get(day, []),
+            labels.local_text(month.closed_days.get(day, "")),
+            [names[key] for key in away if day in cells and month.find_leave(key, day)],
+        )
+        for day in {*cells, *month.closed_days}
+    }
+    columns = sorted({day.weekday(): day for day in days}.items())
+    mondays = sorted({day - timedelta(days=day.weekday()) for day in days})
+    weeks = [[days.get(first + timedelta(days=n)) for n, _ in columns] for first in mondays]
+    return [day for _, day in columns], weeks
+
+
+def _list_members(month: Month, names: dict[str, str], today: date) -> list[Member]:
+    keys = sorted(month.members, key=lambda key: (-month.count(key), month.people[key]["pinyin"]))
+    members = []
+    for key in keys:
+        limit, count = month.limit(key), month.count(key)
+        shifts = str(count) if limit is None else f"{count}/{limit}"
+        members.append(Member(key, names[key], _describe_member(month, key, today), shifts))
+    return members
+
+
+def _describe_member(month: Month, key: str, today: date) -> list[str]:
+    notes: list[str] = []
+    for cell in month.cells if month.entries_of("standing", key) else ():
+        if standing := month.find_standing(key, cell):
+            day = weekday_name(cell.day)
+            weekly = t(f"每{day}", f"Every {day}")
+            notes.append(weekly if standing["weeks"] == 1 else t(f"隔{day}", f"Every other {day}"))
+    if weekdays := month.members[key]["weekdays"]:
+        listed = labels.list_weekdays(weekdays)
+        notes.append(t(f"{listed}有空", f"Free {listed}"))
+    for leave in month.entries_of("leave", key):
+        if leave["first_day"] < pattern.add_months(month.first, 1).isoformat():
+            period = labels.describe_leave(leave, today)
+            notes.append(t(f"{period}请假", f"Leave {period}"))
+    first_open = next((cell for cell in month.cells if cell.is_open), None)
+    if refusal := first_open and month.find_bar(key, first_open):
+        notes.append(refusal.text(language()))
+    return list(dict.fromkeys(notes))
+
+
+def _describe_gaps(month: Month, gaps: list[Gap]) -> list[str]:
+    """Return one sentence per reason, with its days."""
+    days_by_reason: dict[str, dict[str, None]] = defaultdict(dict)
+    for gap in gaps:
+        day = month.cells_by_id[gap.shift_id].day
+        days_by_reason[labels.describe_gap(gap)][t(f"{day.day}日", short_date(day, day))] = None
+    return [
+        t("{}补不齐：{}", "{} cannot be filled. {}").format(t("、", ", ").join(days), reason)
+        for reason, days in days_by_reason.items()
+    ]
+
+
+def build_options(month: Month, choices: list[Choice]) -> list[Option]:
+    names = labels.distinct_names([*month.people.values(), *(row.person for row in choices)])
+    return [
+        Option(row.person["_id"], names[row.person["_id"]], _note(month, row), not row.refusal)
+        for row in choices
+    ]
+
+
+def _note(month: Month, choice: Choice) -> str:
+    key = choice.person["_id"]
+    if choice.refusal:
+        return choice.refusal.text(language())
+    if key not in month.members:
+        return t("将加入值班人员", "Joins the duty's people")
+    warnings = {
+        Obstacle.UNAVAILABLE: t("这时可能没空 · ", "May not be available · "),
+        Obstacle.AT_LIMIT: t("已达上限 · ", "At her limit · "),
+    }
+    warning = warnings.get(choice.obstacle, "") if choice.obstacle else ""
+    return warning + t("本月{}次", "{} this month").format(month.count(key))

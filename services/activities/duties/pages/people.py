@@ -1,0 +1,141 @@
+"""The pages that add a duty's people, and set one's availability and leave."""
+
+from typing import cast
+
+from flask import Response, request
+
+from services.activities.context import Context
+from services.activities.duties.api import schemas
+from services.activities.duties.domain.filling import MAX_PEOPLE
+from services.activities.duties.domain.records import Entry
+from services.activities.duties.operations import members
+from services.activities.duties.operations.months import get_editable
+from services.activities.duties.pages import labels
+from shared.pages import EditForm, Form, Pages, done, show, t
+from shared.people.directory import Directory
+from shared.people.lists import split_people
+from shared.refusal import Invalid
+from shared.web import allow, current
+from shared.web.revisions import lock_for_edit
+from shared.web.schemas import Id, Input, PastedText, YesNo
+
+_MAX_TEAMS = 300
+_PREFIX = f"{labels.PREFIX}/<string:duty_id>/people"
+
+
+class NobodyChosen(Invalid):
+    zh = "请填写姓名，或选择服务队。"
+    en = "Enter names, or choose a team."
+
+
+class PeopleForm(Input):
+    names = PastedText(min=0, max=10_000, load_default="")
+    team_id = Id(load_default=None)
+    everyone = YesNo(load_default=False)
+
+
+def adding_pages(context: Context) -> Pages:
+    routes = Pages("duty_people", __name__, url_prefix=_PREFIX)
+
+    @routes.route("", methods=["GET", "POST"])
+    @allow("organiser")
+    def add_people(duty_id: str) -> Response:
+        caller, form, url = current(), Form(), _month_url(duty_id, context)
+        duty, paths = get_editable(duty_id, caller, context), caller.paths("organiser")
+
+        def submit() -> int:
+            body = form.load(PeopleForm())
+            if not any(body.values()):
+                raise NobodyChosen(field="names")
+            ids = _identify(body.pop("names"), context)
+            message = members.AddMembers(duty_id, caller, ids, **body)
+            return members.add_members(message, context=context)
+
+        if form.sent and form.attempt(submit):
+            return done(url, f"已添加{form.result}人。", f"People added: {form.result}.")
+        teams = context.store.copies.teams_within(paths, None, _MAX_TEAMS)
+        everyone = len(members.list_everyone(duty, caller, context))
+        return show(
+            "duties/people.html",
+            title=t("添加值班人员", "Add people to the duty"),
+            status=form.status,
+            back=(url, duty["title"]),
+            form=form,
+            teams=[(team["_id"], team["name"]) for team in teams],
+            everyone=everyone if everyone <= MAX_PEOPLE else 0,
+        )
+
+    return routes
+
+
+def person_pages(context: Context) -> Pages:
+    routes = Pages("duty_person", __name__, url_prefix=_PREFIX)
+
+    @routes.route("/<string:volunteer_id>", methods=["GET", "POST"])
+    @allow("organiser")
+    def edit_person(duty_id: str, volunteer_id: str) -> Response:
+        lock_for_edit(f"{duty_id}/{volunteer_id}")
+        caller, url = current(), _month_url(duty_id, context)
+        month = members.load_members(duty_id, caller, context)
+        form = EditForm(members.require_member(month, volunteer_id), "member")
+        leave = Form({"first_day": request.args.get("day", "")}, "leave")
+
+        def save() -> None:
+            fields = cast(Entry, form.load(schemas.DutyMemberInput()))
+            members.change_member(duty_id, volunteer_id, fields, caller, context=context)
+
+        def record_leave() -> None:
+            body = leave.load(schemas.DutyLeavePeriod())
+            period = (body["first_day"], body["last_day"] or body["first_day"])
+            members.record_leave(duty_id, volunteer_id, period, caller, context=context)
+
+        if form.sent and form.attempt(save):
+            return done(url, "已保存。", "Saved.")
+        if leave.sent and leave.attempt(record_leave):
+            zh = "已登记请假。这期间已排的班，确认当月后取消。"
+            return done(url, zh, "Leave recorded. Confirm the month to cancel her shifts in it.")
+        return show(
+            "duties/person.html",
+            title=month.people[volunteer_id]["name"],
+            status=max(form.status, leave.status),
+            back=(url, month.duty["title"]),
+            form=form,
+            leave=leave,
+            query=url[url.index("?") :],
+            weekdays=labels.weekday_options(),
+            periods=[
+                (entry["_id"], labels.describe_leave(entry, context.today))
+                for entry in month.entries_of("leave", volunteer_id)
+            ],
+        )
+
+    @routes.post("/<string:volunteer_id>/remove")
+    @allow("organiser")
+    def remove_person(duty_id: str, volunteer_id: str) -> Response:
+        url = _month_url(duty_id, context)
+        members.remove_member(duty_id, volunteer_id, current(), context=context)
+        return done(
+            url, "已移出值班人员，已确认的班次不变。", "Removed. Her confirmed shifts stay."
+        )
+
+    @routes.post("/<string:volunteer_id>/cancel-leave")
+    @allow("organiser")
+    def cancel_leave(duty_id: str, volunteer_id: str) -> Response:
+        url = _month_url(duty_id, context)
+        members.cancel_leave(duty_id, request.form.get("leave_id", ""), current(), context=context)
+        return done(url, "已销假。", "The leave has been cancelled.")
+
+    return routes
+
+
+def _month_url(duty_id: str, context: Context) -> str:
+    return labels.month_url(duty_id, labels.chosen_month(context))
+
+
+def _identify(names: str, context: Context) -> list[str]:
+    """Return the ids of the listed people. Raises the errors of ``Directory.require``."""
+    if not names.strip():
+        return []
+    directory = Directory(context.store.people.rows, current().paths("organiser"), context.today)
+    pasted = split_people(names, limit=MAX_PEOPLE, field_name="names")
+    return [directory.require(line, "names")["_id"] for line in pasted.lines]

@@ -1,0 +1,228 @@
+"""The collections of duties.
+
+``duties`` holds each ``Duty``, and ``duty_entries`` each ``Entry``. ``duty_locks`` has one document
+per duty or series, which every change writes first, so that changes are applied one after another.
+"""
+
+import re
+from collections.abc import Iterable, Sequence
+from datetime import datetime
+from typing import cast
+
+from pymongo import ASCENDING, IndexModel, ReplaceOne, ReturnDocument
+from pymongo.client_session import ClientSession
+
+from services.activities.duties.domain.records import Duty, Entry
+from services.activities.programme.domain.records import Activity
+from services.activities.replicas.domain import VolunteerReplica
+from services.activities.sign_ups.domain.records import SignUp
+from shared.replicas.volunteers import number_variants
+from shared.storage.mongo import Db, Document
+from shared.storage.names import contains_condition, normalise_name
+from shared.storage.repeats import command_id_field, push_command_id
+from shared.storage.subtrees import in_subtrees
+
+_IS_DUTY_DAY: Document = {"duty_id": {"$exists": True}}
+INDEXES = {
+    "duties": [IndexModel([("organisation_path", ASCENDING)])],
+    "duty_entries": [
+        IndexModel([("duty_id", ASCENDING), ("month", ASCENDING)]),
+        IndexModel([("volunteer_id", ASCENDING)]),
+    ],
+    "activities": [
+        IndexModel(
+            [("duty_id", ASCENDING), ("ends_at", ASCENDING)],
+            name="duty_days",
+            partialFilterExpression=_IS_DUTY_DAY,
+        ),
+        IndexModel(
+            [("is_folded", ASCENDING), ("ends_at", ASCENDING)],
+            name="listed_duty_days",
+            partialFilterExpression={"is_folded": False},
+        ),
+    ],
+}
+_SEAT_FIELDS = (
+    *("shift_id", "role_id", "volunteer_id", "name", "name_key", "status", "signed_up_at"),
+    *("open", "opens_at", "intervals"),
+)
+
+
+def _person_filter(text: str) -> Document:
+    conditions: list[Document] = [{"number": {"$in": number_variants(text)}}]
+    if key := normalise_name(text):
+        conditions += [{"name": contains_condition(key)}, {"pinyin": {"$regex": re.escape(key)}}]
+    return {"$or": conditions}
+
+
+class Duties:
+    """Repository of duties and their days."""
+
+    def __init__(self, database: Db) -> None:
+        self.rows = database["duties"]
+        self._locks = database["duty_locks"]
+        self._days = database["activities"]
+        self._sign_ups = database["sign_ups"]
+        self._people = database["people"]
+
+    def lock(self, duty_id: str, session: ClientSession) -> Document:
+        """Take the duty's lock and note the command. Return the lock as it was, for is_retry."""
+        update: Document = {"$inc": {"turn": 1}}
+        if command := push_command_id():
+            update["$push"] = command
+        before = self._locks.find_one_and_update(
+            {"_id": duty_id},
+            update,
+            upsert=True,
+            return_document=ReturnDocument.BEFORE,
+            session=session,
+        )
+        return before or {}
+
+    def get(self, duty_id: str, session: ClientSession | None = None) -> Duty | None:
+        return cast(Duty | None, self.rows.find_one({"_id": duty_id}, session=session))
+
+    def insert(self, duty: Duty, session: ClientSession) -> None:
+        self.rows.insert_one({**duty, **command_id_field()}, session=session)
+
+    def save(self, duty_id: str, changes: Duty, session: ClientSession) -> None:
+        update: Document = {"$set": dict(changes), "$inc": {"revision": 1}}
+        if command := push_command_id():
+            update["$push"] = command
+        self.rows.update_one({"_id": duty_id}, update, session=session)
+
+    def add_month(self, duty_id: str, month: str, session: ClientSession) -> None:
+        self.rows.update_one({"_id": duty_id}, {"$addToSet": {"months": month}}, session=session)
+
+    def hand_over(
+        self, from_id: str, to_id: str, paths: Sequence[str], session: ClientSession
+    ) -> None:
+        """Put another person in charge of the days that these subtrees' duties get from now on."""
+        query = {"person_in_charge_id": from_id, **in_subtrees("organisation_path", paths)}
+        update = {"$set": {"person_in_charge_id": to_id}, "$inc": {"revision": 1}}
+        self.rows.update_many(query, update, session=session)
+
+    def list_within(self, paths: Sequence[str], limit: int = 0) -> list[Duty]:
+        rows = self.rows.find(in_subtrees("organisation_path", paths), limit=limit)
+        return cast(list[Duty], list(rows.sort([("title", ASCENDING), ("_id", ASCENDING)])))
+
+    def ids_without_month(self, month: str) -> list[str]:
+        """Return the duties that run until this month or later and have no days in it yet."""
+        query = {"months": {"$ne": month}, "ends_on": {"$not": {"$lt": month}}}
+        return [row["_id"] for row in self.rows.find(query, ["_id"])]
+
+    def list_days(self, duty_id: str, since: datetime, session: ClientSession) -> list[Activity]:
+        """Return the duty's days that end after ``since``, in any status."""
+        query = {"duty_id": duty_id, "ends_at": {"$gt": since}}
+        rows = self._days.find(query, {"outbox": 0}, session=session).sort("ends_at")
+        return cast(list[Activity], list(rows))
+
+    def list_days_to_close(self, moment: datetime) -> list[Activity]:
+        """Return the unclosed days that ended by ``moment`` and were not reopened since."""
+        query = {"status": "ended", "ends_at": {"$lte": moment}, **_IS_DUTY_DAY}
+        rows = self._days.find(query | {"reopened_at": {"$not": {"$gt": moment}}}, {"outbox": 0})
+        return cast(list[Activity], list(rows))
+
+    def ids_with_past_lead(self, now: datetime) -> list[str]:
+        """Return the duties whose day in activity lists is over or cancelled."""
+        is_past = [{"ends_at": {"$lte": now}}, {"status": {"$ne": "published"}}]
+        return self._days.distinct("duty_id", {"is_folded": False, "$or": is_past})
+
+    def choose_lead(self, duty_id: str, now: datetime, session: ClientSession) -> None:
+        """Leave one day in activity lists: the next one, or else the last that was not dropped."""
+        days: Document = {"duty_id": duty_id}
+        coming = days | {"status": "published", "ends_at": {"$gt": now}}
+        held = days | {"status": {"$ne": "cancelled"}}
+        for query, order in ((coming, 1), (held, -1), (days, 1)):
+            lead = self._days.find_one(
+                query, ["is_folded"], sort=[("ends_at", order)], session=session
+            )
+            if lead:
+                if lead["is_folded"]:
+                    fold = [{"$set": {"is_folded": {"$ne": ["$_id", lead["_id"]]}}}]
+                    both = {"$or": [days | {"is_folded": False}, {"_id": lead["_id"]}]}
+                    self._days.update_many(both, fold, session=session)
+                return
+
+    def list_seats(self, shift_ids: Iterable[str], limit: int = 0) -> list[SignUp]:
+        """Return the shifts' sign-ups of any status, with the fields that a month needs."""
+        rows = self._sign_ups.find(
+            {"shift_id": {"$in": list(shift_ids)}}, _SEAT_FIELDS, limit=limit
+        )
+        return cast(list[SignUp], list(rows))
+
+    def list_staffed_shift_ids(self, activity: Activity) -> list[str]:
+        """Return the shifts that somebody attended."""
+        shifts = {"shift_id": {"$in": [shift["shift_id"] for shift in activity["shifts"]]}}
+        return sorted(self._sign_ups.distinct("shift_id", shifts | {"intervals.void": False}))
+
+    def list_active_people(
+        self, paths: Sequence[str], team_id: str | None, limit: int
+    ) -> list[VolunteerReplica]:
+        """Return the active people of these subtrees, or those of them who are in a team."""
+        query: Document = {"status": "active", **in_subtrees("organisation_path", paths)}
+        query |= {"team_ids": team_id} if team_id else {}
+        return cast(list[VolunteerReplica], list(self._people.find(query, limit=limit)))
+
+    def filter_people(self, text: str, ids: Sequence[str]) -> list[str]:
+        """Return those of these people whose name, pinyin or number matches."""
+        return self._people.distinct("_id", {"_id": {"$in": ids}, **_person_filter(text)})
+
+    def find_other_people(
+        self, text: str, paths: Sequence[str], except_ids: Sequence[str], limit: int
+    ) -> list[VolunteerReplica]:
+        """Return active people of these subtrees whose name, pinyin or number matches."""
+        scope = in_subtrees("organisation_path", paths)
+        query = {"status": "active", "_id": {"$nin": except_ids}}
+        rows = self._people.find({"$and": [scope, query, _person_filter(text)]}, limit=limit)
+        return cast(list[VolunteerReplica], list(rows))
+
+    def list_series(self, paths: Sequence[str], now: datetime, limit: int) -> list[Document]:
+        """Return the next activity of each weekly series in these subtrees."""
+        query = {"status": "published", "ends_at": {"$gt": now}, "series": {"$type": "string"}}
+        first = {name: {"$first": f"${name}"} for name in ("title", "address", "starts_at")}
+        pipeline: list[Document] = [
+            {"$match": {**query, "duty_id": None, **in_subtrees("organisation_path", paths)}},
+            {"$sort": {"starts_at": 1}},
+            {"$group": {"_id": "$series", "activity_id": {"$first": "$_id"}, **first}},
+            {"$sort": {"title": 1, "_id": 1}},
+            {"$limit": limit},
+        ]
+        return list(self._days.aggregate(pipeline))
+
+
+class DutyEntries:
+    """Repository of the duties' people, leave, standing assignments and drafts."""
+
+    def __init__(self, database: Db) -> None:
+        self.rows = database["duty_entries"]
+
+    def list_for_month(self, duty_id: str, month: str) -> list[Entry]:
+        """Return the entries that can affect a month, oldest first."""
+        lasting = {"kind": {"$in": ["member", "leave", "standing"]}}
+        is_current = {"last_day": {"$not": {"$lt": month}}}
+        alternatives = [{"month": month}, {"stopped_in": month}, lasting | is_current]
+        rows = self.rows.find({"duty_id": duty_id, "$or": alternatives})
+        return sorted(cast(Iterable[Entry], rows), key=lambda row: (row["at"], row["_id"]))
+
+    def get(self, duty_id: str, entry_id: str) -> Entry | None:
+        return cast(Entry | None, self.rows.find_one({"_id": entry_id, "duty_id": duty_id}))
+
+    def put(self, entries: Iterable[Entry], session: ClientSession) -> None:
+        writes = [ReplaceOne({"_id": row["_id"]}, dict(row), upsert=True) for row in entries]
+        if writes:
+            self.rows.bulk_write(writes, session=session)
+
+    def delete(self, entries: Iterable[Entry], session: ClientSession) -> None:
+        if ids := [entry["_id"] for entry in entries]:
+            self.rows.delete_many({"_id": {"$in": ids}}, session=session)
+
+    def delete_member(self, duty_id: str, volunteer_id: str, session: ClientSession) -> None:
+        """Delete a person's entries, except drafted removals: she still has those shifts."""
+        query = {"duty_id": duty_id, "volunteer_id": volunteer_id, "kind": {"$ne": "removal"}}
+        self.rows.delete_many(query, session=session)
+
+    def delete_outdated(self, month: str) -> None:
+        """Delete the drafts of earlier months, and leave and assignments that ended before."""
+        drafts = {"kind": {"$in": ["addition", "removal"]}, "month": {"$lt": month}}
+        self.rows.delete_many({"$or": [drafts, {"last_day": {"$lt": month}, "stopped_in": None}]})

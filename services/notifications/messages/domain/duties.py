@@ -1,0 +1,47 @@
+"""The one message about all of a volunteer's changed shifts in a duty."""
+
+from collections.abc import Mapping
+from datetime import datetime, tzinfo
+from typing import Any
+
+from services.notifications.messages.domain.formatting import MessageTemplate, format_time_range
+
+DUTY_TEMPLATES: dict[str, dict[str, MessageTemplate]] = {
+    "duty_roster_changed": {
+        "zh": MessageTemplate("值班安排：{activity}", "「{activity}」{shifts}{advice}"),
+        "en": MessageTemplate("Your duty: {activity}", "“{activity}”.{shifts}{advice}"),
+    },
+}
+_MAX_LISTED = 10
+_SENTENCES = {
+    "added": ("为您安排了：{}。", " You are on duty: {}."),
+    "removed": ("已取消，不必到场：{}。", " Cancelled, so you need not come: {}."),
+    "changed": ("有变更，现为：{}。", " Changed, and now: {}."),
+    "clashing": ("与您的其他报名时间重叠：{}。", " These clash with another of your shifts: {}."),
+    "ineligible": ("您目前不符合条件：{}。", " You no longer meet the requirements for: {}."),
+}
+_MORE = ("{}等{}次", "{} ({} shifts in all)")
+_ADVICE = (
+    "地点：{}。如不能参加，请在“我的报名”中取消或找人替班。",
+    " Location: {}. If you cannot come, decline or find a stand-in under My shifts.",
+)
+
+
+def duty_placeholders(data: Mapping[str, Any], language: str, zone: tzinfo) -> dict[str, str]:
+    """Return ``shifts``, a sentence per kind of change, and ``advice`` if she has one to go to."""
+    index, sentences = int(language != "zh"), []
+    for effect, sentence in _SENTENCES.items():
+        times = [
+            format_time_range(
+                datetime.fromisoformat(start), datetime.fromisoformat(end), language, zone
+            )
+            for start, end in sorted((row["start"], row["end"]) for row in data.get(effect, ()))
+        ]
+        listed = ("、", "; ")[index].join(times[:_MAX_LISTED])
+        if len(times) > _MAX_LISTED:
+            listed = _MORE[index].format(listed, len(times))
+        if times:
+            sentences.append(sentence[index].format(listed))
+    has_shifts = any(data.get(effect) for effect in _SENTENCES if effect != "removed")
+    advice = _ADVICE[index].format(data["address"]) if has_shifts else ""
+    return {"shifts": "".join(sentences), "advice": advice}

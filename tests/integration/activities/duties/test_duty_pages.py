@@ -1,0 +1,85 @@
+"""The duty pages, without JavaScript."""
+
+from tests.integration.activities.browsers import browser_for, main_text, organiser_browser
+from tests.integration.activities.commands import series
+from tests.integration.activities.duties.office import DutyOffice
+from tests.integration.activities.samples import ORGANISER, TOWN
+
+
+def press(page, action):
+    forms = (form for key, form in page.forms.items() if isinstance(key, int))
+    return next(
+        form for form in forms if "do" in form.fields and form["do"].value == action
+    ).submit()
+
+
+def test_a_new_duty_is_filled_and_confirmed(service):
+    service.put_volunteers(15)
+    form = organiser_browser(service).get("/office/schedule/duties/new").forms["duty"]
+    form["title"], form["address"], form["organisation_id"] = "妇女之家值班", "东风村", TOWN
+    form["weekdays"] = ["mon", "wed", "fri"]
+
+    page = form.submit().follow()
+    assert "每周一、三、五 09:00–11:30 · 每班2人 · 长期 · 节假日不值班" in main_text(page)
+    page = press(page, "everyone").follow()
+    page = press(page, "fill").follow()
+    assert "8人次尚未通知" in main_text(page)
+    page = press(page, "confirm").follow()
+
+    assert "已向8人发出通知" in main_text(page)
+    assert len(service.sign_ups()) == 8
+
+
+def test_a_cell_takes_pinyin_and_repeats_weekly(service):
+    duty = DutyOffice(service)
+    juan = service.put_volunteer(name="陈美娟", pinyin=["chenmeijuan", "cmj"])
+    browser = organiser_browser(service)
+    link = browser.get(duty.url).html.select_one("a.free")["href"].partition("#")[0]
+
+    form = browser.get(f"/office{duty.path}{link}&q=CMJ").forms["assign"]
+    form["repeat"] = "weekly"
+    page = form.submit("volunteer_id", value=juan).follow()
+
+    assert duty.days_of(juan, "drafted") == [2, 9, 16, 23, 30]
+    assert "陈美娟 每周三 5" in main_text(page)
+    link = page.html.select_one("a.drafted")["href"].partition("#")[0]
+    press(browser.get(f"/office{duty.path}{link}"), "remove")
+    assert duty.days_of(juan, "drafted") == [9, 16, 23, 30]
+
+
+def test_people_their_leave_and_gaps(service):
+    duty, mei = DutyOffice(service, places=1), service.put_volunteer(name="张桂兰")
+    browser = organiser_browser(service)
+    form = browser.get(f"/office{duty.path}/people?month=2026-12").forms["people"]
+    form["names"] = "张桂兰\n无此人"
+    assert "无此人" in form.submit(status=422).html.select_one("#trouble").text
+    form["names"] = "1. 张桂兰"
+    person = form.submit().follow().click(href=mei)
+
+    person.forms["member"]["weekdays"] = ["mon"]
+    person.forms["member"].submit()
+    person.forms["leave"]["first_day"] = "2026-12-14"
+    text = main_text(person.forms["leave"].submit().follow())
+
+    assert "周一有空 · 12月14日请假" in text
+    assert "14日补不齐：能来的1人已请假。" in text
+
+
+def test_the_edit_form_keeps_what_it_does_not_change(service):
+    duty = DutyOffice(service, monthly_limit=4, qualifications=["急救"])
+    before = duty.ok("GET", "")
+    form = organiser_browser(service, "en").get(f"/office{duty.path}/edit").forms["duty"]
+    form["places"] = "3"
+
+    assert "3 per shift" in main_text(form.submit().follow())
+    assert duty.ok("GET", "") == before | {"places": 3, "revision": 2}
+
+
+def test_a_series_rota_leads_to_its_month(service):
+    first, address = series(service), "/office/schedule/duties"
+    assert first["title"] in main_text(organiser_browser(service).get(address))
+
+    redirect = browser_for(service, ORGANISER).get(f"/organise/{first['activity_id']}/rota")
+
+    assert redirect.location.endswith(f"{address}/{first['activity_id']}?month=2026-11")
+    assert len(redirect.follow().html.select(".duty-cell")) == 2
