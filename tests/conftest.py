@@ -261,6 +261,7 @@ def bearer(
         grants: Sequence[tuple[str, str]] = (),
         language: str = "zh",
         child_ids: Sequence[str] = (),
+        limited: bool = False,
     ) -> dict[str, str]:
         identity = Identity(
             volunteer_id,
@@ -268,6 +269,7 @@ def bearer(
             tuple(Grant(role, path) for role, path in grants),
             language,
             child_ids=tuple(child_ids),
+            limited=limited,
         )
         token = sign(identity, token_keys[0], at=clock.now, minutes=60 * 24 * 365)
         return {"Authorization": f"Bearer {token}"}

@@ -4,6 +4,7 @@ from marshmallow import Schema, fields, validate
 
 from shared.contracts.activity_fields import CREDIT_TYPES
 from shared.contracts.envelope import Contract, Instant, integer, merge_origin, text
+from shared.contracts.volunteers import StatedAge
 from shared.contracts.volunteers_privacy import DataReply
 
 # ``offline``: recorded on an organiser's phone without a connection and uploaded later.
@@ -181,6 +182,20 @@ class PersonEntered(Contract):
     sex = fields.String(required=True, validate=validate.OneOf(("female", "male")))
     birth_date = text(metadata={"description": "YYYY-MM-DD; often only the year is accurate."})
     phone = fields.String(required=True, allow_none=True, metadata={"description": "E.164"})
+    organisation_id = text()
+    entered_by = text()
+
+
+class ChildAdded(Contract):
+    """A volunteer named a child on a sign-up form, as the child's guardian (``entered_by``).
+
+    ``volunteer_id`` becomes the permanent id of a new profile, which is linked to her.
+    """
+
+    type = "activities.child_added"
+    volunteer_id = text()
+    name = text()
+    stated_age = fields.Nested(StatedAge(), required=True)
     organisation_id = text()
     entered_by = text()
 

@@ -146,7 +146,10 @@ KEY_USES: dict[str, type[Contract]] = {
 """The services that have routes for API keys, and the event with which each reports a use."""
 
 SUBSCRIPTIONS: dict[str, tuple[type[Contract], ...]] = {
-    "volunteers.register_entered": (activities.PersonEntered,),
+    "volunteers.register_entered": (
+        activities.ChildAdded,
+        activities.PersonEntered,
+    ),
     "volunteers.open_pair_check": (activities.PairCheckOpened,),
     "volunteers.confirm_clock": (hours.ClockConfirmed,),
     "volunteers.log_hours_read": (hours_people.HoursViewed,),

@@ -66,3 +66,5 @@ PAST_FIELDS = (
 """The published fields on a volunteer's past, which decide access to confidential cases."""
 MERGE_FIELDS = ("merged_into", "merge_chain", "merge_targets", "merged_ids")
 """The published fields from which services follow merges; see ``VolunteerState``."""
+
+MAX_LINKED_CHILDREN = 8  # of one guardian; their ids must fit her access token

@@ -31,6 +31,13 @@ class HeldRole(Schema):
     organisation_id = text()
 
 
+class StatedAge(Schema):
+    """A child's age as a guardian gave it on one day."""
+
+    years = integer()
+    on = text(metadata={"description": "YYYY-MM-DD"})
+
+
 class EndedTie(Schema):
     id = text()
     until = Instant(required=True, metadata={"description": "When it last ended."})
@@ -122,6 +129,9 @@ class VolunteerState(Contract):
                 "Its time credits cannot be spent meanwhile."
             )
         }
+    )
+    stated_age = fields.Nested(
+        StatedAge(), metadata={"description": "Counts only while birth_date is empty."}
     )
     guardian_ids = fields.List(
         fields.String(), metadata={"description": "A child's linked guardians, if ever any."}

@@ -20,6 +20,7 @@ _RETAINED_STATE = frozenset(
         *("volunteer_id", "number", "sex", "birth_date", "language", "status", "identified"),
         *("organisation_id", "organisation_path", "team_ids", "revision", "change", "listed"),
         *("merged_into", "merged_ids", "merge_chain", "merge_targets"),
+        "stated_age",
         *PAST_FIELDS,
     }
 )
@@ -34,6 +35,7 @@ _ERASED_STATE: dict[str, object] = {
     **{field.name: field.blank for field in ON_ROSTER},
 }
 _OVERWRITTEN: dict[str, dict[str, object]] = {
+    activities.ChildAdded.type: {"name": ERASED_NAME},
     activities.PersonEntered.type: {"name": ERASED_NAME, "phone": None},
     volunteers.SignInChanged.type: {"email_before": None, "phone_before": None},
     volunteers.WechatLinkChanged.type: {"account_id": None, "open_id": None},

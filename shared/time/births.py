@@ -5,13 +5,20 @@ age must therefore ask what is certain: someone who is not known to be an adult 
 """
 
 from collections.abc import Mapping
-from datetime import date
-from typing import Any, NamedTuple
+from datetime import date, timedelta
+from typing import Any, NamedTuple, TypedDict
 
 from shared.time.dates import ADULT_AGE, age_on
 from shared.time.periods import first_day, last_day
 
 _MAX_AGE = 150
+
+
+class StatedAge(TypedDict):
+    """A child's age as a guardian gave it, in place of a birth date."""
+
+    years: int
+    on: str  # YYYY-MM-DD
 
 
 class AgeRange(NamedTuple):
@@ -56,9 +63,14 @@ def age_range(born: str, day: date) -> AgeRange:
 def age_of(person: Mapping[str, Any], day: date) -> AgeRange:
     """Return a volunteer's ages on a day, given her record or its replica.
 
-    A coordinator's statement that she is an adult counts only while no birth date is known. Rules
-    that protect children from a visitor need the birth date itself, and use ``age_range``.
+    A stated age, or else a coordinator's statement that she is an adult, counts only while no birth
+    date is known. Rules that protect children from a visitor need that, and use ``age_range``.
     """
+    if (stated := person.get("stated_age")) and not person["birth_date"]:
+        on, years = date.fromisoformat(stated["on"]), stated["years"]
+        # Her last birthday was that day at the latest, and her next the day after at the earliest.
+        next_day = on + timedelta(days=1)
+        return AgeRange(years + age_on(on, day), years + 1 + age_on(next_day, day))
     if person.get("adult") and not person["birth_date"]:
         return AgeRange(ADULT_AGE, _MAX_AGE)
     return age_range(person["birth_date"], day)

@@ -61,6 +61,13 @@ ACTIVITY_EXAMPLES: dict[str, dict[str, Any]] = {
         "organisation_id": "o1",
         "entered_by": "v2",
     },
+    "activities.child_added": {
+        "volunteer_id": "v1",
+        "name": "王小禾",
+        "stated_age": {"years": 8, "on": "2026-05-01"},
+        "organisation_id": "o1",
+        "entered_by": "v2",
+    },
     "activities.pair_check_opened": {
         "volunteer_id": "v1",
         "checker_id": "v2",

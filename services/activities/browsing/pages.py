@@ -27,7 +27,11 @@ from services.activities.sign_ups.domain.agreements import AgreementNotAccepted,
 from services.activities.sign_ups.domain.questions import AnswerMissing, has_form
 from services.activities.sign_ups.domain.records import SignUp
 from services.activities.sign_ups.domain.rules import ACTIVE_STATUSES
-from services.activities.sign_ups.operations.form import list_children, may_hide_children
+from services.activities.sign_ups.operations.form import (
+    can_name_children,
+    list_children,
+    may_hide_children,
+)
 from services.activities.sign_ups.operations.sign_up import SignUpRequest, sign_up
 from services.activities.sign_ups.pages.labels import CONFIRMATIONS, can_check_in_or_out, state
 from services.activities.sign_ups.pages.next_step import NextStep, find_next_step
@@ -298,6 +302,7 @@ def activity_pages(context: Context) -> Pages:
             has_questions=has_form(stored),
             has_agreement=get_agreement(stored) is not None,
             has_children=caller is not None and bool(list_children(caller, context)),
+            can_name_children=can_name_children(caller, stored),
             lesson_counts=_lesson_counts_by_role(stored, own_by_shift, now),
             refusals={
                 shift["shift_id"]: refusal.text(language())

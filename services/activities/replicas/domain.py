@@ -3,6 +3,8 @@
 from datetime import datetime
 from typing import Any, TypedDict
 
+from shared.time.births import StatedAge
+
 
 class BusyTime(TypedDict):
     """A shift that a volunteer has been accepted for."""
@@ -43,6 +45,7 @@ class VolunteerReplica(TypedDict, total=False):
     identified: bool  # False while only the name is known
     listed: bool  # has no ID, but a coordinator put her on the office's list
     adult: bool  # a coordinator's statement; read it with ``age_of``
+    stated_age: StatedAge  # of a child whom a guardian brought; also read with ``age_of``
     qualification_expiry: list[dict[str, str]]
     availability: list[str]
     accepts_invitations: bool

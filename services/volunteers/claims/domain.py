@@ -128,6 +128,9 @@ def has_conflict(record: Volunteer, claimant: Volunteer) -> bool:
     """Return whether the gender or birth date differs. A walk-in's age is only an estimate."""
     if record["sex"] not in ("", claimant["sex"]):
         return True
+    if (stated := record.get("stated_age")) and not record["birth_date"]:
+        age = age_range(claimant["birth_date"], date.fromisoformat(stated["on"]))
+        return abs(age.youngest - stated["years"]) > 1
     is_estimated = record.get("by_name_only") and not record.get("from_list")
     return not (is_estimated or claimant["birth_date"].startswith(record["birth_date"]))
 

@@ -49,6 +49,14 @@ class MergeHasRoles(Conflict):
     )
 
 
+class GuardianUnchecked(Conflict):
+    zh = "{number}的监护人是报名时自行填写的。请先在“管理监护人账号”中核实或解除关联，再合并。"
+    en = (
+        "The guardian of {number} named the child on a sign-up form. Check or remove that link "
+        "under “Manage guardian accounts” before merging."
+    )
+
+
 class MergeLosesDocument(Conflict):
     zh = "只有{number}登记了证件，请改为保留这份资料。"
     en = "Only volunteer {number} has an ID document. Keep that profile instead."
@@ -101,6 +109,13 @@ def opens_to_another_phone(duplicate: Volunteer, survivor: Volunteer) -> bool:
     return survivor["phone"] not in (None, duplicate["phone"])
 
 
+def _check_guardians(first: Volunteer, second: Volunteer) -> None:
+    """Keep someone who only named a child from becoming the guardian of that child's profile."""
+    for person in (first, second):
+        if any(link.get("is_own_word") for link in person.get("guardian_links", ())):
+            raise GuardianUnchecked(number=person["number"])
+
+
 def check_not_closed(*people: Volunteer) -> None:
     """Raise MergeClosed if any of them was erased or has died."""
     for person in people:
@@ -118,6 +133,7 @@ def check_merge(duplicate: Volunteer, survivor: Volunteer, *, leads_team: bool) 
             raise AlreadyMerged(number=person["number"])
         if person["status"] not in statuses:
             raise MergeInactive(number=person["number"])
+    _check_guardians(duplicate, survivor)
     if duplicate["grants"] or leads_team:
         raise MergeHasRoles(number=duplicate["number"])
     if has_document(duplicate) and not has_document(survivor):

@@ -347,6 +347,10 @@ class GuardianLinkAnswer(Schema):
     number = fields.String(required=True)
     confirmed_by = fields.String(required=True)
     confirmed_at = Instant(required=True)
+    is_own_word = fields.Boolean(
+        dump_default=False,
+        metadata={"description": "She brought the child. Link her again to confirm that."},
+    )
 
 
 class GuardianLinksAnswer(Schema):

@@ -316,9 +316,12 @@ def link_guardian(child_id: str, guardian_id: str, *, actor: Identity, context: 
         if actor.volunteer_id == child_id or may_be_same_person(guardian, coordinator):
             waiver = waive(attributes.OwnGuardianLink(), actor, child["organisation_path"], context)
         links, at = child.get("guardian_links", []), context.clock()
+        links = [
+            row for row in links if row["guardian_id"] != guardian_id or not row.get("is_own_word")
+        ]
         if is_retry(child) or any(link["guardian_id"] == guardian_id for link in links):
             return
-        linked_children = len(store.people.find_child_ids(guardian))
+        linked_children = len({*store.people.find_child_ids(guardian)} - {child_id})
         attributes.check_link(child, guardian, linked_children, context.today)
         decide_alone(waiver, "guardian_link", child_id, session)
         link = GuardianLink(

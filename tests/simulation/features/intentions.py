@@ -9,7 +9,7 @@ from dataclasses import dataclass, field, replace
 from typing import Literal
 
 from shared.storage.mongo import Document
-from shared.time.births import AgeRange, age_range
+from shared.time.births import AgeRange, age_of
 from tests.moments import START
 from tests.simulation.cast import Person
 from tests.simulation.county import County
@@ -173,7 +173,7 @@ def _check_grant(county: County, row: Document, people: Mapping) -> None:
 def age_at(person: Document, row: Document) -> AgeRange:
     """Return the person's age on the day of the sign-up's shift."""
     day = row["start"].astimezone(START.tzinfo).date()
-    return age_range(person["birth_date"], day)
+    return age_of(person, day)
 
 
 def unmet_conditions(county: County, row: Document, activity: Document, people: Mapping):
@@ -191,7 +191,7 @@ def unmet_conditions(county: County, row: Document, activity: Document, people: 
     )
     failures = {
         "too_young": age.is_under(activity["minimum_age"] or 0),
-        "age_unknown": not person["birth_date"],
+        "age_unknown": not age.label and not age.youngest,
         "too_old": age.youngest > (activity["maximum_age"] or age.youngest),
         "qualification_missing": not held >= set(activity["qualifications"]),
         "not_in_team": teams and not is_admitted and teams.isdisjoint(person["team_ids"]),

@@ -26,6 +26,7 @@ INDEXES = [
     IndexModel([("phone", ASCENDING)]),
     IndexModel([("team_ids", ASCENDING)]),
     IndexModel([("availability", ASCENDING)], sparse=True),  # finds people to invite
+    IndexModel([("guardian_ids", ASCENDING)], sparse=True),
     IndexModel([("claimant_ids", ASCENDING)], name=_PAIRS, sparse=True),
     IndexModel([("merged_into", ASCENDING)], partialFilterExpression=_IS_MERGED),
 ]
@@ -47,6 +48,7 @@ _FIELDS = (
     "identified",
     "listed",
     "adult",
+    "stated_age",
     "guardian_ids",
     "claimant_ids",
     "closed",
@@ -85,6 +87,12 @@ class People(TypedReplica[VolunteerReplica]):
         records = self.rows.find(query, ["claimant_ids"], hint=_PAIRS)
         paired = {key for row in records for key in (row["_id"], *row["claimant_ids"])}
         return paired.intersection(ids)
+
+    def list_linked_children(
+        self, guardian_id: str, session: ClientSession
+    ) -> list[VolunteerReplica]:
+        query = {"guardian_ids": guardian_id, "status": {"$ne": "left"}}
+        return cast(list[VolunteerReplica], list(self.rows.find(query, session=session)))
 
     def list_team_members(self, team_id: str, limit: int) -> list[VolunteerReplica]:
         """Return a team's active members with their qualifications and course results."""

@@ -9,12 +9,13 @@ from services.activities.programme.api import OptionalReason
 from services.activities.sign_ups.domain import questions
 from services.activities.sign_ups.domain.families import MAX_CHILDREN
 from services.activities.sign_ups.domain.roster_rows import EXTRA_FIELDS, STATUS_LABELS
-from services.activities.sign_ups.operations.form import choose_children
+from services.activities.sign_ups.operations.form import choose_children, read_new_children
 from services.activities.sign_ups.operations.series import MAX_DATES
 from services.activities.sign_ups.operations.sign_up import SignUpRequest
 from shared.contracts.activity_fields import CREDIT_TYPES
 from shared.json_types import JsonDict
 from shared.parsing.phones import parse_phone
+from shared.time.dates import ADULT_AGE
 from shared.web import current
 from shared.web.schema_fields import response_field
 from shared.web.schemas import CursorArgs, Id, Input, Instant, Prose, Text, WholeNumber, YesNo
@@ -73,16 +74,28 @@ class ResponsesInput(Input):
     emergency_contact = fields.Nested(EmergencyContactInput(), load_default=None, allow_none=True)
 
 
+class NewChildInput(Input):
+    """A child of the caller's. She gets a profile, unless one of this name is linked already."""
+
+    name = Text(required=True, max=50)
+    age = WholeNumber(required=True, min=0, max=ADULT_AGE - 1, unit="岁|周岁")
+
+
 class SignUpInput(ResponsesInput):
     """``role_id`` may be left out when the shift has one role.
 
-    The caller and the children in ``child_ids`` are signed up together, all or none.
+    The caller, ``child_ids`` and ``new_children`` are signed up together, all or none.
     ``agreement_version`` accepts the activity's service agreement for all of them. An adult must
     send it if there is one; a minor's is ignored.
     """
 
     role_id = Id(load_default=None, allow_none=True)
     child_ids = fields.List(Id(), load_default=list, validate=validate.Length(max=MAX_CHILDREN))
+    new_children = fields.List(
+        fields.Nested(NewChildInput()),
+        load_default=list,
+        validate=validate.Length(max=MAX_CHILDREN),
+    )
     agreement_version = WholeNumber(load_default=None, allow_none=True, min=1)
 
 
@@ -129,7 +142,7 @@ def to_responses(body: JsonDict) -> questions.Responses:
 
 
 def to_request(body: JsonDict, shift_id: str, context: Context) -> SignUpRequest:
-    """Build the caller's request from a loaded SignUpInput. Raises NotYourChild."""
+    """Build the caller's request from a loaded SignUpInput. Raises errors about the children."""
     return SignUpRequest(
         shift_id,
         current().volunteer_id,
@@ -137,6 +150,7 @@ def to_request(body: JsonDict, shift_id: str, context: Context) -> SignUpRequest
         responses=to_responses(body),
         agreement_version=body["agreement_version"],
         children=choose_children(body["child_ids"], current(), context),
+        new_children=read_new_children(body["new_children"], current(), context),
     )
 
 

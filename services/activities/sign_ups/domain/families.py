@@ -5,14 +5,21 @@ They are accepted, waitlisted, promoted, moved and ended together. A child who j
 later gets the ``guardian_id`` alone: the child depends on the guardian, but not the reverse.
 """
 
+from collections.abc import Sequence
+from datetime import date
+from typing import NamedTuple
+
 from services.activities.programme.domain.records import Role
 from services.activities.programme.domain.role_credits import TRAINING, get_credit_type
+from services.activities.replicas.domain import VolunteerReplica
 from services.activities.sign_ups.domain.originals import origin_ids
 from services.activities.sign_ups.domain.questions import get_responses
 from services.activities.sign_ups.domain.records import SignUp, SignUpChanges
 from shared.refusal import Conflict, Invalid, Refusal
+from shared.time.births import age_of
 
 MAX_CHILDREN = 5
+MAX_NEW_CHILDREN = 4  # per guardian, until the office records their birth dates
 ACCOMPANIED = "accompanied"
 """The roster flag of a child who is too young to come alone."""
 
@@ -22,6 +29,46 @@ GUARDIAN_STATUSES = {
     "applied": ("accepted", "waitlisted", "applied"),
 }
 """The statuses that a guardian may have, by the status of a child who needs one."""
+
+
+class NewChild(NamedTuple):
+    """A child as named on the sign-up form."""
+
+    name: str
+    age: int
+
+
+class ChildNameUnclear(Invalid):
+    zh = "请只填写一个孩子的姓名，不要加年龄、电话或备注。"
+    en = "Enter one child's name, without an age, a phone number or a remark."
+
+
+class ChildNamedTwice(Invalid):
+    zh = "“{name}”填写了两次。"
+    en = "You have entered “{name}” twice."
+
+
+class ChildAgeDiffers(Conflict):
+    zh = "您已登记过{name}，登记的年龄是{age}周岁。如有误，请联系管理员更正。"
+    en = "{name} is already linked to you, aged {age}. If that is wrong, ask a coordinator."
+
+
+class GuardianNotAdult(Conflict):
+    zh = "年满18周岁才能带孩子报名。如您已成年，请联系管理员补填出生日期。"
+    en = "Only an adult can bring a child. If you are one, ask a coordinator to record your age."
+
+
+class TooManyNewChildren(Conflict):
+    zh = "每人最多自行登记{limit}个孩子，共可关联{total}个。请联系管理员补全或解除已有的关联。"
+    en = (
+        "You can add at most {limit} children yourself, and be linked to {total} in all. "
+        "Ask a coordinator to complete or unlink one."
+    )
+
+
+class TooManyChildrenOnShift(Invalid):
+    zh = "一次最多带{limit}个孩子。"
+    en = "You can bring at most {limit} children to a shift."
 
 
 class NotYourChild(Invalid):
@@ -56,6 +103,20 @@ class GuardianNotSignedUp(Conflict):
         "{name} must come with a guardian, and no guardian has a place on this shift. "
         "Accept the guardian first, or ask them to sign up with the child."
     )
+
+
+def find_own_child(
+    child: NewChild, linked: Sequence[VolunteerReplica], today: date
+) -> VolunteerReplica | None:
+    """Return the guardian's child of this name, if she has one. Raises ChildAgeDiffers."""
+    namesakes = [row for row in linked if row["name"].casefold() == child.name.casefold()]
+    for row in namesakes:
+        age = age_of(row, today)
+        if age.youngest <= child.age <= age.oldest:
+            return row
+    if namesakes:
+        raise ChildAgeDiffers(name=child.name, age=age_of(namesakes[0], today).label)
+    return None
 
 
 def is_guardian(row: SignUp) -> bool:

@@ -1,6 +1,7 @@
 """Edit a sign-up form or the responses to it, and find the children a volunteer may sign up."""
 
 from collections.abc import Collection, Mapping, Sequence
+from datetime import date
 from itertools import count
 from typing import Any, TypedDict
 
@@ -15,11 +16,18 @@ from services.activities.programme.operations.permissions import (
     require_managed_activity,
 )
 from services.activities.sign_ups.domain import agreements, authorship, originals, questions, rules
-from services.activities.sign_ups.domain.families import NotYourChild, answers_for
+from services.activities.sign_ups.domain.families import (
+    ChildNamedTwice,
+    ChildNameUnclear,
+    NewChild,
+    NotYourChild,
+    answers_for,
+)
 from services.activities.sign_ups.domain.records import SignUp
 from services.activities.sign_ups.store.sign_ups import Change
 from shared.ids import id_from
-from shared.refusal import Changed
+from shared.people.details import PersonDetails, parse_person
+from shared.refusal import Changed, Invalid
 from shared.security.auth import Identity
 from shared.storage.repeats import is_retry
 from shared.time.births import age_of
@@ -189,10 +197,46 @@ def list_children(caller: Identity, context: Context) -> list[Child]:
     return [{"volunteer_id": key, "name": minors[key]} for key in caller.child_ids if key in minors]
 
 
+def admits_children(activity: Activity) -> bool:
+    return (activity.get("minimum_age") or 0) < ADULT_AGE and not activity.get("course")
+
+
 def may_hide_children(caller: Identity | None, activity: Activity) -> bool:
     """Return whether children may come, but the session could not list any that the caller has."""
-    admits_minors = (activity.get("minimum_age") or 0) < ADULT_AGE and not activity.get("course")
-    return admits_minors and caller is not None and not caller.opens_powers
+    return admits_children(activity) and caller is not None and not caller.opens_powers
+
+
+def can_name_children(caller: Identity | None, activity: Activity) -> bool:
+    return admits_children(activity) and caller is not None and caller.opens_powers
+
+
+def read_new_children(
+    rows: Sequence[Mapping[str, Any]], caller: Identity, context: Context
+) -> tuple[NewChild, ...]:
+    """Validate rows of NewChildInput. Naming a child makes a guardian link, which is a power.
+
+    Raises ChildNameUnclear, ChildNamedTwice and the errors of ``Identity.require_powers``.
+    """
+    children: dict[str, NewChild] = {}
+    for index, row in enumerate(rows):
+        caller.require_powers()
+        field = f"new_children.{index}.name"
+        name = _parse_child_name(row["name"], context.today, field=field)
+        if name.casefold() in children:
+            raise ChildNamedTwice(field=field, name=name)
+        children[name.casefold()] = NewChild(name, row["age"])
+    return tuple(children.values())
+
+
+def _parse_child_name(text: str, today: date, *, field: str) -> str:
+    """Return the name as a list of people would read it. Raises ChildNameUnclear."""
+    try:
+        details = parse_person(text, today)
+    except Invalid:
+        raise ChildNameUnclear(field=field) from None
+    if not details.has_clean_name or details != PersonDetails(details.words):
+        raise ChildNameUnclear(field=field)
+    return details.name
 
 
 def choose_children(

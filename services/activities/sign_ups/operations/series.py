@@ -20,6 +20,7 @@ from services.activities.sign_ups.domain.terminations import VOLUNTEER, Terminat
 from services.activities.sign_ups.operations.sign_up import (
     SignUpRequest,
     UnsavedSignUp,
+    add_new_children,
     get_shift_activity,
     prepare_sign_ups,
     promote_and_reload,
@@ -123,13 +124,14 @@ def sign_up_for_series(
         sign_up_ids = [id_from(key, message.volunteer_id) for key in dates]
         rows = [*filter(is_retry, context.store.sign_ups.list_by_ids(sign_up_ids, session))]
         skipped = {*refusals, *(row["shift_id"] for row in rows)}
+        family = add_new_children(message, context, session) if dates.keys() - skipped else message
         unsaved: list[UnsavedSignUp] = []
         bookings = Bookings(context.store, session)
         refused_before = len(refusals)
         for key, date in dates.items():
             if key not in skipped:
                 try:
-                    request = _request_for(date, role, message, accepted_text)
+                    request = _request_for(date, role, family, accepted_text)
                     unsaved += prepare_sign_ups(request, context, bookings)
                 except (Conflict, Invalid) as refusal:
                     refusals[key] = refusal

@@ -34,6 +34,7 @@ from services.activities.sign_ups.domain import (
 )
 from services.activities.sign_ups.domain.records import SignUp, SignUpChanges
 from services.activities.sign_ups.operations.guardians import find_guardian, require_guardian
+from services.activities.sign_ups.operations.new_children import find_or_create_children
 from services.activities.sign_ups.operations.placement import (
     PlacementMode,
     allocate_place,
@@ -102,6 +103,7 @@ class SignUpRequest:
     entered: str | None = None
     responses: questions.Responses = field(default_factory=questions.Responses)
     children: dict[str, str] = field(default_factory=dict)  # from choose_children
+    new_children: tuple[families.NewChild, ...] = ()  # from read_new_children
     previewed_ids: frozenset[str] = frozenset()
     agreement_version: int | None = None  # accepted by the volunteer, also for the children
     stands_in_for: str | None = None  # an offer's id; see stand_ins.py
@@ -122,9 +124,43 @@ def sign_up(message: SignUpRequest, *, context: Context) -> SignUp:
 
     Raises NoSuchShift, PersonNotYet, Busy and the eligibility, capacity and overlap errors.
     """
-    process = partial(_sign_up_batch, context=context)
-    row = context.store.batches.submit(f"sign-up {message.shift_id}", message, process)
+    if message.new_children:  # a batch could not take back their profiles after a refusal
+        work = partial(_sign_up_with_new_children, message, context)
+        row = context.store.transaction(work, lock_key=message.shift_id)
+    else:
+        process = partial(_sign_up_batch, context=context)
+        row = context.store.batches.submit(f"sign-up {message.shift_id}", message, process)
     return promote_and_reload(row, context)
+
+
+def _sign_up_with_new_children(
+    message: SignUpRequest, context: Context, session: ClientSession
+) -> SignUp:
+    old = context.store.sign_ups.get(id_from(message.shift_id, message.volunteer_id), session)
+    if old and is_retry(old):
+        return old
+    return sign_up_in_transaction(add_new_children(message, context, session), context, session)
+
+
+def add_new_children(
+    message: SignUpRequest, context: Context, session: ClientSession
+) -> SignUpRequest:
+    """Return the request with its new children among ``children``. The caller must book or abort.
+
+    Raises NoSuchShift, PersonNotYet, TooManyChildrenOnShift and the errors of new_children.py.
+    """
+    if not message.new_children:
+        return message
+    activity = _require_published(context.store.activities.get_by_shift(message.shift_id, session))
+    guardian = context.store.people.get(message.volunteer_id, session)
+    if guardian is None:
+        raise PersonNotYet()
+    children = message.children | find_or_create_children(
+        message.new_children, guardian, activity["_id"], context, session
+    )
+    if len(children) > families.MAX_CHILDREN:
+        raise families.TooManyChildrenOnShift(limit=families.MAX_CHILDREN)
+    return replace(message, children=children, new_children=())
 
 
 def _sign_up_batch(

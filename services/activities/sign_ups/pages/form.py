@@ -14,6 +14,7 @@ from services.activities.sign_ups.api import schemas
 from services.activities.sign_ups.domain import agreements, eligibility, originals, questions
 from services.activities.sign_ups.operations import series
 from services.activities.sign_ups.operations.form import (
+    can_name_children,
     is_minor,
     list_children,
     may_hide_children,
@@ -68,6 +69,7 @@ def pages(context: Context) -> Pages:
 
         if form.sent and form.attempt(submit):
             return form.result
+        is_child = is_minor(current().volunteer_id, context)
         return show(
             "sign_ups/form.html",
             title=t("报名", "Sign up"),
@@ -82,7 +84,11 @@ def pages(context: Context) -> Pages:
             may_hide_children=not is_course and may_hide_children(current(), activity),
             sign_up_form=questions.get_form(activity),
             agreement=agreements.get_agreement(activity),
-            is_minor=is_minor(current().volunteer_id, context),
+            is_minor=is_child,
+            can_name_children=not (is_course or is_child)
+            and can_name_children(current(), activity),
+            opens_new_children="child" in request.args,
+            youngest_age=max(context.settings.youngest_age, activity["minimum_age"] or 0),
         )
 
     @routes.route("/my/shifts/<string:sign_up_id>/answers", methods=["GET", "POST"])
@@ -158,6 +164,8 @@ def load_responses(form: Form, schema: Schema) -> JsonDict:
         if name.startswith("answers.") and text.strip()
     }
     data = form_to_json(schema, form.submitted) | {"answers": answers}
+    while data.get("new_children") and not data["new_children"][-1]:  # rows left blank
+        data["new_children"].pop()
     if contact := data.get("emergency_contact"):
         _require_whole_contact(contact)
     body: JsonDict = schema.load(data)

@@ -35,6 +35,7 @@ class Offers:
     has_questions: bool
     has_agreement: bool
     has_children: bool
+    can_name_children: bool
     lesson_counts: Mapping[str, int]
     refusals: Mapping[str, str]
 
@@ -62,6 +63,13 @@ class Offers:
             is_link=self.has_form,
             family_url=form_url if is_for_families and not self.has_form else "",
         )
+
+    def get_child_url(self, shift: ShiftDetails) -> str:
+        """Return the form for naming a first child, or "" if the caller cannot use it."""
+        if self.has_children or not (self.can_name_children and self._is_open(shift)):
+            return ""
+        fits = any(get_credit_type(row) != TRAINING and row["places"] > 1 for row in shift["roles"])
+        return f"/activities/shifts/{shift['shift_id']}/form?child=1" if fits else ""
 
     def _is_open(self, shift: ShiftDetails) -> bool:
         opens_at, closes_at = self.activity["opens_at"], self.activity["closes_at"]

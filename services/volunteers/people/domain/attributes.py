@@ -1,6 +1,6 @@
 """A volunteer's qualifications, links to guardians, and credited minutes by year, month and day.
 
-Anyone can register with any name and phone number, so only a coordinator creates a link.
+Anyone can register with any name and phone number, so only a coordinator links an existing profile.
 """
 
 import re
@@ -19,12 +19,11 @@ from services.volunteers.records.domain.types import (
     Volunteer,
     VolunteerChanges,
 )
+from shared.contracts.volunteer_fields import MAX_LINKED_CHILDREN
 from shared.refusal import Conflict, Forbidden, Invalid
-from shared.time.births import age_range
+from shared.time.births import age_of, age_range
 from shared.time.dates import ADULT_AGE
 from shared.time.periods import last_day
-
-MAX_CHILDREN = 8  # their ids must fit the guardian's access token
 
 _NO_END = date.max.isoformat()
 
@@ -164,13 +163,13 @@ class TooManyChildren(Conflict):
 
 
 def is_minor(person: Volunteer, today: date) -> bool:
-    return age_range(person["birth_date"], today).is_under(ADULT_AGE)
+    return age_of(person, today).is_under(ADULT_AGE)
 
 
 def check_link(child: Volunteer, guardian: Volunteer, linked_children: int, today: date) -> None:
     """Raise AdulthoodUnknown, NotAChild, AgeUnconfirmed, GuardianIneligible or TooManyChildren."""
-    for person in (child, guardian):
-        age = age_range(person["birth_date"], today)
+    ages = (age_of(child, today), age_range(guardian["birth_date"], today))
+    for person, age in zip((child, guardian), ages, strict=True):
         if age.youngest < ADULT_AGE <= age.oldest:
             raise AdulthoodUnknown(name=person["name"])
     if child["status"] != "active" or not is_minor(child, today):
@@ -179,8 +178,8 @@ def check_link(child: Volunteer, guardian: Volunteer, linked_children: int, toda
         raise AgeUnconfirmed()
     if guardian["status"] != "active" or is_minor(guardian, today):
         raise GuardianIneligible()
-    if linked_children >= MAX_CHILDREN:
-        raise TooManyChildren(limit=MAX_CHILDREN)
+    if linked_children >= MAX_LINKED_CHILDREN:
+        raise TooManyChildren(limit=MAX_LINKED_CHILDREN)
 
 
 class Credit(TypedDict):

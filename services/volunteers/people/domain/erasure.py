@@ -23,6 +23,7 @@ RETAINED_FIELDS = frozenset(
         *("created_at", "created_by", "consents", "grants", "role_history", "not_before"),
         *(
             "by_name_only",
+            "stated_age",
             "merged_into",
             "merged_ids",
             "merge_chain",

@@ -243,6 +243,7 @@ def event_payload(person: Volunteer) -> dict[str, Any]:
         **({"registered_on": person["registered_on"]} if "registered_on" in person else {}),
         **past_payload(person),
         **_guardians_payload(person),
+        **({"stated_age": person["stated_age"]} if "stated_age" in person else {}),
         **({"claimant_ids": person["claimant_ids"]} if "claimant_ids" in person else {}),
         **({"handed_over": evidence.is_handed_over(person)} if "unconfirmed" in person else {}),
         "identified": not person.get("by_name_only"),

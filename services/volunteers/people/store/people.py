@@ -16,7 +16,6 @@ from services.volunteers.organisations.store.queries import (
     starts_with,
     with_event,
 )
-from services.volunteers.people.domain.attributes import MAX_CHILDREN
 from services.volunteers.people.domain.documents import UNVERIFIED
 from services.volunteers.people.domain.erasure import check_change_allowed
 from services.volunteers.people.domain.inheritance import adopt_edited
@@ -37,6 +36,7 @@ from services.volunteers.records.domain.types import (
     VolunteerChanges,
 )
 from services.volunteers.records.store.spelling import name_search_fields
+from shared.contracts.volunteer_fields import MAX_LINKED_CHILDREN
 from shared.contracts.volunteers import VolunteerChanged, VolunteerRegistered
 from shared.parsing.phones import national_digits
 from shared.people.directory import Directory
@@ -261,7 +261,7 @@ class People:
     def find_child_ids(self, person: Volunteer) -> tuple[str, ...]:
         """Return the volunteers who are linked to this guardian, youngest first."""
         query = {"guardian_links.guardian_id": person["_id"], "status": {"$ne": "left"}}
-        children = self.collection.find(query, ["_id"], limit=MAX_CHILDREN)
+        children = self.collection.find(query, ["_id"], limit=MAX_LINKED_CHILDREN)
         return tuple(child["_id"] for child in children.sort("birth_date", DESCENDING))
 
     def find_links_of(self, volunteer_ids: Sequence[str]) -> list[Volunteer]:

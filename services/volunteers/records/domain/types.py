@@ -3,6 +3,8 @@
 from datetime import datetime
 from typing import NotRequired, TypedDict
 
+from shared.time.births import StatedAge
+
 
 class EncryptedIdentity(TypedDict):
     """An ID document with its number encrypted."""
@@ -201,11 +203,15 @@ class MergeFields(TypedDict, total=False):
 
 
 class GuardianLink(TypedDict):
-    """A coordinator's confirmation that an account belongs to a child's guardian."""
+    """A confirmation that an account belongs to a child's guardian.
+
+    ``confirmed_by`` is a coordinator, or the guardian herself if she brought the child.
+    """
 
     guardian_id: str
     confirmed_by: str
     confirmed_at: datetime
+    is_own_word: NotRequired[bool]  # no coordinator has checked it yet
 
 
 class Statement(TypedDict):
@@ -258,6 +264,7 @@ class AccountState(MergeFields, SearchFields):
     claimant_ids: NotRequired[list[str]]  # of a record: the accounts in its unchecked pairs
     from_list: NotRequired[bool]  # imported by name only, so the birth date is no estimate
     entry_confirmed: NotRequired[Statement]  # entered on site, and since put on the office's list
+    stated_age: NotRequired[StatedAge]  # of a child whom a guardian brought
     adult: NotRequired[Statement | None]  # stated to be an adult; None once that is withdrawn
     imported: NotRequired[ImportOrigin]
     second_factor: NotRequired[SecondFactor | None]

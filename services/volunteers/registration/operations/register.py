@@ -349,6 +349,7 @@ def enter_volunteer(registration: Registration, *, actor: Identity, context: Con
 def register_entered(data: Mapping[str, Any], *, context: Context) -> None:
     """Create the volunteer from a person_entered event payload. Duplicates are ignored."""
     person_id, at = data["volunteer_id"], context.clock()
+    data = {"sex": "", "birth_date": "", "phone": None, **data}  # child_added has none of them
     if context.store.people.find(person_id):
         return
     host_id = data["organisation_id"]
@@ -380,8 +381,14 @@ def register_entered(data: Mapping[str, Any], *, context: Context) -> None:
         **initial_fields(at, data["entered_by"]),
         "by_name_only": True,
     }
+    if "stated_age" in data:
+        by = data["entered_by"]
+        person["stated_age"] = data["stated_age"]
+        person["guardian_links"] = [
+            {"guardian_id": by, "confirmed_by": by, "confirmed_at": at, "is_own_word": True}
+        ]
     coordinators = context.store.people.list_coordinators_over(organisation["path"])
-    if any(row["_id"] == data["entered_by"] for row in coordinators):
+    if "stated_age" not in data and any(row["_id"] == data["entered_by"] for row in coordinators):
         person["entry_confirmed"] = {"by": data["entered_by"], "at": at}
     if organisation["_id"] != host_id:  # a merged organisation's activity goes on
         person["handover"] = {"from_id": host_id, "to_id": organisation["_id"]}

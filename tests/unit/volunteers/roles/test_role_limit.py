@@ -5,8 +5,8 @@ from datetime import UTC, datetime
 
 import pytest
 
-from services.volunteers.people.domain.attributes import MAX_CHILDREN
 from services.volunteers.people.domain.roles import TooManyRoles, with_role
+from shared.contracts.volunteer_fields import MAX_LINKED_CHILDREN
 from shared.ids import id_from
 from shared.security.auth import Grant, Identity
 from shared.security.tokens import compress_token, sign
@@ -38,7 +38,7 @@ def test_all_roles_fit_a_header_and_a_cookie(
     identity = Identity(
         ids[0], "KH12345678", grants, provisional=True, session_id=ids[1], name=name
     )
-    children = tuple(id_from("child", str(number)) for number in range(MAX_CHILDREN))
+    children = tuple(id_from("child", str(number)) for number in range(MAX_LINKED_CHILDREN))
     token = sign(
         replace(identity, child_ids=children),
         token_keys[0],
