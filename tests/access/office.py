@@ -9,6 +9,7 @@ from PIL import Image
 from services.volunteers.accounts.operations.sessions import issue_tokens
 from services.volunteers.accounts.store.sessions import SMS
 from services.volunteers.people.domain import evidence
+from tests.integration.activities.duties.office import DUTY
 from tests.simulation.cast import Person
 from tests.simulation.county import County, Memory
 from tests.simulation.feature import Turn, load_features
@@ -226,6 +227,7 @@ def _hold_activity(office: Office) -> None:
     Image.new("RGB", (64, 48)).save(photo, "JPEG")
     form = {"photo": (BytesIO(photo.getvalue()), "photo.jpg"), "about": "合影"}
     county.send(sun, f"POST activities/{activity['activity_id']}/photos", data=form)
+    _staff_duty(office)
     sign_ups = county.db.activities["sign_ups"]
     office.ids |= {
         "activity_id": activity["activity_id"],
@@ -235,3 +237,15 @@ def _hold_activity(office: Office) -> None:
             "_id"
         ],
     }
+
+
+def _staff_duty(office: Office) -> None:
+    """Create a duty of the village, with the owner among its people and on leave for a day."""
+    county, owner_id = office.county, office.callers["owner"].id
+    sun, day = county.person("Hill coordinator Sun"), today(county)
+    duty = DUTY | {"organisation_id": office.ids["organisation_id"]}
+    duty_id = county.call(sun, "POST schedule/duties", **duty)["duty_id"]
+    path = f"schedule/duties/{duty_id}"
+    county.call(sun, f"POST {path}/people", volunteer_ids=[owner_id])
+    leave = county.call(sun, f"POST {path}/leave", volunteer_id=owner_id, first_day=day)
+    office.ids |= {"duty_id": duty_id, "leave_id": leave["leave_id"]}

@@ -123,6 +123,8 @@ class _Inputs:
             return min(converter.items)
         if route.startswith("/office/records/new/"):
             return "honours"
+        if name == "month":
+            return self._values["day"][:7]
         if name in self._values or not converter:
             return self._values.get(name) or rule.defaults[name]
         before = route.partition(f"{{{name}}}")[0].replace("-", "_")

@@ -10,7 +10,8 @@ from collections import Counter
 import pytest
 
 from services.activities.attendance.api.schemas import MAX_ROLL_CALL_ROWS
-from services.activities.duties.domain import filling
+from services.activities.duties.domain import filling, pattern
+from services.activities.duties.operations.months import MAX_SEATS
 from services.activities.import_export.domain.rows import MAX_SHIFTS
 from services.activities.messages import domain as messages_domain
 from services.activities.offline_roll_call.operations.sync import MAX_TAPS
@@ -60,6 +61,10 @@ LIMITS = {
     "Shift length": [OWN.longest_shift_hours],
     "Weekly repeats": [weekly_series.MAX_WEEKS],
     "[Schedule](schedule.md)": [schedule_views.MAX_SHIFTS, schedule_views.MAX_DAYS],
+    "[Duty](duties.md)": [
+        *(pattern.MAX_TIMES, pattern.MAX_PLACES, filling.MAX_PEOPLE),
+        *(pattern.MONTHS_AHEAD, MAX_SEATS),
+    ],
     "Filling a month of duty automatically": [
         filling.MAX_SHIFTS,
         filling.MAX_PEOPLE,

@@ -115,6 +115,7 @@ _QUERIES = {
     "/my/corrections/new": "?journal_id={journal_id}",
     "/office/rosters": "?show=1",
     "/office/schedule/day": "?shift={shift_id}",
+    "/office/schedule/duties/<string:duty_id>": "?month={duty_month}",
     "/desk/figures": "?what=presence&first={year}-01-01&last={year}-12-31",
 }
 
@@ -125,7 +126,7 @@ _FILES = re.compile(
 )
 # Form targets whose GET redirects to a page that is already listed.
 _REDIRECTS = re.compile(
-    r"/(sign-up|withdraw|renew|decide|read-all|print-certificates)$|<any\('in','out'\):way>$"
+    r"/(sign-up|withdraw|renew|decide|read-all|print-certificates|rota)$|<any\('in','out'\):way>$"
 )
 # Pages that need months of data; tests/integration/hours opens them.
 _EXCLUDED = {

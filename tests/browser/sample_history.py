@@ -45,6 +45,7 @@ def add_history(office: SampleOffice) -> None:
     _news(office)
     _paused_webhook(office)
     _upcoming_activities(office)
+    _duty(office)
     _running_activity(office)
     set_up_desk(office)
     add_care_records(office)
@@ -309,6 +310,30 @@ def _upcoming_activities(office: SampleOffice) -> None:
     office.known["draft_id"] = office.draft("春联送福", start, start + HOUR)
     text = {"text": "请提前十五分钟到场，带好手套。", "statuses": ["accepted"]}
     office.post(f"activities/{coming['activity_id']}/messages", text, office.organiser)
+
+
+def _duty(office: SampleOffice) -> None:
+    """Create a duty on Sunday evenings, and draft the helper for a shift of next month."""
+    body = {
+        "title": "妇女之家值班",
+        "address": "青禾村妇女之家",
+        "risks": "无特殊风险。",
+        "organisation_id": office.organiser.organisation_id,
+        "weekdays": ["sun"],
+        "times": [{"start": "19:00", "end": "20:30"}],
+        "places": 2,
+    }
+    duty_id = office.post("schedule/duties", body, office.organiser)["duty_id"]
+    month = f"{office.clock.now().replace(day=15) + timedelta(days=30):%Y-%m}"
+    path = f"schedule/duties/{duty_id}/months/{month}"
+    shift_id = office.get(path, office.organiser)["shifts"][0]["shift_id"]
+    seat = {
+        "shift_id": shift_id,
+        "volunteer_id": office.people["helper"].volunteer_id,
+        "repeat": "weekly",
+    }
+    office.post(f"{path}/assignments", seat, office.organiser)
+    office.known |= {"duty_id": duty_id, "duty_month": month}
 
 
 def _running_activity(office: SampleOffice) -> None:

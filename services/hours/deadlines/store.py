@@ -26,10 +26,11 @@ class PendingTasks:
         self._reminders = database[COLLECTION]
 
     def activities(self, paths: Sequence[str], now: datetime, limit: int) -> list[Document]:
-        """Return activities that have ended but are not closed."""
+        """Return activities that have ended but are not closed. A duty's days close themselves."""
         query = {
             "status": {"$in": OPEN_ACTIVITIES},
             "end": {"$lte": now},
+            "duty_id": None,
             **in_subtrees("organisation_path", paths),
         }
         return self._list_oldest("activities", query, "end", limit)

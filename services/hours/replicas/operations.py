@@ -40,6 +40,7 @@ def _to_replica(data: Mapping[str, Any]) -> dict[str, Any]:
         **data,
         "place": data.get("place"),
         "course": data.get("course"),
+        "duty_id": data.get("duty_id"),
         "void_reason": data.get("reason", "") if data.get("voided") else None,
         "shifts": shifts,
         "start": min((shift["start"] for shift in shifts), default=None),

@@ -60,6 +60,7 @@ _ACTIVITY = (
     "place",
     "course",
     "void_reason",
+    "duty_id",
 )
 _TRAINING = (
     "volunteer_id",

@@ -16,6 +16,7 @@ TOPICS = {
     "/office/search": Topic("search"),
     "/office/schedule": Topic("schedule", "Day, week and month"),
     "/office/schedule/sheet": Topic("schedule", "Duty sheet"),
+    "/office/schedule/duties": Topic("duties"),
     "/office/rosters": Topic("schedule", "Roster"),
     "/organise": Topic("organisers"),
     "/organise/new": Topic("organisers", "Publish"),

@@ -2,7 +2,7 @@
 
 "elsewhere" administers an unrelated organisation, and "in charge" is the activity's person in
 charge, without a role. "sheet" is the activity form, and the element "trouble" holds a page's error
-message.
+message. In PAGES, "r" is a redirect.
 """
 
 from collections.abc import Callable
@@ -40,7 +40,7 @@ PAGES = {
     "/organise/{id}/void": "-xxxoo",
     "/organise/{id}/repeat": "-xxxoo",
     "/organise/{id}/message": "-xxooo",
-    "/organise/{id}/rota": "-xxooo",
+    "/organise/{id}/rota": "-xxrrr",
     "/organise/{id}/rota.xlsx": "-xxooo",
     "/organise/{id}/questions": "-xxooo",
     "/organise/{id}/agreement": "-xxooo",
@@ -58,7 +58,7 @@ def test_page_admits_only_the_listed_users(service: ActivitiesService, page: str
     actual = ""
     for make in USERS.values():
         status = make(service).get(path, expect_errors=True).status_code
-        actual += {200: "o", 403: "x", 303: "-"}.get(status, str(status))
+        actual += {200: "o", 403: "x", 303: "-", 302: "r"}.get(status, str(status))
     assert actual == PAGES[page]
 
 

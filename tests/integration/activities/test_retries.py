@@ -87,6 +87,7 @@ from tests.integration.activities.commands import (
     withdraw_offer,
     withdraw_while_others_wait,
 )
+from tests.integration.activities.duties import commands as duties
 from tests.integration.activities.harness import ActivitiesService
 from tests.integration.activities.kiosks import commands as kiosks
 from tests.integration.activities.samples import (
@@ -104,6 +105,7 @@ from tests.integration.shared.retries import (
 from tests.suites import sample
 
 WALK_IN = "0e" * 12
+DUTY = "/schedule/duties/<duty_id>"
 
 
 # Each command is idempotent through an id derived from the key ("id"), a command id stored on
@@ -160,6 +162,20 @@ COMMANDS: dict[str, tuple[str, list[Callable[[ActivitiesService], Call]]]] = {
     "DELETE /sign-ups/<sign_up_id>/stand-in-offer": ("mark", [withdraw_offer]),
     "POST /shifts/<shift_id>/stand-in-offers/<offer_id>/take": ("mark", [take_place]),
     "POST /shifts/<shift_id>/pairs/<volunteer_id>/check": ("mark", [open_pair_check]),
+    "POST /schedule/duties": ("id", [duties.create_duty]),
+    f"PATCH {DUTY}": ("mark", [duties.change_duty]),
+    f"POST {DUTY}/end": ("mark", [duties.end_duty]),
+    f"POST {DUTY}/people": ("mark", [duties.add_members]),
+    f"PATCH {DUTY}/people/<volunteer_id>": ("mark", [duties.change_member]),
+    f"DELETE {DUTY}/people/<volunteer_id>": ("mark", [duties.remove_member]),
+    f"POST {DUTY}/leave": ("id", [duties.record_leave]),
+    f"DELETE {DUTY}/leave/<leave_id>": ("mark", [duties.cancel_leave]),
+    f"POST {DUTY}/months/<month>/assignments": ("mark", [duties.draft_seat]),
+    f"POST {DUTY}/months/<month>/removals": ("mark", [duties.remove_seat]),
+    f"POST {DUTY}/months/<month>/copy": ("mark", [duties.copy_month]),
+    f"POST {DUTY}/months/<month>/fill": ("mark", [duties.fill_month]),
+    f"POST {DUTY}/months/<month>/discard": ("mark", [duties.discard_month]),
+    f"POST {DUTY}/months/<month>/confirm": ("mark", [duties.confirm_month]),
     "POST /kiosks": ("id", [kiosks.add]),
     "POST /kiosks/<kiosk_id>/revoke": ("itself", [kiosks.revoke]),
     "POST /kiosks/pairings": ("id", [kiosks.pair]),

@@ -23,7 +23,10 @@ KINDS_WITHOUT_EVENT = (SYSTEM_STATUS, CODE_NOT_SENT)
 
 # SMS costs money and interrupts, so it is used only for schedule changes and alerts.
 SMS_KINDS = frozenset(
-    {"sign_up_cancelled", "sign_up_rescheduled", "sign_up_moved_up", "place_offered"}
+    {
+        *("sign_up_cancelled", "sign_up_rescheduled", "sign_up_moved_up"),
+        *("place_offered", "duty_roster_changed"),
+    }
 )
 # Someone is in danger: these use every personal channel, ignore preferences and have their own
 # lane.

@@ -1,9 +1,12 @@
 """A duty's record, and the days that appear and close by themselves."""
 
+from datetime import UTC, datetime
+
 import pytest
 
 from services.activities.closing.operations.closing import end_activities
 from services.activities.duties.operations.days import keep_duties
+from services.registers.figures.domain.service_rows import activity_rows
 from tests.integration.activities.browsers import main_text, organiser_browser
 from tests.integration.activities.duties.office import DUTY, JANUARY, DutyOffice
 from tests.integration.activities.samples import ORGANISER, OTHER, PATHS, problem_type
@@ -103,3 +106,25 @@ def test_only_the_hosts_organisers_reach_a_duty(service):
     duty.assign(2, stranger)
     in_charge = service.request("GET", f"{duty.path}/months/2026-12", by=ORGANISER).json
     assert in_charge["shifts"][0]["people"] == []  # without her role she sees no draft
+
+
+def test_a_day_reports_the_shifts_that_somebody_attended(service):
+    duty, mei = DutyOffice(service), service.put_volunteer()
+    shift = duty.shifts()[2]
+    duty.assign(2, mei)
+    duty.act("confirm", {})
+    service.publish_events()
+    service.clock.now = datetime.fromisoformat(shift["start"])
+    body, by = {"rows": [{"volunteer_id": mei, "action": "in"}]}, service.organiser_headers()
+    service.request("POST", f"/shifts/{shift['shift_id']}/roll-call", body, by=by)
+    service.clock.advance(hours=2)
+    body["rows"][0]["action"] = "out"
+    service.request("POST", f"/shifts/{shift['shift_id']}/roll-call", body, by=by)
+
+    service.consume(service.publish_events())
+
+    [event] = service.publish_and_consume()
+    assert event["data"]["staffed_shift_ids"] == [shift["shift_id"]]
+    rows = activity_rows(event["data"], event["time"], UTC)
+    assert [row["_id"] for row in rows] == [shift["shift_id"]]
+    assert activity_rows(event["data"] | {"staffed_shift_ids": []}, event["time"], UTC) == []

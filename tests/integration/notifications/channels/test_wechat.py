@@ -339,3 +339,11 @@ def test_page_saves_the_token_with_which_wechat_checks_the_server_address(office
     assert not [secret for secret in (mock.PUSH_TOKEN, mock.PUSH_KEY) if secret in stored]
     office.call("PUT", **mock.SETTINGS | {"push_mode": "off"})
     assert handshake() == "rejected"
+
+
+def test_a_duty_sends_one_message_instead_of_those_of_its_sign_ups(office):
+    office.publish(sign_ups.SignUpCancelled, summarised=True)
+    office.publish(sign_ups.DutyRosterChanged)
+    office.send()
+    assert (office.wechat.messages, office.sms_kinds) == ([], ["duty_roster_changed"])
+    assert office.store.database["messages"].distinct("kind") == ["duty_roster_changed"]

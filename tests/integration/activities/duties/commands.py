@@ -1,0 +1,73 @@
+"""Valid calls of the duty routes, for the retry table."""
+
+from tests.integration.activities.commands import Call
+from tests.integration.activities.duties.office import DECEMBER, DUTY, JANUARY, DutyOffice
+from tests.integration.activities.harness import ActivitiesService
+
+_MEI = "0c" * 12
+
+
+def _call(service: ActivitiesService, path: str, body=None) -> Call:
+    """Call a duty in which one woman is drafted for every Wednesday."""
+    duty = DutyOffice(service)
+    duty.assign(2, service.put_volunteer(_MEI), "weekly")
+    body = body(duty) if callable(body) else body
+    return Call(duty.path + path, body, service.organiser_headers())
+
+
+def create_duty(service: ActivitiesService) -> Call:
+    return Call("/schedule/duties", DUTY, service.organiser_headers())
+
+
+def change_duty(service: ActivitiesService) -> Call:
+    return _call(service, "", {"places": 3})
+
+
+def end_duty(service: ActivitiesService) -> Call:
+    return _call(service, "/end")
+
+
+def add_members(service: ActivitiesService) -> Call:
+    return _call(service, "/people", {"everyone": True})
+
+
+def change_member(service: ActivitiesService) -> Call:
+    return _call(service, f"/people/{_MEI}", {"weekdays": ["mon"]})
+
+
+def remove_member(service: ActivitiesService) -> Call:
+    return _call(service, f"/people/{_MEI}")
+
+
+def record_leave(service: ActivitiesService) -> Call:
+    return _call(service, "/leave", {"volunteer_id": _MEI, "first_day": "2026-12-09"})
+
+
+def cancel_leave(service: ActivitiesService) -> Call:
+    call = record_leave(service)
+    leave = service.request("POST", call.path, call.body, by=call.by).json
+    return Call(f"{call.path}/{leave['leave_id']}", None, call.by)
+
+
+def draft_seat(service: ActivitiesService) -> Call:
+    return _call(service, f"/months/{DECEMBER}/assignments", lambda duty: duty.seat(4, _MEI))
+
+
+def remove_seat(service: ActivitiesService) -> Call:
+    return _call(service, f"/months/{DECEMBER}/removals", lambda duty: duty.seat(2, _MEI))
+
+
+def copy_month(service: ActivitiesService) -> Call:
+    return _call(service, f"/months/{JANUARY}/copy")
+
+
+def fill_month(service: ActivitiesService) -> Call:
+    return _call(service, f"/months/{DECEMBER}/fill")
+
+
+def discard_month(service: ActivitiesService) -> Call:
+    return _call(service, f"/months/{DECEMBER}/discard")
+
+
+def confirm_month(service: ActivitiesService) -> Call:
+    return _call(service, f"/months/{DECEMBER}/confirm", {})
