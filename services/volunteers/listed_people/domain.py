@@ -1,6 +1,6 @@
 """The rules for a coordinator's statements about people who have shown no document."""
 
-from services.volunteers.people.domain.documents import IdentityDocument
+from services.volunteers.people.domain.documents import UNVERIFIED, IdentityDocument
 from services.volunteers.people.domain.volunteers import AlreadyMerged
 from services.volunteers.records.domain.types import Volunteer
 from shared.refusal import Conflict, Forbidden, Invalid
@@ -44,8 +44,9 @@ def check_not_merged(person: Volunteer) -> None:
 
 def check_document_fits(person: Volunteer, document: IdentityDocument) -> None:
     """Raises DocumentOnRecord, DocumentContradictsList. An age given on site is an estimate."""
-    if not person.get("by_name_only"):
+    if person["identity"]["kind"] != UNVERIFIED:
         raise DocumentOnRecord()
-    born = person["birth_date"] if person.get("from_list") else ""
+    is_estimate = person.get("by_name_only") and not person.get("from_list")
+    born = "" if is_estimate else person["birth_date"]
     if person["sex"] not in ("", document.sex()) or not str(document.birth_date()).startswith(born):
         raise DocumentContradictsList()

@@ -29,7 +29,8 @@ def build_search(
     return Search(
         paths=by.paths("coordinator"),
         status="active",
-        incomplete=True,
+        unverified=True,
+        incomplete=lack != "identity",
         unconfirmed_entry=lack == "confirmation",
         age_unknown=lack == "age",
         limit=limit,

@@ -234,7 +234,7 @@ def test_unverified_volunteers_are_flagged_and_can_be_filtered(service: Voluntee
     kind = {"$set": {"identity.kind": "unverified"}}
     service.store.people.collection.update_one({"_id": person}, kind)
     browser = browser_as(service, "coordinator")
-    assert "的证件" in browser.get("/volunteers/parts/office").text
+    assert "王小芳" in browser.get("/office/people/id-numbers").text
     page = browser.get("/office/people?unverified=true")
     assert "共1人" in page.text
     assert "王小芳" in page.text
