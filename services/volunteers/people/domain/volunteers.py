@@ -148,7 +148,7 @@ def awaits_confirmation(person: Volunteer) -> bool:
 
 
 def has_age_on_record(person: Volunteer) -> bool:
-    return bool(person["birth_date"] or person["guardian"] or person.get("guardian_links"))
+    return any(map(person.get, ("birth_date", "stated_age", "guardian", "guardian_links")))
 
 
 def list_missing_details(person: Volunteer) -> list[str]:

@@ -10,8 +10,10 @@ from typing import Any
 import pytest
 
 from services.activities.attendance.operations.after_shift import mark_no_shows
+from services.activities.credited_minutes.views import hold_reasons
 from shared.contracts.envelope import Event
 from shared.contracts.hours import HoursCorrected, HoursCredited
+from shared.contracts.hours_people import IdentityRuleChanged
 from shared.ids import new_id
 from shared.storage import outbox
 from tests.integration.activities.harness import ActivitiesService
@@ -78,6 +80,37 @@ def test_back_entry_turns_a_no_show_into_attendance(scenario: ShiftScenario) -> 
     assert scenario.service.publish_events() == []
     items = scenario.service.request("GET", "/sign-ups/mine?past=true", by=absent).json["items"]
     assert items[0]["status"] == "accepted"
+
+
+def test_the_ledgers_reason_is_kept_only_while_minutes_differ(scenario: ShiftScenario) -> None:
+    rows, volunteer_id = scenario.service.store.database["sign_ups"], scenario.people[0]
+
+    def interval() -> Any:
+        return rows.find_one({"volunteer_id": volunteer_id})["intervals"][0]
+
+    attendance = interval()["attendance_id"]
+    scenario.service.consume([credit(scenario, volunteer_id, attendance, minutes=90)])
+    assert interval()["explanation"]["en"] == "two hours"
+    scenario.service.consume([credit(scenario, volunteer_id, attendance, 1)])
+    assert (interval()["credited"], "explanation" in interval()) == (120, False)
+
+
+def test_hold_reasons_follow_the_nearest_organisations_rule(scenario: ShiftScenario) -> None:
+    service = scenario.service
+    listed = service.put_volunteer(identified=False, listed=True)
+    entered = service.put_volunteer(identified=False)
+    activity = service.store.activities.get(scenario.activity_id)
+
+    def reasons() -> Any:
+        return hold_reasons([listed, entered, scenario.people[0]], activity, service.context)
+
+    assert reasons() == {entered: "unconfirmed"}
+    rule = {"rule_id": "identity_required", "default": True, "organisations": {}, "revision": 1}
+    service.deliver(IdentityRuleChanged, rule)
+    assert reasons() == {listed: "identity_required", entered: "identity_required"}
+    own = {"organisations": {activity["organisation_id"]: False}, "revision": 2}
+    service.deliver(IdentityRuleChanged, rule | own)
+    assert reasons() == {entered: "unconfirmed"}
 
 
 def test_back_entry_adds_a_volunteer_without_a_sign_up_to_the_roster(

@@ -78,6 +78,16 @@ def test_only_eligible_and_free_people_are_suggested_or_invited(service):
     assert refused.status_code == 409
 
 
+def test_a_listed_person_is_suggested_and_joins_once_she_is_known_to_be_an_adult(service):
+    activity = service.publish_activity(minimum_age=18)
+    on_list = {"identified": False, "listed": True, "birth_date": "", "sex": ""}
+    adult, unknown = service.put_volunteer(**on_list, adult=True), service.put_volunteer(**on_list)
+    service.put_volunteer(**on_list | {"birth_date": "2015"}, adult=True)
+    assert [row["volunteer_id"] for row in listed(service, activity, "suggestions")] == [adult]
+    assert service.sign_up(shift_id_of(activity), adult).status_code == 201
+    assert service.sign_up(shift_id_of(activity), unknown).status_code == 409
+
+
 def test_concurrent_invitations_respect_the_limits(service):
     person, activities = service.put_volunteer(), [service.publish_activity() for _ in range(6)]
     twice_each = [activity for activity in activities for _ in range(2)]
