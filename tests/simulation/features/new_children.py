@@ -35,7 +35,8 @@ def bring_child(county, turn):
         created = county.db.activities["people"].find_one(query)
         if created:
             label, home = f"Child {county.step_number}", county.label_of(created["organisation_id"])
-            child = Person(label, name, "", home, guardian=person.label, id=created["_id"])
+            born = f"{county.now.year - age}-01-01"  # which the product is not given
+            child = Person(label, name, born, home, guardian=person.label, id=created["_id"])
             county.people.append(child)
     county.bus.settle()
     if created:
