@@ -9,7 +9,7 @@ from collections.abc import Iterable, Sequence
 from datetime import datetime
 from typing import cast
 
-from pymongo import ASCENDING, IndexModel, ReplaceOne, ReturnDocument
+from pymongo import ASCENDING, IndexModel, ReplaceOne
 from pymongo.client_session import ClientSession
 
 from services.activities.duties.domain.records import Duty, Entry
@@ -19,7 +19,7 @@ from services.activities.sign_ups.domain.records import SignUp
 from shared.replicas.volunteers import number_variants
 from shared.storage.mongo import Db, Document
 from shared.storage.names import contains_condition, normalise_name
-from shared.storage.repeats import command_id_field, push_command_id
+from shared.storage.repeats import command_id_field, is_retry, push_command_id
 from shared.storage.subtrees import in_subtrees
 
 _IS_DUTY_DAY: Document = {"duty_id": {"$exists": True}}
@@ -67,17 +67,20 @@ class Duties:
 
     def lock(self, duty_id: str, session: ClientSession) -> Document:
         """Take the duty's lock and note the command. Return the lock as it was, for is_retry."""
-        update: Document = {"$inc": {"turn": 1}}
-        if command := push_command_id():
-            update["$push"] = command
-        before = self._locks.find_one_and_update(
-            {"_id": duty_id},
-            update,
-            upsert=True,
-            return_document=ReturnDocument.BEFORE,
-            session=session,
-        )
-        return before or {}
+        before = self._locks.find_one({"_id": duty_id}, session=session) or {}
+        if not is_retry(before):
+            self._write_lock(
+                duty_id, {"$push": push} if (push := push_command_id()) else {}, session
+            )
+        return before
+
+    def lock_for_days(self, duty_id: str, session: ClientSession) -> None:
+        """Take the duty's lock without noting the command, which is yet to do its own work."""
+        self._write_lock(duty_id, {}, session)
+
+    def _write_lock(self, duty_id: str, update: Document, session: ClientSession) -> None:
+        update = {"$inc": {"turn": 1}, **update}
+        self._locks.update_one({"_id": duty_id}, update, upsert=True, session=session)
 
     def get(self, duty_id: str, session: ClientSession | None = None) -> Duty | None:
         return cast(Duty | None, self.rows.find_one({"_id": duty_id}, session=session))

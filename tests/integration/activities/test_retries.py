@@ -13,6 +13,7 @@ from typing import Any
 import pytest
 from PIL import Image
 
+from services.activities.rosters.store.access_log import COLLECTION as ACCESS_LOG
 from services.activities.wsgi import create
 from shared.web import idempotency
 from tests.integration.activities.commands import (
@@ -214,7 +215,8 @@ def test_retry_gets_the_first_response(
         headers = key | (call.headers or {})
         return service.request(method, call.path, call.body, by=call.by, **headers)
 
-    first, again = retry_after_crash(send, service.store.database, service.clock)
+    noted = [ACCESS_LOG] if "/months/" in line else []  # the response is a read of the month
+    first, again = retry_after_crash(send, service.store.database, service.clock, noted=noted)
     assert again == first
 
 

@@ -48,7 +48,7 @@ def ensure_month(duty_id: str, first: date, context: Context) -> None:
     """Create a month's days, unless they exist."""
 
     def work(session: ClientSession) -> None:
-        context.store.duties.lock(duty_id, session)
+        context.store.duties.lock_for_days(duty_id, session)
         duty = context.store.duties.get(duty_id, session)
         if duty and pattern.month_key(first) not in duty["months"]:
             create_days(duty, [first], context, session)

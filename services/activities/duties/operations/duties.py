@@ -125,7 +125,7 @@ def end_duty(duty_id: str, by: Identity, *, context: Context) -> Duty:
 
 def _merge(old: Duty, fields: Mapping[str, Any], by: Identity, context: Context) -> Duty:
     """Return the validated duty with these input fields."""
-    values = {
+    values: dict[str, Any] = {
         name: value.isoformat() if isinstance(value, date) else value
         for name, value in fields.items()
     }

@@ -35,12 +35,12 @@ class Notices:
     def publish(self, context: Context, session: ClientSession) -> None:
         events = []
         for volunteer_id, shifts in self._shifts.items():
-            data = {
+            data: dict[str, object] = {
                 "duty_id": self._duty["_id"],
                 "activity_title": self._duty["title"],
                 "address": self._duty["address"],
                 "volunteer_id": volunteer_id,
-                **shifts,
+                **{str(effect): times for effect, times in shifts.items()},
             }
             key = self._sign_up_ids[volunteer_id]
             events.append((key, outbox_entry(DutyRosterChanged, key, data, at=context.clock())))
