@@ -78,6 +78,7 @@ def find_cell(month: Month, shift_id: str, role_id: str | None) -> Cell:
 def assign(request: SeatRequest, repeat: Repeat, *, context: Context) -> None:
     """Draft a person into a cell, or keep her in it, and make her one of the duty's people.
 
+    A clash is no refusal but the seat's problem, because learning of it is a logged look-up.
     Raises UnknownPerson, CellFull, the errors of find_cell and those of ``Month.find_refusal``.
     """
     key, by, entries = request.volunteer_id, request.by, context.store.duty_entries
@@ -89,10 +90,11 @@ def assign(request: SeatRequest, repeat: Repeat, *, context: Context) -> None:
             require_in_scope(month.people.get(key), by, "volunteer_id")
         if not (seat and seat.takes_place):
             refusal = month.find_refusal(key, cell)
-            if isinstance(refusal, NotFreeThen) or not refusal:
-                log_availability([key], month, by, context)
-            if refusal or not cell.missing:
-                raise refusal or CellFull()
+            if refusal and not isinstance(refusal, NotFreeThen):
+                raise refusal
+            if not cell.missing:
+                raise CellFull()
+            log_availability([key], month, by, context)
         new = enrol([key], month, context)
         entries.delete(_changes_in(month, key, [cell]), session)
         is_covered = repeat != "once" and not month.basis(key, cell)

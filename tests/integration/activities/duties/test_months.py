@@ -169,3 +169,15 @@ def test_a_weekly_series_is_edited_as_a_month(service):
     assert service.request("POST", f"{path}/confirm", {}, by=by).status_code == 200
 
     assert [row["status"] for row in service.sign_ups()] == ["accepted"] * 2
+
+
+def test_a_clash_is_drafted_as_a_problem_and_never_confirmed(service, duty):
+    other, mei = DutyOffice(service, title="另一项值班"), service.put_volunteer()
+    other.assign(2, mei)
+    other.act("confirm", {})
+
+    duty.assign(2, mei, "weekly")
+    duty.act("confirm", {})
+
+    assert duty.shifts()[2]["people"][0]["problem"] == "这个时间已有安排。"
+    assert duty.days_of(mei, "confirmed") == [9, 16, 23, 30]
