@@ -94,6 +94,8 @@ def _notified(roster: Roster):
         # Each of two merged sign-ups has its last message; the kept one may agree with either.
         last_times = {item["about"]["sign_up_id"]: item["at"] for item in own}
         since = min(last_times.values())
+        if _has_duty_message(roster, row, since):
+            continue
         covers_several = len(weeks) > 1 or roster.activity.get("course")
         latest = [
             item
@@ -107,6 +109,13 @@ def _notified(roster: Roster):
             cause = cause or (f" (by {row['ended']['by']})" if row.row.get("ended") else "")
             kind = f"a sign-up is {status}{cause}, but the last message says {told}"
             yield Violation("Notified", kind, f"{row}.")
+
+
+def _has_duty_message(roster: Roster, row: Record, since) -> bool:
+    """Check for a later message about a duty's month, which names no single sign-up."""
+    query = {"kind": "duty_roster_changed", "volunteer_id": row["volunteer_id"]}
+    messages = roster.county.db.notifications["messages"]
+    return "duty_id" in roster.activity and bool(messages.find_one(query | {"at": {"$gte": since}}))
 
 
 def _may_be_move(message, activity) -> bool:
