@@ -223,6 +223,12 @@ def sign_up(service: ActivitiesService) -> Call:
     )
 
 
+def bring_child(service: ActivitiesService) -> Call:
+    activity = service.publish_activity(shifts=[shift_fields(service, places=2)])
+    body = {"new_children": [{"name": "王小禾", "age": 8}]}
+    return Call(f"/shifts/{shift_id_of(activity)}/sign-ups", body, service.put_volunteer())
+
+
 def join_series(service: ActivitiesService) -> Call:
     return Call(
         f"/shifts/{shift_id_of(series(service))}/series/sign-ups",

@@ -7,6 +7,7 @@ past the deadline, nine hours before the start, unless it ``is_early``.
 from services.activities.attendance.operations.after_shift import mark_no_shows
 from shared.contracts.volunteers import GenerationStarted
 from tests.integration.activities.browsers import browser_for, form_posting_to, main_text
+from tests.integration.activities.duties.office import DutyOffice
 from tests.integration.activities.samples import problem_type, shift_and_role_ids, shift_fields
 from tests.integration.activities.scenario import in_parallel
 
@@ -187,3 +188,17 @@ def test_link_ends_with_its_withdrawal_and_with_the_accounts_generation(service)
     assert problem_type(shift.take(friend)) == "offer-closed"
     assert shift.offer().json["offer_id"] != current
     assert shift.take(friend).json["status"] == "accepted"
+
+
+def test_friend_stands_in_for_one_day_of_a_standing_duty(service):
+    duty, (mei, friend) = DutyOffice(service, places=1), service.put_volunteers(2)
+    duty.assign(2, mei, "weekly")
+    duty.act("confirm", {})
+    row = service.store.sign_ups.get_for_shift(duty.shifts()[9]["shift_id"], mei)
+    page = browser_for(service, mei).get(f"/my/shifts/{row['_id']}")
+    link = form_posting_to(page, "/offer").submit().follow().html.select_one("#stand-in a")["href"]
+    page = browser_for(service, friend).get(link.removeprefix("http://kindhours.test"))
+    page.forms["stand-in"].submit()
+    service.publish_and_consume()
+    assert duty.days_of(friend, "confirmed") == [9]
+    assert (duty.days_of(mei, "confirmed"), duty.days_of(mei, "drafted")) == ([2, 16, 23, 30], [])
