@@ -70,6 +70,8 @@ from services.activities.sign_ups.api import sign_ups
 from services.activities.sign_ups.pages import form, move, questions
 from services.activities.stand_ins import api as stand_ins_api
 from services.activities.stand_ins import pages as stand_ins_pages
+from services.activities.start_now import api as start_now_api
+from services.activities.start_now import pages as start_now_pages
 from services.activities.store import Store
 from services.activities.today import pages as today_pages
 from services.activities.today.views import list_tasks
@@ -96,6 +98,7 @@ def api_blueprints(context: Context) -> list[Blueprint]:
         exports.blueprint(build_exporter(context)),
         archives.blueprint(Archives("activities", context), "/api/v1/archives/activities"),
         past_activities_api.blueprint(context),
+        start_now_api.blueprint(context),
         publishing_api.activity_blueprint(context),
         voiding_api.blueprint(context),
         publishing_api.transition_blueprint(context),
@@ -158,6 +161,7 @@ def page_blueprints(context: Context) -> list[Pages]:
         duty_people.adding_pages(context),
         duty_people.person_pages(context),
         past_activities_pages.pages(context),
+        start_now_pages.pages(context),
         activity_lists.pages(context),
         hand_over.pages(context),
         actions.pages(context),

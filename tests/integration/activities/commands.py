@@ -509,6 +509,12 @@ def assign(service: ActivitiesService) -> Call:
     return Call(path, {"belongs_to": [item]}, service.organiser_headers())
 
 
+def start_now(service: ActivitiesService) -> Call:
+    body = {"title": "便民服务", "kind": "便民", "organisation_id": TOWN, "address": "文化广场"}
+    times = {"end": service.from_now(hours=3).isoformat(), "places": 20}
+    return Call("/activities/now", body | times, service.organiser_headers())
+
+
 def log_past_activity(service: ActivitiesService) -> Call:
     times = {
         "start": service.from_now(hours=-2).isoformat(),

@@ -11,7 +11,7 @@ from typing import Any
 import pytest
 
 from shared.ids import new_id
-from tests.integration.activities.commands import log_past_activity
+from tests.integration.activities.commands import log_past_activity, start_now
 from tests.integration.activities.harness import ActivitiesService
 from tests.integration.activities.kiosks.builders import VENUE, add_kiosk
 from tests.integration.activities.samples import (
@@ -38,6 +38,7 @@ TABLE = {
     "GET /activities/{draft}/poster.jpg": "xxxxxxx",
     "POST /activities": "-xxxooo",
     "POST /activities/held": "-xxxooo",
+    "POST /activities/now": "-xxxooo",
     "PUT /activities/{published}/belongs-to": "-xxxooo",
     "GET /activities/{published}/lessons": "-xxxooo",
     "POST /activities/{published}/sign-ups/withdraw": "-oooooo",  # own sign-ups only
@@ -264,6 +265,7 @@ BODIES: dict[str, Callable[[ActivitiesService], Any]] = {
     "POST /shifts/{shift}/invitations": lambda service: {
         "volunteer_ids": [service.put_volunteer()]
     },
+    "POST /activities/now": lambda service: start_now(service).body,
     "POST /activities/held": lambda service: log_past_activity(service).body,
     "PUT /activities/{published}/belongs-to": lambda _: {"belongs_to": []},
     "PATCH /activities/{draft}": lambda _: {"title": "新名称"},

@@ -34,6 +34,7 @@ PAGES = {
     "/organise/past": "-ooooo",
     "/organise/done": "-ooooo",
     "/organise/new": "-xoxoo",
+    "/organise/now": "-xoxoo",
     "/organise/new?from={id}": "-xxxoo",
     "/organise/{id}": "-xxooo",
     "/organise/{id}/edit": "-xxxoo",

@@ -80,6 +80,7 @@ from tests.integration.activities.commands import (
     set_picture,
     sign_up,
     sign_up_again,
+    start_now,
     summarise,
     take_place,
     undo,
@@ -114,6 +115,7 @@ DUTY = "/schedule/duties/<duty_id>"
 # its record ("mark"), or because it only reads or sets a fixed state.
 COMMANDS: dict[str, tuple[str, list[Callable[[ActivitiesService], Call]]]] = {
     "POST /activities": ("id", [draft]),
+    "POST /activities/now": ("id", [start_now]),
     "POST /activities/held": ("id", [log_past_activity]),
     "PUT /activities/<activity_id>/belongs-to": ("mark", [assign]),
     "POST /activities/<activity_id>/sign-ups/withdraw": ("mark", [leave_course]),

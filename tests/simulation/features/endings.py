@@ -1,4 +1,4 @@
-"""Organisers end activities by hand, and undo that.
+"""Organisers start activities at once, end them by hand, and undo that.
 
 Checks that the ledger credits what the preview showed, and that an undo takes back just that.
 """
@@ -8,8 +8,17 @@ from datetime import timedelta
 
 from services.hours.ledger.domain.journals import minutes_of
 from tests.simulation.feature import Feature
+from tests.simulation.features.intentions import track
 from tests.simulation.features.ledger import active_credits
-from tests.simulation.features.programme import find_activities, find_sign_ups, pick_manager
+from tests.simulation.features.programme import (
+    find_activities,
+    find_sign_ups,
+    label_activity,
+    pick_host,
+    pick_manager,
+    pick_volunteer,
+    require_done,
+)
 from tests.simulation.violations import Violation
 
 feature = Feature(needs=["attendance"])
@@ -39,6 +48,20 @@ def _check_preview(county, activity, preview):
             county.report(
                 Violation("Exact", "an ending credits other hours than it showed", detail)
             )
+
+
+@feature.action(weight=3)
+def start_now(county, turn):
+    (organiser, organisation), person = pick_host(county, turn), pick_volunteer(county, turn)
+    turn.say(f"{organiser} starts activity {county.step_number} of {organisation} with {person}")
+    body = {"title": f"便民服务{county.step_number}", "kind": "助老", "address": "文化广场"}
+    body |= {"organisation_id": organisation.id, "end": county.from_now(hours=3).isoformat()}
+    activity = county.call(organiser, "POST activities/now", places=5, **body)
+    label_activity(county, activity["activity_id"])
+    route = f"POST shifts/{activity['shifts'][0]['shift_id']}/roll-call"
+    line = {"action": "in", "walk_in": True, "number": person.number}
+    with track(county, "admits", [person]):
+        require_done(county.call(organiser, route, rows=[line]))
 
 
 @feature.action(weight=5)

@@ -18,6 +18,7 @@ from services.activities.closing.store.endings import Endings
 from shared.storage.mongo import Document
 from tests.integration.activities.crashes import Killed, crash_after
 from tests.integration.activities.harness import ActivitiesService
+from tests.integration.activities.offline_roll_call.phone import Phone, outcomes
 from tests.integration.activities.samples import COUNTY, PATHS, shift_fields, shift_id_of
 from tests.integration.activities.scenario import ShiftScenario, in_parallel
 from tests.integration.shared.retries import state
@@ -114,6 +115,39 @@ def test_no_show_is_published_once_when_the_undo_expires(day: ShiftScenario) -> 
     assert (kind, data["volunteer_id"]) == ("no_show_marked", day.people[2])
     assert published(day) == []
     assert problem(post(day, "/undo")) == "no-ending-to-undo"
+
+
+def test_offline_taps_that_arrive_after_the_ending_count(day: ShiftScenario) -> None:
+    phone = Phone(day)
+    phone.tap("in", 2)
+    day.advance(minutes=5)
+    phone.tap("out", 0)
+    left_at = day.service.clock.now
+    day.advance(minutes=15)
+    post(day)
+    ended_at = day.service.clock.now
+    published(day)
+    day.advance(minutes=5)
+    assert outcomes(phone.send()) == ["done", "done"]
+    day.advance(hours=25)
+    events = published(day)
+    assert {kind for kind, _ in events} == {"attendance_recorded"}, "she was not absent"
+    left = [day.row(index)["intervals"][-1]["check_out_at"] for index in (0, 2)]
+    assert left == [left_at, ended_at]
+
+
+def test_a_person_in_charge_without_a_role_ends_but_does_not_close(
+    service: ActivitiesService,
+) -> None:
+    leader = service.put_volunteer()
+    day = ShiftScenario(service, 1, person_in_charge_id=leader)
+    day.check_in(day.people[0])
+    day.advance(minutes=30)
+    headers = service.bearer(leader)
+    assert post(day, by=headers).json["status"] == "published"
+    assert post(day).json["status"] == "closed"
+    assert len(attendances(published(day))) == 1
+    assert post(day, "/undo", by=headers).status_code == 403
 
 
 def test_edits_are_previewed_and_undone(day: ShiftScenario) -> None:

@@ -1,0 +1,1 @@
+"""An activity that starts at once, with people who were recruited elsewhere."""

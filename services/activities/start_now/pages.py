@@ -1,0 +1,59 @@
+"""The short form that starts an activity at once (现在开始)."""
+
+from datetime import timedelta
+from typing import Any
+
+from flask import redirect
+
+from services.activities.context import Context
+from services.activities.programme.views import list_recent
+from services.activities.publishing.pages.form import organisation_options
+from services.activities.start_now.api import StartNowInput, start_from_input
+from shared.contracts.activity_fields import FIELDS_BY_NAME
+from shared.json_types import JsonDict
+from shared.pages import Form, Pages, done, show, t, zone
+from shared.web import allow, current
+
+_USUAL_LENGTH, _USUAL_PLACES = timedelta(hours=4), 50
+
+
+def pages(context: Context) -> Pages:
+    routes = Pages("start_now", __name__)
+
+    @routes.route("/organise/now", methods=["GET", "POST"])
+    @allow("organiser")
+    def start_now() -> Any:
+        caller, store = current(), context.store
+        organisations = organisation_options(caller, store)
+        form = Form(_default_values([option[0] for option in organisations], context))
+        if form.sent and form.attempt(
+            lambda: start_from_input(form.load(StartNowInput()), context)
+        ):
+            url = f"/onsite/{form.result['shifts'][0]['shift_id']}"
+            if form.value("people").strip():  # the browser posts the list again, to its preview
+                return redirect(f"{url}/enter?preview", 307)
+            return done(url, "活动已开始。", "The activity has started.")
+        return show(
+            "start_now/form.html",
+            title=t("现在开始", "Start now"),
+            status=form.status,
+            form=form,
+            field_definitions=FIELDS_BY_NAME,
+            organisations=organisations,
+            kinds=store.organiser_queries.kinds(caller.paths("organiser")),
+            back=("/organise", t("活动", "Activities")),
+        )
+
+    return routes
+
+
+def _default_values(organisation_ids: list[str], context: Context) -> JsonDict:
+    """Suggest the caller's last used organisation, or else her own."""
+    recent = [row["organisation_id"] for row in list_recent(current(), store=context.store)]
+    own = [path.strip("/").rpartition("/")[2] for path in current().paths("organiser")]
+    end = (context.clock() + _USUAL_LENGTH).astimezone(zone())
+    return {
+        "organisation_id": next((key for key in recent + own if key in organisation_ids), ""),
+        "end": f"{end:%Y-%m-%dT%H:00}",
+        "places": _USUAL_PLACES,
+    }
