@@ -6,6 +6,7 @@ Checks that the ledger credits what the preview showed, and that an undo takes b
 from collections import Counter
 from datetime import timedelta
 
+from services.activities.programme.domain.lifecycle import find_ending
 from services.hours.ledger.domain.journals import minutes_of
 from tests.simulation.feature import Feature
 from tests.simulation.features.intentions import track
@@ -50,6 +51,13 @@ def _check_preview(county, activity, preview):
             )
 
 
+def _can_end(row):
+    status = row.activity["status"]
+    return status == "ended" or (
+        status == "published" and not find_ending(row.activity, row["shift_id"])
+    )
+
+
 @feature.action(weight=3)
 def start_now(county, turn):
     (organiser, organisation), person = pick_host(county, turn), pick_volunteer(county, turn)
@@ -68,7 +76,7 @@ def start_now(county, turn):
 def end(county, turn):
     recent = {"first_in_at": {"$gt": county.from_now(days=-3)}}
     rows = find_sign_ups(county, "accepted", **recent)
-    row = turn.pick("sign-up", [r for r in rows if r.activity["status"] in ("published", "ended")])
+    row = turn.pick("sign-up", [row for row in rows if _can_end(row)])
     [activity] = find_activities(county, _id=row["activity_id"])
     organiser, minutes = pick_manager(county, turn, row), turn.pick("minutes", (50, 10, 200))
     from_start, is_undone = turn.chance("from the start", 0.3), turn.chance("undoes", 0.3)

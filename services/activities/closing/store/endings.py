@@ -1,4 +1,7 @@
-"""Read and write the sign-ups of shifts that are ended by hand."""
+"""Read and write the sign-ups of shifts that are ended by hand.
+
+A sign-up's revision rises only with an event about the sign-up: here, its no-show.
+"""
 
 from collections.abc import Iterable, Sequence
 from datetime import datetime, timedelta
@@ -56,12 +59,11 @@ class Endings:
         return [cast(SignUp, row) for row in others if row["_id"] not in known]
 
     def move_end(self, shift: Shift, closes_at: datetime, session: ClientSession) -> None:
-        """Give the shift's sign-ups its new end. A concurrent writer of one must read it again."""
+        """Give the shift's sign-ups its new end."""
         self._rows.update_many(
             {"shift_id": shift["shift_id"], "status": {"$in": [*sign_ups.LIVE, "no_show"]}},
             {
                 "$set": {"end": shift["end"], "closes_at": closes_at},
-                "$inc": {"revision": 1},
                 "$currentDate": {"changed_at": True},
             },
             session=session,
@@ -115,7 +117,6 @@ def _build_change(
     change: Document = {
         "$set": fields | {name: value for name, value in optional.items() if value},
         "$unset": {name: "" for name, value in optional.items() if not value},
-        "$inc": {"revision": 1},
         "$currentDate": {"changed_at": True},
         "$push": {"outbox": {"$each": events}},
     }
