@@ -57,7 +57,7 @@ PAGES = (
     PageSpec("organise", "organiser", "/organise?all=1"),
     PageSpec("publish", "organiser", "/organise/new"),
     PageSpec("screen", "organiser", "/onsite/{shift}/screen"),
-    PageSpec("roll", "organiser", "/onsite/{shift}/roll"),
+    PageSpec("roll", "organiser", "/onsite/{shift}"),
     PageSpec("office", "coordinator", "/office", _DESKTOP),
     PageSpec("schedule", "coordinator", "/office/schedule?shift={short_shift}", _DESKTOP),
     PageSpec("rosters", "coordinator", "/office/rosters?show=1&activity_id={now}", _DESKTOP),

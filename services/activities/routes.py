@@ -5,13 +5,12 @@ from functools import partial
 from flask_smorest import Blueprint
 
 from services.activities.add_people import api as add_people_api
-from services.activities.add_people import pages as add_people_pages
 from services.activities.agreements import api as agreements_api
 from services.activities.agreements import pages as agreements_pages
 from services.activities.annual_archives import pages as annual_archives_pages
 from services.activities.applicants import pages as applicants_pages
 from services.activities.attendance.api import check_ins
-from services.activities.attendance.pages import check_in, correction, dashboard, roll_call
+from services.activities.attendance.pages import check_in, correction, dashboard
 from services.activities.browsing import pages as browsing_pages
 from services.activities.calendar_feed import api as calendar_api
 from services.activities.calendar_feed.pages import feed
@@ -21,6 +20,8 @@ from services.activities.closing.pages import archive, ending, summary
 from services.activities.context import Context
 from services.activities.courses import api as courses_api
 from services.activities.courses import pages as courses_pages
+from services.activities.day import api as day_api
+from services.activities.day.pages import day, paste
 from services.activities.duties.api import duties as duties_api
 from services.activities.duties.api import months as duty_months_api
 from services.activities.duties.pages import duties as duties_pages
@@ -117,6 +118,7 @@ def api_blueprints(context: Context) -> list[Blueprint]:
         turnout_api.blueprint(context),
         messages_api.blueprint(context),
         add_people_api.blueprint(context),
+        day_api.blueprint(context),
         sign_in_sheets_api.blueprint(context),
         closing_api.blueprint(context),
         ending_api.blueprint(context),
@@ -191,9 +193,8 @@ def page_blueprints(context: Context) -> list[Pages]:
         tour_pages.pages(context),
         dashboard.dashboard_pages(context),
         dashboard.screen_pages(context),
-        roll_call.roll_call_pages(context),
-        roll_call.walk_in_pages(context),
-        add_people_pages.pages(context),
+        day.pages(context),
+        paste.pages(context),
         sign_in_sheets_pages.pages(context),
         move.pages(context),
         offline_roll_call_pages.offline_roll_call_pages(context),

@@ -186,6 +186,24 @@ class PersonEntered(Contract):
     entered_by = text()
 
 
+class NameEntered(Contract):
+    """Like ``activities.person_entered``, for a person whose sex or age is not known.
+
+    Without a ``birth_date``, ``entered_by`` has stated that the person is an adult.
+    """
+
+    type = "activities.name_entered"
+    volunteer_id = text()
+    name = text()
+    sex = fields.String(required=True, allow_none=True, validate=validate.OneOf(("female", "male")))
+    birth_date = fields.String(
+        required=True, allow_none=True, metadata={"description": "YYYY-MM-DD, perhaps estimated."}
+    )
+    phone = fields.String(required=True, allow_none=True, metadata={"description": "E.164"})
+    organisation_id = text()
+    entered_by = text()
+
+
 class ChildAdded(Contract):
     """A volunteer named a child on a sign-up form, as the child's guardian (``entered_by``).
 

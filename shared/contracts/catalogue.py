@@ -148,6 +148,7 @@ KEY_USES: dict[str, type[Contract]] = {
 SUBSCRIPTIONS: dict[str, tuple[type[Contract], ...]] = {
     "volunteers.register_entered": (
         activities.ChildAdded,
+        activities.NameEntered,
         activities.PersonEntered,
     ),
     "volunteers.open_pair_check": (activities.PairCheckOpened,),

@@ -145,7 +145,7 @@ def parse_person(line: str, today: date) -> PersonDetails:
     if len(line) > MAX_LINE_LENGTH:
         raise LineTooLong(limit=MAX_LINE_LENGTH)
     text = _COMPANIONS.sub(r",+\1,", strip_line_number(line))
-    text = "".join(" " if _is_emoji(char) else char for char in text)
+    text = "".join(" " if is_emoji(char) else char for char in text)
     if _PHONE_NOTE.search(text):
         details = _read_details(_PHONE_NOTE.sub("|", text), today)
         if details.words and details.phone:  # without a name, the phone would match its owner
@@ -279,7 +279,7 @@ def _to_e164(digits: str) -> str | None:
     return phonenumbers.format_number(phone, phonenumbers.PhoneNumberFormat.E164)
 
 
-def _is_emoji(char: str) -> bool:
+def is_emoji(char: str) -> bool:
     return unicodedata.category(char) in ("So", "Sk") or char in "\ufe0f\u200d"
 
 

@@ -11,6 +11,7 @@ _TAG = re.compile(r"[#＃]\s*(?:接龙|接龍|group note)", re.IGNORECASE)
 _FIRST_ENTRY = re.compile(r"\s*(?:[1１]\s*[.．、)）\s](?!\d\d?(?!\d))|①)")
 _EXAMPLE = re.compile(r"(?:示?例如?|格式|e\.g\.?|example)[\s:：]", re.IGNORECASE)
 _LABEL = re.compile(LABELS, re.IGNORECASE)
+_NOTE_COLUMN = re.compile("(?:所在|所属)?(?:岗位|村|社区|村社|备注)|(?i:role|village|remarks?)")
 _NAMES = re.compile(rf"[{HAN}]{{2,4}}(?:\s*、\s*[{HAN}]{{2,4}})+、?")
 _NUMBERS = re.compile(r"[A-Za-z]*\d{5,12}(?:\s*[,、]\s*[A-Za-z]*\d{5,12})+[,、]?")
 
@@ -33,8 +34,13 @@ class PastedList:
     ignored: list[str] = field(default_factory=list)
 
 
-def split_people(text: str, *, limit: int, field_name: str) -> PastedList:
-    """Separate the people from the text around them. Raises TooManyPeople."""
+def split_people(
+    text: str, *, limit: int, field_name: str, is_group_note: bool = False
+) -> PastedList:
+    """Separate the people from the text around them. Raises TooManyPeople.
+
+    A group note keeps several names on one line, and columns for a role, village or remark.
+    """
     lines = ["\t".join(row.cells).replace("\n", " ") for row in read_pasted(text)]
     heading = _heading_range(lines)
     pasted = PastedList()
@@ -45,13 +51,17 @@ def split_people(text: str, *, limit: int, field_name: str) -> PastedList:
             pasted.ignored.append(line.strip())
         elif _is_header(cells):
             # An hours column must not be read as an age.
-            unused_columns = {at for at, cell in enumerate(cells) if not _is_label(cell)}
+            unused_columns = {
+                at
+                for at, cell in enumerate(cells)
+                if not (_is_label(cell) or (is_group_note and _NOTE_COLUMN.fullmatch(cell)))
+            }
             pasted.ignored += [cells[at] for at in sorted(unused_columns) if cells[at]]
         elif len(cells) > 1 and unused_columns:
             used = (cell for at, cell in enumerate(cells) if at not in unused_columns)
-            pasted.lines += _people_in("\t".join(used))
+            pasted.lines += _people_in("\t".join(used), is_group_note)
         else:
-            pasted.lines += _people_in(line)
+            pasted.lines += _people_in(line, is_group_note)
         if len(pasted.lines) > limit:
             raise TooManyPeople(field=field_name, limit=limit)
     return pasted
@@ -79,10 +89,11 @@ def _is_header(cells: list[str]) -> bool:
     return has_name and not any(cell.isdecimal() for cell in cells)
 
 
-def _people_in(line: str) -> list[str]:
+def _people_in(line: str, is_group_note: bool) -> list[str]:
     content = strip_line_number(line)
     pieces = re.findall(r"[^\s,、]+", content)
     # A phone beside a volunteer number describes one person.
-    if _NAMES.fullmatch(content) or (_NUMBERS.fullmatch(content) and len({*map(len, pieces)}) == 1):
+    are_numbers = _NUMBERS.fullmatch(content) and len({*map(len, pieces)}) == 1
+    if are_numbers or (not is_group_note and _NAMES.fullmatch(content)):
         return pieces
     return [line.strip()] if content else []

@@ -37,6 +37,7 @@ _ERASED_STATE: dict[str, object] = {
 _OVERWRITTEN: dict[str, dict[str, object]] = {
     activities.ChildAdded.type: {"name": ERASED_NAME},
     activities.PersonEntered.type: {"name": ERASED_NAME, "phone": None},
+    activities.NameEntered.type: {"name": ERASED_NAME, "phone": None},
     volunteers.SignInChanged.type: {"email_before": None, "phone_before": None},
     volunteers.WechatLinkChanged.type: {"account_id": None, "open_id": None},
     volunteers.PasswordCodeRequested.type: {"code": REDACTED},

@@ -39,7 +39,7 @@ def go_on_site(page: Page, title: str) -> None:
     """Go from the front page to the activity's on-site page."""
     open_own_activities(page)
     activity_row(page, title).locator("a[href^='/onsite/']").click()
-    expect(page.locator("#square")).to_be_visible()
+    expect(page.locator("#day")).to_be_visible()
 
 
 def assert_layout(page: Page) -> None:

@@ -34,7 +34,7 @@ _MORE = (
     PageSpec("messages", "volunteer", "/messages"),
     PageSpec("me", "volunteer", "/me"),
     PageSpec("my-shift", "volunteer", "/my/shifts/{sign_up}"),
-    PageSpec("on-site", "organiser", "/onsite/{shift}"),
+    PageSpec("on-site-poll", "organiser", "/onsite/{shift}/list"),
     PageSpec("people", "organiser", "/organise/{now}"),
     PageSpec("closing", "organiser", "/organise/{now}/close"),
 )

@@ -1,7 +1,7 @@
 """QR codes read by a camera: the organiser's screen, and a volunteer's own code offline.
 
 ``photograph_element`` simulates a photo of part of a page, and ``read`` decodes it with the
-product's QR reader. ``/kept`` is the offline roll call page. ``here`` is an explicit browser
+product's QR reader. ``here`` is an explicit browser
 profile.
 
 ``office`` is the running sample installation, reached through its API;
@@ -90,8 +90,6 @@ def own_code(browsers: Browsers, person: Person, profile: BrowserProfile) -> byt
 def go_offline_with_roster(page: Page, activity: Plain, profile: BrowserProfile) -> None:
     """Save the roster on the phone, then disconnect the network."""
     page.goto(f"/onsite/{activity['shifts'][0]['shift_id']}")
-    page.locator("main a[href$='/kept']").first.click()
-    page.locator("[data-do=prepare]").click()
     offline_notice = profile.translate("本页可离线打开", "is available offline")
     expect(page.locator("[data-page]")).to_contain_text(offline_notice)
     page.context.set_offline(True)
@@ -102,10 +100,10 @@ def sync_scan(
 ) -> None:
     """Reconnect, and assert that the queued scan checks the volunteer in."""
     expect(page.locator("[data-scanned]")).to_contain_text(person.name)
-    expect(page.locator("[data-count]")).to_contain_text("1")
+    expect(page.locator("[data-waiting]")).to_contain_text("1")
     assert page_checks.layout(page) == []
     page.context.set_offline(False)
-    expect(page.locator("[data-count]")).to_have_text(
+    expect(page.locator("[data-waiting]")).to_have_text(
         profile.translate("全部已发送。", "All records have been sent.")
     )
     path = f"rosters?shift_id={activity['shifts'][0]['shift_id']}"
@@ -147,7 +145,7 @@ def test_a_phone_without_camera_access_falls_back_to_a_photo(
         page.locator("[data-do=scan]").click()
         message = here.translate("相机打不开", "The camera is unavailable")
         expect(page.locator("[data-scanned]")).to_contain_text(message)
-        field = page.locator("#kept-photo")
+        field = page.locator("#code-photo")
         nothing = photograph_element(page.locator("h1"))
         field.set_input_files({"name": "h.jpg", "mimeType": "image/jpeg", "buffer": nothing})
         message = here.translate("未识别到个人码", "No code was found")

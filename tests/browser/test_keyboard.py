@@ -84,53 +84,41 @@ def test_an_organiser_takes_roll_online_and_offline(
     with browsers.open_in_profile(profile, "organiser") as page:
         page.goto(f"/onsite/{shift_id}")
         skip_navigation(page)
-        enter_and_navigate(page, f"main a[href='/onsite/{shift_id}/roll']")
-        skip_navigation(page)
-        write(page, "#q", volunteer.number)
-        page.keyboard.press("Enter")
-        expect(page.locator(".person")).to_have_count(1)
-        for label, there in (("签到", 1), ("撤销", 0), ("签到", 1)):
-            enter(
-                page,
-                f"{line} button",
-                {"撤销": profile.translate("撤销", "Undo")}.get(label, volunteer.name),
-            )
-            expect(page.locator(f"{line} .badge-success")).to_have_count(there)
+        write(page, "#f-text", volunteer.number)
+        enter_and_navigate(page, "#box button")
+        expect(page.locator(".day-row")).to_have_count(1)
+        for state in ("here", "absent", "here"):
+            enter(page, f"{line} button.tick")
+            expect(page.locator(line)).to_have_attribute("data-state", state)
             if profile.script:  # without it, the new page starts at the row
-                expect(page.locator(f"{line} button:focus")).to_have_count(1)
-                page.keyboard.press("Shift+Tab")
+                expect(page.locator(f"{line} button.tick")).to_be_focused()
         if profile.script:
             _without_network(page, shift_id, rows[1]["sign_up_id"])
             _screen(page, shift_id)
 
 
 def _without_network(page: Page, shift_id: str, sign_up_id: str) -> None:
-    """Queue a tap, undo it, queue it again and sync, which empties the phone's queue."""
-    page.goto(f"/onsite/{shift_id}/kept")
+    """Queue a tap, undo it, queue it again and sync, then remove the list from the phone."""
+    page.goto(f"/onsite/{shift_id}")
     skip_navigation(page)
-    enter(page, "[data-do=prepare]")
-    expect(page.locator("[data-people] .person")).to_have_count(2)
     expect(page.locator("[data-page]")).not_to_be_empty()
     page.context.set_offline(True)
-    line = f"#k-{sign_up_id}"
-    tab_to(page, f"{line} button")
+    expect(page.locator("[data-trouble]")).to_be_visible()
+    line = f"#p-{sign_up_id}"
+    tab_to(page, f"{line} button.tick")
     for waiting in (1, 0, 1):
         page.keyboard.press("Enter")
         expect(page.locator(f"{line}.kept")).to_have_count(waiting)
-        expect(page.locator(f"{line} .btn-lg")).to_be_focused()
-        if waiting:
-            page.keyboard.press("Shift+Tab")  # to the undo button
-    tab_to(page, "[data-do=send]", back=True)
-    page.context.set_offline(False)  # the tap syncs, and the focus moves to the next button
-    expect(page.locator("[data-do=send]")).to_be_hidden()
-    expect(page.locator("[data-do=prepare]")).to_be_focused()
+        expect(page.locator(f"{line} button.tick")).to_be_focused()
+    page.context.set_offline(False)
+    expect(page.locator(line)).to_have_attribute("data-state", "here")
+    expect(page.locator(f"{line} button.tick")).to_be_focused()
     tab_to(page, ".ask-once > summary")
-    box = page.locator("#kept .ask-once[open]")
+    box = page.locator("#copy .ask-once[open]")
     for key, opened in (("Space", 1), ("Space", 0), ("Enter", 1), ("Escape", 0), ("Enter", 1)):
         page.keyboard.press(key)
         expect(box).to_have_count(opened)
     enter(page, "[data-do=forget]")
-    expect(page.locator("[data-people]")).to_be_hidden()
     expect(page.locator("[data-do=prepare]")).to_be_focused()
 
 
@@ -283,14 +271,14 @@ def test_the_error_summary_has_the_focus_and_links_to_the_field(browsers: Browse
 def test_a_held_key_submits_once(browsers: Browsers, office: SampleOffice) -> None:
     activity, _, rows = publish_starting_soon(office, "按住不放")
     with browsers.open_as("organiser", width=DESKTOP) as page:
-        page.goto(f"/onsite/{activity['shifts'][0]['shift_id']}/roll")
+        page.goto(f"/onsite/{activity['shifts'][0]['shift_id']}")
         skip_navigation(page)
         line = f"#p-{rows[0]['sign_up_id']}"
         tab_to(page, f"{line} button")
         page.keyboard.down("Enter")
-        expect(page.locator(f"{line} .badge-success")).to_be_visible()
-        page.keyboard.down("Enter")  # the key repeats, and the focus is now on the check-out button
+        expect(page.locator(f"{line} .tick.here")).to_be_visible()
+        page.keyboard.down("Enter")  # the key repeats, and the focus is now on the undo button
         page.keyboard.up("Enter")
         expect(page.locator(f"{line} button:focus")).to_have_count(1)
         page.reload()
-        expect(page.locator(f"{line} .badge-success")).to_be_visible()
+        expect(page.locator(f"{line} .tick.here")).to_be_visible()

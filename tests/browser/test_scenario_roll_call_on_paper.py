@@ -36,30 +36,27 @@ def test_an_organiser_records_five_people_from_a_paper_sheet(
     shift_id = activity["shifts"][0]["shift_id"]
     # The profiles share one installation, so each enters a different name.
     width, language, script = profile
-    unique_name = f"王{'甲乙'[width > PHONE]}{'子丑'[language == 'en']}{'桂兰'[script]}"
+    unique_name = f"王{'桂兰梅菊'[2 * script + (width > PHONE)]}{'芝蕙'[language == 'en']}"
     with browsers.open_in_profile(profile, "organiser") as page:
         go_on_site(page, title)
-        page.locator(f"main a[href='/onsite/{shift_id}/enter']").click()
         assert_layout(page)
         lines = [
             f"{registered[0].name} {registered[0].phone}",
             registered[1].phone,
             registered[2].number,
         ]
-        lines += [f"{unique_name} 女 62岁", f"陈{unique_name}"]
-        page.locator("#f-people").fill("\n".join(lines))
-        present_boxes = page.locator("input[name=here]")
-        if present_boxes.count():
-            present_boxes.uncheck()
-        page.locator("#people button[type=submit]").click()
-        expect(page.locator("#rows fieldset")).to_have_count(5)
+        lines += [f"{unique_name} 女 62岁", f"陈{unique_name[1:]}"]
+        page.locator("#f-text").fill("\n".join(lines))
+        page.locator("#box button").click()
+        expect(page.locator("#rows .item")).to_have_count(5)
         assert_layout(page)
+        page.locator("#f-adults").check()
         page.locator("#rows button[type=submit]").click()
-        _complete_details(page, f"陈{unique_name} 女 70岁")
+        expect(page.locator(".day-row")).to_have_count(6)
         _print(
             page,
             shift_id,
-            [*(person.name for person in registered), unique_name, f"陈{unique_name}"],
+            [*(person.name for person in registered), unique_name, f"陈{unique_name[1:]}"],
         )
         office.advance_clock(hours=3)
         page.goto(f"/onsite/{shift_id}/paper")
@@ -71,17 +68,6 @@ def test_an_organiser_records_five_people_from_a_paper_sheet(
         page.locator("#sheet button[type=submit]").click()
         expect(page.locator(".alert-success")).to_contain_text("6")
         expect(page.locator("input[name=signed]")).to_have_count(0)
-
-
-def _complete_details(page: Page, line: str) -> None:
-    """Fill in the details that the page requests for an incomplete line."""
-    rows = page.locator("#rows fieldset")
-    expect(rows).to_have_count(1)
-    expect(page.locator(".alert-success li")).to_have_count(4)
-    assert_layout(page)
-    rows.locator("input.form-control").fill(line)
-    page.locator("#rows button[type=submit]").click()
-    expect(page.locator(".alert-success li")).to_have_count(1)
 
 
 def _print(page: Page, shift_id: str, names: list[str]) -> None:

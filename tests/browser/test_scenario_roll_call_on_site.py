@@ -47,7 +47,7 @@ def test_the_check_in_screen_updates_its_code_and_count(
         assert_layout(page)
         _enter_full_screen(page, profile)
         page.locator(f"main a[href='/onsite/{shift_id}']").click()
-        expect(page.locator("#square [data-count=there]")).to_have_text("1")
+        expect(page.locator(".day-row .tick.here")).to_have_count(1)
 
 
 def _advance_to_next_code(office: SampleOffice) -> None:
@@ -85,30 +85,23 @@ def test_an_organiser_takes_the_roll_and_adds_walk_in(
     with browsers.open_in_profile(profile, "organiser") as page:
         go_on_site(page, title)
         assert_layout(page)
-        page.locator(f"main a[href='/onsite/{shift_id}/roll']").click()
-        expect(page.locator(".person")).to_have_count(2)
+        expect(page.locator(".day-row")).to_have_count(2)
         search_roll(page, "".join(lazy_pinyin(volunteer.name)), profile)
-        expect(page.locator(".person")).to_have_count(1)
-        on_site_label = profile.translate("在场", "On site")
-        for label, badge in (("in", True), ("undo", False), ("in", True)):
+        expect(page.locator(".day-row")).to_have_count(1)
+        for label, state in (("in", "here"), ("undo", "absent"), ("in", "here")):
             tap(page, line, label, profile)
-            badges = page.locator(line).get_by_text(on_site_label, exact=True)
-            expect(badges).to_have_count(int(badge))
+            expect(page.locator(line)).to_have_attribute("data-state", state)
         assert_layout(page)
+        page.locator(f"{line} summary").click()
         tap(page, line, "out", profile)
-        expect(page.locator(line)).to_contain_text(profile.translate("已签退", "Checked out"))
+        expect(page.locator(line)).to_contain_text(profile.translate("已签退", "checked out"))
         search_roll(page, walk_in.number, profile)
-        page.locator("#people a[href*='/walk-in?q=']").click()
-        name = profile.translate("登记并签到", "Add and check in")
-        page.get_by_role("button", name=name).click()
+        if profile.script:
+            page.locator("#day button[form=box]", has_text=walk_in.number).click()
+        expect(page.locator("#rows")).to_contain_text(walk_in.name)
         assert_layout(page)
-        page.get_by_role(
-            "button", name=profile.translate("超员登记并签到", "Check in over capacity")
-        ).click()
-        expect(page.get_by_role("status").first).to_contain_text(walk_in.name)
-        page.locator(".way-back a").click()
-        search_roll(page, walk_in.number, profile)
-        expect(page.locator(".person .badge-success")).to_be_visible()
+        page.get_by_role("button", name=profile.translate("超员", "over capacity")).click()
+        expect(page.locator(".day-row .tick.here")).to_have_count(1)
     roster = office.get(f"rosters?shift_id={shift_id}", office.organiser)["items"]
     assert len([row for row in roster if row["present"]]) == 1
     assert len([row for row in roster if row["attendances"]]) == 2
@@ -116,9 +109,9 @@ def test_an_organiser_takes_the_roll_and_adds_walk_in(
 
 def search_roll(page: Page, text: str, profile: BrowserProfile) -> None:
     """Search the roll. With JavaScript, typing is enough."""
-    page.locator("#q").fill(text)
+    page.locator("#f-text").fill(text)
     if not profile.script:
-        page.locator("form[role=search] button").click()
+        page.locator("#box button").click()
 
 
 def tap(page: Page, line: str, action: str, profile: BrowserProfile) -> None:

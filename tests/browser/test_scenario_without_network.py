@@ -1,8 +1,7 @@
 """Offline roll call: the roster is saved in advance, and taps are queued and synced once.
 
 ``tapped`` is checked in by a tap and ``coded`` by her QR code. ``guest`` is scanned without having
-signed up. ``present`` is tapped too, but is checked in online before the sync. ``/kept`` is the
-offline page.
+signed up. ``present`` is tapped too, but is checked in online before the sync.
 
 ``office`` is the running sample installation, reached through its API;
 ``office.register_volunteer()`` registers a volunteer. ``office.call`` checks sign-ups in or out by
@@ -15,7 +14,7 @@ from datetime import datetime
 from zoneinfo import ZoneInfo
 
 import pytest
-from playwright.sync_api import Locator, Page, Route, expect
+from playwright.sync_api import Page, Route, expect
 
 from deploy.local.keys import load_or_generate
 from services.activities.offline_roll_call.domain.personal_codes import PersonalCodes
@@ -45,23 +44,22 @@ def test_an_organiser_syncs_offline_taps_and_scans_exactly_once(
     activity, rows, _ = publish_starting_soon(office, title, tapped, coded, present)
     shift_id = activity["shifts"][0]["shift_id"]
     with browsers.open_in_profile(profile, "organiser") as page:
-        _save_for_offline(page, title, shift_id)
+        _save_for_offline(page, title)
         page.context.set_offline(True)
-        for person in (tapped, present):
-            _person(page, person).get_by_role("button").click()
+        expect(page.locator("[data-trouble]")).to_be_visible()
+        for row in (rows[0], rows[2]):
+            page.locator(f"#p-{row['sign_up_id']} .tick").click()
         page.reload()  # the battery ran low, the page was closed
-        count = page.locator("[data-count]")
+        count = page.locator("[data-waiting]")
         expect(count).to_contain_text("2")
         _scan_codes(page, profile, code_of(office, coded), code_of(office, guest))
         _type(page, "KH00000000")
-        page.locator("[data-people]").get_by_role("button").last.click()
+        page.locator("#day").get_by_role("button").last.click()
         expect(count).to_contain_text("5")
         assert_layout(page)
         office.call(activity, "in", rows[2:])  # meanwhile somebody else checked this volunteer in
         page.route("**/sync", _lose_response, times=1)
         page.context.set_offline(False)
-        expect(page.locator("[data-trouble]")).to_be_visible()
-        page.locator("[data-do=send]").click()
         expect(count).to_contain_text(profile.translate("全部已发送", "All records have been sent"))
         _check_conflicts(page, profile, present)
         assert_layout(page)
@@ -70,12 +68,10 @@ def test_an_organiser_syncs_offline_taps_and_scans_exactly_once(
     )
 
 
-def _save_for_offline(page: Page, title: str, shift_id: str) -> None:
+def _save_for_offline(page: Page, title: str) -> None:
     """Save the roster and the page while online."""
     go_on_site(page, title)
-    page.locator(f"main a[href='/onsite/{shift_id}/kept']").click()
-    page.locator("[data-do=prepare]").click()
-    expect(page.locator("[data-people] .person")).to_have_count(3)
+    expect(page.locator(".day-row")).to_have_count(3)
     expect(page.locator("[data-page]")).not_to_be_empty()
     assert_layout(page)
 
@@ -117,13 +113,9 @@ def _each_counted_once(office: SampleOffice, shift_id: str, who: set[str]) -> No
     assert all(not row["intervals"] for row in inside)
 
 
-def _person(page: Page, who: Person) -> Locator:
-    return page.locator("[data-people] .person").filter(has_text=who.number)
-
-
 def _type(page: Page, text: str) -> None:
-    page.locator("#kept-q").fill("")
-    page.locator("#kept-q").press_sequentially(text)
+    page.locator("#f-text").fill("")
+    page.locator("#f-text").press_sequentially(text)
 
 
 def code_of(office: SampleOffice, person: Person) -> str:

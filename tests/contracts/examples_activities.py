@@ -61,6 +61,15 @@ ACTIVITY_EXAMPLES: dict[str, dict[str, Any]] = {
         "organisation_id": "o1",
         "entered_by": "v2",
     },
+    "activities.name_entered": {
+        "volunteer_id": "v1",
+        "name": "赵小红",
+        "sex": None,
+        "birth_date": None,
+        "phone": "+8613900001234",
+        "organisation_id": "o1",
+        "entered_by": "v2",
+    },
     "activities.child_added": {
         "volunteer_id": "v1",
         "name": "王小禾",

@@ -12,6 +12,8 @@ from collections.abc import Callable, Sequence
 from contextlib import suppress
 from dataclasses import dataclass, replace
 from datetime import date, datetime
+from functools import partial
+from typing import Literal
 
 from pymongo.client_session import ClientSession
 
@@ -32,11 +34,12 @@ from services.activities.sign_ups.domain.records import SignUp
 from services.activities.sign_ups.domain.rules import AlreadySignedUp
 from services.activities.sign_ups.operations.sign_up import SignUpRequest, sign_up_in_transaction
 from shared.context import command_key
-from shared.contracts.activities import PersonEntered
+from shared.contracts.activities import NameEntered, PersonEntered
 from shared.ids import id_from, new_id
 from shared.people.details import PersonDetails, parse_person
 from shared.people.directory import Directory
 from shared.people.matching import Match, PersonNotFound, match_person
+from shared.people.names import addressed_name
 from shared.refusal import Refusal
 from shared.security.api_keys import PermissionMissing
 from shared.security.auth import Identity
@@ -49,11 +52,21 @@ _EVENT_FIELDS = ("volunteer_id", "name", "sex", "birth_date", "phone", "organisa
 
 @dataclass(frozen=True, slots=True)
 class PersonLine:
-    """A line as ``written``, and the organiser's choice: ``volunteer_id``, or a ``new`` person."""
+    """A line as ``written``, and the organiser's choice: ``volunteer_id``, or a ``new`` person.
+
+    With ``is_adult``, the organiser's word takes the place of a new person's sex and age.
+    ``village_ids`` are the organisations that the village on the line may mean. A ``doubt`` makes
+    the line a question: one about the "name" unless somebody has it, one about "coming" always.
+    """
 
     written: str = ""
     volunteer_id: str | None = None
     new: bool = False
+    role_id: str | None = None
+    remark: str = ""
+    is_adult: bool = False
+    village_ids: tuple[str, ...] = ()
+    doubt: Literal["", "name", "coming"] = ""
 
 
 @dataclass(frozen=True, slots=True)
@@ -81,16 +94,41 @@ class _ConcurrentRegistration(Exception):
     """Raised when another request has just registered the same new person."""
 
 
-def check_new_person(details: PersonDetails, today: date) -> date:
-    """Require the details of a new person, and return their birth date."""
+def check_new_person(details: PersonDetails, today: date, *, is_adult: bool = False) -> str:
+    """Require the details of a new person, and return their birth date, or "" for an adult."""
     born = details.birth_date(today)
     if details.number:
         raise NumberOfNewPerson(number=details.number)
     if details.words and not details.has_clean_name:
         raise UnclearName(text=" / ".join(details.words))
-    if not (details.words and details.sex and born):
+    if not (details.words and (is_adult or (details.sex and born))):
         raise MoreToKnow()
-    return born
+    return born.isoformat() if born else ""
+
+
+def list_search_paths(activity: Activity, by: Identity) -> list[str]:
+    """Return the subtrees in which the caller finds people by name."""
+    paths = by.paths("organiser")
+    if not by.reaches("organiser", activity["organisation_path"]):
+        paths.append(activity["organisation_path"])  # the caller is the person in charge
+    return paths
+
+
+def _narrow_by_village(
+    match: Match, details: PersonDetails, line: PersonLine, context: Context
+) -> Match:
+    """Tell namesakes apart by the line's village. Someone of another village is only offered."""
+    if not line.village_ids:
+        return match
+    villages = context.store.copies.organisations(line.village_ids).values()
+
+    def may_live_there(person: Document) -> bool:
+        home: str = person["organisation_path"]
+        return any(home.startswith(row["path"]) or row["path"].startswith(home) for row in villages)
+
+    people = [match.person] if match.person else list(match.candidates)
+    fitting = match_person(details, list(filter(may_live_there, people)), context.today)
+    return fitting if fitting.person else Match(candidates=people)
 
 
 class Admission:
@@ -101,9 +139,7 @@ class Admission:
     ) -> None:
         self._activity, self._by, self._context, self._dry_run = activity, by, context, dry_run
         self._store = context.store
-        paths = by.paths("organiser")
-        if not by.reaches("organiser", activity["organisation_path"]):
-            paths.append(activity["organisation_path"])  # the caller is the person in charge
+        paths = list_search_paths(activity, by)
         roster_ids = self._store.sign_ups.volunteer_ids_for_shift(shift_id)
         self._directory = Directory(
             self._store.people.rows, paths, context.today, roster_ids=roster_ids
@@ -186,12 +222,15 @@ class Admission:
         if registered := self._store.people.get(person_id):  # the command is being retried
             return LineOutcome("done", dict(registered), details=details, is_new=True)
         match = Match() if line.new else self._match(details)
+        match = _narrow_by_village(match, details, line, self._context)
+        if not line.new and (line.doubt == "coming" or (line.doubt and not match.person)):
+            return LineOutcome("choose", candidates=self._suggest(match, details), details=details)
         if match.person:
             return LineOutcome("done", match.person, details=details)
         if match.candidates:
             return LineOutcome("choose", candidates=match.candidates, details=details)
         try:
-            person = self._new_person(person_id, details)
+            person = self._new_person(person_id, details, line)
         except Refusal as refusal:
             return LineOutcome("unknown", refusal=refusal, details=details)
         self._unsaved[person_id] = None if line.new else details
@@ -216,17 +255,33 @@ class Admission:
             return match
         return Match(match_person(details, self._previewed_people, self._context.today).person)
 
-    def _new_person(self, person_id: str, details: PersonDetails) -> Document:
-        born = check_new_person(details, self._context.today)
+    def _suggest(self, match: Match, details: PersonDetails) -> Sequence[Document]:
+        """Return the candidates, or for a name like 孙阿婆 the people of that surname."""
+        if match.person or match.candidates or not (part := addressed_name(details.name)):
+            return [match.person] if match.person else match.candidates
+        similar = self._directory.match(PersonDetails(words=(part,)))
+        people = [similar.person] if similar.person else similar.candidates
+        return [person for person in people if person["name"].startswith(part)]
+
+    def _new_person(self, person_id: str, details: PersonDetails, line: PersonLine) -> Document:
+        born = check_new_person(details, self._context.today, is_adult=line.is_adult)
+        village = (
+            self._store.copies.organisation(line.village_ids[0])
+            if len(line.village_ids) == 1
+            else None
+        )
         return {
             "_id": person_id,
             "volunteer_id": person_id,
             "name": details.name,
-            "sex": details.sex,
-            "birth_date": born.isoformat(),
+            "sex": details.sex or "",
+            "birth_date": born,
+            **({} if born else {"adult": True}),
             "phone": details.phone,
-            "organisation_id": self._activity["organisation_id"],
-            "organisation_path": self._activity["organisation_path"],
+            "organisation_id": village["_id"] if village else self._activity["organisation_id"],
+            "organisation_path": village["path"]
+            if village
+            else self._activity["organisation_path"],
             "number": "",
             "pinyin": [],
             "status": "active",
@@ -239,9 +294,10 @@ class Admission:
     def _register(self, person: Document, session: ClientSession) -> None:
         if not self._store.people.insert_if_missing(person, session):
             return
-        data = {name: person[name] for name in _EVENT_FIELDS}
+        data = {name: person[name] or None for name in _EVENT_FIELDS}
         data["entered_by"] = self._by.volunteer_id
-        event = outbox_entry(PersonEntered, self._activity["_id"], data, at=self._context.clock())
+        kind = PersonEntered if data["sex"] and data["birth_date"] else NameEntered
+        event = outbox_entry(kind, self._activity["_id"], data, at=self._context.clock())
         self._store.activities.add_event(self._activity["_id"], event, session)
         # That write locked the activity, so a concurrent entry of the same person is visible now.
         details = self._unsaved[person["_id"]]
@@ -288,28 +344,35 @@ def enter_people(message: EnterPeople, *, context: Context) -> list[LineOutcome]
     admission = Admission(activity, message.shift_id, message.by, context, dry_run=message.dry_run)
     entered_ids: set[str] = set()
 
-    def enter(person: Document) -> str:
+    def enter(line: PersonLine, person: Document) -> str:
         if person["_id"] in entered_ids:
             return "repeated"
-        outcome = _sign_up(person, message, admission, context)
+        outcome = _sign_up(person, line, message, admission, context)
         entered_ids.add(person["_id"])
         return outcome
 
-    entries = [admission.process(line, index, enter) for index, line in enumerate(message.people)]
+    def process(index: int) -> LineOutcome:
+        line = message.people[index]
+        return admission.process(line, index, partial(enter, line))
+
+    entries = [process(index) for index in range(len(message.people))]
     for index, entry in enumerate(entries):
         if isinstance(entry.refusal, GuardianNotSignedUp):  # the guardian may be on a later line
-            entries[index] = admission.process(message.people[index], index, enter)
+            entries[index] = process(index)
     admission.log_access(message.shift_id, entries)
     return entries
 
 
-def _sign_up(person: Document, message: EnterPeople, admission: Admission, context: Context) -> str:
+def _sign_up(
+    person: Document, line: PersonLine, message: EnterPeople, admission: Admission, context: Context
+) -> str:
     """Sign the person up, and check them in if they are on site."""
     check_not_own_attendance(message.by.volunteer_id, person["_id"])
     request = SignUpRequest(
         shift_id=message.shift_id,
         volunteer_id=person["_id"],
-        role_id=message.role_id,
+        role_id=line.role_id or message.role_id,
+        remark=line.remark,
         organiser=message.by,
         entered=message.word,
         over_places=message.over_places,

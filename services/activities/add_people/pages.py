@@ -1,32 +1,27 @@
-"""The "Add people" page, and the pasted list of people that it shares with the sign-in sheet."""
+"""The pasted list of people below a sign-in sheet, and the choices for each line."""
 
 from collections.abc import Sequence
 from dataclasses import dataclass, field
 from datetime import date
 
-from flask import Response, request
+from flask import request
 
 from services.activities.add_people.api import MAX_PEOPLE
 from services.activities.add_people.operations import (
-    EnterPeople,
     LineOutcome,
     PersonLine,
     check_new_person,
-    enter_people,
 )
-from services.activities.attendance.pages.dashboard import check_in_phase
 from services.activities.context import Context
-from services.activities.programme.operations.shift_overview import get_shift_overview
 from services.activities.sign_ups.domain.roster_rows import format_phone
-from shared.pages import Bilingual, Form, Pages, show, t
+from shared.pages import Bilingual, t
 from shared.people.details import PersonDetails, count_companions
-from shared.people.lists import EmptyList, TooManyPeople, split_people
+from shared.people.lists import TooManyPeople, split_people
 from shared.people.matching import differences
 from shared.refusal import Refusal
 from shared.storage.mongo import Document
 from shared.time.births import age_range
 from shared.time.dates import ADULT_AGE
-from shared.web import allow, current
 from shared.web.problems import language
 
 _LABELS = {
@@ -37,12 +32,6 @@ _LABELS = {
     "birth_date": Bilingual("年龄", "age"),
     "female": Bilingual("女", "female"),
     "male": Bilingual("男", "male"),
-}
-
-_CONSENT_LABELS = {
-    "phone": Bilingual("电话中同意", "Agreed by phone"),
-    "here": Bilingual("当面同意", "Agreed in person"),
-    "list": Bilingual("本人在报名表上签字", "Signed on a list"),
 }
 
 
@@ -191,61 +180,3 @@ def _describe_person(person: Document, details: PersonDetails | None, context: C
         labels = [str(_LABELS[name]) for name in names]
         parts.append(t(f"{'、'.join(labels)}不一致", f"different {', '.join(labels)}"))
     return " · ".join(part for part in parts if part)
-
-
-def pages(context: Context) -> Pages:
-    """Build the page: paste a list, check its preview (``?preview``), then confirm it."""
-    routes = Pages("entering", __name__, url_prefix="/onsite")
-
-    @routes.route("/<string:shift_id>/enter", methods=["GET", "POST"])
-    @allow("volunteer")
-    def submit_list(shift_id: str) -> Response:
-        """Show the form, preview the pasted list or add the people on it."""
-        shift = get_shift_overview(shift_id, current(), context=context)
-        state = check_in_phase(shift, context.clock())
-        form = Form({"word": "here" if state == "open" else "phone", "here": state == "open"})
-        is_preview, pasted = "preview" in request.args, PeopleList()
-
-        def submit() -> list[LineOutcome]:
-            nonlocal pasted
-            pasted = read_people("people")
-            if not pasted.people and "people" in request.form:
-                raise EmptyList(field="people")
-            return _add_people(shift_id, pasted.people, form, context, dry_run=is_preview)
-
-        succeeded = form.sent and form.attempt(submit)
-        rows = build_rows(pasted.people, form.result or [], context)
-        return show(
-            "add_people/add_people.html",
-            title=t("登记人员", "Add people"),
-            status=form.status,
-            back=(f"/onsite/{shift_id}", t("现场", "On site")),
-            shift=shift,
-            state=state,
-            form=form,
-            done=[row for row in rows if row.is_accepted and not is_preview],
-            open_rows=[row for row in rows if is_preview or not row.is_accepted],
-            ignored=pasted.ignored,
-            is_preview=is_preview,
-            consent_labels=_CONSENT_LABELS,
-            roles=[(role["role_id"], role["name"]) for role in shift["roles"]],
-            list_form=Form(name="next list") if succeeded else form,
-        )
-
-    return routes
-
-
-def _add_people(
-    shift_id: str, people: list[PersonLine], form: Form, context: Context, *, dry_run: bool
-) -> list[LineOutcome]:
-    message = EnterPeople(
-        shift_id,
-        people,
-        current(),
-        word=str(_CONSENT_LABELS.get(form.value("word"), _CONSENT_LABELS["here"])),
-        role_id=form.value("role_id") or None,
-        here=form.ticked("here"),
-        over_places=form.ticked("over_places"),
-        dry_run=dry_run,
-    )
-    return enter_people(message, context=context)

@@ -1,7 +1,6 @@
-"""The offline roll call page with its JSON endpoints, and a volunteer's QR code for the day.
+"""The JSON endpoints of the offline roll call, and a volunteer's QR code for the day.
 
-The roll call page contains no names, so the browser may cache it. Its script downloads the roster
-from ``prepare`` into the device's storage.
+The day's page downloads the roster from ``prepare`` into the device's storage.
 """
 
 from collections.abc import Mapping
@@ -28,7 +27,6 @@ from services.activities.offline_roll_call.operations.sync import (
     TapResult,
     sync_taps,
 )
-from services.activities.programme.operations.shift_overview import get_shift_overview
 from services.activities.sign_ups.domain.roster_rows import UNMET_LABELS
 from services.activities.sign_ups.pages.labels import METHOD_LABELS
 from shared.json_types import JsonDict
@@ -83,18 +81,6 @@ class BatchInput(Input):
 def offline_roll_call_pages(context: Context) -> Pages:
     """Build the routes. They require only sign-in, as a person in charge may have no role."""
     routes = Pages("kept", __name__, url_prefix="/onsite")
-
-    @routes.get("/<string:shift_id>/kept")
-    @allow("volunteer")
-    def show_page(shift_id: str) -> Response:
-        """Render the empty roll call page, which the script fills in online or offline."""
-        shift = get_shift_overview(shift_id, current(), context=context)
-        return show(
-            "offline_roll_call/roll_call.html",
-            title=t("离线点名", "Offline roll call"),
-            back=(f"/onsite/{shift_id}", t("现场", "On site")),
-            shift=shift,
-        )
 
     @routes.get("/<string:shift_id>/fresh")
     @allow("volunteer")

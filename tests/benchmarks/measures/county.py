@@ -39,7 +39,7 @@ _VOLUNTEER_PAGES = {
 }
 _ORGANISER_PAGES = {
     "Organiser: sign-ups": "/organise/{activity}",
-    "Organiser: roll call": "/onsite/{shift}/roll",
+    "Organiser: roll call": "/onsite/{shift}",
 }
 _PAGE_REQUESTS, _PAGE_SECONDS = 100, 2
 _HALF_LOAD_SECONDS, _OVERLOAD_SECONDS = 12, 8

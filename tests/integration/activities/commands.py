@@ -427,6 +427,26 @@ def roll_call(service: ActivitiesService) -> Call:
     )
 
 
+def check_in_everyone(service: ActivitiesService) -> Call:
+    scenario = ShiftScenario(service)
+    path = f"/shifts/{scenario.shift_id}/roll-call/everyone"
+    return Call(path, None, scenario.organiser_headers())
+
+
+def undo_everyone(service: ActivitiesService) -> Call:
+    scenario = ShiftScenario(service)
+    path, headers = f"/shifts/{scenario.shift_id}/roll-call/everyone", scenario.organiser_headers()
+    at = service.client.post(f"/api/v1{path}", headers=headers).get_json()["at"]
+    return Call(f"{path}/undo", {"at": at}, headers)
+
+
+def add_pasted_list(service: ActivitiesService) -> Call:
+    scenario = ShiftScenario(service, people=0, places=4)
+    service.put_volunteer(WALK_IN, name="王秀英")
+    body = {"text": "1. 王秀英 晚到\n2. 赵小红", "word": "接龙", "adults": True, "here": True}
+    return Call(f"/shifts/{scenario.shift_id}/pasted-list", body, scenario.organiser_headers())
+
+
 def correct(service: ActivitiesService) -> Call:
     scenario = ShiftScenario(service)
     scenario.check_in(scenario.people[0])

@@ -111,6 +111,9 @@ TABLE = {
     "POST /check-outs": "-oooooo",
     "GET /shifts/{shift}/code": "-xxxooo",
     "POST /shifts/{shift}/roll-call": "-xxxooo",
+    "POST /shifts/{shift}/roll-call/everyone": "-xxxooo",
+    "POST /shifts/{shift}/roll-call/everyone/undo": "-xxxooo",
+    "POST /shifts/{shift}/pasted-list": "-xxxooo",
     "POST /attendances/{attendance}/correct": "-xxxooo",
     "POST /activities/{published}/messages": "-xxxooo",
     "GET /activities/{published}/messages": "-xxxooo",
@@ -300,6 +303,8 @@ BODIES: dict[str, Callable[[ActivitiesService], Any]] = {
     "POST /shifts/{shift}/roll-call": lambda _: {
         "rows": [{"volunteer_id": "0" * 24, "action": "in"}]
     },
+    "POST /shifts/{shift}/roll-call/everyone/undo": lambda _: {"at": "2026-11-23T10:00:00+08:00"},
+    "POST /shifts/{shift}/pasted-list": lambda _: {"text": "1. 王芳", "word": "接龙"},
     "PUT /rosters/views": lambda _: {"name": "候补", "words": {"status": "waitlisted"}},
     "POST /imports/activities/{job}/choices": lambda _: {},
     "POST /imports/activities/{job}/decision": lambda _: {"accept_valid": True},

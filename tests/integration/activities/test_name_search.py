@@ -6,8 +6,9 @@ import pytest
 
 from shared.contracts.volunteers import VolunteerChanged
 from shared.ids import id_from
+from tests.integration.activities.browsers import organiser_browser
 from tests.integration.activities.harness import ActivitiesService
-from tests.integration.activities.samples import PATHS, TOWN, shift_fields, volunteer_state
+from tests.integration.activities.samples import shift_fields, volunteer_state
 from tests.integration.activities.scenario import ShiftScenario
 
 NAMES = (
@@ -43,13 +44,13 @@ def scenario(service: ActivitiesService) -> ShiftScenario:
     return scenario
 
 
-def test_volunteers_are_found_on_rosters_and_in_walk_in_search(scenario: ShiftScenario) -> None:
+def test_volunteers_are_found_on_rosters_and_on_the_days_page(scenario: ShiftScenario) -> None:
     for name, text in SEARCHES:
         path = f"/rosters?shift_id={scenario.shift_id}&q={quote(text)}"
         response = scenario.service.request("GET", path, by=scenario.organiser_headers())
         assert [person["name"] for person in response.json["items"]] == [name], text
-        known = scenario.service.store.on_site.search_volunteers(text, [], [PATHS[TOWN]], 20)
-        assert [person["name"] for person in known] == [name], text
+        page = organiser_browser(scenario.service).get(f"/onsite/{scenario.shift_id}", {"q": text})
+        assert [person.text for person in page.html.select(".day-row strong")] == [name], text
 
 
 @pytest.mark.parametrize(

@@ -41,8 +41,8 @@ ORGANISER_PAGES = (
     "/onsite/{shift}",
     "/onsite/{shift}/now",
     "/onsite/{shift}/screen",
-    "/onsite/{shift}/roll",
-    "/onsite/{shift}/roll?q=n77",
+    "/onsite/{shift}/list",
+    "/onsite/{shift}?q=n77",
     "/office/rosters?show=1&activity_id={activity}",
     "/office/rosters?show=1&activity_id={activity}&shift_id={shift}",
 )

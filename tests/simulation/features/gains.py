@@ -197,7 +197,7 @@ def _uses_of_powers(county: County, account) -> Iterator[tuple[str, str]]:
     for team in county.db.volunteers["teams"].find({"leader_ids": account.id}):
         yield "leads a team", f"PUT teams/{team['_id']}/members/{account.id}"
     for activity in county.db.activities["activities"].find({"person_in_charge_id": account.id}):
-        yield "is in charge of an activity", f"GET /onsite/{activity['shifts'][0]['shift_id']}/roll"
+        yield "is in charge of an activity", f"GET /onsite/{activity['shifts'][0]['shift_id']}"
 
 
 def _opens(county: County, session: Secret, route: str) -> bool:

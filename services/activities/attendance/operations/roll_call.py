@@ -1,4 +1,4 @@
-"""Roll call: check up to 500 people in or out in one write, undo an entry, or find a walk-in.
+"""Roll call: check up to 500 people in or out in one write, or undo an entry.
 
 Each entry has its own outcome. One that is already recorded is reported as "repeated", so retries
 and concurrent self check-ins create no duplicates. Organisers cannot record their own attendance.
@@ -13,7 +13,6 @@ A search for a walk-in is recorded in the access log, and in those of the people
 from collections.abc import Sequence
 from dataclasses import dataclass
 from datetime import datetime, timedelta
-from typing import TypedDict
 
 from pymongo.client_session import ClientSession
 
@@ -56,25 +55,21 @@ from services.activities.sign_ups.domain.intervals import (
     new_check_in,
 )
 from services.activities.sign_ups.domain.records import SignUp
-from services.activities.sign_ups.domain.roster_rows import format_phone
 from services.activities.sign_ups.operations.sign_up import SignUpRequest, sign_up
 from services.activities.sign_ups.operations.whereabouts import get_managed_sign_up, log_look_up
 from services.activities.store import Store
 from shared.contracts.activities import AttendanceRecorded
 from shared.ids import id_from, new_id
 from shared.parsing.identity_numbers import redact
-from shared.refusal import Changed, Invalid, Refusal
+from shared.refusal import Changed, Refusal
 from shared.security.auth import Identity
-from shared.storage.mongo import Busy, Document
+from shared.storage.mongo import Busy
 from shared.storage.outbox import outbox_entry
 from shared.storage.repeats import is_retry
 
 _ATTEMPTS = 3
 _NO_SIGN_UP_NEEDED = ("accepted", "no_show", "cancelled")
 AttendanceWrites = dict[str, CheckInUpdate | CheckOutUpdate]
-
-MAX_RESULTS = 20
-_MIN_QUERY_LENGTH = 2
 
 
 @dataclass(frozen=True, slots=True)
@@ -340,57 +335,6 @@ def _reopen(row: SignUp, recorder: str, now: datetime, store: Store) -> bool:
     return store.on_site.undo_check_out(row, voided, opened, event)
 
 
-class TooShort(Invalid):
-    """Raised when the query is too short to narrow the results."""
-
-    zh = "请至少输入{letters}个字符：姓名、拼音、完整手机号或志愿者编号。"
-    en = "Enter at least {letters} characters: a name, a full phone number or a volunteer number."
-
-
-class WalkInMatch(TypedDict):
-    volunteer_id: str
-    name: str
-    number: str
-    phone: str | None  # masked
-    status: str | None  # of their sign-up for the shift
-    there: bool  # currently checked in
-
-
-def find_walk_in(
-    text: str, shift_id: str, identity: Identity, *, context: Context
-) -> list[WalkInMatch]:
-    """Return matching volunteers, with masked phones and their sign-up status for the shift.
-
-    A full volunteer number matches in any organisation. Names and phones match only within the
-    caller's organisations, or the activity's if the caller has none.
-
-    Raises NoSuchShift, OutOfScope, TooShort.
-    """
-    activity = get_managed_activity_by_shift(shift_id, identity, context.store)
-    query = " ".join(text.split())
-    if len(query) < _MIN_QUERY_LENGTH:
-        raise TooShort(field="q", letters=_MIN_QUERY_LENGTH)
-    scopes = identity.paths("organiser") or [activity["organisation_path"]]
-    people = context.store.on_site.search_volunteers(
-        query, _phone_variants(query), scopes, MAX_RESULTS
-    )
-    ids = {person["_id"]: id_from(shift_id, person["_id"]) for person in people}
-    rows = context.store.attendance.get_many_in_shift(shift_id, ids.values())
-    log_search(shift_id, query, list(ids), activity, identity, context)
-    return [_serialise_match(person, rows.get(ids[person["_id"]])) for person in people]
-
-
-def _serialise_match(person: Document, row: SignUp | None) -> WalkInMatch:
-    return {
-        "volunteer_id": person["_id"],
-        "name": person["name"],
-        "number": person["number"],
-        "phone": format_phone(person["phone"], whole=False),
-        "status": row["status"] if row else None,
-        "there": bool(row and row["open"]),
-    }
-
-
 def log_search(
     shift_id: str,
     query: str,
@@ -402,11 +346,3 @@ def log_search(
     """Log a search for people to add to a shift. Call this before returning the results."""
     filters = {"shift_id": shift_id, "text": redact(query)}
     log_look_up(volunteer_ids, "walk_in", filters, activity, identity, context)
-
-
-def _phone_variants(text: str) -> list[str]:
-    """Return the possible stored forms of a phone number, or [] if the text is not one."""
-    digits = text.replace(" ", "").replace("-", "").removeprefix("+")
-    if not (digits.isascii() and digits.isdigit() and 7 <= len(digits) <= 15):
-        return []
-    return [f"+{digits}", f"+86{digits}"]

@@ -1,4 +1,4 @@
-"""A shift's on-site dashboard with live counts, and the screen that shows the check-in code.
+"""A shift's live counts, and the screen that shows the check-in code.
 
 The server decides when the next code is due. The page then polls, or reloads without JavaScript.
 """
@@ -25,20 +25,6 @@ from shared.web import allow, current
 def dashboard_pages(context: Context) -> Pages:
     """Build the routes. They require only sign-in, as a person in charge may have no role."""
     routes = Pages("onsite", __name__, url_prefix="/onsite")
-
-    @routes.get("/<string:shift_id>")
-    @allow("volunteer")
-    def show_dashboard(shift_id: str) -> Response:
-        """Show the on-site dashboard."""
-        shift = get_shift_overview(shift_id, current(), context=context)
-        return show(
-            "attendance/dashboard.html",
-            title=t("现场", "On site"),
-            back=(f"/activities/{shift['activity_id']}", shift["title"]),
-            shift=shift,
-            phase=check_in_phase(shift, context.clock()),
-            code_seconds=context.settings.code_seconds,
-        )
 
     @routes.get("/<string:shift_id>/now")
     @allow("volunteer")

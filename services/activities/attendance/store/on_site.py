@@ -1,23 +1,21 @@
-"""Database access for on-site work: head counts, offline rosters, walk-in search and undo."""
+"""Database access for on-site work: head counts, offline rosters and undo."""
 
 from collections.abc import Sequence
+from datetime import datetime, timedelta
 from typing import cast
-
-from pymongo import ASCENDING
 
 from services.activities.programme.domain.records import required
 from services.activities.sign_ups.domain.records import Interval, OpenCheckIn, SignUp
 from services.activities.sign_ups.store.count_cache import LIVE_COUNTS_TTL, CountCache
-from services.activities.sign_ups.store.roster_query import name_search_filter
-from shared.replicas.volunteers import number_variants
+from shared.context import command_key
 from shared.storage.mongo import Db, Document
 from shared.storage.outbox import OutboxEntry
 from shared.storage.repeats import push_command_id
-from shared.storage.subtrees import in_subtrees
 from shared.time.clock import Clock, system_clock
 
 _SHIFT_INDEX = "roster_shift_id_status"
 _TIMEOUT_MS = 3000
+_ARRIVALS_TTL = timedelta(seconds=1)
 _OFFLINE_FIELDS = (
     "volunteer_id",
     "number",
@@ -33,13 +31,18 @@ _OFFLINE_FIELDS = (
 _EXPECTED_STATUSES = ("accepted", "no_show")
 
 
+def _or_retried(condition: Document) -> Document:
+    key = command_key.get()
+    return {"$or": [condition, {"commands": key}]} if key else condition
+
+
 class OnSite:
     """Repository for organisers running a shift on site."""
 
     def __init__(self, database: Db, clock: Clock = system_clock) -> None:
         self._rows = database["sign_ups"]
-        self._people = database["people"]
         self._cache = CountCache(clock, LIVE_COUNTS_TTL)
+        self._arrivals = CountCache(clock, _ARRIVALS_TTL)
 
     def counts(self, shift_id: str) -> dict[str, int]:
         """Return {expected, there, left}: the numbers accepted, checked in and checked out."""
@@ -63,6 +66,35 @@ class OnSite:
         totals = next(iter(self._rows.aggregate(pipeline, hint=_SHIFT_INDEX)), {})
         return {name: int(totals.get(name, 0)) for name in ("expected", "there", "left")}
 
+    def count_arrivals(self, shift_id: str) -> dict[str, int]:
+        """Return how many people are "expected" and "came", also as "came <role id>" and so on."""
+        return self._arrivals.get_or_compute(shift_id, lambda: self._count_arrivals(shift_id))
+
+    def _count_arrivals(self, shift_id: str) -> dict[str, int]:
+        came = {"$cond": [{"$ifNull": ["$first_in_at", False]}, 1, 0]}
+        pipeline: list[Document] = [
+            {"$match": {"shift_id": shift_id, "status": {"$in": list(_EXPECTED_STATUSES)}}},
+            {"$group": {"_id": "$role_id", "expected": {"$sum": 1}, "came": {"$sum": came}}},
+        ]
+        counts = {"expected": 0, "came": 0}
+        for role in self._rows.aggregate(pipeline, hint=_SHIFT_INDEX):
+            for name in ("expected", "came"):
+                counts[name] += role[name]
+                counts[f"{name} {role['_id']}"] = role[name]
+        return counts
+
+    def list_awaited_ids(self, shift_id: str) -> list[str]:
+        """Return the accepted sign-ups without a check-in, or with this command's."""
+        query = {"shift_id": shift_id, "status": "accepted", **_or_retried({"first_in_at": None})}
+        return [row["_id"] for row in self._rows.find(query, ["_id"], hint=_SHIFT_INDEX)]
+
+    def list_called_at(self, shift_id: str, recorder: str, at: datetime) -> list[SignUp]:
+        """Return the sign-ups that one roll call checked in, or that this command has undone."""
+        called = {"open.by": "roll_call", "open.recorded_by": recorder, "open.at": at}
+        query = {"shift_id": shift_id, **_or_retried(called)}
+        fields = ["open", "intervals", "closes_at", "commands"]
+        return cast(list[SignUp], list(self._rows.find(query, fields, hint=_SHIFT_INDEX)))
+
     def list_for_offline(self, shift_id: str, statuses: Sequence[str], limit: int) -> list[SignUp]:
         """Return the sign-ups for the offline roster, sorted by name."""
         query = {"shift_id": shift_id, "status": {"$in": list(statuses)}}
@@ -75,23 +107,6 @@ class OnSite:
         """Return the sign-ups for a printed sign-in sheet, sorted by role and name."""
         rows = self.list_for_offline(shift_id, statuses, limit)
         return sorted(rows, key=lambda row: str(row["role"]))
-
-    def search_volunteers(
-        self, text: str, phones: Sequence[str], scopes: Sequence[str], limit: int
-    ) -> list[Document]:
-        """Find active volunteers by their volunteer number, or that of a merged duplicate.
-
-        Within the ``scopes`` paths, also match ``phones``, part of the name or its pinyin.
-        """
-        matchers: list[Document] = [name_search_filter(text)]
-        matchers += [{"phone": {"$in": list(phones)}}] if phones else []
-        by_number: Document = {"number": {"$in": number_variants(text)}}
-        kept_ids = self._people.distinct("merged_into", by_number)
-        alternatives: list[Document] = [by_number, {"_id": {"$in": kept_ids}}]
-        if scopes:
-            alternatives.append({**in_subtrees("organisation_path", scopes), "$or": matchers})
-        people = self._people.find({"$or": alternatives, "status": "active"}, limit=limit)
-        return list(people.sort("name", ASCENDING).max_time_ms(_TIMEOUT_MS))
 
     def undo_check_in(self, row: SignUp, day: str) -> bool:
         """Undo the open check-in. Return False if it has changed since it was read."""

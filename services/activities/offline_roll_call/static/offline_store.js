@@ -2,7 +2,8 @@
    its own key before the page confirms it. Only the organiser can discard unsynced taps. */
 (function () {
   "use strict";
-  var store = window.localStorage;
+  var store;
+  try { store = window.localStorage; if (!store) { return; } } catch (blocked) { return; }
   function key(shift, rest) { return "onsite:" + shift + ":" + rest; }
   function read(name) {
     try { return JSON.parse(store.getItem(name)); } catch (broken) { return null; }
@@ -58,6 +59,7 @@
     return post(shift, "prepare").then(function (roster) {
       roster.phone_prepared_at = new Date().toISOString();
       store.setItem(key(shift, "roster"), JSON.stringify(roster));
+      store.removeItem(key(shift, "declined"));
       taps(shift).forEach(function (entry) {  /* the new roster includes these */
         if (entry.state === "done" || entry.state === "seen") { store.removeItem(key(shift, "tap:" + entry.id)); }
       });
@@ -135,17 +137,20 @@
   }
   /* Delete expired rosters that have no pending taps or conflicts. */
   function deleteExpired() {
-    for (var i = store.length - 1; i >= 0; i -= 1) {
-      var match = /^onsite:([0-9a-f]{24}):roster$/.exec(store.key(i) || "");
+    Object.keys(store).forEach(function (name) {
+      var match = /^onsite:([0-9a-f]{24}):roster$/.exec(name);
       var roster = match && read(match[0]);
       var open = roster && taps(match[1]).some(function (entry) {
         return entry.state === "waiting" || entry.state === "conflict";
       });
       if (roster && !open && new Date(roster.until) < new Date()) { forget(match[1]); }
-    }
+    });
   }
   function forget(shift) {
     tapKeys(shift).concat(key(shift, "roster")).forEach(function (name) { store.removeItem(name); });
+    if (window.caches) {
+      window.caches.open("onsite-1").then(function (cache) { return cache.delete("/onsite/" + shift + "/offline"); });
+    }
   }
   function hash(text) {
     if (!window.crypto || !window.crypto.subtle || !window.TextEncoder) {
@@ -159,6 +164,9 @@
   }
   window.OfflineStore = {
     roster: function (shift) { return read(key(shift, "roster")); },
+    update: function (shift, roster) { store.setItem(key(shift, "roster"), JSON.stringify(roster)); },
+    isDeclined: function (shift) { return Boolean(store.getItem(key(shift, "declined"))); },
+    decline: function (shift) { store.setItem(key(shift, "declined"), "1"); },
     prepare: prepare,
     tap: tap,
     taps: taps,

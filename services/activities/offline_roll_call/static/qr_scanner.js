@@ -12,7 +12,7 @@
   var canvas = document.createElement("canvas");
   var stream = null;
   var last = "";
-  window.QrScanner = { onScan: function () { /* replaced by offline_roll_call.js */ } };
+  window.QrScanner = { onScan: function () { /* replaced by day_offline.js */ } };
 
   function read(source, width, height, maxSize) {
     var scale = Math.min(1, maxSize / Math.max(width, height));

@@ -1,4 +1,4 @@
-/* Service worker for /onsite/: serves the offline roll call page and its assets without a network.
+/* Service worker for /onsite/: serves the day's page and its assets without a network.
    Cached pages contain no names; those are in local storage (offline_store.js). */
 "use strict";
 var CACHE = "onsite-1";
@@ -13,11 +13,10 @@ self.addEventListener("activate", function (event) {
   }).then(function () { return self.clients.claim(); }));
 });
 
-/* {keep: [URLs]} caches the URLs; {drop: URL} removes one. Replies with whether it succeeded. */
+/* {keep: [URLs]} caches the URLs, and replies with whether it succeeded. */
 self.addEventListener("message", function (event) {
   var message = event.data || {};
   var work = caches.open(CACHE).then(function (cache) {
-    if (message.drop) { return cache.delete(message.drop); }
     return Promise.all((message.keep || []).map(function (url) {
       return fetch(new Request(url, { credentials: "same-origin" })).then(function (response) {
         if (!response.ok || response.redirected) { throw new Error(url); }
@@ -32,7 +31,10 @@ self.addEventListener("message", function (event) {
 
 function cachedPage(url) {
   var shift = /^\/onsite\/([0-9a-f]{24})(\/|$)/.exec(url.pathname);
-  return shift ? caches.match("/onsite/" + shift[1] + "/kept") : Promise.resolve(undefined);
+  if (!shift) { return Promise.resolve(undefined); }
+  return caches.match("/onsite/" + shift[1] + "/offline").then(function (page) {
+    return page || caches.match("/onsite/" + shift[1] + "/kept");  /* saved by an earlier release */
+  });
 }
 
 function fetchPage(request, url) {

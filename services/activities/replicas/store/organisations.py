@@ -31,6 +31,8 @@ _CASE_FIELDS = (
     "place",
 )
 
+_MAX_NAMED = 5000
+
 
 class Replicas(volunteers.Replicas):
     """Repository of the records replicated from other services."""
@@ -40,6 +42,13 @@ class Replicas(volunteers.Replicas):
         self._database = database
         self.kept["cases"] = Replica(database, "cases", "case_id", _CASE_FIELDS)
         self._organisations = self.kept["organisations"].rows
+
+    def ids_by_name(self, paths: Iterable[str]) -> dict[str, list[str]]:
+        """Return the ids of the active organisations in the subtrees, by name."""
+        ids: dict[str, list[str]] = {}
+        for row in self.organisations_within(paths, _MAX_NAMED):
+            ids.setdefault(row["name"], []).append(row["_id"])
+        return ids
 
     def organisations_within(self, paths: Iterable[str], limit: int) -> list[Document]:
         """Return the active organisations of these subtrees in tree order.

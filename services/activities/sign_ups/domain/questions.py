@@ -25,6 +25,8 @@ CONTACT_MODES = ("off", "optional", "required")
 CONTACT_RETENTION = timedelta(days=7)
 FORM_FIELDS: Final = ("answers", "emergency_contact")
 """The keys of a sign-up that hold responses. Erasure drops them; merges keep them private."""
+REMARK_ID: Final = "0" * 24
+"""The question id of a remark from a pasted list, which is stored and erased like an answer."""
 
 
 class AnswerMissing(Invalid):
@@ -105,6 +107,13 @@ def current_wording(answer: Answer, question: Question | None) -> str:
 def answers_to(question_id: str, row: SignUp) -> list[Answer]:
     """Return a sign-up's answers to one question; merged profiles may have given several."""
     return [answer for answer in row.get("answers", ()) if answer["question_id"] == question_id]
+
+
+def with_remark(row: SignUp, text: str) -> SignUpChanges:
+    """Return the sign-up's answers with ``text`` in place of any earlier remark."""
+    others = [answer for answer in row.get("answers", ()) if answer["question_id"] != REMARK_ID]
+    remark: Answer = {"question_id": REMARK_ID, "question": "备注 · Remark", "answer": text}
+    return {"answers": [*others, remark]}
 
 
 def conflicting_answers(row: SignUp) -> dict[str, list[str]]:

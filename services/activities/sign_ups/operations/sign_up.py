@@ -101,6 +101,7 @@ class SignUpRequest:
     over_places: bool = False
     came_at: datetime | None = None
     entered: str | None = None
+    remark: str = ""  # what the volunteer wrote beside her name on the organiser's list
     responses: questions.Responses = field(default_factory=questions.Responses)
     children: dict[str, str] = field(default_factory=dict)  # from choose_children
     new_children: tuple[families.NewChild, ...] = ()  # from read_new_children
@@ -373,6 +374,7 @@ def _prepare_sign_up(
     bookings.set_busy(person["_id"], busy)
     row |= {"status": placement.status, "queue": placement.queue}
     row |= {"word": message.entered} if message.entered else {}
+    row |= questions.with_remark(row, message.remark) if message.remark else {}
     row["marks"] += [
         mark for mark in placement.marks if not (message.entered and mark == "walk_in")
     ]

@@ -33,7 +33,7 @@ def pages(context: Context) -> Pages:
         form = Form()
         if form.sent and form.attempt(lambda: _submit_move(sign_up_id, form, full, context)):
             sign_up = form.result
-            back = f"/onsite/{sign_up['shift_id']}/roll#p-{sign_up['_id']}"
+            back = f"/onsite/{sign_up['shift_id']}#p-{sign_up['_id']}"
             zh, en = (
                 f"{row['name']}已调到{sign_up['role']}。",
                 f"{row['name']} has been moved to {sign_up['role']}.",
@@ -51,7 +51,7 @@ def pages(context: Context) -> Pages:
             "sign_ups/move.html",
             title=t("调岗", "Move volunteer"),
             status=form.status,
-            back=(f"/onsite/{shift_id}/roll", t("点名", "Roll call")),
+            back=(f"/onsite/{shift_id}", t("现场", "On site")),
             shift=shift,
             row=row,
             shifts=open_shifts,

@@ -33,5 +33,8 @@
       if (all[shift].open) { return; }
       all[shift].names.forEach(function (name) { store.removeItem(name); });
     });
+    /* The cached pages name no volunteer, but they show where the organiser will be. */
+    var isNeeded = Object.keys(all).some(function (shift) { return all[shift].open; });
+    if (window.caches && !isNeeded) { window.caches.delete("onsite-1"); }
   });
 })();

@@ -359,8 +359,8 @@ def register_entered(data: Mapping[str, Any], *, context: Context) -> None:
         "_id": person_id,
         "number": formats.new_number(secrets.randbelow),
         "name": redact(data["name"]),  # an event of an earlier release may still be queued
-        "sex": data["sex"],
-        "birth_date": data["birth_date"],
+        "sex": data["sex"] or "",
+        "birth_date": data["birth_date"] or "",
         "phone": data["phone"],
         "identity": context.store.vault.seal(document, person_id),
         "residence_code": None,
@@ -390,6 +390,8 @@ def register_entered(data: Mapping[str, Any], *, context: Context) -> None:
     coordinators = context.store.people.list_coordinators_over(organisation["path"])
     if "stated_age" not in data and any(row["_id"] == data["entered_by"] for row in coordinators):
         person["entry_confirmed"] = {"by": data["entered_by"], "at": at}
+    if not data["birth_date"] and "stated_age" not in data:  # see NameEntered
+        person["adult"] = {"by": data["entered_by"], "at": at}
     if organisation["_id"] != host_id:  # a merged organisation's activity goes on
         person["handover"] = {"from_id": host_id, "to_id": organisation["_id"]}
     insert_volunteer(person, at, context.store)

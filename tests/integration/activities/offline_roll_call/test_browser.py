@@ -1,6 +1,6 @@
-"""Offline roll call in a real browser while the server stops and restarts.
+"""The day's page in a real browser while the server stops and restarts.
 
-``context`` is an organiser's phone. The page /kept stores the roster in the browser and queues taps
+``context`` is an organiser's phone. The day's page stores the roster in the browser and queues taps
 (check-ins and check-outs) until they can be sent. The volunteers are named 李000, 李001 and so on,
 and ``scenario.row(n)`` is volunteer n's stored sign-up, with the current check-in in ``open``.
 """
@@ -83,21 +83,21 @@ def test_taps_survive_the_outage_and_a_closed_page(
     service: ActivitiesService, server: Server, context: Any
 ) -> None:
     scenario = ShiftScenario(service, people=4)
-    url = server.address(f"/onsite/{scenario.shift_id}/kept")
+    url = server.address(f"/onsite/{scenario.shift_id}")
     page = open_(context, url)
-    page.get_by_role("button", name="下载名单到本机").click()
     expect(page.get_by_text("共 4 人")).to_be_visible()
     expect(page.get_by_text("本页可离线打开")).to_be_visible()
     server.stop()
     page.get_by_role("button", name="签到: 李000").click()
+    expect(page.get_by_text("待发送：1")).to_be_visible()
     page.get_by_role("button", name="签到: 李003").click()
     page.get_by_role("button", name="撤销: 李003").click()
     page.close()
     page = open_(context, url)  # served by the service worker
     expect(page.get_by_text("待发送：1")).to_be_visible()
-    page.get_by_role("searchbox").fill("李001")
+    page.locator("#f-text").fill("李001")
     page.get_by_role("button", name="签到: 李001").click()
-    page.get_by_role("searchbox").fill("lichun")
+    page.locator("#f-text").fill("lichun")
     page.get_by_role("button", name="签到: 李002").click()
     page.get_by_role("button", name="立即发送").click()
     expect(page.get_by_text("现在没有网络")).to_be_visible()
@@ -106,10 +106,10 @@ def test_taps_survive_the_outage_and_a_closed_page(
     service.store.sign_ups.rows.update_one({"_id": scenario.sign_up_ids[1]}, withdrawn)
     scenario.check_in(scenario.people[2])
     server.start()
-    page.get_by_role("button", name="立即发送").click()
     expect(page.get_by_text("全部已发送")).to_be_visible()
     assert scenario.row(0)["open"]["by"] == "offline"
     assert scenario.row(3)["open"] is None
+    expect(page.locator(f"#p-{scenario.sign_up_ids[0]}")).to_contain_text("离线点名")
     conflicts = page.locator("[data-conflicts] li")
     expect(conflicts).to_have_count(2)
     expect(conflicts.nth(0)).to_contain_text("已取消报名")
@@ -123,8 +123,7 @@ def test_personal_code_is_recognised_offline(
     service: ActivitiesService, server: Server, context: Any
 ) -> None:
     scenario = ShiftScenario(service, people=2)
-    page = open_(context, server.address(f"/onsite/{scenario.shift_id}/kept"))
-    page.get_by_role("button", name="下载名单到本机").click()
+    page = open_(context, server.address(f"/onsite/{scenario.shift_id}"))
     expect(page.get_by_text("共 2 人")).to_be_visible()
     today = service.clock.now.astimezone(service.activity_settings.zone).date()
     code = personal_codes(service.activity_settings).generate(scenario.people[1], today)
@@ -139,7 +138,6 @@ def test_personal_code_is_recognised_offline(
         expect(page.get_by_text("已扫：李001")).to_be_visible()
     expect(page.get_by_text("待发送：1")).to_be_visible()
     server.start()
-    page.get_by_role("button", name="立即发送").click()
     expect(page.get_by_text("全部已发送")).to_be_visible()
     assert scenario.row(1)["open"]["by"] == "offline"
     page.evaluate(
@@ -147,24 +145,27 @@ def test_personal_code_is_recognised_offline(
         ".map(t => (t.state = 'waiting', OfflineStore.put(shift, t)))",
         scenario.shift_id,
     )  # as if the response had been lost
-    page.get_by_role("button", name="立即发送").or_(page.locator("[data-do=send]")).first.evaluate(
-        "button => button.click()"
-    )
-    expect(page.get_by_text("全部已发送")).to_be_visible()
+    page.locator("[data-do=send]").evaluate("button => button.click()")
+    page.wait_for_function("shift => !OfflineStore.waiting(shift).length", arg=scenario.shift_id)
     assert scenario.row(1)["intervals"] == []
 
 
-def test_tap_on_the_roll_updates_one_row(
+def test_list_is_live_and_a_removed_copy_stays_removed(
     service: ActivitiesService, server: Server, context: Any
 ) -> None:
     scenario = ShiftScenario(service, people=3)
-    page = open_(context, server.address(f"/onsite/{scenario.shift_id}/roll"))
+    page = open_(context, server.address(f"/onsite/{scenario.shift_id}"))
     page.get_by_role("button", name="签到: 李001").click()
-    expect(page.get_by_role("button", name="签退: 李001")).to_be_focused()
-    expect(page.locator("[data-count=there]")).to_have_text("1")
+    expect(page.get_by_role("button", name="撤销: 李001")).to_be_focused()
+    scenario.check_in(scenario.people[0])
+    expect(page.locator("[data-count=absent]")).to_have_text("1")
     assert scenario.row(1)["open"]["by"] == "roll_call"
-    page.get_by_role("searchbox").fill("李002")
-    expect(page.locator(".person")).to_have_count(1)
+    page.get_by_text("从本机删除名单").click()
+    page.get_by_role("button", name="确认删除").click()
+    page.reload()
+    page.locator("#f-text").fill("李002")
+    expect(page.locator(".day-row")).to_have_count(1)
+    assert "李00" not in page.evaluate("JSON.stringify(localStorage)")
     server.stop()
     page.get_by_role("button", name="签到: 李002").click()
     expect(page.get_by_text("本次操作未保存")).to_be_visible()

@@ -215,7 +215,7 @@ def test_offline_page_and_service_worker_contain_no_personal_data(
 ) -> None:
     scenario = ShiftScenario(service, people=2)
     phone = OrganisersPhone(scenario)
-    page = phone.browser.get(f"/onsite/{scenario.shift_id}/kept")
+    page = phone.browser.get(f"/onsite/{scenario.shift_id}/offline")
     assert "李000" not in page.text
     assert page.html.find("noscript")
     worker = browser_for(service).get("/onsite/worker.js")

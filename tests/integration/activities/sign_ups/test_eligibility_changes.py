@@ -109,7 +109,7 @@ def test_a_new_requirement_flags_and_notifies_but_drops_nobody(service):
     staff = organiser_browser(service)
     for path in (
         f"/organise/{activity['activity_id']}?tab=people",
-        f"/onsite/{shift_id_of(activity)}/roll",
+        f"/onsite/{shift_id_of(activity)}",
     ):
         assert "缺少所需资格" in main_text(staff.get(path))
     assert "不再符合报名条件" in staff.get("/activities/parts/office").text

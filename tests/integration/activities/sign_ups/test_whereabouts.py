@@ -6,7 +6,6 @@ He leads her team and is in charge of an activity in TOWN, whose first shift cla
 
 from dataclasses import replace
 from typing import Any
-from urllib.parse import quote
 
 import pytest
 
@@ -125,8 +124,9 @@ def test_adding_her_shows_only_that_she_is_not_free_and_is_logged(couple, dry_ru
 def test_previews_that_find_her_free_are_logged_too(couple):
     assert couple.add_wife(shift=1, dry_run=True)["outcome"] == "done"
     assert couple.look_ups() == [(couple.husband, [couple.wife])]
-    url = f"/onsite/{shift_id_of(couple.his)}/walk-in?q=周秀兰"
-    assert "周秀兰" in main_text(browser_for(couple.service, couple.husband).get(quote(url, "/?=")))
+    page = browser_for(couple.service, couple.husband).get(f"/onsite/{shift_id_of(couple.his)}")
+    page.forms["box"]["text"] = "周秀兰"
+    assert "周秀兰" in main_text(page.forms["box"].submit())
     assert couple.look_ups() == [(couple.husband, [couple.wife])]
 
 
@@ -229,7 +229,7 @@ def test_guessed_sign_up_id_is_refused_like_a_wrong_guess(couple):
         responses.append(service.request("GET", f"/sign-ups/{guess}", by=couple.organiser))
         assert {problem_type(response) for response in responses} == {"no-such-sign-up"}
     browser = browser_for(service, couple.husband)
-    form = form_posting_to(browser.get(f"/onsite/{shift_id_of(couple.his)}/enter"), "/enter")
+    form = form_posting_to(browser.get(f"/onsite/{shift_id_of(couple.his)}"), "/find")
     own_fields = dict(form.submit_fields())
     forms = {
         f"/organise/{activity_id}/decide": "people",

@@ -63,3 +63,13 @@ def test_child_is_merged_only_after_a_coordinator_has_checked_the_guardian(servi
 def test_stated_age_grows_and_outweighs_a_statement_of_adulthood(day, ages):
     child = {"birth_date": "", "adult": True, "stated_age": {"years": 8, "on": "2026-05-01"}}
     assert age_of(child, date.fromisoformat(day)) == ages
+
+
+def test_name_entered_by_an_organiser_is_an_adult_who_awaits_a_coordinator(service):
+    organiser = service.person("organiser")
+    data = EXAMPLES["activities.name_entered"] | {"volunteer_id": OTHER_ID}
+    data |= {"entered_by": organiser["_id"], "organisation_id": organiser["organisation_id"]}
+    register_entered(data, context=service.context)
+    person = service.store.people.get(OTHER_ID)
+    assert (person["sex"], person["birth_date"]) == ("", "")
+    assert (person["adult"]["by"], "entry_confirmed" in person) == (organiser["_id"], False)

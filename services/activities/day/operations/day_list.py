@@ -1,0 +1,216 @@
+"""The day's list: a page of the roster, grouped by role, with each person's state and actions."""
+
+import hashlib
+from dataclasses import dataclass, replace
+from datetime import datetime
+
+from services.activities.agreements.operations import flag_pending
+from services.activities.attendance.domain.roll_call import undoable_action
+from services.activities.context import Context
+from services.activities.pairs.operations import can_be_checked
+from services.activities.programme.domain.lifecycle import find_ending, find_shift
+from services.activities.programme.domain.records import Activity, Shift
+from services.activities.programme.operations.permissions import get_managed_activity_by_shift
+from services.activities.sign_ups.domain.questions import REMARK_ID, answers_to
+from services.activities.sign_ups.domain.records import SignUp
+from services.activities.sign_ups.domain.roster_rows import (
+    format_phone,
+    roster_flags,
+    valid_intervals,
+)
+from services.activities.sign_ups.operations.roster_access import (
+    Criteria,
+    authorise_roster,
+    log_roster_access,
+)
+from shared.security.auth import Identity
+
+PAGE_SIZE = 100
+_EXPECTED = ("accepted", "no_show")
+_WAITING = ("waitlisted", "applied")
+
+
+@dataclass(frozen=True, slots=True)
+class Day:
+    """A shift as its page shows it.
+
+    ``phase`` is draft, cancelled, early (check-in is not open yet), open, over (check-out only),
+    closed, or ended (by hand).
+    """
+
+    activity: Activity
+    shift: Shift
+    phase: str
+    opens_at: datetime
+    closes_at: datetime
+    has_started: bool
+
+    @property
+    def can_add_people(self) -> bool:
+        return self.phase in ("early", "open")
+
+    def role_name(self, role_id: str) -> str:
+        names = (role["name"] for role in self.shift["roles"] if role["role_id"] == role_id)
+        return next(names, "")
+
+
+@dataclass(frozen=True, slots=True)
+class Visit:
+    """A check-in by ``method``, and its check-out if there is one."""
+
+    attendance_id: str
+    came_at: datetime
+    method: str
+    left_at: datetime | None = None
+
+
+@dataclass(frozen=True, slots=True)
+class Person:
+    """A row. ``state`` is absent, here or left; ``undo`` is the action that can be undone."""
+
+    sign_up_id: str
+    volunteer_id: str
+    name: str
+    number: str  # only to tell namesakes apart
+    phone: str | None
+    role_id: str
+    status: str
+    state: str
+    visits: list[Visit]
+    undo: str | None
+    flags: list[str]
+    remark: str
+    is_caller: bool
+    needs_check: bool  # whether she is the same woman as on the office's list
+    version: str = ""  # changes whenever the row does
+
+    @property
+    def is_waiting(self) -> bool:
+        return self.status in _WAITING
+
+
+@dataclass(frozen=True, slots=True)
+class Search:
+    text: str = ""
+    only_absent: bool = False
+    cursor: str | None = None
+
+
+@dataclass(frozen=True, slots=True)
+class DayList:
+    """People by role id; those still waiting for a place are under "".
+
+    ``version`` changes whenever anything in ``groups`` does.
+    """
+
+    groups: dict[str, list[Person]]
+    next_cursor: str | None
+    counts: dict[str, int]
+    version: str
+
+    def has(self, key: str) -> bool:
+        """Return whether the sign-up or volunteer with this id is shown."""
+        people = (person for group in self.groups.values() for person in group)
+        return any(key in (person.sign_up_id, person.volunteer_id) for person in people)
+
+
+def get_day(shift_id: str, caller: Identity, *, context: Context) -> Day:
+    """Raises NoSuchShift, OutOfScope."""
+    activity = get_managed_activity_by_shift(shift_id, caller, context.store)
+    shift, now = find_shift(activity, shift_id), context.clock()
+    opens_at, closes_at = context.settings.window_of(shift)
+    phases = {
+        "draft": activity["status"] == "draft",
+        "cancelled": shift["cancelled"] is not None or activity["status"] == "cancelled",
+        "ended": activity["status"] == "closed" or find_ending(activity, shift_id) is not None,
+        "early": now < opens_at,
+        "open": now < shift["end"],
+        "over": now <= closes_at,
+    }
+    phase = next((name for name, applies in phases.items() if applies), "closed")
+    return Day(activity, shift, phase, opens_at, closes_at, shift["start"] <= now)
+
+
+def read_list(
+    day: Day, search: Search, caller: Identity, *, known: str = "", context: Context
+) -> DayList:
+    """Return the list and log the access. If its version is ``known``, the people are left out.
+
+    Raises OutOfScope, CursorInvalid.
+    """
+    criteria = _build_criteria(day, search)
+    access = authorise_roster(criteria, caller, context=context)
+    rows, next_cursor = context.store.rosters.page(access.query, "name", search.cursor, PAGE_SIZE)
+    counts = context.store.on_site.count_arrivals(day.shift["shift_id"])
+    counts["absent"] = counts["expected"] - counts["came"]
+    names, now = [row["name"] for row in rows], context.clock()
+    groups: dict[str, list[Person]] = {role["role_id"]: [] for role in day.shift["roles"]}
+    groups[""] = []
+    paired = context.store.people.find_paired(row["volunteer_id"] for row in rows)
+    for row in flag_pending(rows, context.store):
+        has_namesake, is_paired = names.count(row["name"]) > 1, row["volunteer_id"] in paired
+        person = _build_person(row, has_namesake, is_paired, caller, now, context)
+        person = replace(person, version=_fingerprint(person, day.phase))
+        groups.setdefault("" if row["status"] in _WAITING else row["role_id"], []).append(person)
+    is_anyone_absent = counts["absent"] > 0
+    version = _fingerprint(
+        groups, next_cursor, day.phase, day.has_started, day.shift, is_anyone_absent
+    )
+    if version == known:
+        return DayList({}, next_cursor, counts, version)
+    phones = sum(bool(row["phone"]) for row in rows)
+    log_roster_access(criteria, access, caller, "page", len(rows), phones, context)
+    return DayList(
+        {key: group for key, group in groups.items() if group}, next_cursor, counts, version
+    )
+
+
+def _fingerprint(*values: object) -> str:
+    return hashlib.sha256(repr(values).encode()).hexdigest()[:12]
+
+
+def _build_criteria(day: Day, search: Search) -> Criteria:
+    """Read a search as the end of a phone number, or part of a name or volunteer number."""
+    text = search.text
+    is_phone = text.isascii() and text.isdigit() and 2 <= len(text) <= 11
+    return Criteria(
+        shift_id=day.shift["shift_id"],
+        statuses=_EXPECTED if search.only_absent else (*_EXPECTED, *_WAITING),
+        presence="absent" if search.only_absent else None,
+        phone_tail=text if is_phone else None,
+        text=None if is_phone else text or None,
+    )
+
+
+def _build_person(
+    row: SignUp,
+    has_namesake: bool,
+    is_paired: bool,
+    caller: Identity,
+    now: datetime,
+    context: Context,
+) -> Person:
+    visits = [
+        Visit(
+            past["attendance_id"], past["check_in_at"], past["checked_in_by"], past["check_out_at"]
+        )
+        for past in valid_intervals(row)
+    ]
+    if opened := row["open"]:
+        visits.append(Visit(opened["attendance_id"], opened["at"], opened["by"]))
+    return Person(
+        sign_up_id=row["_id"],
+        volunteer_id=row["volunteer_id"],
+        name=row["name"],
+        number=row["number"] if has_namesake else "",
+        phone=format_phone(row["phone"], whole=True),
+        role_id=row["role_id"],
+        status=row["status"],
+        state="here" if opened else "left" if visits else "absent",
+        visits=visits,
+        undo=undoable_action(row, now, context.settings.undo_minutes),
+        flags=roster_flags(row),
+        remark=" ".join(answer["answer"] for answer in answers_to(REMARK_ID, row)),
+        is_caller=row["volunteer_id"] == caller.volunteer_id,
+        needs_check=is_paired and can_be_checked(row, caller, now),
+    )

@@ -1,0 +1,156 @@
+"""Add the people of a pasted list to a shift, or preview that.
+
+The same text is always read into the same entries, so a choice names its entry by position.
+"""
+
+from collections import Counter
+from collections.abc import Mapping
+from dataclasses import dataclass, field
+from typing import Literal
+
+from services.activities.add_people.operations import (
+    EnterPeople,
+    LineOutcome,
+    PersonLine,
+    enter_people,
+    list_search_paths,
+)
+from services.activities.context import Context
+from services.activities.programme.domain.lifecycle import find_shift
+from services.activities.programme.domain.records import Shift, counter_id
+from services.activities.programme.operations.permissions import get_managed_activity_by_shift
+from services.activities.sign_ups.domain.eligibility import check_not_ended, check_shift_active
+from shared.people.group_notes import Entry, read_group_note, replace_identity_numbers
+from shared.people.lists import EmptyList
+from shared.people.names import is_full_name
+from shared.security.auth import Identity
+
+MAX_PEOPLE = 200
+NEW, SKIP = "new", "skip"
+
+
+@dataclass(frozen=True, slots=True)
+class Choice:
+    """The organiser's answer for an entry. ``who`` is a volunteer's id, NEW or SKIP."""
+
+    who: str = ""
+    role_id: str | None = None
+
+
+@dataclass(frozen=True, slots=True)
+class AddPastedList:
+    """A request as EnterPeople. ``adults`` states that new people without an age are adults."""
+
+    shift_id: str
+    text: str
+    by: Identity
+    word: str
+    choices: Mapping[int, Choice] = field(default_factory=dict)
+    adults: bool = False
+    here: bool = False
+    over_places: bool = False
+    dry_run: bool = False
+
+
+@dataclass(frozen=True, slots=True)
+class PastedLine:
+    """An entry and its outcome, whose status may also be "skipped".
+
+    A preview proposes the emptiest role for an entry that names none.
+    """
+
+    entry: Entry
+    choice: Choice
+    role_id: str | None
+    outcome: LineOutcome
+
+
+@dataclass(frozen=True, slots=True)
+class PastedResult:
+    """The outcomes. ``text`` has no ID numbers, and ``excess`` counts people beyond the places."""
+
+    text: str
+    lines: list[PastedLine]
+    unused: list[str]
+    excess: int
+
+
+def add_pasted_list(message: AddPastedList, *, context: Context) -> PastedResult:
+    """Raises NoSuchShift, OutOfScope, NotOpen, ShiftOver, EmptyList, TooManyPeople, TextTooLong."""
+    activity = get_managed_activity_by_shift(message.shift_id, message.by, context.store)
+    shift = find_shift(activity, message.shift_id)
+    check_shift_active(activity, shift)
+    check_not_ended(shift, context.clock())
+    text = replace_identity_numbers(message.text, context.today)
+    roles = {role["name"]: role["role_id"] for role in shift["roles"]}
+    villages = context.store.copies.ids_by_name(list_search_paths(activity, message.by))
+    note = read_group_note(text, roles, villages, limit=MAX_PEOPLE, field_name="text")
+    if not note.entries:
+        raise EmptyList(field="text")
+    choices = [message.choices.get(index, Choice()) for index in range(len(note.entries))]
+    role_ids = [
+        choice.role_id or roles.get(entry.role)
+        for entry, choice in zip(note.entries, choices, strict=True)
+    ]
+    free = _count_free_places(shift, context)
+    if message.dry_run or len(roles) == 1:
+        role_ids = _propose_roles(role_ids, free)
+    people = {
+        index: PersonLine(
+            entry.written,
+            None if choice.who in ("", NEW) else choice.who,
+            new=choice.who == NEW,
+            role_id=role_ids[index],
+            remark=entry.remark,
+            is_adult=message.adults,
+            village_ids=tuple(villages.get(entry.village, ())),
+            doubt=_find_doubt(entry),
+        )
+        for index, (entry, choice) in enumerate(zip(note.entries, choices, strict=True))
+        if choice.who != SKIP
+    }
+    request = EnterPeople(
+        message.shift_id,
+        list(people.values()),
+        message.by,
+        message.word,
+        here=message.here,
+        over_places=message.over_places,
+        dry_run=message.dry_run,
+    )
+    outcomes = dict(zip(people, enter_people(request, context=context), strict=True))
+    lines = [
+        PastedLine(entry, choices[at], role_ids[at], outcomes.get(at, LineOutcome("skipped")))
+        for at, entry in enumerate(note.entries)
+    ]
+    added = Counter(line.role_id or "" for line in lines if line.outcome.status == "done")
+    return PastedResult(text, lines, note.unused, (added - Counter(free)).total())
+
+
+def _find_doubt(entry: Entry) -> Literal["", "name", "coming"]:
+    if entry.withdraws or entry.is_doubtful:
+        return "coming"
+    return "" if is_full_name(entry.name) else "name"
+
+
+def _count_free_places(shift: Shift, context: Context) -> dict[str, int]:
+    keys = {
+        role["role_id"]: counter_id(shift["shift_id"], role["role_id"]) for role in shift["roles"]
+    }
+    counters = context.store.places.get_many(list(keys.values()))
+    taken = {role_id: counters.get(key, {}).get("taken", 0) for role_id, key in keys.items()}
+    return {
+        role["role_id"]: max(0, role["places"] - taken[role["role_id"]]) for role in shift["roles"]
+    }
+
+
+def _propose_roles(role_ids: list[str | None], free: dict[str, int]) -> list[str | None]:
+    """Give each entry without a role the one that has the most free places at that point."""
+    left = {key: places - role_ids.count(key) for key, places in free.items()}
+    proposed: list[str | None] = []
+    for role_id in role_ids:
+        chosen = role_id or max(left, key=left.__getitem__)
+        proposed.append(chosen)
+        if not role_id:
+            left[chosen] -= 1
+    return proposed

@@ -1,0 +1,1 @@
+"""The day's page, and the preview of a pasted list."""

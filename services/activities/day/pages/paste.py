@@ -1,0 +1,252 @@
+"""The box of the day's page, and the preview of the people that it would add."""
+
+from dataclasses import dataclass, replace
+
+from flask import Response, make_response, redirect, request
+
+from services.activities.add_people.operations import check_new_person
+from services.activities.context import Context
+from services.activities.day.operations.day_list import Day, Search, get_day, read_list
+from services.activities.day.operations.pasted_list import (
+    MAX_PEOPLE,
+    NEW,
+    SKIP,
+    AddPastedList,
+    Choice,
+    PastedLine,
+    PastedResult,
+    add_pasted_list,
+)
+from services.activities.day.pages.day import MAX_SEARCH_LENGTH, day_url, render_day
+from services.activities.sign_ups.domain.roster_rows import format_phone
+from shared.pages import Bilingual, Form, Pages, done, show, t
+from shared.parsing.identity_numbers import redact
+from shared.people.details import PersonDetails, count_companions
+from shared.people.matching import differences
+from shared.refusal import Refusal
+from shared.storage.mongo import Document
+from shared.time.births import age_range
+from shared.time.dates import ADULT_AGE
+from shared.web import allow, current
+from shared.web.problems import language
+
+_CONSENT_LABELS = {
+    "group": Bilingual("本人在群里接龙", "Signed up in the group"),
+    "here": Bilingual("当面同意", "Agreed in person"),
+    "phone": Bilingual("电话中同意", "Agreed by phone"),
+    "list": Bilingual("本人在报名表上签字", "Signed on a list"),
+}
+_DIFFERENCES = {
+    "number": Bilingual("编号不同", "different number"),
+    "phone": Bilingual("手机号不同", "different phone"),
+    "sex": Bilingual("性别不同", "different gender"),
+    "birth_date": Bilingual("年龄不同", "different age"),
+}
+_FINISHED = ("done", "repeated", "skipped")
+
+
+@dataclass(frozen=True, slots=True)
+class Row:
+    """An entry in the preview. ``options`` are the values and labels of its radio buttons."""
+
+    index: int
+    line: PastedLine
+    name: str
+    details: list[str]
+    badge: tuple[str, str] | None
+    question: str
+    options: list[tuple[str, str]]
+    notes: list[str]
+    reason: str
+    needs_age: bool  # she is, or may be chosen as, a new person without an age
+
+
+def pages(context: Context) -> Pages:
+    """Build the routes. They require only sign-in, as a person in charge may have no role."""
+    routes = Pages("pasted_list", __name__, url_prefix="/onsite/<string:shift_id>")
+
+    @routes.post("/find")
+    @allow("volunteer")
+    def find_or_preview(shift_id: str) -> Response:
+        """Search the list for a short text. Preview adding anything that it does not contain."""
+        day, text = get_day(shift_id, current(), context=context), Form().value("text").strip()
+        if "\n" not in text and len(text) <= MAX_SEARCH_LENGTH and redact(text) == text:
+            found = read_list(day, Search(text), current(), context=context)
+            if not (text and day.can_add_people) or found.groups:
+                return make_response(redirect(day_url(shift_id, Search(text)), 303))
+        return _preview(day, _read_form(day), context)
+
+    @routes.post("/enter")
+    @allow("volunteer")
+    def add_people(shift_id: str) -> Response:
+        """Add the people, or with ``?preview`` only show them. Open questions are asked again."""
+        day, form = get_day(shift_id, current(), context=context), Form()
+        message = _read_form(day)
+        if "preview" in request.args:
+            return _preview(day, message, context)
+        if not form.attempt(lambda: add_pasted_list(message, context=context)):
+            return render_day(shift_id, form, context)
+        result: PastedResult = form.result
+        added = sum(line.outcome.status == "done" for line in result.lines)
+        known = set(form.list("refused"))  # the preview has shown why
+        choices = {
+            index: Choice(SKIP)
+            if line.outcome.status in _FINISHED or str(index) in known
+            else line.choice
+            for index, line in enumerate(result.lines)
+        }
+        if any(choice.who != SKIP for choice in choices.values()):
+            return _preview(day, replace(message, choices=choices), context, added=added)
+        zh, en = f"已加入{added}人。", f"People added: {added}."
+        if known:
+            zh, en = f"{zh}{len(known)}人未能加入。", f"{en} Not added: {len(known)}."
+        return done(f"/onsite/{shift_id}", zh, en)
+
+    return routes
+
+
+def _read_form(day: Day) -> AddPastedList:
+    """Read the request. A single typed name is taken as someone who stands before the organiser."""
+    form = request.form
+    text = form.get("text") or form.get("people", "")  # the field's name in earlier releases
+    is_single = "\n" not in text.strip()
+    is_open = day.phase == "open"
+    usual = ("here" if is_open else "phone") if is_single else "group"
+    word = _CONSENT_LABELS.get(form.get("word", ""), _CONSENT_LABELS[usual])
+    return AddPastedList(
+        day.shift["shift_id"],
+        text,
+        current(),
+        str(word),
+        choices={
+            index: Choice(form.get(f"who.{index}", ""), form.get(f"role.{index}") or None)
+            for index in range(MAX_PEOPLE)
+        },
+        adults="adults" in form,
+        here=is_open and ("here" in form if "word" in form else is_single),
+        over_places="over_places" in form,
+    )
+
+
+def _preview(
+    day: Day, message: AddPastedList, context: Context, *, added: int | None = None
+) -> Response:
+    """Show what adding would do. Its button names the adults and the excess that it confirms."""
+    form, trial = Form(), replace(message, dry_run=True, adults=True, over_places=True)
+    if not form.attempt(lambda: add_pasted_list(trial, context=context)):
+        return render_day(message.shift_id, form, context)
+    result: PastedResult = form.result
+    rows = [
+        _build_row(index, line, context)
+        for index, line in enumerate(result.lines)
+        if line.outcome.status != "skipped"
+    ]
+    return show(
+        "day/pasted_list.html",
+        title=t("从接龙加人", "Add from a list")
+        if len(result.lines) > 1
+        else t("加人", "Add a person"),
+        back=(f"/onsite/{message.shift_id}", t("现场", "On site")),
+        today=day,
+        message=message,
+        result=result,
+        rows=rows,
+        added=added,
+        consent_labels=_CONSENT_LABELS,
+    )
+
+
+def _build_row(index: int, line: PastedLine, context: Context) -> Row:
+    entry, outcome = line.entry, line.outcome
+    person, details = outcome.person, outcome.details
+    options = [(row["_id"], _describe(row, details, context)) for row in outcome.candidates]
+    is_question = outcome.status == "choose"
+    obstacle = _find_obstacle(details, context) if is_question and details else None
+    if is_question and not obstacle:
+        options.append((NEW, t("新志愿者", "New volunteer")))
+    if person and outcome.status == "done":
+        options = [(line.choice.who, t("加入", "Add"))]
+        if details and not outcome.is_new and not _find_obstacle(details, context):
+            options.append((NEW, t("同名的另一人", "Someone else of this name")))
+    may_be_new = outcome.is_new or is_question
+    remark = t("备注已保留", "remark kept") if entry.remark and outcome.status == "done" else ""
+    return Row(
+        index=index,
+        line=line,
+        name=person["name"] if person else entry.name,
+        details=[part for part in (entry.village, remark) if part],
+        badge=_choose_badge(line),
+        question=_word_question(line) if is_question else "",
+        options=[*options, (SKIP, t("跳过", "Skip"))] if options or is_question else [],
+        notes=_list_notes(line, obstacle, context),
+        reason=outcome.refusal.text(language()) if outcome.refusal else "",
+        needs_age=bool(
+            may_be_new and details and not obstacle and not details.birth_date(context.today)
+        ),
+    )
+
+
+def _find_obstacle(details: PersonDetails, context: Context) -> Refusal | None:
+    try:
+        check_new_person(details, context.today, is_adult=True)
+    except Refusal as refusal:
+        return refusal
+    return None
+
+
+def _choose_badge(line: PastedLine) -> tuple[str, str] | None:
+    if line.outcome.status == "done":
+        is_new = line.outcome.is_new
+        return (t("新志愿者", "New"), "info") if is_new else (t("已找到", "Found"), "success")
+    if line.outcome.status == "repeated":
+        return t("已在名单中", "Already listed"), "secondary"
+    return (t("不能加入", "Cannot be added"), "danger") if line.outcome.refusal else None
+
+
+def _word_question(line: PastedLine) -> str:
+    if line.entry.withdraws:
+        return t("似乎不来了，仍要加入吗？", "This reads like a cancellation. Add anyway?")
+    if line.entry.is_doubtful:
+        return t(f"{line.entry.name}也参加吗？", f"Is {line.entry.name} coming too?")
+    if line.outcome.candidates:
+        return t("是哪一位？", "Who is this?")
+    return t(f"没有找到“{line.entry.written}”。", f"Nobody was found for “{line.entry.written}”.")
+
+
+def _list_notes(line: PastedLine, obstacle: Refusal | None, context: Context) -> list[str]:
+    notes = []
+    if count := count_companions(line.entry.remark):
+        notes.append(
+            t(
+                f"“+{count}”未登记，同行人员请每人另写一行。",
+                f"“+{count}” is not added. Enter each companion on their own line.",
+            )
+        )
+    if obstacle and line.entry.name:
+        notes.append(t("如果是新志愿者：", "If this is someone new: ") + obstacle.text(language()))
+    person = line.outcome.person if line.outcome.is_new else None
+    born = person["birth_date"] if person else ""
+    if born and age_range(born, context.today).may_be_under(ADULT_AGE):
+        notes.append(
+            t(
+                "未成年人：未满规定年龄（默认14周岁）的，须由管理员登记监护人同意。",
+                "Minor: the office must record a guardian's consent for a child "
+                "under the age limit (14 by default).",
+            )
+        )
+    return notes
+
+
+def _describe(person: Document, details: PersonDetails | None, context: Context) -> str:
+    """Describe a candidate. Only an organiser over her organisation sees her age."""
+    organisation = context.store.copies.organisation(person["organisation_id"]) or {}
+    is_own = current().reaches("organiser", person["organisation_path"])
+    age = age_range(person["birth_date"], context.today).label if is_own else ""
+    names = differences(details, person, context.today) if details else []
+    parts = [
+        f"{person['name']} {t(f'{age}岁', f'({age})')}" if age else person["name"],
+        organisation.get("name"),
+        format_phone(person["phone"], whole=False) or person["number"],
+        *(str(_DIFFERENCES[name]) for name in names if name in _DIFFERENCES),
+    ]
+    return " · ".join(filter(None, parts))

@@ -1,0 +1,56 @@
+"""Judge whether a word is a person's full name, a way to address her, or something else.
+
+A judgement only decides whether to ask: a rare surname leads to a question, never to a refusal.
+"""
+
+import re
+
+from shared.people.details import HAN
+
+_SURNAMES = (
+    "王李张刘陈杨黄赵吴周徐孙马朱胡郭何林高罗郑梁谢宋唐许邓韩冯曹彭曾肖田董潘袁蔡蒋余于杜叶程魏苏吕丁任"
+    "卢姚沈钟姜崔谭陆范汪廖石金韦贾夏付方邹熊白孟秦邱侯江尹薛闫雷龙黎史陶贺毛段郝顾龚邵万覃武钱戴严莫孔"
+    "向常汤康易乔赖文施洪辛柯庄温牛樊葛邢安齐伍庞颜倪聂章鲁岳翟殷詹申耿关兰焦俞左柳甘祝包宁尚符舒阮纪梅"
+    "童凌毕单季裴霍涂成苗谷盛曲翁冉骆蓝路游靳管柴蒙鲍华喻祁蒲房滕屈饶解牟艾尤阳时穆农司卓古吉缪简车项连"
+    "芦麦褚娄窦戚岑景党宫费卜冷晏席卫米柏宗瞿桂全佟应臧闵苟邬边卞姬师仇栾隋商刁沙荣巫寇桑郎甄丛仲虞敖巩"
+    "佘池查麻苑迟邝官封谈匡鞠惠荆乐冀郁胥南班储原栗燕楚鄢劳谌奚皮粟冼蔺楼盘满闻厉伊仝海阚花权强帅屠朴盖"
+    "傅萧阎欧诸裘寿茅宣斯来沃竺郦俞慕狄晋芮扈晁阙浦嵇湛蓬邰逯鹿束檀衣薄元冒禹卿展青鲜计糜慎占国蒯宓"
+    "張劉陳楊黃趙吳孫馬羅鄭謝許鄧韓馮葉蘇呂盧鍾譚陸錢"
+)
+_DOUBLE_SURNAMES = "欧阳|司马|上官|诸葛|东方|皇甫|尉迟|公孙|慕容|司徒|夏侯|令狐|宇文|端木"
+_TITLES = (
+    "阿[婆姨公姐妹伯]|大[姐妈娘爷哥叔婶嫂夫]|奶奶|爷爷|婆婆|妈妈?|爸爸?|姐姐?|哥哥?|嫂子?|婶子?|叔叔?"
+    "|老师|师傅|医生|主任|主席|书记|会计|队长|女士|先生|家长|姨"
+)
+_FULL_NAME = re.compile(
+    rf"(?:{_DOUBLE_SURNAMES}|[{_SURNAMES}])[{HAN}]{{1,2}}"
+    rf"|[{HAN}]{{1,8}}(?:·[{HAN}]{{1,8}})+"
+    r"|[A-Z][A-Za-z'-]+(?: [A-Z][A-Za-z'.-]*){1,3}"
+)
+_ADDRESS = re.compile(rf"[小老阿]([{_SURNAMES}])|([{HAN}]{{1,3}}?)(?:{_TITLES})")
+# Words of a sign-up list that begin like a name.
+_COMMON_WORD = re.compile(
+    "周[一二三四五六日天末]|全[天程家体部]|白[天班]|马上|安[保全排检]|司机|文[艺案员秘]|宣[传讲誓]|卫生"
+    "|包[饺粽馄]|时间|来[不了得晚自]|路[上线口]|车[辆位队]|方[便式]|管理|常规|任[务意何]|项目|应[急到]"
+    "|费用|成[人员年]|谢谢|万一|高[血温中]|向导|单[位独]|连续|解说|简单|关[于爱注]|原[因来定]|满员"
+    "|[元国][旦宵庆]|南[门区]|计划|展[板示]|青年|党员|商[量场]|农[村忙历]|许多|强调|封面|尤其|余下"
+    "|.*(?:签到|报名|参加|集合|接龙|请假|取消|活动|服务|[组队岗村镇乡区]$)"
+)
+
+
+def is_full_name(word: str) -> bool:
+    """Return whether the word reads as a surname with a given name."""
+    return bool(_FULL_NAME.fullmatch(word)) and not (
+        _ADDRESS.fullmatch(word) or _COMMON_WORD.match(word)
+    )
+
+
+def is_form_of_address(word: str) -> bool:
+    """Return whether the word is like 孙阿婆, 小李 or 朵朵妈妈."""
+    return bool(_ADDRESS.fullmatch(word))
+
+
+def addressed_name(word: str) -> str:
+    """Return the part of her name that a form of address contains, or "": 孙 for 孙阿婆."""
+    match = _ADDRESS.fullmatch(word)
+    return (match[1] or match[2]) if match else ""

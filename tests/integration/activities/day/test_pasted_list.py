@@ -1,0 +1,146 @@
+"""The box that adds a person or takes a pasted 接龙.
+
+The preview is the form ``rows``, where ``who.N`` is a volunteer's id, "new" or "skip" for entry N.
+"""
+
+from typing import Any
+
+import pytest
+
+from tests.integration.activities.attendance.test_on_site_pages import staff_browser
+from tests.integration.activities.browsers import main_text
+from tests.integration.activities.harness import ActivitiesService
+from tests.integration.activities.samples import COUNTY, OTHER, PATHS, TOWN, shift_fields
+from tests.integration.activities.scenario import ShiftScenario
+
+pytestmark = pytest.mark.system
+
+
+def paste(scenario: ShiftScenario, text: str, path: str = PATHS[COUNTY], status: int = 200) -> Any:
+    box = staff_browser(scenario.service, path).get(f"/onsite/{scenario.shift_id}").forms["box"]
+    box["text"] = text
+    return box.submit(status=status)
+
+
+def badges(preview: Any) -> list[str]:
+    rows = preview.html.select("#rows .item")
+    return [badge.text if (badge := row.select_one(".badge")) else "?" for row in rows]
+
+
+def by_name(service: ActivitiesService) -> dict[str, Any]:
+    return {row["name"]: row for row in service.sign_ups()}
+
+
+def test_role_village_phone_and_remark_are_read_as_such(service: ActivitiesService) -> None:
+    roles = [{"name": "理发", "places": 2}, {"name": "后勤", "places": 5}]
+    scenario = ShiftScenario(service, people=0, shifts=[shift_fields(service) | {"roles": roles}])
+    village = service.store.copies.organisations([TOWN])[TOWN]["name"]
+    for name in ("王秀英", "刘建国"):
+        service.put_volunteer(name=name)
+    wanted = service.put_volunteer(name="陈美娟")
+    service.put_volunteer(name="陈美娟", organisation_id=OTHER, organisation_path=PATHS[OTHER])
+    granny = service.put_volunteer(name="孙爱珍")
+    preview = paste(
+        scenario,
+        f"#接龙\n便民服务\n\n1. 王秀英 理发\n2. 陈美娟-{village}\n3. 刘建国 后勤 晚到半小时\n"
+        "4. 赵小红 13900001234\n5. 孙阿婆",
+    )
+    assert badges(preview) == ["已找到", "已找到", "已找到", "新志愿者", "?"]
+    assert "读到5人；标题和说明共2行" in main_text(preview)
+    assert service.sign_ups() == []
+    form = preview.forms["rows"]
+    form["who.4"], form["adults"] = granny, True
+    for _ in range(2):  # a double click
+        page = form.submit().follow()
+    rows = by_name(service)
+    assert {name: row["role"] for name, row in rows.items()} == {
+        "王秀英": "理发", "陈美娟": "后勤", "刘建国": "后勤", "赵小红": "后勤", "孙爱珍": "后勤",
+    }  # fmt: skip
+    assert (rows["陈美娟"]["volunteer_id"], rows["赵小红"]["phone"]) == (wanted, "+8613900001234")
+    assert "晚到半小时" in main_text(page)
+    assert not any(row["open"] for row in rows.values())
+
+
+def test_namesakes_and_unstated_ages_are_asked_again(service: ActivitiesService) -> None:
+    scenario = ShiftScenario(service, people=0, places=9)
+    _, second = (service.put_volunteer(name="王芳") for _ in range(2))
+    again = paste(scenario, "1. 王芳\n2. 赵小红\n3. 孙兰 女 60").forms["rows"].submit()
+    assert (list(by_name(service)), badges(again)) == (["孙兰"], ["?", "新志愿者"])
+    form = again.forms["rows"]
+    form["who.0"], form["adults"] = second, True
+    assert "已加入2人" in main_text(form.submit().follow())
+    assert by_name(service)["王芳"]["volunteer_id"] == second
+    assert len(service.sign_ups()) == 3
+
+
+def test_children_companions_repeats_and_id_numbers(service: ActivitiesService) -> None:
+    scenario = ShiftScenario(service, people=0, places=9)
+    service.put_volunteer(name="戴丽萍", phone="+8613805750004")
+    preview = paste(
+        scenario,
+        "戴丽萍+1\n李朵朵 女 8岁\n孙兰 女 60\n孙兰 女 60\n杨梅 33060319670101118X\n何莲 请假",
+    )
+    assert badges(preview) == ["已找到", "新志愿者", "新志愿者", "已在名单中", "新志愿者", "?"]
+    assert "“+1”未登记" in main_text(preview)
+    assert main_text(preview).count("监护人同意") == 1
+    assert "3306031967" not in preview.text
+    form = preview.forms["rows"]
+    form["who.5"] = "skip"
+    assert "已加入4人" in main_text(form.submit().follow())
+
+
+def test_typed_person_is_checked_in_and_the_excess_is_flagged(service: ActivitiesService) -> None:
+    scenario = ShiftScenario(service, people=1)
+    kept = service.put_volunteer(name="赵来了", number="KHKEPT")
+    merge = {"merged_into": kept, "merge_chain": [kept], "merge_targets": [kept]}
+    service.put_volunteer(name="赵莱", number="KHOLD", status="left", **merge)
+    preview = paste(scenario, "khold")
+    assert "超员1人" in main_text(preview)
+    assert "13800138000" not in preview.text
+    preview.forms["rows"].submit()
+    row = by_name(service)["赵来了"]
+    assert (row["open"]["by"], "over_places" in row["marks"]) == ("roll_call", True)
+
+
+def test_names_and_phones_are_found_only_within_the_organisers_scope(
+    service: ActivitiesService,
+) -> None:
+    scenario = ShiftScenario(service, people=0, places=9)
+    far = service.put_volunteer(
+        name="赵远方", number="KHFAR", phone="+8613900139000",
+        organisation_id=OTHER, organisation_path=PATHS[OTHER],
+    )  # fmt: skip
+    near = service.put_volunteer(name="赵来了", pinyin=["zhaolaile"])
+    for text in ("赵远方", "13900139000"):
+        preview = paste(scenario, text, PATHS[TOWN])
+        assert (far in preview.text, "已找到" in badges(preview)) == (False, False)
+    assert badges(paste(scenario, "KHFAR", PATHS[TOWN])) == ["已找到"]
+    assert near in paste(scenario, "zhaolai", PATHS[TOWN]).text
+    assert service.store.database["looks"].count_documents({"form": "walk_in"}) == 2
+
+
+def test_unusable_text_is_refused_and_stays_in_the_box(service: ActivitiesService) -> None:
+    scenario = ShiftScenario(service, people=0, places=9)
+    for text, reason in (("#接龙\n时间：周六", "每行一位"), ("王芳\n" * 201, "200")):
+        page = paste(scenario, text, status=422)
+        assert reason in page.html.find(id="trouble").text
+        assert page.forms["box"]["text"].value.split() == text.split()
+    assert "<b>" not in paste(scenario, "1. 王芳 <b>x</b>\n2. <b>").text
+
+
+def test_api_previews_then_adds_with_choices(service: ActivitiesService) -> None:
+    scenario = ShiftScenario(service, people=0, places=9)
+    first, _ = (service.put_volunteer(name="王芳") for _ in range(2))
+
+    def send(**fields: Any) -> list[Any]:
+        body = {"text": "1. 王芳 晚到\n2. 赵小红\n3. 李梅", "word": "接龙", **fields}
+        path = f"/api/v1/shifts/{scenario.shift_id}/pasted-list"
+        response = service.client.post(path, json=body, headers=scenario.organiser_headers())
+        return [(row["outcome"], row["remark"]) for row in response.get_json()["rows"]]
+
+    assert send(dry_run=True) == [("choose", "晚到"), ("unknown", None), ("unknown", None)]
+    choices = [{"row": 0, "volunteer_id": first}, {"row": 2, "skip": True}]
+    assert send(choices=choices, adults=True) == [
+        ("done", "晚到"), ("done", None), ("skipped", None)
+    ]  # fmt: skip
+    assert sorted(by_name(service)) == ["王芳", "赵小红"]
