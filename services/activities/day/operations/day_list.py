@@ -25,7 +25,7 @@ from services.activities.sign_ups.operations.roster_access import (
 )
 from shared.security.auth import Identity
 
-PAGE_SIZE = 100
+PAGE_SIZE = 50
 _EXPECTED = ("accepted", "no_show")
 _WAITING = ("waitlisted", "applied")
 
