@@ -13,24 +13,13 @@ gives the same proposal.
 
 from collections import Counter, defaultdict
 from collections.abc import Iterable, Mapping, Sequence
-from dataclasses import dataclass, replace
+from dataclasses import dataclass
 from datetime import datetime
 from enum import StrEnum
 
 from shared.integer_programs import Constraint, NotSolved, Program, minimise
 
-__all__ = [
-    "Gap",
-    "NotSolved",
-    "Obstacle",
-    "Person",
-    "Proposal",
-    "Shift",
-    "TooLarge",
-    "fill",
-    "gaps",
-    "obstacle",
-]
+__all__ = ["Gap", "NotSolved", "Obstacle", "Person", "Shift", "TooLarge", "fill"]
 
 MAX_SHIFTS, MAX_PEOPLE, TIME_LIMIT_SECONDS = 200, 200, 20
 _PERIOD_DAYS = (1, 7, 14)
@@ -94,68 +83,24 @@ class Gap:
         return next((kind for kind in reversed(Obstacle) if kind in self.obstacles), None)
 
 
-@dataclass(frozen=True)
-class Proposal:
-    added: Mapping[str, tuple[str, ...]]  # person ids by shift id
-    gaps: tuple[Gap, ...]
-
-
-def fill(shifts: Sequence[Shift], people: Sequence[Person]) -> Proposal:
-    """Return the best rota and its gaps. Raise TooLarge or NotSolved, never return less."""
+def fill(shifts: Sequence[Shift], people: Sequence[Person]) -> dict[str, tuple[str, ...]]:
+    """Return the ids of the people to add, by shift id. Raises TooLarge, NotSolved."""
     if sum(shift.open_places > 0 for shift in shifts) > MAX_SHIFTS or len(people) > MAX_PEOPLE:
         raise TooLarge
     shifts = _in_time_order(shifts)
     model = _Model()
     for person in sorted(people, key=lambda person: person.id):
         model.add_person(person, shifts)
-    added = model.solve()
-    filled = [
-        replace(shift, staying=shift.staying.union(added.get(shift.id, ()))) for shift in shifts
-    ]
-    return Proposal(added, gaps(filled, people))
+    return model.solve()
 
 
-def gaps(shifts: Sequence[Shift], people: Sequence[Person]) -> tuple[Gap, ...]:
-    """Return the shifts with open places that nobody can be added to, in time order."""
-    own = {person.id: _shifts_of(person, shifts) for person in people}
-    people = sorted(people, key=lambda person: person.id)
-    unfillable = []
-    for shift in _in_time_order(shift for shift in shifts if shift.open_places):
-        held_back: dict[Obstacle, list[str]] = defaultdict(list)
-        for person in people:
-            if person.id not in shift.staying:
-                if (kind := _obstacle(person, shift, own[person.id])) is None:
-                    break
-                held_back[kind].append(person.id)
-        else:
-            obstacles = {kind: tuple(held_back[kind]) for kind in Obstacle if kind in held_back}
-            unfillable.append(Gap(shift.id, shift.open_places, obstacles))
-    return tuple(unfillable)
-
-
-def obstacle(person: Person, shift: Shift, shifts: Sequence[Shift]) -> Obstacle | None:
-    """Return the first reason why the person cannot be added to the shift, if there is one."""
-    return _obstacle(person, shift, _shifts_of(person, shifts))
-
-
-def _obstacle(person: Person, shift: Shift, own: Sequence[Shift]) -> Obstacle | None:
-    if shift.id in person.unqualified:
-        return Obstacle.UNQUALIFIED
-    if shift.id in person.unavailable:
-        return Obstacle.UNAVAILABLE
-    if shift.id in person.on_leave:
-        return Obstacle.ON_LEAVE
-    if any(shift.overlaps(*times) for times in person.commitments) or any(
-        shift.overlaps(other.starts_at, other.ends_at) for other in own
-    ):
-        return Obstacle.BUSY
-    if person.limit is not None and len(own) >= person.limit:
-        return Obstacle.AT_LIMIT
-    return None
-
-
-def _shifts_of(person: Person, shifts: Sequence[Shift]) -> list[Shift]:
-    return [shift for shift in shifts if person.id in shift.staying]
+def _can_take(person: Person, shift: Shift, own: Sequence[Shift]) -> bool:
+    is_barred = any(
+        shift.id in ids for ids in (person.unqualified, person.unavailable, person.on_leave)
+    )
+    busy = (*person.commitments, *((other.starts_at, other.ends_at) for other in own))
+    is_at_limit = person.limit is not None and len(own) >= person.limit
+    return not (is_barred or is_at_limit or any(shift.overlaps(*times) for times in busy))
 
 
 def _in_time_order(shifts: Iterable[Shift]) -> list[Shift]:
@@ -178,9 +123,9 @@ class _Model:
         self._bunching: list[tuple[int, int]] = []
 
     def add_person(self, person: Person, shifts: Sequence[Shift]) -> None:
-        own = _shifts_of(person, shifts)
+        own = [shift for shift in shifts if person.id in shift.staying]
         possible = [
-            shift for shift in shifts if shift.open_places and not _obstacle(person, shift, own)
+            shift for shift in shifts if shift.open_places and _can_take(person, shift, own)
         ]
         if not possible:
             return

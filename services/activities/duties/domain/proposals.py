@@ -34,8 +34,8 @@ def _week(day: date) -> int:
 def fill_month(month: Month) -> Proposed:
     """Return the solver's additions. Raises the errors of ``filling.fill``."""
     people = [_describe_person(key, month) for key in month.members]
-    proposal = filling.fill([_describe_shift(cell) for cell in month.cells], people)
-    return [(cell_id, key) for cell_id, added in proposal.added.items() for key in added]
+    added = filling.fill([_describe_shift(cell) for cell in month.cells], people)
+    return [(cell_id, key) for cell_id, keys in added.items() for key in keys]
 
 
 def _describe_shift(cell: Cell) -> filling.Shift:

@@ -1,4 +1,4 @@
-"""The automatic fill proposes the fullest, fairest and best spread rota, and explains its gaps."""
+"""The automatic fill proposes the fullest, fairest and best spread rota."""
 
 import random
 from collections import Counter
@@ -9,7 +9,7 @@ from zoneinfo import ZoneInfo
 import pytest
 
 from services.activities.duties.domain import filling
-from services.activities.duties.domain.filling import Obstacle, Person, Shift, fill, gaps
+from services.activities.duties.domain.filling import Person, Shift, fill
 from shared.integer_programs import minimise
 
 MONDAY = datetime(2027, 4, 5, tzinfo=ZoneInfo("Asia/Shanghai"))
@@ -91,46 +91,15 @@ def brute_force(shifts, people):
 @pytest.mark.parametrize("seed", range(6))
 def test_the_proposal_equals_the_brute_force_optimum(seed):
     shifts, people = seeded_case(seed)
-    proposal = fill(shifts, people)
-    assert score(shifts, people, proposal.added) == brute_force(shifts, people)
-    missing = {
-        shift.id: shift.open_places - len(proposal.added.get(shift.id, ())) for shift in shifts
-    }
-    assert {gap.shift_id: gap.missing for gap in proposal.gaps} == {
-        name: count for name, count in missing.items() if count
-    }
+    assert score(shifts, people, fill(shifts, people)) == brute_force(shifts, people)
 
 
 def test_shifts_are_spread_and_the_order_of_the_input_does_not_matter():
     shifts = [shift(f"s{day}", day) for day in (0, 2, 7, 9, 14, 16, 21, 23)]
     people = [Person("a"), Person("b")]
     proposal = fill(shifts, people)
-    assert all(proposal.added[f"s{day}"] != proposal.added[f"s{day + 2}"] for day in (0, 7, 14, 21))
+    assert all(proposal[f"s{day}"] != proposal[f"s{day + 2}"] for day in (0, 7, 14, 21))
     assert fill(shifts[::-1], people[::-1]) == proposal
-
-
-def test_a_gap_names_everybodys_obstacle():
-    first, second = shift("first", 0, staying=["full"]), shift("second", 1, 3, staying=["on it"])
-    only = frozenset({"second"})
-    people = [
-        Person("on it"),
-        Person("untrained", unqualified=only, on_leave=only),
-        Person("at work", unavailable=only),
-        Person("away", on_leave=only),
-        Person("elsewhere", commitments=((second.starts_at, second.ends_at),)),
-        Person("full", limit=1),
-    ]
-    (gap,) = fill([first, second], people).gaps
-    assert (gap.shift_id, gap.missing, gap.reason) == ("second", 2, Obstacle.AT_LIMIT)
-    assert gap.obstacles == {
-        Obstacle.UNQUALIFIED: ("untrained",),
-        Obstacle.UNAVAILABLE: ("at work",),
-        Obstacle.ON_LEAVE: ("away",),
-        Obstacle.BUSY: ("elsewhere",),
-        Obstacle.AT_LIMIT: ("full",),
-    }
-    assert gaps([first, second], [*people, Person("free")]) == ()
-    assert [gap.reason for gap in fill([second], []).gaps] == [None]
 
 
 def test_a_month_past_the_size_limit_is_refused():
