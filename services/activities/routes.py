@@ -24,9 +24,11 @@ from services.activities.day import api as day_api
 from services.activities.day.pages import day, paste
 from services.activities.duties.api import duties as duties_api
 from services.activities.duties.api import months as duty_months_api
+from services.activities.duties.api import sheets as duty_sheets_api
 from services.activities.duties.pages import duties as duties_pages
 from services.activities.duties.pages import month as duty_month
 from services.activities.duties.pages import people as duty_people
+from services.activities.duties.pages import sheet as month_sheet
 from services.activities.import_export import api as import_export_api
 from services.activities.import_export import pages as import_export_pages
 from services.activities.import_export.operations.exporter import build_exporter
@@ -115,6 +117,7 @@ def api_blueprints(context: Context) -> list[Blueprint]:
         duties_api.people_blueprint(context),
         duties_api.leave_blueprint(context),
         duty_months_api.blueprint(context),
+        duty_sheets_api.blueprint(context),
         turnout_api.blueprint(context),
         messages_api.blueprint(context),
         add_people_api.blueprint(context),
@@ -162,6 +165,7 @@ def page_blueprints(context: Context) -> list[Pages]:
         duty_month.rota_pages(context),
         duty_people.adding_pages(context),
         duty_people.person_pages(context),
+        month_sheet.pages(context),
         past_activities_pages.pages(context),
         start_now_pages.pages(context),
         activity_lists.pages(context),

@@ -190,6 +190,11 @@ class Canvas:
         self._image.save(buffer, "JPEG", quality=quality, subsampling=0, optimize=True)
         return buffer.getvalue()
 
+    def png(self) -> bytes:
+        buffer = io.BytesIO()
+        self._image.save(buffer, "PNG")
+        return buffer.getvalue()
+
     def _wrap(self, text: str, size: float, width: float) -> list[str]:
         return wrap_text(text, width, lambda part: self.measure(part, size))
 

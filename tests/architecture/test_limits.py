@@ -12,6 +12,7 @@ import pytest
 from services.activities.attendance.api.schemas import MAX_ROLL_CALL_ROWS
 from services.activities.duties.domain import filling, pattern
 from services.activities.duties.operations.months import MAX_SEATS
+from services.activities.duties.views import sheet_picture
 from services.activities.import_export.domain.rows import MAX_SHIFTS
 from services.activities.messages import domain as messages_domain
 from services.activities.offline_roll_call.operations.sync import MAX_TAPS
@@ -70,6 +71,7 @@ LIMITS = {
         filling.MAX_PEOPLE,
         filling.TIME_LIMIT_SECONDS,
     ],
+    "Picture of a month of duty": [sheet_picture.MAX_LINES],
     "Duty sheet": [schedule_views.MAX_SHIFTS, MAX_SHEET_NAMES],
     "People in a shift's panel": [MAX_PEOPLE],
     "Tasks on [Today](today.md)": [MAX_PER_KIND],

@@ -116,12 +116,13 @@ _QUERIES = {
     "/office/rosters": "?show=1",
     "/office/schedule/day": "?shift={shift_id}",
     "/office/schedule/duties/<string:duty_id>": "?month={duty_month}",
+    "/office/schedule/duties/<string:duty_id>/sheet": "?month={duty_month}",
     "/desk/figures": "?what=presence&first={year}-01-01&last={year}-12-31",
 }
 
 # URLs that are not pages: files, and endpoints for our own scripts and fragments.
 _FILES = re.compile(
-    r"/parts/|\.(pdf|ics|svg|jpg|webp|js|css|csv|xlsx|zip|docx|json)$|<string:kind>$|/proof$|/photos/|/now$|/fresh$"
+    r"/parts/|\.(pdf|ics|svg|jpg|png|webp|js|css|csv|xlsx|zip|docx|json)$|<string:kind>$|/proof$|/photos/|/now$|/fresh$"
     r"|/template|/session/renew$|^/MP_verify_"
 )
 # Form targets whose GET redirects to a page that is already listed.

@@ -202,7 +202,7 @@ class DutyEntries:
 
     def list_for_month(self, duty_id: str, month: str) -> list[Entry]:
         """Return the entries that can affect a month, oldest first."""
-        lasting = {"kind": {"$in": ["member", "leave", "standing"]}}
+        lasting = {"kind": {"$in": ["member", "leave", "standing", "unnamed"]}}
         is_current = {"last_day": {"$not": {"$lt": month}}}
         alternatives = [{"month": month}, {"stopped_in": month}, lasting | is_current]
         rows = self.rows.find({"duty_id": duty_id, "$or": alternatives})
@@ -221,8 +221,9 @@ class DutyEntries:
             self.rows.delete_many({"_id": {"$in": ids}}, session=session)
 
     def delete_member(self, duty_id: str, volunteer_id: str, session: ClientSession) -> None:
-        """Delete a person's entries, except drafted removals: she still has those shifts."""
-        query = {"duty_id": duty_id, "volunteer_id": volunteer_id, "kind": {"$ne": "removal"}}
+        """Delete a person's entries, except those that concern the shifts she still has."""
+        kinds = {"$nin": ["removal", "unnamed"]}
+        query = {"duty_id": duty_id, "volunteer_id": volunteer_id, "kind": kinds}
         self.rows.delete_many(query, session=session)
 
     def delete_outdated(self, month: str) -> None:

@@ -184,6 +184,7 @@ COMMANDS: dict[str, tuple[str, list[Callable[[ActivitiesService], Call]]]] = {
     f"POST {DUTY}/months/<month>/removals": ("mark", [duties.remove_seat]),
     f"POST {DUTY}/months/<month>/copy": ("mark", [duties.copy_month]),
     f"POST {DUTY}/months/<month>/fill": ("mark", [duties.fill_month]),
+    f"POST {DUTY}/months/<month>/sheet-names": ("mark", [duties.leave_name_off]),
     f"POST {DUTY}/months/<month>/discard": ("mark", [duties.discard_month]),
     f"POST {DUTY}/months/<month>/confirm": ("mark", [duties.confirm_month]),
     "POST /kiosks": ("id", [kiosks.add]),

@@ -6,7 +6,7 @@ from typing import Literal, TypedDict
 from shared.refusal import NotFound
 
 Repeat = Literal["once", "weekly", "fortnightly"]
-EntryKind = Literal["member", "leave", "standing", "addition", "removal"]
+EntryKind = Literal["member", "leave", "standing", "addition", "removal", "unnamed"]
 
 
 class NoSuchDuty(NotFound):
@@ -61,6 +61,7 @@ class Entry(TypedDict, total=False):
     kind: EntryKind
     at: datetime
     merged_from: str
+    # An "unnamed" entry keeps her name off the duty sheet, and has no further keys.
 
     # A member.
     weekdays: list[str]  # when she is available; empty: as in her profile

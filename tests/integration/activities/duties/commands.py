@@ -65,6 +65,11 @@ def fill_month(service: ActivitiesService) -> Call:
     return _call(service, f"/months/{DECEMBER}/fill")
 
 
+def leave_name_off(service: ActivitiesService) -> Call:
+    body = {"volunteer_id": _MEI, "is_named": False}
+    return _call(service, f"/months/{DECEMBER}/sheet-names", body)
+
+
 def discard_month(service: ActivitiesService) -> Call:
     return _call(service, f"/months/{DECEMBER}/discard")
 

@@ -1,0 +1,52 @@
+"""API routes for the duty sheet of a month."""
+
+from datetime import date
+
+from flask import Response
+from flask_smorest import Blueprint
+
+from services.activities.context import Context
+from services.activities.duties.api.duties import PREFIX
+from services.activities.duties.domain.pattern import parse_month
+from services.activities.duties.operations.sheets import open_sheet, set_named
+from services.activities.duties.views.sheet import build_sheet
+from services.activities.duties.views.sheet_picture import render_sheet
+from shared.json_types import JsonDict
+from shared.web import allow, current, sends
+from shared.web.files import FileName, serve_file
+from shared.web.schemas import Id, Input, YesNo
+
+
+class DutySheetNameInput(Input):
+    """Whether the duty's sheets name one of the month's people."""
+
+    volunteer_id = Id(required=True)
+    is_named = YesNo(required=True)
+
+
+def picture_response(duty_id: str, first: date, context: Context) -> Response:
+    month = open_sheet(duty_id, first, current(), context=context)
+    name = FileName(f"值班表-{month.key}", f"duty-sheet-{month.key}.png")
+    return serve_file(render_sheet(build_sheet(month, context)), "image/png", name, inline=True)
+
+
+def blueprint(context: Context) -> Blueprint:
+    prefix = f"{PREFIX}/<string:duty_id>/months/<string:month>"
+    routes = Blueprint("duty_sheets", __name__, url_prefix=prefix)
+
+    @routes.get("/sheet.png")
+    @allow("organiser")
+    @sends(routes, "image/png")
+    def get_duty_sheet_picture(duty_id: str, month: str) -> Response:
+        """Download the month's confirmed names as a picture. The read is logged."""
+        return picture_response(duty_id, parse_month(month), context)
+
+    @routes.post("/sheet-names")
+    @allow("organiser")
+    @routes.arguments(DutySheetNameInput())
+    @routes.response(204)
+    def set_duty_sheet_name(body: JsonDict, duty_id: str, month: str) -> None:
+        """Leave a person's name off the duty's sheets of all months, or name her again."""
+        set_named(duty_id, parse_month(month), by=current(), context=context, **body)
+
+    return routes

@@ -1,0 +1,88 @@
+"""The duty sheet of a month: a picture to share, which prints as a table."""
+
+from flask import Response
+
+from services.activities.context import Context
+from services.activities.duties.api.sheets import DutySheetNameInput, picture_response
+from services.activities.duties.domain.month import Month
+from services.activities.duties.operations.sheets import open_sheet, set_named
+from services.activities.duties.pages import labels
+from services.activities.duties.views.sheet import build_sheet, is_named
+from services.activities.duties.views.sheet_picture import SheetTooLongToDraw, check_length
+from shared.pages import Form, Pages, done, show, t
+from shared.web import allow, current
+from shared.web.problems import language
+
+
+def pages(context: Context) -> Pages:
+    routes = Pages("month_sheet", __name__, url_prefix=labels.PREFIX)
+
+    @routes.get("/<string:duty_id>/sheet")
+    @allow("organiser")
+    def show_sheet(duty_id: str) -> Response:
+        return _show(duty_id, Form(), context)
+
+    @routes.post("/<string:duty_id>/sheet")
+    @allow("organiser")
+    def set_name(duty_id: str) -> Response:
+        form, first = Form(), labels.chosen_month(context)
+
+        def save() -> None:
+            body = form.load(DutySheetNameInput())
+            set_named(duty_id, first, by=current(), context=context, **body)
+
+        if not form.attempt(save):
+            return _show(duty_id, form, context)
+        return done(
+            f"{labels.PREFIX}/{duty_id}/sheet?month={first:%Y-%m}",
+            "值班表已更新。已经发出的图片不会改变。",
+            "The sheet is updated. Pictures that were already shared do not change.",
+        )
+
+    @routes.get("/<string:duty_id>/sheet.png")
+    @allow("organiser")
+    def serve_picture(duty_id: str) -> Response:
+        return picture_response(duty_id, labels.chosen_month(context), context)
+
+    return routes
+
+
+def _show(duty_id: str, form: Form, context: Context) -> Response:
+    month = open_sheet(duty_id, labels.chosen_month(context), current(), context=context)
+    sheet, url = build_sheet(month, context), f"{labels.PREFIX}/{duty_id}/sheet"
+    picture, warnings = f"{url}.png?month={month.key}&lang={language()}", []
+    if month.has_draft():
+        warnings.append(
+            t(
+                "还有未确认的调整，没有列入值班表。请先返回确认。",
+                "Some changes are still a draft and are not on this sheet. Confirm them first.",
+            )
+        )
+    try:
+        check_length(sheet)
+    except SheetTooLongToDraw as refusal:
+        picture = ""
+        warnings.append(refusal.text(language()))
+    people = _list_people(month)
+    return show(
+        "duties/sheet.html",
+        title=t("值班表", "Duty sheet"),
+        status=form.status,
+        back=(labels.month_url(duty_id, month.first), month.duty["title"]),
+        form=form,
+        sheet=sheet,
+        picture=picture if sheet.days else "",
+        file_name=t(f"值班表-{month.key}.png", f"duty-sheet-{month.key}.png"),
+        warnings=warnings,
+        action=f"{url}?month={month.key}",
+        named=[row for row in people if is_named(row[0], month, context.today)],
+        unnamed=[row for row in people if month.entries_of("unnamed", row[0])],
+    )
+
+
+def _list_people(month: Month) -> list[tuple[str, str]]:
+    people = [person for person in month.people.values() if person["name"]]
+    names = labels.distinct_names(people)
+    return [
+        (row["_id"], names[row["_id"]]) for row in sorted(people, key=lambda row: row["pinyin"])
+    ]

@@ -1,0 +1,121 @@
+"""Collect what a month's duty sheet (值班表) shows, in the request's language.
+
+The sheet leaves the office and may be forwarded. So it holds days, times and confirmed names, but
+no address, phone, leave, absence, draft or link. It names no minor, and nobody whose name
+was left off.
+"""
+
+from collections import Counter, defaultdict
+from dataclasses import dataclass
+from datetime import date, timedelta
+
+from services.activities.context import Context
+from services.activities.duties.domain.month import Cell, Month
+from shared.pages.words import t, weekday_name
+from shared.replicas.site import load_site
+from shared.time.births import ADULT_AGE, age_of
+
+_DEFAULT_ROLE = "志愿者"
+
+
+@dataclass(frozen=True, slots=True)
+class SheetLine:
+    label: str  # the time and the role, as far as they differ between lines
+    names: tuple[str, ...]
+    note: str
+
+
+@dataclass(frozen=True, slots=True)
+class SheetDay:
+    date: str
+    weekday: str
+    lines: tuple[SheetLine, ...]
+    starts_week: bool
+
+
+@dataclass(frozen=True, slots=True)
+class Sheet:
+    """Everything that is drawn or printed. Equal sheets share one cached picture."""
+
+    title: str
+    subtitle: str
+    host: str
+    days: tuple[SheetDay, ...]
+    footer: str
+    colour: str
+
+
+def build_sheet(month: Month, context: Context) -> Sheet:
+    times = {_format_times(cell) for cell in month.cells}
+    has_roles = len({cell.role for cell in month.cells}) > 1
+    shown, anonymous = _list_names(month, context.today), t("志愿者", "A volunteer")
+    lines: dict[date, list[SheetLine]] = defaultdict(list)
+    for cell in month.cells:
+        role = t(_DEFAULT_ROLE, "Volunteer") if cell.role == _DEFAULT_ROLE else cell.role
+        label = f"{_format_times(cell) if len(times) > 1 else ''} {role if has_roles else ''}"
+        names = tuple(
+            shown[row.volunteer_id] for row in cell.confirmed if row.volunteer_id in shown
+        )
+        names += (anonymous,) * (len(cell.confirmed) - len(names))  # last, as the order is by name
+        lines[cell.day].append(SheetLine(label.strip(), names, _describe_vacancies(cell)))
+    for day in month.closed_days:  # a cancellation's reason was written for those signed up
+        lines[day].append(SheetLine("", (), t("不值班", "No duty")))
+    days, first, today = sorted(lines), month.first, context.today
+    heading = t(f"{first.year}年{first.month}月值班表", f"Duty sheet, {first:%B} {first.year}")
+    host = context.store.copies.final_successor(month.duty["organisation_id"])
+    return Sheet(
+        title=month.duty["title"],
+        subtitle=" · ".join([heading, *times]) if len(times) == 1 else heading,
+        host=host["name"] if host else "",
+        days=tuple(
+            SheetDay(
+                t(f"{day.day}日", f"{day.day} {day:%b}"),
+                weekday_name(day),
+                tuple(lines[day]),
+                starts_week=day.isocalendar().week != before.isocalendar().week,
+            )
+            for before, day in zip([*days[:1], *days], days, strict=False)
+        ),
+        footer=t(
+            f"{today.month}月{today.day}日制表 · 仅供值班人员查看，请勿转发",
+            f"As of {today.day} {today:%b} · For the people on duty. Please do not forward it.",
+        ),
+        colour=load_site(context.store.database).colour,
+    )
+
+
+def is_named(volunteer_id: str, month: Month, today: date) -> bool:
+    person = month.people.get(volunteer_id)
+    is_adult = person is not None and not age_of(person, today).may_be_under(ADULT_AGE)
+    return is_adult and not month.entries_of("unnamed", volunteer_id)
+
+
+def _list_names(month: Month, today: date) -> dict[str, str]:
+    """Return the names that may be shown, by id. Namesakes have the end of their numbers."""
+    seats = (seat for cell in month.cells for seat in cell.confirmed)
+    names = {
+        row.volunteer_id: row.name for row in seats if is_named(row.volunteer_id, month, today)
+    }
+    counts = Counter(names.values())
+    return {
+        key: f"{name}({month.people[key]['number'][-3:]})" if counts[name] > 1 else name
+        for key, name in names.items()
+    }
+
+
+def _describe_vacancies(cell: Cell) -> str:
+    missing = cell.places - len(cell.confirmed)
+    if missing > 0 and cell.is_open:
+        return t(f"缺{missing}人", f"{missing} needed")
+    return "" if cell.confirmed else "—"
+
+
+def _format_times(cell: Cell) -> str:
+    end = f"{cell.end:%H:%M}"
+    if (later := ((cell.end - timedelta(microseconds=1)).date() - cell.day).days) == 1:
+        end = t(f"次日{end}", f"{end} next day")
+    elif later:
+        end = t(
+            f"{cell.end.month}月{cell.end.day}日{end}", f"{end} on {cell.end.day} {cell.end:%b}"
+        )
+    return f"{cell.start:%H:%M}–{end}"
