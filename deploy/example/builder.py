@@ -16,6 +16,7 @@ from deploy.example.activities import (
     start_current_shift,
 )
 from deploy.example.committee import elect_committee
+from deploy.example.duty import create_duty
 from deploy.example.families import create_families, create_timed_visits
 from deploy.example.language import Language
 from deploy.example.manifest_file import ExampleManifest
@@ -82,6 +83,7 @@ class ExampleBuilder:
             send_notice(example)
             report("the next two weeks", 6)
             publish_upcoming(example, rota)
+            create_duty(example)
             current_shift = start_current_shift(example, rota, self.now)
             finish_last_year(example)
             report("hours and news", 7)

@@ -175,6 +175,7 @@ UPCOMING = (
 )
 MEALS = ExampleActivity("老年食堂送餐", _ELDERLY, STONE, "石桥村居家养老站", 1, 16.5, 1.5, 3, 3)
 MEAL_DAYS = (1, 3, 5, 7, 10, 12)
+STANDING_DUTY = "妇女之家值班"
 DRAFT = ExampleActivity("图书角整理", _CHILDREN, TOWN, "青禾村儿童之家", 13, 9, 2, 8, 0)
 
 # A three-lesson course, its qualification, and a shift that requires it.

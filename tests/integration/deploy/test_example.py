@@ -146,11 +146,12 @@ def test_the_example_is_complete_and_has_no_duplicates_although_workers_are_kill
                 if {"services.hours.worker", "services.activities.worker"} & {*item.cmdline()}:
                     item.kill()
             read_until(run, "Start the tour")
-            activities = [item["title"] for item in client.kindhours_activities.activities.find()]
+            activities = [*client.kindhours_activities.activities.find({"duty_id": None})]
             logged = len(TALKS) + len(annual_events(START.date()))
             listed = (*early_activities(START.date()), *programme.PAST, *programme.UPCOMING)
             others = 8  # two courses, two clubs, two duties, the meals and a draft
             assert len(activities) == len(listed) + logged + others
+            assert client.kindhours_activities.duties.count_documents({}) == 1
             for activity in client.kindhours_activities.activities.find():
                 texts = [activity[name] for name in ("title", "kind", "description", "address")]
                 assert not re.search("[一-鿿]", str(texts))
