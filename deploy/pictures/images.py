@@ -9,7 +9,7 @@ _COLOURS = 256
 _CANVAS_SIZE, _BACKGROUND = (1796, 1584), "#f3e9e3"
 _SCREENS = (  # name, position, height; each keeps its width, so that its text stays sharp
     ("office", (32, 32), 670),
-    ("schedule", (32, 744), 790),
+    ("duty", (32, 744), 790),
     ("front", (1360, 360), 844),
 )
 _EDGE, _ROUND, _SHADOW = 7, 16, 14
@@ -31,7 +31,7 @@ def crop_bottom(page: Image.Image) -> Image.Image:
 
 
 def compose_overview(pictures: Mapping[str, Image.Image]) -> bytes:
-    """Combine the named screenshots into one PNG: Today and the schedule beside a phone."""
+    """Combine the named screenshots into one PNG: Today and a month of duty beside a phone."""
     canvas = Image.new("RGB", _CANVAS_SIZE, _BACKGROUND)
     for name, position, height in _SCREENS:
         _paste_framed(canvas, pictures[name].crop((0, 0, pictures[name].width, height)), position)

@@ -21,6 +21,7 @@ from deploy.county.client import Client
 from deploy.county.clock import local_zone
 from deploy.county.users import Api, User
 from deploy.example import programme, tour
+from deploy.example.duty import proposed_month
 from deploy.example.language import Language
 from deploy.example.lifecycle import ExampleLifecycle
 from deploy.local.chromium import find_chromium
@@ -60,6 +61,7 @@ PAGES = (
     PageSpec("roll", "organiser", "/onsite/{shift}"),
     PageSpec("office", "coordinator", "/office", _DESKTOP),
     PageSpec("schedule", "coordinator", "/office/schedule?shift={short_shift}", _DESKTOP),
+    PageSpec("duty", "coordinator", "/office/schedule/duties/{duty}?month={month}", _DESKTOP),
     PageSpec("rosters", "coordinator", "/office/rosters?show=1&activity_id={now}", _DESKTOP),
     PageSpec("overview", "coordinator", "/office/overview", _DESKTOP),
     PageSpec("people", "coordinator", "/office/people", _DESKTOP),
@@ -74,7 +76,7 @@ def capture_pages() -> dict[str, bytes]:
 
 
 def _capture_pages(url: str, users: dict[str, User]) -> dict[str, bytes]:
-    pictures, ids = {}, _record_ids(users["volunteer"])
+    pictures, ids = {}, _record_ids(users["volunteer"]) | _duty_ids(users["coordinator"])
     with _launch_chromium() as browser:
         for language in get_args(Language):
             screenshots = {}
@@ -130,6 +132,11 @@ def _record_ids(volunteer: User) -> dict[str, str]:
         "short_shift": by_title[programme.FESTIVAL.title]["shifts"][0]["shift_id"],
         "volunteer": volunteer.volunteer_id,
     }
+
+
+def _duty_ids(coordinator: User) -> dict[str, str]:
+    [duty] = coordinator.get("schedule/duties")["items"]
+    return {"duty": duty["duty_id"], "month": proposed_month(datetime.now(local_zone()).date())}
 
 
 @contextmanager

@@ -59,7 +59,7 @@ def main(volunteers: int, seconds: int) -> None:
     with open_demo_stack(volunteers, console, begins=START) as live_system:
         simulate_season(live_system.county)
         today = create_live_day(live_system.county)
-        pages = [*PAGES, *_MORE]
+        pages = [page for page in (*PAGES, *_MORE) if page.name != "duty"]  # the demo has none
         usual = {page: _measure(live_system, today, page, seconds) for page in pages}
         _show(console, f"{_data(live_system)}; {RATE} requests a second for {seconds} s", usual)
         add_sign_ups(live_system, today)
