@@ -60,6 +60,12 @@ upload until balances, messages, the directory and the statistics are complete. 
 growth of the services' processes (PSS, sampled each second), without MongoDB and RabbitMQ. A run
 counts only if `verify` then finds no faults. Both files are also previewed, which counts towards
 the memory but not the time; a review page's time is the slower of its first and last page.""",
+    "duties": """## A month of duty
+
+A duty has two shifts of three people on 25 days, and 60 people with their own weekdays, limits and
+leave. Filling is the slowest of five whole requests, each of which starts the solver's process; the
+target is 3,000 ms. The month's page is measured as for help requests, and its target is 150 ms. A
+run counts only if every place is filled.""",
     "cases": """## Help requests
 
 A county desk and 20 town desks share 100,000 encrypted cases from ten years. Each time is the
