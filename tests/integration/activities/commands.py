@@ -441,7 +441,7 @@ def undo_everyone(service: ActivitiesService) -> Call:
 
 
 def add_pasted_list(service: ActivitiesService) -> Call:
-    scenario = ShiftScenario(service, people=0, places=4)
+    scenario = ShiftScenario(service, people=1, places=4)
     service.put_volunteer(WALK_IN, name="王秀英")
     body = {"text": "1. 王秀英 晚到\n2. 赵小红", "word": "接龙", "adults": True, "here": True}
     return Call(f"/shifts/{scenario.shift_id}/pasted-list", body, scenario.organiser_headers())

@@ -4,7 +4,7 @@ With JavaScript, the page polls ``list`` and posts without reloading. The versio
 names nobody, so the browser may cache it; its script fills it from the copy on the device.
 """
 
-from collections.abc import Callable
+from typing import Any
 from urllib.parse import urlencode
 
 from flask import Response, make_response, redirect, request
@@ -176,7 +176,7 @@ def render_day(shift_id: str, form: Form, context: Context, *, is_full: bool = F
     )
 
 
-def _show(day: Day, form: Form, **values: object) -> Response:
+def _show(day: Day, form: Form, **values: Any) -> Response:
     activity = day.activity
     is_staff = current().reaches("organiser", activity["organisation_path"])
     back = f"/{'organise' if is_staff else 'activities'}/{activity['_id']}"
@@ -273,7 +273,7 @@ def _list_warnings(person: Person) -> list[tuple[Bilingual, str]]:
     return [_WARNINGS[flag] for flag in person.flags if flag in _WARNINGS]
 
 
-_HELPERS: dict[str, Callable[..., object]] = {
+_HELPERS: dict[str, Any] = {
     "query": _query,
     "describe_person": _describe_person,
     "list_warnings": _list_warnings,
