@@ -10,6 +10,7 @@ from services.volunteers.listed_people import operations
 from services.volunteers.listed_people.api import ChosenPeople
 from services.volunteers.listed_people.domain import MAX_PEOPLE
 from services.volunteers.listed_people.views import Lack, list_people
+from services.volunteers.people.operations import log_list_access
 from shared.office.listed_people import ADULTS_URL, CONFIRM_URL, ID_NUMBERS_URL
 from shared.pages import Bilingual, Form, Pages, done, show, t
 from shared.pages.notices import Undo
@@ -110,6 +111,8 @@ def _render(lack: Lack, form: Form, context: Context, saved: int = 0) -> Respons
     template, title = _PAGES[lack]
     cursor, then = request.args.get("cursor"), request.args.get("then")
     rows, next_cursor = list_people(lack, cursor, current(), context)
+    if rows:
+        log_list_access([row.volunteer_id for row in rows], actor=current(), context=context)
     form.error_labels = {_NUMBER_FIELD + row.volunteer_id: row.name for row in rows}
     back = (safe_local_url(then), t("返回", "Back")) if then else None
     return show(

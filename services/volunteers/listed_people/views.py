@@ -5,7 +5,6 @@ from typing import Literal, NamedTuple
 
 from services.volunteers.context import Context
 from services.volunteers.listed_people.domain import MAX_PEOPLE
-from services.volunteers.people.operations import log_list_access
 from services.volunteers.people.store.search import Search
 from shared.parsing.phones import mask_phone
 from shared.security.auth import Identity
@@ -41,13 +40,12 @@ def build_search(
 def list_people(
     lack: Lack, cursor: str | None, by: Identity, context: Context
 ) -> tuple[list[PersonRow], str | None]:
-    """Return a page by name and the next cursor, and log the read. Raises CursorInvalid."""
+    """Return a page by name and the next cursor. The caller logs the read. Raises CursorInvalid."""
     store = context.store
     people, next_cursor = store.people.search(build_search(lack, by, cursor=cursor))
     if not people:
         return [], None
     ids = [person["_id"] for person in people]
-    log_list_access(ids, actor=by, context=context)
     origins = {row["_id"]: row for row in store.people.find_many(ids, "created_by", "created_at")}
     staff = store.people.names(row["created_by"] for row in origins.values())
     nodes = store.organisations.find_many([*{person["organisation_id"] for person in people}])
