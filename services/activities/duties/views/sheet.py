@@ -13,7 +13,8 @@ from services.activities.context import Context
 from services.activities.duties.domain.month import Cell, Month
 from shared.pages.words import t, weekday_name
 from shared.replicas.site import load_site
-from shared.time.births import ADULT_AGE, age_of
+from shared.time.births import age_of
+from shared.time.dates import ADULT_AGE
 
 _DEFAULT_ROLE = "志愿者"
 
