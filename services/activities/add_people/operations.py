@@ -379,7 +379,7 @@ def _sign_up(
     )
     before = context.store.sign_ups.get_for_shift(message.shift_id, person["_id"])
     had_place = before is not None and before["status"] == "accepted" and not is_retry(before)
-    if not had_place:
+    if before is None or before["status"] != "accepted":
         admission.give_place(person, request, context.clock() if message.here else None)
     if message.dry_run or not message.here:
         return "repeated" if had_place else "done"

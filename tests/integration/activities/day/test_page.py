@@ -149,7 +149,8 @@ def test_pair_is_marked_and_its_badge_opens_the_check(service: ActivitiesService
     claim = {"$set": {"claimant_ids": [scenario.people[1]]}}
     service.store.people.rows.update_one({"_id": service.put_volunteer()}, claim)
     page = staff_browser(service).get(onsite_path(scenario))
-    assert ["同一人吗" in row.text for row in page.html.select(".day-row")] == [False, True]
+    marked = [row["id"] for row in page.html.select(".day-row") if "同一人吗" in row.text]
+    assert marked == [f"p-{scenario.sign_up_ids[1]}"]
     assert scenario.people[1] in tap(page, scenario.sign_up_ids[1], "核对").location
 
 
