@@ -169,8 +169,9 @@ INVENTORY = Inventory(
         *("invitations", "merged_sign_ups", "messages", "pictures", "places"),
         *("photos", "photo_files.chunks", "photo_files.files", "photo_files.pending"),
     ),
-    moved_out=("activities", "duties", "duty_entries"),
+    moved_out=("activities", "duties"),
     left_behind=(
+        "duty_entries",
         "counting_rules",
         "duty_locks",
         "identity_rule",

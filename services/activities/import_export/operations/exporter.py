@@ -15,22 +15,58 @@ from services.activities.import_export.operations.settings import SettingCells
 from services.activities.import_export.store import count_attendees, iter_activities
 from services.activities.programme.domain.held_dates import DAY_PART_LABELS, get_held_dates
 from services.activities.programme.domain.records import Activity, Role, Shift
-from shared.exports.archive import Cells, ExportTable, without
+from shared.contracts.volunteer_fields import WEEKDAYS
+from shared.exports.archive import Cells, ExportFile, ExportTable, without
 from shared.exports.exporter import Exporter, ExportScope
 from shared.imports.columns import OWN_SOURCE
 from shared.imports.organisations import OrganisationNames
+from shared.spreadsheets import write_xlsx
+from shared.web.problems import language
+
+_DUTY_HEADINGS = (
+    (
+        *("名称", "主办单位", "地点", "周几", "时间", "每班人数", "节假日照常"),
+        *("开始日期", "结束日期", "每人每月上限"),
+    ),
+    (
+        *("Title", "Host", "Location", "Weekdays", "Times", "People per shift", "On holidays"),
+        *("First day", "Last day", "Monthly limit"),
+    ),
+)
 
 
 def build_exporter(context: Context) -> Exporter:
     store, columns = context.store, without(COLUMNS, "starts", "ends", "map", "year")
     return Exporter(
         "activities",
-        lambda scope: [ExportTable("activities", columns, _rows(scope, context), "external_id")],
+        lambda scope: [
+            ExportTable("activities", columns, _rows(scope, context), "external_id"),
+            *_duty_files(scope, context),
+        ],
         store.copies.organisation,
         store.people.get,
         store.database,
         context.clock,
     )
+
+
+def _duty_files(scope: ExportScope, context: Context) -> Iterator[ExportFile]:
+    """List the duties' settings, to be read. Their people stay behind, as sign-ups do."""
+    names = OrganisationNames(context.store.copies.within([scope.path]), scope.organisation_id)
+    index = int(language() != "zh")
+    rows = [
+        [
+            *(duty["title"], names.label(duty["organisation_path"]), duty["address"]),
+            " ".join(labels[index] for key, labels in WEEKDAYS.items() if key in duty["weekdays"]),
+            " ".join(f"{time['start']}-{time['end']}" for time in duty["times"]),
+            duty["places"],
+            (("否", "no"), ("是", "yes"))[duty["on_holidays"]][index],
+            *(duty["starts_on"], duty["ends_on"], duty["monthly_limit"]),
+        ]
+        for duty in context.store.duties.list_within([scope.path])
+    ]
+    if rows:
+        yield ExportFile("records/duties.xlsx", write_xlsx(_DUTY_HEADINGS[index], rows, "duties"))
 
 
 def _rows(scope: ExportScope, context: Context) -> Iterator[Cells]:
@@ -82,6 +118,8 @@ def _held_rows(activity: Activity, now: datetime, context: Context) -> Iterator[
     attendees = count_attendees(context.store.database, activity["_id"])
     until = (activity.get("cancelled_at") or now) if activity["status"] == "cancelled" else now
     for shift in activity["shifts"]:
+        if "duty_id" in activity and shift["shift_id"] not in activity.get("staffed_shift_ids", ()):
+            continue
         for role in shift["roles"] if shift["end"] <= until and not shift["cancelled"] else ():
             served = 0 if "gives" in role else attendees[shift["shift_id"], role["role_id"]]
             count = max(served, imported.pop(shift["start"], 0))

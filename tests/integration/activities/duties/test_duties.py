@@ -1,15 +1,18 @@
 """A duty's record, and the days that appear and close by themselves."""
 
 from datetime import UTC, datetime
+from io import BytesIO
+from zipfile import ZipFile
 
 import pytest
+from python_calamine import CalamineWorkbook
 
 from services.activities.closing.operations.closing import end_activities
 from services.activities.duties.operations.days import keep_duties
 from services.registers.figures.domain.service_rows import activity_rows
 from tests.integration.activities.browsers import main_text, organiser_browser
 from tests.integration.activities.duties.office import DUTY, JANUARY, DutyOffice
-from tests.integration.activities.samples import ORGANISER, OTHER, PATHS, problem_type
+from tests.integration.activities.samples import COUNTY, ORGANISER, OTHER, PATHS, problem_type
 
 
 def test_days_appear_ahead_once_and_close_by_themselves(service):
@@ -128,3 +131,21 @@ def test_a_day_reports_the_shifts_that_somebody_attended(service):
     rows = activity_rows(event["data"], event["time"], UTC)
     assert [row["_id"] for row in rows] == [shift["shift_id"]]
     assert activity_rows(event["data"] | {"staffed_shift_ids": []}, event["time"], UTC) == []
+
+
+def test_move_out_has_the_settings_but_no_unattended_day(service):
+    DutyOffice(service, ends_on="2026-11-25")
+    service.clock.advance(days=3)
+    by = service.bearer(ORGANISER, [("coordinator", PATHS[COUNTY])])
+
+    response = service.request("GET", f"/exports/activities?organisation_id={COUNTY}", by=by)
+
+    archive = ZipFile(BytesIO(response.data))
+    duties, days = (
+        CalamineWorkbook.from_filelike(BytesIO(archive.read(name)))
+        .get_sheet_by_index(0)
+        .to_python()
+        for name in ("records/duties.xlsx", "activities.xlsx")
+    )
+    assert duties[1][2:6] == [DUTY["address"], "周一 周三 周五", "09:00-11:30", 2]
+    assert len(days) == 2  # the headings, and the coming Wednesday

@@ -96,12 +96,8 @@ def test_volunteer_chooses_dates_and_leaves_the_series_on_the_pages(service, ser
     assert main_text(form.submit()).count("已录取") == 3
     page = browser.get(page.request.url)
     assert [box["value"] for box in page.html.select("[name=shift_ids]")] == shifts[3:]
-    assert (
-        main_text(organiser_browser(service).get(f"/organise/{activity_id}").click("排班表")).count(
-            "✓"
-        )
-        == 3
-    )
+    month = organiser_browser(service).get(f"/organise/{activity_id}").click(href="/rota$").follow()
+    assert len(month.html.select(".seat.confirmed")) == 2  # the third week is in December
     first = min(service.sign_ups(), key=lambda row: row["start"])
     form_posting_to(browser.get(f"/my/shifts/{first['_id']}"), "/leave-series").submit()
     assert [row["status"] for row in service.sign_ups()] == ["withdrawn"] * 3
