@@ -67,7 +67,7 @@ _SCHEDULE = Section(
         _tab("/office/schedule/day", "日", "Day", "organiser"),
         _tab("/office/schedule", "周", "Week", "organiser"),
         _tab("/office/schedule/month", "月", "Month", "organiser"),
-        _tab("/office/schedule/duties", "值班", "Duties", "organiser"),
+        _tab("/office/schedule/duties", "值班", "Standing duties", "organiser"),
         _tab("/office/rosters", "花名册", "Roster", "organiser"),
     ),
     home="/office/schedule",

@@ -34,7 +34,7 @@ def pages(context: Context) -> Pages:
         ended = [row for row in rows if (row[0]["ends_on"] or "9999") < today.isoformat()]
         return show(
             "duties/list.html",
-            title=t("值班", "Duties"),
+            title=t("值班", "Standing duties"),
             duties=[row for row in rows if row not in ended],
             ended=ended,
             series=store.list_series(paths, context.clock(), _MAX_SERIES),
