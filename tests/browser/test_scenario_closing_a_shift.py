@@ -12,7 +12,7 @@ from typing import Any
 from PIL import Image
 from playwright.sync_api import Page, expect
 
-from tests.browser.browser_sessions import Browsers
+from tests.browser.browser_sessions import Browsers, reload_until
 from tests.browser.office_steps import open_office_page
 from tests.browser.organiser_steps import (
     activity_row,
@@ -53,6 +53,34 @@ def test_the_organiser_closes_activity_with_photos_and_the_summary(
         expect(activity_row(page, title).locator("a[href$='/archive']")).to_be_visible()
     now = office.get(f"activities/{activity['activity_id']}", office.organiser)
     assert now["status"] == "closed"
+
+
+def test_a_pasted_list_is_credited_and_closes_in_ten_steps(
+    browsers: Browsers, office: SampleOffice
+) -> None:
+    """Each click or filled field is one step. The ledger credits what the last page showed."""
+    people = [office.register_volunteer(), office.register_volunteer()]
+    lines = [f"{number}. {row.name} {row.phone}" for number, row in enumerate(people, 1)]
+    with browsers.open_as("organiser") as page:
+        page.goto("/office")
+        page.get_by_role("link", name="现在开始").click()
+        page.locator("#f-title").fill("便民理发")
+        page.locator("#f-kind").fill("便民")
+        page.locator("#f-address").fill("文化广场")
+        page.locator("#f-people").fill("\n".join(["#接龙", *lines]))
+        page.get_by_role("button", name="开始活动").click()
+        page.get_by_role("button", name="加入这2人").click()
+        page.get_by_role("button", name="全部到场").click()
+        expect(page.get_by_role("button", name="全部到场")).to_have_count(0)
+        office.advance_clock(minutes=10)
+        page.get_by_role("link", name="结束活动").click()
+        shown = page.locator("#people strong").all_inner_texts()
+        page.get_by_role("button", name="结束并记录时长").click()
+        reload_until(page, page.url, "已记录")
+        assert page.locator("#people strong").all_inner_texts() == shown
+    credited = [office.get("hours/me", person)["minutes"] for person in people]
+    assert [f"{minutes}分钟" for minutes in credited] == shown
+    assert min(credited) >= 10
 
 
 def _add_photos(page: Page, profile: BrowserProfile) -> None:

@@ -26,6 +26,15 @@ def test_three_fields_start_one_activity_that_recruits_nobody(service: Activitie
     assert service.sign_up(shift["shift_id"], service.put_volunteer()).status_code == 409
 
 
+def test_pasted_list_goes_on_to_its_preview(service: ActivitiesService) -> None:
+    service.put_volunteer(name="王秀英")
+    form = filled_form(service, people="#接龙\n1. 王秀英")
+    started = form.submit(status=307)
+    preview = started.test_app.post(started.location, form.submit_fields())
+    assert "加入这1人" in preview.text
+    assert service.sign_ups() == []
+
+
 @pytest.mark.parametrize(
     ("field", "text"),
     [
