@@ -34,7 +34,7 @@ def test_the_organiser_closes_activity_with_photos_and_the_summary(
     with browsers.open_in_profile(profile, "organiser") as page:
         open_office_page(page, "/organise/to-close")
         activity_row(page, title).locator("a[href$='/close']").click()
-        absent_row = page.locator("#people .person", has_text=absent.name)
+        absent_row = page.locator("#people .attendee", has_text=absent.name)
         expect(absent_row).to_contain_text(profile.translate("缺席", "Absent"))
         assert_layout(page)
         page.locator("button[value=end]").click()
