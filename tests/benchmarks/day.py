@@ -63,14 +63,9 @@ def measure(browsers: Browsers, office: SampleOffice) -> list[Row]:
             office.call(activity, "in", [sign_up])
             page.wait_for_function(_SHOWN, arg=[sign_up["sign_up_id"], PEOPLE - number])
             delays.append(1000 * (time.perf_counter() - started))
-        started = time.perf_counter()
-        page.locator("form[action$='/everyone'] button").click()
-        page.locator(".notice").wait_for()
-        everyone = 1000 * (time.perf_counter() - started)
     return [
         row("The page is usable", max(openings), "ms", 1000),
         row("A check-in made elsewhere is shown", max(delays), "ms", 3000),
-        row("Everyone is here", everyone, "ms"),
     ]
 
 

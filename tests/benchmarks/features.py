@@ -50,8 +50,8 @@ scripts have run; the target is 2,000 ms. The activities have the built-in drawi
 
 Chromium opens the page of a shift with 3,000 people at 390 px, nine times, through nginx and with
 its styles and scripts cached. The sign-ups are copies of a real one. Each result is the slowest of
-nine, except that everyone is checked in once. The page is usable when it is painted and its scripts
-have run; the target is 1,000 ms. A check-in must be shown and counted within 3,000 ms.""",
+nine. The page is usable when it is painted and its scripts have run;
+the target is 1,000 ms. A check-in must be shown and counted within 3,000 ms.""",
     "imports": """## Importing people and hours
 
 A workbook of 10,000 people and one of 100,000 rows of hours go through the API of a whole local

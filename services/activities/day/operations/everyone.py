@@ -13,8 +13,16 @@ from services.activities.attendance.operations.roll_call import Roll, call_roll
 from services.activities.context import Context
 from services.activities.programme.operations.permissions import get_managed_activity_by_shift
 from services.activities.sign_ups.domain.intervals import OwnAttendance
+from shared.refusal import Conflict
 from shared.security.auth import Identity
 from shared.storage.repeats import is_retry
+
+MAX_AT_ONCE = 500
+
+
+class TooManyAwaited(Conflict):
+    zh = "未到的超过{limit}人，不能一次全部签到。请使用签到码或逐个点名。"
+    en = "More than {limit} people are awaited. Use the check-in code, or tick them one by one."
 
 
 @dataclass(frozen=True, slots=True)
@@ -30,10 +38,12 @@ class Arrivals:
 def check_in_everyone(shift_id: str, by: Identity, *, context: Context) -> Arrivals:
     """Check in the accepted volunteers who have not come yet.
 
-    Raises NoSuchShift, OutOfScope, Busy, and a check-in's refusal if it applies to everyone.
+    Raises NoSuchShift, OutOfScope, TooManyAwaited, Busy, and a refusal that applies to everyone.
     """
     get_managed_activity_by_shift(shift_id, by, context.store)
     ids = context.store.on_site.list_awaited_ids(shift_id)
+    if len(ids) > MAX_AT_ONCE:
+        raise TooManyAwaited(limit=MAX_AT_ONCE)
     calls = [RollCallEntry("in", sign_up_id=key) for key in ids]
     outcomes = call_roll(Roll(shift_id, calls, by), context=context)
     times = [

@@ -105,6 +105,16 @@ def test_everyone_is_here_and_its_undo_leave_earlier_arrivals_alone(
     assert [bool(scenario.row(n)["open"]) for n in range(4)] == [True, False, False, False]
 
 
+def test_everyone_is_here_is_refused_for_a_crowd(service: ActivitiesService) -> None:
+    scenario = ShiftScenario(service, people=1)
+    row = scenario.row() | {"outbox": []}
+    copies = [row | {"_id": f"{n:024x}", "volunteer_id": f"{n:024x}"} for n in range(500)]
+    service.store.sign_ups.rows.insert_many(copies)
+    page = staff_browser(service).get(onsite_path(scenario))
+    assert "超过500人" in main_text(form_posting_to(page, "/everyone").submit(status=409))
+    assert not any(row["open"] for row in service.sign_ups())
+
+
 def test_poll_sends_and_logs_the_list_only_when_it_has_changed(service: ActivitiesService) -> None:
     scenario, browser = ShiftScenario(service, people=3), staff_browser(service)
     known = {"known": browser.get(onsite_path(scenario)).html.find(id="day")["data-version"]}
