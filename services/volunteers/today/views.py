@@ -51,7 +51,7 @@ PROVISIONAL = TaskKind(
     "key",
 )
 ENTRY = TaskKind(
-    "on_site_entry",
+    "id_check",  # the kind under which released programs know these people's tasks
     Bilingual("待确认的现场登记", "On-site entries to confirm"),
     CONFIRM_URL,
     "person-plus",

@@ -27,12 +27,12 @@ def test_one_tap_on_today_lists_someone_whom_an_organiser_entered(
     assert "listed" not in published(service, key)
     browser = browser_as(service, "coordinator")
     assert "周小红" in browser.get("/office/people/confirm-entries").text
-    assert "on_site_entry" in task_kinds(service)
+    assert "id_check" in task_kinds(service)
     form = form_with(browser.get(f"/office/people/{key}"), "volunteer_id")
     assert "现场登记已确认" in form.submit(status=303).follow().text
     state = published(service, key)
     assert (state["listed"], state["identified"]) == (True, False)
-    assert "on_site_entry" not in task_kinds(service)
+    assert "id_check" not in task_kinds(service)
 
 
 def test_someone_whom_a_coordinator_enters_is_listed_at_once(service: VolunteersService) -> None:
