@@ -98,7 +98,7 @@ def offline_roll_call_pages(context: Context) -> Pages:
         roster = prepare_roster(shift_id, current(), context=context)
         for person in roster["people"]:
             person["unmet"] = [t(*UNMET_LABELS[name]) for name in person["unmet"]]
-        time_fields: Final = ("at", "start", "end", "opens_at", "until")
+        time_fields: Final = ("at", "start", "end", "opens_at", "closes_at", "until")
         times = {name: roster[name].isoformat(timespec="milliseconds") for name in time_fields}
         return answer(roster | times)
 

@@ -77,3 +77,29 @@
     if (field.form && field.hasAttribute("data-go")) { field.form.submit(); }
   });
 })();
+
+/* Delete the expired rosters that the day's page saved on this device, unless they have unsent or refused taps. */
+(function () {
+  "use strict";
+  var store;
+  try { store = window.localStorage; if (!store) { return; } } catch (blocked) { return; }
+  function read(name) {
+    try { return JSON.parse(store.getItem(name)) || {}; } catch (broken) { return {}; }
+  }
+  function deleteExpired() {
+    Object.keys(store).forEach(function (name) {
+      var match = /^(onsite:([0-9a-f]{24}):)roster$/.exec(name), roster = match && read(name);
+      if (!roster || !(new Date(roster.phone_expires_at || roster.until) <= new Date())) { return; }
+      var taps = Object.keys(store).filter(function (other) { return other.indexOf(match[1] + "tap:") === 0; });
+      if (taps.some(function (tap) { return /^(waiting|conflict)$/.test(read(tap).state); })) { return; }
+      taps.concat(name).forEach(function (other) { store.removeItem(other); });
+      if (window.caches) {
+        window.caches.open("onsite-1").then(function (cache) { return cache.delete("/onsite/" + match[2] + "/offline"); });
+      }
+      window.dispatchEvent(new Event("roster-deleted"));
+    });
+  }
+  deleteExpired();
+  window.setInterval(deleteExpired, 60000);
+  window.addEventListener("roster-expired", deleteExpired);
+})();

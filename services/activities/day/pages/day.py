@@ -4,6 +4,7 @@ With JavaScript, the page polls ``list`` and posts without reloading. The versio
 names nobody, so the browser may cache it; its script fills it from the copy on the device.
 """
 
+from datetime import datetime, timedelta
 from typing import Any
 from urllib.parse import urlencode
 
@@ -21,7 +22,7 @@ from services.activities.sign_ups.domain.roster_rows import UNMET_LABELS
 from services.activities.sign_ups.domain.rules import ShiftFull
 from shared.ids import id_from
 from shared.json_types import JsonDict
-from shared.pages import Bilingual, Form, Pages, answer, done, fragment, show, t
+from shared.pages import Bilingual, Form, Pages, answer, done, fragment, show, t, zone
 from shared.pages.example_texts import translate_response
 from shared.pages.notices import Undo
 from shared.pages.rendering import csrf
@@ -273,7 +274,13 @@ def _list_warnings(person: Person) -> list[tuple[Bilingual, str]]:
     return [_WARNINGS[flag] for flag in person.flags if flag in _WARNINGS]
 
 
+def _utc_offset(at: datetime) -> int:
+    """Return how many seconds the office's zone is ahead of UTC."""
+    return int((at.astimezone(zone()).utcoffset() or timedelta()).total_seconds())
+
+
 _HELPERS: dict[str, Any] = {
+    "utc_offset": _utc_offset,
     "query": _query,
     "describe_person": _describe_person,
     "list_warnings": _list_warnings,

@@ -21,7 +21,11 @@
     return text;
   }
   function pad(number) { return ("0" + number).slice(-2); }
-  function clock(iso) { var moment = new Date(iso); return pad(moment.getHours()) + ":" + pad(moment.getMinutes()); }
+  /* Format a time in the office's zone, which may not be the device's. */
+  function clock(iso) {
+    var moment = new Date(new Date(iso).getTime() + 1000 * Number(panel.getAttribute("data-utc-offset")));
+    return pad(moment.getUTCHours()) + ":" + pad(moment.getUTCMinutes());
+  }
   function createElement(kind, className, text) {
     var element = document.createElement(kind);
     if (className) { element.className = className; }
@@ -274,6 +278,7 @@
   function refreshCopy(counts, isNewList) {
     var roster = store.roster(shift), phase = list.getAttribute("data-phase");
     var isWanted = roster ? /^(early|open|over)$/.test(phase) : phase === "open" && !store.isDeclined(shift);
+    if (roster && !isWanted) { store.expire(shift); }
     if (!isWanted) { return; }
     var age = Date.now() - downloadedAt, summary = JSON.stringify(counts);
     if (!downloadedAt || !roster || (isNewList && copyStates(roster))) { isOutdated = true; }
@@ -322,6 +327,7 @@
     }
   });
   window.addEventListener("storage", draw);
+  window.addEventListener("roster-deleted", function () { isPageCached = false; draw(); });
 
   window.DayOffline = {
     isShown: function () { return isShown; },

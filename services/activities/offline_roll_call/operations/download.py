@@ -53,6 +53,7 @@ class OfflineRoster(TypedDict):
     start: datetime
     end: datetime
     opens_at: datetime
+    closes_at: datetime  # the copy expires then
     until: datetime  # sync deadline
     day: str
     people: list[OfflineRosterRow]
@@ -90,6 +91,7 @@ def prepare_roster(shift_id: str, identity: Identity, *, context: Context) -> Of
         "start": shift["start"],
         "end": shift["end"],
         "opens_at": opens,
+        "closes_at": closes,
         "until": context.settings.offline_deadline(shift),
         "day": get_check_in_rules(context.settings).day(shift["start"]),
         "people": [_serialise_volunteer(row, list_hashes(row["volunteer_id"])) for row in rows],

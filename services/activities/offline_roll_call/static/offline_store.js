@@ -58,6 +58,7 @@
   function prepare(shift) {
     return post(shift, "prepare").then(function (roster) {
       roster.phone_prepared_at = new Date().toISOString();
+      roster.phone_expires_at = Date.now() + (new Date(roster.closes_at) - new Date(roster.at));  /* the device's clock may be wrong */
       store.setItem(key(shift, "roster"), JSON.stringify(roster));
       store.removeItem(key(shift, "declined"));
       taps(shift).forEach(function (entry) {  /* the new roster includes these */
@@ -135,16 +136,12 @@
       return send(shift, clock, skipped.concat(batch[0].prepared), failure);
     });
   }
-  /* Delete expired rosters that have no pending taps or conflicts. */
-  function deleteExpired() {
-    Object.keys(store).forEach(function (name) {
-      var match = /^onsite:([0-9a-f]{24}):roster$/.exec(name);
-      var roster = match && read(match[0]);
-      var open = roster && taps(match[1]).some(function (entry) {
-        return entry.state === "waiting" || entry.state === "conflict";
-      });
-      if (roster && !open && new Date(roster.until) < new Date()) { forget(match[1]); }
-    });
+  /* Let the roster expire now. kindhours.js deletes expired rosters, on every page. */
+  function expire(shift) {
+    var roster = read(key(shift, "roster"));
+    roster.phone_expires_at = 1;
+    store.setItem(key(shift, "roster"), JSON.stringify(roster));
+    window.dispatchEvent(new Event("roster-expired"));
   }
   function forget(shift) {
     tapKeys(shift).concat(key(shift, "roster")).forEach(function (name) { store.removeItem(name); });
@@ -175,7 +172,7 @@
     send: send,
     hash: hash,
     remove: function (shift, entry) { store.removeItem(key(shift, "tap:" + entry)); },
+    expire: expire,
     forget: forget
   };
-  deleteExpired();
 })();

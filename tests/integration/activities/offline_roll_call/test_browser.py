@@ -7,6 +7,7 @@ and ``scenario.row(n)`` is volunteer n's stored sign-up, with the current check-
 
 import threading
 from collections.abc import Iterator
+from datetime import UTC, datetime, timedelta
 from typing import Any
 
 import pytest
@@ -55,7 +56,9 @@ def server(service: ActivitiesService) -> Iterator[Server]:
 @pytest.fixture
 def context(service: ActivitiesService, chromium: Browser, server: Server) -> Iterator[Any]:
     """An organiser's phone, signed in."""
-    context = chromium.new_context(locale="zh-CN", viewport={"width": 390, "height": 800})
+    context = chromium.new_context(
+        locale="zh-CN", timezone_id="UTC", viewport={"width": 390, "height": 800}
+    )
     context.set_default_timeout(10_000)
     token = service.bearer(OTHER_ORGANISER, [("organiser", PATHS[COUNTY])])["Authorization"]
     context.add_cookies(
@@ -183,3 +186,26 @@ def test_screen_refreshes_the_code_automatically(
     expect(page.locator("[data-digits]")).not_to_have_text(first)
     scenario.check_in(scenario.people[0])
     expect(page.locator("[data-count=there]")).to_have_text("1")
+
+
+def test_copy_has_the_offices_time_and_expires_on_any_page_unless_taps_wait(
+    service: ActivitiesService, server: Server, context: Any
+) -> None:
+    """The shift lasts two hours, and check-out closes an hour later."""
+    scenario, now = ShiftScenario(service, people=1), datetime(2030, 1, 1, 0, 14, tzinfo=UTC)
+    context.clock.set_fixed_time(now)
+    page = open_(context, server.address(f"/onsite/{scenario.shift_id}"))
+    expect(page.get_by_text("名单已于 08:14 保存到本机")).to_be_visible()
+    tap = f"onsite:{scenario.shift_id}:tap:1"
+    page.goto(server.address("/organise"))
+    for minutes, state, is_kept in (
+        (179, "done", True),
+        (181, "waiting", True),
+        (181, "done", False),
+    ):
+        page.evaluate(
+            "([key, state]) => localStorage.setItem(key, JSON.stringify({state}))", [tap, state]
+        )
+        context.clock.set_fixed_time(now + timedelta(minutes=minutes))
+        page.reload()
+        assert ("李000" in page.evaluate("JSON.stringify(localStorage)")) == is_kept

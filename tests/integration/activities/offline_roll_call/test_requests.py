@@ -65,6 +65,7 @@ def test_downloaded_roster_has_only_the_needed_fields(service: ActivitiesService
     scenario = ShiftScenario(service, people=3)
     roster = OrganisersPhone(scenario).prepare()
     assert datetime.fromisoformat(roster["at"]) == service.clock.now
+    assert datetime.fromisoformat(roster["closes_at"]) == scenario.row(0)["closes_at"]
     [person, *_] = roster["people"]
     assert set(person) == {
         "id", "name", "pinyin", "number", "tail", "role", "status", "marks", "unmet", "in", "out",
