@@ -240,6 +240,14 @@ def restore_attendance(row: SignUp, ending: Ending, terms: Terms) -> Outcome:
     return Outcome(row, after, written)
 
 
+def has_edits(row: SignUp, ending: Ending) -> bool:
+    """Return whether undoing the ending drops times that its organiser changed."""
+    return any(
+        _is_as_ended(interval, ending) and interval["ending"]["is_edited"]
+        for interval in row["intervals"]
+    )
+
+
 def _is_as_ended(interval: Interval, ending: Ending) -> bool:
     trace = interval.get("ending")
     if not trace or (is_reversed(interval) and not interval["void"]):

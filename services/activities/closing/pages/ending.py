@@ -8,7 +8,7 @@ from flask import Response, request
 
 from services.activities.attendance.pages.correction import HREF as CORRECTION_URL
 from services.activities.closing.domain import ending as rules
-from services.activities.closing.domain.attendance import Outcome, tick_delay
+from services.activities.closing.domain.attendance import Outcome, has_edits, tick_delay
 from services.activities.closing.domain.hours import Adjustment
 from services.activities.closing.operations.archive import AddPhoto, add_photo
 from services.activities.closing.operations.ending import (
@@ -19,7 +19,7 @@ from services.activities.closing.operations.ending import (
     plan_ending,
     undo_ending,
 )
-from services.activities.closing.pages.ending_form import read_request
+from services.activities.closing.pages.ending_form import digest_edits, read_request
 from services.activities.closing.views.hours import Hours, Line, load_hours
 from services.activities.context import Context
 from services.activities.programme.domain import lifecycle
@@ -84,7 +84,7 @@ def pages(context: Context) -> Pages:
         if not form.attempt(lambda: read_request(form, activity, _shift_id())):
             return _render(activity, form, None, context)
         message = form.result
-        if request.form.get("do") != "end":
+        if request.form.get("do") != "end" or request.form.get("previewed") != digest_edits():
             return _render(activity, form, message, context)
         if not form.attempt(lambda: end_activity(message, context=context)):
             activity = get_managed_activity(activity_id, current(), store=context.store)
@@ -94,12 +94,15 @@ def pages(context: Context) -> Pages:
     @routes.post("/<string:activity_id>/end/undo")
     @allow("volunteer")
     def undo(activity_id: str) -> Response:
+        activity = get_managed_activity(activity_id, current(), store=context.store)
+        edited = _count_edited(activity, context)
         undo_ending(activity_id, current(), context=context)
-        return done(
-            _url(activity_id, "close"),
-            "已撤销结束，考勤已恢复，这次记录的时长已冲销。",
-            "Ending undone. Attendance is restored and its hours are reversed.",
-        )
+        zh = "已撤销结束，考勤已恢复，这次记录的时长已冲销。"
+        en = "Ending undone. Attendance is restored and its hours are reversed."
+        if edited:
+            zh += f"结束时为{edited}人修改的时间没有保留，如仍需要请重新填写。"
+            en += f" Times changed while ending were dropped (people: {edited}). Enter them again."
+        return done(_url(activity_id, "close"), zh, en)
 
     @routes.post("/<string:activity_id>/check-out")
     @routes.post("/<string:activity_id>/correct/<string:attendance_id>")
@@ -120,6 +123,15 @@ def _url(activity_id: str, path: str) -> str:
     shift_id = _shift_id()
     query = f"?shift={shift_id}" if shift_id and shift_id.isalnum() else ""
     return f"/organise/{activity_id}/{path}{query}"
+
+
+def _count_edited(activity: Activity, context: Context) -> int:
+    """Count the people whose changed times an undo would drop."""
+    ending = lifecycle.undoable_ending(activity, context.clock())
+    if ending is None:
+        return 0
+    shift_ids = [shift["shift_id"] for shift in activity["shifts"]]
+    return sum(has_edits(row, ending) for row in context.store.endings.list_expected(shift_ids, 0))
 
 
 def _save_photos(activity_id: str, context: Context) -> Refusal | None:
@@ -157,12 +169,14 @@ def _render(
         return _show("closing/not_started.html", activity, form)
     except (rules.AlreadyEnded, lifecycle.WrongStatus):
         return _show_hours(activity, form, context)
+    is_as_submitted = message is not None or not form.sent
     if message and (message.times or message.from_start):
         edited = replace(message, at=plan.scope.at)
         check = form if form.status == 200 else Form()
-        if check.attempt(lambda: plan_ending(edited, context=context)):
+        is_as_submitted = check.attempt(lambda: plan_ending(edited, context=context))
+        if is_as_submitted:
             plan = check.result
-    return _show_preview(plan, form, context)
+    return _show_preview(plan, form, message, digest_edits() if is_as_submitted else "", context)
 
 
 def _redirect_without_hours(activity: Activity, form: Form) -> Response:
@@ -205,7 +219,10 @@ def _show(template: str, activity: Activity, form: Form, **values: Any) -> Respo
     )
 
 
-def _show_preview(plan: Plan, form: Form, context: Context) -> Response:
+def _show_preview(
+    plan: Plan, form: Form, message: EndActivity | None, previewed: str, context: Context
+) -> Response:
+    """Render the plan. ``previewed`` identifies the submitted edits, if it includes them."""
     activity, scope = plan.activity, plan.scope
     hours = load_hours(activity, plan.outcomes, scope.at, context)
     rows = _build_rows(hours)
@@ -214,6 +231,8 @@ def _show_preview(plan: Plan, form: Form, context: Context) -> Response:
             form.error_labels[f"times.{row.line.sign_up_id}.{name}"] = row.line.name
     form.first["guests"] = activity.get("results", {}).get("guests") or ""
     form.first["summary"] = activity.get("summary", "")
+    came = [line for line in hours.lines if line.state in ("due", "credited")]
+    is_empty = bool(came) and not any(line.minutes for line in came)
     return _show(
         "closing/end.html",
         activity,
@@ -222,7 +241,13 @@ def _show_preview(plan: Plan, form: Form, context: Context) -> Response:
         scope=scope,
         early_minutes=_minutes_between(scope.at, scope.planned_end),
         fingerprint=plan.fingerprint,
-        late_ticks=_count_late_ticks(plan),
+        previewed=previewed,
+        is_recalculated=request.form.get("do") == "end" and form.status == 200,
+        is_empty=is_empty,
+        late_ticks=_count_late_ticks(plan, timedelta(minutes=1) if is_empty else _LATE_ROLL_CALL),
+        doubtful_start=_find_doubtful_start(plan, message, is_empty=is_empty),
+        is_organiser=current().reaches("organiser", activity["organisation_path"]),
+        can_restart=_is_started_at_once(activity) and context.clock() < scope.planned_end,
         action=_url(activity["_id"], "end"),
         hours=hours,
         rows=rows,
@@ -231,11 +256,29 @@ def _show_preview(plan: Plan, form: Form, context: Context) -> Response:
     )
 
 
-def _count_late_ticks(plan: Plan) -> int:
-    """Count the people whom an organiser first checked in well after the start."""
+def _is_started_at_once(activity: Activity) -> bool:
+    entered, start = activity["published_at"], activity["starts_at"]
+    return bool(entered and start and start <= entered and not activity.get("series"))
+
+
+def _find_doubtful_start(
+    plan: Plan, message: EndActivity | None, *, is_empty: bool
+) -> datetime | None:
+    """Return the shift's start if the work seems to have begun before it."""
+    for outcome in plan.outcomes:
+        times = message.times.get(outcome.before["_id"]) if message else None
+        if times and times.check_in_at and times.check_in_at < outcome.before["start"]:
+            return outcome.before["start"]
+    start = min(shift["start"] for shift in plan.scope.shifts)
+    is_brief = plan.scope.at - start < _LATE_ROLL_CALL
+    return start if is_brief and (is_empty or _is_started_at_once(plan.activity)) else None
+
+
+def _count_late_ticks(plan: Plan, delay: timedelta) -> int:
+    """Count the people whom an organiser first checked in at least ``delay`` after the start."""
     rows = [outcome.after for outcome in plan.outcomes]
     return sum(
-        tick_delay(row, interval, plan.ending["by"]) >= _LATE_ROLL_CALL
+        tick_delay(row, interval, plan.ending["by"]) >= delay
         for row in rows
         for interval in row["intervals"]
         if interval["check_in_at"] == first_check_in_time(row, row["intervals"])

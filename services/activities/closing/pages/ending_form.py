@@ -1,9 +1,9 @@
 """Read the form that ends an activity. Only times that the organiser changed become edits."""
 
 import re
-import unicodedata
 from collections.abc import Mapping
-from datetime import datetime, time, timedelta
+from datetime import datetime, timedelta
+from hashlib import blake2b
 
 from flask import request
 from marshmallow import ValidationError
@@ -15,10 +15,10 @@ from services.activities.closing.pages.results_form import parse_results
 from services.activities.programme.domain.records import Activity
 from shared.pages import Form, t
 from shared.pages.words import zone
+from shared.parsing.times_of_day import parse_time_of_day
 from shared.web import current
 
 _TIME_FIELD = re.compile(r"times\.([0-9a-f]{24})\.(check_in_at|check_out_at|absent)")
-_CLOCK = re.compile(r"([01]?[0-9]|2[0-3]):([0-5][0-9])(?::00)?")
 
 
 def read_request(form: Form, activity: Activity, shift_id: str | None) -> EndActivity:
@@ -39,6 +39,18 @@ def read_request(form: Form, activity: Activity, shift_id: str | None) -> EndAct
         results=results,
         summary=form.load(SummaryInput(partial=True)).get("summary") or None,
     )
+
+
+def digest_edits() -> str:
+    """Identify the times changed in the submitted form, to compare them with those previewed."""
+    values = request.form
+    edits = sorted(
+        (name, text)
+        for name, text in values.items()
+        if (name in ("at", "from_start") or _TIME_FIELD.fullmatch(name))
+        and text.strip() not in ("", values.get(f"{name}.was"))
+    )
+    return blake2b(repr(edits).encode(), digest_size=12).hexdigest()
 
 
 def _read_edits(values: Mapping[str, str]) -> dict[str, Times]:
@@ -65,12 +77,12 @@ def _read_shown(values: Mapping[str, str], name: str) -> datetime | None:
 
 def _read_time(values: Mapping[str, str], name: str) -> datetime | None:
     """Return a typed time of day, on the date nearest to the one shown, or None if unchanged."""
-    text = unicodedata.normalize("NFKC", values.get(name, "")).strip()
+    text = values.get(name, "").strip()
     if not text or (text == values.get(f"{name}.was")):
         return None
-    shown, match = _read_shown(values, name), _CLOCK.fullmatch(text)
-    if shown is None or match is None:
+    shown, time = _read_shown(values, name), parse_time_of_day(text)
+    if shown is None or time is None:
         raise ValidationError({name: [t("请填写时间，例如 9:30。", "Enter a time, like 9:30.")]})
-    typed = datetime.combine(shown.date(), time(int(match[1]), int(match[2])), zone())
+    typed = datetime.combine(shown.date(), time, zone())
     candidates = [typed + timedelta(days=days) for days in (0, -1, 1)]
     return min(candidates, key=lambda moment: abs(moment - shown))

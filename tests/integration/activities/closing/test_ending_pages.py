@@ -51,6 +51,7 @@ def test_one_tap_credits_what_was_shown_and_can_be_undone(day: ShiftScenario) ->
     assert "已结项" in main_text(end(colleagues, status=409))
     undone = form_posting_to(open_page(day), "/end/undo").submit().follow()
     assert "2人 · 3小时30分" in total(undone)
+    assert "没有保留" not in undone.text
 
 
 def test_photos_and_the_summary_are_saved_with_the_ending_or_later(day: ShiftScenario) -> None:
@@ -128,7 +129,7 @@ def test_a_missed_check_out_is_pointed_out_and_corrected(day: ShiftScenario) -> 
     page = open_page(day)
     assert main_text(page).count("忘记签退") == 2
     page.forms["end-form"][f"times.{day.sign_up_ids[0]}.check_out_at"] = "11:00"
-    ended = end(page).follow()
+    ended = end(end(page, status=200)).follow()
     assert "2人 · 3小时" in total(ended)
     assert main_text(ended).count("忘记签退") == 1
 
@@ -139,3 +140,46 @@ def test_a_retired_form_leads_to_the_page(day: ShiftScenario) -> None:
     result = page.test_app.post(f"/organise/{day.activity_id}/check-out", fields).follow()
     assert "页面已更新" in result.text
     assert day.row(0)["open"]
+
+
+@pytest.mark.parametrize(
+    ("field", "shown"), [("times.{}.check_in_at", "2人 · 2小时40分"), ("at", "2人 · 1小时20分")]
+)
+def test_changed_times_are_shown_once_before_ending(
+    day: ShiftScenario, field: str, shown: str
+) -> None:
+    page = open_page(day)
+    page.forms["end-form"][field.format(day.sign_up_ids[0])] = "10:40"
+    again = end(page, status=200)
+    assert "尚未结束" in main_text(again)
+    assert shown in total(again)
+    assert day.row(0)["open"]
+    assert shown in total(end(again).follow())
+
+
+@pytest.mark.parametrize(("arrival", "status"), [("09:15", 200), ("08:00", 409)])
+def test_an_arrival_before_the_start_names_the_way_out(
+    day: ShiftScenario, arrival: str, status: int
+) -> None:
+    page = open_page(day)
+    assert page.html.find(id="before-start") is None
+    page.forms["end-form"][f"times.{day.sign_up_ids[0]}.check_in_at"] = arrival
+    notice = end(page, status=status).html.find(id="before-start").text
+    assert "开始时间是 10:00" in notice
+    assert "补录" in notice
+    assert "现在开始" not in notice
+
+
+def test_an_ending_without_attendance_names_the_cause(service: ActivitiesService) -> None:
+    day = ShiftScenario(service)
+    day.advance(minutes=30)
+    assert "没有人签到" in open_page(day).html.find(id="nobody").text
+
+
+def test_an_undo_states_that_changed_times_are_dropped(day: ShiftScenario) -> None:
+    page = open_page(day)
+    page.forms["end-form"][f"times.{day.sign_up_ids[0]}.check_in_at"] = "10:40"
+    end(end(page), status=303)
+    undone = form_posting_to(open_page(day), "/end/undo").submit().follow()
+    assert "为1人修改的时间没有保留" in undone.text
+    assert "2人 · 3小时20分" in total(undone)
