@@ -21,6 +21,7 @@ from services.activities.publishing.pages import form
 from services.activities.schedule import views as schedule_views
 from services.activities.schedule.operations import MAX_PEOPLE, MAX_SHEET_NAMES
 from services.activities.settings import ActivitySettings
+from services.activities.start_now.operations import MAX_HOURS_AGO
 from services.hours.certificate_printing.domain import MAX_PRINTED_CERTIFICATES, MAX_PRINTED_ENTRIES
 from services.hours.certificates.domain.period import MAX_YEARS
 from services.hours.certificates.operations.issuing import MAX_SERVICES
@@ -59,6 +60,7 @@ LIMITS = {
     "WeChat download links": (downloads.LINK_MINUTES, downloads.MAX_FILES_PER_PERSON),
     "Errors per import": [MAX_PROBLEMS],
     "Shifts per activity": [MAX_SHIFTS, form.MAX_SHIFTS, form.MAX_ROLES],
+    "An earlier start in *Start now*": [MAX_HOURS_AGO],
     "Shift length": [OWN.longest_shift_hours],
     "Weekly repeats": [weekly_series.MAX_WEEKS],
     "[Schedule](schedule.md)": [schedule_views.MAX_SHIFTS, schedule_views.MAX_DAYS],

@@ -19,11 +19,12 @@ _MAX_PLACES = 10_000
 
 
 class StartNowInput(Input):
-    """An activity with one shift, from now until `end`."""
+    """An activity with one shift until `end`, from now or a `start` up to 4 hours earlier today."""
 
     class Meta(Input.Meta):
         include: ClassVar = {name: input_field(FIELDS_BY_NAME[name]) for name in _ACTIVITY_FIELDS}
 
+    start = Instant()
     end = Instant(required=True)
     places = WholeNumber(required=True, min=1, max=_MAX_PLACES)
 
@@ -45,5 +46,5 @@ def blueprint(context: Context) -> Blueprint:
 def start_from_input(body: JsonDict, context: Context) -> Activity:
     """Start an activity from a loaded ``StartNowInput`` and return it."""
     values = {name: body[name] for name in _ACTIVITY_FIELDS}
-    message = StartActivity(values, body["end"], body["places"], current())
+    message = StartActivity(values, body["end"], body["places"], current(), body.get("start"))
     return start_activity(message, context=context)

@@ -1,11 +1,12 @@
 """Start an activity at once. It recruits nobody, so it needs no notice and no group is notified.
 
-The start is never in the past: hours for earlier work need a back-entry and its second approver.
+It may have begun a few hours ago, but must still be running: hours for finished or older work need
+a back-entry and its second approver. ``published_at`` keeps the time at which it was entered.
 """
 
 from collections.abc import Mapping
 from dataclasses import dataclass
-from datetime import datetime
+from datetime import datetime, timedelta
 from typing import Any
 
 from pymongo.client_session import ClientSession
@@ -19,26 +20,46 @@ from services.activities.publishing.operations.drafts import (
     with_draft_defaults,
 )
 from shared.contracts.activities import ActivityChanged
+from shared.refusal import Invalid
 from shared.security.auth import Identity
 from shared.storage.outbox import outbox_entry
 
+MAX_HOURS_AGO = 4
 _ROLE = "志愿者"
+
+
+class StartOutOfRange(Invalid):
+    """Raised when the given start is in the future, on another day or too long ago."""
+
+    zh = "开始时间须在今天，不晚于现在，且不早于{hours}小时前。更早的服务请按补录办理。"
+    en = (
+        "The start must be earlier today, at most {hours} hours ago. "
+        "Submit a back-entry for older work."
+    )
+
+
+class AlreadyFinished(Invalid):
+    """Raised when the given end has passed."""
+
+    zh = "最晚结束时间须晚于现在。已经结束的服务请按补录办理。"
+    en = "The end must be in the future. Submit a back-entry for work that is over."
 
 
 @dataclass(frozen=True, slots=True)
 class StartActivity:
-    """A request for one shift from now until ``end``. ``fields`` are as in DraftActivity."""
+    """A request for one shift from ``start`` (or now) until ``end``, with a draft's ``fields``."""
 
     fields: Mapping[str, Any]
     end: datetime
     places: int
     by: Identity
+    start: datetime | None = None
 
 
 def start_activity(message: StartActivity, *, context: Context) -> Activity:
     """Store and return the running activity. A retry returns the original.
 
-    Raises NotComplete and the errors of draft_activity.
+    Raises StartOutOfRange, AlreadyFinished, NotComplete and the errors of draft_activity.
     """
     store, now = context.store, context.clock()
     activity = _build(message, now, context) | {"status": "published", "published_at": now}
@@ -55,9 +76,19 @@ def start_activity(message: StartActivity, *, context: Context) -> Activity:
     return store.transaction(work)
 
 
+def _decide_start(message: StartActivity, now: datetime, context: Context) -> datetime:
+    start, minute = ((at or now).replace(second=0, microsecond=0) for at in (message.start, now))
+    is_today = start.astimezone(context.zone).date() == now.astimezone(context.zone).date()
+    if not is_today or not minute - timedelta(hours=MAX_HOURS_AGO) <= start <= minute:
+        raise StartOutOfRange(field="start", hours=MAX_HOURS_AGO)
+    if message.end <= now:
+        raise AlreadyFinished(field="end")
+    return start
+
+
 def _build(message: StartActivity, now: datetime, context: Context) -> Activity:
     roles = [{"name": _ROLE, "places": message.places}]
-    shift = {"start": now.replace(second=0, microsecond=0), "end": message.end, "roles": roles}
+    shift = {"start": _decide_start(message, now, context), "end": message.end, "roles": roles}
     draft = DraftActivity({**message.fields, "shifts": [shift]}, message.by)
     try:
         activity = build_draft(with_draft_defaults(draft, context), context)

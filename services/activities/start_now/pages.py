@@ -1,17 +1,20 @@
 """The short form that starts an activity at once (现在开始)."""
 
-from datetime import timedelta
+from datetime import UTC, datetime, timedelta
 from typing import Any
 
 from flask import redirect
+from marshmallow import ValidationError
 
 from services.activities.context import Context
 from services.activities.programme.views import list_recent
 from services.activities.publishing.pages.form import organisation_options
 from services.activities.start_now.api import StartNowInput, start_from_input
+from services.activities.start_now.operations import MAX_HOURS_AGO
 from shared.contracts.activity_fields import FIELDS_BY_NAME
 from shared.json_types import JsonDict
 from shared.pages import Form, Pages, done, show, t, zone
+from shared.parsing.times_of_day import parse_time_of_day
 from shared.web import allow, current
 
 _USUAL_LENGTH, _USUAL_PLACES = timedelta(hours=4), 50
@@ -26,9 +29,7 @@ def pages(context: Context) -> Pages:
         caller, store = current(), context.store
         organisations = organisation_options(caller, store)
         form = Form(_default_values([option[0] for option in organisations], context))
-        if form.sent and form.attempt(
-            lambda: start_from_input(form.load(StartNowInput()), context)
-        ):
+        if form.sent and form.attempt(lambda: start_from_input(_read_form(form, context), context)):
             url = f"/onsite/{form.result['shifts'][0]['shift_id']}"
             if form.value("people").strip():  # the browser posts the list again, to its preview
                 return redirect(f"{url}/enter?preview", 307)
@@ -38,6 +39,7 @@ def pages(context: Context) -> Pages:
             title=t("现在开始", "Start now"),
             status=form.status,
             form=form,
+            max_hours_ago=MAX_HOURS_AGO,
             field_definitions=FIELDS_BY_NAME,
             organisations=organisations,
             kinds=store.organiser_queries.kinds(caller.paths("organiser")),
@@ -45,6 +47,18 @@ def pages(context: Context) -> Pages:
         )
 
     return routes
+
+
+def _read_form(form: Form, context: Context) -> JsonDict:
+    """Load the form, whose start is a time of today. Raises ValidationError."""
+    body = form.load(StartNowInput(exclude=("start",)))
+    if text := form.value("start").strip():
+        if (typed := parse_time_of_day(text)) is None:
+            message = t("请填写时间，例如 9:30。", "Enter a time, like 9:30.")
+            raise ValidationError({"start": [message]})
+        today = context.clock().astimezone(zone()).date()
+        body["start"] = datetime.combine(today, typed, zone()).astimezone(UTC)
+    return body
 
 
 def _default_values(organisation_ids: list[str], context: Context) -> JsonDict:

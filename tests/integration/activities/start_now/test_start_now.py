@@ -1,5 +1,6 @@
 """The short form that starts an activity at once."""
 
+from datetime import datetime, timedelta
 from typing import Any
 
 import pytest
@@ -42,6 +43,9 @@ def test_pasted_list_goes_on_to_its_preview(service: ActivitiesService) -> None:
         ("end", "2020-01-01T09:00"),
         ("end", "2090-01-01T09:00"),
         ("places", "0"),
+        ("start", "七点"),
+        ("start", "00:01"),
+        ("start", "23:59"),
     ],
 )
 def test_invalid_field_is_named_and_the_list_is_kept(
@@ -51,3 +55,47 @@ def test_invalid_field_is_named_and_the_list_is_kept(
     assert refused.html.find(id=f"e-{field}"), main_text(refused)
     assert refused.forms["start-form"]["people"].value == "1. 王秀英"
     assert service.store.activities.rows.count_documents({}) == 0
+
+
+def local(service: ActivitiesService, **offset: int) -> datetime:
+    return (service.clock.now + timedelta(**offset)).astimezone(service.activity_settings.zone)
+
+
+def test_an_earlier_start_is_credited_and_shown_as_entered_later(
+    service: ActivitiesService,
+) -> None:
+    began = local(service, minutes=-73)
+    form = filled_form(service, start=f"{began:%H:%M}")
+    day_url = form.submit(status=303).location
+    [activity] = service.store.activities.rows.find()
+    assert (activity["starts_at"], activity["published_at"]) == (began, service.clock.now)
+    page = end_page_with_one_tick(service, day_url)
+    assert f"{local(service):%H:%M} 才录入" in main_text(page)
+    page.forms["end-form"].get("from_start", index=1).checked = True
+    assert "1人 · 1小时13分" in main_text(page.forms["end-form"].submit())
+
+
+def test_an_ending_without_hours_names_the_start_and_the_way_out(
+    service: ActivitiesService,
+) -> None:
+    day_url = filled_form(service).submit(status=303).location
+    service.clock.now += timedelta(seconds=20)
+    notice = end_page_with_one_tick(service, day_url).html.find(id="before-start")
+    assert f"{local(service):%H:%M}" in notice.text
+    assert "实际开始时间" in notice.text
+    assert notice.find("a", href="/office/back-entries/new")
+
+
+def end_page_with_one_tick(service: ActivitiesService, day_url: str) -> Any:
+    browser = organiser_browser(service)
+    [activity] = service.store.activities.rows.find()
+    row = {"action": "in", "walk_in": "on", "volunteer_id": service.put_volunteer()}
+    row |= {"csrf": browser.get(day_url).forms["box"]["csrf"].value}
+    browser.post(f"{day_url}/roll", row, status=303)
+    return browser.get(f"/organise/{activity['_id']}/close")
+
+
+def test_work_that_is_over_needs_a_back_entry(service: ActivitiesService) -> None:
+    start, end = local(service, hours=-2), local(service, hours=-1)
+    form = filled_form(service, start=f"{start:%H:%M}", end=f"{end:%Y-%m-%dT%H:%M}")
+    assert "补录" in form.submit(status=422).html.find(id="e-end").text
