@@ -179,6 +179,7 @@ class AgreementRevised(Contract):
 
 
 class DutyShift(Schema):
+    sign_up_id = fields.String()
     start = Instant(required=True)
     end = Instant(required=True)
 

@@ -66,9 +66,11 @@ class Inbox:
     def has_later(
         self, volunteer_id: str, sign_up_id: str, kinds: Sequence[str], after: datetime
     ) -> bool:
-        """Return whether a sign-up has a message of one of these kinds after the given time."""
-        query = {"volunteer_id": volunteer_id, "at": {"$gt": after}, "about.sign_up_id": sign_up_id}
-        return bool(self._messages.find_one({**query, "kind": {"$in": list(kinds)}}, ["_id"]))
+        """Return whether a later message of these kinds, or a duty's, overtakes a sign-up's."""
+        own = {"about.sign_up_id": sign_up_id, "kind": {"$in": list(kinds)}}
+        query = {"volunteer_id": volunteer_id, "at": {"$gt": after}}
+        alternatives = [own, {"supersedes": sign_up_id}]
+        return bool(self._messages.find_one({**query, "$or": alternatives}, ["_id"]))
 
     def page(
         self, reader: Identity, *, unread: bool, cursor: str | None, limit: int

@@ -30,7 +30,8 @@ class Notices:
     def add(self, effect: Effect, row: SignUp, start: datetime, end: datetime) -> None:
         self._sign_up_ids.setdefault(row["volunteer_id"], row["_id"])
         shifts = self._shifts.setdefault(row["volunteer_id"], defaultdict(list))
-        shifts[effect].append({"start": format_timestamp(start), "end": format_timestamp(end)})
+        period = {"start": format_timestamp(start), "end": format_timestamp(end)}
+        shifts[effect].append({"sign_up_id": row["_id"], **period})
 
     def publish(self, context: Context, session: ClientSession) -> None:
         events = []

@@ -11,7 +11,7 @@ from typing import Any
 
 from services.notifications.messages.domain.catalogue import TEMPLATES
 from services.notifications.messages.domain.courses import course_placeholders
-from services.notifications.messages.domain.duties import duty_placeholders
+from services.notifications.messages.domain.duties import duty_placeholders, list_superseded
 from services.notifications.messages.domain.formatting import (
     CREDENTIAL_LABELS,
     LANGUAGES,
@@ -90,11 +90,16 @@ class Message:
     """The duplicate whose record it is about, to which it moves if the merge is undone."""
     is_about_child: bool = False
     """It concerns the recipient's child, and is treated like one of the ``POWER_KINDS``."""
+    supersedes: tuple[str, ...] = ()
+    """The sign-ups that a duty's one message removes or changes."""
 
     def to_dict(self) -> dict[str, Any]:
-        """Return the fields as ``dataclasses.asdict`` does, without its slow deep copy."""
+        """Return the fields to store, without the slow deep copy of ``dataclasses.asdict``."""
         texts = {language: dict(vars(text)) for language, text in self.texts.items()}
-        return {**vars(self), "texts": texts}
+        fields = {**vars(self), "texts": texts}
+        if not self.supersedes:
+            del fields["supersedes"]
+        return fields
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -130,9 +135,9 @@ def build_message(event: Event, zone: tzinfo) -> Message:
     }
     previous_email, origin = data.get("email_before"), data.get("merged_from")
     recipient, is_about_child = data["volunteer_id"], data.get("is_about_child", False)
-    return Message(
-        event["id"], recipient, kind, at, about, texts, previous_email, origin, is_about_child
-    )
+    supersedes = list_superseded(data) if "duty_id" in data else ()
+    rest = (previous_email, origin, is_about_child, supersedes)
+    return Message(event["id"], recipient, kind, at, about, texts, *rest)
 
 
 def _placeholders(data: Mapping[str, Any], language: str, zone: tzinfo) -> dict[str, object]:

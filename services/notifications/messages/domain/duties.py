@@ -45,3 +45,9 @@ def duty_placeholders(data: Mapping[str, Any], language: str, zone: tzinfo) -> d
     has_shifts = any(data.get(effect) for effect in _SENTENCES if effect != "removed")
     advice = _ADVICE[index].format(data["address"]) if has_shifts else ""
     return {"shifts": "".join(sentences), "advice": advice}
+
+
+def list_superseded(data: Mapping[str, Any]) -> tuple[str, ...]:
+    """Return the sign-ups whose earlier messages a duty's change has made untrue."""
+    shifts = (*data.get("removed", ()), *data.get("changed", ()))
+    return tuple(row["sign_up_id"] for row in shifts if "sign_up_id" in row)

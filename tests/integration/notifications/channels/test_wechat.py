@@ -179,6 +179,23 @@ def test_night_messages_wait_for_morning_unless_the_shift_is_early_or_was_cancel
     assert [row["template_id"] for row in office.wechat.messages] == ["shift", "hours"]
 
 
+def test_a_duty_change_withdraws_the_waiting_reminders_of_its_shifts(office):
+    office.clock.advance(hours=12)  # 22:00
+    start = (office.clock.now + timedelta(hours=17)).isoformat()
+    effects = ("removed", "changed", "ineligible")
+    for effect in effects:
+        office.publish(sign_ups.SignUpReminded, sign_up_id=effect, start=start)
+    office.send()
+    office.clock.advance(hours=1)
+    shifts = {key: [{"sign_up_id": key, "start": start, "end": start}] for key in effects}
+    office.publish(sign_ups.DutyRosterChanged, **shifts)
+    office.clock.advance(hours=8)
+    office.send()
+    rows = office.store.database["deliveries_wechat"].find()
+    states = {row["details"]["sign_up_id"]: row["state"] for row in rows}
+    assert states == {"removed": "cancelled", "changed": "cancelled", "ineligible": "sent"}
+
+
 def test_administrator_tests_the_settings_and_reads_errors_in_plain_words(office, visitor):
     def send_test():
         page = visitor(office.app, "v1", ROOT).get(PAGE)
