@@ -408,11 +408,13 @@ def confirm_preview(
     database: Db,
     now: datetime,
     seen: int | None = None,
+    statement: str = "",
 ) -> Document:
     """Confirm a preview and queue it for import. Repeating this has no effect.
 
     With ``seen``, the number of new rows shown, it becomes a preview again if the import finds
-    more of them, or errors that were not accepted.
+    more of them, or errors that were not accepted. ``statement`` names a tick of the upload that
+    is given only now; ``<statement>_by`` records who gave it.
 
     Raises NotFound, StillExamined, PreviewGone, ColumnsNotChosen.
     """
@@ -422,7 +424,8 @@ def confirm_preview(
         {
             "$set": {"state": "waiting", "dry_run": False, "accept_valid": accept_valid}
             | {"decided_by": by, "request_id": request_id.get(), "finished_at": None}
-            | {"done": 0, "tries": 0, "accepted": 0, "seen": seen},
+            | {"done": 0, "tries": 0, "accepted": 0, "seen": seen}
+            | ({statement: True, f"{statement}_by": by} if statement else {}),
             "$unset": {"kept_until": "", "review": ""},
         },
         _WITHOUT_FILES,

@@ -73,6 +73,8 @@ class ImportPageConfig:
     """The folder of begin.html and job.html, which may extend the shared ones."""
     done_label: Bilingual = _COMPLETED
     sequel: Sequel | None = None
+    statement: str = ""
+    """The name of a tick of the upload form that can still be given with the confirmation."""
 
     @cached_property
     def importer(self) -> Importer:
@@ -212,6 +214,7 @@ def _confirm(config: ImportPageConfig, job: Document) -> Response:
         database=config.database,
         now=config.clock(),
         seen=job["accepted"],
+        statement=config.statement if request.form.get(config.statement) == "on" else "",
     )
     return done(config.url_of(job), "开始导入。", "Import started.")
 

@@ -221,6 +221,7 @@ def pages(context: Context) -> list[Pages]:
     people = replace(
         config,
         form_schema=PeopleUpload,
+        statement="adults",
         templates="import_export/people",
         sequel=imports.Sequel(hours, _CONTINUE, earlier_hours_pages.name_source, has_durations),
     )

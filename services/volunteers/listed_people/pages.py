@@ -49,7 +49,9 @@ def pages(context: Context) -> Pages:
         if form.sent and (ids := _apply(form, operations.state_adults, context)):
             undo = Undo(WITHDRAW_URL, {"volunteer_id": " ".join(ids)})
             zh, en = f"已确认 {len(ids)} 人已成年。", f"Confirmed as adults: {len(ids)}."
-            return done(ADULTS_URL, zh, en, undo=undo if len(ids) <= _MAX_UNDONE else None)
+            then = request.args.get("then")
+            url = safe_local_url(then) if then else ADULTS_URL
+            return done(url, zh, en, undo=undo if len(ids) <= _MAX_UNDONE else None)
         return _render("age", form, context)
 
     @routes.post(WITHDRAW_URL)

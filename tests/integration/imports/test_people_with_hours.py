@@ -92,3 +92,23 @@ def test_the_tick_states_only_those_adult_whose_row_does_not_say_otherwise(
     assert len(people) == 3
     stated = {person["name"]: person["adult"]["by"] for person in people if person.get("adult")}
     assert stated == ({"李梅": people[0]["created_by"]} if is_ticked else {})
+
+
+@pytest.mark.parametrize("is_stated", [True, False])
+def test_the_check_page_asks_about_ages_if_the_tick_was_missed(volunteers, browser, is_stated):
+    table = "姓名,年龄,出生年月,本人同意\n李梅,,,是\n王小雨,16,,是\n赵兰,,1970年5月,是\n"
+    form = form_with(browser.get("/office/people/import"), "file")
+    form["organisation_id"], form["file"] = TOWN, Upload("名单.csv", table.encode())
+    page = form.submit().follow()
+    question = page.html.select_one("#unknown-ages")
+    assert "有 1 人没有出生日期" in question.text
+    assert page.html.select(".btn-primary") == [question.button]
+
+    form = page.forms[question.button["form"]]
+    answer = [(question.button["name"], question.button["value"])] * is_stated
+    started = browser.post(form.action, form.submit_fields() + answer)
+    volunteers.work()
+
+    stated = [person["name"] for person in stored_people(volunteers) if person.get("adult")]
+    assert stated == ["李梅"] * is_stated
+    assert bool(started.follow().html.select("#unknown-ages a")) != is_stated

@@ -100,6 +100,10 @@ class RegisteredUnderOtherNumber(Invalid):
     )
 
 
+def _lacks_age(person: Volunteer, row: ParsedRow) -> bool:
+    return not (has_age_on_record(person) or gives_age_under(ADULT_AGE, row.values))
+
+
 def _restore_exported_state(person: Volunteer, values: Mapping[str, Any]) -> None:
     """Apply the columns that only an export from another installation has."""
     for name in _EXPORTED_FIELDS:
@@ -131,6 +135,7 @@ class VolunteerImporter:
         self._has_listed_rows = False
         self._occurrences: Counter[str] = Counter()
         self._is_started = False
+        self._unknown_ages = 0
 
     def group_of(self, row: ParsedRow) -> None:
         """Note what the questions must know of the whole file. Each row stands alone."""
@@ -165,7 +170,14 @@ class VolunteerImporter:
             raise doubts.attached_to(error) from None
         if doubts.errors:
             raise doubts.attached_to(doubts.errors[0])
+        record = cast(ListedRecord, entry.record)
+        if record and not ("listing" in record and record["listing"]["completes"]):
+            self._unknown_ages += _lacks_age(record, row) and not record.get("adult")
         return entry
+
+    def summary(self) -> Mapping[str, Any]:
+        """Count the new people who can take no shift until they are stated to be adults."""
+        return {"unknown_ages": self._unknown_ages}
 
     def check(self, row: ParsedRow, job: Document) -> Iterator[Refusal]:
         """Check the document, phone and organisation of a row that has other errors."""
@@ -317,9 +329,9 @@ class VolunteerImporter:
         stated, today = row.values["registered_on"], self._context.today
         person["registered_on"] = check_stated(stated, today, "registered_on")
         _restore_exported_state(person, row.values)
-        is_minor = gives_age_under(ADULT_AGE, row.values)
-        if job.get("adults") and not (has_age_on_record(person) or is_minor):
-            person["adult"] = {"by": submitters(job)[0], "at": person["created_at"]}
+        if job.get("adults") and _lacks_age(person, row):
+            stated_by = job.get("adults_by") or submitters(job)[0]
+            person["adult"] = {"by": stated_by, "at": person["created_at"]}
         return person
 
     def _find_holder(self, person: Volunteer, keys: Sequence[str]) -> Volunteer | None:

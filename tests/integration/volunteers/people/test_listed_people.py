@@ -54,6 +54,12 @@ def test_adults_are_stated_in_bulk_and_the_statement_can_be_undone(
     assert [published(service, key)["adult"] for key in keys] == [False, False]
 
 
+def test_the_statement_leads_back_to_the_page_that_asked(service: VolunteersService) -> None:
+    add_listed(service)
+    page = browser_as(service, "coordinator").get("/office/people/adults?then=/office/schedule")
+    assert form_with(page, "volunteer_id").submit(status=303).location == "/office/schedule"
+
+
 def test_a_birth_date_on_record_refuses_the_whole_statement(service: VolunteersService) -> None:
     child = add_listed(service, "王小雨", born=str(service.context.today.year - 16))
     body = {"volunteer_ids": [key := add_listed(service), child]}
