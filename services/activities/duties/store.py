@@ -6,7 +6,7 @@ per duty or series, which every change writes first, so that changes are applied
 
 import re
 from collections.abc import Iterable, Sequence
-from datetime import datetime
+from datetime import datetime, timedelta
 from typing import cast
 
 from pymongo import ASCENDING, IndexModel, ReplaceOne
@@ -23,6 +23,7 @@ from shared.storage.repeats import command_id_field, is_retry, push_command_id
 from shared.storage.subtrees import in_subtrees
 
 _IS_DUTY_DAY: Document = {"duty_id": {"$exists": True}}
+_LONGEST_DAY = timedelta(days=2)  # from its first shift's start to the end of a night shift
 INDEXES = {
     "duties": [IndexModel([("organisation_path", ASCENDING)])],
     "duty_entries": [
@@ -180,6 +181,16 @@ class Duties:
         rows = self._people.find({"$and": [scope, query, _person_filter(text)]}, limit=limit)
         return cast(list[VolunteerReplica], list(rows))
 
+    def list_coming_days(
+        self, paths: Sequence[str], since: datetime, until: datetime, limit: int
+    ) -> list[Activity]:
+        """Return the days of these subtrees' duties and series in a period, soonest first."""
+        period = {"starts_at": {"$gt": since - _LONGEST_DAY, "$lt": until}}
+        query = {"status": "published", "series": {"$type": "string"}, **period}
+        query |= in_subtrees("organisation_path", paths)
+        rows = self._days.find(query, {"outbox": 0, "search": 0}, limit=limit).sort("starts_at")
+        return cast(list[Activity], list(rows))
+
     def list_series(self, paths: Sequence[str], now: datetime, limit: int) -> list[Document]:
         """Return the next activity of each weekly series in these subtrees."""
         query = {"status": "published", "ends_at": {"$gt": now}, "series": {"$type": "string"}}
@@ -206,6 +217,13 @@ class DutyEntries:
         is_current = {"last_day": {"$not": {"$lt": month}}}
         alternatives = [{"month": month}, {"stopped_in": month}, lasting | is_current]
         rows = self.rows.find({"duty_id": duty_id, "$or": alternatives})
+        return sorted(cast(Iterable[Entry], rows), key=lambda row: (row["at"], row["_id"]))
+
+    def list_drafting(self, duty_ids: Sequence[str], month: str) -> list[Entry]:
+        """Return the entries that can draft a change in this month or later, oldest first."""
+        lasting = {"kind": {"$in": ["leave", "standing"]}, "last_day": {"$not": {"$lt": month}}}
+        alternatives = [{"month": {"$gte": month}}, lasting]
+        rows = self.rows.find({"duty_id": {"$in": duty_ids}, "$or": alternatives})
         return sorted(cast(Iterable[Entry], rows), key=lambda row: (row["at"], row["_id"]))
 
     def get(self, duty_id: str, entry_id: str) -> Entry | None:

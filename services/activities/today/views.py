@@ -5,6 +5,9 @@ which knows its legal deadline.
 from collections.abc import Iterable, Sequence
 
 from services.activities.context import Context
+from services.activities.duties.operations.unconfirmed import Unconfirmed, list_unconfirmed
+from services.activities.duties.pages.labels import PREFIX as DUTIES_URL
+from services.activities.duties.pages.labels import month_url
 from services.activities.programme.domain.records import Activity
 from services.activities.programme.domain.role_credits import TRAINING, get_credit_type
 from services.activities.sign_ups.domain.records import SignUp
@@ -36,6 +39,12 @@ LEADERLESS = TaskKind(
     "/organise?all=1",
     "flag",
 )
+UNCONFIRMED_DUTY = TaskKind(
+    "unconfirmed_duty",
+    Bilingual("尚未确认的值班", "Unconfirmed duties"),
+    DUTIES_URL,
+    "calendar-week",
+)
 IMPORT = TaskKind(
     "activity_import",
     Bilingual("活动导入", "Activity import"),
@@ -59,6 +68,7 @@ def list_tasks(by: Identity, *, context: Context) -> list[Task]:
         *LEADERLESS.shorten(
             map(_leaderless_task, leaderless), is_capped=len(leaderless) == _MAX_COUNT
         ),
+        *UNCONFIRMED_DUTY.shorten(map(_duty_task, list_unconfirmed(by, context=context))),
         *list_import_tasks(IMPORT, "activities", by, store.database),
     ]
 
@@ -108,6 +118,18 @@ def _ineligible_task(activity: FlaggedActivity) -> Task:
         when(activity.start),
         href=f"/organise/{activity.activity_id}?tab=people",
         due=activity.start,
+    )
+
+
+def _duty_task(duty: Unconfirmed) -> Task:
+    title, count = duty.title, duty.seats
+    changes = agree(f"{count} [change is|changes are] not confirmed", count)
+    return UNCONFIRMED_DUTY.task(
+        duty.duty_id,
+        t(f"“{title}”两周内有 {count} 人次尚未确认", f"{title}: {changes} for the next two weeks"),
+        when(duty.start),
+        href=month_url(duty.duty_id, duty.start.date()),
+        due=duty.start,
     )
 
 

@@ -134,7 +134,7 @@ def load_month(
     cells = [
         cell
         for activity in activities
-        for cell in _build_cells(activity, can_edit, context)
+        for cell in build_cells(activity, can_edit, context)
         if since <= cell.start < until
     ]
     cells.sort(key=lambda cell: cell.start)
@@ -157,7 +157,7 @@ def load_month(
     )
 
 
-def _build_cells(activity: Activity, can_edit: bool, context: Context) -> Iterator[Cell]:
+def build_cells(activity: Activity, can_edit: bool, context: Context) -> Iterator[Cell]:
     requirements, now = load_requirements(activity, context), context.clock()
     # A course's lessons are taken together, not one by one.
     is_open = can_edit and activity["status"] == "published" and not activity.get("course")

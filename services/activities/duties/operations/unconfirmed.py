@@ -1,0 +1,62 @@
+"""Find the duties whose coming shifts have an unconfirmed draft, in four queries at most."""
+
+from collections import defaultdict
+from datetime import datetime, timedelta
+from typing import NamedTuple
+
+from services.activities.context import Context
+from services.activities.duties.domain.month import Cell, Month
+from services.activities.duties.domain.pattern import month_key
+from services.activities.duties.domain.records import Entry
+from services.activities.duties.operations.months import build_cells
+from services.activities.sign_ups.domain.records import SignUp
+from shared.security.auth import Identity
+
+NOTICE = timedelta(weeks=2)
+_MAX_DAYS = 500  # a large scope is reminded of its soonest days
+
+
+class Unconfirmed(NamedTuple):
+    duty_id: str
+    title: str
+    start: datetime  # local, of the first such shift
+    seats: int
+
+
+def list_unconfirmed(by: Identity, *, context: Context) -> list[Unconfirmed]:
+    """List the caller's duties and series in which confirming would change a coming shift."""
+    store, now = context.store, context.clock()
+    days = store.duties.list_coming_days(by.paths("organiser"), now, now + NOTICE, _MAX_DAYS)
+    titles = {str(day["series"]): day["title"] for day in days}
+    if not titles:
+        return []
+    entries: dict[str, list[Entry]] = defaultdict(list)
+    for entry in store.duty_entries.list_drafting([*titles], month_key(context.today)):
+        entries[entry["duty_id"]].append(entry)
+    if not entries:
+        return []
+    cells: dict[str, list[Cell]] = defaultdict(list)
+    for day in days:
+        if (duty_id := str(day["series"])) in entries:
+            cells[duty_id] += (cell for cell in build_cells(day, True, context) if cell.is_open)
+    duty_ids = {cell.shift_id: key for key, own in cells.items() for cell in own}
+    sign_ups: dict[str, list[SignUp]] = defaultdict(list)
+    for row in store.duties.list_seats(duty_ids):
+        sign_ups[duty_ids[row["shift_id"]]].append(row)
+    people = store.people.get_many({row["volunteer_id"] for own in entries.values() for row in own})
+    found = []
+    for duty_id, own_cells in cells.items():
+        period = Month(
+            {"_id": duty_id},
+            context.today.replace(day=1),
+            own_cells,
+            sign_ups[duty_id],
+            entries[duty_id],
+            people,
+            closed_days={},
+            can_edit=True,
+            accompanied_below=context.settings.accompanied_below_age,
+        )
+        if starts := [cell.start for cell, seat in period.changes() if not seat.problem]:
+            found.append(Unconfirmed(duty_id, titles[duty_id], min(starts), len(starts)))
+    return found

@@ -1,0 +1,45 @@
+"""Today's reminder to confirm a duty's draft."""
+
+from tests.integration.activities.browsers import browser_for
+from tests.integration.activities.duties.office import DutyOffice
+from tests.integration.activities.samples import PATHS, TOWN
+
+
+def list_tasks(service):
+    response = service.request("GET", "/today/activities", by=service.organiser_headers())
+    return [task for task in response.json["items"] if task["kind"] == "unconfirmed_duty"]
+
+
+def test_a_standing_assignment_is_a_task_until_the_new_month_is_confirmed(service):
+    duty, mei, month = DutyOffice(service), service.put_volunteer(), "2026-11"
+    duty.assign(30, mei)
+    assert list_tasks(service) == []
+    shift = duty.shifts(month)[25]
+    seat = {"shift_id": shift["shift_id"], "volunteer_id": mei, "repeat": "weekly"}
+    duty.act("assignments", seat, month)
+    duty.act("confirm", {}, month)
+
+    [task] = list_tasks(service)
+
+    assert (task["title"], task["href"]) == ("“妇女之家值班”两周内有 1 人次尚未确认", duty.url)
+    elsewhere = browser_for(service, mei, [("organiser", f"{PATHS[TOWN]}{'f' * 24}/")])
+    assert "妇女之家值班" not in elsewhere.get("/activities/parts/office").text
+    duty.act("confirm", {})
+    assert list_tasks(service) == []
+
+
+def test_more_duties_cost_no_more_queries(service):
+    def count_queries():
+        DutyOffice(service).assign(2, service.put_volunteer())
+        database = service.store.database
+        database.command("profile", 2)
+        tasks = list_tasks(service)
+        database.command("profile", 0)
+        names = ("activities", "duty_entries", "sign_ups", "people")
+        query = {"op": "query", "ns": {"$in": [f"{database.name}.{name}" for name in names]}}
+        count = database["system.profile"].count_documents(query)
+        database.drop_collection("system.profile")
+        return len(tasks), count
+
+    (one, few), (two, more) = count_queries(), count_queries()
+    assert (one, two, more) == (1, 2, few)
