@@ -66,7 +66,10 @@ def blueprint(context: Context) -> Blueprint:
     @allow("organiser")
     @routes.response(200, schemas.DutyMonth())
     def fill_duty_month(duty_id: str, month: str) -> JsonDict:
-        """Draft the fullest rota, and among those the fairest, around the present assignments."""
+        """Draft the fullest rota, and among those the fairest.
+
+        It replaces its own unconfirmed proposals, and keeps all other assignments.
+        """
         draft.fill_gaps(duty_id, parse_month(month), current(), context=context)
         return read(duty_id, month)
 

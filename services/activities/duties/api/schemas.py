@@ -67,7 +67,7 @@ class DutyChanges(DutyInput):
 
 
 class DutyPeopleInput(Input):
-    """People by id, a team's members, or everyone in the duty's organisation."""
+    """People by id, a team's members, or everyone in the duty's organisation but the caller."""
 
     volunteer_ids = fields.List(Id(), validate=validate.Length(max=MAX_PEOPLE))
     team_id = Id()

@@ -140,9 +140,6 @@ class Month:
         self._accompanied_below = accompanied_below
         self.sign_ups = {(row["shift_id"], row["volunteer_id"]): row for row in sign_ups}
         self.entries = [entry for entry in entries if entry["volunteer_id"] in people]
-        self._entries: dict[tuple[str, str], list[Entry]] = defaultdict(list)
-        for entry in self.entries:
-            self._entries[entry["kind"], entry["volunteer_id"]].append(entry)
         self.members = {
             entry["volunteer_id"]: entry
             for entry in self.entries
@@ -150,6 +147,12 @@ class Month:
         }
         self.cells_by_id = {cell.id: cell for cell in cells}
         self._shift_ids = {cell.shift_id for cell in cells}
+        self._seat_all()
+
+    def _seat_all(self) -> None:
+        self._entries: dict[tuple[str, str], list[Entry]] = defaultdict(list)
+        for entry in self.entries:
+            self._entries[entry["kind"], entry["volunteer_id"]].append(entry)
         self._taken: dict[str, list[Cell]] = defaultdict(list)
         self._seat_confirmed()
         self._seat_draft()
@@ -177,6 +180,20 @@ class Month:
             for entry in self.entries
         )
         return is_rule_drafted or any(not seat.problem for _, seat in self.changes())
+
+    def list_proposals(self) -> list[Entry]:
+        """Return the unconfirmed additions that automatic filling made."""
+        return [entry for entry in self.entries if entry.get("is_proposed")]
+
+    def drop_proposals(self) -> list[Entry]:
+        """Seat everybody again without the proposals, and return those."""
+        dropped = self.list_proposals()
+        if dropped:
+            self.entries = [entry for entry in self.entries if not entry.get("is_proposed")]
+            for cell in self.cells:
+                cell.seats.clear()
+            self._seat_all()
+        return dropped
 
     def basis(self, volunteer_id: str, cell: Cell) -> str:
         return basis_of(self.sign_ups.get((cell.shift_id, volunteer_id)))

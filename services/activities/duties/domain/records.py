@@ -83,6 +83,9 @@ class Entry(TypedDict, total=False):
     cell_id: str
     basis: str  # the state of her sign-up when it was drafted; see month.basis_of
 
+    # An addition.
+    is_proposed: bool  # by automatic filling, which plans it afresh the next time
+
 
 def is_series(duty: Duty) -> bool:
     """Return whether this describes a weekly series, which has no duty record."""

@@ -64,6 +64,14 @@ class SeatRequest:
     by: Identity
 
 
+@dataclass(frozen=True, slots=True)
+class Drafted:
+    """How many seats were drafted, and how many places are still free."""
+
+    added: int
+    missing: int
+
+
 def find_cell(month: Month, shift_id: str, role_id: str | None) -> Cell:
     """Return a cell that can be changed. Raises NoSuchShift, ChooseRole, UnknownRole, CellOver."""
     cells = {cell.role_id: cell for cell in month.cells if cell.shift_id == shift_id}
@@ -180,45 +188,56 @@ def copy_last_month(duty_id: str, first: date, by: Identity, *, context: Context
     """Draft the duty's people as in the month before, where they can come. Return how many."""
     month = load_editable(duty_id, first, by, context)
     earlier = load_month(month.duty, pattern.add_months(first, -1), by, context)
-    return _propose(month, proposals.copy_month(earlier, month), by, context)
+    return _propose(month, proposals.copy_month(earlier, month), by, context).added
 
 
-def fill_gaps(duty_id: str, first: date, by: Identity, *, context: Context) -> int:
-    """Draft the fullest and fairest rota around the present seats. Return how many were added.
+def fill_gaps(duty_id: str, first: date, by: Identity, *, context: Context) -> Drafted:
+    """Draft the fullest and fairest rota. It replaces earlier proposals and keeps all other seats.
 
     Raises NobodyToFillWith, TooLargeToFill, NotFilled.
     """
     month = load_editable(duty_id, first, by, context)
     if not month.members:
         raise NobodyToFillWith()
+    month.drop_proposals()
     try:
         proposed = proposals.fill_month(month)
     except filling.TooLarge as error:
         raise TooLargeToFill(shifts=filling.MAX_SHIFTS) from error
     except filling.NotSolved as error:
         raise NotFilled() from error
-    return _propose(month, proposed, by, context)
+    return _propose(month, proposed, by, context, is_filling=True)
 
 
-def _propose(seen: Month, proposed: proposals.Proposed, by: Identity, context: Context) -> int:
+def _propose(
+    seen: Month,
+    proposed: proposals.Proposed,
+    by: Identity,
+    context: Context,
+    *,
+    is_filling: bool = False,
+) -> Drafted:
     """Draft the proposals that still fit: somebody may have edited the month meanwhile."""
 
-    def change(month: Month, session: ClientSession) -> int:
-        entries = []
+    def change(month: Month, session: ClientSession) -> Drafted:
+        if is_filling:
+            context.store.duty_entries.delete(month.drop_proposals(), session)
+        entries: list[Entry] = []
         for cell_id, key in proposed:
             cell = month.cells_by_id.get(cell_id)
             if not (cell and cell.missing and key in month.members) or cell.find_seat(key):
                 continue
             if month.find_obstacle(key, cell) is None:
                 month.draft(key, cell)
-                entries.append(_build_change("addition", month, key, cell, context))
+                entry = _build_change("addition", month, key, cell, context)
+                entries.append(entry | {"is_proposed": is_filling})
         context.store.duty_entries.put(entries, session)
-        return len(entries)
+        return Drafted(len(entries), sum(cell.missing for cell in month.cells))
 
-    added = change_month(seen.duty["_id"], seen.first, by, change, context)
-    if added is not None:
+    drafted = change_month(seen.duty["_id"], seen.first, by, change, context)
+    if drafted is not None:
         log_availability(seen.members, seen, by, context)
-    return added or 0
+    return drafted or Drafted(0, 0)
 
 
 def discard_draft(duty_id: str, first: date, by: Identity, *, context: Context) -> None:

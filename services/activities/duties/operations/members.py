@@ -78,13 +78,15 @@ def enrol(volunteer_ids: Iterable[str], month: Month, context: Context) -> list[
 
 
 def list_everyone(duty: Duty, by: Identity, context: Context) -> list[str]:
-    """Return the active people of the duty's organisation, up to one more than a duty may have."""
+    """Return the active people of the duty's organisation, up to one more than a duty may have.
+
+    The caller is left out: whoever plans a duty adds herself by name if she serves in it.
+    """
     host = context.store.copies.final_successor(duty["organisation_id"])
     is_reached = host is not None and by.reaches("organiser", host["path"])
     path = host["path"] if host and is_reached else duty["organisation_path"]
-    return [
-        row["_id"] for row in context.store.duties.list_active_people([path], None, MAX_PEOPLE + 1)
-    ]
+    people = context.store.duties.list_active_people([path], None, MAX_PEOPLE + 2)
+    return [row["_id"] for row in people if row["_id"] != by.volunteer_id][: MAX_PEOPLE + 1]
 
 
 def add_members(message: AddMembers, *, context: Context) -> int:

@@ -158,10 +158,15 @@ def _copy(edit: _Edit) -> Response:
 
 
 def _fill(edit: _Edit) -> Response:
-    added = draft.fill_gaps(edit.duty_id, edit.first, current(), context=edit.context)
-    if not added:
-        return edit.done("没有可以补上的人。", "Nobody could be added.", is_refusal=True)
-    return edit.done(f"已建议{added}人次，请核对后确认。", f"Proposed: {added}. Check and confirm.")
+    result = draft.fill_gaps(edit.duty_id, edit.first, current(), context=edit.context)
+    zh, en = "没有可以补上的人。", "Nobody could be added."
+    if result.added:
+        zh = f"已建议{result.added}人次，请核对后确认。"
+        en = f"Proposed: {result.added}. Check and confirm."
+    if result.missing:
+        zh += f"仍缺{result.missing}人次。"
+        en += f" Places still open: {result.missing}."
+    return edit.done(zh, en, is_refusal=bool(result.missing or not result.added))
 
 
 def _discard(edit: _Edit) -> Response:
@@ -176,8 +181,11 @@ def _confirm(edit: _Edit) -> Response:
     )
     zh, en = "已确认。", "Confirmed."
     if result and result.people:
-        zh += f"已向{result.people}人发出通知；请把值班表也发到群里。"
-        en += f" People sent a message: {result.people}. Share the duty sheet as well."
+        zh = f"已确认{result.people}人的安排。没有账号的人可能收不到通知，请把“值班表”发到群里。"
+        en = (
+            f"People whose shifts are confirmed: {result.people}. The message may not reach "
+            "those without an account, so share the duty sheet."
+        )
     if result and result.left:
         zh += f"另有{result.left}人次无法排入，仍留在表中。"
         en += f" Not confirmed because of a problem: {result.left}."
@@ -187,7 +195,7 @@ def _confirm(edit: _Edit) -> Response:
 def _add_everyone(edit: _Edit) -> Response:
     message = members.AddMembers(edit.duty_id, current(), everyone=True)
     members.add_members(message, context=edit.context)
-    return edit.done("已添加值班人员。", "The people have been added.")
+    return edit.done("已添加值班人员，不含您本人。", "Everyone but you has been added.")
 
 
 _ACTIONS: dict[str, Callable[[_Edit], Response]] = {

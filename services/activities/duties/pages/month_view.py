@@ -14,6 +14,7 @@ from services.activities.duties.pages import labels
 from services.activities.sign_ups.domain.eligibility import AgeUnknown
 from shared.pages import t
 from shared.pages.words import short_date, weekday_name
+from shared.refusal import Refusal
 from shared.web.problems import language
 
 
@@ -56,7 +57,7 @@ class MonthView:
     problems: int
     missing: int
     can_end: bool
-    has_unknown_ages: bool
+    unknown_ages: int
     gaps: list[str]
 
 
@@ -66,7 +67,8 @@ def build_view(month: Month, gaps: list[Gap], today: date) -> MonthView:
     columns, weeks = _build_weeks(month, names)
     usual = [(time["start"], time["end"]) for time in month.duty.get("times", ())]
     times = {(f"{cell.start:%H:%M}", f"{cell.end:%H:%M}") for cell in month.cells}
-    open_cells = [cell for cell in month.cells if cell.is_open]
+    first_open = next((cell for cell in month.cells if cell.is_open), None)
+    bars = {key: month.find_bar(key, first_open) for key in month.members} if first_open else {}
     return MonthView(
         url=labels.month_url(duty_id, month.first),
         name=labels.month_name(month.first),
@@ -79,16 +81,12 @@ def build_view(month: Month, gaps: list[Gap], today: date) -> MonthView:
         shows_times=len(usual) != 1 or times != {*usual},
         shows_roles=len({cell.role for cell in month.cells}) > 1,
         names=names,
-        members=_list_members(month, names, today),
+        members=_list_members(month, names, bars, today),
         drafted=sum(not seat.problem for seat in changes),
         problems=sum(bool(seat.problem) for seat in changes),
         missing=sum(cell.missing for cell in month.cells),
         can_end=month.can_edit and bool(usual) and (month.duty["ends_on"] or "9") > str(today),
-        has_unknown_ages=any(
-            isinstance(month.find_bar(key, cell), AgeUnknown)
-            for cell in open_cells[:1]
-            for key in month.members
-        ),
+        unknown_ages=sum(isinstance(bar, AgeUnknown) for bar in bars.values()),
         gaps=_describe_gaps(month, gaps),
     )
 
@@ -114,13 +112,18 @@ def _build_weeks(month: Month, names: dict[str, str]) -> tuple[list[date], list[
     return [day for _, day in columns], weeks
 
 
-def _list_members(month: Month, names: dict[str, str], today: date) -> list[Member]:
+def _list_members(
+    month: Month, names: dict[str, str], bars: dict[str, Refusal | None], today: date
+) -> list[Member]:
     keys = sorted(month.members, key=lambda key: (-month.count(key), month.people[key]["pinyin"]))
     members = []
     for key in keys:
         limit, count = month.limit(key), month.count(key)
         shifts = str(count) if limit is None else f"{count}/{limit}"
-        members.append(Member(key, names[key], _describe_member(month, key, today), shifts))
+        notes = _describe_member(month, key, today)
+        if bar := bars.get(key):
+            notes.append(_describe_bar(bar))
+        members.append(Member(key, names[key], notes, shifts))
     return members
 
 
@@ -138,10 +141,13 @@ def _describe_member(month: Month, key: str, today: date) -> list[str]:
         if leave["first_day"] < pattern.add_months(month.first, 1).isoformat():
             period = labels.describe_leave(leave, today)
             notes.append(t(f"{period}请假", f"Leave {period}"))
-    first_open = next((cell for cell in month.cells if cell.is_open), None)
-    if refusal := first_open and month.find_bar(key, first_open):
-        notes.append(refusal.text(language()))
     return list(dict.fromkeys(notes))
+
+
+def _describe_bar(refusal: Refusal) -> str:
+    """An unknown age is only named, as the page explains it once for everybody."""
+    is_explained = isinstance(refusal, AgeUnknown)
+    return t("年龄不明", "Age unknown") if is_explained else refusal.text(language())
 
 
 def _describe_gaps(month: Month, gaps: list[Gap]) -> list[str]:

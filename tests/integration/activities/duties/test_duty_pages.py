@@ -1,9 +1,11 @@
 """The duty pages, without JavaScript."""
 
+from urllib.parse import unquote
+
 from tests.integration.activities.browsers import browser_for, main_text, organiser_browser
 from tests.integration.activities.commands import series
 from tests.integration.activities.duties.office import DutyOffice
-from tests.integration.activities.samples import ORGANISER, TOWN
+from tests.integration.activities.samples import COUNTY, ORGANISER, PATHS, TOWN
 
 
 def press(page, action):
@@ -26,8 +28,28 @@ def test_a_new_duty_is_filled_and_confirmed(service):
     assert "8人次尚未通知" in main_text(page)
     page = press(page, "confirm").follow()
 
-    assert "已向8人发出通知" in main_text(page)
+    assert "已确认8人的安排。没有账号的人可能收不到通知" in main_text(page)
     assert len(service.sign_ups()) == 8
+
+
+def test_unknown_ages_are_explained_once_above_the_month(service):
+    duty, listed = DutyOffice(service), {"identified": False, "listed": True, "birth_date": ""}
+    caller = service.put_volunteer(name="马兰")
+    people = [service.put_volunteer(**listed) for _ in range(3)]
+    browser = browser_for(service, caller, [("coordinator", PATHS[COUNTY])])
+
+    page = press(browser.get(duty.url), "everyone").follow()
+    members = {row["volunteer_id"] for row in duty.ok("GET", "/people")["items"]}
+    assert members - {ORGANISER} == {*people}
+    page = press(page, "fill").follow()
+
+    missing = sum(shift["missing"] for shift in duty.shifts().values())
+    text = main_text(page)
+    assert f"仍缺{missing}人次" in text
+    assert text.index("有3人年龄不明") < text.index("自动补齐")
+    assert "出生日期" not in text
+    link = page.html.select_one("#unknown-ages a")["href"]
+    assert unquote(link) == f"/office/people/adults?then={duty.url}"
 
 
 def test_a_cell_takes_pinyin_and_repeats_weekly(service):

@@ -46,7 +46,9 @@ def test_removal_from_one_day_or_onwards(service, duty):
     duty.act("removals", duty.seat(23, mei, onwards=True))
     duty.act("confirm", {})
 
-    assert [len(row["removed"]) for row in duty.messages()] == [3]
+    [message] = duty.messages()
+    ended = {row["_id"] for row in service.sign_ups() if row["status"] == "withdrawn"}
+    assert ({row["sign_up_id"] for row in message["removed"]}, len(ended)) == (ended, 3)
     assert duty.days_of(mei, "confirmed") == [2, 16]
     assert duty.days_of(mei, "drafted") == duty.days_of(mei, "drafted", JANUARY) == []
 
@@ -90,6 +92,24 @@ def test_filling_is_fair_keeps_standing_assignments_and_explains_gaps(service, d
     assert counts == dict.fromkeys(people, 5)
     assert duty.days_of(people[0], "drafted") == [2, 9, 16, 23, 30]
     assert [shift["gap"] for shift in shifts if shift["missing"]] == ["at_limit"]
+
+
+def test_filling_again_replans_its_proposals_and_nothing_else(service):
+    duty, (mei, lan, *others) = DutyOffice(service, places=1), service.put_volunteers(6)
+    duty.assign(2, mei)
+    duty.act("confirm", {})
+    duty.assign(4, lan, "fortnightly")
+    duty.assign(7, lan)
+    duty.act("fill")
+    kept = duty.days_of(mei, "drafted")[0]
+    duty.assign(kept, mei)
+    duty.ok("POST", "/people", {"volunteer_ids": others})
+
+    duty.act("fill")
+
+    assert (duty.days_of(mei, "confirmed"), duty.days_of(mei, "drafted")) == ([2], [kept])
+    assert duty.days_of(lan, "drafted") == [4, 7, 18]
+    assert [len(duty.days_of(key, "drafted")) for key in others] == [2] * 4
 
 
 def test_copying_follows_the_weekdays_of_the_month_before(service, duty):
