@@ -6,7 +6,7 @@ A stored line:
     turnout      key of the shift and day; checked-in and back-entered time are separate lines
     date         local date of the shift, "2026-05-03"
     spans        [[start, end], …] the credited time intervals; none for a visit to a family
-    title, role  the activity and the volunteer's role (order 67, article 7: name and content)
+    title, role  the activity and the service given (order 67, article 7: name and content)
     place, in_charge     address and name of the person in charge; None if unknown
     organisation_id, unit   id and name of the organisation that recorded it
     minutes      credited minutes; 0 if the volunteer attended but no time counted
@@ -27,6 +27,7 @@ from services.hours.ledger.domain.visits import is_visit
 
 ServiceLine = dict[str, Any]
 BACK_ENTRY = "back_entry"
+_UNSPECIFIC = ("志愿者", "其他", "", None)
 
 
 class ActivityDetails(NamedTuple):
@@ -34,6 +35,7 @@ class ActivityDetails(NamedTuple):
 
     address: str | None
     in_charge: str | None
+    kind: str | None = None
 
 
 NO_DETAILS = ActivityDetails(None, None)
@@ -97,7 +99,7 @@ def _new_line(
         "date": _local_date(credit, zone).isoformat(),
         "spans": [],
         "title": credit["activity_title"],
-        "role": credit["role"],
+        "role": _describe_service(credit, place),
         "place": place.address,
         "in_charge": place.in_charge,
         "organisation_id": credit["organisation_id"],
@@ -106,6 +108,12 @@ def _new_line(
         "back_entry": is_back_entry,
         "in_notice": False,
     }
+
+
+def _describe_service(credit: Journal, details: ActivityDetails) -> str:
+    """Return the role, or the activity's category or title if that names no service."""
+    texts = (text for text in (credit["role"], details.kind) if text not in _UNSPECIFIC)
+    return str(next(texts, credit["activity_title"]))
 
 
 def _local_date(credit: Journal, zone: tzinfo) -> date:

@@ -216,7 +216,9 @@ def _build_lines(credits_: Sequence[Journal], context: Context) -> list[ServiceL
     units = names.organisations(credit["organisation_id"] for credit in credits_)
     places = {
         key: ActivityDetails(
-            activity["address"], people.get(activity["person_in_charge_id"], {}).get("name")
+            activity["address"],
+            people.get(activity["person_in_charge_id"], {}).get("name"),
+            activity.get("kind"),
         )
         for key, activity in activities.items()
     }

@@ -12,7 +12,7 @@ from shared.storage.mongo import Db, Document
 
 _DAYS_TO_THE_NEXT_MONTH = 31
 
-_ACTIVITY = {"address": 1, "person_in_charge_id": 1}
+_ACTIVITY = {"address": 1, "kind": 1, "person_in_charge_id": 1}
 _ORGANISATION = {"name": 1, "path": 1, "status": 1}
 
 _PROJECTION = dict.fromkeys(
@@ -97,7 +97,7 @@ class Names:
         self._database = database
 
     def activities(self, ids: Iterable[str]) -> dict[str, Document]:
-        """Return {_id, address, person_in_charge_id} by id."""
+        """Return {_id, address, kind, person_in_charge_id} by id."""
         return self._find_by_ids("activities", ids, _ACTIVITY)
 
     def people(self, ids: Iterable[str]) -> dict[str, Document]:

@@ -68,9 +68,19 @@ def test_lines_are_in_chronological_order() -> None:
 def test_unknown_activity_has_no_place() -> None:
     [service_lines] = build_service_lines([credit(activity_id="y")], {}, {}, ZONE)
     assert (service_lines["place"], service_lines["in_charge"], service_lines["unit"]) == (
-        *NO_DETAILS,
+        *NO_DETAILS[:2],
         "",
     )
+
+
+@pytest.mark.parametrize(
+    ("role", "kind", "service"),
+    [("陪伴", "敬老", "陪伴"), ("志愿者", "敬老", "敬老"), ("志愿者", "其他", "送温暖")],
+)
+def test_the_default_role_is_not_stated_as_the_service(role: str, kind: str, service: str) -> None:
+    given = [credit(role=role, activity_title="送温暖")]
+    [line] = build_service_lines(given, {"x": ActivityDetails("街道", "李", kind)}, {}, ZONE)
+    assert line["role"] == service
 
 
 def test_reversed_void_and_out_of_period_credits_are_excluded() -> None:
