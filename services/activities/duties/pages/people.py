@@ -92,8 +92,9 @@ def person_pages(context: Context) -> Pages:
         if form.sent and form.attempt(save):
             return done(url, "已保存。", "Saved.")
         if leave.sent and leave.attempt(record_leave):
-            zh = "已登记请假。这期间已排的班，确认当月后取消。"
-            return done(url, zh, "Leave recorded. Confirm the month to cancel her shifts in it.")
+            zh = "已登记请假。她在请假期间如已有班，请在那个月点“确认并通知”，才会取消。"
+            en = "Leave recorded. Her shifts in it are cancelled once you press Confirm and notify."
+            return done(url, zh, en)
         return show(
             "duties/person.html",
             title=month.people[volunteer_id]["name"],

@@ -12,6 +12,7 @@ from datetime import date, timedelta
 from services.activities.context import Context
 from services.activities.duties.domain.month import Cell, Month
 from shared.pages.words import t, weekday_name
+from shared.replicas.office_calendar import holiday_on
 from shared.replicas.site import load_site
 from shared.time.births import age_of
 from shared.time.dates import ADULT_AGE
@@ -60,7 +61,7 @@ def build_sheet(month: Month, context: Context) -> Sheet:
         names += (anonymous,) * (len(cell.confirmed) - len(names))  # last, as the order is by name
         lines[cell.day].append(SheetLine(label.strip(), names, _describe_vacancies(cell)))
     for day in month.closed_days:  # a cancellation's reason was written for those signed up
-        lines[day].append(SheetLine("", (), t("不值班", "No duty")))
+        lines[day].append(SheetLine("", (), _describe_closure(day)))
     days, first, today = sorted(lines), month.first, context.today
     heading = t(f"{first.year}年{first.month}月值班表", f"Duty sheet, {first:%B} {first.year}")
     host = context.store.copies.final_successor(month.duty["organisation_id"])
@@ -102,6 +103,11 @@ def _list_names(month: Month, today: date) -> dict[str, str]:
         key: f"{name}({month.people[key]['number'][-3:]})" if counts[name] > 1 else name
         for key, name in names.items()
     }
+
+
+def _describe_closure(day: date) -> str:
+    zh, _, en = holiday_on(day).partition(" · ")
+    return t(f"{zh}，不值班", f"{en or zh}: no duty") if zh else t("不值班", "No duty")
 
 
 def _describe_vacancies(cell: Cell) -> str:

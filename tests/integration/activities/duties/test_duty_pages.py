@@ -17,7 +17,9 @@ def press(page, action):
 
 def test_a_new_duty_is_filled_and_confirmed(service):
     service.put_volunteers(15)
-    form = organiser_browser(service).get("/office/schedule/duties/new").forms["duty"]
+    page = organiser_browser(service).get("/office/schedule/duties/new")
+    page.mustcontain("从今天起生成班次", "志愿者可以自己报名")
+    form = page.forms["duty"]
     form["title"], form["address"], form["organisation_id"] = "妇女之家值班", "东风村", TOWN
     form["weekdays"] = ["mon", "wed", "fri"]
 
@@ -83,6 +85,7 @@ def test_people_their_leave_and_gaps(service):
     person.forms["leave"]["first_day"] = "2026-12-14"
     text = main_text(person.forms["leave"].submit().follow())
 
+    assert "点“确认并通知”，才会取消" in text
     assert "周一有空 · 12月14日请假" in text
     assert "14日补不齐：能来的1人已请假。" in text
 
