@@ -108,10 +108,12 @@ def pages(context: Context, claim: Callable[[Registration], Response]) -> Pages:
         response = done(
             f"/me/claim?next={quote_local_url(next_url)}" if has_history else next_url,
             f"注册成功，{person['name']}！您的志愿者编号是 {person['number']}。"
-            "如您以前参加过活动，妇联可能存有您的时长，下次参加活动时请负责人当面核对即可。",
+            "如您以前参加过活动或已在妇联的名单上，妇联可能存有您的时长和已排的班。"
+            "已排的班请照常参加，到场时请负责人当面核对即可。",
             f"Welcome, {person['name']}! Your volunteer number is {person['number']}. "
-            "If you have volunteered before, the office may hold earlier hours for you. "
-            "Ask the organiser to check with you at your next activity.",
+            "If you have volunteered before or are on its list, "
+            "the office may hold earlier hours and shifts for you. "
+            "Go to those shifts as arranged, and ask the organiser there to check with you.",
         )
         tokens = sign_in_with_password(person["number"], fields["password"], context=context)
         return cookies.start_session(response, tokens, context.settings)

@@ -52,6 +52,7 @@ def test_sex_birth_date_and_area_are_derived_from_the_card_and_organisation(
     assert (response.status_int, response.location) == (303, "/me/phone?sent=1&next=/me")
     page = response.follow()
     assert "注册成功，王小芳" in page.text
+    assert "可能存有您的时长和已排的班" in page.text
     [person] = service.store.people.collection.find({"phone": "+8613712345678"})
     stored = {name: person[name] for name in ("name", "sex", "birth_date", "residence_code")}
     assert stored == {
