@@ -65,7 +65,6 @@ def test_a_pasted_list_is_credited_and_closes_in_ten_steps(
         page.goto("/office")
         page.get_by_role("link", name="现在开始").click()
         page.locator("#f-title").fill("便民理发")
-        page.locator("#f-kind").fill("便民")
         page.locator("#f-address").fill("文化广场")
         page.locator("#f-people").fill("\n".join(["#接龙", *lines]))
         page.get_by_role("button", name="开始活动").click()

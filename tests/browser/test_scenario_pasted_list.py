@@ -23,7 +23,6 @@ def test_pasted_list_becomes_credited_hours(browsers: Browsers, office: SampleOf
         effort.type("#f-text", text)
         effort.press("#box button")
         assert_layout(page)
-        effort.press("#f-adults")
         effort.press("#rows .action-bar button")
         effort.press("form[action$='/everyone'] button")
         expect(page.locator(".tick.here")).to_have_count(3)
@@ -34,7 +33,7 @@ def test_pasted_list_becomes_credited_hours(browsers: Browsers, office: SampleOf
         effort.press(page.get_by_role("link", name="结束活动"))
         expect(page.locator("#total")).to_contain_text(re.compile("3人"))
         effort.press(page.get_by_role("button", name="结束并记录时长"))
-        assert sum(effort.sum) == 7
+        assert sum(effort.sum) == 6
     sign_ups = office.live_system.county.databases.activities["sign_ups"]
     credited = {"activity_id": activity["activity_id"], "intervals.credited": {"$gt": 100}}
     wait_for(lambda: sign_ups.count_documents(credited) == 3, "the credited hours")

@@ -50,7 +50,6 @@ def test_an_organiser_records_five_people_from_a_paper_sheet(
         page.locator("#box button").click()
         expect(page.locator("#rows .item")).to_have_count(5)
         assert_layout(page)
-        page.locator("#f-adults").check()
         page.locator("#rows button[type=submit]").click()
         expect(page.locator(".day-row")).to_have_count(6)
         _print(

@@ -62,12 +62,13 @@ def _read_form(form: Form, context: Context) -> JsonDict:
 
 
 def _default_values(organisation_ids: list[str], context: Context) -> JsonDict:
-    """Suggest the caller's last used organisation, or else her own."""
+    """Suggest the caller's last used organisation, or else her own, and the general category."""
     recent = [row["organisation_id"] for row in list_recent(current(), store=context.store)]
     own = [path.strip("/").rpartition("/")[2] for path in current().paths("organiser")]
     end = (context.clock() + _USUAL_LENGTH).astimezone(zone())
     return {
         "organisation_id": next((key for key in recent + own if key in organisation_ids), ""),
+        "kind": t("志愿服务", "Volunteer service"),
         "end": f"{end:%Y-%m-%dT%H:00}",
         "places": _USUAL_PLACES,
     }

@@ -49,7 +49,7 @@ def test_role_village_phone_and_remark_are_read_as_such(service: ActivitiesServi
     assert "读到5人；标题和说明共2行" in main_text(preview)
     assert service.sign_ups() == []
     form = preview.forms["rows"]
-    form["who.4"], form["adults"] = granny, True
+    form["who.4"] = granny
     for _ in range(2):  # a double click
         page = form.submit().follow()
     rows = by_name(service)
@@ -64,10 +64,15 @@ def test_role_village_phone_and_remark_are_read_as_such(service: ActivitiesServi
 def test_namesakes_and_unstated_ages_are_asked_again(service: ActivitiesService) -> None:
     scenario = ShiftScenario(service, people=0, places=9)
     _, second = (service.put_volunteer(name="王芳") for _ in range(2))
-    again = paste(scenario, "1. 王芳\n2. 赵小红\n3. 孙兰 女 60").forms["rows"].submit()
+    preview = paste(scenario, "1. 王芳\n2. 赵小红\n3. 孙兰 女 60")
+    statement = preview.html.find(id="adults").text
+    assert ("赵小红" in statement, "孙兰" in statement) == (True, False)
+    assert "确认成年并加入" in preview.html.select_one("#rows .action-bar").text
+    unstated = [field for field in preview.forms["rows"].submit_fields() if field[0] != "adults"]
+    again = preview.test_app.post(preview.forms["rows"].action, unstated)
     assert (list(by_name(service)), badges(again)) == (["孙兰"], ["?", "新志愿者"])
     form = again.forms["rows"]
-    form["who.0"], form["adults"] = second, True
+    form["who.0"] = second
     assert "已加入2人" in main_text(form.submit().follow())
     assert by_name(service)["王芳"]["volunteer_id"] == second
     assert len(service.sign_ups()) == 3

@@ -11,18 +11,19 @@ from tests.integration.activities.harness import ActivitiesService
 
 def filled_form(service: ActivitiesService, **fields: str) -> Any:
     form = organiser_browser(service).get("/organise/now").forms["start-form"]
-    for name, value in ({"title": "便民服务", "kind": "便民", "address": "广场"} | fields).items():
+    for name, value in ({"title": "便民服务", "address": "广场"} | fields).items():
         form[name] = value
     return form
 
 
-def test_three_fields_start_one_activity_that_recruits_nobody(service: ActivitiesService) -> None:
+def test_two_fields_start_one_activity_that_recruits_nobody(service: ActivitiesService) -> None:
     form = filled_form(service)
     locations = {form.submit(status=303).location for _ in range(2)}
     [activity] = service.store.activities.rows.find()
     [shift] = activity["shifts"]
     assert [url.rpartition("/")[2] for url in locations] == [shift["shift_id"]]
     assert (activity["status"], shift["start"]) == ("published", service.clock.now)
+    assert activity["kind"] == "志愿服务"
     assert [event["type"] for event in service.publish_events()] == ["activities.activity_changed"]
     assert service.sign_up(shift["shift_id"], service.put_volunteer()).status_code == 409
 
@@ -58,7 +59,8 @@ def test_invalid_field_is_named_and_the_list_is_kept(
 
 
 def local(service: ActivitiesService, **offset: int) -> datetime:
-    return (service.clock.now + timedelta(**offset)).astimezone(service.activity_settings.zone)
+    moment: datetime = service.clock.now + timedelta(**offset)
+    return moment.astimezone(service.activity_settings.zone)
 
 
 def test_an_earlier_start_is_credited_and_shown_as_entered_later(
