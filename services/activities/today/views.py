@@ -5,9 +5,7 @@ which knows its legal deadline.
 from collections.abc import Iterable, Sequence
 
 from services.activities.context import Context
-from services.activities.duties.operations.unconfirmed import Unconfirmed, list_unconfirmed
-from services.activities.duties.pages.labels import PREFIX as DUTIES_URL
-from services.activities.duties.pages.labels import month_url
+from services.activities.duties.views.unconfirmed import Unconfirmed, list_unconfirmed
 from services.activities.programme.domain.records import Activity
 from services.activities.programme.domain.role_credits import TRAINING, get_credit_type
 from services.activities.sign_ups.domain.records import SignUp
@@ -42,7 +40,7 @@ LEADERLESS = TaskKind(
 UNCONFIRMED_DUTY = TaskKind(
     "unconfirmed_duty",
     Bilingual("尚未确认的值班", "Unconfirmed duties"),
-    DUTIES_URL,
+    "/office/schedule/duties",
     "calendar-week",
 )
 IMPORT = TaskKind(
@@ -128,7 +126,7 @@ def _duty_task(duty: Unconfirmed) -> Task:
         duty.duty_id,
         t(f"“{title}”两周内有 {count} 人次尚未确认", f"{title}: {changes} for the next two weeks"),
         when(duty.start),
-        href=month_url(duty.duty_id, duty.start.date()),
+        href=f"{UNCONFIRMED_DUTY.href}/{duty.duty_id}?month={duty.start:%Y-%m}",
         due=duty.start,
     )
 

@@ -1,6 +1,6 @@
 """Load a month of a duty or a weekly series for a caller, and change it under the duty's lock."""
 
-from collections.abc import Callable, Collection, Iterable, Iterator
+from collections.abc import Callable, Collection, Iterable
 from datetime import date, datetime, time
 from typing import TypeVar, cast
 
@@ -8,14 +8,13 @@ from pymongo.client_session import ClientSession
 
 from services.activities.context import Context
 from services.activities.duties.domain import pattern
+from services.activities.duties.domain.cells import build_cells
 from services.activities.duties.domain.filling import Gap, Obstacle
 from services.activities.duties.domain.month import Cell, Month, NotFreeThen
 from services.activities.duties.domain.records import Duty, NoSuchDuty, is_series
 from services.activities.duties.operations.days import ensure_month
-from services.activities.invitations.domain import weekly_slots
 from services.activities.programme.domain.records import Activity
 from services.activities.programme.operations.permissions import can_manage_activity
-from services.activities.sign_ups.domain.edit_effects import get_cancellation
 from services.activities.sign_ups.operations.requirements import load_requirements
 from services.activities.sign_ups.operations.whereabouts import log_look_up
 from shared.refusal import Conflict
@@ -134,7 +133,9 @@ def load_month(
     cells = [
         cell
         for activity in activities
-        for cell in build_cells(activity, can_edit, context)
+        for cell in build_cells(
+            activity, load_requirements(activity, context), can_edit, context.clock()
+        )
         if since <= cell.start < until
     ]
     cells.sort(key=lambda cell: cell.start)
@@ -155,31 +156,6 @@ def load_month(
         can_edit=can_edit,
         accompanied_below=context.settings.accompanied_below_age,
     )
-
-
-def build_cells(activity: Activity, can_edit: bool, context: Context) -> Iterator[Cell]:
-    requirements, now = load_requirements(activity, context), context.clock()
-    # A course's lessons are taken together, not one by one.
-    is_open = can_edit and activity["status"] == "published" and not activity.get("course")
-    for shift in activity["shifts"]:
-        start, end = shift["start"].astimezone(context.zone), shift["end"].astimezone(context.zone)
-        cancellation = get_cancellation(activity, shift)
-        is_held = not cancellation or (cancellation[1] is not None and end <= cancellation[1])
-        for role in shift["roles"] if is_held and not activity.get("voided") else ():
-            by_time = f"{pattern.weekday_key(start)} {start:%H:%M} {role['name']}"
-            yield Cell(
-                activity_id=activity["_id"],
-                shift=shift,
-                role_id=role["role_id"],
-                role=role["name"],
-                start=start,
-                end=end,
-                places=role["places"],
-                slot=role.get("origin", by_time) if activity.get("duty_id") else by_time,
-                day_parts=weekly_slots(shift, context.zone),
-                requirements=requirements,
-                is_open=is_open and end > now,
-            )
 
 
 def _find_closed_days(

@@ -1,14 +1,16 @@
-"""Find the duties whose coming shifts have an unconfirmed draft, in four queries at most."""
+"""Find the duties whose coming shifts have an unconfirmed draft, in a fixed number of queries."""
 
 from collections import defaultdict
 from datetime import datetime, timedelta
 from typing import NamedTuple
 
 from services.activities.context import Context
+from services.activities.duties.domain.cells import build_cells
 from services.activities.duties.domain.month import Cell, Month
 from services.activities.duties.domain.pattern import month_key
 from services.activities.duties.domain.records import Entry
-from services.activities.duties.operations.months import build_cells
+from services.activities.programme.domain.records import Activity
+from services.activities.sign_ups.domain.eligibility import Requirements
 from services.activities.sign_ups.domain.records import SignUp
 from shared.security.auth import Identity
 
@@ -35,10 +37,7 @@ def list_unconfirmed(by: Identity, *, context: Context) -> list[Unconfirmed]:
         entries[entry["duty_id"]].append(entry)
     if not entries:
         return []
-    cells: dict[str, list[Cell]] = defaultdict(list)
-    for day in days:
-        if (duty_id := str(day["series"])) in entries:
-            cells[duty_id] += (cell for cell in build_cells(day, True, context) if cell.is_open)
+    cells = _build_open_cells([day for day in days if day["series"] in entries], context)
     duty_ids = {cell.shift_id: key for key, own in cells.items() for cell in own}
     sign_ups: dict[str, list[SignUp]] = defaultdict(list)
     for row in store.duties.list_seats(duty_ids):
@@ -60,3 +59,17 @@ def list_unconfirmed(by: Identity, *, context: Context) -> list[Unconfirmed]:
         if starts := [cell.start for cell, seat in period.changes() if not seat.problem]:
             found.append(Unconfirmed(duty_id, titles[duty_id], min(starts), len(starts)))
     return found
+
+
+def _build_open_cells(days: list[Activity], context: Context) -> dict[str, list[Cell]]:
+    """Return the cells that can still be changed, by duty."""
+    team_ids = [*{key for day in days for key in day["team_ids"]}]
+    teams = context.store.copies.teams(team_ids) if team_ids else {}
+    dissolved = frozenset(key for key, team in teams.items() if team["status"] != "active")
+    cells: dict[str, list[Cell]] = defaultdict(list)
+    for day in days:
+        own = dissolved.intersection(day["team_ids"])
+        requirements = Requirements(day, context.zone, context.settings.youngest_age, own)
+        built = build_cells(day, requirements, True, context.clock())
+        cells[str(day["series"])] += (cell for cell in built if cell.is_open)
+    return cells

@@ -1,0 +1,38 @@
+"""Build the empty cells of an activity: one per role of each shift that is held."""
+
+from collections.abc import Iterator
+from datetime import datetime
+
+from services.activities.duties.domain import pattern
+from services.activities.duties.domain.month import Cell
+from services.activities.invitations.domain import weekly_slots
+from services.activities.programme.domain.records import Activity
+from services.activities.sign_ups.domain.edit_effects import get_cancellation
+from services.activities.sign_ups.domain.eligibility import Requirements
+
+
+def build_cells(
+    activity: Activity, requirements: Requirements, can_edit: bool, now: datetime
+) -> Iterator[Cell]:
+    zone = requirements.zone
+    # A course's lessons are taken together, not one by one.
+    is_open = can_edit and activity["status"] == "published" and not activity.get("course")
+    for shift in activity["shifts"]:
+        start, end = shift["start"].astimezone(zone), shift["end"].astimezone(zone)
+        cancellation = get_cancellation(activity, shift)
+        is_held = not cancellation or (cancellation[1] is not None and end <= cancellation[1])
+        for role in shift["roles"] if is_held and not activity.get("voided") else ():
+            by_time = f"{pattern.weekday_key(start)} {start:%H:%M} {role['name']}"
+            yield Cell(
+                activity_id=activity["_id"],
+                shift=shift,
+                role_id=role["role_id"],
+                role=role["name"],
+                start=start,
+                end=end,
+                places=role["places"],
+                slot=role.get("origin", by_time) if activity.get("duty_id") else by_time,
+                day_parts=weekly_slots(shift, zone),
+                requirements=requirements,
+                is_open=is_open and end > now,
+            )
