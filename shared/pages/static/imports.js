@@ -7,7 +7,7 @@
     var status = form.querySelector(".unsaved");
     form.classList.add("is-changed");
     status.textContent = status.getAttribute("data-text");
-    document.querySelectorAll("form[action$='/decide'] [type=submit]").forEach(function (button) {
+    document.querySelectorAll("form[action$='/decide'] [type=submit], [form=decide]").forEach(function (button) {
       button.disabled = true;
     });
   });
