@@ -1,5 +1,6 @@
 """The page that ends an activity, and afterwards shows each person's hours."""
 
+from collections.abc import Mapping
 from dataclasses import dataclass, replace
 from datetime import datetime, timedelta
 from typing import Any
@@ -24,9 +25,10 @@ from services.activities.closing.views.hours import Hours, Line, load_hours
 from services.activities.context import Context
 from services.activities.programme.domain import lifecycle
 from services.activities.programme.domain.courses import get_course_terms
-from services.activities.programme.domain.records import Activity
+from services.activities.programme.domain.records import Activity, required
 from services.activities.programme.views import get_managed_activity
 from services.activities.sign_ups.domain.intervals import first_check_in_time
+from services.activities.sign_ups.domain.questions import REMARK_ID, answers_to
 from shared.office import listed_people
 from shared.pages import Bilingual, Form, Pages, done, show, t
 from shared.pages.notices import Undo
@@ -84,7 +86,8 @@ def pages(context: Context) -> Pages:
         if not form.attempt(lambda: read_request(form, activity, _shift_id())):
             return _render(activity, form, None, context)
         message = form.result
-        if request.form.get("do") != "end" or request.form.get("previewed") != digest_edits():
+        is_previewed = request.form.get("previewed") == digest_edits(request.form)
+        if request.form.get("do") != "end" or not is_previewed:
             return _render(activity, form, message, context)
         if not form.attempt(lambda: end_activity(message, context=context)):
             activity = get_managed_activity(activity_id, current(), store=context.store)
@@ -169,6 +172,10 @@ def _render(
         return _show("closing/not_started.html", activity, form)
     except (rules.AlreadyEnded, lifecycle.WrongStatus):
         return _show_hours(activity, form, context)
+    values: Mapping[str, str] = request.form
+    if not form.sent and _is_ticked_on_entry(plan):
+        message = EndActivity(key, current(), _shift_id(), from_start=True)
+        values, form.first["from_start"] = {"from_start": "on"}, True
     is_as_submitted = message is not None or not form.sent
     if message and (message.times or message.from_start):
         edited = replace(message, at=plan.scope.at)
@@ -176,7 +183,21 @@ def _render(
         is_as_submitted = check.attempt(lambda: plan_ending(edited, context=context))
         if is_as_submitted:
             plan = check.result
-    return _show_preview(plan, form, message, digest_edits() if is_as_submitted else "", context)
+    previewed = digest_edits(values) if is_as_submitted else ""
+    return _show_preview(plan, form, message, previewed, context)
+
+
+def _is_ticked_on_entry(plan: Plan) -> bool:
+    """Return whether the activity was entered after it began, and its people ticked right then.
+
+    Such a tick records when the list was typed, so the preview starts from the stated start.
+    """
+    activity, entered = plan.activity, plan.activity["published_at"]
+    if not (entered and _is_started_at_once(activity)):
+        return False
+    entry_delay = entered - required(activity["starts_at"])
+    is_late = entry_delay >= timedelta(minutes=1) and _count_late_ticks(plan, entry_delay) > 0
+    return is_late and not _count_late_ticks(plan, entry_delay + _LATE_ROLL_CALL)
 
 
 def _redirect_without_hours(activity: Activity, form: Form) -> Response:
@@ -225,8 +246,10 @@ def _show_preview(
     """Render the plan. ``previewed`` identifies the submitted edits, if it includes them."""
     activity, scope = plan.activity, plan.scope
     hours = load_hours(activity, plan.outcomes, scope.at, context)
-    rows = _build_rows(hours)
+    rows, sign_ups = _build_rows(hours), {row.before["_id"]: row.before for row in plan.outcomes}
     for row in rows:
+        remarks = answers_to(REMARK_ID, sign_ups[row.line.sign_up_id])
+        row.notes.extend(t("备注：", "Remark: ") + remark["answer"] for remark in remarks)
         for name in ("check_in_at", "check_out_at"):
             form.error_labels[f"times.{row.line.sign_up_id}.{name}"] = row.line.name
     form.first["guests"] = activity.get("results", {}).get("guests") or ""
@@ -244,6 +267,7 @@ def _show_preview(
         previewed=previewed,
         is_recalculated=request.form.get("do") == "end" and form.status == 200,
         is_empty=is_empty,
+        is_from_start=bool(message and message.from_start),
         late_ticks=_count_late_ticks(plan, timedelta(minutes=1) if is_empty else _LATE_ROLL_CALL),
         doubtful_start=_find_doubtful_start(plan, message, is_empty=is_empty),
         is_organiser=current().reaches("organiser", activity["organisation_path"]),

@@ -41,9 +41,8 @@ def read_request(form: Form, activity: Activity, shift_id: str | None) -> EndAct
     )
 
 
-def digest_edits() -> str:
-    """Identify the times changed in the submitted form, to compare them with those previewed."""
-    values = request.form
+def digest_edits(values: Mapping[str, str]) -> str:
+    """Identify the times changed in a form, to compare them with those previewed."""
     edits = sorted(
         (name, text)
         for name, text in values.items()

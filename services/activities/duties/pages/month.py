@@ -162,7 +162,7 @@ def _fill(edit: _Edit) -> Response:
     zh, en = "没有可以补上的人。", "Nobody could be added."
     if result.added:
         zh = f"已建议{result.added}人次，请核对后确认。"
-        en = f"Proposed: {result.added}. Check and confirm."
+        en = f"Places filled: {result.added}. Check and confirm them."
     if result.missing:
         zh += f"仍缺{result.missing}人次。"
         en += f" Places still open: {result.missing}."

@@ -175,7 +175,7 @@ def _note(month: Month, choice: Choice) -> str:
     if choice.refusal:
         return choice.refusal.text(language())
     if key not in month.members:
-        return t("将加入值班人员", "Joins the duty's people")
+        return t("将加入值班人员", "Will be added to this duty")
     warnings = {
         Obstacle.UNAVAILABLE: t("这时可能没空 · ", "May not be available · "),
         Obstacle.AT_LIMIT: t("已达上限 · ", "At her limit · "),

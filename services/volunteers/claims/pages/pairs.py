@@ -20,8 +20,8 @@ _NOTICES = {
         "Checked: the two profiles are now one. A coordinator can undo this.",
     ),
     "awaits_coordinator": (
-        "已记下当面核对，管理员确认后两份资料合并。",
-        "Your check is recorded. The profiles are merged once a coordinator accepts it.",
+        "已记下当面核对，管理员在“今日”中确认后，两份资料合并。",
+        "Your check is recorded. The profiles are merged once a coordinator accepts it on Today.",
     ),
     "different": ("已记下不是同一人。", "Recorded: they are not the same person."),
     "unchecked": ("已撤回核对结果。", "Your answer is withdrawn."),

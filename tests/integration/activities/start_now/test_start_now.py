@@ -72,9 +72,33 @@ def test_an_earlier_start_is_credited_and_shown_as_entered_later(
     [activity] = service.store.activities.rows.find()
     assert (activity["starts_at"], activity["published_at"]) == (began, service.clock.now)
     page = end_page_with_one_tick(service, day_url)
-    assert f"{local(service):%H:%M} 才录入" in main_text(page)
+    assert f"{local(service):%H:%M} 录入" in main_text(page)
+    assert "1人 · 1小时13分" in main_text(page)
+    assert page.html.find(id="from-start")
+    page.forms["end-form"].submit("do", value="end", status=303)
+    [row] = service.sign_ups()
+    assert row["intervals"][0]["check_in_at"] == began
+
+
+def test_a_tick_long_after_the_entry_counts_from_the_tick(service: ActivitiesService) -> None:
+    form = filled_form(service, start=f"{local(service, minutes=-73):%H:%M}")
+    day_url = form.submit(status=303).location
+    service.clock.now += timedelta(minutes=20)
+    page = end_page_with_one_tick(service, day_url)
+    assert "1人 · 0分钟" in main_text(page)
     page.forms["end-form"].get("from_start", index=1).checked = True
-    assert "1人 · 1小时13分" in main_text(page.forms["end-form"].submit())
+    assert "1人 · 1小时33分" in main_text(page.forms["end-form"].submit())
+
+
+def test_the_ending_shows_the_remark_of_a_pasted_line(service: ActivitiesService) -> None:
+    service.put_volunteer(name="王秀英")
+    form = filled_form(service, people="1. 王秀英（晚到10分钟）")
+    started = form.submit(status=307)
+    started.test_app.post(started.location, form.submit_fields()).forms["rows"].submit(status=303)
+    [activity] = service.store.activities.rows.find()
+    service.clock.now += timedelta(hours=1)
+    page = organiser_browser(service).get(f"/organise/{activity['_id']}/close")
+    assert "备注：晚到10分钟" in main_text(page)
 
 
 def test_an_ending_without_hours_names_the_start_and_the_way_out(
