@@ -64,6 +64,8 @@ def start_now(county, turn):
     turn.say(f"{organiser} starts activity {county.step_number} of {organisation} with {person}")
     body = {"title": f"便民服务{county.step_number}", "kind": "助老", "address": "文化广场"}
     body |= {"organisation_id": organisation.id, "end": county.from_now(hours=3).isoformat()}
+    if minutes := turn.pick("minutes since the start", (0, 70, 300)):
+        body["start"] = county.from_now(minutes=-minutes).isoformat()
     activity = county.call(organiser, "POST activities/now", places=5, **body)
     label_activity(county, activity["activity_id"])
     route = f"POST shifts/{activity['shifts'][0]['shift_id']}/roll-call"
