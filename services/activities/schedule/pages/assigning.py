@@ -39,8 +39,8 @@ def pages(context: Context) -> Pages:
             return done(href, f"{name}已在本场名单中。", f"{name} is already on this shift.")
         return done(
             href,
-            f"已安排{name}，并发出通知。对方不能来时可自行取消。",
-            f"{name} is assigned. They are notified, and can cancel.",
+            f"已安排{name}。没有账号的人可能收不到通知，请另行告知。",
+            f"{name} is assigned. Someone without an account may get no message: let her know.",
         )
 
     return routes
