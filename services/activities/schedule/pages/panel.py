@@ -63,7 +63,7 @@ class Invited(NamedTuple):
 
 
 class Invitees(NamedTuple):
-    """The people to assign or invite for one role. ``obstacle`` says why none can be invited.
+    """The people to assign or invite for one role. ``obstacle`` is why none can be invited.
 
     ``enough`` says why inviting them all is not offered.
     """

@@ -187,7 +187,7 @@ def test_organiser_is_not_offered_invite_all_once_enough_are_invited(
     assert "Invite all" not in text
 
 
-def test_organiser_assigns_from_the_panel_and_the_volunteer_is_told_and_can_leave(
+def test_organiser_assigns_from_the_panel_and_the_volunteer_is_notified_and_can_leave(
     service: ActivitiesService,
 ) -> None:
     service.publish_activity(

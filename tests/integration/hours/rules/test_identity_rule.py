@@ -47,7 +47,7 @@ def test_a_new_office_credits_a_listed_person_at_once(office_site: OfficeSite) -
     assert QUESTION not in office_site.open().get(TODAY).text
 
 
-def test_an_on_site_entry_waits_for_a_coordinator_and_says_so(office_site: OfficeSite) -> None:
+def test_an_on_site_entry_waits_for_a_coordinator_and_shows_why(office_site: OfficeSite) -> None:
     replicate(office_site, 10)
     serve(office_site)
     release_held_hours(context=office_site.service.context)
