@@ -122,7 +122,7 @@ _QUERIES = {
 
 # URLs that are not pages: files, and endpoints for our own scripts and fragments.
 _FILES = re.compile(
-    r"/parts/|\.(pdf|ics|svg|jpg|png|webp|js|css|csv|xlsx|zip|docx|json)$|<string:kind>$|/proof$|/photos/|/now$|/fresh$"
+    r"/parts/|\.(pdf|ics|svg|jpg|png|webp|js|css|csv|xlsx|zip|docx|json)$|<string:kind>$|/proof$|/photos/|(?<!^/organise)/now$|/fresh$"
     r"|/template|/session/renew$|^/MP_verify_"
 )
 # Form targets whose GET redirects to a page that is already listed.

@@ -24,12 +24,13 @@ from tests.pages import fields_of
 CREATING = re.compile(
     r"/(new|add|enter|import(-\w+)?|export|register|document|held|repeat|message|invite|paper)$|/new/"
     r"|^/help$|/(pass-on|handover)$|^/desk/archives$|^/office/hours/certificates/print$"
+    r"|^/organise/(now|<string:activity_id>/close)$"
     r"|^/office/(approvals|findings|objections|transfers)/|^/desk/\w+/<string:key>$"
 )
 # PUT routes whose whole effect is stated in the request, so that no stale value is written back.
 # Those that take a one-time code edit no record: the code proves who the caller is.
 UNCONDITIONAL = re.compile(
-    r"password$|/second-factor$|/members/|/calendar/days$|/rosters/views$"
+    r"password$|/second-factor$|/pair-check$|/members/|/calendar/days$|/rosters/views$"
     r"|/sessions/sms-code$|/me/claim-code$|/me/phone-proof$|/claims/\{claim_id\}/code$"
 )
 
