@@ -123,7 +123,7 @@ _QUERIES = {
 # URLs that are not pages: files, and endpoints for our own scripts and fragments.
 _FILES = re.compile(
     r"/parts/|\.(pdf|ics|svg|jpg|png|webp|js|css|csv|xlsx|zip|docx|json)$|<string:kind>$|/proof$|/photos/|(?<!^/organise)/now$|/fresh$"
-    r"|/template|/session/renew$|^/MP_verify_"
+    r"|^/onsite/[^/]+/list$|/template|/session/renew$|^/MP_verify_"
 )
 # Form targets whose GET redirects to a page that is already listed.
 _REDIRECTS = re.compile(
@@ -190,6 +190,11 @@ def pages_of(office: SampleOffice, service: str) -> Iterator[PageUrl]:
         who = next((role for start, role in _ROLES if rule.startswith(start)), route["role"])
         who = route["role"] if route["role"] == "administrator" else who
         yield PageUrl(rule, _filled(rule, office), "" if who == "public" else who)
+
+
+def renew(address: PageUrl, office: SampleOffice) -> PageUrl:
+    """Return the address with a current check-in code, as a listed one may have expired."""
+    return PageUrl(address.rule, _filled(address.rule, office), address.who)
 
 
 def _filled(rule: str, office: SampleOffice) -> str:

@@ -25,7 +25,7 @@ from tests.browser import focus, page_checks
 from tests.browser.browser_sessions import Browsers, PageErrors, collect_errors, set_preferences
 from tests.browser.novelty import Novelty
 from tests.browser.page_templates import templates_of
-from tests.browser.page_urls import PageUrl, pages_of
+from tests.browser.page_urls import PageUrl, pages_of, renew
 from tests.browser.profiles import DESKTOP, PHONE
 from tests.browser.sample_history import TABLES
 from tests.browser.sample_office import SampleOffice
@@ -105,9 +105,10 @@ def test_every_page_passes_the_layout_language_and_accessibility_checks(
     problems: list[str] = []
     addresses = list(pages_of(office, service))
     templates = templates_of(office, service, addresses)
-    for address in addresses:
+    for listed in addresses:
+        address = renew(listed, office)
         page, errors = crawler.browser_of(address.who)
-        is_new = partial(crawler.novelty.is_new, page, templates[address.path])
+        is_new = partial(crawler.novelty.is_new, page, templates[listed.path])
         page_problems = [
             *_in_chinese(page, address, office, is_new),
             *_in_english(page, address, office, is_new, user_content),
