@@ -57,7 +57,8 @@ class EndingPreviewInput(Input):
 
     @validates("times")
     def _check_unique(self, times: list[JsonDict], **_: Any) -> None:
-        if len({row["sign_up_id"] for row in times}) < len(times):
+        ids = [row["sign_up_id"] for row in times if "sign_up_id" in row]  # also sees invalid rows
+        if len({*ids}) < len(ids):
             raise ValidationError("Name each sign-up only once.")
 
 

@@ -254,3 +254,7 @@ def test_a_restart_in_the_middle_leaves_nothing_half_done(
         assert state(day.service.store.database) == before
         assert post(day, step).status_code == 200
         assert len(attendances(published(day))) == 1
+
+
+def test_an_edit_with_an_invalid_id_is_refused(day: ShiftScenario) -> None:
+    assert post(day, "/preview", times=[{"sign_up_id": "", "absent": True}]).status_code == 422
