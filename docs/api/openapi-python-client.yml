@@ -6,5 +6,6 @@ content_type_overrides:
   application/x-pem-file: application/octet-stream
   application/zip: application/octet-stream
   image/jpeg: application/octet-stream
+  image/png: application/octet-stream
 package_name_override: kindhours_client
 post_hooks: []  # skips formatting the generated code
