@@ -26,6 +26,7 @@ from deploy.verify.scope import among
 from services.notifications.channels.domain.channels import KINDS_WITHOUT_EVENT
 from services.notifications.inbox.store import Inbox
 from services.volunteers.people.store.past_states import TRANSIENT_TYPES
+from shared.contracts.activities_sign_ups import SignUpChanged
 from shared.contracts.catalogue import SUBSCRIPTIONS
 from shared.contracts.envelope import Event, format_instant
 from shared.ids import id_from
@@ -102,12 +103,12 @@ def check_sign_up_events(databases: Databases) -> Iterator[str]:
     """Check that the latest revision of each sign-up was published."""
     event_types = (name for name in NOTIFIED_TYPES if name.startswith("activities."))
     last: dict[str, int] = {}
-    for event in published_events(databases, event_types):
+    for event in published_events(databases, [*event_types, SignUpChanged.type]):
         data = event["data"]
         # Organisers' messages and course results do not change a sign-up.
         if "revision" in data and "sign_up_id" in data:
             last[data["sign_up_id"]] = max(last.get(data["sign_up_id"], 0), data["revision"])
-    # A merge deletes and creates sign-ups without an event for each.
+    # A merge deletes sign-ups. Up to release 0.4 it also created them without an event.
     rewritten = {row["_id"] for row in databases.activities["merged_sign_ups"].find()}
     shared = _find_merged_back_entries(databases)
     fields = {"revision": 1, "marks": 1}
@@ -116,10 +117,10 @@ def check_sign_up_events(databases: Databases) -> Iterator[str]:
     stored = ((row["_id"], row) for row in rows.sort("_id", ASCENDING))
     for key, published, row in merge_join(iter(sorted(last.items())), stored):
         revision = row and row["revision"]
-        # A back-entry updates the sign-up, but the hours service publishes its event.
+        # Up to 0.4, a back-entry raised the revision without an event,
         has_entry = key in shared or (row and BACK_ENTRY in row.get("marks", ()))
         entered = row and has_entry and row["revision"] >= (published or 0)
-        # A course sign-up is published once; its other lessons stay at revision 0.
+        # and the later lessons of a course stayed at revision 0.
         if (published or 0) != revision and not entered and key not in rewritten:
             yield f"sign-up {key} is at revision {revision}, {published} was published last"
 

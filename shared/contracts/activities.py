@@ -2,8 +2,9 @@
 
 from marshmallow import Schema, fields, validate
 
+from shared.contracts.activities_sign_ups import SignUpReference
 from shared.contracts.activity_fields import CREDIT_TYPES
-from shared.contracts.envelope import Contract, Instant, integer, merge_origin, text
+from shared.contracts.envelope import Contract, Instant, integer, merge_origin, previous_path, text
 from shared.contracts.volunteers import StatedAge
 from shared.contracts.volunteers_privacy import DataReply
 
@@ -76,6 +77,7 @@ class ActivityState(Contract):
     kind = text()
     organisation_id = text()
     organisation_path = text()
+    previous_organisation_path = previous_path()
     person_in_charge_id = text()
     address = text()
     status = fields.String(
@@ -148,6 +150,18 @@ class ActivityClosed(ActivityState):
 
     type = "activities.activity_closed"
     imported = fields.Boolean(metadata={"description": "True if an import of history caused this."})
+
+
+class ActivityRevised(Contract):
+    """An activity changed in a way that affects no sign-up or figure: it ended, for example."""
+
+    type = "activities.activity_revised"
+    activity_id = text()
+    organisation_id = text()
+    organisation_path = text()
+    previous_organisation_path = previous_path()
+    status = text()
+    revision = integer()
 
 
 class MessageSent(Contract):
@@ -281,6 +295,19 @@ class AttendanceRecorded(Contract):
         fields.String(), metadata={"description": "The volunteer's teams at the time."}
     )
     revision = integer()
+    reassignments = fields.Integer(
+        strict=True, metadata={"description": "As in attendance_reassigned; 0 if absent."}
+    )
+
+
+class AttendanceReassigned(SignUpReference):
+    """A merge of profiles, or its undoing, moved an unchanged attendance to another sign-up."""
+
+    type = "activities.attendance_reassigned"
+    attendance_id = text()
+    void = fields.Boolean(required=True)
+    revision = integer()
+    reassignments = integer(metadata={"description": "How often it has been moved."})
 
 
 class ActivitiesDataProcessed(DataReply):

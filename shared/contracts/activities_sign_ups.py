@@ -2,10 +2,37 @@
 
 from marshmallow import Schema, fields, validate
 
-from shared.contracts.envelope import Contract, Instant, integer, merge_origin, text
+from shared.contracts.envelope import Contract, Instant, integer, merge_origin, previous_path, text
 
 # Who or what changed a sign-up. ``suspension`` and ``leaving`` refer to the volunteer's status.
 ACTORS = ("volunteer", "organiser", "activity", "suspension", "leaving")
+STATUSES = ("applied", "accepted", "waitlisted", "declined", "withdrawn", "cancelled", "no_show")
+
+
+class SignUpReference(Contract):
+    """The ids that place a sign-up."""
+
+    sign_up_id = text()
+    volunteer_id = text()
+    activity_id = text()
+    shift_id = text()
+    organisation_id = text()
+    organisation_path = text()
+
+
+class SignUpChanged(SignUpReference):
+    """A sign-up changed in a way that no other event states. Nobody is notified.
+
+    Examples are both sides of a move, the later lessons of a course, and a voided activity.
+    """
+
+    type = "activities.sign_up_changed"
+    status = fields.String(required=True, validate=validate.OneOf(STATUSES))
+    revision = integer()
+    same_place = fields.Boolean(
+        required=True, metadata={"description": "Status, role and organisation are as before."}
+    )
+    previous_organisation_path = previous_path()
 
 
 class SignUpFact(Contract):
@@ -27,6 +54,8 @@ class SignUpFact(Contract):
     start = Instant(required=True)
     end = Instant(required=True)
     revision = integer()
+    status = fields.String(metadata={"description": "Set if the event's type does not imply it."})
+    previous_organisation_path = previous_path()
     withdraw_until = Instant(
         metadata={"description": "The cancellation deadline of an accepted sign-up."}
     )
@@ -165,6 +194,20 @@ class NoShowMarked(SignUpFact):
     """An accepted volunteer never checked in and was marked as a no-show after the shift."""
 
     type = "activities.no_show_marked"
+    same_place = fields.Boolean(metadata={"description": "sign_up_changed has stated it already."})
+
+
+STATED_STATUSES = {
+    SignUpReceived.type: "applied",
+    SignUpAccepted.type: "accepted",
+    SignUpMovedUp.type: "accepted",
+    SignUpWaitlisted.type: "waitlisted",
+    SignUpDeclined.type: "declined",
+    SignUpWithdrawn.type: "withdrawn",
+    SignUpCancelled.type: "cancelled",
+    NoShowMarked.type: "no_show",
+}
+"""The status that an event type implies."""
 
 
 class AgreementRevised(Contract):

@@ -212,6 +212,8 @@ SUBSCRIPTIONS: dict[str, tuple[type[Contract], ...]] = {
     "notifications.keep_organisation": (volunteers.OrganisationChanged,),
     "notifications.queue_webhooks": (
         *_ACTIVITY_EVENTS,
+        activities.ActivityRevised,
+        activities_sign_ups.SignUpChanged,
         activities_sign_ups.SignUpReceived,
         activities_sign_ups.SignUpAccepted,
         activities_sign_ups.SignUpWaitlisted,
@@ -221,6 +223,7 @@ SUBSCRIPTIONS: dict[str, tuple[type[Contract], ...]] = {
         activities_sign_ups.SignUpCancelled,
         activities_sign_ups.NoShowMarked,
         activities.AttendanceRecorded,
+        activities.AttendanceReassigned,
         hours.HoursCredited,
         hours.HoursCorrected,
     ),

@@ -80,6 +80,11 @@ def merge_origin() -> fields.String:
     )
 
 
+def previous_path() -> fields.String:
+    """Return the optional field of the event with which a record leaves an organisation."""
+    return fields.String(metadata={"description": "Set if the organisation has just changed."})
+
+
 def format_instant(moment: datetime) -> str:
     """Format as RFC 3339 in UTC with milliseconds, the precision MongoDB stores."""
     return moment.astimezone(UTC).isoformat(timespec="milliseconds")

@@ -47,7 +47,22 @@ _OFFER = {
         "volunteer_id",
     )
 }
+_REVISION = {
+    "activity_id": "a1",
+    "organisation_id": "o1",
+    "organisation_path": "/o1/",
+    "revision": 2,
+}
+_REFERENCE = {**_REVISION, "sign_up_id": "s1", "volunteer_id": "v1", "shift_id": "s1"}
 ACTIVITY_EXAMPLES: dict[str, dict[str, Any]] = {
+    "activities.activity_revised": {**_REVISION, "status": "ended"},
+    "activities.sign_up_changed": {**_REFERENCE, "status": "withdrawn", "same_place": False},
+    "activities.attendance_reassigned": {
+        **_REFERENCE,
+        "attendance_id": "t1",
+        "void": False,
+        "reassignments": 1,
+    },
     "activities.activity_published": _ACTIVITY,
     "activities.activity_changed": {**_ACTIVITY, "changes": ["address"]},
     "activities.activity_cancelled": {**_ACTIVITY, "reason": "台风"},

@@ -7,8 +7,7 @@ attendance.
 from dataclasses import dataclass
 from datetime import datetime
 
-from services.activities.attendance.domain.records import BACK_ENTRY
-from services.activities.sign_ups.domain.records import Interval, SignUp, SignUpChanges
+from services.activities.sign_ups.domain.records import BACK_ENTRY, Interval, SignUp, SignUpChanges
 
 
 @dataclass(frozen=True, slots=True)

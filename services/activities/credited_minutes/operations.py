@@ -8,13 +8,16 @@ from dataclasses import replace
 from datetime import datetime
 
 from services.activities.attendance.domain.corrections import find_interval
-from services.activities.attendance.domain.records import BACK_ENTRY
 from services.activities.context import Context
 from services.activities.credited_minutes.domain import Credit, back_entry_changes
 from services.activities.profile_changes.operations.merges import follow_merges
 from services.activities.programme.domain.records import Shift
 from services.activities.sign_ups.domain import payloads
-from services.activities.sign_ups.domain.records import SignUp
+from services.activities.sign_ups.domain.records import BACK_ENTRY, SignUp
+from services.activities.sign_ups.store.changes import (
+    Change,
+    blank_sign_up,
+)
 from services.activities.voiding import domain as voiding_domain
 from shared.contracts.envelope import Event
 from shared.contracts.hours import HoursCorrected
@@ -67,13 +70,14 @@ def _parse_credit(event: Event) -> Credit:
 
 def _apply_back_entry(credit: Credit, row: SignUp | None, context: Context) -> None:
     """Add a back-entry to the volunteer's sign-up, creating the sign-up if needed."""
-    row = row or context.store.sign_ups.get(id_from(credit.shift_id, credit.volunteer_id))
-    if row is None:
-        row = _new_sign_up(credit, context)
-    if row is None:
+    store = context.store
+    stored = row or store.sign_ups.get(id_from(credit.shift_id, credit.volunteer_id))
+    row = stored or _new_sign_up(credit, context)
+    if row is None or not (fields := back_entry_changes(row, credit)):
         return
-    changes = back_entry_changes(row, credit)
-    if changes and not context.store.credits.save_back_entry(row, changes):
+    before = stored or blank_sign_up(row["_id"], store.people.require(credit.volunteer_id))
+    change = Change(before, fields if stored else row | fields, context.clock())
+    if not store.credits.save_back_entry(change):
         raise Hold(f"the sign-up for attendance {credit.attendance_id} is being updated")
 
 
@@ -103,7 +107,6 @@ def _new_sign_up(credit: Credit, context: Context) -> SignUp | None:
         "reason": None,
         "open": None,
         "intervals": [],
-        "revision": 0,
     }
     if activity.get("voided"):  # the back-entry was approved just before the voiding
         row |= voiding_domain.void_sign_up(row, activity, context.clock()).fields

@@ -3,22 +3,28 @@
 from collections.abc import Collection, Iterable
 
 from pymongo import UpdateOne
-from pymongo.errors import DuplicateKeyError
+from pymongo.errors import BulkWriteError
 
-from services.activities.attendance.domain.records import BACK_ENTRY
 from services.activities.credited_minutes.domain import Credit
 from services.activities.replicas.store import people
 from services.activities.sign_ups.domain.intervals import first_check_in_time
-from services.activities.sign_ups.domain.records import SignUp, SignUpChanges
+from services.activities.sign_ups.domain.records import BACK_ENTRY
 from services.activities.sign_ups.store import sign_ups
+from services.activities.sign_ups.store.changes import (
+    Change,
+)
+from services.activities.sign_ups.store.writer import SignUpWriter
 from shared.ids import id_from
 from shared.storage.mongo import Db, Document
 
+_DUPLICATE = 11000
+
 
 class Credits:
-    """Repository of credited minutes and back-entries. Its writes publish no events."""
+    """Repository of credited minutes and back-entries."""
 
     def __init__(self, database: Db) -> None:
+        self._writer = SignUpWriter(database)
         self._rows = database[sign_ups.COLLECTION]
         self._people = database[people.COLLECTION]
 
@@ -48,23 +54,15 @@ class Credits:
         }
         return [credit for credit in new_credits if credit.attendance_id not in known]
 
-    def save_back_entry(self, row: SignUp, changes: SignUpChanges) -> bool:
-        """Store a back-entry, inserting the sign-up if its revision is 0; False on a conflict."""
-        first_check_in = first_check_in_time(row, changes["intervals"])
-        if row["revision"] == 0:
-            first = {"first_in_at": first_check_in} if first_check_in else {}
-            try:
-                self._rows.insert_one({**row, **changes, **first, "revision": 1, "outbox": []})
-            except DuplicateKeyError:
-                return False
-            return True
-        change = sign_ups.Change(row, changes).update()
-        change["$inc"] = {"revision": 1}  # makes a concurrent writer of the interval read again
-        if first_check_in:
-            change["$set"]["first_in_at"] = first_check_in
-        else:
-            change["$unset"] = {"first_in_at": ""}
-        return self._rows.update_one(sign_ups.unchanged_filter(row), change).matched_count == 1
+    def save_back_entry(self, change: Change) -> bool:
+        """Store a back-entry, which may create its sign-up. Return False on a conflict."""
+        first_check_in = first_check_in_time(change.after, change.after["intervals"])
+        try:
+            return self._writer.save(change.with_first_check_in(first_check_in))
+        except BulkWriteError as error:
+            if [fault["code"] for fault in error.details["writeErrors"]] != [_DUPLICATE]:
+                raise
+            return False
 
 
 def _sign_up_id(credit: Credit) -> str:

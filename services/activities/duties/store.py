@@ -14,6 +14,7 @@ from pymongo.client_session import ClientSession
 
 from services.activities.duties.domain.records import Duty, Entry
 from services.activities.programme.domain.records import Activity
+from services.activities.programme.store.writer import ActivityWriter
 from services.activities.replicas.domain import VolunteerReplica
 from services.activities.sign_ups.domain.records import SignUp
 from shared.replicas.volunteers import number_variants
@@ -63,6 +64,7 @@ class Duties:
         self.rows = database["duties"]
         self._locks = database["duty_locks"]
         self._days = database["activities"]
+        self._writer = ActivityWriter(database)
         self._sign_ups = database["sign_ups"]
         self._people = database["people"]
 
@@ -143,9 +145,9 @@ class Duties:
             )
             if lead:
                 if lead["is_folded"]:
-                    fold = [{"$set": {"is_folded": {"$ne": ["$_id", lead["_id"]]}}}]
-                    both = {"$or": [days | {"is_folded": False}, {"_id": lead["_id"]}]}
-                    self._days.update_many(both, fold, session=session)
+                    fold, unfold = ({"$set": {"is_folded": value}} for value in (True, False))
+                    self._writer.annotate(days | {"is_folded": False}, fold, session)
+                    self._writer.annotate({"_id": lead["_id"]}, unfold, session)
                 return
 
     def list_seats(self, shift_ids: Iterable[str], limit: int = 0) -> list[SignUp]:

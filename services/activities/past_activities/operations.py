@@ -8,17 +8,16 @@ from typing import Any
 from pymongo.errors import DuplicateKeyError
 
 from services.activities.context import Context
-from services.activities.programme.domain import payloads
 from services.activities.programme.domain.records import Activity, ActivityChanges
+from services.activities.programme.store.writer import Announcement
 from services.activities.publishing.operations.drafts import (
     DraftActivity,
     build_draft,
     with_draft_defaults,
 )
-from shared.contracts.activities import ActivityChanged, ActivityClosed
+from shared.contracts.activities import ActivityClosed
 from shared.refusal import Invalid
 from shared.security.auth import Identity
-from shared.storage.outbox import outbox_entry
 
 _ROLES = [{"name": "志愿者", "places": 0}]
 
@@ -61,12 +60,9 @@ def log_past_activity(message: LogPastActivity, *, context: Context) -> Activity
     results: ActivityChanges = {"results": dict(message.results), "summary": message.summary}
     status = "closed" if message.closed else "ended"
     activity |= {"status": status, "ended_at": message.end, **results}
-    data, key = payloads.activity_data(activity), activity["_id"]
-    event = outbox_entry(ActivityClosed, key, data, at=now)
-    if not message.closed:
-        event = outbox_entry(ActivityChanged, key, {**data, "changes": []}, at=now)
+    announcement = Announcement(ActivityClosed) if message.closed else Announcement.of_changes()
     try:
-        context.store.activities.insert(activity, [event])
+        context.store.activities.insert(activity, announcement)
     except DuplicateKeyError:
         return context.store.activities.get(activity["_id"]) or activity
     return activity

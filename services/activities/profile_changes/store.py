@@ -5,24 +5,39 @@ A sign-up's id derives from its volunteer, so a merge deletes one row and writes
 """
 
 from collections.abc import Sequence
+from dataclasses import replace
+from datetime import datetime
 from typing import cast
 
 from pymongo.client_session import ClientSession
 
 from services.activities.sign_ups.domain.records import SignUp
 from services.activities.sign_ups.store import sign_ups
+from services.activities.sign_ups.store.changes import (
+    Change,
+)
+from services.activities.sign_ups.store.writer import SignUpWriter
 from shared.ids import id_from
-from shared.messaging.outcomes import Hold
 from shared.storage.mongo import Db
-from shared.storage.outbox import OutboxEntry
 
 COLLECTION = "merged_sign_ups"
+_OWN_FIELDS = ("revision", "changed_at", "reassignments")  # never copied from another row
+
+
+def _count_reassignments(change: Change) -> dict[str, int]:
+    """Return how often each attendance has moved between rows, including this change."""
+    own_ids = {interval["attendance_id"] for interval in change.row["intervals"]}
+    own, brought = (row.get("reassignments", {}) for row in (change.row, change.source or {}))
+    keys = (interval["attendance_id"] for interval in change.fields["intervals"])
+    counts = {key: own.get(key, 0) if key in own_ids else brought.get(key, 0) + 1 for key in keys}
+    return {key: count for key, count in counts.items() if count}
 
 
 class MergedSignUps:
     """Repository for moving sign-ups between volunteer records."""
 
     def __init__(self, database: Db) -> None:
+        self._writer = SignUpWriter(database)
         self._rows, self._ids = database[sign_ups.COLLECTION], database[COLLECTION]
         self._people = database["people"]
 
@@ -32,26 +47,20 @@ class MergedSignUps:
         query = {"volunteer_id": {"$in": list(volunteer_ids)}}
         return cast(list[SignUp], list(self._rows.find(query, {"outbox": 0}, session=session)))
 
-    def put(self, row: SignUp, events: Sequence[OutboxEntry], session: ClientSession) -> None:
-        """Insert or replace a row, preserving the stored row's revision and unpublished events."""
-        key = {"_id": row["_id"]}
-        stored = self._rows.find_one(key, session=session)
-        if stored is None:
-            self._rows.insert_one({**row, "revision": 1, "outbox": []}, session=session)
-            self._record_owner(row, session)
-        change = {
-            "$set": {name: row.get(name) for name in row.keys() - {"revision", "changed_at"}},
-            "$unset": dict.fromkeys((stored or {}).keys() - {*row, "outbox", "changed_at"}, ""),
-            "$push": {"outbox": {"$each": list(events)}},
-            "$currentDate": {"changed_at": True},
-        }
-        self._rows.update_one(key, change, session=session)
+    def put(self, change: Change, session: ClientSession) -> None:
+        """Insert or replace a row, so that it has exactly the change's fields."""
+        stored = change.row
+        fields = {name: value for name, value in change.fields.items() if name not in _OWN_FIELDS}
+        if counts := _count_reassignments(change):
+            fields["reassignments"] = counts
+        unset = tuple(stored.keys() - {*fields, "revision", "changed_at"})
+        self._writer.apply(replace(change, fields=cast(SignUp, fields), unset=unset), session)
+        if change.is_new:
+            self._record_owner(change.fields, session)
 
-    def delete(self, row: SignUp, session: ClientSession) -> None:
-        """Delete a row. Raises Hold (retry later) while it has unpublished events."""
-        query = {"_id": row["_id"], "outbox.0": {"$exists": False}}
-        if not self._rows.delete_one(query, session=session).deleted_count:
-            raise Hold(f"sign-up {row['_id']} has unpublished events")
+    def delete(self, row: SignUp, heir_id: str, now: datetime, session: ClientSession) -> None:
+        """Delete a row whose content has moved to the sign-up ``heir_id``."""
+        self._writer.delete(row, heir_id, now, session)
         self._record_owner(row, session)
 
     def _record_owner(self, row: SignUp, session: ClientSession) -> None:

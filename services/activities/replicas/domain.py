@@ -65,6 +65,7 @@ class VolunteerReplica(TypedDict, total=False):
     invited_at: list[datetime]  # times of the latest invitations
     death_revision: int  # the latest revision seen with a recorded death
     reopened_revision: int  # the revision at which sign-ups were announced after its undoing
+    deleted_sign_up_revision: int  # the highest among the sign-ups that merges deleted
     calendar_turn: int  # how often the calendar key was rotated
     calendar_command: str  # the command that last rotated it
     calendar_fetch: CalendarFetch

@@ -29,10 +29,9 @@ from services.activities.sign_ups.operations.sign_up import (
 )
 from services.activities.sign_ups.operations.transaction import TransactionContext
 from services.activities.sign_ups.operations.withdrawal import list_party
-from services.activities.sign_ups.store.sign_ups import Change
+from services.activities.sign_ups.store.changes import Change
 from shared.contracts.activities_sign_ups import PlaceOffered
 from shared.ids import id_from
-from shared.refusal import Changed
 from shared.security.auth import Identity
 from shared.storage.outbox import outbox_entry
 from shared.storage.repeats import is_retry
@@ -144,9 +143,8 @@ def _get_own(sign_up_id: str, volunteer_id: str, transaction: TransactionContext
 
 
 def _save(row: SignUp, offer: StandInOffer, transaction: TransactionContext) -> None:
-    change = Change(row, {"stand_in_offer": offer})
-    if not transaction.store.sign_ups.save(change, transaction.session):
-        raise Changed()
+    change = Change(row, {"stand_in_offer": offer}, transaction.now)
+    transaction.store.sign_ups.apply(change, transaction.session)
 
 
 def take_place(offer_id: str, message: SignUpRequest, *, context: Context) -> SignUp:

@@ -12,17 +12,16 @@ from typing import Any
 from pymongo.client_session import ClientSession
 
 from services.activities.context import Context
-from services.activities.programme.domain import lifecycle, payloads, validation
+from services.activities.programme.domain import lifecycle, validation
 from services.activities.programme.domain.records import Activity
+from services.activities.programme.store.writer import Announcement
 from services.activities.publishing.operations.drafts import (
     DraftActivity,
     build_draft,
     with_draft_defaults,
 )
-from shared.contracts.activities import ActivityChanged
 from shared.refusal import Invalid
 from shared.security.auth import Identity
-from shared.storage.outbox import outbox_entry
 
 MAX_HOURS_AGO = 4
 _ROLE = "志愿者"
@@ -63,13 +62,11 @@ def start_activity(message: StartActivity, *, context: Context) -> Activity:
     """
     store, now = context.store, context.clock()
     activity = _build(message, now, context) | {"status": "published", "published_at": now}
-    data = payloads.activity_data(activity, changes=[])
 
     def work(session: ClientSession) -> Activity:
         if original := store.activities.get(activity["_id"], session):
             return original
-        event = outbox_entry(ActivityChanged, activity["_id"], data, at=now)
-        store.activities.insert(activity, [event], session)
+        store.activities.insert(activity, Announcement.of_changes(), session)
         store.places.set_places(activity, activity["revision"], session)
         return activity
 

@@ -20,10 +20,10 @@ from services.activities.programme.domain.records import Activity
 from services.activities.programme.store import activities, places, series
 from services.activities.replicas.store import organisations, people
 from services.activities.rosters.store import access_log, rosters
+from services.activities.sign_ups.domain.payloads import organisation_fields
 from services.activities.sign_ups.store import agreements, organiser_queries, reminders, sign_ups
-from services.activities.sign_ups.store.propagation import SignUpSync
 from services.activities.store.inventory import INVENTORY
-from services.activities.store.migrations import repair_sign_ups
+from services.activities.store.migrations import repair_sign_ups, skip_reused_revisions
 from shared.contracts.activities import ActivityClosed
 from shared.health import bus_store
 from shared.imports import jobs
@@ -60,7 +60,16 @@ def _republish_closed(database: Db, progress: Progress) -> None:
 def _hand_over_sign_ups(database: Db, _: Progress) -> None:
     """Bring along the ended sign-ups of activities that passed to a successor, or back."""
     for row in database[activities.COLLECTION].find({"handed_over_from": {"$exists": True}}):
-        SignUpSync(database).sync_organisation(cast(Activity, row))
+        owner_id = row["organisation_id"]
+        database[sign_ups.COLLECTION].update_many(
+            {"activity_id": row["_id"], "organisation_id": {"$ne": owner_id}},
+            {
+                "$set": {
+                    "organisation_id": owner_id,
+                    **organisation_fields(row["organisation_path"]),
+                }
+            },
+        )
 
 
 STEPS = (
@@ -70,6 +79,7 @@ STEPS = (
     catch_up_migration(5, INVENTORY),
     Migration(6, "merged sign-ups keep their originals, and no child is alone", repair_sign_ups),
     Migration(7, "ended sign-ups follow their activity to a successor", _hand_over_sign_ups),
+    Migration(8, "merged sign-ups never reuse a revision", skip_reused_revisions),
 )
 _COLLECTIONS = (activities, places, sign_ups, people, access_log, messages_store, closing_store)
 FORMAT = Format(

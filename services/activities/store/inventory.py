@@ -9,6 +9,7 @@ from pymongo.client_session import ClientSession
 from services.activities.sign_ups.domain.authorship import without_guardians_responses
 from services.activities.sign_ups.domain.questions import FORM_FIELDS
 from services.activities.sign_ups.domain.records import SignUp
+from services.activities.sign_ups.store.writer import SignUpWriter
 from shared.storage.inventory import Inventory, Located, Personal, derived, located
 from shared.storage.mongo import Db, transaction
 from shared.storage.powers import Power
@@ -35,7 +36,7 @@ def _erase_guardians_responses(database: Db, record_ids: Sequence[str]) -> None:
             query = {"volunteer_id": person, "shift_id": child["shift_id"]}
             own_rows = cast(list[SignUp], list(rows.find(query, session=session)))
             changes = without_guardians_responses(child, record_ids, own_rows)
-            rows.update_one({"_id": key}, {"$set": changes}, session=session)
+            SignUpWriter(database).annotate({"_id": key}, {"$set": changes}, session)
 
     family = [{key: person} for key in ("guardian_id", "answered_by", "originals.guardian_id")]
     for key in rows.distinct("_id", {"$or": family, "volunteer_id": {"$nin": record_ids}}):
@@ -79,7 +80,7 @@ INVENTORY = Inventory(
             "pseudonymous",
             drop=("invited_at", "availability", "qualification_expiry", "calendar_fetch"),
             owner=("_id",),
-            hidden=("claimant_ids",),
+            hidden=("claimant_ids", "deleted_sign_up_revision"),
             on_merge="stay",
         ),
         Personal(
@@ -90,7 +91,7 @@ INVENTORY = Inventory(
             counts_if={"$or": [{"intervals.0": {"$exists": True}}, {"open": {"$ne": None}}]},
             drop=("device", "distance", *FORM_FIELDS),
             on_merge="custom",
-            hidden=("pairs",),
+            hidden=("pairs", "reassignments"),
         ),
         Personal(
             "agreement_acceptances",

@@ -106,3 +106,13 @@ def _withdraw_child(database: Db, child: SignUp, session: ClientSession) -> None
         {"$pull": {"busy": {"sign_up_id": child["_id"]}}},
         session=session,
     )
+
+
+def skip_reused_revisions(database: Db, _: Progress) -> None:
+    """Continue far above the revisions that earlier merges forgot, but copies still hold."""
+    unused = 1_000
+    for moved in database["merged_sign_ups"].find():
+        database[COLLECTION].update_one({"_id": moved["_id"]}, {"$max": {"revision": unused}})
+        database["people"].update_one(
+            {"_id": moved["volunteer_id"]}, {"$max": {"deleted_sign_up_revision": unused}}
+        )

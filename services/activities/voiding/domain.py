@@ -9,7 +9,6 @@ from dataclasses import dataclass
 from datetime import datetime
 
 from services.activities.attendance.domain.corrections import revise_interval
-from services.activities.attendance.domain.records import BACK_ENTRY
 from services.activities.programme.domain.lifecycle import WrongStatus
 from services.activities.programme.domain.records import (
     Activity,
@@ -19,6 +18,7 @@ from services.activities.programme.domain.records import (
 )
 from services.activities.sign_ups.domain.intervals import first_check_in_time, is_reversed, key_used
 from services.activities.sign_ups.domain.records import (
+    BACK_ENTRY,
     Interval,
     SignUp,
     SignUpChanges,
@@ -53,10 +53,9 @@ class CoordinatorNeeded(Forbidden):
 
 @dataclass(frozen=True, slots=True)
 class SignUpUpdate:
-    """New field values of a sign-up, and the attendances whose new revision must be published."""
+    """New field values of a sign-up, and its first check-in that counts."""
 
     fields: SignUpChanges
-    attendances: list[Interval]
     first_in_at: datetime | None = None
 
 
@@ -121,7 +120,7 @@ def void_sign_up(row: SignUp, activity: Activity, now: datetime) -> SignUpUpdate
     }
     if row["status"] not in _ENDED_STATUSES:
         fields |= {"status": "cancelled", "reason": decision["reason"]}
-    return SignUpUpdate(fields, changed)
+    return SignUpUpdate(fields)
 
 
 def restore_sign_up(row: SignUp, activity: Activity, now: datetime) -> SignUpUpdate:
@@ -139,9 +138,7 @@ def restore_sign_up(row: SignUp, activity: Activity, now: datetime) -> SignUpUpd
         "reason": previous["reason"],
         "intervals": intervals,
     }
-    return SignUpUpdate(
-        fields, changed, first_check_in_time(row, intervals) or previous["first_in_at"]
-    )
+    return SignUpUpdate(fields, first_check_in_time(row, intervals) or previous["first_in_at"])
 
 
 def _with_void(

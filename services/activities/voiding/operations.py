@@ -15,14 +15,15 @@ from services.activities.programme.domain import payloads
 from services.activities.programme.domain.records import Activity
 from services.activities.programme.operations.permissions import get_activity_in_scope
 from services.activities.programme.operations.retries import retry_on_conflict
-from services.activities.sign_ups.domain.intervals import attendance_data
+from services.activities.programme.store.writer import Announcement
 from services.activities.sign_ups.operations.rescheduling import BATCH_SIZE, recount
+from services.activities.sign_ups.store.changes import (
+    Change,
+)
 from services.activities.voiding import domain as voiding_domain
-from shared.contracts.activities import ActivityCancelled, ActivityChanged, AttendanceRecorded
+from shared.contracts.activities import ActivityCancelled, ActivityChanged
 from shared.contracts.envelope import Event
-from shared.refusal import Changed
 from shared.security.auth import Identity
-from shared.storage.outbox import outbox_entry
 from shared.storage.repeats import is_retry
 
 
@@ -52,17 +53,13 @@ def void_activity(message: VoidActivity, *, context: Context) -> Activity:
     is_coordinator = message.by.reaches("coordinator", activity["organisation_path"])
     if not is_coordinator and store.voiding.count_attendees(key):
         raise voiding_domain.CoordinatorNeeded
-    updated: Activity = {**activity, **changes, "revision": activity["revision"] + 1}
-    data = payloads.activity_data(updated, voided=not message.undo)
-    if updated["status"] == "cancelled":
-        since = payloads.format_timestamp(updated["cancelled_at"] or now)
-        data |= {"reason": updated["reason"], "cancelled_at": since}
-        event = outbox_entry(ActivityCancelled, key, data, at=now)
-    else:
-        event = outbox_entry(ActivityChanged, key, {**data, "changes": ["status"]}, at=now)
-    if not store.activities.save(activity, changes, [event]):
-        raise Changed()
-    return updated
+    voided = {"voided": not message.undo}
+    announcement = Announcement(ActivityChanged, {**voided, "changes": ["status"]})
+    if changes["status"] == "cancelled":
+        since = payloads.format_timestamp(changes["cancelled_at"] or now)
+        details = {**voided, "reason": changes["reason"], "cancelled_at": since}
+        announcement = Announcement(ActivityCancelled, details)
+    return store.activities.apply(activity, changes, now, announcement)
 
 
 def apply_voiding(events: Sequence[Event], *, context: Context) -> None:
@@ -80,13 +77,8 @@ def _apply_batch(activity_id: str, context: Context, session: ClientSession) -> 
     transition = (
         voiding_domain.void_sign_up if activity["voided"] else voiding_domain.restore_sign_up
     )
-    updates = []
+    changes = []
     for row in store.voiding.list_outdated(activity, BATCH_SIZE, session):
         update = transition(row, activity, now)
-        events = [
-            outbox_entry(AttendanceRecorded, row["_id"], attendance_data(row, interval), at=now)
-            for interval in update.attendances
-        ]
-        updates.append((row, update, events))
-    store.voiding.save(updates, session)
-    return len(updates)
+        changes.append(Change(row, update.fields, now).with_first_check_in(update.first_in_at))
+    return store.sign_ups.save_many(changes, session)

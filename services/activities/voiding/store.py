@@ -1,21 +1,17 @@
 """Queries for voiding and restoring activities."""
 
-from collections.abc import Collection, Iterable, Sequence
+from collections.abc import Collection
 from datetime import datetime
 from typing import cast
 
-from pymongo import UpdateOne
 from pymongo.client_session import ClientSession
 
-from services.activities.attendance.domain.records import BACK_ENTRY
 from services.activities.programme.domain.records import Activity
 from services.activities.programme.store import activities
 from services.activities.programme.store.search import normalise_title
-from services.activities.sign_ups.domain.records import SignUp
+from services.activities.sign_ups.domain.records import BACK_ENTRY, SignUp
 from services.activities.sign_ups.store import sign_ups
-from services.activities.voiding.domain import SignUpUpdate
 from shared.storage.mongo import Db, Document
-from shared.storage.outbox import OutboxEntry
 
 _CHECKED_IN = {"open": {"$ne": None}}
 
@@ -64,20 +60,3 @@ class Voiding:
             list[SignUp],
             list(self._sign_ups.find(query, {"outbox": 0}, limit=limit, session=session)),
         )
-
-    def save(
-        self,
-        updates: Iterable[tuple[SignUp, SignUpUpdate, Sequence[OutboxEntry]]],
-        session: ClientSession,
-    ) -> None:
-        """Write sign-ups that were read in this transaction, each with its events."""
-        writes = []
-        for row, update, events in updates:
-            change = sign_ups.Change(row, update.fields, events).update()
-            if update.first_in_at:
-                change["$set"]["first_in_at"] = update.first_in_at
-            else:
-                change["$unset"] = {"first_in_at": ""}
-            writes.append(UpdateOne({"_id": row["_id"]}, change))
-        if writes:
-            self._sign_ups.bulk_write(writes, session=session)

@@ -17,10 +17,11 @@ from services.activities.programme.domain.records import Activity, counter_id
 from services.activities.programme.store.search import title_search_keys
 from services.activities.replicas.domain import VolunteerReplica
 from services.activities.sign_ups.domain import intervals
+from services.activities.sign_ups.domain.payloads import sign_up_data
 from services.activities.sign_ups.domain.records import SignUp
 from services.activities.sign_ups.operations.placement import build_sign_up
 from services.activities.sign_ups.operations.sign_up import SignUpRequest, sign_up
-from services.activities.sign_ups.operations.waitlist import placement_event_data
+from services.activities.sign_ups.operations.waitlist import placement_notice
 from shared.contracts.activities import ActivityClosed, ActivityPublished, AttendanceRecorded
 from shared.contracts.activities_sign_ups import SignUpAccepted
 from shared.contracts.catalogue import CONTRACTS
@@ -123,7 +124,12 @@ class History:
             self._event(
                 SignUpAccepted,
                 row["_id"],
-                placement_event_data({**row, "revision": 0}, by_id[row["activity_id"]], settings),
+                sign_up_data(
+                    {**row, "revision": 1},
+                    **placement_notice(
+                        SignUpAccepted, row, by_id[row["activity_id"]], settings
+                    ).extra,
+                ),
             )
             for row in rows
         ]

@@ -13,6 +13,7 @@ from shared.ids import new_id
 from shared.settings import Settings
 from shared.storage.mongo import Document, connect
 from tests.conftest import SettableClock
+from tests.integration.activities.copies import assert_copy_agrees
 from tests.integration.activities.harness import ACTIVITY_SETTINGS, ActivitiesService
 from tests.integration.activities.samples import (
     shift_fields,
@@ -61,6 +62,14 @@ def service(
     )
     yield service
     clear_database(store.database)
+
+
+@pytest.fixture
+def webhook_copy(service: ActivitiesService) -> Iterator[None]:
+    """Check after the test that a receiver of its webhooks agrees with the database."""
+    yield
+    service.publish_events()
+    assert_copy_agrees(service.published, service.store)
 
 
 @pytest.fixture

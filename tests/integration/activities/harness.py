@@ -25,6 +25,7 @@ from shared.storage import outbox
 from shared.storage.mongo import Document, connect
 from tests.contexts import make_context
 from tests.databases import build_once
+from tests.integration.activities.copies import WEBHOOK_ONLY
 from tests.integration.activities.samples import (
     COUNTY,
     ORGANISER,
@@ -51,6 +52,7 @@ class ActivitiesService:
         app: Flask | None = None,
     ):
         self.clock, self.bearer, self.settings = clock, bearer, settings
+        self.published: list[Event] = []
         self.activity_settings = ACTIVITY_SETTINGS
         self.store = store or Store(connect(settings))
         app = app or wsgi.create(settings, clock=clock, own=self.activity_settings)
@@ -84,7 +86,10 @@ class ActivitiesService:
                 assert outcomes == [Done()] * len(subscribed), outcomes
 
     def publish_events(self) -> list[Event]:
-        """Empty the outboxes as the relay would, and return their events."""
+        """Empty the outboxes as the relay would, and return their events.
+
+        Those that exist only for webhooks are left out; ``published`` collects all.
+        """
         events: list[Event] = []
         for collection in OUTBOXES:
             records = outbox.pending(self.store.database, collection, 100_000)
@@ -94,7 +99,9 @@ class ActivitiesService:
             events += (
                 event for record in records for event in outbox.unpack_events(record["outbox"])
             )
-        return sorted(events, key=lambda event: event["id"])
+        events.sort(key=lambda event: event["id"])
+        self.published += events
+        return [event for event in events if event["type"] not in WEBHOOK_ONLY]
 
     def publish_and_consume(self) -> list[Event]:
         """Publish events and consume the service's own; return all published events."""

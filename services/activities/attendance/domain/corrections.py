@@ -10,10 +10,9 @@ from datetime import datetime
 from typing import Final
 from zoneinfo import ZoneInfo
 
-from services.activities.attendance.domain.records import BACK_ENTRY
 from services.activities.sign_ups.domain.eligibility import format_local_time
 from services.activities.sign_ups.domain.intervals import check_not_own_attendance, key_used
-from services.activities.sign_ups.domain.records import Interval, SignUp
+from services.activities.sign_ups.domain.records import BACK_ENTRY, Interval, SignUp
 from shared.refusal import Changed, Conflict, Invalid, NotFound
 
 _HISTORY_FIELDS: Final = (

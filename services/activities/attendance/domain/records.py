@@ -1,10 +1,7 @@
-"""Types of a check-in and a completed attendance, and the methods of recording one afterwards."""
+"""Types of a check-in and a completed attendance, and the method of recording one afterwards."""
 
 from datetime import datetime
 from typing import TypedDict
-
-BACK_ENTRY = "back_entry"
-"""The check-in and check-out method of a back-entry."""
 
 OFFLINE = "offline"
 

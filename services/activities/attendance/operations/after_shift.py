@@ -1,15 +1,10 @@
 """Once check-out has closed, check out and flag those who forgot, and mark the no-shows."""
 
-from datetime import datetime
-
 from services.activities.attendance.operations.check_out import build_check_out
 from services.activities.context import Context
 from services.activities.sign_ups.domain.intervals import FORGOTTEN, auto_close_interval
-from services.activities.sign_ups.domain.payloads import sign_up_data
-from services.activities.sign_ups.domain.records import SignUp
-from services.activities.sign_ups.store.sign_ups import Change
+from services.activities.sign_ups.store.changes import Change, Notice
 from shared.contracts.activities_sign_ups import NoShowMarked
-from shared.storage.outbox import outbox_entry
 
 FORGOTTEN_BATCH_SIZE = 200
 _MAX_BATCHES = 50  # at most 10,000 rows per run, so that the job releases its lease
@@ -40,14 +35,10 @@ def mark_no_shows(*, context: Context, batch: int = NO_SHOW_BATCH_SIZE) -> int:
     now, marked = context.clock(), 0
     for _ in range(_MAX_BATCHES):
         rows = context.store.attendance.list_no_shows(now, batch)
-        changed = context.store.sign_ups.save_many(_no_show_change(row, now) for row in rows)
+        changed = context.store.sign_ups.save_many(
+            Change(row, {"status": "no_show"}, now, Notice(NoShowMarked)) for row in rows
+        )
         marked += changed
         if not changed:
             break
     return marked
-
-
-def _no_show_change(row: SignUp, now: datetime) -> Change:
-    after = row | {"status": "no_show", "revision": row["revision"] + 1}
-    event = outbox_entry(NoShowMarked, row["_id"], sign_up_data(after), at=now)
-    return Change(row, {"status": "no_show"}, [event])

@@ -25,18 +25,14 @@ from services.activities.attendance.store.updates import CheckOutUpdate
 from services.activities.context import Context
 from services.activities.programme.domain.records import required
 from services.activities.sign_ups.domain.intervals import (
-    attendance_data,
     close_interval,
-    get_device_data,
     may_check_out,
 )
 from services.activities.sign_ups.domain.records import Interval, SignUp
-from shared.contracts.activities import AttendanceRecorded
 from shared.ids import id_from
 from shared.refusal import Refusal
 from shared.storage.batching import Call
 from shared.storage.mongo import Busy
-from shared.storage.outbox import outbox_entry
 from shared.storage.repeats import is_retry
 
 _ATTEMPTS = 3
@@ -132,10 +128,7 @@ def _build_self_check_out(row: SignUp, proof: Proof, now: datetime) -> CheckOutU
 
 def build_check_out(row: SignUp, interval: Interval, now: datetime, *marks: str) -> CheckOutUpdate:
     """Build the write that closes a sign-up's open interval, including its event."""
-    data = attendance_data(row, interval) | get_device_data(required(row["open"]))
-    return CheckOutUpdate(
-        row, interval, outbox_entry(AttendanceRecorded, row["_id"], data, at=now), marks
-    )
+    return CheckOutUpdate(row, interval, now, marks)
 
 
 def serialise_interval(row: SignUp, interval: Interval) -> CheckOutView:

@@ -18,14 +18,11 @@ from services.activities.attendance.domain.records import CheckOutView
 from services.activities.attendance.operations.check_out import serialise_interval
 from services.activities.context import Context
 from services.activities.programme.operations.permissions import require_activity_manager
-from services.activities.sign_ups.domain.intervals import attendance_data
 from services.activities.sign_ups.operations.lifetime import check_within_lifetime
-from shared.contracts.activities import AttendanceRecorded
 from shared.contracts.envelope import Event
 from shared.messaging.outcomes import Done, Hold, Outcome, Poison
 from shared.refusal import Changed, Refusal
 from shared.security.auth import Identity
-from shared.storage.outbox import outbox_entry
 from shared.storage.repeats import is_retry
 
 _ATTEMPTS = 3
@@ -53,8 +50,7 @@ def correct_attendance(
         return serialise_interval(row, find_interval(row, attendance_id))
     if not interval["void"]:
         check_within_lifetime(row, interval["check_in_at"], context.store, context.zone)
-    event = outbox_entry(AttendanceRecorded, row["_id"], attendance_data(row, interval), at=now)
-    if not context.store.attendance.correct(row, interval, event):
+    if not context.store.attendance.correct(row, interval, now):
         raise Changed()
     return serialise_interval(row, interval)
 
@@ -87,7 +83,6 @@ def _apply_event(data: Mapping[str, Any], context: Context) -> Outcome:
         if interval is None:
             return Done()
         interval["corrections"] = [*applied_ids, data["correction_id"]]
-        event = outbox_entry(AttendanceRecorded, row["_id"], attendance_data(row, interval), at=now)
-        if context.store.attendance.correct(row, interval, event):
+        if context.store.attendance.correct(row, interval, now):
             return Done()
     raise Hold(f"attendance {key} is being corrected concurrently")

@@ -48,7 +48,6 @@ from services.activities.programme.operations.permissions import (
 )
 from services.activities.sign_ups.domain import rules
 from services.activities.sign_ups.domain.intervals import (
-    attendance_data,
     check_in_from_interval,
     check_not_own_attendance,
     close_interval,
@@ -58,13 +57,11 @@ from services.activities.sign_ups.domain.records import SignUp
 from services.activities.sign_ups.operations.sign_up import SignUpRequest, sign_up
 from services.activities.sign_ups.operations.whereabouts import get_managed_sign_up, log_look_up
 from services.activities.store import Store
-from shared.contracts.activities import AttendanceRecorded
 from shared.ids import id_from, new_id
 from shared.parsing.identity_numbers import redact
 from shared.refusal import Changed, Refusal
 from shared.security.auth import Identity
 from shared.storage.mongo import Busy
-from shared.storage.outbox import outbox_entry
 from shared.storage.repeats import is_retry
 
 _ATTEMPTS = 3
@@ -317,7 +314,7 @@ def undo_call(message: UndoCall, *, context: Context) -> SignUp:
         else ""
     )
     saved = (
-        context.store.on_site.undo_check_in(row, day)
+        context.store.on_site.undo_check_in(row, day, now)
         if day
         else _reopen(row, recorder, now, context.store)
     )
@@ -331,8 +328,7 @@ def _reopen(row: SignUp, recorder: str, now: datetime, store: Store) -> bool:
     voided = void_interval(last, recorder, now)
     opened = check_in_from_interval({**last, "attendance_id": new_id()})
     opened["until"] = last["check_out_at"]
-    event = outbox_entry(AttendanceRecorded, row["_id"], attendance_data(row, voided), at=now)
-    return store.on_site.undo_check_out(row, voided, opened, event)
+    return store.on_site.undo_check_out(row, voided, opened, now)
 
 
 def log_search(

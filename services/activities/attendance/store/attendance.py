@@ -15,10 +15,12 @@ from services.activities.attendance.store.updates import (
 )
 from services.activities.sign_ups.domain.intervals import first_check_in_time
 from services.activities.sign_ups.domain.records import Interval, SignUp
+from services.activities.sign_ups.store.changes import (
+    Change,
+)
+from services.activities.sign_ups.store.writer import SignUpWriter
 from shared.storage.batching import Batcher, Call
-from shared.storage.mongo import Db, Document
-from shared.storage.outbox import OutboxEntry
-from shared.storage.repeats import push_command_id
+from shared.storage.mongo import Db
 
 INDEXES = [
     IndexModel(
@@ -49,6 +51,7 @@ class Attendance:
 
     def __init__(self, database: Db, batches: Batcher) -> None:
         self._batches = batches
+        self._writer = SignUpWriter(database)
         self.rows = database["sign_ups"]
         self._people = database["people"]
 
@@ -128,7 +131,7 @@ class Attendance:
         self,
         row: SignUp,
         interval: Interval,
-        event: OutboxEntry,
+        now: datetime,
         session: ClientSession | None = None,
     ) -> bool:
         """Replace an interval with its next revision. Return False on a revision conflict.
@@ -136,23 +139,13 @@ class Attendance:
         A volunteer left without attendance counts as absent; a no-show who gains some does not.
         """
         key = interval["attendance_id"]
-        previous = {"attendance_id": key, "revision": interval["revision"] - 1}
-        change: Document = {
-            "$set": {"intervals.$": dict(interval)},
-            "$push": {"outbox": event, **push_command_id()},
-            "$addToSet": {"marks": "corrected"},
-        }
         others = [other for other in row["intervals"] if other["attendance_id"] != key]
-        if first_check_in := first_check_in_time(row, [*others, interval]):
-            change["$set"]["first_in_at"] = first_check_in
-            if row["status"] == "no_show":
-                change["$set"]["status"] = "accepted"
-        else:
-            change["$unset"] = {"first_in_at": ""}
-        result = self.rows.update_one(
-            {"_id": row["_id"], "intervals": {"$elemMatch": previous}}, change, session=session
-        )
-        return result.matched_count == 1
+        first_check_in = first_check_in_time(row, [*others, interval])
+        fields: SignUp = {"marks": [*dict.fromkeys([*row["marks"], "corrected"])]}
+        if first_check_in and row["status"] == "no_show":
+            fields["status"] = "accepted"
+        change = Change(row, fields, now, revised_interval=interval)
+        return self._writer.save(change.with_first_check_in(first_check_in), session)
 
     def record_failed_attempt(
         self, sign_up_id: str, now: datetime, window: timedelta
@@ -181,7 +174,7 @@ class Attendance:
 
         A later sign-up takes the flag from the person's ``shown`` list.
         """
-        self.rows.update_one({"_id": sign_up_id}, {"$set": {"shows_code": True}})
+        self._writer.annotate({"_id": sign_up_id}, {"$set": {"shows_code": True}})
 
     def list_forgotten_check_outs(self, now: datetime, limit: int) -> list[SignUp]:
         """Return sign-ups still checked in after check-out has closed, oldest first."""

@@ -4,13 +4,14 @@ from collections.abc import Sequence
 from datetime import datetime, timedelta
 from typing import cast
 
-from services.activities.programme.domain.records import required
 from services.activities.sign_ups.domain.records import Interval, OpenCheckIn, SignUp
+from services.activities.sign_ups.store.changes import (
+    Change,
+)
 from services.activities.sign_ups.store.count_cache import LIVE_COUNTS_TTL, CountCache
+from services.activities.sign_ups.store.writer import SignUpWriter
 from shared.context import command_key
 from shared.storage.mongo import Db, Document
-from shared.storage.outbox import OutboxEntry
-from shared.storage.repeats import push_command_id
 from shared.time.clock import Clock, system_clock
 
 _SHIFT_INDEX = "roster_shift_id_status"
@@ -41,6 +42,7 @@ class OnSite:
 
     def __init__(self, database: Db, clock: Clock = system_clock) -> None:
         self._rows = database["sign_ups"]
+        self._writer = SignUpWriter(database)
         self._cache = CountCache(clock, LIVE_COUNTS_TTL)
         self._arrivals = CountCache(clock, _ARRIVALS_TTL)
 
@@ -92,8 +94,7 @@ class OnSite:
         """Return the sign-ups that one roll call checked in, or that this command has undone."""
         called = {"open.by": "roll_call", "open.recorded_by": recorder, "open.at": at}
         query = {"shift_id": shift_id, **_or_retried(called)}
-        fields = ["open", "intervals", "closes_at", "commands"]
-        return cast(list[SignUp], list(self._rows.find(query, fields, hint=_SHIFT_INDEX)))
+        return cast(list[SignUp], list(self._rows.find(query, {"outbox": 0}, hint=_SHIFT_INDEX)))
 
     def list_for_offline(self, shift_id: str, statuses: Sequence[str], limit: int) -> list[SignUp]:
         """Return the sign-ups for the offline roster, sorted by name."""
@@ -108,29 +109,15 @@ class OnSite:
         rows = self.list_for_offline(shift_id, statuses, limit)
         return sorted(rows, key=lambda row: str(row["role"]))
 
-    def undo_check_in(self, row: SignUp, day: str) -> bool:
+    def undo_check_in(self, row: SignUp, day: str, now: datetime) -> bool:
         """Undo the open check-in. Return False if it has changed since it was read."""
         first = min((interval["check_in_at"] for interval in row["intervals"]), default=None)
-        change: Document = {"$set": {"open": None}, "$inc": {f"pairs.{day}": -1}}
-        if first:
-            change["$set"]["first_in_at"] = first
-        else:  # null would win the next check-in's $min, leaving the volunteer absent
-            change["$unset"] = {"first_in_at": ""}
-        if commands := push_command_id():
-            change["$push"] = commands
-        expected = {"_id": row["_id"], "open.attendance_id": required(row["open"])["attendance_id"]}
-        return self._rows.update_one(expected, change).matched_count == 1
+        pairs = row.get("pairs", {})
+        change = Change(row, {"open": None, "pairs": {**pairs, day: pairs.get(day, 0) - 1}}, now)
+        return self._writer.save(change.with_first_check_in(first))
 
     def undo_check_out(
-        self, row: SignUp, void: Interval, opened: OpenCheckIn, event: OutboxEntry
+        self, row: SignUp, void: Interval, opened: OpenCheckIn, now: datetime
     ) -> bool:
         """Void the last interval and reopen its check-in. Return False on a conflict."""
-        expected = {"attendance_id": void["attendance_id"], "revision": void["revision"] - 1}
-        result = self._rows.update_one(
-            {"_id": row["_id"], "open": None, "intervals": {"$elemMatch": expected}},
-            {
-                "$set": {"intervals.$": dict(void), "open": dict(opened)},
-                "$push": {"outbox": event, **push_command_id()},
-            },
-        )
-        return result.matched_count == 1
+        return self._writer.save(Change(row, {"open": opened}, now, revised_interval=void))

@@ -9,8 +9,12 @@ from datetime import datetime
 
 from services.activities.programme.domain.records import required
 from services.activities.sign_ups.domain.records import Interval, OpenCheckIn, SignUp
+from services.activities.sign_ups.store.changes import (
+    Change,
+    attendance_event,
+)
+from services.activities.sign_ups.store.writer import build_update, unchanged_filter
 from shared.storage.mongo import Document
-from shared.storage.outbox import OutboxEntry
 from shared.storage.repeats import FIELD as COMMANDS
 from shared.storage.repeats import push_command_id
 
@@ -21,7 +25,8 @@ class CheckInUpdate:
 
     ``tries``: the limit on incorrect codes since ``tries_since``; None unless a code was typed.
     ``command``: the idempotency id, if any; a retry has no effect, even after a check-out.
-    ``offline``: recorded offline; requires that no later attendance exists, and clears a no-show.
+    ``offline``: recorded offline; requires that no later attendance exists.
+    ``reinstatement``: the change that clears a no-show, stored in the same write.
     """
 
     sign_up_id: str
@@ -34,6 +39,7 @@ class CheckInUpdate:
     marks: tuple[str, ...] = ()
     command: str = ""
     offline: bool = False
+    reinstatement: Change | None = None
 
     def filter(self) -> Document:
         """Express the rules of attendance/domain/check_in_rules.py as the write's condition."""
@@ -48,8 +54,9 @@ class CheckInUpdate:
         }
         if self.command:
             query[COMMANDS] = {"$ne": self.command}
+        if self.reinstatement:
+            query |= {**unchanged_filter(self.reinstatement), "status": "no_show"}
         if self.offline:
-            query["status"] = {"$in": ["accepted", "no_show"]}
             query["intervals.check_out_at"] = {"$not": {"$gt": now}}
         if self.by_code:
             query["shows_code"] = {"$ne": True}
@@ -67,8 +74,9 @@ class CheckInUpdate:
         }
         if commands := push_command_id():
             change["$push"] = commands
-        if self.offline:
-            change["$set"]["status"] = "accepted"
+        if self.reinstatement:
+            for operator, fields in build_update(self.reinstatement).items():
+                change[operator] = change.get(operator, {}) | fields
         if self.marks:
             change["$addToSet"] = {"marks": {"$each": list(self.marks)}}
         return change
@@ -76,11 +84,11 @@ class CheckInUpdate:
 
 @dataclass(frozen=True, slots=True)
 class CheckOutUpdate:
-    """A check-out update: the sign-up as read, the completed interval, its event and flags."""
+    """A check-out update: the sign-up as read, the completed interval, the time and flags."""
 
     row: SignUp
     interval: Interval
-    event: OutboxEntry
+    at: datetime
     marks: tuple[str, ...] = ()
 
     @property
@@ -92,9 +100,10 @@ class CheckOutUpdate:
         return {"_id": self.sign_up_id, "open.attendance_id": opened}
 
     def change(self) -> Document:
+        event = attendance_event(self.row, self.interval, self.at)
         change: Document = {
             "$set": {"open": None},
-            "$push": {"intervals": dict(self.interval), "outbox": self.event, **push_command_id()},
+            "$push": {"intervals": self.interval, "outbox": event, **push_command_id()},
         }
         if self.marks:
             change["$addToSet"] = {"marks": {"$each": list(self.marks)}}
@@ -105,9 +114,10 @@ class CheckOutUpdate:
 class IntervalUpdate:
     """A check-in and check-out in one update, which stores both command ids."""
 
+    row: SignUp
     entry: CheckInUpdate
     interval: Interval
-    event: OutboxEntry
+    at: datetime
     check_out_command: str
 
     @property
@@ -121,5 +131,7 @@ class IntervalUpdate:
         change = self.entry.change()
         del change["$set"]["open"]
         commands = {"$each": [self.entry.command, self.check_out_command], "$slice": -8}
-        pushed = {"intervals": dict(self.interval), "outbox": self.event, COMMANDS: commands}
+        events = change["$push"]["outbox"]["$each"] if self.entry.reinstatement else []
+        events.append(attendance_event(self.row, self.interval, self.at))
+        pushed = {"intervals": self.interval, "outbox": {"$each": events}, COMMANDS: commands}
         return {key: value for key, value in change.items() if value} | {"$push": pushed}

@@ -14,7 +14,6 @@ from services.activities.attendance.domain.corrections import (
     apply_correction,
     revise_interval,
 )
-from services.activities.attendance.domain.records import BACK_ENTRY
 from services.activities.attendance.domain.roll_call import ORGANISER_METHODS
 from services.activities.programme.domain.records import Ending, required
 from services.activities.sign_ups.domain.intervals import (
@@ -24,7 +23,7 @@ from services.activities.sign_ups.domain.intervals import (
     is_reversed,
     new_check_in,
 )
-from services.activities.sign_ups.domain.records import Interval, OpenCheckIn, SignUp
+from services.activities.sign_ups.domain.records import BACK_ENTRY, Interval, OpenCheckIn, SignUp
 from services.activities.sign_ups.domain.terminations import close_interval_early
 from shared.language.stored_texts import ACTIVITY_ENDED, CHECKED_AT_ENDING, ENDING_UNDONE
 from shared.refusal import Conflict, Invalid

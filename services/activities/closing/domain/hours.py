@@ -8,9 +8,8 @@ from dataclasses import dataclass
 from datetime import date, datetime, tzinfo
 from typing import NamedTuple
 
-from services.activities.attendance.domain.records import BACK_ENTRY
 from services.activities.programme.domain.role_credits import SERVICE, get_credit_type
-from services.activities.sign_ups.domain.records import Interval, SignUp
+from services.activities.sign_ups.domain.records import BACK_ENTRY, Interval, SignUp
 from shared import hour_counting
 from shared.hour_counting import Count, CountingRules, Terms
 

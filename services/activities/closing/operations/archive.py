@@ -11,10 +11,11 @@ from typing import Any
 
 from services.activities.closing.domain import archive as closing_domain
 from services.activities.context import Context
-from services.activities.programme.domain import lifecycle, payloads
+from services.activities.programme.domain import lifecycle
 from services.activities.programme.domain.records import Activity, ActivityChanges
 from services.activities.programme.operations.permissions import require_managed_activity
 from services.activities.programme.operations.retries import retry_on_conflict
+from services.activities.programme.store.writer import Announcement
 from services.activities.store import Store
 from shared.contracts.activities import ActivityClosed
 from shared.ids import command_id, id_from
@@ -22,7 +23,6 @@ from shared.pictures import resize_photo
 from shared.refusal import Changed
 from shared.security.auth import Identity
 from shared.storage.mongo import Document
-from shared.storage.outbox import outbox_entry
 from shared.storage.repeats import is_retry
 
 _ATTEMPTS = 5
@@ -83,13 +83,8 @@ def save_activity_results(
 
 def _save(activity: Activity, changes: ActivityChanges, context: Context) -> Activity:
     """Save changes to the archive, and publish a closed activity again. Raises Changed."""
-    updated: Activity = {**activity, **changes, "revision": activity["revision"] + 1}
-    data, now = payloads.activity_data(updated), context.clock()
-    is_closed = activity["status"] == "closed"
-    events = [outbox_entry(ActivityClosed, activity["_id"], data, at=now)] if is_closed else []
-    if not context.store.activities.save(activity, changes, events):
-        raise Changed()
-    return updated
+    announcement = Announcement(ActivityClosed) if activity["status"] == "closed" else None
+    return context.store.activities.apply(activity, changes, context.clock(), announcement)
 
 
 def archive_changes(

@@ -11,16 +11,16 @@ from typing import Any
 from services.activities.closing.operations.archive import archive_changes
 from services.activities.context import Context
 from services.activities.courses.operations.results import record_course_results
-from services.activities.programme.domain import lifecycle, payloads
+from services.activities.programme.domain import lifecycle
 from services.activities.programme.domain.lifecycle import is_over
 from services.activities.programme.domain.records import Activity, ActivityChanges
 from services.activities.programme.operations.permissions import get_activity_in_scope
 from services.activities.programme.operations.retries import retry_on_conflict
+from services.activities.programme.store.writer import Announcement
 from services.activities.store import Store
-from shared.contracts.activities import ActivityChanged, ActivityClosed
+from shared.contracts.activities import ActivityClosed
 from shared.refusal import Changed
 from shared.security.auth import Identity
-from shared.storage.outbox import outbox_entry
 from shared.storage.repeats import is_retry
 
 
@@ -31,7 +31,7 @@ def end_activities(*, context: Context) -> None:
         if is_over(activity, now):
             record_course_results(activity, context=context)
             changes: ActivityChanges = {"status": "ended", "ended_at": activity["ends_at"]}
-            context.store.activities.save(activity, changes)
+            context.store.activities.save(activity, changes, now)
 
 
 @dataclass(frozen=True, slots=True)
@@ -79,13 +79,7 @@ def reopen_activity(activity_id: str, by: Identity, *, context: Context) -> Acti
         return activity
     lifecycle.check_status(activity, "closed")
     changes: ActivityChanges = {"status": "ended", "reopened_at": now}
-    reopened: Activity = {**activity, **changes, "revision": activity["revision"] + 1}
-    event = outbox_entry(
-        ActivityChanged, activity_id, payloads.activity_data(reopened, changes=["status"]), at=now
-    )
-    if not context.store.activities.save(activity, changes, [event]):
-        raise Changed()
-    return reopened
+    return context.store.activities.apply(activity, changes, now, Announcement.of_changes("status"))
 
 
 def close_overdue_activities(*, context: Context) -> None:
@@ -105,6 +99,4 @@ def _close(
 ) -> Activity | None:
     ended_at = activity["ended_at"] or activity["ends_at"]
     changes: ActivityChanges = {"status": "closed", "ended_at": ended_at, **(archive_fields or {})}
-    closed: Activity = {**activity, **changes, "revision": activity["revision"] + 1}
-    event = outbox_entry(ActivityClosed, activity["_id"], payloads.activity_data(closed), at=now)
-    return closed if store.activities.save(activity, changes, [event]) else None
+    return store.activities.save(activity, changes, now, Announcement(ActivityClosed))

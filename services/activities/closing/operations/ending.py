@@ -1,7 +1,7 @@
 """End an activity or one of its shifts by hand, and undo that.
 
 Each is one transaction, so a restart leaves all of it or nothing, and of two concurrent endings one
-is refused. A no-show is published only once the ending can no longer be undone.
+is refused. The absent are notified only once the ending can no longer be undone.
 """
 
 from collections.abc import Mapping, Sequence
@@ -17,23 +17,29 @@ from services.activities.closing.domain import ending as rules
 from services.activities.closing.domain.attendance import Outcome, Times
 from services.activities.closing.operations.archive import archive_changes
 from services.activities.context import Context
-from services.activities.programme.domain import lifecycle, payloads
+from services.activities.programme.domain import lifecycle
 from services.activities.programme.domain.not_found import NoSuchActivity
 from services.activities.programme.domain.records import Activity, ActivityChanges, Ending
 from services.activities.programme.operations.permissions import require_activity_manager
-from services.activities.sign_ups.domain.intervals import attendance_data, get_device_data
-from services.activities.sign_ups.domain.payloads import sign_up_data
-from services.activities.sign_ups.domain.records import SignUp
+from services.activities.programme.store.writer import Announcement
+from services.activities.sign_ups.domain.intervals import (
+    first_check_in_time,
+)
+from services.activities.sign_ups.domain.records import SignUp, SignUpChanges
 from services.activities.sign_ups.operations.lifetime import check_within_lifetime
-from shared.contracts.activities import ActivityChanged, ActivityClosed, AttendanceRecorded
+from services.activities.sign_ups.store.changes import (
+    Change,
+    Notice,
+)
+from shared.contracts.activities import ActivityClosed
 from shared.contracts.activities_sign_ups import NoShowMarked
 from shared.ids import new_id
-from shared.refusal import Changed, Refusal
+from shared.refusal import Refusal
 from shared.security.auth import Identity
-from shared.storage.outbox import OutboxEntry, outbox_entry
 from shared.storage.repeats import is_retry
 
 _NOTICE_BATCH_SIZE, _MAX_BATCHES = 200, 50
+_NOTICE_FIELDS = ("absence_notice_at", "is_absence_published")
 
 
 @dataclass(frozen=True, slots=True)
@@ -221,58 +227,64 @@ def _save(
 ) -> Activity:
     """Store the activity and its sign-ups. These get the new times here, so nobody is notified."""
     store, now = context.store, context.clock()
-    updated: Activity = {**activity, **changes, "revision": activity["revision"] + 1}
-    data = payloads.activity_data(updated, changes=["endings"])
-    event = outbox_entry(ActivityChanged, activity["_id"], data, at=now)
-    if not store.activities.save(activity, changes, [event], session):
-        raise Changed()
+    announcement = Announcement.of_changes("endings")
+    updated = store.activities.apply(activity, changes, now, announcement, session)
     store.places.set_places(updated, updated["revision"], session)
-    ends = {shift["shift_id"]: shift["end"] for shift in updated["shifts"]}
-    store.endings.save(
-        ((outcome, _attendance_events(outcome, ends, now)) for outcome in outcomes),
-        notice_at,
+    ends: dict[str, SignUpChanges] = {
+        shift["shift_id"]: {"end": shift["end"], "closes_at": context.settings.window_of(shift)[1]}
+        for shift in updated["shifts"]
+    }
+    store.sign_ups.save_many(
+        (
+            _build_change(outcome, ends[outcome.after["shift_id"]], notice_at, now)
+            for outcome in outcomes
+            if outcome.written or outcome.before["status"] != outcome.after["status"]
+        ),
         session,
     )
     for old, shift in zip(activity["shifts"], updated["shifts"], strict=True):
         if old["end"] != shift["end"]:
-            store.endings.move_end(shift, context.settings.window_of(shift)[1], session)
+            rows, end = store.endings.list_with_other_end(shift, session), ends[shift["shift_id"]]
+            store.sign_ups.save_many((Change(row, end, now) for row in rows), session)
     return updated
 
 
-def _attendance_events(
-    outcome: Outcome, ends: Mapping[str, datetime], now: datetime
-) -> list[OutboxEntry]:
-    row: SignUp = {**outcome.after, "end": ends[outcome.after["shift_id"]]}
-    opened, events = outcome.before["open"], []
-    for interval in outcome.written:
-        data = attendance_data(row, interval)
-        if opened and opened["attendance_id"] == interval["attendance_id"]:
-            data |= get_device_data(opened)
-        events.append(outbox_entry(AttendanceRecorded, row["_id"], data, at=now))
-    return events
+def _build_change(
+    outcome: Outcome, end: SignUpChanges, notice_at: datetime | None, now: datetime
+) -> Change:
+    """Build the change that stores an outcome. A new no-show is notified at ``notice_at``."""
+    after, status = outcome.after, outcome.after["status"]
+    fields = end | {"status": status, "open": after["open"], "intervals": after["intervals"]}
+    unset: tuple[str, ...] = ()
+    if status != outcome.before["status"]:
+        if status == "no_show" and notice_at:
+            fields |= {"absence_notice_at": notice_at, "is_absence_published": True}
+        else:
+            unset = _NOTICE_FIELDS
+    traces = [interval["ending"] for interval in outcome.written if "ending" in interval]
+    if any(trace["is_edited"] for trace in traces):
+        fields["marks"] = [*dict.fromkeys([*after["marks"], "corrected"])]
+    change = Change(outcome.before, fields, now, unset=unset)
+    return change.with_first_check_in(first_check_in_time(after, after["intervals"]))
 
 
 def _close(activity: Activity, context: Context, session: ClientSession) -> Activity:
     changes: ActivityChanges = {"status": "closed", "ended_at": activity["ends_at"]}
-    closed: Activity = {**activity, **changes, "revision": activity["revision"] + 1}
-    data = payloads.activity_data(closed)
-    event = outbox_entry(ActivityClosed, activity["_id"], data, at=context.clock())
-    if not context.store.activities.save(activity, changes, [event], session):
-        raise Changed()
-    return closed
+    announcement = Announcement(ActivityClosed)
+    return context.store.activities.apply(activity, changes, context.clock(), announcement, session)
 
 
 def publish_absences(*, context: Context) -> None:
-    """Publish the no-shows of endings that can no longer be undone."""
+    """Notify the no-shows of endings that can no longer be undone."""
     now = context.clock()
     for _ in range(_MAX_BATCHES):
         rows = context.store.endings.list_due_notices(now, _NOTICE_BATCH_SIZE)
-        if not context.store.endings.finish_notices((row, _notices(row, now)) for row in rows):
+        changes = (Change(row, {}, now, _absence_notice(row), unset=_NOTICE_FIELDS) for row in rows)
+        if not context.store.sign_ups.save_many(changes):
             break
 
 
-def _notices(row: SignUp, now: datetime) -> list[OutboxEntry]:
+def _absence_notice(row: SignUp) -> Notice | None:
     if row["status"] != "no_show":  # attendance arrived later
-        return []
-    data = sign_up_data(row | {"revision": row["revision"] + 1})
-    return [outbox_entry(NoShowMarked, row["_id"], data, at=now)]
+        return None
+    return Notice(NoShowMarked, {"same_place": row.get("is_absence_published", False)})

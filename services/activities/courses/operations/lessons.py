@@ -22,7 +22,6 @@ from services.activities.sign_ups.domain import (
     rules,
 )
 from services.activities.sign_ups.domain.intervals import (
-    attendance_data,
     check_not_own_attendance,
     close_interval,
     new_check_in,
@@ -39,15 +38,13 @@ from services.activities.sign_ups.operations.placement import (
     carried_fields,
 )
 from services.activities.sign_ups.operations.sign_up import EVENTS
-from services.activities.sign_ups.operations.waitlist import placement_event_data
+from services.activities.sign_ups.operations.waitlist import placement_notice
 from services.activities.sign_ups.operations.whereabouts import get_managed_sign_up
 from services.activities.sign_ups.store.bookings import Bookings
-from services.activities.sign_ups.store.sign_ups import Change
-from shared.contracts.activities import AttendanceRecorded
+from services.activities.sign_ups.store.changes import Change
 from shared.ids import command_id, id_from
-from shared.refusal import Changed, Conflict
+from shared.refusal import Conflict
 from shared.security.auth import Identity
-from shared.storage.outbox import outbox_entry
 from shared.storage.repeats import is_retry
 
 _PLACEMENT_MODES: dict[str, PlacementMode] = {
@@ -128,15 +125,10 @@ def _enrol_learner(activity_id: str, volunteer_id: str, context: Context) -> Non
             lesson_count = lessons[row["_id"]]
             if lesson_count > 1:
                 extra["lessons"] = lesson_count
-            data = placement_event_data(
-                {"revision": 0, **row}, activity, settings, person["busy"], **extra
+            notice = placement_notice(
+                EVENTS[row["status"]], row, activity, settings, person["busy"], **extra
             )
-            event = (
-                outbox_entry(EVENTS[row["status"]], row["_id"], data, at=now)
-                if lesson_count
-                else None
-            )
-            bookings.save(row, None, event)
+            bookings.save(row, None, notice if lesson_count else None)
         bookings.flush()
 
     store.transaction(work)
@@ -170,9 +162,7 @@ def excuse_absence(sign_up_id: str, by: Identity, *, context: Context) -> SignUp
     if is_retry(row):
         return row
     fields = termination_fields(row, Termination("withdrawn", "organiser"))
-    if not context.store.sign_ups.save(Change(row, fields)):
-        raise Changed()
-    return {**row, **fields}
+    return context.store.sign_ups.apply(Change(row, fields, context.clock()))
 
 
 def get_absent_sign_up(sign_up_id: str, by: Identity, *, context: Context) -> SignUp:
@@ -199,9 +189,5 @@ def mark_learner_present(sign_up_id: str, by: Identity, *, context: Context) -> 
     opened = new_check_in(command_id(), row["start"], _CHECK_IN_METHOD, recorder)
     interval = close_interval(opened, row["end"], _CHECK_IN_METHOD, recorder)
     fields: SignUpChanges = {"status": "accepted", "first_in_at": row["start"]}
-    event = outbox_entry(
-        AttendanceRecorded, row["_id"], attendance_data(row, interval), at=context.clock()
-    )
-    if not context.store.sign_ups.save(Change(row, fields, [event], interval)):
-        raise Changed()
-    return {**row, **fields}
+    change = Change(row, fields, context.clock(), closed_interval=interval)
+    return context.store.sign_ups.apply(change)

@@ -66,7 +66,7 @@ def undo_everyone(shift_id: str, at: datetime, by: Identity, *, context: Context
     day = get_check_in_rules(context.settings).day(at)
     undone = sum(
         is_retry(row)
-        or (undoable_action(row, now, minutes) == "in" and on_site.undo_check_in(row, day))
+        or (undoable_action(row, now, minutes) == "in" and on_site.undo_check_in(row, day, now))
         for row in on_site.list_called_at(shift_id, by.volunteer_id, at)
     )
     if not undone:

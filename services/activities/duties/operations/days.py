@@ -9,7 +9,7 @@ from pymongo.client_session import ClientSession
 from services.activities.context import Context
 from services.activities.duties.domain import pattern
 from services.activities.duties.domain.records import Duty, DutyTime
-from services.activities.programme.domain import payloads, validation
+from services.activities.programme.domain import validation
 from services.activities.programme.domain.records import (
     Activity,
     ActivityChanges,
@@ -17,13 +17,12 @@ from services.activities.programme.domain.records import (
     select_fields,
 )
 from services.activities.programme.store.search import title_search_keys
-from shared.contracts.activities import ActivityChanged, ActivityClosed, ActivityPublished
+from services.activities.programme.store.writer import Announcement
+from shared.contracts.activities import ActivityClosed, ActivityPublished
 from shared.contracts.activity_fields import with_defaults
-from shared.contracts.envelope import Contract
 from shared.ids import id_from, new_id
 from shared.refusal import Changed
 from shared.replicas.office_calendar import holiday_on
-from shared.storage.outbox import outbox_entry
 
 CLOSE_AFTER = timedelta(days=3)
 _ATTEMPTS = 5
@@ -40,7 +39,7 @@ def keep_duties(*, context: Context) -> None:
     for duty_id in store.duties.ids_with_past_lead(now):
         store.transaction(partial(store.duties.choose_lead, duty_id, now))
     for day in store.duties.list_days_to_close(now - CLOSE_AFTER):
-        _save(day, {"status": "closed"}, ActivityClosed, context)
+        store.activities.save(day, {"status": "closed"}, now, Announcement(ActivityClosed))
     store.duty_entries.delete_outdated(pattern.month_key(pattern.add_months(context.today, -1)))
 
 
@@ -147,9 +146,7 @@ def _build_day(duty: Duty, day: date, shifts: list[Shift], context: Context) -> 
 
 
 def _publish(day: Activity, context: Context, session: ClientSession) -> None:
-    data = payloads.activity_data(day)
-    event = outbox_entry(ActivityPublished, day["_id"], data, at=context.clock())
-    context.store.activities.insert(day, [event], session)
+    context.store.activities.insert(day, Announcement(ActivityPublished), session)
     context.store.places.set_places(day, day["revision"], session)
 
 
@@ -168,15 +165,8 @@ def _note_staffed_shifts(day: Activity, context: Context) -> None:
         staffed = context.store.duties.list_staffed_shift_ids(day)
         if staffed == day.get("staffed_shift_ids", []):
             return
-        if _save(day, {"staffed_shift_ids": staffed}, ActivityChanged, context, changes=[]):
+        changes: ActivityChanges = {"staffed_shift_ids": staffed}
+        if context.store.activities.save(day, changes, context.clock(), Announcement.of_changes()):
             return
         day = context.store.activities.require(day["_id"])
     raise Changed()
-
-
-def _save(
-    day: Activity, fields: ActivityChanges, event: type[Contract], context: Context, **extra: object
-) -> bool:
-    data = payloads.activity_data({**day, **fields, "revision": day["revision"] + 1}, **extra)
-    entry = outbox_entry(event, day["_id"], data, at=context.clock())
-    return context.store.activities.save(day, fields, [entry])

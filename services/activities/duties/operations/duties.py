@@ -11,7 +11,7 @@ from services.activities.duties.domain import pattern
 from services.activities.duties.domain.records import Duty, NoSuchDuty
 from services.activities.duties.operations import days
 from services.activities.duties.operations.notices import Notices
-from services.activities.programme.domain import payloads, validation
+from services.activities.programme.domain import validation
 from services.activities.programme.domain.lifecycle import find_shift
 from services.activities.programme.domain.records import (
     Activity,
@@ -21,6 +21,7 @@ from services.activities.programme.domain.records import (
     required,
     select_fields,
 )
+from services.activities.programme.store.writer import Announcement
 from services.activities.publishing.operations.drafts import (
     PersonInChargeNeeded,
     check_references,
@@ -30,13 +31,11 @@ from services.activities.sign_ups.domain import edit_effects, rules
 from services.activities.sign_ups.domain import payloads as sign_up_payloads
 from services.activities.sign_ups.domain.records import SignUp
 from services.activities.sign_ups.operations.requirements import load_requirements
-from services.activities.sign_ups.store.sign_ups import Change
-from shared.contracts.activities import ActivityCancelled, ActivityChanged
+from services.activities.sign_ups.store.changes import Change
+from shared.contracts.activities import ActivityCancelled
 from shared.contracts.activity_fields import FIELDS_BY_NAME
 from shared.ids import command_id, new_id
-from shared.refusal import Changed
 from shared.security.auth import Identity
-from shared.storage.outbox import outbox_entry
 from shared.storage.repeats import is_retry
 
 DROPPED_REASON = "值班安排有调整 · the duty's schedule has changed"
@@ -219,17 +218,10 @@ def _update_day(
         return
     store, revision = context.store, old["revision"] + 1
     changes = changes | {"summarised_revision": revision}
-    new: Activity = {**old, **changes, "revision": revision}
-    if new.get("is_dropped"):
-        data = payloads.activity_data(new, reason=DROPPED_REASON)
-    else:
-        data = payloads.activity_data(
-            new, changes=[key for key in FIELDS_BY_NAME if key in changes]
-        )
-    contract = ActivityCancelled if new.get("is_dropped") else ActivityChanged
-    event = outbox_entry(contract, old["_id"], data, at=context.clock())
-    if not store.activities.save(old, changes, [event], session):
-        raise Changed()
+    announcement = Announcement.of_changes(*(key for key in FIELDS_BY_NAME if key in changes))
+    if changes.get("is_dropped", old.get("is_dropped")):
+        announcement = Announcement(ActivityCancelled, {"reason": DROPPED_REASON})
+    new = store.activities.apply(old, changes, context.clock(), announcement, session)
     store.places.set_places(new, revision, session)  # conflicts with a concurrent sign-up
     seats = store.duties.list_seats(shift["shift_id"] for shift in old["shifts"])
     ids = [row["_id"] for row in seats if row["status"] in rules.ACTIVE_STATUSES]
@@ -256,7 +248,6 @@ def _note_effect(
             notices.add("clashing", row, *period)
     unmet = load_requirements(day, context).unmet(person, row)
     if {*unmet} != {*row.get("unmet", ())}:  # flagged here, so that no recheck announces it per day
-        if not context.store.sign_ups.save(Change(row, {"unmet": unmet}), session):
-            raise Changed()
+        context.store.sign_ups.apply(Change(row, {"unmet": unmet}, context.clock()), session)
         if unmet:
             notices.add("ineligible", row, *period)

@@ -4,7 +4,7 @@ Importing a file again creates no duplicates; see domain/repeats.py.
 """
 
 from collections.abc import Sequence
-from datetime import datetime, tzinfo
+from datetime import tzinfo
 from typing import cast
 
 from pymongo.client_session import ClientSession
@@ -24,12 +24,11 @@ from services.activities.import_export.operations.columns import COLUMNS, parse_
 from services.activities.import_export.operations.results import read_results
 from services.activities.import_export.operations.settings import SettingCells
 from services.activities.import_export.store import index_imported
-from services.activities.programme.domain import payloads, validation
+from services.activities.programme.domain import validation
 from services.activities.programme.domain.held_dates import get_held_dates
 from services.activities.programme.domain.records import Activity, required
 from services.activities.programme.store.search import title_search_keys
 from services.activities.publishing.operations.drafts import as_point
-from shared.contracts.activities import ActivityClosed
 from shared.contracts.activity_fields import with_defaults
 from shared.ids import id_from, new_id
 from shared.imports.columns import OWN_SOURCE
@@ -42,7 +41,6 @@ from shared.imports.years import Yearless, add_year, forget_unneeded_years, get_
 from shared.parsing.coordinates import to_wgs84
 from shared.refusal import Invalid
 from shared.storage.mongo import Document
-from shared.storage.outbox import OutboxEntry, outbox_entry
 
 _PAST = "past activities"
 _SKIP = "skip"
@@ -168,11 +166,8 @@ class ImportActivities:
 
     def write(self, records: Sequence[Document], job: Document, session: ClientSession) -> None:
         """Insert the activities, with an ActivityClosed event for each archived one."""
-        now = self._clock()
-        self._store.activities.insert_all(
-            [{**record, "outbox": _events(cast(Activity, record), now)} for record in records],
-            session,
-        )
+        activities = cast(Sequence[Activity], records)
+        self._store.activities.insert_imported(activities, self._clock(), session)
 
     def seal(self, data: bytes, job_id: str) -> bytes:
         return data
@@ -250,10 +245,3 @@ def _describe(activity: Activity, zone: tzinfo) -> tuple[str, str]:
         for index in (0, 1)
     )
     return zh, en
-
-
-def _events(activity: Activity, now: datetime) -> list[OutboxEntry]:
-    if activity["status"] != "closed":
-        return []
-    data = payloads.activity_data(activity, imported=True)
-    return [outbox_entry(ActivityClosed, activity["_id"], data, at=now)]

@@ -26,7 +26,6 @@ from services.activities.attendance.store.updates import (
 from services.activities.offline_roll_call.domain.taps import LaterRecord, Tap, Visit
 from services.activities.programme.domain.records import required
 from services.activities.sign_ups.domain.intervals import (
-    attendance_data,
     check_not_own_attendance,
     close_interval,
     is_closed_by_ending,
@@ -35,12 +34,13 @@ from services.activities.sign_ups.domain.intervals import (
 )
 from services.activities.sign_ups.domain.records import Interval, SignUp
 from services.activities.sign_ups.operations.lifetime import check_within_lifetime
+from services.activities.sign_ups.store.changes import (
+    Change,
+)
 from services.activities.store import Store
 from shared.context import command_key
-from shared.contracts.activities import AttendanceRecorded
 from shared.ids import id_from
 from shared.refusal import Refusal
-from shared.storage.outbox import outbox_entry
 
 _REASON = "离线点名签退 · checked out by offline roll call"
 
@@ -118,12 +118,9 @@ def _correct_auto_check_out(
         return Outcome("repeated", serialise_interval(row, last))
     check_within_lifetime(row, interval["check_in_at"], sync.store, sync.rules.zone, session)
     interval["checked_out_by"] = OFFLINE
-    event = outbox_entry(
-        AttendanceRecorded, row["_id"], attendance_data(row, interval), at=sync.now
-    )
     token = command_key.set(tap_command_id(tap, sync))
     try:
-        if not sync.store.attendance.correct(row, interval, event, session):
+        if not sync.store.attendance.correct(row, interval, sync.now, session):
             raise RowChanged
     finally:
         command_key.reset(token)
@@ -200,11 +197,8 @@ def _check_in(
         assert visit.left_at is not None  # noqa: S101 (set together with visit.out)
         may_check_out({**row, "open": entry.opened}, visit.left_at)
         interval = close_interval(entry.opened, visit.left_at, OFFLINE, sync.recorder)
-        event = outbox_entry(
-            AttendanceRecorded, row["_id"], attendance_data(row, interval), at=sync.now
-        )
         save_tap(
-            IntervalUpdate(entry, interval, event, tap_command_id(visit.out, sync)),
+            IntervalUpdate(row, entry, interval, sync.now, tap_command_id(visit.out, sync)),
             visit.tap,
             sync,
             session,
@@ -248,6 +242,7 @@ def _validate_check_in(
 
 def _build_check_in(visit: Visit, row: SignUp, sync: SyncContext) -> CheckInUpdate:
     command = tap_command_id(visit.tap, sync)
+    is_absent = row["status"] == "no_show"
     return CheckInUpdate(
         sign_up_id=row["_id"],
         opened=new_check_in(command, visit.at, OFFLINE, sync.recorder),
@@ -256,6 +251,7 @@ def _build_check_in(visit: Visit, row: SignUp, sync: SyncContext) -> CheckInUpda
         marks=(OFFLINE, "walk_in") if visit.tap.walk_in else (OFFLINE,),
         command=command,
         offline=True,
+        reinstatement=Change(row, {"status": "accepted"}, sync.now) if is_absent else None,
     )
 
 

@@ -11,11 +11,9 @@ from services.activities.sign_ups.domain import terminations
 from services.activities.sign_ups.domain.records import SignUp
 from services.activities.sign_ups.operations.sign_up import EVENTS
 from services.activities.sign_ups.operations.transaction import TransactionContext
-from services.activities.sign_ups.operations.waitlist import placement_event_data
+from services.activities.sign_ups.operations.waitlist import placement_notice
 from services.activities.sign_ups.operations.withdrawal import END_EVENTS
-from services.activities.sign_ups.store.sign_ups import Change
-from shared.refusal import Changed
-from shared.storage.outbox import outbox_entry
+from services.activities.sign_ups.store.changes import Change
 
 _EVENTS = EVENTS | END_EVENTS
 
@@ -34,10 +32,8 @@ def announce_status(
     if status == "cancelled" and terminations.ended_by(row) != terminations.ACTIVITY:
         status = "withdrawn"  # the shift itself may be going ahead
     state: SignUp = {"bound_at": transaction.now, **row}
-    data = placement_event_data(state, activity, transaction.settings, **extra)
-    event = outbox_entry(_EVENTS[status], row["_id"], data, at=transaction.now)
-    if not transaction.store.sign_ups.save(Change(row, {}, [event]), transaction.session):
-        raise Changed()
+    notice = placement_notice(_EVENTS[status], state, activity, transaction.settings, **extra)
+    transaction.store.sign_ups.apply(Change(row, {}, transaction.now, notice), transaction.session)
 
 
 def has_missed_messages(person: VolunteerReplica) -> bool:

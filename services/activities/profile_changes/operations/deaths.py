@@ -6,10 +6,8 @@ from services.activities.context import Context
 from services.activities.replicas.domain import VolunteerReplica
 from services.activities.sign_ups.domain.intervals import first_check_in_time
 from services.activities.sign_ups.domain.terminations import close_interval_early
-from services.activities.sign_ups.operations.withdrawal import auto_check_out_events
-from services.activities.sign_ups.store.sign_ups import Change
+from services.activities.sign_ups.store.changes import Change
 from shared.conditions import DatedAfterDeath, lifetime_conditions
-from shared.refusal import Changed
 
 _REASON = "签到日期在去世之后 · checked in after the date of death"
 
@@ -30,8 +28,6 @@ def void_check_ins_after_death(
         if not any(isinstance(condition.reason, DatedAfterDeath) for condition in unmet):
             continue
         interval["void"] = True
-        change = Change(row, {}, auto_check_out_events(row, interval, now), interval)
-        if not store.sign_ups.save(change, session):
-            raise Changed()
-        if first_check_in_time({**row, "open": None}, row["intervals"]) is None:
-            store.sign_ups.mark_absent(row["_id"], session)
+        first_check_in = first_check_in_time({**row, "open": None}, row["intervals"])
+        change = Change(row, {}, now, closed_interval=interval)
+        store.sign_ups.apply(change.with_first_check_in(first_check_in), session)

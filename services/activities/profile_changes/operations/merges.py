@@ -5,6 +5,7 @@ should have its data now. Each shift is one transaction, and a rerun finishes th
 """
 
 from collections.abc import Iterable, Sequence
+from datetime import datetime
 from functools import partial
 
 from pymongo.client_session import ClientSession
@@ -23,13 +24,11 @@ from services.activities.sign_ups.domain.terminations import close_interval_earl
 from services.activities.sign_ups.operations.rescheduling import reschedule_sign_ups
 from services.activities.sign_ups.operations.transaction import TransactionContext
 from services.activities.sign_ups.operations.waitlist import promote_next, return_to_waitlist
-from services.activities.sign_ups.operations.withdrawal import auto_check_out_events, list_party
-from services.activities.sign_ups.store.sign_ups import Change
+from services.activities.sign_ups.operations.withdrawal import list_party
+from services.activities.sign_ups.store.changes import Change, blank_sign_up
 from shared.ids import id_from
 from shared.language.stored_texts import MERGED
-from shared.refusal import Changed
 from shared.replicas.merges import Merge
-from shared.storage.outbox import OutboxEntry
 
 
 def follow_merges(volunteer_ids: Iterable[str], *, context: Context) -> set[str]:
@@ -81,24 +80,19 @@ def _move_sign_up(key: str, origin: str, context: Context, session: ClientSessio
     moving = {merge: staying.pop(merge.origin) for merge in merges if merge.holder == holder}
     target = store.sign_ups.get(id_from(source["shift_id"], holder), session)
     parts = profile_changes_domain.split(target) if target else {}
-    events = []
     for merge, old_part in moving.items():
         part = profile_changes_domain.leave_behind(old_part, _profile_ids(merge), transaction.now)
-        if (
-            target
-            and target["open"]
-            and (interval := close_interval_early(part, transaction.now, MERGED))
-        ):
-            events = auto_check_out_events(source, interval, transaction.now)
-            part |= {"open": None, "intervals": [*part["intervals"], interval]}
+        part = _check_out_if_both_in(part, target, transaction.now)
         if merge.origin in parts:  # a late back-entry made a second row for the origin
             part = profile_changes_domain.join(parts[merge.origin], part)
         parts[merge.origin] = part
     if not profile_changes_domain.can_combine(parts):
         return
     activity = store.activities.require(source["activity_id"], session)
-    remaining = _replace(source, staying, source["volunteer_id"], (), activity, transaction)
-    moved = required(_replace(target, parts, holder, events, activity, transaction))
+    remaining = _replace(source, staying, source["volunteer_id"], None, activity, transaction)
+    moved = required(_replace(target, parts, holder, source, activity, transaction))
+    if not remaining:
+        store.merged_sign_ups.delete(source, moved["_id"], transaction.now, session)
     restored_children = [
         child
         for merge in moving
@@ -118,6 +112,12 @@ def _move_sign_up(key: str, origin: str, context: Context, session: ClientSessio
         _announce(child, [], activity, transaction, had_place=False)
     for row in before:
         promote_next(records.counter_id(row["shift_id"], row["role_id"]), transaction)
+
+
+def _check_out_if_both_in(part: SignUp, target: SignUp | None, now: datetime) -> SignUp:
+    if target and target["open"] and (interval := close_interval_early(part, now, MERGED)):
+        return part | {"open": None, "intervals": [*part["intervals"], interval]}
+    return part
 
 
 def _profile_ids(merge: Merge) -> tuple[str, ...]:
@@ -161,8 +161,7 @@ def _move_children(
             if fields["status"] == "accepted":
                 busy = rules.add_busy_time(person["busy"], child, transaction.now)
                 store.people.set_busy(person["_id"], busy, session)
-        if not store.sign_ups.save(Change(child, fields), session):
-            raise Changed()
+        store.sign_ups.apply(Change(child, fields, transaction.now), session)
     return restored
 
 
@@ -213,11 +212,11 @@ def _replace(
     old: SignUp | None,
     parts: profile_changes_domain.Parts,
     volunteer_id: str,
-    events: Sequence[OutboxEntry],
+    source: SignUp | None,
     activity: Activity,
     transaction: TransactionContext,
 ) -> SignUp | None:
-    """Replace a person's sign-up with the combination of ``parts``; update their busy times."""
+    """Replace a person's sign-up with the combination of any ``parts``; update their busy times."""
     store, session, now = transaction.store, transaction.session, transaction.now
     person = store.people.require(volunteer_id, session)
     busy, row = person["busy"], None
@@ -231,10 +230,9 @@ def _replace(
         row = profile_changes_domain.combine(current, volunteer_id)
         row |= payloads.fields_from_volunteer(person)
         row["_id"] = id_from(row["shift_id"], volunteer_id)
-        store.merged_sign_ups.put(row, events, session)
+        before = old or blank_sign_up(row["_id"], person)
+        store.merged_sign_ups.put(Change(before, row, now, source=source), session)
         if row["status"] == "accepted" and row["end"] > now:
             busy = rules.add_busy_time(busy, row, now)
-    else:
-        store.merged_sign_ups.delete(required(old), session)
     store.people.set_busy(volunteer_id, busy, session)
     return row

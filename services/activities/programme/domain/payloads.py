@@ -18,6 +18,14 @@ _ACTIVITY_FIELDS: Final = (
     "revision",
     "team_ids",
 )
+PUBLISHED_FIELDS: Final = frozenset(
+    {
+        *_ACTIVITY_FIELDS,
+        *("shifts", "starts_at", "held_in", "head_counts", "point", "check_in", "place_id"),
+        *("belongs_to", "results", "summary", "course", "duty_id", "staffed_shift_ids"),
+    }
+)
+"""The fields from which the payload is built."""
 
 _MAX_BYTES = 360  # 120 Chinese characters, or about as much in English
 _SENTENCE_END = re.compile(r"(?:[。！？]+|[.!?]+(?=\s))[”’）)]*|$")

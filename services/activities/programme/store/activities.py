@@ -7,14 +7,15 @@ from typing import cast
 from pymongo import ASCENDING, GEOSPHERE, IndexModel
 from pymongo.client_session import ClientSession
 
-from services.activities.programme.domain.records import Activity, ActivityChanges
+from services.activities.programme.domain.records import Activity
 from services.activities.programme.store.search import ActivityQuery
+from services.activities.programme.store.writer import COLLECTION as COLLECTION
+from services.activities.programme.store.writer import ActivityWriter
 from shared.storage import paging
-from shared.storage.mongo import Db, Document
+from shared.storage.mongo import Document
 from shared.storage.outbox import OutboxEntry, outbox_index
 from shared.storage.repeats import push_command_id
 
-COLLECTION = "activities"
 _UPCOMING_STATUSES = ("draft", "published")
 INDEXES = [
     IndexModel([("status", ASCENDING), ("starts_at", ASCENDING), ("_id", ASCENDING)]),
@@ -55,11 +56,8 @@ _ORDER = paging.Keyset(
 )
 
 
-class Activities:
-    """Repository of activities. ``save`` uses optimistic locking."""
-
-    def __init__(self, database: Db) -> None:
-        self.rows = database[COLLECTION]
+class Activities(ActivityWriter):
+    """Repository of activities."""
 
     def get(self, activity_id: str, session: ClientSession | None = None) -> Activity | None:
         return cast(
@@ -98,57 +96,20 @@ class Activities:
         query = {"created_by": volunteer_id, "published_at": {"$gte": since}}
         return cast(Activity | None, self.rows.find_one(query, sort=[("published_at", 1)]))
 
-    def insert(
-        self,
-        activity: Activity,
-        events: Sequence[OutboxEntry] = (),
-        session: ClientSession | None = None,
-    ) -> None:
-        """Insert an activity. Raises DuplicateKeyError if this command already created it."""
-        self.rows.insert_one({**activity, "outbox": list(events)}, session=session)
-
-    def insert_all(self, activities: Sequence[Document], session: ClientSession) -> None:
-        """Insert imported activities, which already contain their outboxes."""
-        self.rows.insert_many(activities, session=session)
-
     def existing_ids(self, ids: Sequence[str]) -> set[str]:
         """Return the given ids that are already stored."""
         return {row["_id"] for row in self.rows.find({"_id": {"$in": list(ids)}}, {"_id": 1})}
 
-    def save(
-        self,
-        activity: Activity,
-        changes: ActivityChanges,
-        events: Sequence[OutboxEntry] = (),
-        session: ClientSession | None = None,
-    ) -> bool:
-        """Update the activity and queue its events. Return False on a revision conflict."""
-        result = self.rows.update_one(
-            {"_id": activity["_id"], "revision": activity["revision"]},
-            {
-                "$set": dict(changes),
-                "$inc": {"revision": 1},
-                "$push": {"outbox": {"$each": list(events)}, **push_command_id()},
-            },
-            session=session,
-        )
-        return result.modified_count == 1
-
     def add_event(self, activity_id: str, event: OutboxEntry, session: ClientSession) -> None:
         """Add an event to the activity's outbox without changing its revision."""
-        self.rows.update_one({"_id": activity_id}, {"$push": {"outbox": event}}, session=session)
+        self.annotate({"_id": activity_id}, {"$push": {"outbox": event}}, session=session)
 
     def set_picture_id(
         self, activity_id: str, picture_id: str | None, session: ClientSession
     ) -> None:
         """Keep the revision, so that the last edit can still be undone and open forms be saved."""
         update = {"$set": {"picture_id": picture_id}, "$push": push_command_id()}
-        self.rows.update_one({"_id": activity_id}, update, session=session)
-
-    def discard(self, draft: Activity, session: ClientSession | None = None) -> bool:
-        """Delete a draft. Return False if it has changed since it was read."""
-        unchanged = {"_id": draft["_id"], "revision": draft["revision"], "status": "draft"}
-        return self.rows.delete_one(unchanged, session=session).deleted_count == 1
+        self.annotate({"_id": activity_id}, update, session=session)
 
     def flag_inactive_in_charge(
         self, inactive_ids: Sequence[str], active_ids: Sequence[str]
@@ -159,10 +120,10 @@ class Activities:
                 "person_in_charge_id": {"$in": list(inactive_ids)},
                 "status": {"$in": [*_UPCOMING_STATUSES]},
             }
-            self.rows.update_many(to_flag, {"$set": {"in_charge_gone": True}})
+            self.annotate(to_flag, {"$set": {"in_charge_gone": True}})
         if active_ids:
             to_clear = {"in_charge_gone": True, "person_in_charge_id": {"$in": list(active_ids)}}
-            self.rows.update_many(to_clear, {"$set": {"in_charge_gone": False}})
+            self.annotate(to_clear, {"$set": {"in_charge_gone": False}})
 
     def unfinished(
         self, now: datetime, organisation_ids: Iterable[str] | None = None

@@ -11,6 +11,7 @@ from pymongo import ASCENDING, IndexModel
 from pymongo.client_session import ClientSession
 
 from services.activities.programme.domain.records import Activity, ActivityBase, SignUpForm
+from services.activities.programme.store.writer import ActivityWriter
 from shared.storage.mongo import Db, Document
 from shared.storage.repeats import push_command_id
 
@@ -36,6 +37,7 @@ class SeriesQueries:
     """Access to activity series."""
 
     def __init__(self, database: Db) -> None:
+        self._writer = ActivityWriter(database)
         self._rows = database["activities"]
 
     def find_series_id(self, activity: Activity) -> str:
@@ -91,7 +93,7 @@ class SeriesQueries:
         update: Document = {"$set": {"sign_up_form": form}}
         if command := push_command_id():
             update["$push"] = command
-        self._rows.update_many({"_id": {"$in": activity_ids}}, update, session=session)
+        self._writer.annotate({"_id": {"$in": activity_ids}}, update, session=session)
 
     def _members_filter(self, series: str) -> Document:
         alternatives: list[dict[str, Any]] = [{"_id": series}, {"series": series}]

@@ -5,15 +5,14 @@ from dataclasses import dataclass
 from pymongo.client_session import ClientSession
 
 from services.activities.context import Context
-from services.activities.programme.domain import lifecycle, payloads, validation
+from services.activities.programme.domain import lifecycle, validation
 from services.activities.programme.domain.not_found import NoSuchShift
 from services.activities.programme.domain.records import Activity, ActivityChanges
 from services.activities.programme.operations.permissions import get_activity_in_scope
+from services.activities.programme.store.writer import Announcement
 from services.activities.voiding.operations import VoidActivity, void_activity
-from shared.contracts.activities import ActivityCancelled, ActivityChanged
-from shared.refusal import Changed
+from shared.contracts.activities import ActivityCancelled
 from shared.security.auth import Identity
-from shared.storage.outbox import outbox_entry
 from shared.storage.repeats import is_retry
 
 
@@ -57,11 +56,8 @@ def cancel_activity(message: CancelActivity, *, context: Context) -> Activity:
         changes |= lifecycle.undo_snapshot(
             activity, changes, now, context.settings.take_back_minutes
         )
-        cancelled: Activity = {**activity, **changes, "revision": activity["revision"] + 1}
-        data = payloads.activity_data(cancelled, reason=message.reason)
-        event = outbox_entry(ActivityCancelled, activity["_id"], data, at=now)
-        if not context.store.activities.save(activity, changes, [event], session):
-            raise Changed()
+        announcement = Announcement(ActivityCancelled, {"reason": message.reason})
+        cancelled = context.store.activities.apply(activity, changes, now, announcement, session)
         context.store.places.set_places(cancelled, cancelled["revision"], session)
         return cancelled
 
@@ -90,11 +86,8 @@ def cancel_shift(message: CancelShift, *, context: Context) -> Activity:
         changes |= lifecycle.undo_snapshot(
             activity, changes, now, context.settings.take_back_minutes
         )
-        changed: Activity = {**activity, **changes, "revision": activity["revision"] + 1}
-        data = payloads.activity_data(changed, changes=["shifts"])
-        event = outbox_entry(ActivityChanged, activity["_id"], data, at=now)
-        if not context.store.activities.save(activity, changes, [event], session):
-            raise Changed()
+        announcement = Announcement.of_changes("shifts")
+        changed = context.store.activities.apply(activity, changes, now, announcement, session)
         context.store.places.set_places(changed, changed["revision"], session)
         return changed
 

@@ -11,10 +11,11 @@ from typing import Any
 from pymongo.client_session import ClientSession
 
 from services.activities.context import Context
-from services.activities.programme.domain import lifecycle, payloads, validation, weekly_series
+from services.activities.programme.domain import lifecycle, validation, weekly_series
 from services.activities.programme.domain.records import Activity, ActivityChanges, select_fields
 from services.activities.programme.operations.permissions import get_activity_in_scope
 from services.activities.programme.store.search import title_search_keys
+from services.activities.programme.store.writer import Announcement
 from services.activities.publishing.domain import edit_rules
 from services.activities.publishing.operations.drafts import (
     as_point,
@@ -25,15 +26,11 @@ from services.activities.publishing.operations.drafts import (
 from services.activities.publishing.operations.organisation_closure import check_organisation_open
 from services.activities.sign_ups.domain import rules
 from services.activities.store import Store
-from shared.contracts.activities import ActivityChanged
 from shared.contracts.activity_fields import FIELDS_BY_NAME
 from shared.ids import new_id
 from shared.refusal import Changed
 from shared.security.auth import Identity
-from shared.storage.outbox import OutboxEntry, outbox_entry
 from shared.storage.repeats import is_retry
-
-NO_EVENTS: list[OutboxEntry] = []
 
 
 @dataclass(frozen=True, slots=True)
@@ -66,9 +63,9 @@ def apply_change(
     if "exceptions" in old:
         new["exceptions"] = weekly_series.exceptions_after(old, new, whole_series=whole_series)
     if old["status"] == "draft":
-        changes, events = _changed_fields(old, new), NO_EVENTS
+        changes, announcement = _changed_fields(old, new), None
     else:
-        changes, events = _apply_published_edit(old, new, context.store, now, session)
+        changes, announcement = _apply_published_edit(old, new, context.store, now, session)
     if not changes:
         return old
     if old["status"] == "published":
@@ -76,9 +73,7 @@ def apply_change(
     if whole_series:
         edited = changes.keys() & old.keys() & {*FIELDS_BY_NAME, "starts_at"}
         changes["before_series_edit"] = select_fields(old, edited)
-    if not context.store.activities.save(old, changes, events, session):
-        raise Changed()
-    return {**old, **changes, "revision": old["revision"] + 1}
+    return context.store.activities.apply(old, changes, now, announcement, session)
 
 
 def validate_edit(old: Activity, message: ChangeActivity, context: Context) -> Activity:
@@ -116,18 +111,16 @@ def merge_edit(old: Activity, message: ChangeActivity, store: Store) -> Activity
 
 def _apply_published_edit(
     old: Activity, new: Activity, store: Store, now: datetime, session: ClientSession
-) -> tuple[ActivityChanges, list[OutboxEntry]]:
-    """Update a published activity's capacity counters; return the changes and events to save."""
+) -> tuple[ActivityChanges, Announcement | None]:
+    """Update a published activity's capacity counters; return the changes and announcement."""
     counters = store.places.get_for_activity(old["_id"], session)
     names = edit_rules.check_change(old, new, counters, now)
     changes = _changed_fields(old, new)
     if not changes:
-        return {}, []
-    new = {**new, "revision": old["revision"] + 1}
-    store.places.set_places(new, new["revision"], session)
+        return {}, None
+    store.places.set_places(new, old["revision"] + 1, session)
     store.places.remove(edit_rules.removed_counter_ids(new, counters), session)
-    data = payloads.activity_data(new, changes=names)
-    return changes, [outbox_entry(ActivityChanged, old["_id"], data, at=now)]
+    return changes, Announcement.of_changes(*names)
 
 
 def _changed_fields(old: Activity, new: Activity) -> ActivityChanges:
@@ -162,18 +155,12 @@ def undo_last_edit(message: UndoLastEdit, *, context: Context) -> Activity:
         }
         fields = lifecycle.cancel_added_shifts(before, activity, booked_shift_ids, now)
         changes: ActivityChanges = {**fields, "before": None}
-        restored: Activity = {**activity, **changes, "revision": activity["revision"] + 1}
+        restored: Activity = {**activity, **changes}
         check_organisation_open(restored, context)
         edit_rules.check_places(restored, counters)
         names = [name for name in ("status", *FIELDS_BY_NAME) if name in fields]
-        event = outbox_entry(
-            ActivityChanged,
-            activity["_id"],
-            payloads.activity_data(restored, changes=names),
-            at=now,
-        )
-        if not context.store.activities.save(activity, changes, [event], session):
-            raise Changed()
+        announcement = Announcement.of_changes(*names)
+        restored = context.store.activities.apply(activity, changes, now, announcement, session)
         context.store.places.set_places(restored, restored["revision"], session)
         context.store.places.remove(edit_rules.removed_counter_ids(restored, counters), session)
         context.store.places.set_counts(

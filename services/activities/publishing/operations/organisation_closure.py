@@ -10,14 +10,12 @@ from functools import partial
 from pymongo.client_session import ClientSession
 
 from services.activities.context import Context
-from services.activities.programme.domain import payloads
 from services.activities.programme.domain.records import Activity, ActivityChanges
+from services.activities.programme.store.writer import Announcement
 from services.activities.publishing.domain import organisation_closure
 from services.activities.sign_ups.domain.eligibility import OrganisationClosed
-from shared.contracts.activities import ActivityCancelled, ActivityChanged
-from shared.refusal import Changed
+from shared.contracts.activities import ActivityCancelled
 from shared.storage.mongo import Document
-from shared.storage.outbox import outbox_entry
 
 
 def follow_closures(organisation_ids: Iterable[str] | None = None, *, context: Context) -> None:
@@ -63,14 +61,10 @@ def _hand_over(activity_id: str, context: Context, session: ClientSession) -> No
         "organisation_path": owner["path"],
         "handed_over_from": None if owner["_id"] == origin else origin,
     }
-    new: Activity = {**old, **changes, "revision": old["revision"] + 1}
-    events = []
-    if old["status"] == "published":
-        data = payloads.activity_data(new, changes=["organisation_id"])
-        events.append(outbox_entry(ActivityChanged, activity_id, data, at=context.clock()))
-    if not context.store.activities.save(old, changes, events, session):
-        raise Changed()
-    context.store.sign_up_sync.sync_organisation(new, session)
+    now, is_published = context.clock(), old["status"] == "published"
+    announcement = Announcement.of_changes("organisation_id") if is_published else None
+    new = context.store.activities.apply(old, changes, now, announcement, session)
+    context.store.sign_up_sync.sync_organisation(new, now, session)
 
 
 def _cancel_or_restore(activity_id: str, context: Context, session: ClientSession) -> None:
@@ -84,15 +78,9 @@ def _cancel_or_restore(activity_id: str, context: Context, session: ClientSessio
     )
     if not changes:
         return
-    new: Activity = {**old, **changes, "revision": old["revision"] + 1}
+    announcement = Announcement.of_changes("status")
     if is_closed:
-        data = payloads.activity_data(new, reason=organisation_closure.REASON)
-    else:
-        data = payloads.activity_data(new, changes=["status"])
-    event = outbox_entry(
-        ActivityCancelled if is_closed else ActivityChanged, activity_id, data, at=now
-    )
-    if not store.activities.save(old, changes, [event], session):
-        raise Changed()
+        announcement = Announcement(ActivityCancelled, {"reason": organisation_closure.REASON})
+    new = store.activities.apply(old, changes, now, announcement, session)
     store.places.set_places(new, new["revision"], session)
     store.places.set_counts(activity_id, store.sign_up_sync.counts(new, session), session)

@@ -8,16 +8,14 @@ from dataclasses import dataclass
 from datetime import datetime
 
 from services.activities.context import Context
-from services.activities.programme.domain import lifecycle, payloads
+from services.activities.programme.domain import lifecycle
 from services.activities.programme.domain.case_links import TASK
 from services.activities.programme.domain.records import Activity, ActivityChanges
 from services.activities.programme.operations.permissions import get_activity_in_scope
 from services.activities.programme.operations.retries import retry_on_conflict
+from services.activities.programme.store.writer import Announcement
 from services.activities.publishing.operations.drafts import check_references
-from shared.contracts.activities import ActivityChanged
-from shared.refusal import Changed
 from shared.security.auth import Identity
-from shared.storage.outbox import outbox_entry
 from shared.storage.repeats import is_retry
 
 
@@ -42,13 +40,9 @@ def assign_activity(message: AssignActivity, *, context: Context) -> Activity:
         return old
     lifecycle.check_status(old, "published", "ended", "closed")
     changes: ActivityChanges = {"belongs_to": [*dict.fromkeys(message.belongs_to)]}
-    new: Activity = {**old, **changes, "revision": old["revision"] + 1}
-    check_references(new, message.by, context.store, before=old)
-    data = payloads.activity_data(new, changes=["belongs_to"])
-    event = outbox_entry(ActivityChanged, old["_id"], data, at=context.clock())
-    if not context.store.activities.save(old, changes, [event]):
-        raise Changed()
-    return new
+    check_references({**old, **changes}, message.by, context.store, before=old)
+    announcement = Announcement.of_changes("belongs_to")
+    return context.store.activities.apply(old, changes, context.clock(), announcement)
 
 
 def links_for_date(case_ids: Sequence[str], starts_at: datetime, context: Context) -> list[str]:

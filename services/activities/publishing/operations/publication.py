@@ -11,9 +11,10 @@ from typing import Any
 from pymongo.client_session import ClientSession
 
 from services.activities.context import Context
-from services.activities.programme.domain import lifecycle, payloads, validation
+from services.activities.programme.domain import lifecycle, validation
 from services.activities.programme.domain.records import Activity, ActivityChanges
 from services.activities.programme.operations.permissions import get_activity_in_scope
+from services.activities.programme.store.writer import Announcement
 from services.activities.publishing.domain import edit_rules
 from services.activities.publishing.operations.drafts import DraftActivity, draft_activity
 from services.activities.publishing.operations.editing import ChangeActivity, change_activity
@@ -22,9 +23,7 @@ from shared.context import command_key
 from shared.contracts.activities import ActivityPublished
 from shared.contracts.activity_fields import with_defaults
 from shared.ids import id_from, new_id
-from shared.refusal import Changed
 from shared.security.auth import Identity
-from shared.storage.outbox import outbox_entry
 from shared.storage.repeats import is_retry
 
 
@@ -50,13 +49,9 @@ def publish_activity(message: PublishActivity, *, context: Context) -> Activity:
             activity, context.settings.longest_shift_hours, context.settings.location_people
         )
         changes: ActivityChanges = {"status": "published", "published_at": now}
-        published: Activity = {**activity, **changes, "revision": activity["revision"] + 1}
-        check_organisation_open(published, context)
-        event = outbox_entry(
-            ActivityPublished, activity["_id"], payloads.activity_data(published), at=now
-        )
-        if not context.store.activities.save(activity, changes, [event], session):
-            raise Changed()
+        check_organisation_open({**activity, **changes}, context)
+        announcement = Announcement(ActivityPublished)
+        published = context.store.activities.apply(activity, changes, now, announcement, session)
         context.store.places.set_places(published, published["revision"], session)
         return published
 

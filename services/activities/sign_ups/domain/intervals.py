@@ -184,10 +184,7 @@ def get_device_data(opened: OpenCheckIn) -> dict[str, Any]:
 
 def attendance_data(row: SignUp, interval: Interval) -> dict[str, Any]:
     """Build the ``attendance_recorded`` event payload for an interval."""
-    unidentified_flag = {"identified": False} if row.get("identified") is False else {}
-    origin = row.get("attendance_origins", {}).get(interval["attendance_id"])
-    return unidentified_flag | {
-        **({"merged_from": origin} if origin else {}),
+    data: dict[str, Any] = {
         "attendance_id": interval["attendance_id"],
         "sign_up_id": row["_id"],
         "activity_id": row["activity_id"],
@@ -212,3 +209,10 @@ def attendance_data(row: SignUp, interval: Interval) -> dict[str, Any]:
         "gives": get_credit_type(row),
         "team_ids": row["team_ids"],
     }
+    if row.get("identified") is False:
+        data["identified"] = False
+    if origin := row.get("attendance_origins", {}).get(interval["attendance_id"]):
+        data["merged_from"] = origin
+    if "reassignments" in row:
+        data["reassignments"] = row["reassignments"].get(interval["attendance_id"], 0)
+    return data

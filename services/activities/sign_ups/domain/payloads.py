@@ -90,6 +90,12 @@ def origin_field(row: SignUp) -> dict[str, str]:
     return {"merged_from": origin} if origin else {}
 
 
+def reference_data(row: SignUp) -> dict[str, Any]:
+    """Return the ids that place a sign-up (SignUpReference)."""
+    names = ("volunteer_id", "activity_id", "shift_id", "organisation_id", "organisation_path")
+    return {"sign_up_id": row["_id"], **{name: row.get(name) for name in names}}
+
+
 def sign_up_data(row: SignUp, **extra: Any) -> dict[str, Any]:
     """Build a sign-up event payload (SignUpFact) from the row about to be saved.
 

@@ -7,6 +7,9 @@ changed ones. A stored document has every key that is not listed as optional.
 from datetime import datetime
 from typing import NotRequired, TypedDict
 
+BACK_ENTRY = "back_entry"
+"""The check-in and check-out method of a back-entry."""
+
 
 class Answer(TypedDict):
     question_id: str
@@ -136,7 +139,7 @@ class SignUp(TypedDict, total=False):
     open: OpenCheckIn | None
     intervals: list[Interval]
     marks: list[str]  # roster flags, such as "walk_in"
-    revision: int  # increases with every sign-up event
+    revision: int  # increases with every published change or notice; see store/changes.py
 
     # Copied from the activity.
     activity_id: str
@@ -186,13 +189,15 @@ class SignUp(TypedDict, total=False):
     stand_in_offer: StandInOffer
     stands_in_for: str  # the offer's id, while the sign-up is flagged "stand_in"
     first_in_at: datetime  # first check-in
-    absence_notice_at: datetime  # when to publish a no-show that an ending recorded
+    absence_notice_at: datetime  # when to notify of a no-show that an ending recorded
+    is_absence_published: bool  # beside absence_notice_at, unless release 0.4 set that
     pairs: dict[str, int]  # check-ins per local date
     tries: FailedAttempts  # recent incorrect check-in codes
     shows_code: bool  # this person has displayed the shift's check-in code
     voided: VoidedSignUp | None
     merged_from: str | None  # the merged volunteer record that this place was given to
     attendance_origins: dict[str, str]  # merged records by the id of their attendance
+    reassignments: dict[str, int]  # how often merges have moved each attendance
     originals: list["SignUp"]  # what each merged profile brought; see originals.py
     changed_at: datetime  # by MongoDB's clock
     commands: list[str]  # latest idempotency ids; see shared/storage/repeats.py

@@ -28,18 +28,17 @@ from services.activities.sign_ups.operations.guardians import require_guardian
 from services.activities.sign_ups.operations.handovers import find_giver, hand_over
 from services.activities.sign_ups.operations.requirements import load_requirements
 from services.activities.sign_ups.operations.transaction import TransactionContext
-from services.activities.sign_ups.operations.waitlist import placement_event_data
+from services.activities.sign_ups.operations.waitlist import placement_notice
 from services.activities.sign_ups.operations.whereabouts import get_managed_sign_up, reserve_time
 from services.activities.sign_ups.operations.withdrawal import Withdraw, release, withdraw
 from services.activities.sign_ups.store.bookings import Bookings
-from services.activities.sign_ups.store.sign_ups import Change
+from services.activities.sign_ups.store.changes import Change
 from services.activities.store import Store
 from shared.contracts.activities_sign_ups import SignUpAccepted
 from shared.decisions import with_decision
 from shared.ids import id_from
 from shared.refusal import Changed, Refusal
 from shared.security.auth import Identity, name_with_key
-from shared.storage.outbox import outbox_entry
 from shared.storage.repeats import is_retry
 
 VERDICTS = ("accept", "decline", "withdraw")
@@ -187,11 +186,8 @@ def _accept(
     }
     extra: dict[str, Any] = {"restored": True} if row["status"] == "declined" else {}
     extra |= {"lessons": lessons} if lessons > 1 else {}
-    data = placement_event_data({**row, **fields}, activity, transaction.settings, **extra)
-    events = [outbox_entry(SignUpAccepted, row["_id"], data, at=now)] if lessons else []
-    if not store.sign_ups.save(Change(row, fields, events), session):
-        raise Changed()
-    return {**row, **fields, "revision": row["revision"] + len(events)}
+    notice = placement_notice(SignUpAccepted, row | fields, activity, transaction.settings, **extra)
+    return store.sign_ups.apply(Change(row, fields, now, notice if lessons else None), session)
 
 
 def _relieve_giver(row: SignUp, activity: Activity, transaction: TransactionContext) -> list[str]:

@@ -15,7 +15,7 @@ from pymongo.client_session import ClientSession
 from services.activities.context import Context
 from services.activities.programme.domain.records import counter_id
 from services.activities.replicas.domain import VolunteerReplica
-from services.activities.sign_ups.domain import eligibility, families, payloads, rules
+from services.activities.sign_ups.domain import eligibility, families, rules
 from services.activities.sign_ups.domain.records import SignUp, SignUpChanges
 from services.activities.sign_ups.domain.terminations import FAMILY, Termination
 from services.activities.sign_ups.operations.guardians import find_guardian
@@ -24,10 +24,8 @@ from services.activities.sign_ups.operations.transaction import TransactionConte
 from services.activities.sign_ups.operations.waitlist import promote_next, return_to_waitlist
 from services.activities.sign_ups.operations.withdrawal import release
 from services.activities.sign_ups.store.bookings import Bookings
-from services.activities.sign_ups.store.sign_ups import Change
+from services.activities.sign_ups.store.changes import Change, Notice
 from shared.contracts.activities_sign_ups import SignUpEligibilityChanged
-from shared.refusal import Changed
-from shared.storage.outbox import outbox_entry
 
 
 def recheck_people(volunteer_ids: Collection[str], *, context: Context) -> None:
@@ -99,8 +97,8 @@ def _keep_with_guardian(row: SignUp, transaction: TransactionContext) -> None:
     store, session = transaction.store, transaction.session
     bookings = Bookings(store, session)
     if (fields := find_guardian(row, row["status"], bookings)) is not None:
-        if fields and not store.sign_ups.save(Change(row, fields), session):
-            raise Changed()
+        if fields:
+            store.sign_ups.apply(Change(row, fields, transaction.now), session)
     elif (fields := find_guardian(row, "waitlisted", bookings)) is not None:
         activity = store.activities.require(row["activity_id"], session)
         return_to_waitlist({**row, **fields}, activity, transaction)
@@ -142,22 +140,19 @@ def _update(
     store.people.set_busy(volunteer_id, person["busy"], session)  # takes the volunteer's lock
     requirements, notified = load_requirements(activity, context), []
     for row in store.sign_ups.list_by_ids(sign_up_ids, session):
-        fields, events = _corrections(row, person, requirements, context), []
+        fields, notice = _corrections(row, person, requirements, context), None
+        if not fields:
+            continue
         if "unmet" in fields and fields["unmet"] not in notified:
             notified.append(fields["unmet"])
-            data = payloads.sign_up_data(
-                {**row, "revision": row["revision"] + 1},
-                status=row["status"],
-                unmet=fields["unmet"],
-                missing_qualifications=requirements.missing_qualifications(person, row),
-            )
-            events.append(
-                outbox_entry(SignUpEligibilityChanged, row["_id"], data, at=context.clock())
-            )
-        if fields and not store.sign_ups.save(Change(row, fields, events), session):
-            raise Changed()
+            extra = {
+                "status": row["status"],
+                "unmet": fields["unmet"],
+                "missing_qualifications": requirements.missing_qualifications(person, row),
+            }
+            notice = Notice(SignUpEligibilityChanged, extra)
+        saved = store.sign_ups.apply(Change(row, fields, context.clock(), notice), session)
         if families.ACCOMPANIED in fields.get("marks", ()) and rules.may_be_released(row):
-            child: SignUp = {**row, **fields, "revision": row["revision"] + len(events)}
             _keep_with_guardian(
-                child, TransactionContext(store, context.settings, context.clock(), session)
+                saved, TransactionContext(store, context.settings, context.clock(), session)
             )

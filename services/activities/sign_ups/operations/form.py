@@ -24,7 +24,7 @@ from services.activities.sign_ups.domain.families import (
     answers_for,
 )
 from services.activities.sign_ups.domain.records import SignUp
-from services.activities.sign_ups.store.sign_ups import Change
+from services.activities.sign_ups.store.changes import Change
 from shared.ids import id_from
 from shared.people.details import PersonDetails, parse_person
 from shared.refusal import Changed, Invalid
@@ -152,7 +152,7 @@ def save_responses(
         form = questions.get_form(store.activities.require(row["activity_id"], session))
         fields = questions.revise_responses(form, row, responses, parts)
         own = originals.drop_contacts(row, fields, responses.removed_contacts)
-        changes = [Change(row, authorship.note_edit(row, own, by_child=True))]
+        changes = [Change(row, authorship.note_edit(row, own, by_child=True), context.clock())]
         for child in store.families.list_children(row, session):
             if not answers_for(row, child):
                 continue
@@ -161,7 +161,7 @@ def save_responses(
                 continue  # the child came with a merged profile, and may be someone else's
             edited = originals.drop_contacts(child, questions.apply_edit(child, row, fields))
             edited = authorship.note_edit(child, edited, by_child=False)
-            changes.append(Change(child, {**edited, "answered_by": volunteer_id}))
+            changes.append(Change(child, {**edited, "answered_by": volunteer_id}, context.clock()))
         if not all(store.sign_ups.save(change, session) for change in changes):
             raise Changed()
         return {**row, **fields}

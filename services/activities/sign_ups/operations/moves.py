@@ -20,12 +20,11 @@ from services.activities.programme.operations.permissions import (
 )
 from services.activities.sign_ups.domain import eligibility, families, originals, rules
 from services.activities.sign_ups.domain.intervals import (
-    attendance_data,
     check_not_own_attendance,
     close_interval,
     new_check_in,
 )
-from services.activities.sign_ups.domain.records import Interval, SignUp, SignUpChanges
+from services.activities.sign_ups.domain.records import SignUp, SignUpChanges
 from services.activities.sign_ups.domain.terminations import (
     FAMILY,
     MOVED_REASON,
@@ -36,17 +35,15 @@ from services.activities.sign_ups.operations.guardians import require_guardian
 from services.activities.sign_ups.operations.placement import build_sign_up, carried_fields
 from services.activities.sign_ups.operations.requirements import load_requirements
 from services.activities.sign_ups.operations.transaction import TransactionContext
-from services.activities.sign_ups.operations.waitlist import placement_event_data, promote_next
+from services.activities.sign_ups.operations.waitlist import placement_notice, promote_next
 from services.activities.sign_ups.operations.whereabouts import get_managed_sign_up, reserve_time
 from services.activities.sign_ups.operations.withdrawal import list_party, release
 from services.activities.sign_ups.store.bookings import Bookings
-from services.activities.sign_ups.store.sign_ups import Change
-from shared.contracts.activities import AttendanceRecorded
+from services.activities.sign_ups.store.changes import Change, Notice
 from shared.contracts.activities_sign_ups import SignUpRescheduled
 from shared.ids import id_from, new_id
-from shared.refusal import Changed, Conflict
+from shared.refusal import Conflict
 from shared.security.auth import Identity
-from shared.storage.outbox import OutboxEntry, outbox_entry
 from shared.storage.repeats import is_retry
 
 _CHECK_IN_METHOD = "roll_call"
@@ -179,10 +176,9 @@ def _move_to_role(
         "bound_at": transaction.now,
     }
     fields["gives"] = role_credits.get_credit_type(role)
-    event = _rescheduled_event({**row, **fields}, ["role"], activity, message, transaction)
-    if not transaction.store.sign_ups.save(Change(row, fields, [event]), transaction.session):
-        raise Changed()
-    return {**row, **fields, "revision": row["revision"] + 1}
+    notice = _rescheduled_notice({**row, **fields}, ["role"], activity, message, transaction)
+    change = Change(row, fields, transaction.now, notice)
+    return transaction.store.sign_ups.apply(change, transaction.session)
 
 
 def _move_to_shift(
@@ -209,11 +205,10 @@ def _move_to_shift(
     new |= require_guardian(new, "accepted", bookings)
     if row.get("shows_code"):
         new["shows_code"] = True
-    interval, events = None, []
+    interval = None
     if row["open"]:
         check_not_own_attendance(organiser_id, row["volunteer_id"])
         interval = close_interval(row["open"], now, _CHECK_IN_METHOD, organiser_id)
-        events.append(_attendance_event(row, interval, now))
         if transaction.settings.window_of(shift)[0] <= now:
             new |= {
                 "open": new_check_in(new_id(), now, _CHECK_IN_METHOD, organiser_id),
@@ -222,14 +217,12 @@ def _move_to_shift(
     busy = reserve_time(rules.remove_busy_time(person["busy"], row), new, message.by, context)
     store.people.set_busy(person["_id"], busy, session)
     termination = Termination("withdrawn", "organiser", MOVED_REASON)
-    if not store.sign_ups.save(
-        Change(row, termination_fields(row, termination), events, interval), session
-    ):
-        raise Changed()
+    ended = termination_fields(row, termination)
+    store.sign_ups.apply(Change(row, ended, now, closed_interval=interval), session)
     changes = ["start", "end"] + (["role"] if role["name"] != row["role"] else [])
-    state: SignUp = {"revision": 0, **(old or {}), **new}
-    event = _rescheduled_event(state, changes, activity, message, transaction)
-    saved = bookings.save(new, old, event)
+    state: SignUp = {**(old or {}), **new}
+    notice = _rescheduled_notice(state, changes, activity, message, transaction)
+    saved = bookings.save(new, old, notice)
     bookings.flush()
     return saved
 
@@ -239,20 +232,15 @@ def _first_check_in(old: SignUp | None, now: datetime) -> datetime:
     return min(now, (old or {}).get("first_in_at") or now)
 
 
-def _attendance_event(row: SignUp, interval: Interval, now: datetime) -> OutboxEntry:
-    return outbox_entry(AttendanceRecorded, row["_id"], attendance_data(row, interval), at=now)
-
-
-def _rescheduled_event(
+def _rescheduled_notice(
     row: SignUp,
     changes: list[str],
     activity: Activity,
     message: MoveSignUp,
     transaction: TransactionContext,
-) -> OutboxEntry:
+) -> Notice:
     extra: dict[str, Any] = {
         "changes": changes,
         **organiser_attribution(message.by.volunteer_id, transaction.store),
     }
-    data = placement_event_data(row, activity, transaction.settings, **extra)
-    return outbox_entry(SignUpRescheduled, row["_id"], data, at=transaction.now)
+    return placement_notice(SignUpRescheduled, row, activity, transaction.settings, **extra)

@@ -3,10 +3,9 @@
 from services.activities.context import Context
 from services.activities.programme.domain.records import required
 from services.activities.sign_ups.domain.records import SignUpChanges
-from services.activities.sign_ups.operations.waitlist import placement_event_data
-from services.activities.sign_ups.store.sign_ups import Change
+from services.activities.sign_ups.operations.waitlist import placement_notice
+from services.activities.sign_ups.store.changes import Change
 from shared.contracts.activities_sign_ups import SignUpReminded
-from shared.storage.outbox import outbox_entry
 
 BATCH_SIZE = 200
 _MAX_BATCHES = 50  # at most 10,000 rows per run, so that the job releases its lease
@@ -25,19 +24,17 @@ def remind(*, context: Context, batch: int = BATCH_SIZE) -> int:
             if row["start"] <= now or (row.get("bound_at") or row["signed_up_at"]) > required(
                 row["remind_at"]
             ):
-                changes.append(Change(row, fields))
+                changes.append(Change(row, fields, now))
                 continue
             activity = activities[row["activity_id"]]
             busy = people.get(row["volunteer_id"], {"busy": ()})["busy"]
             bring = {"bring": activity["bring"]} if activity.get("bring") else {}
-            data = placement_event_data(
-                {"bound_at": now, **row}, activity, context.settings, busy, **bring
+            notice = placement_notice(
+                SignUpReminded, {"bound_at": now, **row}, activity, context.settings, busy, **bring
             )
-            changes.append(
-                Change(row, fields, [outbox_entry(SignUpReminded, row["_id"], data, at=now)])
-            )
+            changes.append(Change(row, fields, now, notice))
         saved_count = context.store.sign_ups.save_many(changes)
-        sent_count += sum(bool(change.events) for change in changes)
+        sent_count += sum(bool(change.notice) for change in changes)
         if not saved_count:
             break
     return sent_count

@@ -29,16 +29,15 @@ from services.activities.sign_ups.domain.terminations import (
 from services.activities.sign_ups.operations.guardians import find_guardian
 from services.activities.sign_ups.operations.sign_up import EVENTS
 from services.activities.sign_ups.operations.waitlist import (
-    placement_event_data,
+    placement_notice,
     promote_waitlisted,
 )
-from services.activities.sign_ups.operations.withdrawal import auto_check_out_events, end_sign_up
+from services.activities.sign_ups.operations.withdrawal import end_sign_up
 from services.activities.sign_ups.store.bookings import Bookings
-from services.activities.sign_ups.store.sign_ups import Change
+from services.activities.sign_ups.store.changes import Change
 from services.activities.store import Store
 from shared.contracts.activities_sign_ups import SignUpRescheduled
 from shared.messaging.outcomes import Hold
-from shared.storage.outbox import OutboxEntry, outbox_entry
 
 BATCH_SIZE = 200
 _ROUNDS_WITHOUT_PROGRESS = 20
@@ -173,7 +172,7 @@ def _restore_rows(
     for row, target in rows:
         guardian = _find_guardian(row, context.store)
         if guardian is None or _is_family_incomplete(row, context.store):
-            yield Change(row, {**target, **final_fields(row, FAMILY)})
+            yield Change(row, {**target, **final_fields(row, FAMILY)}, now)
         else:
             restorable.append((row, {**target, **guardian}))
     rows = restorable
@@ -192,7 +191,7 @@ def _restore_rows(
     for row, target in rows:
         person = people.get(row["volunteer_id"])
         if person is None or person["status"] != "active":
-            yield Change(row, {**target, **final_fields(row, LEAVING)})
+            yield Change(row, {**target, **final_fields(row, LEAVING)}, now)
             continue
         previous_status = required(row["ended"])["was"]
         fields: SignUpChanges = {**target, **restored_fields(row), "bound_at": now}
@@ -205,12 +204,10 @@ def _restore_rows(
             extra["position"] = context.store.sign_up_sync.waitlist_position(after)
         lesson_count = lessons[row["_id"]]
         extra |= {"lessons": lesson_count} if lesson_count > 1 else {}
-        data = placement_event_data(after, activity, context.settings, person["busy"], **extra)
-        yield Change(
-            row,
-            fields,
-            [outbox_entry(EVENTS[previous_status], row["_id"], data, at=now)] * bool(lesson_count),
+        notice = placement_notice(
+            EVENTS[previous_status], after, activity, context.settings, person["busy"], **extra
         )
+        yield Change(row, fields, now, notice if lesson_count else None)
 
 
 def _find_guardian(row: SignUp, store: Store) -> SignUpChanges | None:
@@ -238,7 +235,7 @@ def _update_row(
     now: datetime,
     settings: ActivitySettings,
 ) -> Change:
-    """Build a sign-up's update, with an event if the edit affects the volunteer.
+    """Build a sign-up's update, with a notice if the edit affects the volunteer.
 
     A volunteer stays checked in unless the shift is postponed. The notification covers ``lessons``
     lessons; 0 sends none.
@@ -250,7 +247,7 @@ def _update_row(
     fields = target.copy()
     if names:
         fields["bound_at"] = now
-    events: list[OutboxEntry] = []
+    notice = None
     if names and lessons:
         person = people.get(row["volunteer_id"])
         extra: dict[str, Any] = edit_effects.overlap_event_data(row, target, person)
@@ -258,8 +255,8 @@ def _update_row(
         extra |= {"summarised": True} if _is_summarised(activity) else {}
         after: SignUp = {**row, **fields, "open": None if interval else row["open"]}
         busy = person["busy"] if person else ()
-        data = placement_event_data(after, activity, settings, busy, changes=names, **extra)
-        events.append(outbox_entry(SignUpRescheduled, row["_id"], data, at=now))
-    events += auto_check_out_events({**row, **target}, interval, now)
+        notice = placement_notice(
+            SignUpRescheduled, after, activity, settings, busy, changes=names, **extra
+        )
     open_until = None if interval else edit_effects.original_end(row, target)
-    return Change(row, fields, events, interval, open_until)
+    return Change(row, fields, now, notice, interval, open_until=open_until)

@@ -19,11 +19,10 @@ from services.activities.sign_ups.operations.placement import Placement
 from services.activities.sign_ups.operations.requirements import load_requirements
 from services.activities.sign_ups.operations.sign_up import EVENTS
 from services.activities.sign_ups.operations.transaction import TransactionContext
-from services.activities.sign_ups.operations.waitlist import placement_event_data
+from services.activities.sign_ups.operations.waitlist import placement_notice
 from services.activities.sign_ups.store.bookings import Bookings
-from services.activities.sign_ups.store.sign_ups import Change
-from shared.refusal import Changed, Refusal
-from shared.storage.outbox import outbox_entry
+from services.activities.sign_ups.store.changes import Change
+from shared.refusal import Refusal
 
 
 def restore_sign_ups(
@@ -74,11 +73,11 @@ def restore_sign_ups(
             "bound_at": transaction.now,
         }
         activity = transaction.store.activities.require(row["activity_id"], transaction.session)
-        data = placement_event_data({**row, **fields}, activity, transaction.settings, **extra)
-        event = outbox_entry(EVENTS[placement.status], row["_id"], data, at=transaction.now)
-        change = Change(row, fields, [event] if lesson_count else [])
-        if not transaction.store.sign_ups.save(change, transaction.session):
-            raise Changed()
+        notice = placement_notice(
+            EVENTS[placement.status], row | fields, activity, transaction.settings, **extra
+        )
+        change = Change(row, fields, transaction.now, notice if lesson_count else None)
+        transaction.store.sign_ups.apply(change, transaction.session)
 
 
 def _try_restore(

@@ -42,7 +42,7 @@ from services.activities.sign_ups.operations.placement import (
 )
 from services.activities.sign_ups.operations.requirements import load_requirements
 from services.activities.sign_ups.operations.waitlist import (
-    placement_event_data,
+    placement_notice,
     promote_waitlisted,
 )
 from services.activities.sign_ups.operations.whereabouts import reserve_time
@@ -60,7 +60,6 @@ from shared.security.auth import Identity
 from shared.storage.batching import Call
 from shared.storage.faults import is_data_error
 from shared.storage.mongo import Busy
-from shared.storage.outbox import outbox_entry
 from shared.storage.repeats import is_retry
 
 EVENTS: dict[str, type[SignUpFact]] = {
@@ -392,11 +391,12 @@ def save_prepared(
 ) -> SignUp:
     """Save one sign-up. Its notification covers ``lessons`` lessons; 0 sends none."""
     row = pending.row
-    state: SignUp = {"revision": 0, **(pending.old or {}), **pending.row}
+    state: SignUp = {**(pending.old or {}), **pending.row}
     extra = pending.extra | ({"lessons": lessons} if lessons > 1 else {})
-    data = placement_event_data(state, pending.activity, context.settings, **extra)
-    event = outbox_entry(EVENTS[row["status"]], row["_id"], data, at=row["signed_up_at"])
-    return bookings.save(row, pending.old, event if lessons else None)
+    notice = placement_notice(
+        EVENTS[row["status"]], state, pending.activity, context.settings, **extra
+    )
+    return bookings.save(row, pending.old, notice if lessons else None)
 
 
 def _check_time(

@@ -18,18 +18,15 @@ from services.activities.programme.domain.role_credits import TRAINING, get_cred
 from services.activities.replicas.domain import BusyTime, VolunteerReplica
 from services.activities.settings import ActivitySettings
 from services.activities.sign_ups.domain import enrolment, families, rules
-from services.activities.sign_ups.domain import payloads as payloads_domain
 from services.activities.sign_ups.domain.records import SignUp, SignUpChanges
 from services.activities.sign_ups.operations.guardians import find_guardian
 from services.activities.sign_ups.operations.requirements import load_requirements
 from services.activities.sign_ups.operations.transaction import TransactionContext
 from services.activities.sign_ups.store.bookings import Bookings
-from services.activities.sign_ups.store.sign_ups import Change
-from shared.contracts.activities_sign_ups import SignUpMovedUp, SignUpWaitlisted
+from services.activities.sign_ups.store.changes import Change, Notice
+from shared.contracts.activities_sign_ups import SignUpFact, SignUpMovedUp, SignUpWaitlisted
 from shared.observability.logs import logger
-from shared.refusal import Changed
 from shared.storage.mongo import Busy, Document
-from shared.storage.outbox import outbox_entry
 
 _MAX_BATCH_SIZE = 500  # batches grow from 1, as the first candidate usually qualifies
 
@@ -159,7 +156,7 @@ def _promote(
     activity: Activity,
     transaction: TransactionContext,
 ) -> None:
-    """Accept the rows, with one event for the first. ``held``: other places in the course."""
+    """Accept the rows, with one notice for the first. ``held``: other places in the course."""
     store, session, busy = transaction.store, transaction.session, person["busy"]
     fields: SignUpChanges = {
         "status": "accepted",
@@ -172,16 +169,13 @@ def _promote(
     if terms and get_credit_type(rows[0]) == TRAINING and held + len(rows) < total:
         extra |= {"lessons_held": held + len(rows), "lessons_total": total}
         extra["lessons_needed"] = enrolment.required_lesson_count(terms, total)
-    data = placement_event_data({**rows[0], **fields}, activity, transaction.settings, **extra)
+    notice = placement_notice(
+        SignUpMovedUp, rows[0] | fields, activity, transaction.settings, **extra
+    )
     for row in rows:
-        events = (
-            [outbox_entry(SignUpMovedUp, row["_id"], data, at=transaction.now)]
-            if row is rows[0]
-            else []
-        )
-        change = Change(row, {**fields, **families.guardian_fields(row)}, events)
-        if not store.sign_ups.save(change, session):
-            raise Changed()
+        own = fields | families.guardian_fields(row)
+        change = Change(row, own, transaction.now, notice if row is rows[0] else None)
+        store.sign_ups.apply(change, session)
         store.places.take(records.counter_id(row["shift_id"], row["role_id"]), session, waiting=-1)
         busy = rules.add_busy_time(busy, row, transaction.now)
     store.people.set_busy(person["_id"], busy, session)
@@ -195,31 +189,27 @@ def return_to_waitlist(row: SignUp, activity: Activity, transaction: Transaction
     counter = store.places.claim(place_id, session, allow_accept=False)
     fields: SignUpChanges = {"status": "waitlisted", "queue": counter["queued"]}
     fields |= families.guardian_fields(row)
-    data = placement_event_data(
-        {**row, **fields}, activity, transaction.settings, position=counter["waiting"]
+    notice = placement_notice(
+        SignUpWaitlisted, row | fields, activity, transaction.settings, position=counter["waiting"]
     )
-    event = outbox_entry(SignUpWaitlisted, row["_id"], data, at=transaction.now)
-    if not store.sign_ups.save(Change(row, fields, [event]), session):
-        raise Changed()
+    store.sign_ups.apply(Change(row, fields, transaction.now, notice), session)
     busy = store.people.require(row["volunteer_id"], session)["busy"]
     store.people.set_busy(row["volunteer_id"], rules.remove_busy_time(busy, row), session)
 
 
-def placement_event_data(
+def placement_notice(
+    contract: type[SignUpFact],
     row: SignUp,
     activity: Activity,
     settings: ActivitySettings,
     busy: Sequence[BusyTime] = (),
     **extra: Any,
-) -> Document:
-    """Build the payload of a sign-up event, including the cancellation deadline.
-
-    ``row`` is the sign-up about to be saved, before its revision is incremented.
-    """
+) -> Notice:
+    """Build a notice with the cancellation deadline of ``row``, the sign-up about to be saved."""
     until = rules.withdraw_until(activity, row, settings.withdrawal_grace, busy)
     if until and until > row["bound_at"]:
         extra["withdraw_until"] = payloads.format_timestamp(until)
-    return payloads_domain.sign_up_data({**row, "revision": row["revision"] + 1}, **extra)
+    return Notice(contract, extra)
 
 
 def sweep_waitlists(*, context: Context) -> None:

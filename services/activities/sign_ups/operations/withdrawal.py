@@ -14,15 +14,14 @@ from pymongo.client_session import ClientSession
 from services.activities.context import Context
 from services.activities.programme.domain import records
 from services.activities.programme.domain.not_found import NoSuchActivity, NoSuchSignUp
-from services.activities.programme.domain.records import Activity, required
+from services.activities.programme.domain.records import Activity
 from services.activities.programme.domain.role_credits import TRAINING, get_credit_type
 from services.activities.programme.operations.permissions import (
     can_manage_activity,
     organiser_attribution,
 )
-from services.activities.sign_ups.domain import enrolment, payloads, rules
-from services.activities.sign_ups.domain.intervals import attendance_data, get_device_data
-from services.activities.sign_ups.domain.records import Interval, SignUp, SignUpChanges
+from services.activities.sign_ups.domain import enrolment, rules
+from services.activities.sign_ups.domain.records import SignUp, SignUpChanges
 from services.activities.sign_ups.domain.terminations import (
     FAMILY,
     SUSPENSION,
@@ -36,9 +35,8 @@ from services.activities.sign_ups.domain.terminations import (
 )
 from services.activities.sign_ups.operations.transaction import TransactionContext
 from services.activities.sign_ups.operations.waitlist import promote_next
-from services.activities.sign_ups.store.sign_ups import Change
+from services.activities.sign_ups.store.changes import Change, Notice
 from services.activities.store import Store
-from shared.contracts.activities import AttendanceRecorded
 from shared.contracts.activities_sign_ups import (
     SignUpCancelled,
     SignUpDeclined,
@@ -46,9 +44,8 @@ from shared.contracts.activities_sign_ups import (
     SignUpWithdrawn,
 )
 from shared.ids import id_from
-from shared.refusal import Changed, Conflict
+from shared.refusal import Conflict
 from shared.security.auth import Identity
-from shared.storage.outbox import OutboxEntry, outbox_entry
 from shared.storage.repeats import is_retry
 
 END_EVENTS: dict[str, type[SignUpFact]] = {
@@ -151,8 +148,7 @@ def leave_course(activity_id: str, volunteer_id: str, *, context: Context) -> li
         if not cancellable and (deadline_error or not restorable):
             raise deadline_error or NotLearning()
         for row in kept:
-            if not store.sign_ups.save(Change(row, {"left_course": True}), session):
-                raise Changed()
+            store.sign_ups.apply(Change(row, {"left_course": True}, transaction.now), session)
         given_up = give_up(restorable, VOLUNTEER, transaction)
         return release(cancellable, Termination("withdrawn", VOLUNTEER), transaction) or given_up
 
@@ -227,8 +223,7 @@ def give_up(rows: Sequence[SignUp], by: str, transaction: TransactionContext) ->
             endings.setdefault(member["_id"], (member, FAMILY))
     given_up: list[SignUp] = []
     for row, cause in endings.values():
-        if not store.sign_ups.save(Change(row, final_fields(row, cause)), session):
-            raise Changed()
+        store.sign_ups.apply(Change(row, final_fields(row, cause), transaction.now), session)
         store.people.lock(row["volunteer_id"], session)
         given_up.append({**row, **final_fields(row, cause)})
     return given_up[: len(rows)]
@@ -241,13 +236,12 @@ def release_one(
     store, session = transaction.store, transaction.session
     place_id = records.counter_id(row["shift_id"], row["role_id"])
     change = end_sign_up(row, termination, transaction.now, lessons=lessons)
-    if not store.sign_ups.save(change, session):
-        raise Changed()
+    store.sign_ups.apply(change, session)
     person = store.people.get(row["volunteer_id"], session)
     if person is not None:
         store.people.set_busy(person["_id"], rules.remove_busy_time(person["busy"], row), session)
     store.places.adjust_counts(place_id, session, **{rules.counter_field(row): -1})
-    return {**row, **change.fields, "revision": row["revision"] + bool(change.events)}
+    return change.after
 
 
 def end_sign_up(
@@ -266,26 +260,10 @@ def end_sign_up(
     """
     interval = close_interval_early(row, at or now, termination.reason)
     fields: SignUpChanges = {**(extra_fields or {}), **termination_fields(row, termination)}
-    after: SignUp = {**row, **fields, "revision": row["revision"] + 1}
     extra = termination_event_data(row, termination, interval)
     if termination.status != "withdrawn" or termination.reason:
         extra["reason"] = termination.reason
     if lessons > 1:
         extra["lessons"] = lessons
-    data = payloads.sign_up_data(after, **extra)
-    events = (
-        [outbox_entry(END_EVENTS[termination.status], row["_id"], data, at=now)]
-        if lessons and termination.dates
-        else []
-    )
-    return Change(row, fields, [*events, *auto_check_out_events(after, interval, now)], interval)
-
-
-def auto_check_out_events(
-    row: SignUp, interval: Interval | None, now: datetime
-) -> list[OutboxEntry]:
-    """Return the attendance event for an interval closed by the system, if there is one."""
-    if interval is None:
-        return []
-    data = attendance_data(row, interval) | get_device_data(required(row["open"]))
-    return [outbox_entry(AttendanceRecorded, row["_id"], data, at=now)]
+    notice = Notice(END_EVENTS[termination.status], extra)
+    return Change(row, fields, now, notice if lessons and termination.dates else None, interval)

@@ -7,6 +7,7 @@ from pymongo import ASCENDING, IndexModel, UpdateOne
 from pymongo.client_session import ClientSession
 
 from services.activities.programme.domain.records import Activity
+from services.activities.programme.store.writer import ActivityWriter
 from services.activities.sign_ups.domain.agreements import Acceptance
 from shared.storage.mongo import Db, Document
 from shared.storage.repeats import push_command_id
@@ -30,7 +31,7 @@ class Agreements:
     def add_version(self, activity_id: str, text: str, session: ClientSession) -> None:
         """Append a version. No activity event carries it, so the revision stays."""
         update = {"$push": {"agreements": text, **push_command_id()}}
-        self._activities.update_one({"_id": activity_id}, update, session=session)
+        ActivityWriter(self._rows.database).annotate({"_id": activity_id}, update, session=session)
 
     def list_activities(self, activity_ids: Collection[str]) -> list[Activity]:
         """Return the ids and texts of those activities that have had an agreement."""

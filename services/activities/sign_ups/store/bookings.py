@@ -10,15 +10,19 @@ from typing import TYPE_CHECKING, cast
 
 from pymongo.client_session import ClientSession
 
-from services.activities.programme.domain.records import Activity
+from services.activities.programme.domain.records import Activity, required
 from services.activities.programme.store.places import PlaceCounters
 from services.activities.replicas.domain import BusyTime, VolunteerReplica
 from services.activities.sign_ups.domain.agreements import Acceptance
 from services.activities.sign_ups.domain.records import SignUp
-from services.activities.sign_ups.store.sign_ups import SignUpWrite, build_write
+from services.activities.sign_ups.store.changes import (
+    Change,
+    Notice,
+    blank_sign_up,
+)
+from services.activities.sign_ups.store.writer import SignUpWrite, build_write
 from shared.ids import id_from
 from shared.refusal import Changed
-from shared.storage.outbox import OutboxEntry
 from shared.storage.repeats import command_id_field
 
 if TYPE_CHECKING:
@@ -76,13 +80,13 @@ class Bookings:
         """Take the person's lock at once, without waiting for ``flush``."""
         self._store.people.lock(volunteer_id, self._session)
 
-    def save(self, row: SignUp, old: SignUp | None, event: OutboxEntry | None) -> SignUp:
-        """Insert the sign-up, or overwrite the earlier one, together with its optional event."""
-        events = [event] if event else []
-        self._writes.append(build_write(row, old, events))
-        saved: SignUp = {**row, "revision": (old["revision"] if old else 0) + len(events)}
-        self._sign_ups[row["_id"]] = cast(SignUp, {**(old or {}), **saved, **command_id_field()})
-        return saved
+    def save(self, row: SignUp, old: SignUp | None, notice: Notice | None) -> SignUp:
+        """Insert the sign-up, or overwrite the earlier one, and return it."""
+        before = old or blank_sign_up(row["_id"], required(self.get_person(row["volunteer_id"])))
+        change = Change(before, row, row["signed_up_at"], notice)
+        self._writes.append(build_write(change))
+        self._sign_ups[row["_id"]] = cast(SignUp, {**change.after, **command_id_field()})
+        return {**row, "revision": change.after["revision"]}
 
     def accept(self, acceptance: Acceptance) -> None:
         self._acceptances.append(acceptance)
@@ -109,5 +113,5 @@ class Bookings:
         self._store.people.set_busy_many(self._busy, self._session)
         self.counters.flush()
         self._store.agreements.add(self._acceptances, self._session)
-        if not self._store.sign_ups.write(self._writes, self._session):
+        if self._store.sign_ups.write(self._writes, self._session) < len(self._writes):
             raise Changed()

@@ -5,7 +5,6 @@ from dataclasses import dataclass
 from datetime import datetime
 from typing import cast
 
-from pymongo import UpdateMany
 from pymongo.client_session import ClientSession
 
 from services.activities.programme.domain.courses import lessons
@@ -15,6 +14,10 @@ from services.activities.sign_ups.domain.payloads import organisation_fields
 from services.activities.sign_ups.domain.records import SignUp, SignUpChanges
 from services.activities.sign_ups.domain.terminations import ACTIVITY
 from services.activities.sign_ups.store import sign_ups
+from services.activities.sign_ups.store.changes import (
+    Change,
+)
+from services.activities.sign_ups.store.writer import SignUpWriter
 from shared.storage.mongo import Db, Document
 from shared.storage.subtrees import in_subtrees
 
@@ -37,6 +40,7 @@ class SignUpSync:
     """Queries and bulk updates for sign-ups whose denormalised fields are out of date."""
 
     def __init__(self, database: Db) -> None:
+        self._writer = SignUpWriter(database)
         self.rows = database[sign_ups.COLLECTION]
 
     def list_outdated(self, activity: Activity, limit: int) -> list[SignUp]:
@@ -133,17 +137,21 @@ class SignUpSync:
         ]
         return self.rows.count_documents({**role, "$or": ahead}) + 1
 
-    def sync_organisation(self, activity: Activity, session: ClientSession | None = None) -> None:
+    def sync_organisation(self, activity: Activity, now: datetime, session: ClientSession) -> None:
         """Give the activity's sign-ups to its organisation, also the ended ones that edits skip."""
         owner_id = activity["organisation_id"]
-        fields = {"organisation_id": owner_id, **organisation_fields(activity["organisation_path"])}
+        fields: SignUpChanges = {
+            "organisation_id": owner_id,
+            **organisation_fields(activity["organisation_path"]),
+        }
         query = {"activity_id": activity["_id"], "organisation_id": {"$ne": owner_id}}
-        self.rows.update_many(query, {"$set": fields}, session=session)
+        rows = cast(Iterable[SignUp], self.rows.find(query, {"outbox": 0}, session=session))
+        self._writer.save_many((Change(row, fields, now) for row in rows), session)
 
     def sync_people(self, people: Mapping[str, SignUpChanges]) -> int:
         """Copy each person's fields (by volunteer id) to older sign-ups that differ; count them."""
-        writes = [
-            UpdateMany(
+        updates: list[tuple[Document, Document]] = [
+            (
                 {
                     "volunteer_id": key,
                     "person_revision": {"$lt": fields["person_revision"]},
@@ -157,4 +165,4 @@ class SignUpSync:
             )
             for key, fields in people.items()
         ]
-        return self.rows.bulk_write(writes, ordered=False).modified_count if writes else 0
+        return self._writer.annotate_many(updates)

@@ -5,25 +5,23 @@ of reading a volunteer's own sign-ups does not depend on the activity's size.
 """
 
 from collections.abc import Collection, Iterable, Sequence
-from dataclasses import dataclass
 from datetime import datetime, timedelta
 from operator import itemgetter
 from typing import cast
 
-from pymongo import ASCENDING, DESCENDING, IndexModel, InsertOne, UpdateOne
+from pymongo import ASCENDING, DESCENDING, IndexModel
 from pymongo.client_session import ClientSession
 
-from services.activities.sign_ups.domain.records import Decision, Interval, SignUp, SignUpChanges
+from services.activities.sign_ups.domain.records import Decision, SignUp
+from services.activities.sign_ups.store.writer import COLLECTION as COLLECTION
+from services.activities.sign_ups.store.writer import SignUpWriter
 from shared.context import command_key
-from shared.contracts.activities import AttendanceRecorded
 from shared.ids import id_from
 from shared.storage import paging
 from shared.storage.mongo import Db, Document
-from shared.storage.outbox import OutboxEntry, outbox_index
+from shared.storage.outbox import outbox_index
 from shared.storage.repeats import FIELD as COMMANDS
-from shared.storage.repeats import command_id_field, push_command_id
 
-COLLECTION = "sign_ups"
 LIVE = ("applied", "accepted", "waitlisted")
 MAX_WAITLIST_COUNT = 1000
 FLAGGED: Document = {"unmet": {"$type": "string"}}
@@ -33,7 +31,6 @@ _HAS_CONTACT: Document = {"emergency_contact.phone": {"$exists": True}}
 
 
 _HAS_ORIGINAL_CONTACT: Document = {"originals.emergency_contact.phone": {"$exists": True}}
-SignUpWrite = InsertOne[Document] | UpdateOne
 
 LONGEST_SHIFT = timedelta(days=3)
 _NO_EVENTS = {"outbox": 0, "commands": 0}
@@ -68,50 +65,8 @@ INDEXES = [
 ]
 
 
-@dataclass(frozen=True, slots=True)
-class Change:
-    """An update to a sign-up, with its events. Attendance events do not increase the revision.
-
-    ``closed_interval`` ends the open check-in, if there is one. ``open_until``
-    caps the automatic check-out of a check-in that stays open.
-    """
-
-    row: SignUp
-    fields: SignUpChanges
-    events: Sequence[OutboxEntry] = ()
-    closed_interval: Interval | None = None
-    open_until: datetime | None = None
-
-    def update(self) -> Document:
-        pushed: Document = {"outbox": {"$each": list(self.events)}, **push_command_id()}
-        is_announced = any(event["type"] != AttendanceRecorded.type for event in self.events)
-        fields = dict(self.fields)
-        if self.open_until:
-            fields["open.until"] = self.open_until
-        if self.closed_interval:
-            pushed["intervals"] = dict(self.closed_interval)
-            fields["open"] = None
-        return {
-            "$set": fields,
-            "$inc": {"revision": int(is_announced)},
-            "$currentDate": {"changed_at": True},
-            "$push": pushed,
-        }
-
-
-def build_write(row: SignUp, old: SignUp | None, events: Sequence[OutboxEntry]) -> SignUpWrite:
-    """Build the write that inserts a sign-up, or overwrites the earlier one, with its events."""
-    if old is None:
-        new = {"revision": len(events), "outbox": list(events), **command_id_field()}
-        return InsertOne({**row, **new})
-    return UpdateOne(unchanged_filter(old), Change(old, row, events).update())
-
-
-class SignUps:
-    """Repository of sign-ups. Each write is atomic on one document."""
-
-    def __init__(self, database: Db) -> None:
-        self.rows = database[COLLECTION]
+class SignUps(SignUpWriter):
+    """Repository of sign-ups."""
 
     def get(self, sign_up_id: str, session: ClientSession | None = None) -> SignUp | None:
         return cast(
@@ -145,18 +100,6 @@ class SignUps:
         rows = cast(Iterable[SignUp], self.rows.find(query, {"outbox": 0}, session=session))
         return sorted(rows, key=lambda row: row["stand_in_offer"]["offered_at"])
 
-    def push_events(
-        self, events: Sequence[tuple[str, OutboxEntry]], session: ClientSession
-    ) -> None:
-        """Add events that change no sign-up to the outboxes of the sign-ups with these ids."""
-        writes = [UpdateOne({"_id": key}, {"$push": {"outbox": event}}) for key, event in events]
-        if writes:
-            self.rows.bulk_write(writes, session=session)
-
-    def add_event(self, sign_up_id: str, event: OutboxEntry) -> None:
-        """Publish an event that changes no sign-up, and note the command that caused it."""
-        self.rows.update_one({"_id": sign_up_id}, {"$push": {"outbox": event, **push_command_id()}})
-
     def get_for_shift(self, shift_id: str, volunteer_id: str) -> SignUp | None:
         """Return a volunteer's sign-up for a shift."""
         return self.get(id_from(shift_id, volunteer_id))
@@ -170,7 +113,7 @@ class SignUps:
     ) -> None:
         """Note the decision on those of the sign-ups that it has just given its status."""
         query = {"_id": {"$in": [row["_id"] for row in rows]}, "status": decision["status"]}
-        self.rows.update_many(query, {"$set": {"decision": decision}}, session=session)
+        self.annotate(query, {"$set": {"decision": decision}}, session=session)
 
     def list_family(self, row: SignUp, session: ClientSession | None = None) -> list[SignUp]:
         """Return the sign-up, followed by those of its family that have the same status."""
@@ -183,12 +126,12 @@ class SignUps:
     def delete_emergency_contacts(self, ended_before: datetime) -> None:
         """Delete the contacts of shifts that are over, also those that are kept for an undo."""
         ended, shown = {"end": {"$lte": ended_before}}, {"emergency_contact": ""}
-        self.rows.update_many(
+        self.annotate(
             {**_HAS_ORIGINAL_CONTACT, **ended},
             {"$unset": {**shown, "originals.$[].emergency_contact": ""}},
             hint="original_contacts",
         )
-        self.rows.update_many({**_HAS_CONTACT, **ended}, {"$unset": shown}, hint="contacts")
+        self.annotate({**_HAS_CONTACT, **ended}, {"$unset": shown}, hint="contacts")
 
     def get_by_current_command(self, volunteer_id: str) -> SignUp | None:
         """Return the sign-up the current command already wrote, if it has an idempotency key."""
@@ -198,25 +141,6 @@ class SignUps:
             SignUp | None,
             self.rows.find_one({"volunteer_id": volunteer_id, COMMANDS: command}, {"outbox": 0}),
         )
-
-    def write(self, writes: Sequence[SignUpWrite], session: ClientSession) -> bool:
-        """Apply the results of ``build_write`` in order. Return False if a sign-up has changed."""
-        if not writes:
-            return True
-        result = self.rows.bulk_write(writes, session=session)
-        return result.inserted_count + result.modified_count == len(writes)
-
-    def save(self, change: Change, session: ClientSession | None = None) -> bool:
-        """Apply a change. Return False if the sign-up or its attendance changed meanwhile."""
-        result = self.rows.update_one(
-            unchanged_filter(change.row), change.update(), session=session
-        )
-        return result.modified_count == 1
-
-    def save_many(self, changes: Iterable[Change]) -> int:
-        """Apply many changes in one round trip, and return how many had no conflict."""
-        writes = [UpdateOne(unchanged_filter(change.row), change.update()) for change in changes]
-        return self.rows.bulk_write(writes, ordered=False).modified_count if writes else 0
 
     def list_waitlisted(
         self, shift_id: str, role_id: str, session: ClientSession | None = None
@@ -251,10 +175,6 @@ class SignUps:
         }
         return self.rows.count_documents(ahead, limit=MAX_WAITLIST_COUNT) + 1
 
-    def mark_absent(self, sign_up_id: str, session: ClientSession) -> None:
-        """Remove the time of the first check-in, when all attendance is void."""
-        self.rows.update_one({"_id": sign_up_id}, {"$unset": {"first_in_at": ""}}, session=session)
-
     def list_unfinished(self, volunteer_id: str, now: datetime) -> list[SignUp]:
         """Return a volunteer's live sign-ups for unfinished shifts, with only their id fields."""
         query = {"volunteer_id": volunteer_id, "end": {"$gt": now}, "status": {"$in": [*LIVE]}}
@@ -272,23 +192,6 @@ class SignUps:
             list[SignUp],
             list(self.rows.find({**query, "ended.by": cause}, ["volunteer_id", "activity_id"])),
         )
-
-
-def unchanged_filter(row: SignUp) -> Document:
-    """Build the optimistic-locking filter for a sign-up.
-
-    It also compares attendance and who ended it, because neither a check-in nor giving up a
-    cancelled date increases ``revision``.
-    """
-    opened, ended = row["open"], row.get("ended")
-    return {
-        "_id": row["_id"],
-        "revision": row["revision"],
-        **({"open.attendance_id": opened["attendance_id"]} if opened else {"open": None}),
-        **({"ended.by": ended["by"]} if ended else {}),
-        "intervals": {"$size": len(row["intervals"])},
-        "voided": {"$ne": None} if row.get("voided") else None,
-    }
 
 
 class OwnSignUps:

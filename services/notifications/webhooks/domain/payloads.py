@@ -18,6 +18,7 @@ TEST_TYPE = "webhook.test"
 _TYPES = {
     "activity_published": "activity.published",
     "activity_changed": "activity.changed",
+    "activity_revised": "activity.changed",
     "activity_cancelled": "activity.cancelled",
     "activity_closed": "activity.closed",
     "sign_up_received": "sign_up.received",
@@ -29,6 +30,7 @@ _TYPES = {
     "sign_up_cancelled": "sign_up.cancelled",
     "no_show_marked": "sign_up.no_show",
     "attendance_recorded": "attendance.recorded",
+    "attendance_reassigned": "attendance.recorded",
     "hours_credited": "hours.credited",
     "hours_corrected": "hours.corrected",
 }
@@ -55,19 +57,30 @@ def topic_of(payload_type: str) -> str:
 
 
 def build_payload(event: Event) -> Payload | None:
-    """Return the payload, or None for a family visit, a draft or an imported past activity."""
+    """Return the payload, or None for a family visit, a draft or an imported past activity.
+
+    A sign-up that keeps its status, role and organisation has none either.
+    """
     source = event["data"]
     is_private = source["activity_id"] == VISIT_ACTIVITY_ID or source.get("status") == "draft"
-    if is_private or source.get("imported"):
+    if is_private or source.get("imported") or source.get("same_place"):
         return None
-    payload_type = _TYPES[event["type"].partition(".")[2]]
+    payload_type = _choose_type(event)
     topic = topic_of(payload_type)
     data = {name: source[name] for name in _COPIED_FIELDS[topic]}
     if topic == "hours":
         data["revision"] = int(source["journal_id"].rpartition("-")[2]) + 1
+    elif topic == "attendance":
+        data["revision"] += source.get("reassignments", 0)
     elif topic == "sign_up":
         data["shift_count"] = source.get("lessons") or source.get("dates") or 1
     return {"type": payload_type, "timestamp": event["time"], "data": data}
+
+
+def _choose_type(event: Event) -> str:
+    if "sign_up_id" in event["data"] and (status := event["data"].get("status")):
+        return "sign_up.received" if status == "applied" else f"sign_up.{status}"
+    return _TYPES[event["type"].partition(".")[2]]
 
 
 def payload_schemas() -> dict[str, JsonDict]:

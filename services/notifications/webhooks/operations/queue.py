@@ -20,7 +20,7 @@ def queue_webhooks(events: Sequence[Event], *, context: Context) -> None:
     store, now = context.store, context.clock()
     if not (endpoints := store.webhook_endpoints.list_all()):
         return
-    paths = current_paths(store.database, {event["data"]["organisation_path"] for event in events})
+    paths = current_paths(store.database, {path for event in events for path in _paths(event)})
     public = [(event, payload) for event in events if (payload := build_payload(event))]
     for endpoint in endpoints:
         since = max(endpoint["created_at"], now - RETENTION)
@@ -28,11 +28,17 @@ def queue_webhooks(events: Sequence[Event], *, context: Context) -> None:
             new_delivery(endpoint["_id"], event["id"], payload, now)
             for event, payload in public
             if topic_of(payload["type"]) in endpoint["topics"]
-            and endpoint["organisation_id"] in paths[event["data"]["organisation_path"]].split("/")
+            and any(endpoint["organisation_id"] in paths[path].split("/") for path in _paths(event))
             and datetime.fromisoformat(event["time"]) >= since
         ]
         if deliveries and not store.webhook_deliveries.add(endpoint["_id"], deliveries):
             store.webhook_endpoints.record_dropped(endpoint["_id"], now)
+
+
+def _paths(event: Event) -> list[str]:
+    """Return the record's organisation and any that it has just left, whose copy must end."""
+    names = ("organisation_path", "previous_organisation_path")
+    return [event["data"][name] for name in names if name in event["data"]]
 
 
 def delete_old_deliveries(*, context: Context) -> int:

@@ -90,7 +90,7 @@ def test_cancelled_or_withdrawn_shift_is_marked_cancelled(service: ActivitiesSer
     form_posting_to(page, "/withdraw").submit()
     entries = events(service, path)
     assert [(entry["STATUS"], int(entry["SEQUENCE"])) for entry in entries] == [
-        ("CANCELLED", 2)
+        ("CANCELLED", 3)
     ] * 2
     assert "台风" in entries[0]["DESCRIPTION"]
 

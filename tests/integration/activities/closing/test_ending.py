@@ -247,7 +247,7 @@ def test_a_restart_in_the_middle_leaves_nothing_half_done(
 ) -> None:
     for step in ("", "/undo"):
         before = state(day.service.store.database)
-        crash_after(monkeypatch, Endings, "move_end", 1)
+        crash_after(monkeypatch, Endings, "list_with_other_end", 1)
         with pytest.raises(Killed):
             post(day, step)
         monkeypatch.undo()

@@ -12,7 +12,7 @@ import pytest
 
 from services.activities.attendance.operations.after_shift import mark_no_shows
 from services.activities.closing.operations.closing import end_activities
-from services.activities.sign_ups.store.sign_ups import Change
+from services.activities.sign_ups.store.changes import Change
 from services.activities.voiding import operations as voiding_operations
 from services.notifications.messages.domain.builders import build_group_message
 from services.registers.figures.domain.service_rows import activity_rows
@@ -83,28 +83,28 @@ def test_void_and_restore_survive_redelivery(service, scenario):
     assert problem_type(step(scenario, "restore")) == "not-voided"
 
 
-def test_voiding_keeps_the_sign_up_revision_but_rejects_stale_writes(service, scenario):
+def test_voiding_raises_the_sign_up_revision_and_rejects_stale_writes(service, scenario):
     """``verify`` expects a sign-up event for every revision of a sign-up."""
     before = scenario.row()
     step(scenario, "void")
     service.publish_and_consume()
-    assert scenario.row()["revision"] == before["revision"]
-    assert not service.store.sign_ups.save(Change(before, {"status": "no_show"}))
+    assert scenario.row()["revision"] == before["revision"] + 1
+    assert not service.store.sign_ups.save(Change(before, {"status": "no_show"}, service.clock.now))
 
 
 def test_an_interrupted_voiding_resumes(service, scenario, monkeypatch):
     step(scenario, "void")
     events = service.publish_events()
-    save = service.store.voiding.save
+    save = service.store.sign_ups.save_many
 
     def save_once(updates, session):
         if any(row.get("voided") for row in service.sign_ups()):
             raise KeyboardInterrupt
-        save(updates, session)
+        return save(updates, session)
 
     with monkeypatch.context() as patch:
         patch.setattr(voiding_operations, "BATCH_SIZE", 2)
-        patch.setattr(service.store.voiding, "save", save_once)
+        patch.setattr(service.store.sign_ups, "save_many", save_once)
         with pytest.raises(KeyboardInterrupt):
             voiding_operations.apply_voiding(events, context=service.context)
     service.consume(events)

@@ -12,14 +12,15 @@ pytestmark = pytest.mark.system
 ROOT = Path(__file__).parents[4]
 PROGRAM = """
 from services.activities.sign_ups.domain.roster_rows import serialise_roster_row
-from services.activities.sign_ups.store.sign_ups import Change, SignUps
+from services.activities.sign_ups.store.changes import Change
+from services.activities.sign_ups.store.sign_ups import SignUps
 
 def use(sign_ups: SignUps) -> None:
     if row := sign_ups.get("id"):
         print(row["volunteer_id"], row["voluntere_id"])
         print(row["intervals"][0]["check_in_at"], row["intervals"][0]["checkin_at"])
-        sign_ups.save(Change(row, {"status": "accepted"}))
-        sign_ups.save(Change(row, {"staus": "accepted"}))
+        sign_ups.save(Change(row, {"status": "accepted"}, row["end"]))
+        sign_ups.save(Change(row, {"staus": "accepted"}, row["end"]))
         response = serialise_roster_row(row, whole_phone=False)
         print(response["sign_up_id"], response["signup_id"])
 """
@@ -28,7 +29,7 @@ def use(sign_ups: SignUps) -> None:
 def test_a_misspelt_sign_up_key_fails_mypy(tmp_path):
     program = tmp_path / "program.py"
     program.write_text(PROGRAM)
-    modules = ["store/sign_ups", "domain/records", "domain/roster_rows"]
+    modules = ["store/changes", "store/sign_ups", "domain/records", "domain/roster_rows"]
     sources = [f"services/activities/sign_ups/{module}.py" for module in modules]
     options = ["--config-file=", "--follow-imports=skip", f"--cache-dir={tmp_path / 'cache'}"]
 

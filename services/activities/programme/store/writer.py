@@ -1,0 +1,123 @@
+"""The writer of the ``activities`` collection: a change, its revision and its event are one write.
+
+Every revision of an activity that is not a draft is published.
+"""
+
+from collections.abc import Mapping, Sequence
+from dataclasses import dataclass, field
+from datetime import datetime
+
+from pymongo.client_session import ClientSession
+
+from services.activities.programme.domain.payloads import PUBLISHED_FIELDS, activity_data
+from services.activities.programme.domain.records import Activity, ActivityChanges
+from services.activities.programme.store.annotations import check_unpublished
+from shared.contracts.activities import ActivityChanged, ActivityClosed, ActivityRevised
+from shared.contracts.envelope import Contract
+from shared.refusal import Changed
+from shared.storage.mongo import Db, Document
+from shared.storage.outbox import OutboxEntry, outbox_entry
+from shared.storage.repeats import push_command_id
+
+COLLECTION = "activities"
+_REVISED_FIELDS = ("organisation_id", "organisation_path", "status", "revision")
+
+
+@dataclass(frozen=True, slots=True)
+class Announcement:
+    """An event on which sign-ups, figures or messages act, and its data beyond the state."""
+
+    contract: type[Contract]
+    extra: Mapping[str, object] = field(default_factory=dict)
+
+    @classmethod
+    def of_changes(cls, *names: str) -> "Announcement":
+        return cls(ActivityChanged, {"changes": [*names]})
+
+
+def _build_events(
+    before: Activity, after: Activity, at: datetime, announcement: Announcement | None
+) -> list[OutboxEntry]:
+    if after["status"] == "draft":
+        return []
+    if announcement:
+        contract, data = announcement.contract, activity_data(after, **announcement.extra)
+    else:
+        contract = ActivityRevised
+        data = {"activity_id": after["_id"], **{key: after.get(key) for key in _REVISED_FIELDS}}
+    if before["status"] != "draft" and before["organisation_id"] != after["organisation_id"]:
+        data["previous_organisation_path"] = before["organisation_path"]
+    return [outbox_entry(contract, after["_id"], data, at=at)]
+
+
+def _with_events(activity: Activity, at: datetime, announcement: Announcement | None) -> Document:
+    return {**activity, "outbox": _build_events(activity, activity, at, announcement)}
+
+
+class ActivityWriter:
+    """All writes to activities. ``save`` and ``apply`` use optimistic locking."""
+
+    def __init__(self, database: Db) -> None:
+        self.rows = database[COLLECTION]
+
+    def insert(
+        self,
+        activity: Activity,
+        announcement: Announcement | None = None,
+        session: ClientSession | None = None,
+    ) -> None:
+        """Insert an activity. Raises DuplicateKeyError if this command already created it."""
+        document = _with_events(activity, activity["created_at"], announcement)
+        self.rows.insert_one(document, session=session)
+
+    def insert_imported(
+        self, activities: Sequence[Activity], at: datetime, session: ClientSession
+    ) -> None:
+        """Insert the drafts and closed activities of an import."""
+        closed = Announcement(ActivityClosed, {"imported": True})
+        documents = [_with_events(activity, at, closed) for activity in activities]
+        self.rows.insert_many(documents, session=session)
+
+    def save(
+        self,
+        activity: Activity,
+        changes: ActivityChanges,
+        at: datetime,
+        announcement: Announcement | None = None,
+        session: ClientSession | None = None,
+    ) -> Activity | None:
+        """Return the updated activity, or None on a revision conflict."""
+        fields: ActivityChanges = {**changes, "revision": activity["revision"] + 1}
+        after: Activity = {**activity, **fields}
+        events = _build_events(activity, after, at, announcement)
+        result = self.rows.update_one(
+            {"_id": activity["_id"], "revision": activity["revision"]},
+            {"$set": fields, "$push": {"outbox": {"$each": events}, **push_command_id()}},
+            session=session,
+        )
+        return after if result.matched_count else None
+
+    def apply(
+        self,
+        activity: Activity,
+        changes: ActivityChanges,
+        at: datetime,
+        announcement: Announcement | None = None,
+        session: ClientSession | None = None,
+    ) -> Activity:
+        """Return the updated activity. Raises Changed."""
+        if (after := self.save(activity, changes, at, announcement, session)) is None:
+            raise Changed()
+        return after
+
+    def discard(self, draft: Activity, session: ClientSession | None = None) -> bool:
+        """Delete a draft. Return False if it has changed since it was read."""
+        unchanged = {"_id": draft["_id"], "revision": draft["revision"], "status": "draft"}
+        return self.rows.delete_one(unchanged, session=session).deleted_count == 1
+
+    def annotate(
+        self, query: Document, update: Document, session: ClientSession | None = None
+    ) -> int:
+        """Update fields that no event carries, and return the number of changed activities."""
+        check_unpublished(update, PUBLISHED_FIELDS)
+        return self.rows.update_many(query, update, session=session).modified_count
