@@ -21,6 +21,7 @@ from services.activities.programme.operations.permissions import (
 from services.activities.replicas.domain import BusyTime
 from services.activities.sign_ups.domain import eligibility, enrolment, families, rules, stand_ins
 from services.activities.sign_ups.domain.intervals import key_used
+from services.activities.sign_ups.domain.payloads import fields_from_activity
 from services.activities.sign_ups.domain.records import Decision, SignUp, SignUpChanges
 from services.activities.sign_ups.domain.rules import has_attendance
 from services.activities.sign_ups.domain.terminations import Termination, is_restorable, was_removed
@@ -166,16 +167,18 @@ def _accept(
     eligibility.check_shift_active(activity, shift)
     eligibility.check_not_started(shift, now)
     person = store.people.require(row["volunteer_id"], session)
-    load_requirements(activity, transaction).check(person, row)
+    missed = _missed_edits(row, activity, transaction)
+    load_requirements(activity, transaction).check(person, row | missed)
     marks = _relieve_giver(row, activity, transaction)
     guardian = require_guardian(row, "accepted", Bookings(store, session), together)
-    busy = reserve(person["busy"], row)
+    busy = reserve(person["busy"], row | missed)
     place_id = records.counter_id(row["shift_id"], row["role_id"])
     decrement = {"applied": -1} if row["status"] == "applied" else {}
     if not store.places.take(place_id, session, **decrement):
         raise rules.ShiftFull(role=row["role"])
     store.people.set_busy(person["_id"], busy, session)
     fields: SignUpChanges = {
+        **missed,
         **guardian,
         "marks": marks,
         "status": "accepted",
@@ -188,6 +191,18 @@ def _accept(
     extra |= {"lessons": lessons} if lessons > 1 else {}
     notice = placement_notice(SignUpAccepted, row | fields, activity, transaction.settings, **extra)
     return store.sign_ups.apply(Change(row, fields, now, notice if lessons else None), session)
+
+
+def _missed_edits(
+    row: SignUp, activity: Activity, transaction: TransactionContext
+) -> SignUpChanges:
+    """Return the activity's present details for a declined sign-up, which edits have skipped."""
+    shift, settings = find_shift(activity, row["shift_id"]), transaction.settings
+    role = next((role for role in shift["roles"] if role["role_id"] == row["role_id"]), None)
+    if row["status"] != "declined" or role is None:
+        return {}
+    reminder = settings.remind_at(shift["start"], activity["withdrawal_minutes"])
+    return fields_from_activity(activity, shift, role, settings.window) | {"remind_at": reminder}
 
 
 def _relieve_giver(row: SignUp, activity: Activity, transaction: TransactionContext) -> list[str]:
