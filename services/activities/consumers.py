@@ -35,6 +35,15 @@ from shared.storage import revocations
 from shared.storage.clock_guard import save_confirmations
 
 
+def _on_attendance(context: Context, batch: Batch) -> None:
+    """Take one query for a batch of ordinary check-outs."""
+    named_ids = {event["data"]["activity_id"] for event in batch.events}
+    if activity_ids := context.store.activities.ids_following_attendance(named_ids):
+        apply_voiding(batch.events, context=context)  # attendance that raced with a voiding
+        note_staffing(activity_ids, context=context)
+    update_course_results(batch.events, context=context)
+
+
 def handlers(context: Context, amqp_uri: str = "") -> dict[str, Handler]:
     """Return the handlers, keyed by their names in the event catalogue."""
 
@@ -67,11 +76,6 @@ def handlers(context: Context, amqp_uri: str = "") -> dict[str, Handler]:
     def on_correction_accepted(batch: Batch) -> list[Outcome]:
         return accept_correction(batch.events, context=context)
 
-    def on_attendance(batch: Batch) -> None:
-        apply_voiding(batch.events, context=context)  # attendance that raced with a voiding
-        update_course_results(batch.events, context=context)
-        note_staffing({event["data"]["activity_id"] for event in batch.events}, context=context)
-
     return {
         "activities.handle_data_request": data_request_handler(
             ServiceData("activities", context.store.database, INVENTORY, OUTBOXES, amqp_uri),
@@ -99,7 +103,7 @@ def handlers(context: Context, amqp_uri: str = "") -> dict[str, Handler]:
         "activities.reschedule_sign_ups": Handler(on_activity_changed),
         "activities.cancel_sign_ups": Handler(on_activity_cancelled),
         "activities.accept_correction": Handler(on_correction_accepted),
-        "activities.settle_course": Handler(on_attendance, gathers=True),
+        "activities.settle_course": Handler(partial(_on_attendance, context), gathers=True),
         "activities.keep_revocation": Handler(
             lambda batch: replicate_revocations(batch.events, context=context)
         ),

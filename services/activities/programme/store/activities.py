@@ -100,6 +100,12 @@ class Activities(ActivityWriter):
         """Return the given ids that are already stored."""
         return {row["_id"] for row in self.rows.find({"_id": {"$in": list(ids)}}, {"_id": 1})}
 
+    def ids_following_attendance(self, ids: Iterable[str]) -> set[str]:
+        """Return those of the activities that are a duty's days or were ever voided."""
+        kinds = [{"duty_id": {"$exists": True}}, {"void_log": {"$exists": True}}]
+        query = {"_id": {"$in": list(ids)}, "$or": kinds}
+        return {row["_id"] for row in self.rows.find(query, {"_id": 1}, hint="_id_")}
+
     def add_event(self, activity_id: str, event: OutboxEntry, session: ClientSession) -> None:
         """Add an event to the activity's outbox without changing its revision."""
         self.annotate({"_id": activity_id}, {"$push": {"outbox": event}}, session=session)
