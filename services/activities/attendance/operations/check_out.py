@@ -29,6 +29,7 @@ from services.activities.sign_ups.domain.intervals import (
     may_check_out,
 )
 from services.activities.sign_ups.domain.records import Interval, SignUp
+from services.activities.sign_ups.store.changes import attendance_event
 from shared.ids import id_from
 from shared.refusal import Refusal
 from shared.storage.batching import Call
@@ -128,7 +129,7 @@ def _build_self_check_out(row: SignUp, proof: Proof, now: datetime) -> CheckOutU
 
 def build_check_out(row: SignUp, interval: Interval, now: datetime, *marks: str) -> CheckOutUpdate:
     """Build the write that closes a sign-up's open interval, including its event."""
-    return CheckOutUpdate(row, interval, now, marks)
+    return CheckOutUpdate(row, interval, attendance_event(row, interval, now), marks)
 
 
 def serialise_interval(row: SignUp, interval: Interval) -> CheckOutView:

@@ -15,6 +15,7 @@ from services.activities.sign_ups.store.changes import (
 )
 from services.activities.sign_ups.store.writer import build_update, unchanged_filter
 from shared.storage.mongo import Document
+from shared.storage.outbox import OutboxEntry
 from shared.storage.repeats import FIELD as COMMANDS
 from shared.storage.repeats import push_command_id
 
@@ -84,11 +85,11 @@ class CheckInUpdate:
 
 @dataclass(frozen=True, slots=True)
 class CheckOutUpdate:
-    """A check-out update: the sign-up as read, the completed interval, the time and flags."""
+    """A check-out update: the sign-up as read, the completed interval, its event and flags."""
 
     row: SignUp
     interval: Interval
-    at: datetime
+    event: OutboxEntry
     marks: tuple[str, ...] = ()
 
     @property
@@ -100,10 +101,9 @@ class CheckOutUpdate:
         return {"_id": self.sign_up_id, "open.attendance_id": opened}
 
     def change(self) -> Document:
-        event = attendance_event(self.row, self.interval, self.at)
         change: Document = {
             "$set": {"open": None},
-            "$push": {"intervals": self.interval, "outbox": event, **push_command_id()},
+            "$push": {"intervals": self.interval, "outbox": self.event, **push_command_id()},
         }
         if self.marks:
             change["$addToSet"] = {"marks": {"$each": list(self.marks)}}
