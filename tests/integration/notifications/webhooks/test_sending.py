@@ -21,6 +21,7 @@ from services.notifications.webhooks import senders
 from services.notifications.webhooks.operations.queue import delete_old_deliveries
 from services.notifications.webhooks.operations.send import LEASE, WebhookSender
 from shared.contracts import activities, hours
+from shared.contracts.activities_sign_ups import SignUpChanged
 from tests.integration.deploy.certificates import Authority
 from tests.integration.notifications.webhooks.conftest import EAST, PATHS, WEST, Receiver
 
@@ -62,6 +63,13 @@ def test_successor_receives_a_merged_towns_events_but_not_the_reverse(office, re
     office.place(WEST, f"{PATHS[EAST]}{WEST}/", successor_id=EAST, revision=2)
     office.consume(office.event(EAST), office.event(WEST))  # both carry their old paths
     assert (len(office.deliveries(east)), len(office.deliveries(west))) == (2, 1)
+
+
+def test_a_record_that_leaves_an_organisation_is_sent_there_once_more(office, receiver):
+    west, _ = office.add(receiver.url, WEST, ["sign_up"])
+    leaving = office.event(EAST, SignUpChanged, previous_organisation_path=PATHS[WEST])
+    office.consume(leaving, office.event(EAST, SignUpChanged))
+    assert len(office.deliveries(west)) == 1
 
 
 def test_failing_receiver_is_retried_on_schedule_then_paused_and_reported(office, receiver):
