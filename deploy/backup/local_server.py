@@ -24,5 +24,11 @@ def prepare_for_loading(mongo_uri: str) -> None:
         )
 
 
+def finish_loading(mongo_uri: str) -> None:
+    """Keep the usual history again, which the services' queries need."""
+    with MongoClient[Document](mongo_uri, appname="restore") as client:
+        client.admin.command("setParameter", minSnapshotHistoryWindowInSeconds=300)
+
+
 def _within(value: int, least: int, most: int) -> int:
     return max(least, min(value, most))

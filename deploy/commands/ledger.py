@@ -21,6 +21,7 @@ from services.hours.ledger.store.chains import LEDGERS
 from services.hours.ledger_audit.operations import Repair, rebuild_balances
 from services.hours.store import Store
 from shared.refusal import Refusal
+from shared.storage.mongo import estimate_count
 
 _MAX_LINES = 1_000
 
@@ -85,7 +86,7 @@ def _run_checks(checks: Iterable[LedgerCheck], console: Console) -> int:
 
 def _rebuild(databases: Databases, dry: bool, console: Console) -> int:
     count = 0
-    totals = {book: databases.hours[book.journals].estimated_document_count() for book in LEDGERS}
+    totals = {book: estimate_count(databases.hours[book.journals]) for book in LEDGERS}
     with _progress_bars(console) as bars:
         tasks = {
             book.name: bars.add_task(f"余额 balances of the {book.name}", total=total)

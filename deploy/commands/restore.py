@@ -18,7 +18,7 @@ from deploy.backup.encryption import Unreadable, decrypt_blocks
 from deploy.backup.failures import BackupFailed
 from deploy.backup.folders import newest_file
 from deploy.backup.loader import NotEmpty, load, require_empty, require_supported_format
-from deploy.backup.local_server import prepare_for_loading
+from deploy.backup.local_server import finish_loading, prepare_for_loading
 from deploy.backup.post_restore import (
     QueuesStalled,
     verify_with_retries,
@@ -156,6 +156,7 @@ def _rehearse(
         prepare_for_loading(mongo_uri)
         _load_databases(mongo_uri, stack.run.amqp_uri, manifest, parts, console)
         rehearsal.remove_channels(mongo_uri)
+        finish_loading(mongo_uri)
 
     with rehearsal.temporary_folder(STATE, manifest, secrets) as folder:
         stack = Stack(
@@ -190,6 +191,7 @@ def _restore_local(
             _load_databases(mongo_uri, stack.run.amqp_uri, manifest, parts, console)
             if status.load(client[f"kindhours_{SERVICE}"]):  # only an office runs `watch`
                 mark_own_office(STATE)
+        finish_loading(mongo_uri)
 
     url = os.environ.get("PUBLIC_URL")  # for the links in messages
     environment = {"PUBLIC_URL": url} if url else {}

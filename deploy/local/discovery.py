@@ -59,4 +59,4 @@ def database_of(service: str) -> Db:
         token_public_key="",
         public_url="",
     )
-    return mongo.connect(settings)
+    return mongo.connect(settings, snapshot_reads=False)  # a command may read a cursor for hours

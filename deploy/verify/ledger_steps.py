@@ -8,6 +8,7 @@ from deploy.verify.chain import find_chain_faults, find_seal_faults
 from deploy.verify.findings import Finding
 from deploy.verify.readers import Databases
 from services.hours.ledger.store.chains import RECORD, TIME_CREDITS, Ledger
+from shared.storage.mongo import estimate_count
 
 Advance = Callable[[int], object]
 
@@ -46,7 +47,7 @@ def pre_rebuild_checks(databases: Databases) -> Iterator[LedgerCheck]:
 
 def _hash_chain_checks(databases: Databases, *, check_heads: bool) -> Iterator[LedgerCheck]:
     def step(name: str, book: Ledger) -> LedgerCheck:
-        total = databases.hours[book.journals].estimated_document_count()
+        total = estimate_count(databases.hours[book.journals])
         return LedgerCheck(
             name,
             total,

@@ -27,7 +27,7 @@ def create(
     own = own or read_own()
     # A separate ledger partition keeps web requests from contending with the worker's batches.
     partition = own.partition or "web"
-    database = connect(settings, snapshot_reads=True)
+    database = connect(settings)
     store = Store(database, own.master_keys, partition=partition, rules=own.rules)
     context = Context.from_settings(settings, store, own, clock)
     app = create_app(

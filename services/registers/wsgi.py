@@ -25,7 +25,7 @@ def create(
 ) -> Flask:
     """Create the Flask app. Tests pass a clock and the service's settings."""
     own = own or read_own()
-    database = connect(settings, snapshot_reads=True)
+    database = connect(settings)
     context = Context.from_settings(settings, Store(database, own.case_keys), own, clock)
     app = create_app(
         settings,

@@ -25,7 +25,7 @@ def create(
 ) -> Flask:
     """Create the Flask app. Tests can inject a clock and service settings (``own``)."""
     own = own or read_own()
-    database = connect(settings, snapshot_reads=True)
+    database = connect(settings)
     context = Context.from_settings(settings, Store(database, own), own, clock)
     app = create_app(
         settings,

@@ -12,6 +12,7 @@ from shared.cases.context import CaseContext, Filter, Record
 from shared.cases.deadlines import Deadline, update_deadlines
 from shared.cases.principals import SYSTEM
 from shared.cases.repository import CaseRepository
+from shared.cases.storage import CaseStorage
 from shared.observability.logs import logger
 from shared.replicas.office_calendar import Calendar
 from shared.storage.clock_guard import is_trusted
@@ -33,8 +34,8 @@ class DeadlineJob:
         self._types = [case_type for case_type in case_types if case_type.deadlines]
         self._context, self._calendar = context, calendar
         self._fingerprint = ""
-        self._cursors: dict[str, str | None] = {}
-        """The progress of recomputing, for each type that is not finished."""
+        self._pending: dict[str, list[str] | None] = {}
+        """The ids that remain to be recomputed, by type; None until they are listed."""
 
     def run(self) -> None:
         for case_type in self._types:
@@ -42,12 +43,12 @@ class DeadlineJob:
                 for due in self._find_due(deadline) if deadline.on_due else ():
                     self._apply_due(case_type, deadline, due)
         for case_type in self._types:
-            if case_type.name in self._cursors:
+            if case_type.name in self._pending:
                 self._recompute_batch(case_type)
         # Begin with the next run, when no process has the old calendar in its cache any more.
         if (fingerprint := self._calendar.days().fingerprint()) != self._fingerprint:
             self._fingerprint = fingerprint
-            self._cursors = {case_type.name: None for case_type in self._types}
+            self._pending = {case_type.name: None for case_type in self._types}
 
     def _find_due(self, deadline: Deadline) -> list[Filter]:
         """Return the filters for the cases whose time is up."""
@@ -67,13 +68,12 @@ class DeadlineJob:
             if cases.count({"_id": case_id, **due}, by=SYSTEM):  # someone may have just acted
                 cases.apply(case_id, deadline.on_due, by=SYSTEM)
 
-        cases, cursor = CaseRepository(case_type, self._context), None
-        while True:
-            page = cases.page(by=SYSTEM, where=due, order="due", cursor=cursor, limit=_BATCH_SIZE)
-            for case in page["items"]:
-                _attempt(partial(self._context.store.transaction, partial(apply, case["_id"])))
-            if not (cursor := page["next_cursor"]):
-                return
+        for case_id in self._list_ids(case_type, due):
+            _attempt(partial(self._context.store.transaction, partial(apply, case_id)))
+
+    def _list_ids(self, case_type: CaseType, where: Filter) -> list[str]:
+        """List all at once, because acting on a case moves it within the order of deadlines."""
+        return CaseStorage(case_type, self._context, None).list_ids_by_deadline(where)
 
     def _recompute_batch(self, case_type: CaseType) -> None:
         cases, name = CaseRepository(case_type, self._context), case_type.name
@@ -85,12 +85,12 @@ class DeadlineJob:
             if current["deadlines"] != case["deadlines"]:
                 cases.update(case["_id"], by=SYSTEM)
 
-        page = cases.page(by=SYSTEM, order="due", cursor=self._cursors[name], limit=_BATCH_SIZE)
-        for case in page["items"]:
+        ids = self._pending[name] or self._list_ids(case_type, {})
+        for case in cases.find_by_ids(ids[:_BATCH_SIZE], by=SYSTEM):
             _attempt(partial(recompute, case))
-        self._cursors[name] = page["next_cursor"]
-        if page["next_cursor"] is None:
-            del self._cursors[name]
+        self._pending[name] = ids[_BATCH_SIZE:]
+        if not self._pending[name]:
+            del self._pending[name]
 
 
 def _attempt(work: Callable[[], object]) -> None:

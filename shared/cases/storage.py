@@ -32,6 +32,7 @@ from shared.cases.views import AccessLogEntry, AccessLogPage, HistoryEntry
 from shared.storage import outbox, paging, repeats
 from shared.storage.audit import AuditLog
 from shared.storage.mongo import Document
+from shared.storage.scans import list_ids
 
 ENCRYPTED, HISTORY_LENGTH, FILES = "_encrypted", "_history", indexes.ATTACHMENTS
 Order = Literal["newest", "due", "waiting"]
@@ -40,6 +41,7 @@ ORDERS = {
     "due": paging.by_time("next_due", ASCENDING, single_scan=True),
     "waiting": paging.by_time(indexes.WAITING_SINCE, ASCENDING, single_scan=True),
 }
+_HAS_DEADLINE = {"next_due": {"$type": "date"}}
 _WITHOUT_OUTBOX = {outbox.FIELD: 0}
 _LAST_SEQUENCE = 999_999_999
 
@@ -66,13 +68,17 @@ class CaseStorage:
         """Return the documents that match all filters. ``after`` is the previous page's end."""
         conditions = [*filters]
         if order == "due":
-            conditions.append({"next_due": {"$type": "date"}})
+            conditions.append(_HAS_DEADLINE)
         if after:
             conditions.append(ORDERS[order].after(after))
         documents = self._cases.find(
             self._query(conditions), _WITHOUT_OUTBOX, limit=limit, session=self._session
         )
         return list(documents.sort(ORDERS[order].sort))
+
+    def list_ids_by_deadline(self, where: Filter) -> list[str]:
+        """Return the ids of the matching cases with a running deadline, the earliest first."""
+        return list_ids(self._cases, self._query([where, _HAS_DEADLINE]), "next_due")
 
     def count(self, filters: Sequence[Filter]) -> int:
         return self._cases.count_documents(self._query(filters), session=self._session)

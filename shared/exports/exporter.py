@@ -13,7 +13,7 @@ from shared.parsing.identity_numbers import redact
 from shared.refusal import Invalid, NotFound
 from shared.security.auth import Identity
 from shared.storage.audit import AuditLog
-from shared.storage.mongo import Db, Document, long_scans
+from shared.storage.mongo import Db, Document, one_snapshot
 from shared.storage.subtrees import in_subtrees
 from shared.time.clock import Clock
 
@@ -73,7 +73,7 @@ class Exporter:
         scope = ExportScope(
             organisation_id, organisation["path"], by.volunteer_id, identity_numbers
         )
-        with long_scans():
+        with one_snapshot(self.database):
             return write_archive(self.tables(scope), language)
 
     def list_recent(self, reader: Identity) -> list[Document]:

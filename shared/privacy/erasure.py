@@ -21,7 +21,7 @@ from shared.refusal import NotYet
 from shared.storage import downloads, kernel, outbox
 from shared.storage.archives import ArchiveStore
 from shared.storage.inventory import Inventory, Personal
-from shared.storage.mongo import Db, Document, transaction
+from shared.storage.mongo import Db, Document, transaction, without_snapshots
 
 _RAW = CodecOptions(document_class=RawBSONDocument)
 
@@ -85,7 +85,8 @@ def _erase_owned(database: Db, entry: Personal, redactor: Redactor) -> int:
 
 def _scan(database: Db, collection: str, matches: Callable[[str], bool]) -> Iterator[object]:
     """Yield the ids of the documents whose bytes match, without decoding the others."""
-    for row in database[collection].with_options(codec_options=_RAW).find(batch_size=500):
+    rows = without_snapshots(database)[collection].with_options(codec_options=_RAW)
+    for row in rows.find(batch_size=500):
         if matches(bytes(row.raw).decode(errors="replace")):
             yield row["_id"]
 
@@ -119,7 +120,7 @@ def _erase_temporary_data(database: Db, redactor: Redactor) -> None:
 
 
 def _redact_history(database: Db, redactor: Redactor) -> None:
-    history = database[outbox.HISTORY]
+    history = without_snapshots(database)[outbox.HISTORY]
     for message in history.find(batch_size=100).sort("_id"):
         if not redactor.is_mentioned(decode_body(message["body"])):
             continue

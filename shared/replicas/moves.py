@@ -19,6 +19,7 @@ from shared.replicas.volunteers import Replicas
 from shared.storage.format import Migration
 from shared.storage.inventory import Inventory, Located
 from shared.storage.mongo import Db, Document
+from shared.storage.scans import list_ids
 
 _BATCH_SIZE = 1_000
 
@@ -95,8 +96,8 @@ def _rewrite(database: Db, outdated: OutdatedPath) -> int:
     fields: Document = {entry.path: outdated.current}
     if entry.ancestors:
         fields[entry.ancestors] = outdated.current.strip("/").split("/")
-    changed, cursor = 0, rows.find(query, {"_id": 1}, batch_size=_BATCH_SIZE)
-    while ids := [row["_id"] for row in islice(cursor, _BATCH_SIZE)]:
+    changed, remaining = 0, iter(list_ids(rows, query))
+    while ids := list(islice(remaining, _BATCH_SIZE)):
         result = rows.update_many({"_id": {"$in": ids}, **query}, {"$set": fields}, hint="_id_")
         changed += result.modified_count
     return changed

@@ -9,7 +9,7 @@ from contextlib import contextmanager
 from bson import Timestamp
 
 from shared.storage import kernel, leases, outbox
-from shared.storage.mongo import Db, Document
+from shared.storage.mongo import Db, Document, committed_time, without_snapshots
 
 _WAIT_MILLISECONDS = 20_000
 # The workers' own bookkeeping, which must not wake them.
@@ -27,7 +27,7 @@ def watch_writes(database: Db) -> Iterator[Callable[[], bool]]:
     Only later writes are seen, so check for pending work once after entering. If the stream has
     closed, the function always returns True.
     """
-    with database.watch(
+    with without_snapshots(database).watch(
         _PIPELINE,
         max_await_time_ms=_WAIT_MILLISECONDS,
         start_at_operation_time=_after_committed_writes(database),
@@ -41,5 +41,5 @@ def _after_committed_writes(database: Db) -> Timestamp | None:
     By default a stream starts after the newest write. An earlier write that commits later would
     then be missed by both the stream and the check for pending work.
     """
-    committed = database.command("hello").get("lastWrite", {}).get("majorityOpTime")
-    return Timestamp(committed["ts"].time, committed["ts"].inc + 1) if committed else None
+    committed = committed_time(database)
+    return Timestamp(committed.time, committed.inc + 1) if committed else None

@@ -22,7 +22,7 @@ from pymongo.collection import Collection
 from shared.ids import new_id
 from shared.storage import kernel, leases
 from shared.storage.indexes import Indexes, sync_indexes
-from shared.storage.mongo import Db, Document
+from shared.storage.mongo import Db, Document, without_snapshots
 
 COLLECTION = "format"
 FIRST = 1
@@ -144,7 +144,7 @@ def _run_migrations(database: Db, target: Format, tell: Report, progress: Progre
         _wait_for_workers(database, version, tell)
     for step in pending:
         tell(_describe(step))
-        step.work(database, progress)
+        step.work(without_snapshots(database), progress)  # the services have stopped
         _write_state(database, step.version, target.version)
     _write_state(database, target.version, target.version)
 

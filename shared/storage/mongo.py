@@ -8,6 +8,7 @@ from contextlib import contextmanager
 from contextvars import ContextVar
 from typing import Any, NamedTuple, TypeVar
 
+from bson import Timestamp
 from pymongo import MongoClient, ReadPreference, WriteConcern, network_layer
 from pymongo.client_session import ClientSession
 from pymongo.collection import Collection
@@ -26,7 +27,17 @@ RETRY_TIMEOUT_SECONDS = 8.0
 # TransactionExceededLifetimeLimitSeconds and TransactionTooLargeForCache: a retry would fail too.
 _TOO_LARGE_CODES = {290, 388}
 _MAX_BACKOFF_SECONDS = 0.1
-_in_long_scan = ContextVar("in_long_scan", default=False)
+_PIN_SECONDS = 240.0  # leaves the last query a minute of MongoDB's five minutes of history
+
+
+class _Pin(NamedTuple):
+    """The cluster time that queries read, until a time of the monotonic clock."""
+
+    at: Timestamp
+    until: float
+
+
+_pin: ContextVar[_Pin | None] = ContextVar("pinned_snapshot", default=None)
 
 
 class _Monitoring(NamedTuple):
@@ -49,8 +60,10 @@ class _SnapshotReads(ReadConcern):
     """A read concern that is chosen when a query is sent, because stores keep their collections."""
 
     @property
-    def level(self) -> str | None:
-        return "majority" if _in_long_scan.get() else super().level
+    def document(self) -> Document:
+        if (pin := _pin.get()) and time.monotonic() < pin.until:
+            return {"level": "snapshot", "atClusterTime": pin.at}
+        return {"level": "snapshot"}
 
 
 class Busy(TooMany):
@@ -63,15 +76,15 @@ class Busy(TooMany):
     en = "The system is busy. Please try again in a moment."
 
 
-def connect(settings: Settings, *, snapshot_reads: bool = False) -> Db:
+def connect(settings: Settings, *, snapshot_reads: bool = True) -> Db:
     """Return the service's database, with UTC datetimes. Requests wait 5 seconds for a primary.
 
     Reads and writes use majority concern, so a failover cannot roll back data that has already
     appeared in events, emails or pages.
 
     With ``snapshot_reads``, each query also sees one moment, so a record that changes during a scan
-    is neither repeated nor skipped. Web applications use it. Workers cannot, because it rules out
-    change streams. See also ``long_scans``.
+    is neither repeated nor skipped. Its cursor must be read within MongoDB's five minutes of
+    history; ``scans.scan`` serves slower loops.
     """
     monitoring = _CLUSTER if _CLUSTER_URI.match(settings.mongo_uri) else _SINGLE_SERVER
     network_layer._POLL_TIMEOUT = monitoring.between_wake_ups
@@ -93,14 +106,32 @@ def connect(settings: Settings, *, snapshot_reads: bool = False) -> Db:
     return client.get_database(settings.mongo_database, read_concern=read_concern)
 
 
+def without_snapshots(database: Db) -> Db:
+    """Return the database for change streams, and for scans that may take any length of time.
+
+    Such a scan must follow an order in which no record moves: by ``_id``, or as stored.
+    """
+    return database.with_options(read_concern=ReadConcern("majority"))
+
+
+def committed_time(database: Db) -> Timestamp | None:
+    """Return the time of the newest write that queries see, if the server reports it."""
+    committed = database.command("hello").get("lastWrite", {}).get("majorityOpTime")
+    return committed["ts"] if committed else None
+
+
 @contextmanager
-def long_scans() -> Iterator[None]:
-    """Suspend snapshot reads, whose cursors fail after MongoDB's five minutes of history."""
-    token = _in_long_scan.set(True)
+def one_snapshot(database: Db) -> Iterator[None]:
+    """Let all queries outside transactions see the present moment, and none of the later writes.
+
+    After four minutes, each query sees its own moment again, because MongoDB's history runs out.
+    """
+    at = committed_time(database)
+    token = _pin.set(_Pin(at, time.monotonic() + _PIN_SECONDS) if at else None)
     try:
         yield
     finally:
-        _in_long_scan.reset(token)
+        _pin.reset(token)
 
 
 def estimate_count(collection: Collection[Document]) -> int:

@@ -27,7 +27,7 @@ from shared.contracts.envelope import (
 from shared.contracts.hours import StarReached
 from shared.ids import id_from, new_id
 from shared.observability import traces
-from shared.storage.mongo import Db, Document
+from shared.storage.mongo import Db, Document, without_snapshots
 
 FIELD = "outbox"
 HISTORY = "outbox_history"
@@ -192,7 +192,7 @@ def archived_messages(
     query: Document = {"type": {"$in": list(types)}}
     if since:
         query["_id"] = {"$gte": first_id_at(since)}
-    cursor = database[HISTORY].find(query, batch_size=100)
+    cursor = without_snapshots(database)[HISTORY].find(query, batch_size=100)
     yield from cast("Iterable[Message]", cursor.sort("_id", ASCENDING))
 
 

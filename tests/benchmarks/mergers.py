@@ -27,7 +27,7 @@ from shared.json_types import JsonDict
 from shared.messaging.batch import process_events
 from shared.messaging.outcomes import Done, Hold
 from shared.storage import outbox
-from shared.storage.mongo import Document
+from shared.storage.mongo import Document, estimate_count
 from tests.benchmarks.features import is_missed, row
 from tests.benchmarks.parts import CACHE
 from tests.benchmarks.publish import check_publishable, publish_option, report_feature
@@ -190,7 +190,7 @@ def merge(county: County) -> tuple[float, list[float]]:
     route, sign_ups = start_shift(county, adults)
     calls = [(key, action) for key in sign_ups * _VISITS_A_DAY for action in ("in", "out")]
     rows, old = county.db.activities["sign_ups"], county.organisation(_OLD).id
-    middle = rows.find_one({}, ["organisation_path"], skip=rows.estimated_document_count() // 2)
+    middle = rows.find_one({}, ["organisation_path"], skip=estimate_count(rows) // 2)
     started, seconds = time.monotonic(), []
     body = {"from_organisation_id": old, "to_organisation_id": county.organisation(_NEW).id}
     county.call(county.administrator, "POST successions", hands_over=True, reason="并村", **body)

@@ -17,7 +17,7 @@ from shared.ids import id_from
 from shared.security.auth import Grant, Identity
 from shared.security.tokens import sign
 from shared.settings import Settings
-from shared.storage.mongo import connect
+from shared.storage.mongo import connect, without_snapshots
 from shared.time.clock import system_clock
 from tests.benchmarks.cases import measure
 from tests.benchmarks.features import is_missed, row
@@ -90,7 +90,7 @@ def run(uri, count):
     database.command("profile", 0)
     yield row(
         "Database requests for the page",
-        database.system.profile.count_documents({}),
+        without_snapshots(database).system.profile.count_documents({}),
         "requests",
         20,
     )

@@ -8,6 +8,7 @@ from services.activities.programme.domain.records import Activity
 from services.activities.programme.store import activities
 from services.activities.sign_ups.store import sign_ups
 from shared.storage.mongo import Db
+from shared.storage.scans import scan
 from shared.storage.subtrees import in_subtrees
 
 
@@ -18,8 +19,8 @@ def iter_activities(database: Db, path: str) -> Iterator[Activity]:
         "voided": None,
         "starts_at": {"$ne": None},
     }
-    rows = database[activities.COLLECTION].find(query, {"outbox": 0}, allow_disk_use=True)
-    return cast(Iterator[Activity], rows.sort("starts_at"))
+    rows = scan(database[activities.COLLECTION], query, {"outbox": 0}, order_by="starts_at")
+    return cast(Iterator[Activity], rows)
 
 
 def index_imported(database: Db) -> dict[str, list[str]]:

@@ -14,6 +14,7 @@ from shared.storage.expiry import ExpiryIndex
 from shared.storage.mongo import Db, Document
 from shared.storage.rate_limits import WindowLimiter
 from shared.storage.repeats import command_id_field
+from shared.storage.scans import scan
 
 INDEXES: dict[str, list[IndexModel]] = {
     "kiosks": [
@@ -146,7 +147,7 @@ class KioskCodes:
     def reencrypt(self, keys: Sequence[bytes]) -> None:
         """Move the codes to the newest key, so that printed cards outlast a key rotation."""
         for key in keys[1:]:
-            for row in self.rows.find({"key_id": _key_id(key)}):
+            for row in scan(self.rows, {"key_id": _key_id(key)}):
                 if code := _decrypt(cast(KioskCode, row), [key]):
                     unchanged = {"_id": row["_id"], "code_hash": row["code_hash"]}
                     self.rows.update_one(unchanged, {"$set": _protect(row["_id"], code, keys[0])})

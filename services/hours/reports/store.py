@@ -10,6 +10,7 @@ from pymongo import ASCENDING, DESCENDING, IndexModel
 
 from services.hours.statistics.store.memberships import REGISTRATIONS
 from shared.storage.mongo import Db, Document
+from shared.storage.scans import scan
 from shared.storage.subtrees import in_subtrees
 
 EXPORTS = "exports"
@@ -17,7 +18,6 @@ INDEXES = {
     REGISTRATIONS: [IndexModel([("at", ASCENDING)], name="at")],
     EXPORTS: [IndexModel([("at", ASCENDING)], name="at")],
 }
-_BATCH_SIZE = 2_000
 
 
 class People:
@@ -29,8 +29,7 @@ class People:
 
     def within(self, path: str) -> Iterator[Document]:
         """Yield the volunteers of an organisation and its descendants, sorted by number."""
-        rows = self._people.find(in_subtrees("organisation_path", [path]), batch_size=_BATCH_SIZE)
-        yield from rows.sort("number", ASCENDING)
+        return scan(self._people, in_subtrees("organisation_path", [path]), order_by="number")
 
     def log_export(self, row: Document) -> None:
         self._exports.insert_one(row)

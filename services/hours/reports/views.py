@@ -33,7 +33,7 @@ from services.hours.reports.domain import (
 from services.hours.statistics.store.services import volumes
 from services.hours.store import Store
 from shared.spreadsheets import fill_sheet, workbook, write_csv
-from shared.storage.mongo import Document
+from shared.storage.mongo import Document, one_snapshot
 
 _BATCH_SIZE = 1_000
 Row = Sequence[object]
@@ -181,7 +181,7 @@ class Export:
 def as_xlsx(export: Export) -> bytes:
     """Return a workbook with one sheet per table. Raises TooManyRows."""
     out = io.BytesIO()
-    with workbook(out) as book:
+    with one_snapshot(export.store.database), workbook(out) as book:
         for kind in export.kinds:
             names = (sheet_title(kind, export.language), column_headings(kind, export.language))
             fill_sheet(book, *names, export.rows(kind))
@@ -191,7 +191,10 @@ def as_xlsx(export: Export) -> bytes:
 def as_csv(export: Export) -> bytes:
     """Return a ZIP archive with one CSV file per table. Raises TooManyRows."""
     out = io.BytesIO()
-    with zipfile.ZipFile(out, "w", zipfile.ZIP_DEFLATED) as archive:
+    with (
+        one_snapshot(export.store.database),
+        zipfile.ZipFile(out, "w", zipfile.ZIP_DEFLATED) as archive,
+    ):
         for index, kind in enumerate(export.kinds, 1):
             table = write_csv(column_headings(kind, export.language), export.rows(kind))
             archive.writestr(f"{index}-{sheet_title(kind, export.language)}.csv", table)

@@ -15,6 +15,7 @@ from services.volunteers.teams import store as teams_store
 from shared.imports.organisations import OrganisationNames
 from shared.people.directory import Directory
 from shared.storage.mongo import Db, Document
+from shared.storage.scans import scan
 from shared.storage.subtrees import in_subtrees
 
 _MATCHED_FIELDS = (
@@ -163,4 +164,4 @@ class ImportLookups:
 def iter_people(database: Db, organisation_id: str) -> Iterator[Volunteer]:
     """Yield everyone, including former volunteers, except merged and erased records."""
     query = {"ancestors": organisation_id, "merged_into": None, "erased_at": None}
-    return cast(Iterator[Volunteer], database[COLLECTION].find(query, WITHOUT_OUTBOX))
+    return cast(Iterator[Volunteer], scan(database[COLLECTION], query, WITHOUT_OUTBOX))

@@ -24,6 +24,7 @@ from shared.refusal import NotFound
 from shared.storage import paging
 from shared.storage.mongo import Db
 from shared.storage.outbox import OutboxEntry, outbox_entry, outbox_index
+from shared.storage.scans import scan
 from shared.storage.subtrees import in_subtrees
 
 COLLECTION = "teams"
@@ -122,7 +123,7 @@ class Teams:
 
     def iter_in_subtree(self, path: str) -> Iterator[Team]:
         """Yield the teams whose stored path is at or below ``path``."""
-        yield from self.collection.find(in_subtrees("organisation_path", [path]), WITHOUT_OUTBOX)
+        return scan(self.collection, in_subtrees("organisation_path", [path]), WITHOUT_OUTBOX)
 
     def insert(self, team: Team, at: datetime, session: ClientSession | None = None) -> None:
         """Add a team with its event. Raises TeamExists."""

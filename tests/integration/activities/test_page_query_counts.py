@@ -9,7 +9,7 @@ import pytest
 from services.activities.sign_ups.store.roster_query import RosterQuery
 from services.activities.store import Store
 from shared.ids import id_from
-from shared.storage.mongo import Document
+from shared.storage.mongo import Document, without_snapshots
 from tests.integration.activities.browsers import browser_for, organiser_browser
 from tests.integration.activities.harness import ActivitiesService
 from tests.integration.activities.samples import COUNTY, PATHS
@@ -75,7 +75,9 @@ def take_reads(service: ActivitiesService) -> Iterator[Any]:
 
     def take() -> list[Document]:
         database.command("profile", 0)
-        operations = list(database["system.profile"].find({"op": {"$in": list(_READS)}}))
+        operations = list(
+            without_snapshots(database)["system.profile"].find({"op": {"$in": list(_READS)}})
+        )
         database.drop_collection("system.profile")
         database.command("profile", 2)
         own = f"{database.name}.system.profile"

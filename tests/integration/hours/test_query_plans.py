@@ -20,7 +20,7 @@ from services.hours.rules.domain.values import Rules
 from services.hours.statements.views import read_statement
 from services.hours.statistics.views import public_figures
 from shared.security.auth import Grant, Identity
-from shared.storage.mongo import Document
+from shared.storage.mongo import Document, without_snapshots
 from tests.integration.hours.service import HoursService
 from tests.unit.hours.attendances import ORGANISATION, VOLUNTEER, ZONE, attendance
 
@@ -40,7 +40,9 @@ def large_ledger(service: HoursService) -> HoursService:
 def profiled(service: HoursService, collection: str) -> list[Document]:
     service.database.command("profile", 0)
     operations = list(
-        service.database["system.profile"].find({"ns": f"{service.database.name}.{collection}"})
+        without_snapshots(service.database)["system.profile"].find(
+            {"ns": f"{service.database.name}.{collection}"}
+        )
     )
     service.database["system.profile"].drop()
     return operations

@@ -15,6 +15,7 @@ from shared.storage import paging
 from shared.storage.mongo import Document
 from shared.storage.outbox import OutboxEntry, outbox_index
 from shared.storage.repeats import push_command_id
+from shared.storage.scans import scan
 
 _UPCOMING_STATUSES = ("draft", "published")
 INDEXES = [
@@ -156,7 +157,7 @@ class Activities(ActivityWriter):
         """Return published activities whose last shift is over."""
         return cast(
             Iterable[Activity],
-            self.rows.find({"status": "published", "ends_at": {"$lte": now}}, {"outbox": 0}),
+            scan(self.rows, {"status": "published", "ends_at": {"$lte": now}}, {"outbox": 0}),
         )
 
     def ended_before(self, moment: datetime) -> Iterable[Activity]:
@@ -166,4 +167,4 @@ class Activities(ActivityWriter):
             "ends_at": {"$lte": moment},
             "reopened_at": {"$not": {"$gt": moment}},
         }
-        return cast(Iterable[Activity], self.rows.find(query, {"outbox": 0}))
+        return cast(Iterable[Activity], scan(self.rows, query, {"outbox": 0}))

@@ -45,6 +45,7 @@ from shared.storage import paging
 from shared.storage.mongo import Db, Document
 from shared.storage.outbox import OutboxEntry, outbox_entry, outbox_index
 from shared.storage.repeats import push_command_id
+from shared.storage.scans import scan
 from shared.storage.subtrees import in_subtrees
 
 COLLECTION = "people"
@@ -289,7 +290,7 @@ class People:
 
     def iter_in_subtree(self, path: str) -> Iterator[Volunteer]:
         """Yield the volunteers whose stored path is at or below ``path``."""
-        yield from self.collection.find(in_subtrees("organisation_path", [path]), WITHOUT_OUTBOX)
+        return scan(self.collection, in_subtrees("organisation_path", [path]), WITHOUT_OUTBOX)
 
     def with_roles_below(self, path: str) -> Iterator[Volunteer]:
         """Yield the volunteers with a role at or below ``path``."""
@@ -310,7 +311,7 @@ class People:
             "identity.indexes": {"$size": len(index_versions)},
             "$and": patterns,
         }
-        yield from self.collection.find({"$nor": [fresh]}, {"identity": 1})
+        return scan(self.collection, {"$nor": [fresh]}, {"identity": 1})
 
     def save_reencrypted(self, person: Volunteer, sealed: EncryptedIdentity) -> bool:
         """Store a re-encrypted ID document; return False if it changed concurrently."""

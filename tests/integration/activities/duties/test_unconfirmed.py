@@ -1,5 +1,6 @@
 """Today's reminder to confirm a duty's draft."""
 
+from shared.storage.mongo import without_snapshots
 from tests.integration.activities.browsers import browser_for
 from tests.integration.activities.duties.office import DutyOffice
 from tests.integration.activities.samples import PATHS, TOWN
@@ -37,7 +38,7 @@ def test_more_duties_cost_no_more_queries(service):
         database.command("profile", 0)
         names = ("activities", "duty_entries", "sign_ups", "people")
         query = {"op": "query", "ns": {"$in": [f"{database.name}.{name}" for name in names]}}
-        count = database["system.profile"].count_documents(query)
+        count = without_snapshots(database)["system.profile"].count_documents(query)
         database.drop_collection("system.profile")
         return len(tasks), count
 

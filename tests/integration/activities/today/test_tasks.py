@@ -8,6 +8,7 @@ from zoneinfo import ZoneInfo
 
 import pytest
 
+from shared.storage.mongo import without_snapshots
 from tests.integration.activities.browsers import browser_for, organiser_browser
 from tests.integration.activities.samples import COUNTY, PATHS, shift_fields, shift_id_of
 
@@ -76,7 +77,9 @@ def test_more_applications_and_shifts_cost_no_more_queries(service):
         for part in ("tasks", "on-now", "short-shifts"):
             browser.get(f"/activities/parts/{part}")
         database.command("profile", 0)
-        count = database["system.profile"].count_documents({"ns": {"$not": re.compile("ending")}})
+        count = without_snapshots(database)["system.profile"].count_documents(
+            {"ns": {"$not": re.compile("ending")}}
+        )
         database.drop_collection("system.profile")
         return count
 

@@ -8,6 +8,7 @@ from services.hours.ledger.store.accounts import Accounts
 from services.hours.rules.domain.values import Rules
 from services.hours.settings import HoursSettings
 from shared.messaging.outcomes import Hold
+from shared.storage.mongo import without_snapshots
 from tests.integration.hours.service import HoursService
 from tests.unit.hours.attendances import attendance
 
@@ -27,7 +28,8 @@ def test_only_existing_accounts_with_equal_changes_share_an_update(service):
     service.credit(*shift(7, range(98)), *shift(7, [98, 99], "10:01"), *shift(7, range(100, 110)))
     service.database.command("profile", 0)
     shared = [
-        row["nModified"] for row in service.database.system.profile.find({"command.multi": True})
+        row["nModified"]
+        for row in without_snapshots(service.database).system.profile.find({"command.multi": True})
     ]
     service.database.system.profile.drop()
     assert sorted(shared) == [10, 88]

@@ -15,6 +15,7 @@ from concurrent.futures import ThreadPoolExecutor
 from contextlib import nullcontext
 from dataclasses import replace
 from datetime import timedelta
+from unittest.mock import Mock
 from urllib.parse import quote
 
 import pytest
@@ -24,7 +25,7 @@ from services.registers.rights_desk.cases.incidents import reported_by
 from services.registers.rights_desk.cases.upkeep import maintain_desks
 from services.registers.rights_desk.domain.errors import PoliceReportNeeded
 from services.registers.store import Store
-from shared.cases import Access
+from shared.cases import Access, deadline_job
 from shared.cases.refusals import ActionNotAllowed, NoSuchCase
 from shared.cases.retention import ChildTooYoung
 from shared.security.auth import PasswordSignInNeeded
@@ -286,6 +287,23 @@ def test_job_recomputes_after_a_calendar_change(city, monkeypatch):
     job.run()
     job.run()
     assert cases.get(key, by=city.county)["next_due"] == before["next_due"] + timedelta(days=1)
+
+
+def test_recomputing_visits_each_case_once_although_it_moves_their_deadlines(city, monkeypatch):
+    monkeypatch.setattr("shared.replicas.office_calendar._CACHE_SECONDS", 0)
+    monkeypatch.setattr(deadline_job, "_BATCH_SIZE", 1)
+    cases, job, keys = city.requests, city.job(), []
+    for _ in range(2):
+        keys.append(cases.create({"channel": "phone", "category": "labour"}, by=city.county)["_id"])
+        cases.apply(keys[-1], "accept", by=city.county)
+        cases.apply(keys[-1], "answer", {"outcome": "advice", "text": "done"}, by=city.county)
+    holiday = {"calendar_id": "published_calendar", "overrides": {"2026-10-12": False}}
+    city.context.store.calendar.replica.keep([holiday | {"revision": 1}])
+    spy = Mock(wraps=deadline_job.update_deadlines)
+    monkeypatch.setattr(deadline_job, "update_deadlines", spy)
+    for _ in range(5):
+        job.run()
+    assert sorted(call.args[1]["_id"] for call in spy.call_args_list) == sorted(keys)
 
 
 @pytest.mark.parametrize(

@@ -3,6 +3,7 @@
 In ``office``, ``head`` (Zhao) and ``deputy`` form the county's desk, and ``town`` the town's.
 """
 
+from shared.storage.mongo import without_snapshots
 from tests.integration.registers.rights_desk.office import STORY, office, with_keys
 
 __all__ = ["office", "with_keys"]
@@ -44,7 +45,7 @@ def test_more_cases_cost_no_more_queries(office):
         office.database.command("profile", 2)
         list_tasks(office, office.head)
         office.database.command("profile", 0)
-        count = office.database["system.profile"].count_documents({})
+        count = without_snapshots(office.database)["system.profile"].count_documents({})
         office.database.drop_collection("system.profile")
         return count
 

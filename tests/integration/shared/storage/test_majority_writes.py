@@ -41,7 +41,7 @@ def members() -> Iterator[Members]:
 @pytest.fixture
 def database(members: Members, request: pytest.FixtureRequest) -> Iterator[Db]:
     settings = Settings("hours", members.uri, f"test_{new_id()}", "", "", "")
-    db = mongo.connect(settings, snapshot_reads=getattr(request, "param", "worker") == "web")
+    db = mongo.connect(settings, snapshot_reads=getattr(request, "param", "service") == "service")
     sync_indexes(db, kernel.INDEXES)
     db["records"].create_indexes([outbox.outbox_index()])
     db["records"].insert_one({"_id": "before", "minutes": 1})
@@ -102,7 +102,7 @@ READS: dict[str, Callable[[Db], Any]] = {
 }
 
 
-@pytest.mark.parametrize("database", ["web", "worker"], indirect=True)
+@pytest.mark.parametrize("database", ["service", "command"], indirect=True)
 @pytest.mark.parametrize("read", READS.values(), ids=READS)
 def test_pages_lists_and_exports_read_majority_committed_data(
     members: Members, database: Db, read: Callable[[Db], Any]
@@ -112,7 +112,6 @@ def test_pages_lists_and_exports_read_majority_committed_data(
         assert read(database) == [1]
 
 
-@pytest.mark.parametrize("database", ["web"], indirect=True)
 def test_a_snapshot_includes_the_write_just_confirmed(database: Db) -> None:
     for minutes in range(2, 50):
         database["records"].update_one({"_id": "before"}, {"$set": {"minutes": minutes}})

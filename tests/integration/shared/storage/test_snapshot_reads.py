@@ -1,4 +1,4 @@
-"""A request's query returns each record once, even if the record changes while the query runs.
+"""A query or scan returns each record once, even if the record changes while the query runs.
 
 MongoDB releases its view of the data between batches, and on a busy machine within one. A record
 whose indexed field changes can then move past the scan's position, in either direction.
@@ -17,6 +17,7 @@ from shared.contracts.catalogue import SERVICES
 from shared.exports.archive import ExportFile
 from shared.exports.exporter import Exporter
 from shared.security.auth import Grant, Identity
+from shared.storage import mongo, scans
 from shared.storage.mongo import estimate_count
 from shared.time.clock import system_clock
 from tests.architecture.sources import files, name_of
@@ -49,23 +50,65 @@ def test_records_that_move_during_a_query_are_neither_repeated_nor_skipped(shift
     assert estimate_count(shifts) == 5
 
 
+@pytest.fixture
+def samples(make_settings, monkeypatch):
+    """Five records, on a worker's connection. Scans load two at a time."""
+    monkeypatch.setattr(scans, "_BATCH_SIZE", 2)
+    database = mongo.connect(make_settings("hours"))
+    database["samples"].create_index("start")
+    database["samples"].insert_many({"_id": name, "start": at} for at, name in enumerate("abcde"))
+    yield database["samples"]
+    database.drop_collection("samples")
+    database.client.close()
+
+
+def export(database, tables):
+    """Run a full export, and return the names of its files."""
+    county = {"name": "东区", "path": "/county/"}
+    exporter = Exporter("hours", tables, {"county": county}.get, {}.get, database, system_clock)
+    by = Identity("0" * 24, "V1", (Grant("coordinator", county["path"]),))
+    return ZipFile(io.BytesIO(exporter.run(by, "zh", "county"))).namelist()
+
+
+def test_a_workers_query_reads_one_snapshot_too(samples):
+    test_records_that_move_during_a_query_are_neither_repeated_nor_skipped(samples)
+
+
+def test_a_scan_visits_moved_records_once_and_omits_those_that_no_longer_match(samples):
+    rows = scans.scan(samples, {"start": {"$gte": -9}}, order_by="start")
+    first = next(rows)
+    for name, start in (("a", 9), ("e", -1), ("c", -10)):
+        samples.update_one({"_id": name}, {"$set": {"start": start}})
+    samples.delete_one({"_id": "d"})
+    assert [(row["_id"], row["start"]) for row in (first, *rows)] == [("a", 0), ("b", 1), ("e", -1)]
+
+
+def test_all_queries_of_an_export_see_the_same_moment(samples):
+    """A merge moves hours from a person who is already exported to one who is not, or back."""
+
+    def read_in_groups(_scope):
+        for start in range(5):
+            yield from (ExportFile(row["_id"], b"") for row in samples.find({"start": start}))
+            samples.update_one({"_id": "a"}, {"$set": {"start": 3}})
+            samples.update_one({"_id": "e"}, {"$set": {"start": 0}})
+        assert samples.distinct("_id", {"start": 0}) == ["a"]
+        assert samples.count_documents({"start": 3}) == 1
+
+    assert export(samples.database, read_in_groups) == list("abcde")
+    assert samples.distinct("_id", {"start": 0}) == ["e"]
+
+
 @pytest.mark.system
-@pytest.mark.parametrize("shifts", ["hours"], indirect=True)
-def test_a_full_export_may_outlast_the_snapshot_history(shifts):
+def test_a_full_export_may_outlast_the_snapshot_history(samples, monkeypatch):
     def read_slowly(_scope):
-        for row in shifts.find(batch_size=2):
+        for row in scans.scan(samples, {}, order_by="start"):
             time.sleep(2)
-            shifts.update_many({}, {"$inc": {"start": 1}})  # history expires only with writes
+            samples.update_many({}, {"$inc": {"start": 1}})  # history expires only with writes
             yield ExportFile(row["_id"], b"")
 
-    county = {"name": "东区", "path": "/county/"}
-    exporter = Exporter(
-        "hours", read_slowly, {"county": county}.get, {}.get, shifts.database, system_clock
-    )
-    by = Identity("0" * 24, "V1", (Grant("coordinator", county["path"]),))
-    with short_snapshot_history(shifts.database.client):
-        archive = exporter.run(by, "zh", "county")
-    assert ZipFile(io.BytesIO(archive)).namelist() == list("abcde")
+    monkeypatch.setattr(mongo, "_PIN_SECONDS", 1)
+    with short_snapshot_history(samples.database.client):
+        assert export(samples.database, read_slowly) == list("abcde")
 
 
 def test_estimates_go_through_one_function():

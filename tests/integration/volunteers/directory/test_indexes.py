@@ -9,7 +9,7 @@ from services.volunteers.people.store.search import Search
 from services.volunteers.people.views import search
 from services.volunteers.settings import VolunteerSettings
 from services.volunteers.store import Store
-from shared.storage.mongo import Db
+from shared.storage.mongo import Db, without_snapshots
 
 AT, PEOPLE = datetime(2026, 1, 1, tzinfo=UTC), 600
 
@@ -51,7 +51,7 @@ def examined(database: Db, work: Any) -> int:
     database.command("profile", 2)
     work()
     database.command("profile", 0)
-    rows = database["system.profile"].find({"ns": f"{database.name}.people"})
+    rows = without_snapshots(database)["system.profile"].find({"ns": f"{database.name}.people"})
     return sum(row.get("docsExamined", 0) for row in rows)
 
 
