@@ -7,6 +7,7 @@ duplicate and out-of-order events change nothing.
 
 from functools import partial
 
+from services.activities.agreements.operations.requests import follow_sign_ups, follow_undone_claims
 from services.activities.attendance.operations.corrections import accept_correction
 from services.activities.context import Context
 from services.activities.courses.operations.lessons import join_added_lessons
@@ -56,6 +57,10 @@ def handlers(context: Context, amqp_uri: str = "") -> dict[str, Handler]:
             {event["data"]["organisation_id"] for event in batch.events}, context=context
         )
 
+    def on_generations(batch: Batch) -> None:
+        context.store.generations.replicate(batch.events)
+        follow_undone_claims(batch.events, context=context)
+
     def on_teams(batch: Batch) -> None:
         teams = [event["data"] for event in batch.events]
         context.store.copies.kept["teams"].keep(teams)
@@ -90,8 +95,9 @@ def handlers(context: Context, amqp_uri: str = "") -> dict[str, Handler]:
         "activities.end_access": replication_handler(
             partial(revocations.save_revocations, context.store.database)
         ),
-        "activities.end_links": Handler(
-            lambda batch: context.store.generations.replicate(batch.events)
+        "activities.end_links": Handler(on_generations),
+        "activities.request_acceptances": Handler(
+            lambda batch: follow_sign_ups(batch.events, context=context), gathers=True
         ),
         "activities.keep_volunteer": Handler(on_volunteers),
         "activities.keep_organisation": Handler(on_organisations),

@@ -1,5 +1,6 @@
 """Scheduled jobs of the activities service."""
 
+from services.activities.agreements.operations.requests import recheck_requests
 from services.activities.attendance.operations.after_shift import (
     close_forgotten_check_ins,
     mark_no_shows,
@@ -50,6 +51,7 @@ def jobs(context: Context) -> tuple[Job, ...]:
         ),
         Job("follow_closures", 600, lambda: follow_closures(context=context)),
         Job("recheck_everyone", 3600, lambda: recheck_everyone(context=context)),
+        Job("recheck_agreements", 3600, lambda: recheck_requests(context=context)),
         Job("delete_expired_contacts", 3600, lambda: delete_expired_contacts(context=context)),
         Job("reencrypt_kiosk_codes", 3600, lambda: reencrypt_codes(context=context)),
         Job("publish_absences", 60, lambda: publish_absences(context=context), rest=60),

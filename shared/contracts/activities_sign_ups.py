@@ -211,7 +211,10 @@ STATED_STATUSES = {
 
 
 class AgreementRevised(Contract):
-    """A volunteer who is signed up, or their guardian, is asked to accept a new version."""
+    """A volunteer who is signed up, or their guardian, is asked to accept the agreement.
+
+    Published once per recipient, series and text, for the earliest date that lacks an acceptance.
+    """
 
     type = "activities.agreement_revised"
     activity_id = text()
@@ -219,6 +222,7 @@ class AgreementRevised(Contract):
     volunteer_id = text()
     agreement_version = integer()
     is_about_child = fields.Boolean(metadata={"description": "Set if only a child is signed up."})
+    needs_guardian = fields.Boolean(metadata={"description": "The recipient may be under 18."})
 
 
 class DutyShift(Schema):

@@ -347,6 +347,9 @@ class GenerationStarted(Contract):
         allow_none=True,
         metadata={"description": "Earlier access tokens are revoked; null if none ever was."},
     )
+    disowned_since = Instant(
+        metadata={"description": "After an undone claim: since when the claimant held the account."}
+    )
 
 
 class GenerationsPublished(Contract):

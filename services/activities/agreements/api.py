@@ -3,7 +3,7 @@
 from flask_smorest import Blueprint
 from marshmallow import Schema, fields, validate
 
-from services.activities.agreements import operations
+from services.activities.agreements.operations import acceptance
 from services.activities.context import Context
 from services.activities.programme.domain.records import Activity
 from services.activities.programme.views import get_managed_activity, get_visible_activity
@@ -48,6 +48,10 @@ class AgreementAcceptance(Schema):
     method = fields.String(required=True, validate=validate.OneOf(["self", "guardian", "paper"]))
     by_name = fields.String(required=True, allow_none=True)
     at = Instant(required=True)
+    is_valid = fields.Boolean(
+        required=True,
+        metadata={"description": "False if the signer could not give it, or no longer can."},
+    )
 
 
 class AgreementSigner(Schema):
@@ -87,7 +91,7 @@ def blueprint(context: Context) -> Blueprint:
     @if_match(load)
     def put_agreement(body: JsonDict, activity_id: str) -> Tagged:
         """Save a new version, also on later dates of the series that had the same text."""
-        activity = operations.save_agreement(activity_id, body["text"], current(), context=context)
+        activity = acceptance.save_agreement(activity_id, body["text"], current(), context=context)
         return _serialise(activity), etag(_serialise(activity))
 
     @routes.get("/acceptances/mine")
@@ -111,7 +115,7 @@ def blueprint(context: Context) -> Blueprint:
     def accept_agreement(body: JsonDict, activity_id: str) -> JsonDict:
         """Accept the current version after signing up, for yourself or your children."""
         version, people = body["agreement_version"], body["volunteer_ids"]
-        operations.accept_agreement(activity_id, version, people, current(), context=context)
+        acceptance.accept_agreement(activity_id, version, people, current(), context=context)
         return _list_own(activity_id, context)
 
     @routes.post("/papers")
@@ -121,7 +125,7 @@ def blueprint(context: Context) -> Blueprint:
     def record_papers(body: JsonDict, activity_id: str) -> JsonDict:
         """Record that people signed the current version on paper."""
         version, people = body["agreement_version"], body["volunteer_ids"]
-        operations.record_papers(activity_id, version, people, current(), context=context)
+        acceptance.record_papers(activity_id, version, people, current(), context=context)
         return _list_all(activity_id, context)
 
     @routes.delete("/papers/<string:acceptance_id>")
@@ -129,7 +133,7 @@ def blueprint(context: Context) -> Blueprint:
     @routes.response(204)
     def remove_paper(activity_id: str, acceptance_id: str) -> None:
         """Remove a paper that was recorded by mistake."""
-        operations.remove_paper(activity_id, acceptance_id, current(), context=context)
+        acceptance.remove_paper(activity_id, acceptance_id, current(), context=context)
 
     return routes
 

@@ -5,8 +5,9 @@ from typing import Any
 from flask import Response, request
 from marshmallow import ValidationError
 
-from services.activities.agreements import operations
 from services.activities.agreements.api import AcceptanceInput, AgreementInput
+from services.activities.agreements.operations import acceptance
+from services.activities.agreements.operations.requests import find_other_pending_date
 from services.activities.context import Context
 from services.activities.programme.pages import show_activity_tab
 from services.activities.programme.views import get_managed_activity, get_visible_activity
@@ -60,6 +61,7 @@ def pages(context: Context) -> Pages:
             versions=agreements.list_versions(activity),
             signers=signers,
             pending=[signer for signer in signers if signer.is_pending],
+            other_date_id=find_other_pending_date(activity, caller, context) if caller else None,
             is_minor=any(signer.is_minor and signer.volunteer_id == own_id for signer in signers),
         )
 
@@ -73,7 +75,7 @@ def pages(context: Context) -> Pages:
     def accept_agreement(activity_id: str) -> Any:
         form = Form()
         if form.attempt(
-            lambda: operations.accept_agreement(
+            lambda: acceptance.accept_agreement(
                 activity_id, *_load_acceptance(form), current(), context=context
             )
         ):
@@ -91,12 +93,12 @@ def pages(context: Context) -> Pages:
 
         def save() -> None:
             text = AgreementInput().load({"text": form.submitted.get("text")})["text"]
-            operations.save_agreement(activity_id, text, caller, context=context)
+            acceptance.save_agreement(activity_id, text, caller, context=context)
 
         if form.sent and form.attempt(save):
             return done(request.path, "协议已保存。", "The agreement has been saved.")
         if papers.sent and papers.attempt(
-            lambda: operations.record_papers(
+            lambda: acceptance.record_papers(
                 activity_id, *_load_acceptance(papers), caller, context=context
             )
         ):
@@ -121,7 +123,7 @@ def pages(context: Context) -> Pages:
     @allow("volunteer")
     def remove_paper(activity_id: str) -> Any:
         acceptance_id = request.form.get("acceptance_id", "")
-        operations.remove_paper(activity_id, acceptance_id, current(), context=context)
+        acceptance.remove_paper(activity_id, acceptance_id, current(), context=context)
         url = f"/organise/{activity_id}/agreement"
         return done(url, "登记已撤销。", "The record has been removed.")
 

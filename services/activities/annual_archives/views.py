@@ -145,7 +145,13 @@ def _agreement(activity: Activity, context: Context) -> list[Section]:
     for signer in list_signers(activity, context):
         person = (signer.name, signer.number)
         rows += [
-            (*person, item.version, _METHODS[item.method], item.by_name, _local(item.at, context))
+            (
+                *person,
+                item.version,
+                _METHODS[item.method] + ("" if item.is_valid else "（已失效）"),
+                item.by_name,
+                _local(item.at, context),
+            )
             for item in signer.acceptances
         ]
         if signer.is_pending:

@@ -63,6 +63,7 @@ class VolunteerReplica(TypedDict, total=False):
     turn: int  # incremented by every write of ``busy``
     shown: list[str]  # ids of the shifts whose check-in code they recently displayed
     invited_at: list[datetime]  # times of the latest invitations
+    agreement_requests: list[str]  # sent and still open; see agreements/operations/requests.py
     death_revision: int  # the latest revision seen with a recorded death
     reopened_revision: int  # the revision at which sign-ups were announced after its undoing
     deleted_sign_up_revision: int  # the highest among the sign-ups that merges deleted

@@ -2,7 +2,7 @@
 
 from collections.abc import Iterator
 
-from services.activities.agreements.operations import flag_pending
+from services.activities.agreements.operations.acceptance import flag_pending
 from services.activities.context import Context
 from services.activities.programme.operations.permissions import can_manage_activity
 from services.activities.sign_ups.domain.roster_rows import (
@@ -50,7 +50,7 @@ def read_roster_page(
     names = {person["_id"]: person["name"] for person in guardians.values()}
     items = [
         serialise_roster_row(row, access.whole_phone(row), names.get(row.get("guardian_id") or ""))
-        for row in flag_pending(rows, context.store)
+        for row in flag_pending(rows, context)
     ]
     with_counts = counts and not cursor
     by_status, counted_all = (
@@ -125,7 +125,7 @@ def _export_rows(
 ) -> Iterator[list[object]]:
     teams = context.store.copies.teams(context.store.rosters.team_ids(access.query))
     names = {team_id: team["name"] for team_id, team in teams.items()}
-    for row in flag_pending(context.store.rosters.all(access.query, sort), context.store):
+    for row in flag_pending(context.store.rosters.all(access.query, sort), context):
         is_unmasked = access.whole_phone(row)
         counts.rows += 1
         counts.whole_phones += is_unmasked

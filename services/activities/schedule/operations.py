@@ -6,7 +6,7 @@ from datetime import datetime
 from operator import itemgetter
 from typing import NamedTuple
 
-from services.activities.agreements.operations import flag_pending
+from services.activities.agreements.operations.acceptance import flag_pending
 from services.activities.context import Context
 from services.activities.schedule.domain import ScheduledShift
 from services.activities.sign_ups.domain.records import SignUp
@@ -58,7 +58,7 @@ def read_shift_people(shift_id: str, caller: Identity, *, context: Context) -> S
         return serialise_roster_row(row, access.whole_phone(row), name)
 
     return ShiftPeople(
-        *([serialise(row) for row in flag_pending(group, store)] for group in groups)
+        *([serialise(row) for row in flag_pending(group, context)] for group in groups)
     )
 
 

@@ -202,6 +202,7 @@ class AcceptanceView:
     method: agreements.Method
     by_name: str | None  # the guardian, or the organiser who recorded a paper
     at: datetime
+    is_valid: bool
 
 
 @dataclass(frozen=True, slots=True)
@@ -219,7 +220,12 @@ class Signer:
 def list_own_signers(activity: Activity, caller: Identity, context: Context) -> list[Signer]:
     """Return the caller and their minor children, if they are signed up or have accepted."""
     signers = list_signers(activity, context, [caller.volunteer_id, *caller.child_ids])
-    return [row for row in signers if row.volunteer_id == caller.volunteer_id or row.is_minor]
+    return [
+        row
+        for row in signers
+        if row.volunteer_id == caller.volunteer_id
+        or (row.is_minor and row.volunteer_id in caller.child_ids)
+    ]
 
 
 def list_signers(
@@ -228,37 +234,32 @@ def list_signers(
     """Return the people who are signed up or have accepted a version, the pending ones first."""
     if not activity.get("agreements"):
         return []
-    store, current, now = context.store, agreements.get_agreement(activity), context.clock()
+    store, now = context.store, context.clock()
     signed_up = {
         *store.sign_ups.list_volunteer_ids(
             activity["_id"], agreements.BOUND_STATUSES, volunteer_ids
         )
     }
-    people = store.people.get_many(volunteer_ids or signed_up)
-    holders = agreements.holders_by_profile(people.values())
-    rows = store.agreements.list_acceptances(
-        [activity["_id"]], None if volunteer_ids is None else holders
+    if volunteer_ids is None:
+        rows = store.agreements.list_acceptances([activity["_id"]])
+        volunteer_ids = [*signed_up, *(row["volunteer_id"] for row in rows)]
+    consents = store.agreements.load_consents(
+        {activity["_id"]: activity}, volunteer_ids, now, context.zone
     )
-    named = (
-        key for row in rows for key in (row["volunteer_id"], row["guardian_id"], row["recorded_by"])
-    )
-    people |= store.people.get_many({*filter(None, named)} - people.keys())
+    people = consents.people
     accepted: dict[str, list[AcceptanceView]] = {key: [] for key in signed_up}
-    for row in rows:
+    for row in consents.acceptances:
         other = people.get(row["guardian_id"] or row["recorded_by"] or "")
-        view = AcceptanceView(
-            row["_id"], row["version"], row["method"], other["name"] if other else None, row["at"]
-        )
-        accepted.setdefault(holders.get(row["volunteer_id"], row["volunteer_id"]), []).append(view)
+        name, is_valid = other["name"] if other else None, consents.is_valid(row)
+        view = AcceptanceView(row["_id"], row["version"], row["method"], name, row["at"], is_valid)
+        accepted.setdefault(consents.holder_id(row["volunteer_id"]), []).append(view)
     signers = [
         Signer(
             volunteer_id=key,
             name=people[key]["name"],
             number=people[key]["number"],
             is_minor=agreements.needs_guardian_consent(people[key], now, context.zone),
-            is_pending=current is not None
-            and key in signed_up
-            and all(view.version != current.version for view in views),
+            is_pending=key in signed_up and consents.is_pending(activity["_id"], key),
             acceptances=views,
         )
         for key, views in accepted.items()

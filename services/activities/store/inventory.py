@@ -80,7 +80,7 @@ INVENTORY = Inventory(
             "pseudonymous",
             drop=("invited_at", "availability", "qualification_expiry", "calendar_fetch"),
             owner=("_id",),
-            hidden=("claimant_ids", "deleted_sign_up_revision"),
+            hidden=("claimant_ids", "deleted_sign_up_revision", "agreement_requests"),
             on_merge="stay",
         ),
         Personal(

@@ -4,7 +4,7 @@ import hashlib
 from dataclasses import dataclass, replace
 from datetime import datetime
 
-from services.activities.agreements.operations import flag_pending
+from services.activities.agreements.operations.acceptance import flag_pending
 from services.activities.attendance.domain.roll_call import undoable_action
 from services.activities.context import Context
 from services.activities.pairs.operations import can_be_checked
@@ -147,7 +147,7 @@ def read_list(
     groups: dict[str, list[Person]] = {role["role_id"]: [] for role in day.shift["roles"]}
     groups[""] = []
     paired = context.store.people.find_paired(row["volunteer_id"] for row in rows)
-    for row in flag_pending(rows, context.store):
+    for row in flag_pending(rows, context):
         has_namesake, is_paired = names.count(row["name"]) > 1, row["volunteer_id"] in paired
         person = _build_person(row, has_namesake, is_paired, caller, now, context)
         person = replace(person, version=_fingerprint(person, day.phase))

@@ -11,6 +11,7 @@ from typing import Any
 
 from pymongo.client_session import ClientSession
 
+from services.activities.agreements.operations.requests import follow_profiles
 from services.activities.context import Context
 from services.activities.courses.operations.lessons import join_added_lessons
 from services.activities.profile_changes.operations.announcements import (
@@ -69,6 +70,7 @@ def replicate_volunteers(states: Sequence[Mapping[str, Any]], *, context: Contex
     for person in filter(has_missed_messages, people.values()):
         context.store.transaction(partial(announce_after_undone_death, person["_id"], context))
     recheck_people(active, context=context)
+    follow_profiles(existing_ids, context=context)
 
 
 def _copy_to_sign_ups(ids: set[str], context: Context) -> Mapping[str, VolunteerReplica]:

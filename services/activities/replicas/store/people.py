@@ -16,6 +16,7 @@ from shared.context import command_key
 from shared.contracts.volunteer_fields import MERGE_FIELDS, ON_ROSTER
 from shared.replicas.volunteers import TypedReplica
 from shared.storage.mongo import Db, Document
+from shared.storage.outbox import OutboxEntry
 
 COLLECTION = "people"
 _IS_MERGED = {"merged_into": {"$type": "string"}}
@@ -28,6 +29,7 @@ INDEXES = [
     IndexModel([("availability", ASCENDING)], sparse=True),  # finds people to invite
     IndexModel([("guardian_ids", ASCENDING)], sparse=True),
     IndexModel([("claimant_ids", ASCENDING)], name=_PAIRS, sparse=True),
+    IndexModel([("agreement_requests", ASCENDING)], sparse=True),
     IndexModel([("merged_into", ASCENDING)], partialFilterExpression=_IS_MERGED),
 ]
 _FIELDS = (
@@ -78,6 +80,52 @@ class People(TypedReplica[VolunteerReplica]):
         return sorted(
             {row["merged_into"] for row in self.rows.find(search | _IS_MERGED, ["merged_into"])}
         )
+
+    def get_with_merged(
+        self, volunteer_ids: Iterable[str], session: ClientSession | None = None
+    ) -> dict[str, VolunteerReplica]:
+        """Return these profiles and all that are merged with them, keyed by id."""
+        people: dict[str, VolunteerReplica] = {}
+        wanted, queried = set(volunteer_ids), set[str]()
+        while ids := [*wanted - queried]:
+            query = {
+                "$or": [{"_id": {"$in": ids}}, {"merged_into": {"$in": ids, "$type": "string"}}]
+            }
+            rows = self.rows.find(query, {"outbox": 0}, session=session)
+            people |= {row["_id"]: cast(VolunteerReplica, row) for row in rows}
+            queried |= wanted
+            wanted = {key for person in people.values() if (key := person.get("merged_into"))}
+        return people
+
+    def list_child_ids(
+        self, guardian_ids: Iterable[str], session: ClientSession | None = None
+    ) -> list[str]:
+        query = {"guardian_ids": {"$in": [*guardian_ids]}}
+        return self.rows.distinct("_id", query, session=session)
+
+    def list_ids_with_agreement_requests(self) -> list[str]:
+        return self.rows.distinct("_id", {"agreement_requests": {"$gt": ""}})
+
+    def set_agreement_requests(
+        self, keys_by_person: Mapping[str, Iterable[str]], session: ClientSession
+    ) -> None:
+        """Replace people's open requests. This takes their locks even if nothing changes."""
+        writes = [
+            UpdateOne(
+                {"_id": key}, {"$set": {"agreement_requests": sorted(keys)}, "$inc": {"turn": 1}}
+            )
+            for key, keys in keys_by_person.items()
+        ]
+        if writes:
+            self.rows.bulk_write(writes, session=session)
+
+    def push_events(
+        self, events: Iterable[tuple[str, OutboxEntry]], session: ClientSession
+    ) -> None:
+        """Add events to the outboxes of the people with these ids."""
+        writes = [UpdateOne({"_id": key}, {"$push": {"outbox": event}}) for key, event in events]
+        if writes:
+            self.rows.bulk_write(writes, session=session)
 
     def find_paired(self, volunteer_ids: Iterable[str]) -> set[str]:
         """Return those of these people who are either side of a pair that awaits a check."""

@@ -2,12 +2,12 @@
 
 An acceptance covers one person, activity and version, so it holds for all the activity's shifts.
 It stays with the profile that it was given for, and counts for the profile that this is merged
-into.
+into. It counts only while its signer could give it: see ``Consents.is_valid``.
 """
 
-from collections.abc import Iterable
+from collections.abc import Iterable, Mapping
 from datetime import datetime, tzinfo
-from typing import Literal, NamedTuple, TypedDict
+from typing import Literal, NamedTuple, NotRequired, TypedDict
 
 from services.activities.programme.domain.records import ActivityBase
 from services.activities.replicas.domain import VolunteerReplica
@@ -68,6 +68,9 @@ class Acceptance(TypedDict):
     guardian_id: str | None
     recorded_by: str | None  # the organiser who has the signed paper
     at: datetime
+    signed_by: NotRequired[Method]  # a paper's "self" or "guardian", if the age left no doubt
+    is_lapsed: NotRequired[bool]  # it did not count when it was last checked
+    is_disowned: NotRequired[bool]  # given under a claim to the signer's record that was undone
 
 
 def list_versions(activity: ActivityBase) -> list[Agreement]:
@@ -125,10 +128,79 @@ def build_acceptance(
     }
 
 
-def holders_by_profile(people: Iterable[VolunteerReplica]) -> dict[str, str]:
-    """Map these people's ids, and those of the profiles merged into them, to their own."""
-    return {
-        key: person["_id"]
-        for person in people
-        for key in (person["_id"], *person.get("merged_ids", ()))
-    }
+def with_paper_signer(paper: Acceptance, person: VolunteerReplica, zone: tzinfo) -> Acceptance:
+    """Note whose signature the organiser was asked for, unless the age is unclear."""
+    age = age_of(person, paper["at"].astimezone(zone).date())
+    if age.is_under(ADULT_AGE):
+        return {**paper, "signed_by": "guardian"}
+    return paper if age.may_be_under(ADULT_AGE) else {**paper, "signed_by": "self"}
+
+
+class Consents:
+    """Some people's acceptances, with the profiles and activities that decide which count."""
+
+    def __init__(
+        self,
+        acceptances: Iterable[Acceptance],
+        people: Mapping[str, VolunteerReplica],
+        activities: Mapping[str, ActivityBase],
+        now: datetime,
+        zone: tzinfo,
+    ) -> None:
+        self.people, self._activities, self._now, self._zone = people, activities, now, zone
+        self.acceptances = [row for row in acceptances if row["volunteer_id"] in people]
+        self._guardians: dict[str, set[str]] = {}
+        for key, person in people.items():
+            if "guardian_ids" in person:
+                linked = self._guardians.setdefault(self.holder_id(key), set())
+                linked.update(map(self.holder_id, person["guardian_ids"]))
+        self._accepted = {
+            (row["activity_id"], self.holder_id(row["volunteer_id"]), row["version"])
+            for row in self.acceptances
+            if self.is_valid(row)
+        }
+
+    def holder_id(self, volunteer_id: str) -> str:
+        """Return the profile that this one is merged into, or else itself."""
+        kept_id = self.people.get(volunteer_id, {}).get("merged_into")
+        return kept_id if kept_id and kept_id in self.people else volunteer_id
+
+    def is_pending(self, activity_id: str, volunteer_id: str) -> bool:
+        """Return whether the activity has an agreement that no valid acceptance covers."""
+        agreement = get_agreement(self._activities.get(activity_id, {}))
+        return agreement is not None and (
+            (activity_id, self.holder_id(volunteer_id), agreement.version) not in self._accepted
+        )
+
+    def is_valid(self, row: Acceptance) -> bool:
+        """Return whether the signer could give the acceptance, by today's birth dates and links.
+
+        A guardian's lasts while the volunteer is under 18 and the guardian is linked. Neither a
+        birthday nor an unlinking affects an activity that was over by then.
+        """
+        person = self.people[self.holder_id(row["volunteer_id"])]
+        signer = row.get("signed_by", row["method"])
+        if row.get("is_disowned"):
+            return False
+        if person.get("closed") == "erased" or signer == "paper":
+            return not row.get("is_lapsed")
+        if signer == "self":
+            return not needs_guardian_consent(person, row["at"], self._zone)
+        until = min(self._activities[row["activity_id"]]["ends_at"] or self._now, self._now)
+        if not needs_guardian_consent(person, until, self._zone):
+            return False
+        if row["guardian_id"] is None:
+            return True
+        is_settled = until < self._now and not row.get("is_lapsed")
+        return is_settled or self._is_guardian(row["guardian_id"], person["_id"], row["at"])
+
+    def _is_guardian(self, guardian_id: str, child_id: str, at: datetime) -> bool:
+        guardian = self.people.get(self.holder_id(guardian_id))
+        if guardian is None or not can_sign(guardian, at, self._zone):
+            return False
+        # An access token can show the child's first link before its event arrives.
+        return child_id not in self._guardians or guardian["_id"] in self._guardians[child_id]
+
+
+def can_sign(person: VolunteerReplica, at: datetime, zone: tzinfo) -> bool:
+    return person["status"] != "left" and not needs_guardian_consent(person, at, zone)

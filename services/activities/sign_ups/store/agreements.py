@@ -1,6 +1,9 @@
 """The texts of activities' agreements, and the ``agreement_acceptances`` collection."""
 
-from collections.abc import Collection, Sequence
+from collections.abc import Collection, Mapping, Sequence
+from datetime import datetime, tzinfo
+from itertools import count
+from operator import itemgetter
 from typing import cast
 
 from pymongo import ASCENDING, IndexModel, UpdateOne
@@ -8,7 +11,10 @@ from pymongo.client_session import ClientSession
 
 from services.activities.programme.domain.records import Activity
 from services.activities.programme.store.writer import ActivityWriter
-from services.activities.sign_ups.domain.agreements import Acceptance
+from services.activities.replicas.store.people import People
+from services.activities.sign_ups.domain.agreements import Acceptance, Consents
+from services.activities.sign_ups.domain.records import SignUp
+from services.activities.sign_ups.store import sign_ups
 from shared.storage.mongo import Db, Document
 from shared.storage.repeats import push_command_id
 
@@ -20,6 +26,11 @@ INDEXES = {
         IndexModel("guardian_id"),
     ]
 }
+_SIGNATURE = itemgetter("activity_id", "volunteer_id", "version", "method", "guardian_id")
+_HAS_AGREEMENT: Document = {"agreements": {"$exists": True}}
+_ACTIVITY_FIELDS = (
+    *("agreements", "title", "status", "ends_at", "series", "copied_from", "drafted_under"),
+)
 
 
 class Agreements:
@@ -27,35 +38,117 @@ class Agreements:
 
     def __init__(self, database: Db) -> None:
         self._rows, self._activities = database[COLLECTION], database["activities"]
+        self._sign_ups, self._people = database[sign_ups.COLLECTION], People(database)
 
     def add_version(self, activity_id: str, text: str, session: ClientSession) -> None:
         """Append a version. No activity event carries it, so the revision stays."""
         update = {"$push": {"agreements": text, **push_command_id()}}
         ActivityWriter(self._rows.database).annotate({"_id": activity_id}, update, session=session)
 
-    def list_activities(self, activity_ids: Collection[str]) -> list[Activity]:
-        """Return the ids and texts of those activities that have had an agreement."""
-        query = {"_id": {"$in": [*activity_ids]}, "agreements": {"$exists": True}}
-        return cast(list[Activity], list(self._activities.find(query, ["agreements"])))
+    def get_activities(
+        self, activity_ids: Collection[str], session: ClientSession | None = None
+    ) -> dict[str, Activity]:
+        """Return the main fields of those activities that have had an agreement, by id."""
+        if not activity_ids:
+            return {}
+        query = {"_id": {"$in": [*activity_ids]}, **_HAS_AGREEMENT}
+        rows = self._activities.find(query, _ACTIVITY_FIELDS, session=session)
+        return {row["_id"]: cast(Activity, row) for row in rows}
+
+    def load_consents(
+        self,
+        activities: Mapping[str, Activity],
+        volunteer_ids: Collection[str],
+        now: datetime,
+        zone: tzinfo,
+        session: ClientSession | None = None,
+    ) -> Consents:
+        """Load these people's acceptances. Without activities it makes no query."""
+        if not activities:
+            return Consents([], {}, {}, now, zone)
+        people = self._people.get_with_merged(volunteer_ids, session)
+        rows = self.list_acceptances(activities, people, session)
+        named = {key for row in rows if (key := row["guardian_id"] or row["recorded_by"])}
+        people |= self._people.get_with_merged(named - people.keys(), session)
+        return Consents(rows, people, activities, now, zone)
+
+    def list_upcoming_sign_ups(
+        self, volunteer_ids: Collection[str], now: datetime, session: ClientSession | None = None
+    ) -> list[SignUp]:
+        """Return the ids and starts of these people's live, unfinished sign-ups, earliest first."""
+        query = {
+            "volunteer_id": {"$in": [*volunteer_ids]},
+            "start": {"$gt": now - sign_ups.LONGEST_SHIFT},
+            "end": {"$gt": now},
+            "status": {"$in": sign_ups.LIVE},
+        }
+        rows = self._sign_ups.find(query, ["volunteer_id", "activity_id", "start"], session=session)
+        return cast(list[SignUp], sorted(rows, key=itemgetter("start", "_id")))
 
     def add(self, acceptances: Sequence[Acceptance], session: ClientSession) -> None:
-        """Save acceptances. Accepting a version again keeps the first time."""
-        writes = [
-            UpdateOne({"_id": row["_id"]}, {"$setOnInsert": row}, upsert=True)
-            for row in acceptances
-        ]
+        """Save acceptances. Accepting a version again keeps the first time, unless that lapsed."""
+        if not acceptances:
+            return
+        stored = self.list_acceptances(
+            {row["activity_id"] for row in acceptances},
+            {row["volunteer_id"] for row in acceptances},
+            session,
+        )
+        used_ids = {row["_id"] for row in stored}
+        given = {_SIGNATURE(row) for row in stored if not row.get("is_lapsed")}
+        writes = []
+        for row in acceptances:
+            if _SIGNATURE(row) not in given:
+                ids = (f"{row['_id']}-{number}" if number else row["_id"] for number in count())
+                key = next(key for key in ids if key not in used_ids)
+                insert = {"$setOnInsert": {**row, "_id": key}}
+                writes.append(UpdateOne({"_id": key}, insert, upsert=True))
         if writes:
             self._rows.bulk_write(writes, session=session)
 
-    def remove_paper(self, activity_id: str, acceptance_id: str) -> None:
-        self._rows.delete_one({"_id": acceptance_id, "activity_id": activity_id, "method": "paper"})
+    def set_lapsed(self, by_id: Mapping[str, bool], session: ClientSession | None) -> None:
+        writes = [UpdateOne({"_id": key}, {"$set": {"is_lapsed": by_id[key]}}) for key in by_id]
+        if writes:
+            self._rows.bulk_write(writes, session=session)
+
+    def disown(self, signer_id: str, since: datetime, until: datetime) -> list[str]:
+        """Void what an account accepted in this period, and return the people whom it covered."""
+        query = {
+            "$or": [{"volunteer_id": signer_id, "method": "self"}, {"guardian_id": signer_id}],
+            "at": {"$gte": since, "$lte": until},
+        }
+        self._rows.update_many(query, {"$set": {"is_disowned": True, "is_lapsed": True}})
+        return self._rows.distinct("volunteer_id", query)
+
+    def remove_paper(
+        self, acceptance_id: str, activity_ids: Sequence[str], session: ClientSession
+    ) -> str | None:
+        """Remove a paper of the first activity from them all; return its volunteer's id."""
+        query = {"_id": acceptance_id, "activity_id": activity_ids[0], "method": "paper"}
+        if (paper := self._rows.find_one(query, session=session)) is None:
+            return None
+        same = {key: paper[key] for key in ("volunteer_id", "method", "recorded_by", "at", "text")}
+        self._rows.delete_many({**same, "activity_id": {"$in": activity_ids}}, session=session)
+        return str(paper["volunteer_id"])
+
+    def list_represented(self, now: datetime) -> list[str]:
+        """Return the people who rely on a guardian's acceptance for an unfinished activity."""
+        unfinished = {"status": "published", "ends_at": {"$gt": now}, **_HAS_AGREEMENT}
+        query = {
+            "activity_id": {"$in": self._activities.distinct("_id", unfinished)},
+            "$or": [{"method": "guardian"}, {"signed_by": "guardian"}],
+            "is_lapsed": {"$ne": True},
+        }
+        return self._rows.distinct("volunteer_id", query)
 
     def list_acceptances(
-        self, activity_ids: Collection[str], volunteer_ids: Collection[str] | None = None
+        self,
+        activity_ids: Collection[str] | None,
+        volunteer_ids: Collection[str] | None = None,
+        session: ClientSession | None = None,
     ) -> list[Acceptance]:
-        """Return the acceptances without their texts, oldest first."""
-        query: Document = {"activity_id": {"$in": [*activity_ids]}}
-        if volunteer_ids is not None:
-            query["volunteer_id"] = {"$in": [*volunteer_ids]}
-        rows = self._rows.find(query, {"text": 0}).sort(["version", "at", "_id"])
+        """Return the acceptances without their texts, oldest first. None stands for any."""
+        filters = {"activity_id": activity_ids, "volunteer_id": volunteer_ids}
+        query = {name: {"$in": [*ids]} for name, ids in filters.items() if ids is not None}
+        rows = self._rows.find(query, {"text": 0}, session=session).sort(["version", "at", "_id"])
         return cast(list[Acceptance], list(rows))

@@ -14,6 +14,10 @@ from services.notifications.messages.domain.formatting import MessageTemplate, f
 
 Data = Mapping[str, Any]
 _HAD_PLACE = ("accepted", "waitlisted")
+_VARIANT_FLAGS = (
+    *("restored", "profiles_changed", "reopened_revision", "family", "handed_over"),
+    *("is_about_child", "needs_guardian"),
+)
 
 
 _SIGN_UP_AGAIN = {"zh": "如仍想参加，可以再次报名。", "en": "You can sign up again."}
@@ -358,12 +362,37 @@ SIGN_UP_TEMPLATES: dict[str, dict[str, MessageTemplate]] = {
     "agreement_revised": {
         "zh": MessageTemplate(
             "请确认服务协议：{activity}",
-            "「{activity}」的志愿服务协议有新版本，请阅读并确认，未成年人由监护人确认。报名仍然保留。",
+            "请阅读并确认「{activity}」现行的志愿服务协议；如有孩子参加，请一并代为确认。"
+            "报名仍然保留。",
         ),
         "en": MessageTemplate(
             "Please accept the agreement: {activity}",
-            "The service agreement for “{activity}” has a new version. Please read and accept it; "
-            "a guardian accepts for a child. The sign-up is unaffected.",
+            "Please read and accept the current service agreement for “{activity}”, also for any "
+            "child of yours who takes part. The sign-up is unaffected.",
+        ),
+    },
+    "agreement_revised.is_about_child": {
+        "zh": MessageTemplate(
+            "请为孩子确认服务协议：{activity}",
+            "您的孩子已报名「{activity}」，请您作为监护人阅读并确认现行的志愿服务协议。",
+        ),
+        "en": MessageTemplate(
+            "Please accept the agreement for your child: {activity}",
+            "Your child is signed up for “{activity}”. Please read and accept its current service "
+            "agreement as guardian.",
+        ),
+    },
+    "agreement_revised.needs_guardian": {
+        "zh": MessageTemplate(
+            "服务协议待监护人确认：{activity}",
+            "请监护人用自己的账号确认「{activity}」现行的志愿服务协议，或签署纸质协议。"
+            "如您已成年，请联系管理员核对出生日期。报名仍然保留。",
+        ),
+        "en": MessageTemplate(
+            "A guardian must accept the agreement: {activity}",
+            "Ask a guardian to accept the current service agreement for “{activity}”, in their own "
+            "account or on paper. If you are 18 or over, ask a coordinator to check your date of "
+            "birth. The sign-up is unaffected.",
         ),
     },
     "no_show_marked": {
@@ -382,7 +411,7 @@ SIGN_UP_TEMPLATES: dict[str, dict[str, MessageTemplate]] = {
 
 def template_variant(kind: str, data: Data) -> str:
     """Return the template variant for an event, or "" for the default template."""
-    for name in ("restored", "profiles_changed", "reopened_revision", "family", "handed_over"):
+    for name in _VARIANT_FLAGS:
         if data.get(name):
             return name
     if kind == "sign_in_changed" and data.get("merged"):

@@ -178,11 +178,18 @@ class Sessions:
         self.collection.delete_many({"volunteer_id": volunteer_id}, session=session)
         self._revocations.revoke(volunteer_id, at, session)
 
-    def start_generation(self, volunteer_id: str, at: datetime, session: ClientSession) -> None:
+    def start_generation(
+        self,
+        volunteer_id: str,
+        at: datetime,
+        session: ClientSession,
+        disowned_since: datetime | None = None,
+    ) -> None:
         """End all sessions, and the account's links and codes in every service.
 
         Call this whenever the account may have changed hands. It does not raise the record's
-        revision, so the caller may save its own changes before or afterwards.
+        revision, so the caller may save its own changes before or afterwards. ``disowned_since``
+        is when the wrong person took the account over, if that is known.
         """
         last_cutoff = self._people.get(volunteer_id, session).get("not_before")
         if last_cutoff and at < last_cutoff < at + TOLERANCE:
@@ -190,7 +197,7 @@ class Sessions:
             at = max(at, last_cutoff - _COMMIT_MARGIN + timedelta(seconds=1))
         self.end_all(volunteer_id, at, session)
         self._codes.withdraw_unused(volunteer_id, session)
-        self._advance_generation(volunteer_id, at, session)
+        self._advance_generation(volunteer_id, at, session, disowned_since)
 
     def end_phone_access(self, volunteer_id: str, at: datetime, session: ClientSession) -> None:
         """After a change of number, end the phone's sessions and the links that they could copy.
@@ -202,7 +209,13 @@ class Sessions:
         self._pending.withdraw(volunteer_id, session)
         self._advance_generation(volunteer_id, at, session)
 
-    def _advance_generation(self, volunteer_id: str, at: datetime, session: ClientSession) -> None:
+    def _advance_generation(
+        self,
+        volunteer_id: str,
+        at: datetime,
+        session: ClientSession,
+        disowned_since: datetime | None = None,
+    ) -> None:
         person = self._people.get(volunteer_id, session)
         generation = next_generation(person.get("generation", 0), at)
         not_before = person.get("not_before")
@@ -210,6 +223,7 @@ class Sessions:
             "volunteer_id": volunteer_id,
             "generation": generation,
             "not_before": format_instant(not_before) if not_before else None,
+            **({"disowned_since": format_instant(disowned_since)} if disowned_since else {}),
         }
         event = outbox_entry(GenerationStarted, volunteer_id, payload, at=at)
         self._people.append_event(volunteer_id, event, session, generation=generation)

@@ -184,7 +184,7 @@ def undo_claim(claim_id: str, *, reason: str, actor: Identity, context: Context)
         if account:
             merges.separate(record, reason, actor, context, session)
         else:
-            _take_back(record, claim.get("before") or {}, actor, context, session)
+            _take_back(record, claim, actor, context, session)
         changes = {"status": "undone", "before": None, "undo_reason": reason}
         store.claims.change(claim_id, changes, session)
         return store.claims.get(claim_id, session)
@@ -194,7 +194,7 @@ def undo_claim(claim_id: str, *, reason: str, actor: Identity, context: Context)
 
 def _take_back(
     record: Volunteer,
-    before: VolunteerChanges,
+    claim: Claim,
     actor: Identity,
     context: Context,
     session: ClientSession,
@@ -203,10 +203,11 @@ def _take_back(
     store, at = context.store, context.clock()
     if record.get("merged_into"):
         raise AlreadyMerged(number=record["number"])
+    before: VolunteerChanges = claim.get("before") or {}
     changes: VolunteerChanges = {"unconfirmed": [], **before, "second_factor": None}
     changes |= {"provisional_by": None, "phone_proved_at": None, "set_aside": None}
     store.people.change(record, changes, told="details", at=at, session=session)
-    store.sessions.start_generation(record["_id"], at, session)
+    store.sessions.start_generation(record["_id"], at, session, claim.get("decided_at"))
     store.reset_codes.invalidate(record["_id"], session)
     store.data_requests.delete_downloads([record["_id"]], session)
     store.accesses.record(actor.volunteer_id, [record["_id"]], "claim_undone", at, session)

@@ -5,9 +5,10 @@ from itertools import islice
 
 from pymongo.client_session import ClientSession
 
+from services.activities.agreements.operations.requests import note_lapses, update_requests
 from services.activities.context import Context
 from services.activities.programme.domain import lifecycle
-from services.activities.programme.domain.records import Activity
+from services.activities.programme.domain.records import Activity, required
 from services.activities.programme.operations.permissions import (
     can_manage_activity,
     require_managed_activity,
@@ -16,9 +17,7 @@ from services.activities.sign_ups.domain import agreements
 from services.activities.sign_ups.domain.records import SignUp
 from services.activities.sign_ups.operations.form import choose_children
 from services.activities.store import Store
-from shared.contracts.activities_sign_ups import AgreementRevised
 from shared.security.auth import Identity
-from shared.storage.outbox import outbox_entry
 from shared.storage.repeats import is_retry
 
 _EDITABLE = ("draft", "published")
@@ -48,43 +47,26 @@ def save_agreement(activity_id: str, text: str, by: Identity, *, context: Contex
     ]
 
     def work(session: ClientSession) -> Activity:
+        signed_up: set[str] = set()
         for key in dict.fromkeys([activity_id, *later_ids]):
-            _add_version(store.activities.require(key, session), text, context, session)
+            signed_up |= _add_version(store.activities.require(key, session), text, store, session)
+        update_requests(signed_up, context, session)
         return store.activities.require(activity_id, session)
 
     return store.transaction(work)
 
 
-def _add_version(activity: Activity, text: str, context: Context, session: ClientSession) -> None:
-    store, now = context.store, context.clock()
+def _add_version(activity: Activity, text: str, store: Store, session: ClientSession) -> set[str]:
+    """Save the text if it is new, and return the people whom that affects."""
     if text == agreements.get_text(activity):
-        return
+        return set()
     version = len(activity.get("agreements", ())) + 1
     if text and version > agreements.MAX_VERSIONS:
         raise agreements.TooManyVersions(limit=agreements.MAX_VERSIONS)
     store.agreements.add_version(activity["_id"], text, session)
-    if not text:
-        return
     for place_id in store.places.get_for_activity(activity["_id"], session):
         store.places.lock(place_id, session)  # a concurrent sign-up is either asked or refused
-    live = store.sign_up_sync.list_live(activity["_id"], session)
-    rows = {row["volunteer_id"]: row["_id"] for row in live if row["end"] > now}
-    recipients = dict(rows)
-    for key, person in store.people.get_many(rows, session).items():
-        if agreements.needs_guardian_consent(person, now, context.zone):
-            recipients |= dict.fromkeys(person.get("guardian_ids", ()), rows[key])
-    data = {
-        "activity_id": activity["_id"],
-        "activity_title": activity["title"],
-        "agreement_version": version,
-    }
-    events = []
-    for key, row_id in recipients.items():
-        addressed = {**data, "volunteer_id": key} | (
-            {} if key in rows else {"is_about_child": True}
-        )
-        events.append((row_id, outbox_entry(AgreementRevised, row_id, addressed, at=now)))
-    store.sign_ups.push_events(events, session)
+    return {row["volunteer_id"] for row in store.sign_up_sync.list_live(activity["_id"], session)}
 
 
 def accept_agreement(
@@ -97,6 +79,7 @@ def accept_agreement(
 ) -> None:
     """Accept the current version for the caller, their children or both.
 
+    It covers their other coming dates of the series that have the same text.
     Raises NoSuchActivity, NotYourChild, GuardianMustAccept, NotSignedUp, AgreementChanged.
     """
     choose_children({*volunteer_ids} - {caller.volunteer_id}, caller, context)
@@ -124,8 +107,16 @@ def record_papers(
 
 def remove_paper(activity_id: str, acceptance_id: str, by: Identity, *, context: Context) -> None:
     """Remove a paper that was recorded by mistake. Raises NoSuchActivity, OutOfScope."""
-    require_managed_activity(activity_id, by, store=context.store)
-    context.store.agreements.remove_paper(activity_id, acceptance_id)
+    store = context.store
+    activity = require_managed_activity(activity_id, by, store=store)
+    dates = store.series.list_activities(store.series.find_series_id(activity))
+    ids = [activity_id, *(date["_id"] for date in dates if can_manage_activity(by, date))]
+
+    def work(session: ClientSession) -> None:
+        if volunteer_id := store.agreements.remove_paper(acceptance_id, ids, session):
+            update_requests([volunteer_id], context, session)
+
+    store.transaction(work)
 
 
 def _record(
@@ -147,22 +138,38 @@ def _record(
         )
         if {*volunteer_ids} - {*signed_up}:
             raise agreements.NotSignedUp()
-        acceptances = [
-            agreements.build_acceptance(
-                activity, agreement, key, by.volunteer_id, now, on_paper=on_paper
+        dates = {
+            date["_id"]: date
+            for date in store.series.list_activities(store.series.find_series_id(activity))
+            if agreements.get_text(date) == agreement.text
+            and (not on_paper or can_manage_activity(by, date))
+        } | {activity_id: activity}
+        covered = {(activity_id, key) for key in signed_up} | {
+            (row["activity_id"], row["volunteer_id"])
+            for row in store.agreements.list_upcoming_sign_ups(signed_up, now, session)
+            if row["activity_id"] in dates
+        }
+        people, acceptances = store.people.get_many(signed_up, session), []
+        for date_id, key in sorted(covered):
+            current = required(agreements.get_agreement(dates[date_id]))
+            acceptance = agreements.build_acceptance(
+                dates[date_id], current, key, by.volunteer_id, now, on_paper=on_paper
             )
-            for key in signed_up
-        ]
+            if on_paper:
+                acceptance = agreements.with_paper_signer(acceptance, people[key], context.zone)
+            acceptances.append(acceptance)
+        note_lapses(signed_up, context, session)
         store.agreements.add(acceptances, session)
+        update_requests(signed_up, context, session)
 
     store.transaction(work)
 
 
-def flag_pending(rows: Iterable[SignUp], store: Store) -> Iterator[SignUp]:
+def flag_pending(rows: Iterable[SignUp], context: Context) -> Iterator[SignUp]:
     """Yield the sign-ups, flagging those whose volunteer has not accepted the current version."""
     remaining = iter(rows)
     while batch := list(islice(remaining, _BATCH_SIZE)):
-        pending = _find_pending(batch, store)
+        pending = _find_pending(batch, context)
         for row in batch:
             yield (
                 {**row, "marks": [*row["marks"], agreements.PENDING]}
@@ -171,26 +178,13 @@ def flag_pending(rows: Iterable[SignUp], store: Store) -> Iterator[SignUp]:
             )
 
 
-def _find_pending(rows: Sequence[SignUp], store: Store) -> set[str]:
-    versions = {
-        activity["_id"]: agreement.version
-        for activity in store.agreements.list_activities({row["activity_id"] for row in rows})
-        if (agreement := agreements.get_agreement(activity))
-    }
-    if not versions:
-        return set()
-    holders = agreements.holders_by_profile(
-        store.people.get_many({row["volunteer_id"] for row in rows}).values()
-    )
-    accepted = {
-        (row["activity_id"], holders[row["volunteer_id"]])
-        for row in store.agreements.list_acceptances(versions, holders)
-        if row["version"] == versions[row["activity_id"]]
-    }
+def _find_pending(rows: Sequence[SignUp], context: Context) -> set[str]:
+    store, people = context.store.agreements, {row["volunteer_id"] for row in rows}
+    activities = store.get_activities({row["activity_id"] for row in rows})
+    consents = store.load_consents(activities, people, context.clock(), context.zone)
     return {
         row["_id"]
         for row in rows
-        if row["activity_id"] in versions
-        and row["status"] in agreements.BOUND_STATUSES
-        and (row["activity_id"], row["volunteer_id"]) not in accepted
+        if row["status"] in agreements.BOUND_STATUSES
+        and consents.is_pending(row["activity_id"], row["volunteer_id"])
     }
