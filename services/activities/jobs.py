@@ -13,6 +13,7 @@ from services.activities.duties.operations.days import keep_duties
 from services.activities.import_export.operations.importer import import_activities
 from services.activities.kiosks.operations.codes import reencrypt_codes
 from services.activities.publishing.operations.organisation_closure import follow_closures
+from services.activities.sign_ups.operations.cover import report_cover
 from services.activities.sign_ups.operations.eligibility import recheck_everyone
 from services.activities.sign_ups.operations.emergency_contacts import delete_expired_contacts
 from services.activities.sign_ups.operations.reminders import remind
@@ -36,6 +37,7 @@ def jobs(context: Context) -> tuple[Job, ...]:
     return (
         Job("publish_powers", powers.PUBLISH_SECONDS, publish_powers, rest=600, on_any_clock=True),
         Job("sweep_waitlists", 3, lambda: sweep_waitlists(context=context)),
+        Job("report_cover", 5, lambda: report_cover(context=context), rest=60),
         Job("end_activities", 15, lambda: end_activities(context=context)),
         Job("import_activities", 1, lambda: import_activities(context=context)),
         Job("close_forgotten", 10, lambda: close_forgotten_check_ins(context=context)),

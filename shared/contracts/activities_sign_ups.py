@@ -278,3 +278,15 @@ class StandInChanged(OfferFact):
     change = fields.String(
         required=True, validate=validate.OneOf(("offered", "applied", "taken", "withdrawn"))
     )
+
+
+class CoverChanged(OfferFact):
+    """Places fell vacant or were filled again, or an offer lapsed. For the person in charge."""
+
+    type = "activities.cover_changed"
+    change = fields.String(
+        required=True, validate=validate.OneOf(("vacant", "filled", "offer_ended"))
+    )
+    vacant = fields.Integer(
+        strict=True, metadata={"description": "The places that were lost and are still free."}
+    )

@@ -48,6 +48,7 @@ _SIGN_UP_EVENTS: tuple[type[Contract], ...] = (
     activities_sign_ups.DutyRosterChanged,
     activities_sign_ups.PlaceOffered,
     activities_sign_ups.StandInChanged,
+    activities_sign_ups.CoverChanged,
     activities.MessageSent,
 )
 _COURSE_EVENTS: tuple[type[Contract], ...] = (

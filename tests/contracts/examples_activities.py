@@ -156,6 +156,7 @@ ACTIVITY_EXAMPLES: dict[str, dict[str, Any]] = {
         "open_at": _SIGN_UP["start"],
     },
     "activities.stand_in_changed": {**_OFFER, "change": "taken"},
+    "activities.cover_changed": {**_OFFER, "change": "vacant", "vacant": 1},
     "activities.duty_roster_changed": {
         "duty_id": "d1",
         "activity_title": "妇女之家值班",

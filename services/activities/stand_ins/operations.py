@@ -85,7 +85,7 @@ def offer_place(sign_up_id: str, caller: Identity, *, context: Context) -> SignU
             }
             events.append((row["_id"], outbox_entry(PlaceOffered, row["_id"], data, at=now)))
         store.sign_ups.push_events(events, session)
-        handovers.notify_organiser(row, activity, "offered", transaction)
+        handovers.notify_organiser(offered, activity, "offered", transaction)
         return offered
 
     return store.transaction(work)

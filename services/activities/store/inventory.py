@@ -70,6 +70,7 @@ INVENTORY = Inventory(
     not_powers=(
         "agreement_acceptances.guardian_id",  # records who accepted
         "duties.person_in_charge_id",  # opens nothing; each day carries the power
+        "places.cover.vacancy.recipient_id",  # records who was notified
         "roster_views.owner",
     ),
     personal=(
@@ -138,6 +139,7 @@ INVENTORY = Inventory(
         derived("activities", "person_in_charge_id"),
         derived("duties", "person_in_charge_id"),
         derived("merged_sign_ups"),
+        derived("places", "cover.vacancy.recipient_id"),
         derived("teams", "leader_ids"),
         derived("published_powers", "_id"),
         derived("api_keys", "created_by"),
@@ -151,7 +153,6 @@ INVENTORY = Inventory(
         "kiosk_attempts",
         *("photos", "photo_files.chunks", "photo_files.files", "photo_files.pending"),
         "pictures",
-        "places",
     ),
     located=(
         *located("custom", "published_powers"),  # published again when it differs

@@ -10,6 +10,9 @@
     turn         int, increased to lock the counter
     activity_revision   int
     started      True once the sweep has seen the shift start; an edit clears it
+    taken_before int, the highest ``taken`` that has fallen since ``report_cover`` last looked
+    cover        what the person in charge has been notified of; see sign_ups/domain/cover.py
+    is_watched   True while there is either of those two
 
 The counter is also the waitlist's lock. Every transaction that takes, frees, waits for or changes a
 place writes it, so a race cannot leave a place free while someone is waiting.
@@ -21,7 +24,7 @@ from collections.abc import Iterable, Mapping
 from pymongo import ASCENDING, IndexModel, UpdateOne
 from pymongo.client_session import ClientSession
 
-from services.activities.programme.domain.records import Activity, counter_id
+from services.activities.programme.domain.records import Activity, Record, counter_id
 from shared.storage.mongo import Db, Document
 
 COLLECTION = "places"
@@ -32,8 +35,10 @@ INDEXES = [
         name="waited_for",
         partialFilterExpression={"waiting": {"$gt": 0}},
     ),
+    IndexModel("is_watched", sparse=True),
 ]
 _COUNTS = ("taken", "waiting", "applied", "queued")
+_NOTE_DROP: Document = {"taken_before": {"$max": ["$taken_before", "$taken"]}, "is_watched": True}
 
 
 def _can_claim(counter: Document, count: int) -> bool:
@@ -125,23 +130,48 @@ class Places:
 
     def adjust_counts(self, place_id: str, session: ClientSession, **deltas: int) -> None:
         """Increment or decrement counts, for example ``taken=-1``."""
-        self.rows.update_one({"_id": place_id}, {"$inc": deltas}, session=session)
+        fields: Document = {key: {"$add": [f"${key}", delta]} for key, delta in deltas.items()}
+        if deltas.get("taken", 0) < 0:
+            fields |= _NOTE_DROP
+        self.rows.update_one({"_id": place_id}, [{"$set": fields}], session=session)
 
     def set_counts(
         self, activity_id: str, counts: Mapping[str, Mapping[str, int]], session: ClientSession
     ) -> None:
         """Overwrite the activity's counters from sign-up counts by counter id and status."""
         writes = []
-        for place_id in self.get_for_activity(activity_id, session):
+        for place_id, counter in self.get_for_activity(activity_id, session).items():
             rows = counts.get(place_id, {})
-            numbers = {
+            numbers: Document = {
                 "taken": rows.get("accepted", 0) + rows.get("no_show", 0),
                 "waiting": rows.get("waitlisted", 0),
                 "applied": rows.get("applied", 0),
             }
-            writes.append(UpdateOne({"_id": place_id}, {"$set": numbers}))
+            if numbers["taken"] < counter["taken"]:
+                numbers |= _NOTE_DROP
+            writes.append(UpdateOne({"_id": place_id}, [{"$set": numbers}]))
         if writes:
             self.rows.bulk_write(writes, session=session)
+
+    def list_watched(self) -> list[Document]:
+        return list(self.rows.find({"is_watched": True}))
+
+    def note_offer(
+        self, place_id: str, offer_id: str, reported: Record | None, session: ClientSession
+    ) -> None:
+        """Record what was reported about an open offer, or with None that it has closed."""
+        offer = {offer_id: {"$literal": reported} if reported else "$$REMOVE"}
+        fields = {"cover": {"offers": offer}, "is_watched": True}
+        self.rows.update_one({"_id": place_id}, [{"$set": fields}], session=session)
+
+    def save_cover(self, place_id: str, cover: Record | None, session: ClientSession) -> None:
+        """Finish a review. With None the counter is no longer watched."""
+        update: Document = {"$unset": {"taken_before": ""}}
+        if cover is None:
+            update["$unset"] |= {"cover": "", "is_watched": ""}
+        else:
+            update["$set"] = {"cover": cover}
+        self.rows.update_one({"_id": place_id}, update, session=session)
 
     def mark_started(self, place_id: str, session: ClientSession) -> None:
         """Exclude a counter from ``list_promotable``, as nobody is promoted after the start."""

@@ -15,6 +15,7 @@ from shared.refusal import Conflict
 
 STAND_IN = "stand_in"
 """The roster flag of someone who took, or applied for, an offered place."""
+OPEN_STEPS = ("offered", "applied")
 MAX_CLAIMS = 10
 MAX_OFFERS = 3  # each one notifies the waitlist, possibly by SMS
 _TURN = timedelta(minutes=15)

@@ -1,8 +1,9 @@
 """End a giver's sign-up in the transaction that gives the place to a stand-in."""
 
 from services.activities.programme.domain.payloads import format_timestamp
-from services.activities.programme.domain.records import Activity
+from services.activities.programme.domain.records import Activity, counter_id
 from services.activities.sign_ups.domain import stand_ins
+from services.activities.sign_ups.domain.cover import ReportedOffer
 from services.activities.sign_ups.domain.records import SignUp
 from services.activities.sign_ups.domain.terminations import VOLUNTEER, Termination
 from services.activities.sign_ups.operations.transaction import TransactionContext
@@ -31,6 +32,14 @@ def hand_over(giver: SignUp, activity: Activity, transaction: TransactionContext
 def notify_organiser(
     giver: SignUp, activity: Activity, change: str, transaction: TransactionContext
 ) -> None:
+    """Report a step of an offer. ``report_cover`` follows up on whatever outdates the message."""
+    reported: ReportedOffer = {"change": change, "recipient_id": activity["person_in_charge_id"]}
+    transaction.store.places.note_offer(
+        counter_id(giver["shift_id"], giver["role_id"]),
+        giver["stand_in_offer"]["offer_id"],
+        reported if change in stand_ins.OPEN_STEPS else None,
+        transaction.session,
+    )
     data = {**offer_data(giver), "volunteer_id": activity["person_in_charge_id"], "change": change}
     event = outbox_entry(StandInChanged, giver["_id"], data, at=transaction.now)
     transaction.store.sign_ups.push_events([(giver["_id"], event)], transaction.session)

@@ -92,6 +92,17 @@ class SignUps(SignUpWriter):
             query["volunteer_id"] = {"$in": [*among]}
         return self.rows.distinct("volunteer_id", query)
 
+    def list_givers_and_applicants(
+        self, shift_ids: Collection[str], session: ClientSession | None = None
+    ) -> list[SignUp]:
+        """Return these shifts' held places that were offered, and the applications for any."""
+        applied = {"status": "applied", "stands_in_for": {"$exists": True}}
+        query = {
+            "shift_id": {"$in": [*shift_ids]},
+            "$or": [{"status": "accepted", **_HAS_OFFER}, applied],
+        }
+        return cast(list[SignUp], list(self.rows.find(query, {"outbox": 0}, session=session)))
+
     def list_with_offers(
         self, activity_id: str, now: datetime, session: ClientSession | None = None
     ) -> list[SignUp]:

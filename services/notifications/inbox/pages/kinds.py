@@ -71,6 +71,7 @@ CATEGORIES: Mapping[str, tuple[Bilingual, Mapping[str, Kind]]] = {
             "duty_roster_changed": _kind("值班安排", "Duty rota", _DUTY),
             "place_offered": _kind("有名额可接替", "Places on offer", _SHIFT),
             "stand_in_changed": _kind("替班动态", "Stand-ins", _PEOPLE),
+            "cover_changed": _kind("临时缺人", "Late vacancies", _PEOPLE),
             "agreement_revised": _kind("服务协议待确认", "Agreements to accept", _AGREEMENT),
             "no_show_marked": _kind("未签到", "Marked as a no-show", _SHIFT),
         },

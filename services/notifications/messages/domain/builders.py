@@ -60,6 +60,7 @@ _VERBATIM_FIELDS = (
     "number",
     "days",
     "counts",
+    "vacant",
     "team_name",
     "added_by_name",
     "child_number",

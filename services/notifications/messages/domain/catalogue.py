@@ -165,7 +165,8 @@ TEMPLATES: dict[str, dict[str, MessageTemplate]] = {
 KINDS = tuple(name for name in TEMPLATES if "." not in name)
 
 POWER_KINDS = (
-    *("stand_in_changed", "back_entry_declined", "correction_requested", "record_due"),
+    *("stand_in_changed", "cover_changed"),
+    *("back_entry_declined", "correction_requested", "record_due"),
     *("family_duplicated", "grant_repeated", "grant_stopped"),
     *("desk_work_due", "work_arrived", "desk_changed", "desk_account_changed"),
     *("paused_volunteer_returned", "pause_moved_up", "adviser_invited", "case_opened"),

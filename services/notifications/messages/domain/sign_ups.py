@@ -359,6 +359,36 @@ SIGN_UP_TEMPLATES: dict[str, dict[str, MessageTemplate]] = {
             "“{activity}” ({when}).",
         ),
     },
+    "cover_changed": {
+        "zh": MessageTemplate(
+            "临时缺人：{activity}",
+            "「{activity}」的{role}（{when}）有名额空出，还有{vacant}个无人接替，请安排人员。",
+        ),
+        "en": MessageTemplate(
+            "A place is no longer covered: {activity}",
+            "“{activity}” ({when}) has lost a volunteer as {role}. Places to fill again: {vacant}.",
+        ),
+    },
+    "cover_changed.filled": {
+        "zh": MessageTemplate(
+            "无需再补人：{activity}", "「{activity}」的{role}（{when}）此前空出的名额已无需补人。"
+        ),
+        "en": MessageTemplate(
+            "Covered again: {activity}",
+            "You no longer need a replacement as {role} for “{activity}” ({when}).",
+        ),
+    },
+    "cover_changed.offer_ended": {
+        "zh": MessageTemplate(
+            "不再找人替班：{activity}",
+            "「{activity}」的一位{role}（{when}）的替班请求已失效，到场人员以报名名单为准。",
+        ),
+        "en": MessageTemplate(
+            "A stand-in offer has ended: {activity}",
+            "A place as {role} for “{activity}” ({when}) is no longer on offer. The roster shows "
+            "who is expected.",
+        ),
+    },
     "agreement_revised": {
         "zh": MessageTemplate(
             "请确认服务协议：{activity}",
@@ -424,7 +454,7 @@ def template_variant(kind: str, data: Data) -> str:
         return "void" if data["void"] else "again"
     if kind == "earlier_hours_credited" and data["star"]:
         return "star"
-    if kind in ("desk_changed", "stand_in_changed"):
+    if kind in ("desk_changed", "stand_in_changed", "cover_changed"):
         return str(data["change"])
     if kind == "sign_up_declined":
         return "had_place" if data.get("was") in _HAD_PLACE else ""

@@ -18,6 +18,7 @@ from services.volunteers.claims.operations.proof import has_asked_lately, reques
 from services.volunteers.reorganisation.operations import follow_moves, merge_organisation
 from shared.refusal import Refusal
 from shared.security.auth import Grant, Identity
+from shared.storage.outbox import unpack_events
 from tests.contexts import make_context
 from tests.integration.volunteers.browsing import browser_as, form_posting_to, form_with
 from tests.integration.volunteers.claimants import (
@@ -224,6 +225,9 @@ def test_undo_locks_the_claimant_out_and_restores_the_phone(service: VolunteersS
     record = service.store.people.get(record_id)
     assert (record["phone"], record["password_hash"]) == (f"+86{body['phone']}", None)
     assert service.store.sessions.collection.count_documents({"volunteer_id": record_id}) == 0
+    events = unpack_events(service.store.people.collection.find_one(record_id)["outbox"])
+    generations = [event["data"] for event in events if "generation" in event["data"]]
+    assert ["disowned_since" in data for data in generations] == [False, True]
     file_claim(service, body)
     assert len(codes_sent_to(service, record_id)) == 1
 
