@@ -186,6 +186,7 @@ SUBSCRIPTIONS: dict[str, tuple[type[Contract], ...]] = {
     "activities.reschedule_sign_ups": (activities.ActivityChanged,),
     "activities.cancel_sign_ups": (activities.ActivityCancelled,),
     "activities.request_acceptances": (
+        activities_sign_ups.SignUpChanged,
         activities_sign_ups.SignUpReceived,
         activities_sign_ups.SignUpAccepted,
         activities_sign_ups.SignUpWaitlisted,
