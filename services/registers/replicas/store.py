@@ -72,6 +72,23 @@ class Replicas(volunteers.Replicas):
                 mergers.append((row, since[-1][1]["at"]))
         return mergers
 
+    @cacheable
+    def moved_by_mergers(self) -> dict[str, Document]:
+        """Return the organisations ever merged, and those that have left such a parent, by id."""
+        query = {"$or": [{name: {"$type": "string"}} for name in ("successor_id", "successor_ids")]}
+        merged = {row["_id"]: row for row in self.kept["organisations"].rows.find(query)}
+        offices = self.organisations(
+            {row.get("successor_id") or key for key, row in merged.items()}
+        )
+        return merged | {
+            row["_id"]: row
+            for row in self.within(office["path"] for office in offices.values())
+            for parents in [
+                {state["path"].split("/")[-3] for state in row.get("states", {}).values()}
+            ]
+            if len(parents) > 1 and parents & merged.keys()
+        }
+
     def with_successors(self, organisation_id: str) -> list[str]:
         """Add the organisations that this one was merged into, directly or not."""
         ids = [organisation_id]

@@ -8,7 +8,6 @@ from hypothesis import strategies as st
 
 from services.registers.figures.domain.entries import (
     RECORDED,
-    Closure,
     Entry,
     combine_amounts,
     combine_stocks,
@@ -100,10 +99,10 @@ def test_each_organisations_latest_stock_counts(entries, expected):
 
 def test_merged_villages_stock_counts_until_its_successor_counts_again():
     merged = f"{EAST}west/"
-    closures = {merged: Closure("2026-09-01", EAST)}
     entries = [stock(merged, JUNE, 3), stock(EAST, JUNE, 5)]
-    assert combine_stocks(entries, YEAR, closures) == 8
-    assert combine_stocks([*entries, stock(EAST, DECEMBER, 9)], YEAR, closures) == 9
+    assert combine_stocks(entries, YEAR, {}) == 8
+    recount = stock(EAST, DECEMBER, 9)._replace(includes=(merged,))
+    assert combine_stocks([*entries, recount], YEAR, {}) == 9
 
 
 @pytest.mark.parametrize(

@@ -4,6 +4,7 @@ value       the exact value as text; ``number`` is the same as a JSON number
 unit        the indicator's unit
 meaning     see domain/entries.py; empty if it was not stated and could not be assumed
 is_assumed  the request stated no meaning
+includes_merged  a successor's running total that is also for the organisations merged into it
 
 Entries of earlier releases have none of these.
 """
@@ -28,6 +29,7 @@ from services.registers.figures.domain.errors import (
     ConfidentialTotalPeriod,
     InvalidStart,
     MeaningDoesNotFit,
+    MergedTotalFalls,
     RunningTotalFalls,
     UnknownIndicator,
 )
@@ -38,8 +40,11 @@ from services.registers.figures.domain.indicators import (
     parse_value,
     plain_number,
 )
+from services.registers.figures.domain.mergers import merged_total_before
+from services.registers.figures.domain.rows import organisation_id_of
+from services.registers.figures.store.indicators import spanning
 from services.registers.figures.store.reported import reported_read_filter, undecided_entries
-from services.registers.figures.views.indicators import usable_indicators
+from services.registers.figures.views.indicators import fit_entries, usable_indicators
 from shared.cases import (
     AccessRules,
     Caller,
@@ -51,6 +56,7 @@ from shared.cases import (
     RolePolicy,
     Transition,
 )
+from shared.contracts.envelope import format_instant
 from shared.security.auth import Identity
 
 
@@ -89,7 +95,32 @@ def _complete_entry(change: CaseChange) -> None:
         raise RunningTotalFalls(field="number", day=contradicted.day, value=str(contradicted.value))
     record |= {"number": plain_number(value), "value": str(value), "unit": indicator.unit}
     record |= {"meaning": meaning, "is_assumed": is_assumed}
+    if meaning == "running" and not is_total:
+        _include_merged(change, indicator, entry)
     context.store.indicators.mark_used([indicator.key], change.session)
+
+
+def _include_merged(change: CaseChange, indicator: Indicator, entry: Entry) -> None:
+    """Make a successor's running total replace those of the merged units. Raises MergedTotalFalls.
+
+    One that is too small for that, and whose meaning was only assumed, is added to theirs.
+    """
+    record, store, year = change.record, change.context.store, int(entry.day[:4])
+    if not store.copies.with_predecessors([record["organisation_id"]])[1:]:
+        return
+    entries = [entry._replace(at=format_instant(change.at), includes_merged=True)]
+    if not indicator.confidential:
+        where = spanning([entry.path])
+        rows = store.indicators.entry_rows([indicator.key], period_of(year), where, change.session)
+        entries += (entry_of(row, row["path"]) for row in rows)
+    entry, *others = fit_entries(indicator, entries, year, change.by, change.context)
+    before = merged_total_before(entry, others)
+    if entry.value >= before or record.get("is_reduced"):
+        record["includes_merged"] = bool(entry.includes)
+    elif not record["is_assumed"]:
+        units = store.copies.organisations(map(organisation_id_of, entry.includes))
+        names = "、".join(unit["name"] for unit in units.values())
+        raise MergedTotalFalls(field="number", names=names, value=str(before))
 
 
 def _check_span(indicator: Indicator, entry: Entry) -> None:
@@ -109,7 +140,8 @@ def _other_entries(change: CaseChange, indicator: Indicator, entry: Entry) -> li
     store, year = change.context.store.indicators, period_of(int(entry.day[:4]))
     store.lock(f"{change.record['organisation_id']}-{indicator.key}", change.session)
     rows = store.entry_rows([indicator.key], year, {"path": entry.path}, change.session)
-    return [entry_of(row, entry.path) for row in rows]
+    entries = [entry_of(row, entry.path) for row in rows]
+    return fit_entries(indicator, entries, int(entry.day[:4]), change.by, change.context)
 
 
 def _state_meaning(change: CaseChange) -> None:

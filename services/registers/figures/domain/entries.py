@@ -39,9 +39,23 @@ class Entry(NamedTuple):
     at: str = ""
     """When it was entered. Of two entries for the same span, the later one counts."""
     excludes: tuple[str, ...] = ()
-    """The paths of the organisations that were merged into this one after it entered a total."""
+    """The paths of the organisations that a merger put below this one after it entered a total."""
     is_return: bool = False
     """It answers a notice, and was not typed in as a reported figure."""
+    includes_merged: bool = False
+    """It is also for the organisations merged into this one, whose paths are ``includes``."""
+    includes: tuple[str, ...] = ()
+    deducted: Decimal = _ZERO
+    """The part taken from the entered value for organisations that have left (see mergers.py)."""
+
+    @property
+    def is_stated(self) -> bool:
+        return self.meaning in MEANINGS
+
+    @property
+    def as_entered(self) -> "Entry":
+        value = self.value + self.deducted
+        return self._replace(value=value, excludes=(), includes=(), deducted=_ZERO)
 
     def covers(self, path: str) -> bool:
         return path.startswith(self.path) and not path.startswith(self.excludes)
@@ -59,6 +73,8 @@ def entry_row(key: str, indicator: Indicator, entry: Entry) -> Line:
     row |= {"day": entry.day, "path": entry.path, "value": str(entry.value), "at": entry.at}
     first = f"{entry.day[:4]}-01-01" if entry.meaning == "running" else entry.first
     row |= {"meaning": entry.meaning, "first": first, "is_total": entry.is_total}
+    if entry.includes_merged and entry.meaning == "running":
+        row["includes_merged"] = True
     if indicator.unit == YUAN:
         return row | {"fen": int(entry.value * 100)}
     return row | ({} if indicator.decimal_places else {"people": int(entry.value)})
@@ -78,6 +94,7 @@ def reported_rows(record: Mapping[str, Any]) -> dict[str, Line | None]:
         record.get("first") or "",
         bool(record.get("is_total")),
         f"{record['at']:%Y-%m-%dT%H:%M:%S.%f}"[:-3] + "Z",
+        includes_merged=bool(record.get("includes_merged")),
     )
     return {key: entry_row(key, indicator, entry)}
 
@@ -88,7 +105,14 @@ def entry_of(row: Line, path: str) -> Entry:
         value = Decimal(row["fen"]) / 100 if "fen" in row else Decimal(row["people"])
         return Entry(path, row["day"], value)
     details = (row["meaning"], row["first"], row["is_total"], row["at"])
-    return Entry(path, row["day"], Decimal(row["value"]), *details, is_return=bool(row.get("url")))
+    return Entry(
+        path,
+        row["day"],
+        Decimal(row["value"]),
+        *details,
+        is_return=bool(row.get("url")),
+        includes_merged=row["meaning"] == "stock" or bool(row.get("includes_merged")),
+    )
 
 
 @dataclass(slots=True)
@@ -100,6 +124,7 @@ class _Piece:
     value: Decimal
     lacks_base: bool = False
     """No earlier entry says how much of it belongs to an earlier period."""
+    is_stated: bool = True
 
 
 def combine_amounts(entries: Iterable[Entry], period: Period) -> Combined:
@@ -113,14 +138,14 @@ def combine_amounts(entries: Iterable[Entry], period: Period) -> Combined:
     pieces: dict[str, list[_Piece]] = {}
     parents = _parents(by_path)
     for path in sorted(by_path, key=len, reverse=True):
-        pieces[path] = _own_pieces(by_path[path])
-        all_totals = [entry for entry in by_path[path] if entry.is_total]
-        for excludes in sorted({entry.excludes for entry in all_totals}, key=len, reverse=True):
-            totals = [entry for entry in all_totals if entry.excludes == excludes]
+        pieces[path] = _own_pieces(by_path[path], pieces)
+        groups: dict[tuple[str, ...], list[Entry]] = defaultdict(list)
+        for total in (entry for entry in by_path[path] if entry.is_total):
+            groups[total.excludes].append(total)
+        for totals in sorted(groups.values(), key=lambda group: min(entry.at for entry in group)):
             candidates = pieces if path in parents else (path,)
-            covered = [key for key in candidates if totals[0].covers(key)]
-            below = [piece for key in covered for piece in pieces.pop(key)]
-            pieces[path] = _apply_spans(totals, [], below)
+            below = [piece for key in candidates if totals[0].covers(key) for piece in pieces[key]]
+            pieces[path] += _apply_spans(totals, [], below)
     counted = [
         piece
         for group in pieces.values()
@@ -138,7 +163,7 @@ def _parents(paths: Iterable[str]) -> set[str]:
     return {path for path, following in pairwise(ordered) if following.startswith(path)}
 
 
-def _own_pieces(entries: Sequence[Entry]) -> list[_Piece]:
+def _own_pieces(entries: Sequence[Entry], lower: Mapping[str, list[_Piece]]) -> list[_Piece]:
     stated, added, spans = list[_Piece](), list[_Piece](), []
     for entry in entries:
         if entry.is_total:
@@ -147,12 +172,17 @@ def _own_pieces(entries: Sequence[Entry]) -> list[_Piece]:
             spans.append(entry)
         else:
             target = stated if entry.meaning == "amount" else added
-            target.append(_Piece(entry.day, entry.day, entry.value))
-    return [*_apply_spans(spans, stated, []), *added]
+            target.append(_Piece(entry.day, entry.day, entry.value, is_stated=entry.is_stated))
+    for includes in sorted(
+        {entry.includes for entry in spans}, key=lambda paths: (len(paths), paths)
+    ):
+        merged = [piece for path in includes for piece in lower.get(path, ()) if piece.is_stated]
+        stated = _apply_spans([span for span in spans if span.includes == includes], stated, merged)
+    return [*stated, *added]
 
 
 def _apply_spans(spans: list[Entry], series: list[_Piece], below: list[_Piece]) -> list[_Piece]:
-    """Add to ``series`` the pieces that make each span add up to its entry, and return all."""
+    """Add to ``series`` the pieces that make each span add up to its entry, and return it."""
     spans = sorted(spans, key=lambda entry: (entry.at, entry.value))
     spans.sort(key=lambda entry: entry.first, reverse=True)
     for entry in sorted(spans, key=lambda entry: entry.day):
@@ -169,7 +199,7 @@ def _apply_spans(spans: list[Entry], series: list[_Piece], below: list[_Piece]) 
                 overlapping.append(piece)
         _cut_out(entry, overlapping, max(rest, _ZERO))
         series.append(_Piece(first, entry.day, rest, lacks_base=not earlier))
-    return [*series, *below]
+    return series
 
 
 def _lies_within(piece: _Piece, entry: Entry) -> bool:
@@ -191,27 +221,20 @@ def _shift(day: str, days: int) -> str:
     return (date.fromisoformat(day) + timedelta(days=days)).isoformat()
 
 
-class Closure(NamedTuple):
-    """The day on which an organisation was closed, and the path of its successor, if any."""
-
-    day: str
-    successor_path: str = ""
-
-
 def combine_stocks(
-    entries: Iterable[Entry], period: Period, closures: Mapping[str, Closure]
+    entries: Iterable[Entry], period: Period, closures: Mapping[str, str]
 ) -> Decimal | None:
     """Add up the latest stock of each organisation in one subtree, on the period's last day."""
     return sum_of(entry.value for entry in counted_stocks(entries, period, closures))
 
 
 def counted_stocks(
-    entries: Iterable[Entry], period: Period, closures: Mapping[str, Closure]
+    entries: Iterable[Entry], period: Period, closures: Mapping[str, str]
 ) -> list[Entry]:
     """Return the entries that make up a stock.
 
-    A total lapses once an organisation below reports in a later year. A closed organisation's stock
-    lapses too, but after a merger only when the successor has counted again.
+    A total lapses once an organisation below reports in a later year. A merged organisation's stock
+    lapses when its successor's includes it. ``closures`` has the others' closing days, by path.
     """
     known = [entry for entry in entries if entry.day <= period.last]
     in_order = sorted(known, key=lambda entry: (entry.day, entry.at, entry.value))
@@ -221,11 +244,9 @@ def counted_stocks(
             latest[entry.path] = entry
         elif entry.path in latest and latest[entry.path].day[:4] < entry.day[:4]:
             del latest[entry.path]
-    for path, closure in closures.items():
-        successor = latest.get(closure.successor_path)
-        is_recounted = successor and successor.day >= closure.day and path not in successor.excludes
-        if closure.day <= period.last and (is_recounted or not closure.successor_path):
-            latest.pop(path, None)
+    lapsed = {path for path, day in closures.items() if day <= period.last}
+    for path in lapsed | _recounted([*latest.values()]):
+        latest.pop(path, None)
     added = [entry for entry in known if entry.meaning != "stock" and entry.day >= period.first]
     counted = [*latest.values(), *added]
     covering = _parents(entry.path for entry in counted) | {entry.path for entry in added}
@@ -241,6 +262,20 @@ def counted_stocks(
     return counted
 
 
+def _recounted(stocks: Sequence[Entry]) -> set[str]:
+    """Return the paths in a successor's stock, unless a total without them replaces that stock."""
+    partial = [entry for entry in stocks if entry.excludes]
+    return {
+        path
+        for entry in stocks
+        for path in entry.includes
+        if not any(
+            total.covers(entry.path) and not total.covers(path) and total.day[:4] >= entry.day[:4]
+            for total in partial
+        )
+    }
+
+
 def replacing_entry(entry: Entry, others: Iterable[Entry]) -> Entry | None:
     """Return the highest and latest entry whose figure includes all of an amount, if any."""
     replacing = [other for other in others if _replaces(other, entry)]
@@ -250,6 +285,8 @@ def replacing_entry(entry: Entry, others: Iterable[Entry]) -> Entry | None:
 def _replaces(span: Entry, entry: Entry) -> bool:
     if not (span.first and span.first <= (entry.first or entry.day) and entry.day <= span.day):
         return False
+    if entry.path in span.includes and entry.is_stated:
+        return True
     if (span.path, span.is_total) != (entry.path, entry.is_total):
         return span.is_total and span.covers(entry.path)
     return _precedence(span) > _precedence(entry) if entry.first else entry.meaning == "amount"

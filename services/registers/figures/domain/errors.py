@@ -58,6 +58,19 @@ class MeaningDoesNotFit(Invalid):
     en = "A value of this indicator cannot have that meaning."
 
 
+class MergedTotalFalls(Invalid):
+    """Raised when a successor's running total seems to leave out the merged organisations."""
+
+    zh = (
+        "合并后的累计数应含已并入的{names}，此前合计已有{value}。请填合并后的累计数；"
+        "如确属核减，请勾选“累计数确有核减”。"
+    )
+    en = (
+        "After the merger, the running total includes {names}. Together you have already reported "
+        "{value}. Enter the joint total, or confirm that the running total was reduced."
+    )
+
+
 class RunningTotalFalls(Invalid):
     """Raised when a running total would fall during the year and nobody has confirmed that."""
 

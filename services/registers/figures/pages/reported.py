@@ -201,7 +201,24 @@ class ReportedPages(CasePages):
         ]
         asks_to_confirm = "number" in form.errors or "is_reduced" in request.form
         shown = [field for field in fields if field.name != "is_reduced" or asks_to_confirm]
-        return super().show_form(form, title, shown, key, groups=groups, **variables)
+        variables |= {"groups": groups, "mergers": _recent_mergers(current(), self._context)}
+        return super().show_form(form, title, shown, key, **variables)
+
+
+def _recent_mergers(by: Identity, context: Context) -> list[str]:
+    """Name this and last year's mergers in the caller's area."""
+    copies = context.store.copies
+    merged = [
+        row
+        for row in copies.moves_since(context.today.year - 2)
+        if row.get("successor_id") and by.reaches("coordinator", row["path"])
+    ]
+    successors = copies.organisations({row["successor_id"] for row in merged})
+    return [
+        t(f"{row['name']}并入{successor['name']}", f"{row['name']} into {successor['name']}")
+        for row in merged
+        if (successor := successors.get(row["successor_id"]))
+    ]
 
 
 def _value_of(case: CaseView) -> Decimal:
@@ -214,6 +231,7 @@ def _list_row(case: CaseView, indicator: Indicator, names: Names, is_unclear: bo
         t(f"截至{case['day']}", f"to {case['day']}"),
         t(*MEANINGS[case["meaning"]]) if case.get("meaning") else "",
         t("含下级", "includes lower organisations") if case.get("is_total") else "",
+        t("含已并入的组织", "includes merged organisations") if case.get("includes_merged") else "",
         case["paper"],
     )
     row = list_row(REPORTED, case, names, URL)._replace(

@@ -24,7 +24,10 @@ from shared.storage.subtrees import in_subtrees
 
 COLLECTION = "indicators"
 INDEXES = {COLLECTION: indexes_by("organisation_id")}
-_ENTRY_FIELDS = ("kind", "day", "path", "people", "fen", "value", "meaning", "first", "is_total")
+_ENTRY_FIELDS = (
+    *("kind", "day", "path", "people", "fen", "value", "meaning", "first", "is_total"),
+    *("at", "url", "includes_merged"),
+)
 
 
 def at_paths(paths: Iterable[str]) -> Document:
@@ -156,7 +159,7 @@ class Indicators:
         """Return the rows of these indicators, including confidential ones."""
         query = {"what": "reported", "kind": {"$in": [*keys]}, **organisations}
         query["day"] = {"$gte": days.first, "$lte": days.last}
-        return list(self._rows.find(query, [*_ENTRY_FIELDS, "at", "url"], session=session))
+        return list(self._rows.find(query, _ENTRY_FIELDS, session=session))
 
     def record_sums(self, figure: Figure, match: Document) -> list[Document]:
         """Sum a figure's rows as {path, day, value}, and by ``who`` for a distinct count."""

@@ -9,9 +9,9 @@ Write values with ``context.store.indicators.put_values``.
 
 from collections import defaultdict
 from collections.abc import Iterable, Iterator, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from decimal import Decimal
-from functools import cached_property
+from functools import cached_property, partial
 from typing import NamedTuple
 
 from pymongo.client_session import ClientSession
@@ -19,7 +19,6 @@ from pymongo.client_session import ClientSession
 from services.registers.context import Context
 from services.registers.figures.domain.entries import (
     RECORDED,
-    Closure,
     Entry,
     combine_amounts,
     combine_stocks,
@@ -38,12 +37,14 @@ from services.registers.figures.domain.indicators import (
     session_aggregate,
     sum_of,
 )
+from services.registers.figures.domain.mergers import Mergers
 from services.registers.figures.domain.privacy import RELEASED_LEVELS, could_identify_people
 from services.registers.figures.domain.rows import Line, organisation_id_of
 from services.registers.figures.store.indicators import at_paths, spanning
 from services.registers.figures.store.rows import build_filter
 from services.registers.figures.views.case_statistics import CaseStatistics
 from services.registers.figures.views.confidential_types import counted_types
+from services.registers.figures.views.mergers import load_mergers
 from shared.cases import CaseRepository
 from shared.contracts.envelope import format_instant
 from shared.security.auth import Identity
@@ -154,6 +155,14 @@ def replaced_rows(
     return replaced
 
 
+def fit_entries(
+    indicator: Indicator, entries: Sequence[Entry], year: int, by: Identity, context: Context
+) -> list[Entry]:
+    """Return entries, given at their current paths, as they count in a year after its mergers."""
+    view = _Year([indicator], [], period_of(year), year, by, context)
+    return view.fit(indicator, [row._replace(path=view.path_then(row.path)) for row in entries])
+
+
 def _ratio(indicator: Indicator, numerator: Reading, denominator: Reading) -> Reading:
     return Reading(
         ratio_of(indicator, numerator.value, denominator.value),
@@ -201,8 +210,8 @@ class _Year:
     context: Context
 
     def read(self, indicator: Indicator, organisation: Document) -> Reading:
-        path, period = self._path_then(organisation["path"]), self._period
-        entries = self._entries.get((indicator.key, path), [])
+        path, period = self.path_then(organisation["path"]), self._period
+        entries = self.fit(indicator, self._entries.get((indicator.key, path), []))
         if indicator.kind == "stock":
             return self._stock(entries) if entries else Reading()
         records = self._distinct(self._records.get((indicator.key, path), ()))
@@ -228,16 +237,17 @@ class _Year:
         self, rows: Sequence[Line], indicator: Indicator, organisation: Document
     ) -> Iterator[tuple[str, str | None]]:
         """Yield the ids of the rows that add nothing, each with the organisation including it."""
-        entries = self._entries.get((indicator.key, self._path_then(organisation["path"])), [])
+        entries = self._entries.get((indicator.key, self.path_then(organisation["path"])), [])
+        entries = self.fit(indicator, entries)
         if indicator.confidential:  # a hidden entry must not show through the rows below it
-            own_paths = {*map(self._path_then, self.by.paths("coordinator"))}
+            own_paths = {*map(self.path_then, self.by.paths("coordinator"))}
             entries = [entry for entry in entries if entry.path in own_paths]
         is_stock = indicator.kind == "stock"
         if is_stock:
             entries = counted_stocks(entries, self.whole_period, self._closures)
         entries = [entry for entry in entries if entry.day <= self._period.last]
         for row in rows:
-            path = self._path_then(row["path"])
+            path = self.path_then(row["path"])
             if row["what"] == "reported":
                 entry = entry_of(row, path)
             else:
@@ -246,9 +256,29 @@ class _Year:
             if not is_stock:
                 if including := replacing_entry(entry, above):
                     yield row["_id"], organisation_id_of(including.path)
-            elif entry not in [other._replace(excludes=()) for other in above]:
-                paths = [other.path for other in above if other.is_total or other.path == path]
+            elif entry not in [other.as_entered for other in above]:
+                paths = [
+                    other.path
+                    for other in above
+                    if other.is_total or path in (other.path, *other.includes)
+                ]
                 yield row["_id"], organisation_id_of(min(paths)) if paths else None
+
+    def fit(self, indicator: Indicator, entries: Iterable[Entry]) -> list[Entry]:
+        entries_of = partial(self._unit_entries, indicator.key)
+        return [
+            self._mergers.fit(entry, entries_of, is_confidential=indicator.confidential)
+            if entry.is_total or entry.includes_merged
+            else entry
+            for entry in entries
+        ]
+
+    def _unit_entries(self, key: str, path: str) -> list[Entry]:
+        return self._merged_units.entries_and_records(key, path)
+
+    def entries_and_records(self, key: str, path: str) -> list[Entry]:
+        records = self._distinct(self._records.get((key, path), ()))
+        return [*self._entries.get((key, path), ()), *records]
 
     def _stock(self, entries: Sequence[Entry]) -> Reading:
         stock = combine_stocks(entries, self.whole_period, self._closures)
@@ -269,12 +299,12 @@ class _Year:
             return {}
         return {row["path"]: row["year_path"] for row in copies.within_year(["/"], self.year)}
 
-    def _path_then(self, path: str) -> str:
+    def path_then(self, path: str) -> str:
         return self._moved_paths.get(path, path)
 
     @cached_property
     def _requested(self) -> set[str]:
-        return {self._path_then(organisation["path"]) for organisation in self.organisations}
+        return {self.path_then(organisation["path"]) for organisation in self.organisations}
 
     def _requested_above(self, path: str) -> list[str]:
         """Return the requested paths that include this one."""
@@ -311,24 +341,20 @@ class _Year:
         entries: dict[tuple[str, str], list[Entry]] = defaultdict(list)
         for row in rows:
             if row["kind"] not in hidden or row["path"] in own_paths:
-                entry = entry_of(row, self._path_then(row["path"]))
-                if entry.is_total and (
-                    mergers := self._mergers.get(organisation_id_of(entry.path))
-                ):
-                    later = (path for path, at in mergers if at > entry.at)
-                    entry = entry._replace(excludes=tuple(later))
+                entry = entry_of(row, self.path_then(row["path"]))
                 for path in self._requested_above(entry.path):
                     entries[row["kind"], path].append(entry)
         return entries
 
     @cached_property
-    def _mergers(self) -> dict[str, list[tuple[str, str]]]:
-        """Return, by successor, the path of each merged organisation and when it was merged."""
-        mergers = defaultdict(list)
-        for merged, at in self.context.store.copies.mergers():
-            path = self._path_then(merged["path"])
-            mergers[merged["successor_id"]].append((path, format_instant(at)))
-        return mergers
+    def _mergers(self) -> Mergers:
+        return load_mergers(self.year, self.path_then, self.context)
+
+    @cached_property
+    def _merged_units(self) -> "_Year":
+        """Return the same year for the merged units, which may lie outside the requested ones."""
+        units = self.context.store.copies.organisations(self._mergers.units)
+        return replace(self, organisations=[*units.values()])
 
     @cached_property
     def _records(self) -> dict[tuple[str, str], list[_Record]]:
@@ -353,7 +379,7 @@ class _Year:
             value = Decimal(1 if "who" in row else row["value"])
             value /= 100 if figure.aggregate == "sum:fen" else 1
             if day:
-                yield Entry(self._path_then(row["path"]), day, value, RECORDED), row.get("who")
+                yield Entry(self.path_then(row["path"]), day, value, RECORDED), row.get("who")
 
     def _distinct(self, records: Iterable[_Record]) -> list[Entry]:
         """Count a person once before the period and once from its start."""
@@ -366,21 +392,20 @@ class _Year:
         return entries
 
     @cached_property
-    def _closures(self) -> dict[str, Closure]:
-        """Return the closed organisations among those with entries, by path."""
+    def _closures(self) -> dict[str, str]:
+        """Return by path the closing days of the organisations with entries and no successor."""
         paths = {entry.path for entries in self._entries.values() for entry in entries}
         store = self.context.store
         days = store.indicators.closing_days(map(organisation_id_of, paths))
-        closures = {}
-        for key, closed in store.copies.organisations(days).items():
-            successor = store.copies.final_successor(key) if closed.get("successor_id") else None
-            successor_path = self._path_then(successor["path"]) if successor else ""
-            closures[self._path_then(closed["path"])] = Closure(days[key], successor_path)
-        return closures
+        return {
+            self.path_then(closed["path"]): days[key]
+            for key, closed in store.copies.organisations(days).items()
+            if not closed.get("successor_id")
+        }
 
     def _cases(self, key: str, organisation: Document) -> list[Entry]:
         """Return the part counted from confidential cases: the caller's own, and frozen totals."""
-        path, entries = self._path_then(organisation["path"]), []
+        path, entries = self.path_then(organisation["path"]), []
         for statistics in self._case_statistics.get(organisation["_id"], ()):
             entries += [
                 Entry(
@@ -395,7 +420,7 @@ class _Year:
                     sums[row.area_id, row.is_own, row.half] += row.value
             areas = self.context.store.copies.organisations({area for area, _, _ in sums})
             for (area, is_own, half), value in sums.items():
-                place = self._path_then(areas[area]["path"]) + ("" if is_own else _DESKS_BELOW)
+                place = self.path_then(areas[area]["path"]) + ("" if is_own else _DESKS_BELOW)
                 last = period_of(self.year, 1 if half.endswith("01-01") else 2).last
                 entries.append(Entry(place, last, Decimal(value), RECORDED))
         return entries

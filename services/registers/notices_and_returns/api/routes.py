@@ -216,7 +216,11 @@ def _tally_values(tally: Tally) -> JsonDict:
     return {
         "returns": [
             _standing_values(line.standing)
-            | {"has_coordinator": line.has_coordinator, "figures": line.figures}
+            | {
+                "has_coordinator": line.has_coordinator,
+                "figures": line.figures,
+                "counted_elsewhere": line.counted_elsewhere,
+            }
             for line in tally.lines
         ],
         "missing": tally.missing,
@@ -232,6 +236,9 @@ def _return_values(opened: reading.OpenReturn) -> JsonDict:
         "adds_collected": bool(opened.record["collects"]),
         "collected": _tally_values(opened.collected),
         "questions": opened.questions,
+        "revision": opened.own_part.revision,
+        "suggested_rows": opened.suggested_rows,
+        "merged_ids": [unit.organisation["_id"] for unit in opened.own_part.units if unit.is_own],
         "versions": [
             {**answer, "sent_back_for": rejection and rejection["reason"]}
             for answer, rejection in opened.versions

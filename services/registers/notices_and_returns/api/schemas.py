@@ -210,6 +210,11 @@ class ReturnStanding(Schema):
 
 class ReturnLine(ReturnStanding):
     has_coordinator = fields.Boolean()
+    counted_elsewhere = fields.Dict(
+        fields.String(),
+        _Exact(),
+        metadata={"description": "The part of `figures` that counts in another answer."},
+    )
     figures = _figures()
 
 
@@ -237,6 +242,11 @@ class ReturnQuestion(Schema):
     counted = _Exact(allow_none=True)
     suggested = _Exact(allow_none=True)
     source = fields.String(allow_none=True)
+    merged = fields.Dict(
+        fields.String(),
+        _Exact(),
+        metadata={"description": "The changes to `suggested` by mergers, by organisation id."},
+    )
 
 
 class ReturnVersion(Schema):
@@ -262,4 +272,9 @@ class ReceivedNotice(ReturnStanding):
     adds_collected = fields.Boolean()
     collected = fields.Nested(ReturnTally)
     questions = fields.List(fields.Nested(ReturnQuestion))
+    suggested_rows = fields.List(fields.List(fields.String()))
+    merged_ids = fields.List(
+        fields.String(),
+        metadata={"description": "The merged organisations to include in the answer."},
+    )
     versions = fields.List(fields.Nested(ReturnVersion), metadata={"description": "Newest first."})

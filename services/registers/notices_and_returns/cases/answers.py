@@ -24,6 +24,7 @@ from services.registers.notices_and_returns.domain.sums import (
     rates_above_100,
     sum_figures,
 )
+from services.registers.notices_and_returns.views.mergers import OwnPart, own_part_of
 from services.registers.notices_and_returns.views.organisations import (
     coordinators_of,
     own_organisation_ids,
@@ -98,13 +99,14 @@ def answer_return(key: str, entry: Entry, *, by: Identity, context: Context) -> 
             raise errors.NoticeWithdrawn
         if record["report"] or not record["needs_answer"]:
             raise errors.NothingToAnswer
-        if entry.revision not in (None, record["revision"]):
-            raise errors.ReturnOutdated
         asks = writes.get_notice(record["notice_id"])["asks"]
+        part = own_part_of(record, asks, context, session)
+        if entry.revision not in (None, part.revision):
+            raise errors.ReturnOutdated
         if asks["first"] and asks["first"] > writes.today:
             raise errors.PeriodNotBegun(day=asks["first"])
         new_files = {} if _has_files(writes, record, entry.files) else uploads
-        content = _read_entry(writes, record, asks, entry, new_files, by)
+        content = _read_entry(writes, record, asks, entry, new_files, part=part, by=by)
         if record["task_id"]:
             item = CaseRepository(TASKS, context, session).get(record["task_id"], by=SYSTEM)
             content |= item_answer(item, by, context)
@@ -127,11 +129,19 @@ def _has_files(writes: Writes, record: Return, files: Sequence[File]) -> bool:
 
 
 def _read_entry(
-    writes: Writes, record: Return, asks: Asks, entry: Entry, uploads: Uploads, by: Identity
+    writes: Writes,
+    record: Return,
+    asks: Asks,
+    entry: Entry,
+    uploads: Uploads,
+    *,
+    part: OwnPart,
+    by: Identity,
 ) -> Document:
     """Read the own part and add the collected answers. New files replace the earlier ones."""
     collected = tally_collected(record, asks, writes.context, writes.session)
-    questions, reader = list_questions(record, asks, collected, by, writes.context), EntryReader()
+    questions = list_questions(record, asks, collected, part, by, writes.context)
+    reader = EntryReader()
     own = reader.read_figures(entry.figures, [question.indicator for question in questions])
     has_collected = any(line.standing.answer for line in collected.lines)
     own_rows = reader.read_rows(

@@ -10,8 +10,14 @@ from services.registers.notices_and_returns.cases.answers import Answerer, answe
 from services.registers.notices_and_returns.cases.types import NOTICES, RETURNS
 from services.registers.notices_and_returns.domain.asks import asked_of
 from services.registers.notices_and_returns.domain.records import Answer, Notice, Rejection, Return
+from services.registers.notices_and_returns.domain.sums import Cells
+from services.registers.notices_and_returns.views.mergers import OwnPart, own_part_of
 from services.registers.notices_and_returns.views.organisations import own_organisation_ids
-from services.registers.notices_and_returns.views.questions import Question, list_questions
+from services.registers.notices_and_returns.views.questions import (
+    Question,
+    list_questions,
+    suggest_rows,
+)
 from services.registers.notices_and_returns.views.tally import (
     Standing,
     Tally,
@@ -49,6 +55,8 @@ class OpenReturn:
     answerer: Answerer | None
     questions: list[Question]
     """These are empty for a caller who may not answer."""
+    suggested_rows: Cells
+    own_part: OwnPart
     is_sender: bool
 
     @property
@@ -69,6 +77,7 @@ def open_return(key: str, *, by: Identity, context: Context) -> OpenReturn:
     collected = tally_collected(record, asks, context)
     answerer = None if record["status"] == "withdrawn" else answerer_of(record, by, context)
     indicators = asked_of(standing.organisation, indicators_of(asks, context), threshold)
+    part = own_part_of(record, asks, context)
     return OpenReturn(
         standing=standing,
         notice=notice,
@@ -77,7 +86,9 @@ def open_return(key: str, *, by: Identity, context: Context) -> OpenReturn:
         versions=_versions(key, {indicator.key for indicator in indicators}, context),
         collected=collected,
         answerer=answerer,
-        questions=list_questions(record, asks, collected, by, context) if answerer else [],
+        questions=list_questions(record, asks, collected, part, by, context) if answerer else [],
+        suggested_rows=suggest_rows(asks, part) if answerer else [],
+        own_part=part,
         is_sender=by.reaches("coordinator", sender["path"]),
     )
 

@@ -1,6 +1,6 @@
 """The steps that the use cases of notices and returns share, within one transaction."""
 
-from collections.abc import Iterable, Iterator, Mapping, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 from contextlib import contextmanager
 from dataclasses import dataclass
 from datetime import datetime
@@ -24,11 +24,16 @@ from services.registers.notices_and_returns.domain.records import (
 )
 from services.registers.notices_and_returns.domain.shares import (
     Figures,
-    Position,
     Shares,
     covered_ids,
+    tree_of,
 )
-from services.registers.notices_and_returns.domain.sums import as_text, current_answer, sum_figures
+from services.registers.notices_and_returns.domain.sums import (
+    area_of,
+    as_text,
+    current_answer,
+    sum_figures,
+)
 from services.registers.notices_and_returns.views.organisations import coordinators_of
 from services.registers.notices_and_returns.views.tally import indicators_of
 from shared.cases import SYSTEM, CaseRepository, File, Principal
@@ -59,10 +64,6 @@ def uploaded(files: Sequence[File], context: Context) -> Iterator[Uploads]:
 
 def attachments_of(uploads: Uploads) -> list[Attachment]:
     return [cast(Attachment, file["reference"]) for file in uploads.values()]
-
-
-def _tree(organisations: Iterable[Document], path_field: str) -> dict[str, Position]:
-    return {row["_id"]: Position(row[path_field], row.get("successor_id")) for row in organisations}
 
 
 @dataclass(frozen=True)
@@ -144,12 +145,13 @@ class Writes:
         """Store the next version, whose ``content`` has some keys of an Answer, and count it."""
         store, previous, now = self.context.store, record["answer"], self.context.clock()
         organisation = store.copies.known_organisation(record["organisation_id"])
-        area = _tree(store.copies.within([organisation["path"]]), "path")
+        area = tree_of(store.copies.within([organisation["path"]]), "path")
         has_others = len(area) > 1 or bool(record["collects"])
         related = (
             store.returns.of_original(record["original_id"], self.session) if has_others else []
         )
-        collected = (row["organisation_id"] for row in related if row["_id"] in record["collects"])
+        collected = [row for row in related if row["_id"] in record["collects"]]
+        parts = Shares(related).parts_of(row["organisation_id"] for row in collected)
         blank: Answer = {
             "version": previous["version"] + 1 if previous else 1,
             "revision": record["revision"] + 1,
@@ -159,9 +161,10 @@ class Writes:
             "is_on_behalf": False,
             "is_own_part": bool(record["collects"]),
             "covers": covered_ids(record, area, related),
+            "collected_ids": sorted(area_of(collected)),
             "parts": {
                 key: {name: as_text(value) for name, value in share.items()}
-                for key, share in Shares(related).parts_of(collected).items()
+                for key, share in parts.items()
             },
             "figures": {},
             "own_figures": {},
@@ -195,7 +198,7 @@ class Writes:
         year = int(period_asked(asks).last[:4])
         returns = self.context.store.returns.of_original(original_id, self.session)
         organisations = {row["_id"]: row for row in copies.within_year(["/"], year)}
-        tree, shares = _tree(organisations.values(), "year_path"), Shares(returns)
+        tree, shares = tree_of(organisations.values(), "year_path"), Shares(returns)
         for record in returns:
             if answer := current_answer(record):
                 key = record["organisation_id"]

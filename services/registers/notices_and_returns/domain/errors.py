@@ -163,9 +163,9 @@ class RecipientAnswers(Forbidden):
 class ReturnOutdated(Conflict):
     """Raised when the return changed after the caller read it."""
 
-    zh = "您打开此页后，已有同事报送，或报送情况有变动。请核对最新内容后再次提交。"
+    zh = "您打开此页后，已有同事报送，或报送情况、组织合并情况有变动。请核对最新内容后再次提交。"
     en = (
-        "Since you opened this, a colleague has answered or an answer has changed. "
+        "Since you opened this, a colleague has answered, or an answer or a merger has changed. "
         "Check the latest figures, then send it again."
     )
 

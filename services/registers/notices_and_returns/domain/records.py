@@ -88,6 +88,8 @@ class Answer(TypedDict):
     """Whether the own values were entered as a part to add to the collected ones."""
     covers: list[str]
     """The organisations that it answered for: those below it, and those that it collected."""
+    collected_ids: NotRequired[list[str]]
+    """The organisations among ``covers`` that the collected answers were for."""
     parts: dict[str, dict[str, str]]
     """The shares of ``figures`` that were collected, by the organisation that entered each."""
     figures: dict[str, str]

@@ -6,8 +6,9 @@ the organisation's present area, from the *shares* of the answers: what each add
 """
 
 from collections.abc import Iterable, Mapping, Sequence
+from datetime import datetime
 from decimal import Decimal
-from typing import NamedTuple
+from typing import Any, NamedTuple
 
 from services.registers.notices_and_returns.domain.records import Answer, Return
 from services.registers.notices_and_returns.domain.sums import current_answer, sum_figures
@@ -23,6 +24,10 @@ class Position(NamedTuple):
     successor_id: str | None
 
 
+def tree_of(organisations: Iterable[Mapping[str, Any]], path_field: str) -> dict[str, Position]:
+    return {row["_id"]: Position(row[path_field], row.get("successor_id")) for row in organisations}
+
+
 class Shares:
     """The current answers to one original notice and to those passed on from it."""
 
@@ -34,16 +39,22 @@ class Shares:
         }
         self._own: dict[str, Figures] = {}
         self._included: dict[str, dict[str, Figures]] = {}
-        for key, answer in sorted(self._answers.items(), key=lambda pair: len(pair[1]["covers"])):
-            included = {below: self._own[below] for below in answer["covers"] if below in self._own}
+        for key in sorted(self._answers, key=self._rank):
+            answer = self._answers[key]
+            covers = {*answer["covers"]}
+            inside = self.parts_of(covers & self._own.keys())
+            included = {below: share for below, share in inside.items() if below in covers}
             included |= {below: sum_figures([part]) for below, part in answer["parts"].items()}
             self._included[key], self._own[key] = included, _less(answer, included.values())
+
+    def _rank(self, key: str) -> tuple[int, datetime]:
+        return len(self._answers[key]["covers"]), self._answers[key]["sent_at"]
 
     def parts_of(self, collected_ids: Iterable[str]) -> dict[str, Figures]:
         """Split the sum of these organisations' answers into shares."""
         ids = [key for key in collected_ids if key in self._answers]
         parts = {key: self._own[key] for key in ids}
-        for key in sorted(ids, key=lambda key: len(self._answers[key]["covers"])):
+        for key in sorted(ids, key=self._rank):
             parts |= self._included[key]
         return parts
 
@@ -95,9 +106,11 @@ def covered_ids(
     for row, area in areas:
         if row["_id"] in collected_elsewhere:
             covered -= area
-    covered |= {other for other, place in tree.items() if place.successor_id == key}
+    paths = tuple(place.path for place in tree.values() if place.successor_id == key)
+    merged = {other for other, place in tree.items() if place.path.startswith(paths)}
+    covered |= merged
     for row, area in areas:
-        if row["_id"] in record["collects"]:
+        if row["_id"] in record["collects"] or row["organisation_id"] in merged:
             covered |= area
         elif row["organisation_id"] in covered:
             covered |= area & tree.keys()

@@ -5,9 +5,10 @@ from decimal import Decimal
 
 from services.registers.figures.domain.indicators import Indicator, ratio_of
 from services.registers.notices_and_returns.domain.errors import TableTooLarge
-from services.registers.notices_and_returns.domain.records import Answer, Column, Return, Row
+from services.registers.notices_and_returns.domain.records import Answer, Asks, Column, Return, Row
 from shared.parsing.numbers import PERCENT
 
+Cells = list[list[str]]
 _MAX_TABLE_CHARACTERS, _CHARACTERS_PER_CELL = 1_000_000, 10
 
 
@@ -21,6 +22,16 @@ def current_answer(record: Return) -> Answer | None:
     return record["answer"] if record["status"] == "answered" else None
 
 
+def area_of(returns: Iterable[Return]) -> set[str]:
+    """Return the organisations that the current answers of these returns are for."""
+    return {
+        key
+        for record in returns
+        if (answer := current_answer(record))
+        for key in (record["organisation_id"], *answer["covers"])
+    }
+
+
 def covering_ids(returns: Iterable[Return]) -> dict[str, str]:
     """Map each organisation to the highest one whose current answer includes it."""
     answers = [
@@ -28,11 +39,16 @@ def covering_ids(returns: Iterable[Return]) -> dict[str, str]:
         for record in returns
         if (answer := current_answer(record))
     ]
-    answers.sort(key=lambda pair: len(pair[1]["covers"]))
-    return {key: holder for holder, answer in answers for key in answer["covers"]}
+    answers.sort(key=lambda pair: (len(pair[1]["covers"]), pair[1]["sent_at"]))
+    covering: dict[str, str] = {}
+    for holder, answer in answers:
+        if covering.get(holder) in answer["covers"]:  # a merger was revoked, then made in reverse
+            del covering[holder]
+        covering |= dict.fromkeys(answer["covers"], holder)
+    return covering
 
 
-def sum_figures(figures: Iterable[Mapping[str, str]]) -> dict[str, Decimal]:
+def sum_figures(figures: Iterable[Mapping[str, str | Decimal]]) -> dict[str, Decimal]:
     """Add up values by indicator. One that nobody answered is absent."""
     totals: dict[str, Decimal] = {}
     for values in figures:
@@ -71,6 +87,24 @@ def sum_columns(columns: Sequence[Column], rows: Sequence[Row]) -> list[Decimal 
         else None
         for index, column in enumerate(columns)
     ]
+
+
+def adjust_rows(asks: Asks, own: Cells, joined: Cells, left: Cells) -> Cells:
+    """Add and remove the rows of merged units. A table of one row sums them up."""
+    rows = [*own, *joined]
+    if asks["has_many_rows"]:
+        for cells in left:
+            if cells in rows:
+                rows.remove(cells)
+        return rows
+    combined = []
+    for index, column in enumerate(asks["columns"]):
+        if column["kind"] == "number":
+            plus, minus = (sum(Decimal(row[index]) for row in part) for part in (rows, left))
+            combined.append(as_text(Decimal(max(plus - minus, 0))))
+        else:
+            combined.append(" / ".join(dict.fromkeys(row[index] for row in rows if row[index])))
+    return [combined] if rows else []
 
 
 def combine_rows(own: Sequence[Row], collected: Sequence[Row]) -> list[Row]:

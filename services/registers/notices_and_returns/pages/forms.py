@@ -108,10 +108,10 @@ def answer_form(opened: OpenReturn) -> Form:
     }
     if previous := opened.record["answer"]:
         values["note"] = "" if opened.record["task_id"] else previous["note"]
-        if previous["is_own_part"] == bool(opened.record["collects"]):
-            values["has_no_rows"] = not previous["rows"]
-            for index, cells in enumerate(previous["own_rows"]):
-                values |= {f"rows.{index}.{position}": cell for position, cell in enumerate(cells)}
+        if opened.own_part.previous:
+            values["has_no_rows"] = not (previous["rows"] or opened.suggested_rows)
+    for index, cells in enumerate(opened.suggested_rows):
+        values |= {f"rows.{index}.{position}": cell for position, cell in enumerate(cells)}
     return Form(values, "answer")
 
 
@@ -120,15 +120,16 @@ def count_rows(form: Form, opened: OpenReturn) -> int:
     if not opened.notice["asks"]["has_many_rows"]:
         return 1
     names = form.submitted if form.sent else form.first
-    count = sum(f"rows.{index}.0" in names for index in range(MAX_ROWS))
+    limit = max(MAX_ROWS, len(opened.suggested_rows))
+    count = sum(f"rows.{index}.0" in names for index in range(limit))
     has_room = not form.sent or "add_rows" in form.submitted
-    return min(count + ROWS_AT_A_TIME * has_room, MAX_ROWS) or 1
+    return min(count + ROWS_AT_A_TIME * has_room, limit) or 1
 
 
 def basis_of(form: Form, opened: OpenReturn) -> str:
     """Return the revision that the user has seen, which advances only after she is warned."""
     is_unwarned = form.sent and form.status != HTTPStatus.CONFLICT
-    return form.value("basis") if is_unwarned else str(opened.record["revision"])
+    return form.value("basis") if is_unwarned else str(opened.own_part.revision)
 
 
 def cell_labels(asks: Asks, row_count: int) -> dict[str, str]:
@@ -143,12 +144,13 @@ def cell_labels(asks: Asks, row_count: int) -> dict[str, str]:
 def load_entry(form: Form, opened: OpenReturn) -> Entry:
     keys = [question.indicator.key for question in opened.questions]
     positions = range(len(opened.notice["asks"]["columns"]))
+    rows = [
+        [form.value(f"rows.{index}.{position}") for position in positions]
+        for index in range(count_rows(form, opened))
+    ]
     body = {
         "figures": {key: form.value(f"figures.{key}") for key in keys},
-        "rows": [
-            [form.value(f"rows.{index}.{position}") for position in positions]
-            for index in range(count_rows(form, opened))
-        ],
+        "rows": rows if len(rows) <= MAX_ROWS else [*filter(any, rows)],
         "has_no_rows": form.ticked("has_no_rows"),
         "is_rate_checked": form.ticked("is_rate_checked"),
         "files": _files(),

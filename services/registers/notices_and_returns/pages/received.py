@@ -17,7 +17,6 @@ from services.registers.notices_and_returns.domain.records import (
     NOTICES_URL,
     RETURNS_URL,
     Answer,
-    Asks,
     Notice,
 )
 from services.registers.notices_and_returns.domain.sums import (
@@ -29,9 +28,9 @@ from services.registers.notices_and_returns.pages import forms
 from services.registers.notices_and_returns.pages.sent import recipient_rows
 from services.registers.notices_and_returns.views import labels, sheets
 from services.registers.notices_and_returns.views.files import serve_attachment
+from services.registers.notices_and_returns.views.mergers import MergedUnit
 from services.registers.notices_and_returns.views.organisations import (
     active_below,
-    merged_into,
     names_of,
 )
 from services.registers.notices_and_returns.views.questions import Question
@@ -161,8 +160,27 @@ class _ShownVersion:
     reason: str
 
 
-def _field(question: Question, asks: Asks) -> _Field:
-    indicator, hints = question.indicator, []
+def _merger_hints(question: Question, units: list[MergedUnit], *, is_prefilled: bool) -> list[str]:
+    """State the merged units' amounts. A form that shows typed values can only ask for them."""
+    added, removed = (
+        t("应含{0}的 {1}。", "Include {1} from {0}."),
+        t("不应含{0}的 {1}。", "Leave out {1} from {0}."),
+    )
+    if is_prefilled:
+        added = t("已含{0}的 {1}。", "Includes {1} from {0}.")
+        removed = t("已减去{0}的 {1}。", "No longer includes {1} from {0}.")
+    return [
+        (added if unit.change > 0 else removed).format(
+            unit.organisation["name"], labels.format_value(abs(value))
+        )
+        for unit in units
+        if (value := question.merged.get(unit.organisation["_id"])) is not None
+    ]
+
+
+def _field(question: Question, opened: OpenReturn, form: Form) -> _Field:
+    indicator, asks = question.indicator, opened.notice["asks"]
+    hints = _merger_hints(question, opened.own_part.units, is_prefilled=not form.sent)
     if question.collected is not None:
         below = labels.format_value(question.collected)
         hints.append(t(f"下级合计 {below}，将自动加上。", f"{below} from below will be added."))
@@ -276,8 +294,8 @@ def _return_page(opened: OpenReturn, form: Form, rejection: Form, context: Conte
         has_form=can_answer and (is_due or form.sent or "correct" in request.args),
         can_pass_on=is_own and has_below and not (record["passed_on_id"] or record["task_id"]),
         has_below=has_below,
-        merged=merged_into(standing.organisation, context),
-        fields=[_field(question, asks) for question in opened.questions],
+        units=opened.own_part.units,
+        fields=[_field(question, opened, form) for question in opened.questions],
         row_count=row_count,
         can_add_rows=asks["has_many_rows"] and row_count < MAX_ROWS,
         report_url=report and report_url(record["organisation_id"], report["year"], report["half"]),

@@ -22,12 +22,6 @@ def active_below(organisation: Document, context: Context) -> list[Document]:
     return [row for row in rows if row["status"] == "active" and row["_id"] != organisation["_id"]]
 
 
-def merged_into(organisation: Document, context: Context) -> list[str]:
-    """Name the organisations that were merged into this one."""
-    rows = context.store.copies.within([organisation["path"]])
-    return [row["name"] for row in rows if row.get("successor_id") == organisation["_id"]]
-
-
 def coordinators_of(organisations: Iterable[Document], context: Context) -> dict[str, list[str]]:
     """Map each organisation to its active coordinators or, after a merger, its successor's."""
     copies = context.store.copies

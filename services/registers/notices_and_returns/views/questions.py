@@ -1,5 +1,6 @@
 """The figures that a recipient is asked for, with what is already known about each."""
 
+from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
 from decimal import Decimal
 from typing import Literal
@@ -8,9 +9,12 @@ from services.registers.context import Context
 from services.registers.figures.domain.indicators import Indicator, sum_of
 from services.registers.figures.views.indicators import Reading, read_indicators
 from services.registers.notices_and_returns.domain.asks import asked_of, period_asked
-from services.registers.notices_and_returns.domain.records import Answer, Asks, Return
+from services.registers.notices_and_returns.domain.records import Asks, Return
+from services.registers.notices_and_returns.domain.sums import Cells, adjust_rows
+from services.registers.notices_and_returns.views.mergers import MergedUnit, OwnPart
 from services.registers.notices_and_returns.views.tally import Tally, indicators_of
 from shared.security.auth import Identity
+from shared.storage.mongo import Document
 
 Source = Literal["records", "entries", "answer"]
 """The records alone, the records with figures entered earlier, or this return's last answer."""
@@ -25,10 +29,12 @@ class Question:
     counted: Decimal | None
     suggested: Decimal | None
     source: Source | None
+    merged: dict[str, Decimal]
+    """The amounts in ``suggested`` for merged units, by id. Negative for one that has left."""
 
 
 def list_questions(
-    record: Return, asks: Asks, collected: Tally, by: Identity, context: Context
+    record: Return, asks: Asks, collected: Tally, part: OwnPart, by: Identity, context: Context
 ) -> list[Question]:
     organisation = context.store.copies.known_organisation(record["organisation_id"])
     asked = asked_of(organisation, indicators_of(asks, context), context.settings.privacy_threshold)
@@ -37,41 +43,116 @@ def list_questions(
         return []
     standings = (line.standing for line in collected.lines)
     added = [row.organisation for row in standings if row.answer and not row.included_in]
-    readings = read_indicators(entered, [organisation, *added], period_asked(asks), by, context)
+    places = {
+        row["_id"]: row
+        for row in (organisation, *added, *(unit.organisation for unit in part.units))
+    }
+    period, threshold = period_asked(asks), context.settings.privacy_threshold
+    readings = read_indicators(entered, [*places.values()], period, by, context)
+    parents = _nearest_above(places, int(period.last[:4]), context)
     questions = []
     for indicator in entered:
-        key = indicator.key
-        reading, below = readings[organisation["_id"]][key], collected.totals.get(key)
-        recorded_below = sum_of(readings[row["_id"]][key].recorded for row in added)
-        counted = None if indicator.confidential else _less(reading.recorded, recorded_below)
-        if previous := record["answer"]:
-            is_comparable = previous["is_own_part"] == bool(record["collects"])
-            suggestion = _after_answer(key, previous if is_comparable else None, counted)
-        else:
-            suggestion = _before_answer(indicator, reading, below, counted)
-        questions.append(Question(indicator, below, counted, *suggestion))
+        # A village's confidential figure is never set apart, where it would show.
+        hidden = {key for key, row in places.items() if not asked_of(row, [indicator], threshold)}
+        values = {
+            key: Reading() if key in hidden else readings[key][indicator.key] for key in places
+        }
+        units = [unit for unit in part.units if unit.organisation["_id"] not in hidden]
+        figures = _Figures(indicator, organisation["_id"], values, parents, units)
+        questions.append(figures.question(record, part, collected.totals.get(indicator.key)))
     return questions
 
 
-def _less(whole: Decimal | None, part: Decimal | None) -> Decimal | None:
-    return None if whole is None else max(whole - (part or 0), Decimal(0))
+def suggest_rows(asks: Asks, part: OwnPart) -> Cells:
+    """Return the table's last own rows, with those of the units that have merged in since."""
+    joined, left = (
+        [cells for unit in part.units if unit.change == change for cells in unit.rows]
+        for change in (1, -1)
+    )
+    return adjust_rows(asks, part.previous["own_rows"] if part.previous else [], joined, left)
 
 
-def _before_answer(
-    indicator: Indicator, reading: Reading, below: Decimal | None, counted: Decimal | None
-) -> tuple[Decimal | None, Source | None]:
-    """Suggest all that the answer will replace. An earlier stock says nothing of today's."""
-    known = None if indicator.kind == "stock" else _less(reading.value, below)
-    if known and known != counted:
-        return known, "entries" if reading.has_entries else "records"
-    return counted, None if counted is None else "records"
+def _nearest_above(places: Mapping[str, Document], year: int, context: Context) -> dict[str, str]:
+    """Map each of these organisations to the nearest of them above it in that year's tree."""
+    copies, paths = context.store.copies, {key: row["path"] for key, row in places.items()}
+    if len(paths) > 1 and copies.moves_since(year):
+        paths |= {row["_id"]: row["year_path"] for row in copies.within_year(["/"], year)}
+    return {key: above for key in places for above in paths[key].split("/")[:-2] if above in places}
 
 
-def _after_answer(
-    key: str, previous: Answer | None, counted: Decimal | None
-) -> tuple[Decimal | None, Source | None]:
-    """Suggest the value that was sent, or the new count if the earlier one was sent unchanged."""
-    sent = previous["own_figures"].get(key) if previous else None
-    if previous and sent and (counted is None or sent != previous["counted"].get(key)):
-        return Decimal(sent), "answer"
-    return counted, None if counted is None else "records"
+def _not_negative(value: Decimal | None) -> Decimal | None:
+    return None if value is None else max(value, Decimal(0))
+
+
+@dataclass(frozen=True, slots=True)
+class _Figures:
+    """One indicator's readings for a recipient, its collected answers and its merged units."""
+
+    indicator: Indicator
+    home_id: str
+    readings: Mapping[str, Reading]
+    parents: Mapping[str, str]
+    units: Sequence[MergedUnit]
+
+    def question(self, record: Return, part: OwnPart, collected: Decimal | None) -> Question:
+        """Suggest all that the answer will replace.
+
+        That is the value last sent, or the new count if the earlier one was sent unchanged, with
+        the changes by mergers. An earlier stock says nothing of today's, unless one is taken over.
+        """
+        key, previous, joined = self.indicator.key, part.previous, self._shares(1)
+        own_units = [unit for unit in self.units if unit.is_own]
+        base = self._counted([unit for unit in own_units if not unit.change])
+        source: Source | None = None if base is None else "records"
+        sent = previous["own_figures"].get(key) if previous else None
+        if previous and sent and (base is None or sent != previous["counted"].get(key)):
+            base, source, joined = Decimal(sent), "answer", joined | self._shares(-1)
+        elif self.indicator.kind == "stock" and not any(unit.share for unit in own_units):
+            joined = {}
+        elif not record["answer"]:
+            own = self._alone(self.home_id)
+            if own.value not in (None, base) and (joined or _not_negative(own.value)):
+                base, source = own.value, "entries" if own.has_entries else "records"
+        suggested, counted = (
+            _not_negative(sum_of([base, *joined.values()])),
+            self._counted(own_units),
+        )
+        if joined and source != "answer" and suggested != counted:
+            source = "entries"
+        return Question(self.indicator, collected, counted, suggested, source, joined)
+
+    def _alone(self, key: str) -> Reading:
+        """Return an organisation's reading without those of the others below it."""
+        whole = self.readings[key]
+        below = [self.readings[other] for other, parent in self.parents.items() if parent == key]
+        value, recorded = whole.value, whole.recorded
+        return whole._replace(
+            value=None if value is None else value - sum(row.value or 0 for row in below),
+            recorded=None
+            if recorded is None
+            else recorded - sum(row.recorded or 0 for row in below),
+        )
+
+    def _is_inside(self, key: str) -> bool:
+        """Check whether the organisation counts for the recipient in the year asked about."""
+        return key == self.home_id or (key in self.parents and self._is_inside(self.parents[key]))
+
+    def _counted(self, units: Sequence[MergedUnit]) -> Decimal | None:
+        if self.indicator.confidential:
+            return None
+        ids = filter(self._is_inside, [self.home_id, *(unit.organisation["_id"] for unit in units)])
+        return _not_negative(sum_of(self._alone(key).recorded for key in ids))
+
+    def _shares(self, change: int) -> dict[str, Decimal]:
+        """Return the signed figures of the units that joined or left: answers, or else readings."""
+        shares = {}
+        for unit in (unit for unit in self.units if unit.change == change):
+            key, value = unit.organisation["_id"], None
+            is_below = f"/{self.home_id}/" in unit.organisation["path"]
+            if unit.share is not None:
+                value = unit.share.get(self.indicator.key)
+            elif self._is_inside(key) == is_below and (is_below or not self.indicator.confidential):
+                value = self._alone(key).value
+            if value is not None:
+                shares[key] = change * value
+        return shares

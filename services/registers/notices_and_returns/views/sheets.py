@@ -112,6 +112,14 @@ def remarks_of(line: Line) -> list[str]:
     if holder := standing.included_in:
         name = holder["name"]
         remarks.append(t(f"不另计入合计，以{name}的报送为准", f"Not added: {name} answers for it"))
+    if line.counted_elsewhere:
+        values = t("、", "; ").join(map(labels.format_value, line.counted_elsewhere.values()))
+        remarks.append(
+            t(
+                f"其中已划出单位的数（{values}）由现上级报送，合计中只计一次",
+                f"Counted once: {values} from a unit whose new parent has also answered for it",
+            )
+        )
     if any(labels.differs_from_records(answer, key) for key in answer["counted"]):
         remarks.append(t("与系统记录不同", "Differs from the records"))
     remarks += (

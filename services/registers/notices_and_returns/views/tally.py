@@ -1,6 +1,6 @@
 """The status and sums of a notice's returns, in a fixed number of queries."""
 
-from collections import defaultdict
+from collections import Counter, defaultdict
 from collections.abc import Iterable, Sequence
 from dataclasses import dataclass
 from decimal import Decimal
@@ -12,6 +12,7 @@ from services.registers.figures.domain.indicators import Indicator
 from services.registers.notices_and_returns.domain import status
 from services.registers.notices_and_returns.domain.asks import asked_of
 from services.registers.notices_and_returns.domain.records import Answer, Asks, Notice, Return, Row
+from services.registers.notices_and_returns.domain.shares import Figures, Shares
 from services.registers.notices_and_returns.domain.sums import (
     covering_ids,
     current_answer,
@@ -51,6 +52,8 @@ class Line:
     reader: str
     figures: dict[str, Decimal | None]
     rates_above_100: list[Indicator]
+    counted_elsewhere: Figures
+    """The part that the totals omit, because a village's new town has answered for it too."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -138,25 +141,57 @@ def tally_collected(
     return _tally(context.store.returns.with_ids(record["collects"], session), asks, context)
 
 
+def _repeated_shares(
+    standings: Sequence[Standing], context: Context
+) -> dict[str, dict[str, Figures]]:
+    """Return, by recipient, the shares that count in another's answer, where they now belong."""
+    answers = {
+        row.organisation["_id"]: row.answer
+        for row in standings
+        if row.answer and not row.included_in
+    }
+    counts = Counter(key for answer in answers.values() for key in answer["covers"])
+    if not (ids := [key for key, count in counts.items() if count > 1]):
+        return {}
+    shares = Shares(row.record for row in standings)
+    repeated: dict[str, dict[str, Figures]] = defaultdict(dict)
+    for key, unit in context.store.copies.organisations(ids).items():
+        holders = sorted(
+            (f"/{holder}/" in unit["path"], answer["sent_at"], holder)
+            for holder, answer in answers.items()
+            if key in answer["covers"]
+        )
+        for *_, holder in holders[:-1]:
+            repeated[holder][key] = shares.parts_of([holder]).get(key, {})
+    return repeated
+
+
 def _tally(returns: Sequence[Return], asks: Asks, context: Context) -> Tally:
     standings, threshold = standings_of(returns, context), context.settings.privacy_threshold
     indicators = indicators_of(asks, context)
     staff = coordinators_of((standing.organisation for standing in standings), context)
     names = names_of((row["readers"][0]["by"] for row in returns if row["readers"]), context)
     lines, counted, rows = [], [], list[Row]()
+    repeated = _repeated_shares(standings, context)
     for standing in standings:
         asked, answer = asked_of(standing.organisation, indicators, threshold), standing.answer
         stored = answer["figures"] if answer else {}
         figures = {item.key: stored[item.key] for item in asked if item.key in stored}
+        shares = repeated.get(standing.organisation["_id"], {})
+        elsewhere = {
+            key: min(value, Decimal(figures[key]))
+            for key, value in sum_figures(shares.values()).items()
+            if value and key in figures
+        }
         if answer and not standing.included_in:
-            counted.append(figures)
-            rows += answer["rows"]
+            counted.append({key: Decimal(figures[key]) - elsewhere.get(key, 0) for key in figures})
+            rows += (row for row in answer["rows"] if row["organisation_id"] not in shares)
         readers = standing.record["readers"]
         reader = names.get(readers[0]["by"], "") if readers else ""
         values = with_ratios(sum_figures([figures]), asked)
         has_coordinator = bool(staff[standing.organisation["_id"]])
         rates = rates_above_100(figures, asked)
-        lines.append(Line(standing, has_coordinator, reader, values, rates))
+        lines.append(Line(standing, has_coordinator, reader, values, rates, elsewhere))
     keys = {key for line in lines for key in line.figures}
     shown = [indicator for indicator in indicators if indicator.key in keys]
     totals = with_ratios(sum_figures(counted), shown)

@@ -38,6 +38,7 @@ class County:
         self.app, self.context, self._deliver, self._key = app, context, deliver, token_key
         self.database, self.ids = context.store.database, {name: id_from(name) for name in _TREE}
         self.paths, self._revision = {None: "/"}, 0
+        self._places = {}
         for name, (_, parent) in _TREE.items():
             self.place(name, parent)
         self.database.people.insert_many(
@@ -55,17 +56,22 @@ class County:
     def place(self, name, parent, **changes):
         """Replicate an organisation's new state, a minute later than anything before."""
         self.context.clock.advance(minutes=1)
+        self._places[name] = parent, changes
         self.paths[name], self._revision = (
             f"{self.paths[parent]}{self.ids[name]}/",
             self._revision + 1,
         )
         data = {"organisation_id": self.ids[name], "name": name, "level": _TREE[name][0]}
         data |= {"path": self.paths[name], "parent_id": self.ids.get(parent), "status": "active"}
+        data["successor_id"] = None
         changed = event(volunteers.OrganisationChanged, **data | changes, revision=self._revision)
         self._deliver([changed | {"time": format_instant(self.context.clock())}])
+        for child, (above, state) in self._places.items():
+            if above == name:
+                self.place(child, name, **state)
 
-    def merge(self, name, successor):
-        self.place(name, successor, status="closed", successor_id=self.ids[successor])
+    def merge(self, name, successor, **changes):
+        self.place(name, successor, status="closed", successor_id=self.ids[successor], **changes)
         self.database.people.delete_one({"_id": id_from("coordinator", name)})
 
     def close(self, name):
