@@ -9,7 +9,7 @@ from marshmallow import Schema, fields, validate
 from services.activities.context import Context
 from services.activities.rosters.operations import RosterPage, export_roster, read_roster_page
 from services.activities.rosters.store.rosters import SORTS
-from services.activities.rosters.views import list_access_log
+from services.activities.rosters.views import list_access_log, list_views
 from services.activities.sign_ups.api.schemas import RosterLine
 from services.activities.sign_ups.domain.roster_rows import STATUS_LABELS
 from services.activities.sign_ups.operations.roster_access import Criteria
@@ -204,7 +204,7 @@ def blueprint(context: Context) -> Blueprint:
     @routes.response(200, ViewsAnswer())
     def list_saved_views() -> JsonDict:
         """List your saved views by name."""
-        return {"items": context.store.roster_views.list_for_owner(current().volunteer_id)}
+        return {"items": list_views(current(), context.store)}
 
     @routes.put("/views")
     @allow("volunteer")

@@ -17,7 +17,13 @@ from services.activities.rosters.api import (
     download_response,
 )
 from services.activities.rosters.operations import RosterPage, export_roster, read_roster_page
-from services.activities.rosters.views import Choices, list_access_log, roster_choices, team_names
+from services.activities.rosters.views import (
+    Choices,
+    list_access_log,
+    list_views,
+    roster_choices,
+    team_names,
+)
 from services.activities.settings import ActivitySettings
 from services.activities.sign_ups.domain.roster_rows import EXTRA_FIELDS, FLAG_LABELS, STATUS_LABELS
 from services.activities.sign_ups.operations.roster_access import Criteria
@@ -275,7 +281,7 @@ def _join_team_names(page: RosterPage, store: Store) -> dict[str, str]:
 
 
 def _saved_views(store: Store) -> list[dict[str, Any]]:
-    rows = store.roster_views.list_for_owner(current().volunteer_id)
+    rows = list_views(current(), store)
     return [row | {"query": urlencode(row["words"]) or "show=1"} for row in rows]
 
 

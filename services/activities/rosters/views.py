@@ -10,6 +10,7 @@ from services.activities.sign_ups.domain.roster_rows import RosterRow
 from services.activities.store import Store
 from shared.security.auth import Identity, name_with_key
 from shared.storage.mongo import Document
+from shared.storage.saved_views import SavedView
 
 LOOK_BACK, LOOK_AHEAD = timedelta(days=60), timedelta(days=90)
 MAX_CHOICES = 300
@@ -89,3 +90,14 @@ def list_access_log(
         for row in page
     ]
     return {"items": items, "next_cursor": next_cursor}
+
+
+def list_views(identity: Identity, store: Store) -> list[SavedView]:
+    """List the caller's saved views. Each follows a merger, if the caller reaches the successor."""
+    views = store.roster_views.list_for_owner(identity.volunteer_id)
+    for view in views:
+        key = view["words"].get("organisation_id")
+        successor = store.copies.final_successor(key) if key else None
+        if successor and identity.reaches("organiser", successor["path"]):
+            view["words"]["organisation_id"] = successor["_id"]
+    return views

@@ -6,6 +6,7 @@ from datetime import datetime, time
 from typing import Any
 
 from services.volunteers.context import Context
+from services.volunteers.organisations.domain.tree import final_successor
 from services.volunteers.people.domain.search import RangeReversed, resolve_period
 from services.volunteers.people.store.search import QualificationFilter, Search
 from services.volunteers.people.views import list_with_closed_powers
@@ -61,6 +62,7 @@ def parse_search_term(text: str) -> dict[str, str]:
 def build_search(args: Mapping[str, Any], actor: Identity, context: Context) -> Search:
     """Resolve validated query parameters against today's date and the caller's scope.
 
+    A merged organisation stands for its successor, which has its members.
     Raises RangeReversed, PeriodUnclear, UnknownOrganisation.
     """
     given = {name: value for name, value in args.items() if value is not None}
@@ -70,7 +72,7 @@ def build_search(args: Mapping[str, Any], actor: Identity, context: Context) -> 
     today = context.today
     filters = {name: given[name] for name in _VERBATIM_FILTERS if name in given}
     if "organisation_id" in given:
-        organisation = context.store.organisations.get(given["organisation_id"])
+        organisation = final_successor(given["organisation_id"], context.store.organisations.get)
         filters["organisation_path"] = organisation["path"]
     if "qualification" in given or "validity" in given:
         name, validity = given.get("qualification"), given.get("validity", "valid")

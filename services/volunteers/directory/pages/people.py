@@ -25,6 +25,7 @@ from services.volunteers.directory.pages.filters import (
     read_search,
     results_url,
 )
+from services.volunteers.organisations.domain.tree import final_successor
 from services.volunteers.organisations.pages import picker
 from services.volunteers.people import views as people_views
 from services.volunteers.people.domain.search import MESSAGES_PER_DAY
@@ -127,6 +128,7 @@ def _render_directory(save_form: Form, context: Context) -> Response:
         bar=build_filter_bar(store),
         choice=picker.build_filter(store, form, actor.paths("coordinator")),
         last_month=_offer_last_month(filters),
+        merger=_describe_merger(filters.get("organisation_id"), context) if results else "",
         presets=_PRESETS,
         saved=store.saved_searches.list_for_owner(actor.volunteer_id),
         total=results["total"] if results else None,
@@ -134,6 +136,18 @@ def _render_directory(save_form: Form, context: Context) -> Response:
         period=form.result and form.result.period,
         url=results_url(),
         next_url=results_url(cursor=cursor) if cursor else "",
+    )
+
+
+def _describe_merger(organisation_id: str | None, context: Context) -> str:
+    """Explain why a filter by a merged organisation lists its successor's members."""
+    get = context.store.organisations.get
+    if not organisation_id or not (organisation := get(organisation_id)).get("merger"):
+        return ""
+    old, new = organisation["name"], final_successor(organisation_id, get)["name"]
+    return t(
+        f"{old}已并入{new}，以下按{new}查询。",
+        f"{old} has merged into {new}, so this searches {new}.",
     )
 
 

@@ -238,3 +238,13 @@ def test_an_empty_week_offers_publishing_and_next_week(browser: Any) -> None:
     links = browser.get("/office/rosters").html.select(".empty a")
     assert links[0]["href"] == "/organise/new"
     assert "from=2026-11-23&to=2026-11-29" in links[1]["href"]
+
+
+def test_saved_view_follows_a_merger_if_its_owner_reaches_the_successor(
+    service: ActivitiesService,
+) -> None:
+    service.store.roster_views.save(ORGANISER, "Ours", {"organisation_id": TOWN})
+    service.put_organisation(TOWN, status="closed", successor_id=COUNTY, revision=9)
+    for key in (COUNTY, TOWN):
+        browser = browser_for(service, ORGANISER, [("coordinator", PATHS[key])])
+        assert browser.get("/office/rosters").click("Ours").request.GET["organisation_id"] == key

@@ -15,6 +15,7 @@ from deploy.verify.organisations import check_members_handed_over, check_moves_f
 from deploy.verify.readers import Databases
 from services.volunteers.reorganisation.operations import follow_moves, merge_organisation
 from shared.messaging.outcomes import Done, Poison
+from tests.integration.volunteers.browsing import browser_as
 from tests.migrations import CutOff
 
 
@@ -135,3 +136,20 @@ def test_moved_village_keeps_its_former_parent_for_past_years_unless_all_years_i
     assert history == (
         [] if all_years else [{"last_year": 2025, "parent_id": service.organisation_id("东一镇")}]
     )
+
+
+def test_saved_search_follows_a_merger_within_the_callers_reach(service):
+    query = f"organisation_id={service.organisation_id('东一镇')}"
+    service.call("POST", f"/volunteers/searches?{query}", "root", json={"name": "东一"})
+
+    def search(caller):
+        [saved] = service.call("GET", "/volunteers/searches", "root").json["items"]
+        rows = service.call("GET", "/volunteers", caller, query_string=saved["query"]).json["items"]
+        return {row["volunteer_id"] for row in rows}
+
+    members = search("coordinator")
+    merge(service, "东一镇", "西一镇")
+    assert set() == search("coordinator") < members <= search("root")
+    assert "东一镇已并入西一镇" in browser_as(service, "root").get(f"/office/people?{query}")
+    merge(service, "东一镇", None, 2)
+    assert search("root") == members
