@@ -186,6 +186,18 @@ class Cases:
         rows = self._tasks.find({"above": key, "status": {"$ne": "void"}}, {"outbox": 0})
         return [row for row in rows if row["above"][0] == key]
 
+    def latest_assignments(self, key: str) -> list[Document]:
+        """List the direct assignments, and the last cancelled one of each assignee without any."""
+        below = self._tasks.find({"above": key}, {"outbox": 0})
+        rows = sorted(
+            (row for row in below if row["above"][0] == key),
+            key=lambda row: (row["status"] != "void", row["at"]),
+        )
+        latest = {row["organisation_id"]: row for row in rows}
+        return [
+            row for row in rows if row["status"] != "void" or row is latest[row["organisation_id"]]
+        ]
+
     def count_cancelled_assignments(self, key: str, session: ClientSession) -> Counter[str]:
         """Count each organisation's cancelled assignments of this item."""
         rows = self._tasks.find({"above": key, "status": "void"}, session=session)

@@ -90,6 +90,9 @@ class Returns:
     def of_item(self, task_id: str, session: ClientSession | None = None) -> list[Return]:
         return self._find({"task_id": task_id, **_NOT_WITHDRAWN}, session)
 
+    def by_item(self, task_ids: Sequence[str]) -> dict[str | None, Return]:
+        return {row["task_id"]: row for row in self._find({"task_id": {"$in": task_ids}}, None)}
+
     def collecting(self, return_ids: Sequence[str], session: ClientSession) -> list[Return]:
         return self._find({"collects": {"$in": return_ids}, **_NOT_WITHDRAWN}, session)
 

@@ -7,6 +7,7 @@ from flask_smorest import Blueprint
 
 from services.registers.context import Context
 from services.registers.notices_and_returns.api import schemas
+from services.registers.notices_and_returns.api.assignments import assignment_routes
 from services.registers.notices_and_returns.cases import answers, notices, reading
 from services.registers.notices_and_returns.domain import status
 from services.registers.notices_and_returns.domain.records import Notice
@@ -24,7 +25,7 @@ _XLSX = "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet"
 
 
 def blueprints(context: Context) -> list[Blueprint]:
-    return [_notice_routes(context), _return_routes(context)]
+    return [_notice_routes(context), _return_routes(context), assignment_routes(context)]
 
 
 def _blueprint(name: str, path: str, description: str) -> Blueprint:

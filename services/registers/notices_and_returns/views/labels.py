@@ -9,7 +9,7 @@ from services.registers.notices_and_returns.domain.records import Answer, Asks, 
 from services.registers.notices_and_returns.views.tally import Standing
 from shared.pages import t
 
-_STATES = {
+STATES = {
     "unread": ("未读", "Unread", "warning"),
     "read": ("已读", "Read", "success"),
     "waiting": ("待报送", "Not answered", "warning"),
@@ -20,7 +20,7 @@ _STATES = {
     "withdrawn": ("已撤回", "Withdrawn", "secondary"),
 }
 ITEM_STATES = {
-    "open": _STATES["in_progress"],
+    "open": STATES["in_progress"],
     "done": ("已完成", "Completed", "success"),
     "void": ("下级已取消", "Cancelled by recipient", "danger"),
 }
@@ -35,7 +35,7 @@ def badges_of(standing: Standing) -> list[Badge]:
     """Return the state, followed by the marks of a late, corrected or recorded answer."""
     record, answer = standing.record, standing.answer
     item_state = ITEM_STATES.get(answer["item_status"] or "") if answer else None
-    zh, en, tone = item_state or _STATES[standing.state]
+    zh, en, tone = item_state or STATES[standing.state]
     marks = (
         (True, zh, en, tone),
         (status.is_late(record), "逾期报送", "Late", "warning"),

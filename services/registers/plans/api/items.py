@@ -126,6 +126,13 @@ def _indicator_target(progress: Progress) -> dict[str, Any]:
     return {**names, "wanted": progress.wanted, "reached": reached, "by_year": progress.by_year}
 
 
+def serialise_targets(progress: list[Progress]) -> dict[str, Any]:
+    return {
+        "targets": [row for row in progress if not row.indicator],
+        "indicator_targets": [_indicator_target(row) for row in progress if row.indicator],
+    }
+
+
 def annual_plan_blueprint(context: Context) -> Blueprint:
     """Build the route that reads a year's plan."""
     routes = Blueprint("years", __name__, url_prefix="/api/v1/plans")
@@ -142,10 +149,7 @@ def annual_plan_blueprint(context: Context) -> Blueprint:
                 {
                     **item,
                     "unit": item["unit"] or plan.home["name"],
-                    "targets": [row for row in progress if not row.indicator],
-                    "indicator_targets": [
-                        _indicator_target(row) for row in progress if row.indicator
-                    ],
+                    **serialise_targets(progress),
                     "part_of": item.get("part_of"),
                     "points": points or 0,
                     "is_scored": points is not None,

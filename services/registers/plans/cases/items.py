@@ -1,5 +1,7 @@
 """The case type of plan items (工作事项)."""
 
+from collections.abc import Callable
+
 from pymongo.client_session import ClientSession
 
 from services.registers.case_forms.cases.options import (
@@ -13,14 +15,13 @@ from services.registers.context import Context
 from services.registers.figures.views.figures import figure_page_url
 from services.registers.plans.domain import (
     TARGETS,
-    Progress,
     validate_months,
 )
 from services.registers.plans.domain.document import Span
 from services.registers.plans.domain.targets import indicator_targets
 from services.registers.plans.store import new_position
 from services.registers.plans.views.document import plan_url
-from services.registers.plans.views.progress import progress_below, progress_of
+from services.registers.plans.views.progress import progress_of, reached_of_wanted
 from shared.cases import (
     CaseChange,
     CaseField,
@@ -39,6 +40,8 @@ from shared.web import current
 
 ITEM_LISTENERS: list[Hook] = []
 """Higher features' steps in the transaction that saves a plan item."""
+ITEM_DETAILS: list[Callable[[Record, Context], list[DetailRow]]] = []
+"""Higher features' rows on a plan item's page."""
 
 
 def _on_save(change: CaseChange) -> None:
@@ -86,7 +89,7 @@ def _detail_rows(record: Record, context: Context) -> list[DetailRow]:
     details = [
         DetailRow(
             t(target.zh, target.en[:1].upper() + target.en[1:]),
-            _reached_of_wanted(progress),
+            reached_of_wanted(progress),
             figure_page_url(progress.lines)
             if progress.lines and by.reaches("coordinator", record["organisation_path"])
             else "",
@@ -113,13 +116,8 @@ def _detail_rows(record: Record, context: Context) -> list[DetailRow]:
         DetailRow(t("计划", "Plan"), span.label, plan_url(record["organisation_id"], span))
     )
     details += _long_term_rows(record, context)
-    details += _assignee_rows(record, context)
+    details += (row for source in ITEM_DETAILS for row in source(record, context))
     return details
-
-
-def _reached_of_wanted(progress: Progress) -> str:
-    reached = f"{progress.reached:,}" if progress.has_value else "–"
-    return f"{reached} / {progress.wanted:,}"
 
 
 def _long_term_rows(record: Record, context: Context) -> list[DetailRow]:
@@ -137,28 +135,6 @@ def _long_term_rows(record: Record, context: Context) -> list[DetailRow]:
         DetailRow(t("所属规划任务", "Part of a long-term item"), row["title"], f"/desk/tasks/{key}")
         for row in (plans.long_term_items(record["organisation_id"], record["year"]) if key else ())
         if row["_id"] == key
-    ]
-
-
-def _assignee_rows(record: Record, context: Context) -> list[DetailRow]:
-    """Return a progress row for each organisation the item was assigned to."""
-    assigned = progress_below(dict(record), by=current(), context=context)
-    organisations = context.store.copies.organisations(
-        {item["organisation_id"] for item, _ in assigned}
-    )
-    return [
-        DetailRow(
-            organisations[item["organisation_id"]]["name"],
-            t("，", ", ").join(
-                t(
-                    f"{target.target.zh} {_reached_of_wanted(target)}",
-                    f"{target.target.en.capitalize()}: {_reached_of_wanted(target)}",
-                )
-                for target in progress
-            ),
-            f"/desk/tasks/{item['_id']}",
-        )
-        for item, progress in assigned
     ]
 
 

@@ -80,13 +80,18 @@ def progress_below(
     item: Document, *, by: Identity, context: Context
 ) -> list[tuple[Document, list[Progress]]]:
     """List the items assigned directly from this one with their progress, in tree order."""
-    items = context.store.cases.direct_assignments(item["_id"])
+    items = context.store.cases.latest_assignments(item["_id"])
     if not items:
         return []
     organisation = context.store.copies.known_organisation(item["organisation_id"])
     progress = _progress(items, organisation, Span.of(item), by, context)
     items.sort(key=lambda child: str(child["organisation_path"]))
     return [(child, progress[child["_id"]]) for child in items]
+
+
+def reached_of_wanted(progress: Progress) -> str:
+    reached = f"{progress.reached:,}" if progress.has_value else "–"
+    return f"{reached} / {progress.wanted:,}"
 
 
 def _progress(

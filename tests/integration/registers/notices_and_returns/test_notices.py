@@ -192,6 +192,30 @@ def test_assigned_plan_item_goes_down_as_a_notice_and_its_completion_comes_back(
     assert county.ok("East", east)["state"] == "withdrawn"
 
 
+def test_assigned_item_shows_each_towns_state(county):
+    item = {"title": "Lectures", "year": 2026, "first_month": 1, "last_month": 8}
+    task = county.ok("County", "tasks", item | {"organisation_id": county.ids["County"]})["task_id"]
+    body = {"organisation_ids": [county.ids["East"], county.ids["West"]]}
+    east, west = county.ok("County", f"tasks/{task}/hand-down", body)["items"]
+
+    def states():
+        rows = county.ok("County", f"tasks/{task}/assignments")["items"]
+        return [row["state"] for row in sorted(rows, key=lambda row: row["organisation"])]
+
+    county.ok("East", f"{county.return_of('East')}/read", {})
+    assert states() == ["in_progress", "unread"]
+    county.ok("East", f"tasks/{east['task_id']}/finish", {})
+    county.ok("West", f"tasks/{west['task_id']}/drop", {})
+    assert states() == ["completed", "cancelled"]
+    county.ok("County", f"{county.return_of('East')}/send-back", {"reason": "None was held"})
+    county.ok("County", f"tasks/{task}/hand-down", {"organisation_ids": [county.ids["West"]]})
+    assert states() == ["sent_back", "unread"]
+    assert county.call("West", f"tasks/{task}/assignments").status_code == 403
+    county.merge("East", "West")
+    page = county.browser("County").get(f"/desk/tasks/{task}")
+    page.mustcontain("Sent back · Late · Merged into West", "Unread")
+
+
 def test_towns_assigned_one_at_a_time_share_the_target(county):
     item = {"title": "Courses", "year": 2026, "first_month": 1, "last_month": 11, "courses": 2}
     item |= {"learners": 200, "organisation_id": county.ids["County"]}
