@@ -121,7 +121,8 @@ def decide_scope(
         if lifecycle.find_ending(activity, shift["shift_id"]) is None
     }
     last_end = max(shift["end"] for shift in shifts)
-    is_early_course = get_course_terms(activity) is not None and last_end > now
+    planned_end = max(lifecycle.get_planned_end(activity, shift) for shift in shifts)
+    is_early_course = get_course_terms(activity) is not None and planned_end > now
     closes = can_close and not remaining and not is_early_course
     if not planned_ends and not closes:
         raise AlreadyEnded()

@@ -212,7 +212,10 @@ def undo_ending(activity_id: str, by: Identity, *, context: Context) -> Activity
             for row in context.store.endings.list_expected(ended_ids, 0, session)
         ]
         changes = rules.undo_changes(activity, ending, now)
-        return _save(activity, changes, outcomes, None, context, session)
+        restored = _save(activity, changes, outcomes, None, context, session)
+        if duty_id := activity.get("duty_id"):  # its next day may have replaced it in the lists
+            context.store.duties.choose_lead(duty_id, now, session)
+        return restored
 
     return context.store.transaction(work)
 

@@ -6,6 +6,7 @@ from datetime import datetime
 from services.activities.duties.domain import pattern
 from services.activities.duties.domain.month import Cell
 from services.activities.invitations.domain import weekly_slots
+from services.activities.programme.domain.lifecycle import get_planned_end
 from services.activities.programme.domain.records import Activity
 from services.activities.sign_ups.domain.edit_effects import get_cancellation
 from services.activities.sign_ups.domain.eligibility import Requirements
@@ -30,6 +31,7 @@ def build_cells(
                 role=role["name"],
                 start=start,
                 end=end,
+                planned_end=get_planned_end(activity, shift).astimezone(zone),
                 places=role["places"],
                 slot=role.get("origin", by_time) if activity.get("duty_id") else by_time,
                 day_parts=weekly_slots(shift, zone),

@@ -73,6 +73,7 @@ class Cell:
     role: str
     start: datetime  # local
     end: datetime
+    planned_end: datetime  # later than ``end`` if the shift was ended early
     places: int
     slot: str
     day_parts: set[str]  # as in a profile's availability

@@ -66,7 +66,7 @@ def build_view(month: Month, gaps: list[Gap], today: date) -> MonthView:
     names = labels.distinct_names(month.people.values())
     columns, weeks = _build_weeks(month, names)
     usual = [(time["start"], time["end"]) for time in month.duty.get("times", ())]
-    times = {(f"{cell.start:%H:%M}", f"{cell.end:%H:%M}") for cell in month.cells}
+    times = {(f"{cell.start:%H:%M}", f"{cell.planned_end:%H:%M}") for cell in month.cells}
     first_open = next((cell for cell in month.cells if cell.is_open), None)
     bars = {key: month.find_bar(key, first_open) for key in month.members} if first_open else {}
     return MonthView(

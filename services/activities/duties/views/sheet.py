@@ -118,11 +118,10 @@ def _describe_vacancies(cell: Cell) -> str:
 
 
 def _format_times(cell: Cell) -> str:
-    end = f"{cell.end:%H:%M}"
-    if (later := ((cell.end - timedelta(microseconds=1)).date() - cell.day).days) == 1:
+    last = cell.planned_end
+    end = f"{last:%H:%M}"
+    if (later := ((last - timedelta(microseconds=1)).date() - cell.day).days) == 1:
         end = t(f"次日{end}", f"{end} next day")
     elif later:
-        end = t(
-            f"{cell.end.month}月{cell.end.day}日{end}", f"{end} on {cell.end.day} {cell.end:%b}"
-        )
+        end = t(f"{last.month}月{last.day}日{end}", f"{end} on {last.day} {last:%b}")
     return f"{cell.start:%H:%M}–{end}"

@@ -169,6 +169,14 @@ def find_ending(activity: Activity, shift_id: str) -> Ending | None:
     return next((ending for ending in endings if shift_id in ending["planned_ends"]), None)
 
 
+def get_planned_end(activity: Activity, shift: Shift) -> datetime:
+    """Return the end that the shift had before it was ended by hand, unless it was edited since."""
+    ending = find_ending(activity, shift["shift_id"])
+    if ending and shift["end"] == ending["at"]:
+        return ending["planned_ends"][shift["shift_id"]]
+    return shift["end"]
+
+
 def undoable_ending(activity: Activity, now: datetime) -> Ending | None:
     """Return the last ending, unless its undo has expired or the activity has moved on."""
     if not (endings := activity.get("endings")):

@@ -5,6 +5,7 @@ left after an hour, and volunteer 2 has not come.
 """
 
 from datetime import timedelta
+from functools import partial
 from typing import Any
 
 import pytest
@@ -258,3 +259,33 @@ def test_a_restart_in_the_middle_leaves_nothing_half_done(
 
 def test_an_edit_with_an_invalid_id_is_refused(day: ShiftScenario) -> None:
     assert post(day, "/preview", times=[{"sign_up_id": "", "absent": True}]).status_code == 422
+
+
+@pytest.mark.parametrize("is_job_first", [False, True])
+def test_ending_that_meets_the_no_show_job_notifies_once(
+    day: ShiftScenario, monkeypatch: pytest.MonkeyPatch, is_job_first: bool
+) -> None:
+    """The one that is first writes between the other's read and its write."""
+    day.advance(hours=2)
+    store, steps = (
+        day.service.store,
+        [lambda: post(day), partial(mark_no_shows, context=day.service.context)],
+    )
+    owner, name = store.attendance, "list_no_shows"
+    if is_job_first:
+        steps.reverse()
+        owner, name = store.endings, "list_expected"
+    read = getattr(owner, name)
+
+    def read_and_be_overtaken(*args: Any) -> Any:
+        rows = read(*args)
+        if steps:
+            steps.pop()()
+        return rows
+
+    monkeypatch.setattr(owner, name, read_and_be_overtaken)
+    steps.pop()()
+    events = published(day)
+    day.advance(hours=25)
+    kinds = [kind for kind, _ in events + published(day)]
+    assert (kinds.count("activity_closed"), kinds.count("no_show_marked")) == (1, 1)
