@@ -14,6 +14,7 @@ NOTICE = "notice"
 PENDING = "pending"  # the secret of a sign-in that spans requests
 TICKET = "ticket"  # see shared/security/wechat_tickets.py
 KIOSK = "kiosk"  # a kiosk's token: sent to /kiosk only
+KIOSK_QUESTION = "kiosk_question"  # encrypted, and bound to the kiosk's token
 WECHAT_PAUSED = "wechat_paused"  # stops WeChat from signing this browser in unasked
 
 _PREFIXES = {

@@ -1,14 +1,13 @@
 """Attendance views for volunteers and staff: check-in state and minutes volunteered."""
 
 from datetime import datetime
-from typing import NamedTuple, TypedDict
+from typing import NamedTuple
 
 from services.activities.attendance.domain.check_in_rules import (
     CheckInRules,
-    check_in_refusal,
-    own_code_refusal,
 )
 from services.activities.attendance.domain.corrections import NoSuchAttendance, find_interval
+from services.activities.attendance.domain.scans import Scan, list_due
 from services.activities.programme.views import get_managed_activity
 from services.activities.sign_ups.domain.intervals import interval_minutes
 from services.activities.sign_ups.domain.records import Interval, SignUp
@@ -18,8 +17,6 @@ from services.activities.sign_ups.domain.roster_rows import (
     valid_intervals,
 )
 from services.activities.store import Store
-from shared.ids import id_from
-from shared.refusal import Refusal
 from shared.security.auth import Identity
 
 _MAX_RECENT = 100
@@ -46,28 +43,11 @@ class AttendedSignUp(SignUp):
     given: AttendanceSummary  # time volunteered
 
 
-class CheckInState(TypedDict):
-    row: SignUp | None
-    since: datetime | None  # the check-in time, if checked in
-    refusal: Refusal | None  # why the volunteer cannot proceed
-
-
-def check_in_state(row: SignUp | None, now: datetime, rules: CheckInRules) -> CheckInState:
-    """Return whether the volunteer is checked in and may proceed."""
-    if row is not None and row["open"]:
-        return {"row": row, "since": row["open"]["at"], "refusal": own_code_refusal(row)}
-    refusal = check_in_refusal(row, now, rules)
-    if refusal is None and row is not None:
-        refusal = own_code_refusal(row)
-    return {"row": row, "since": None, "refusal": refusal}
-
-
-def check_in_state_for_shift(
-    shift_id: str, volunteer_id: str, *, store: Store, now: datetime, rules: CheckInRules
-) -> CheckInState:
-    """Return a volunteer's check-in state for a shift."""
-    row = store.sign_ups.get(id_from(shift_id, volunteer_id))
-    return check_in_state(row, now, rules)
+def list_due_sign_ups(
+    volunteer_id: str, *, store: Store, now: datetime, rules: CheckInRules
+) -> list[SignUp]:
+    """Return the sign-ups that are open for check-in or check-out, the likeliest first."""
+    return list_due(Scan(now, rules, store.attendance.list_around([volunteer_id], now, now)))
 
 
 def summarise_attendance(row: SignUp) -> AttendanceSummary:

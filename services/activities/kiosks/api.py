@@ -1,14 +1,17 @@
 """API routes for kiosks, their scans and kiosk codes."""
 
 from flask_smorest import Blueprint
-from marshmallow import Schema, fields
+from marshmallow import Schema, fields, validate
 
+from services.activities.attendance.domain import questions
+from services.activities.attendance.domain.scans import ACTIONS
 from services.activities.context import Context
 from services.activities.kiosks.operations import codes, devices
 from services.activities.kiosks.operations.scans import Confirmation, record_scan
 from shared.json_types import JsonDict
 from shared.web import allow, current
 from shared.web.caller import client_network
+from shared.web.problems import language
 from shared.web.schemas import Id, Input, Instant, Prose, Text, TypedCode
 
 
@@ -35,6 +38,10 @@ class KioskScanInput(KioskCodeInput):
     """A person's code, with the kiosk's token."""
 
     token = Text(max=200, required=True)
+    choice = fields.String(
+        validate=validate.OneOf(tuple(ACTIONS)),
+        metadata={"description": "Her answer to the last scan's question, within two minutes."},
+    )
 
 
 class KioskAnswer(Schema):
@@ -67,6 +74,13 @@ class KioskTokenAnswer(Schema):
     token = fields.String(required=True)
 
 
+class KioskChoiceAnswer(Schema):
+    """An answer to offer, with the text for its button."""
+
+    choice = fields.String(required=True)
+    label = fields.String(required=True)
+
+
 class KioskScanAnswer(Schema):
     """A check-in ("in") or check-out ("out"). A repeat has recorded nothing."""
 
@@ -74,6 +88,9 @@ class KioskScanAnswer(Schema):
     action = fields.String(required=True)
     at = Instant(required=True)
     is_repeat = fields.Boolean(required=True)
+    question = fields.String(metadata={"description": "Present if the scan has other readings."})
+    choices = fields.List(fields.Nested(KioskChoiceAnswer()), required=True)
+    notice = fields.String(metadata={"description": "Present if she must see the organiser."})
 
 
 class KioskCodeAnswer(Schema):
@@ -86,6 +103,17 @@ class KioskCodeAnswer(Schema):
         required=True,
         metadata={"description": "The last code ended because the account may have changed hands."},
     )
+
+
+def _serialise_scan(confirmation: Confirmation, lang: str) -> JsonDict:
+    choices = confirmation["choices"]
+    labelled = [{"choice": key, "label": questions.CHOICE_LABELS[key][lang]} for key in choices]
+    response: JsonDict = {**confirmation, "choices": labelled}
+    if choices:
+        response["question"] = questions.word_question(choices, lang)
+    if confirmation["needs_back_entry"]:
+        response["notice"] = questions.BACK_ENTRY_NOTICE[lang]
+    return response
 
 
 def blueprint(context: Context) -> Blueprint:
@@ -127,9 +155,9 @@ def blueprint(context: Context) -> Blueprint:
     @allow("public", secret=True)
     @routes.arguments(KioskScanInput())
     @routes.response(200, KioskScanAnswer())
-    def create_kiosk_scan(body: JsonDict) -> Confirmation:
+    def create_kiosk_scan(body: JsonDict) -> JsonDict:
         """Check a code's owner in to a shift at the kiosk's venue, or out of it."""
-        return record_scan(body["token"], body["code"], context=context)
+        return _serialise_scan(record_scan(**body, context=context), language())
 
     @routes.get("/codes/<string:volunteer_id>")
     @allow("volunteer")

@@ -3,12 +3,10 @@
 import hashlib
 import hmac
 import secrets
-from collections.abc import Sequence
 from datetime import datetime, timedelta
 from typing import Literal, NamedTuple, NotRequired, TypedDict
 
-from services.activities.attendance.domain.check_in_rules import CheckInRules, check_in_refusal
-from services.activities.sign_ups.domain.records import SignUp
+from services.activities.attendance.domain.check_in_rules import TooEarly
 from shared.refusal import Conflict, Forbidden, Invalid, NotFound, TooMany
 
 CODE_DIGITS = 10
@@ -17,13 +15,9 @@ VOLUNTEER_NUMBER_DIGITS = 12
 PAIRING_LIFETIME = timedelta(minutes=10)
 MAX_WRONG_CODES = 10
 WRONG_CODES_WINDOW = timedelta(minutes=2)
-REPEAT_WINDOW = timedelta(minutes=2)
-"""A second scan within this time repeats the first instead of reversing it."""
 MAX_REVOCATION_DELAY = timedelta(hours=24)
 """Longer than a calendar link's, so that check-in outlasts an outage of other services."""
-_NEXT_SHIFT_PAUSE = timedelta(seconds=15)
 
-Action = Literal["in", "out"]
 KioskStatus = Literal["waiting", "expired", "active", "paused", "revoked"]
 
 
@@ -103,6 +97,14 @@ class NoShiftAtKiosk(Conflict):
     en = "That code is incorrect, or you have no shift here today. Try again or ask the organiser."
 
 
+class TooEarlyAtKiosk(TooEarly):
+    """Raised in place of TooEarly, which would show bystanders when she will be back."""
+
+    problem_type = TooEarly.problem_type
+    zh = "现在不能签到。场次开始前{minutes}分钟起可以签到。"
+    en = "You cannot check in now. Check-in opens {minutes} minutes before a shift."
+
+
 class NotAKioskCode(Invalid):
     """Raised for digits with the length of a volunteer number, which are not looked up."""
 
@@ -175,31 +177,3 @@ def get_status(kiosk: Kiosk, now: datetime, *, is_venue_open: bool) -> KioskStat
     if "paired_at" not in kiosk:
         return "waiting" if now < kiosk["created_at"] + PAIRING_LIFETIME else "expired"
     return "active" if is_venue_open else "paused"
-
-
-class Step(NamedTuple):
-    """The meaning of a scan. A repeat confirms the sign-up's last action and records nothing."""
-
-    sign_up: SignUp
-    action: Action
-    is_repeat: bool = False
-
-
-def choose_step(rows: Sequence[SignUp], now: datetime, rules: CheckInRules) -> Step:
-    """Decide what a scan means, given a person's sign-ups at the venue, the earliest first.
-
-    If none accepts a check-in, choose the one whose refusal helps most.
-    """
-    for row in rows:
-        if opened := row["open"]:
-            is_repeat = now - opened["at"] < REPEAT_WINDOW
-            return Step(row, "in" if is_repeat else "out", is_repeat)
-    available = [row for row in rows if check_in_refusal(row, now, rules) is None]
-    unattended = [row for row in available if not row["intervals"]]
-    pause = _NEXT_SHIFT_PAUSE if unattended else REPEAT_WINDOW
-    for row in rows:
-        last = row["intervals"][-1] if row["intervals"] else None
-        if last and not last["void"] and timedelta() <= now - last["check_out_at"] < pause:
-            return Step(row, "out", is_repeat=True)
-    coming = [row for row in rows if row["status"] == "accepted" and row["end"] > now]
-    return Step((unattended or available or coming or rows)[0], "in")

@@ -8,7 +8,6 @@ from pymongo import DESCENDING, IndexModel
 from pymongo.client_session import ClientSession
 
 from services.activities.kiosks.domain import CodeState, Kiosk, KioskCode, hash_digits
-from services.activities.sign_ups.domain.records import SignUp
 from shared.security.keyring import decrypt, encrypt, keyed_hash
 from shared.storage.expiry import ExpiryIndex
 from shared.storage.mongo import Db, Document
@@ -40,7 +39,6 @@ class Kiosks:
     def __init__(self, database: Db) -> None:
         self.rows = database["kiosks"]
         self.attempts = Attempts(database)
-        self._sign_ups = database["sign_ups"]
 
     def _find(self, query: Document) -> Kiosk | None:
         return cast(Kiosk | None, self.rows.find_one(query, sort=[("created_at", DESCENDING)]))
@@ -84,11 +82,6 @@ class Kiosks:
 
     def mark_used(self, kiosk_id: str, now: datetime) -> None:
         self.rows.update_one({"_id": kiosk_id}, {"$max": {"last_used_at": now}})
-
-    def list_sign_ups(self, volunteer_id: str, since: datetime, until: datetime) -> list[SignUp]:
-        """Return a person's sign-ups that start in this period, the earliest first."""
-        query = {"volunteer_id": volunteer_id, "start": {"$gt": since, "$lt": until}}
-        return cast(list[SignUp], list(self._sign_ups.find(query, {"outbox": 0}).sort("start")))
 
 
 class KioskCodes:

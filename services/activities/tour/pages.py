@@ -4,7 +4,8 @@ from datetime import UTC, datetime
 
 from flask import Response, request
 
-from services.activities.attendance.operations.proofs import get_check_in_codes
+from services.activities.attendance.operations.proofs import get_check_in_codes, get_check_in_rules
+from services.activities.attendance.views import list_due_sign_ups
 from services.activities.context import Context
 from services.activities.tour.views import free_slot, tour_progress
 from shared.pages import Pages, fragment, t
@@ -30,12 +31,11 @@ def pages(context: Context) -> Pages:
             )
             sign_up = progress.sign_up
         else:
-            sign_up = next(
-                iter(
-                    context.store.own_sign_ups.list_open_for_attendance(current().volunteer_id, now)
-                ),
-                None,
+            rules = get_check_in_rules(context.settings)
+            due = list_due_sign_ups(
+                current().volunteer_id, store=context.store, now=now, rules=rules
             )
+            sign_up = next(iter(due), None)
         codes = get_check_in_codes(context.settings)
         return fragment(
             "tour/tour.html",

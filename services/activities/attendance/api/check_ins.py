@@ -10,12 +10,12 @@ from services.activities.attendance.api import schemas
 from services.activities.attendance.domain.corrections import Correction
 from services.activities.attendance.domain.records import CheckInView, CheckOutView
 from services.activities.attendance.domain.roll_call import RollCallEntry
-from services.activities.attendance.operations.check_in import check_in
-from services.activities.attendance.operations.check_out import check_out
+from services.activities.attendance.domain.scans import Action
 from services.activities.attendance.operations.codes import show_code
 from services.activities.attendance.operations.corrections import correct_attendance
 from services.activities.attendance.operations.proofs import Claim
 from services.activities.attendance.operations.roll_call import Roll, call_roll
+from services.activities.attendance.operations.scans import record_choice, record_explicit
 from services.activities.context import Context
 from services.activities.programme.domain.location import Point
 from shared.json_types import JsonDict
@@ -34,15 +34,15 @@ def blueprint(context: Context) -> Blueprint:
     @routes.response(200, schemas.PresenceAnswer())
     def create_check_in(body: JsonDict) -> CheckInView:
         """Check in with a QR token, a six-digit code or a location."""
-        return check_in(build_claim(body), context=context)
+        return record_claim(body, "in", context)
 
     @routes.post("/check-outs")
     @allow("volunteer", provisional=True)
     @routes.arguments(schemas.ClaimInput())
     @routes.response(200, schemas.AttendanceAnswer())
-    def create_check_out(body: JsonDict) -> CheckOutView:
+    def create_check_out(body: JsonDict) -> CheckInView:
         """Check out. Hours are credited automatically."""
-        return check_out(build_claim(body), context=context)
+        return record_claim(body, "out", context)
 
     # The routes below require only sign-in, as a person in charge may have no role.
     @routes.get("/shifts/<string:shift_id>/code")
@@ -76,6 +76,13 @@ def blueprint(context: Context) -> Blueprint:
         return correct_attendance(attendance_id, Correction(**body), current(), context=context)
 
     return routes
+
+
+def record_claim(body: JsonDict, action: Action, context: Context) -> CheckInView:
+    """Record a ClaimInput: its ``choice``, or else ``action`` on the shift that it names."""
+    if choice := body.pop("choice", None):
+        return record_choice(build_claim(body), action, choice, context=context)
+    return record_explicit(build_claim(body), action, context=context)
 
 
 def build_claim(body: JsonDict) -> Claim:

@@ -11,6 +11,7 @@ from marshmallow import Schema, fields, validate, validates_schema
 
 from services.activities.attendance.domain.codes import DIGITS, TOKEN_LENGTH
 from services.activities.attendance.domain.roll_call import Outcome
+from services.activities.attendance.domain.scans import ACTIONS
 from shared.refusal import Invalid
 from shared.web.schemas import Id, Input, Instant, Prose, Text, TypedCode, WholeNumber, YesNo
 
@@ -100,6 +101,10 @@ class ClaimInput(Input):
         validate=validate.Length(8, 64),
         metadata={"description": "A random device ID. Only a keyed hash is stored."},
     )
+    choice = fields.String(
+        validate=validate.OneOf(tuple(ACTIONS)),
+        metadata={"description": "What she came to do, if she has several shifts at the site."},
+    )
 
     @validates_schema
     def _require_one_proof(self, data: dict[str, Any], **_: Any) -> None:
@@ -108,7 +113,7 @@ class ClaimInput(Input):
             {"shift_id", "digits"},
             {"shift_id", "latitude", "longitude"},
         )
-        if set(data) - {"accuracy", "device"} not in valid_combinations or (
+        if set(data) - {"accuracy", "device", "choice"} not in valid_combinations or (
             "accuracy" in data and "latitude" not in data
         ):
             raise NoProof(field="token")

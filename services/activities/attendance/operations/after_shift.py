@@ -1,8 +1,14 @@
 """Once check-out has closed, check out and flag those who forgot, and mark the no-shows."""
 
+from collections.abc import Iterable
+from datetime import datetime, timedelta
+
+from services.activities.attendance.domain.scans import close_lapsed
 from services.activities.attendance.operations.check_out import build_check_out
+from services.activities.attendance.store.updates import CheckOutUpdate
 from services.activities.context import Context
-from services.activities.sign_ups.domain.intervals import FORGOTTEN, auto_close_interval
+from services.activities.sign_ups.domain.intervals import FORGOTTEN
+from services.activities.sign_ups.domain.records import SignUp
 from services.activities.sign_ups.store.changes import Change, Notice
 from shared.contracts.activities_sign_ups import NoShowMarked
 
@@ -19,15 +25,26 @@ def close_forgotten_check_ins(*, context: Context, batch: int = FORGOTTEN_BATCH_
     check-outs cannot close it twice.
     """
     now, closed_count = context.clock(), 0
+    late = timedelta(minutes=context.settings.check_out_closes_minutes)
     for _ in range(_MAX_BATCHES):
-        rows = context.store.attendance.list_forgotten_check_outs(now, batch)
+        rows = context.store.attendance.list_forgotten_check_outs(now, late, batch)
         if not rows:
             break
+        by_person: dict[str, list[SignUp]] = {row["volunteer_id"]: [] for row in rows}
+        for other in context.store.attendance.list_around(list(by_person), rows[0]["end"], now):
+            by_person[other["volunteer_id"]].append(other)
         context.store.attendance.write(
-            [build_check_out(row, auto_close_interval(row), now, FORGOTTEN) for row in rows]
+            [build_lapse(row, by_person[row["volunteer_id"]], now) for row in rows]
         )
         closed_count += len(rows)
     return closed_count
+
+
+def build_lapse(row: SignUp, others: Iterable[SignUp], now: datetime) -> CheckOutUpdate:
+    """Build the automatic check-out. It is flagged, unless she went on to her next shift."""
+    interval = close_lapsed(row, others)
+    marks = [FORGOTTEN] if interval["checked_out_by"] == "system" else []
+    return build_check_out(row, interval, now, *marks)
 
 
 def mark_no_shows(*, context: Context, batch: int = NO_SHOW_BATCH_SIZE) -> int:

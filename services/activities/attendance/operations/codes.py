@@ -1,6 +1,6 @@
 """Generate a shift's current check-in code, and match typed digits to a volunteer's shift."""
 
-from dataclasses import dataclass
+from collections.abc import Sequence
 from datetime import datetime, timedelta
 from typing import TypedDict
 
@@ -10,10 +10,12 @@ from services.activities.attendance.domain.check_in_rules import (
     shares_a_day,
 )
 from services.activities.attendance.domain.codes import WrongDigits
+from services.activities.attendance.domain.scans import accepts_code
 from services.activities.attendance.operations.proofs import get_check_in_codes, get_check_in_rules
 from services.activities.context import Context
 from services.activities.programme.domain.lifecycle import check_status, find_shift
 from services.activities.programme.operations.permissions import get_managed_activity_by_shift
+from services.activities.sign_ups.domain.records import SignUp
 from shared.ids import id_from
 from shared.refusal import Conflict
 from shared.security.auth import Identity
@@ -65,24 +67,16 @@ class NoShiftNow(Conflict):
     )
 
 
-@dataclass(frozen=True, slots=True)
-class ChooseShift:
-    """A request to find the shift for the code that a volunteer typed."""
+def choose_shift(sign_ups: Sequence[SignUp], digits: str, *, context: Context) -> SignUp:
+    """Return the volunteer's sign-up for the shift whose current code matches the digits.
 
-    volunteer_id: str
-    digits: str
-
-
-def choose_shift(message: ChooseShift, *, context: Context) -> str:
-    """Return the id of the shift whose current code matches the digits.
-
-    If none matches, return the checked-in or earliest shift, against which the failed attempt is
+    If none matches, return the latest shift, against which the failed attempt is
     counted. A lockout on one shift applies to all, so more sign-ups do not give more guesses.
 
     Raises NoShiftNow, TooManyTries.
     """
     now = context.clock()
-    rows = context.store.own_sign_ups.list_open_for_attendance(message.volunteer_id, now)
+    rows = [row for row in sign_ups if accepts_code(row, now)]
     if not rows:
         raise NoShiftNow()
     for row in rows:
@@ -91,8 +85,8 @@ def choose_shift(message: ChooseShift, *, context: Context) -> str:
     codes = get_check_in_codes(context.settings)
     for row in rows:
         try:
-            return codes.read_digits(row["shift_id"], message.digits, now).shift_id
+            codes.read_digits(row["shift_id"], digits, now)
         except WrongDigits:
             continue
-    shift_id: str = rows[0]["shift_id"]
-    return shift_id
+        return row
+    return rows[-1]

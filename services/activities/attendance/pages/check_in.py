@@ -3,34 +3,41 @@
 GET requests change nothing: the volunteer confirms each step with a button.
 """
 
+from functools import partial
 from typing import Any
 
 from flask import Response, redirect, request
 from marshmallow import fields, validate
 
 from services.activities.attendance import views as attendance_views
-from services.activities.attendance.api.check_ins import build_claim
+from services.activities.attendance.api.check_ins import record_claim
 from services.activities.attendance.api.schemas import ClaimInput, Digits
+from services.activities.attendance.domain import questions, scans
+from services.activities.attendance.domain.check_in_rules import check_in_refusal, own_code_refusal
 from services.activities.attendance.domain.codes import CodeExpired, CodeNotOurs
-from services.activities.attendance.operations.check_in import check_in
-from services.activities.attendance.operations.check_out import check_out
-from services.activities.attendance.operations.codes import ChooseShift, choose_shift
+from services.activities.attendance.domain.scans import Action
 from services.activities.attendance.operations.proofs import (
     Claim,
     get_check_in_codes,
     get_check_in_rules,
 )
+from services.activities.attendance.operations.scans import (
+    ScanResult,
+    record_digits,
+    scan_shift_code,
+)
 from services.activities.context import Context
+from services.activities.programme.domain.records import required
 from services.activities.sign_ups import views as sign_ups_views
+from services.activities.sign_ups.domain.intervals import CheckOutForgotten
 from services.activities.sign_ups.pages.labels import METHOD_LABELS, state
 from services.activities.store import Store
+from shared.ids import id_from
 from shared.pages import Form, Pages, done, show, t
-from shared.refusal import Conflict, Refusal
+from shared.refusal import Conflict
 from shared.web import allow, current
 from shared.web.problems import language
 from shared.web.schemas import Input
-
-_OPERATIONS = {"in": check_in, "out": check_out}
 
 
 class DigitsInput(Input):
@@ -58,13 +65,19 @@ def pages(context: Context) -> Pages:
 def _add_code_routes(routes: Pages, context: Context) -> None:
     def render_page(form: Form) -> Response:
         store, now = context.store, context.clock()
-        rows = store.own_sign_ups.list_open_for_attendance(current().volunteer_id, now)
+        rows = attendance_views.list_due_sign_ups(
+            current().volunteer_id, store=store, now=now, rules=get_check_in_rules(context.settings)
+        )
+        chosen = request.values.get("shift_id")
+        rows.sort(key=lambda row: row["shift_id"] != chosen)
         return show(
             "attendance/code.html",
             title=t("签到", "Check in"),
             status=form.status,
             form=form,
             row=rows[0] if rows else None,
+            others=rows[1:],
+            is_leaving=bool(rows) and bool(rows[0]["open"] or rows[0]["end"] <= now),
             by_location=bool(rows) and _allows_location(rows[0]["shift_id"], store),
             code_seconds=context.settings.code_seconds,
             state=state,
@@ -78,29 +91,25 @@ def _add_code_routes(routes: Pages, context: Context) -> None:
 
     @routes.post("/<any('in','out'):way>")
     @allow("volunteer", provisional=True)
-    def submit_code(way: str) -> Any:
+    def submit_code(way: Action) -> Any:
         form = Form()
 
-        def move() -> Any:
+        def move() -> ScanResult:
             if "latitude" in request.form:
-                return _OPERATIONS[way](build_claim(form.load(ClaimInput())), context=context)
-            body = form.load(DigitsInput())
-            caller = current()
-            choice = ChooseShift(caller.volunteer_id, body["digits"])
-            claim = Claim(
-                caller.volunteer_id,
-                shift_id=choose_shift(choice, context=context),
-                by=caller,
-                **body,
-            )
-            return _OPERATIONS[way](claim, context=context)
+                return _record_form(form, way, context)
+            claim = Claim(current().volunteer_id, by=current(), **form.load(DigitsInput()))
+            return record_digits(claim, way, context=context)
 
-        return _redirect_to_attendance(way, form) if form.attempt(move) else render_page(form)
+        return _redirect_after(way, form.result) if form.attempt(move) else render_page(form)
 
     @routes.get("/<any('in','out'):way>")
     @allow("volunteer")
     def redirect_to_code_form(way: str) -> Any:
         return redirect("/c", 303)
+
+
+def _record_form(form: Form, action: Action, context: Context) -> ScanResult:
+    return ScanResult(record_claim(form.load(ClaimInput()), action, context)["sign_up_id"])
 
 
 def _allows_location(shift_id: str, store: Store) -> bool:
@@ -116,17 +125,11 @@ def _add_scan_routes(routes: Pages, context: Context) -> None:
 
     @routes.post("/<string(minlength=7):token>/<any('in','out'):way>")
     @allow("volunteer", provisional=True)
-    def submit_scanned_code(token: str, way: str) -> Any:
+    def submit_scanned_code(token: str, way: Action) -> Any:
         form = Form()
-
-        def submit() -> Any:
-            return _OPERATIONS[way](build_claim(form.load(ClaimInput())), context=context)
-
-        return (
-            _redirect_to_attendance(way, form)
-            if form.attempt(submit)
-            else _render_scan_page(token, form, context)
-        )
+        if form.attempt(lambda: _record_form(form, way, context)):
+            return _redirect_after(way, form.result)
+        return _render_scan_page(token, form, context)
 
     @routes.get("/<string(minlength=7):token>/<any('in','out'):way>")
     @allow("volunteer")
@@ -136,32 +139,47 @@ def _add_scan_routes(routes: Pages, context: Context) -> None:
 
 def _render_scan_page(token: str, form: Form, context: Context) -> Response:
     """Render the check-in or check-out page for a scanned code. An expired code returns 409."""
-    now, settings = context.clock(), context.settings
-    attendance: attendance_views.CheckInState = {"row": None, "since": None, "refusal": None}
-    activity = expired = None
-    try:
-        code = get_check_in_codes(settings).read_token(token, now)
-    except (CodeExpired, CodeNotOurs) as error:
-        expired = error
-    else:
-        volunteer_id, store = current().volunteer_id, context.store
-        attendance = attendance_views.check_in_state_for_shift(
-            code.shift_id, volunteer_id, store=store, now=now, rules=get_check_in_rules(settings)
-        )
-        if attendance["row"] is None:
-            activity = store.activities.get_by_shift(code.shift_id)
-    return show(
+    page = partial(
+        show,
         "attendance/scanned.html",
-        title=t("签到", "Check in") if not attendance["since"] else t("签退", "Check out"),
-        status=form.status if form.status != 200 else 409 if expired else 200,
+        title=t("签到", "Check in"),
+        status=form.status,
         back=("/my/shifts", t("我的报名", "My shifts")),
         token=token,
         form=form,
-        expired=expired and expired.text(language()),
-        refusal=_error_text(attendance["refusal"]),
-        row=attendance["row"],
-        since=attendance["since"],
-        activity=activity,
+        expired=None,
+        choices=[],
+    )
+    now, store, volunteer_id = context.clock(), context.store, current().volunteer_id
+    try:
+        shift_id = get_check_in_codes(context.settings).read_token(token, now).shift_id
+    except (CodeExpired, CodeNotOurs) as error:
+        status = 409 if form.status == 200 else form.status
+        return page(status=status, expired=error.text(language()))
+    scan = scan_shift_code(
+        shift_id, store.attendance.list_around([volunteer_id], now, now), context
+    )
+    readings = scans.read_scan(scan)
+    if not readings:
+        row = store.sign_ups.get(id_from(shift_id, volunteer_id))
+        refusal = check_in_refusal(row, now, scan.rules) or own_code_refusal(required(row))
+        return page(
+            row=row,
+            refusal=(refusal or CheckOutForgotten()).text(language()),
+            activity=None if row else store.activities.get_by_shift(shift_id),
+        )
+    choices, reading = scans.list_choices(readings), readings[0]
+    title = t("签到", "Check in") if reading.action == "in" else t("签退", "Check out")
+    question = questions.word_question([choice.choice for choice in choices], language())
+    return page(
+        title=question if choices else title,
+        row=reading.row,
+        refusal=None,
+        reading=reading,
+        is_explicit=not choices and reading.is_plain and reading.row["shift_id"] == shift_id,
+        choices=choices,
+        labels=questions.CHOICE_LABELS,
+        back_entry_notice=questions.BACK_ENTRY_NOTICE,
     )
 
 
@@ -186,14 +204,12 @@ def _add_attendance_route(routes: Pages, store: Store) -> None:
         )
 
 
-def _redirect_to_attendance(way: str, form: Form) -> Response:
-    """Redirect to the attendance page with a confirmation."""
+def _redirect_after(way: Action, result: ScanResult) -> Any:
+    """Redirect to the question that remains, or to the attendance with a confirmation."""
+    if result.token:
+        return redirect(f"/c/{result.token}", 303)
     notices = {
         "in": ("签到成功。", "You are checked in."),
         "out": ("签退成功。", "You've checked out."),
     }
-    return done(f"/c/attendances/{form.result['sign_up_id']}", *notices[way])
-
-
-def _error_text(error: Refusal | None) -> str | None:
-    return error.text(language()) if error else None
+    return done(f"/c/attendances/{result.sign_up_id}", *notices[way])

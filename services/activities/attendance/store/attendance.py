@@ -18,6 +18,7 @@ from services.activities.sign_ups.domain.records import Interval, SignUp
 from services.activities.sign_ups.store.changes import (
     Change,
 )
+from services.activities.sign_ups.store.sign_ups import LONGEST_SHIFT
 from services.activities.sign_ups.store.writer import SignUpWriter
 from shared.storage.batching import Batcher, Call
 from shared.storage.mongo import Db
@@ -38,6 +39,7 @@ INDEXES = [
         partialFilterExpression={"intervals.attendance_id": {"$exists": True}},
     ),
 ]
+_DAY = timedelta(days=1)
 _NO_EVENTS = {"outbox": 0}
 AttendanceUpdate = CheckInUpdate | CheckOutUpdate | IntervalUpdate
 
@@ -176,9 +178,29 @@ class Attendance:
         """
         self._writer.annotate({"_id": sign_up_id}, {"$set": {"shows_code": True}})
 
-    def list_forgotten_check_outs(self, now: datetime, limit: int) -> list[SignUp]:
-        """Return sign-ups still checked in after check-out has closed, oldest first."""
-        query = {"open.at": {"$exists": True}, "closes_at": {"$lt": now}}
+    def list_around(
+        self, volunteer_ids: Sequence[str], since: datetime, until: datetime
+    ) -> list[SignUp]:
+        """Return these people's sign-ups within a day of the period, the earliest first."""
+        query = {
+            "volunteer_id": {"$in": list(volunteer_ids)},
+            "start": {"$gt": since - 2 * LONGEST_SHIFT, "$lt": until + LONGEST_SHIFT},
+            "opens_at": {"$lt": until + _DAY},
+            "closes_at": {"$gt": since - _DAY},
+        }
+        rows = self.rows.find(query, _NO_EVENTS, hint="volunteer_id_1_start_1")
+        return cast(list[SignUp], sorted(rows, key=lambda row: row["start"]))
+
+    def list_forgotten_check_outs(self, now: datetime, late: timedelta, limit: int) -> list[SignUp]:
+        """Return sign-ups still checked in after check-out has closed, oldest first.
+
+        That is ``late`` after the shift. Whoever went on to her next shift is due at once.
+        """
+        query = {
+            "open.at": {"$exists": True},
+            "closes_at": {"$lte": now + late},
+            "$or": [{"closes_at": {"$lt": now}}, {"open.is_bridge": True, "end": {"$lte": now}}],
+        }
         return cast(
             list[SignUp],
             list(self.rows.find(query, _NO_EVENTS, limit=limit, hint="open").sort("closes_at")),

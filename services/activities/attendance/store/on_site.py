@@ -4,6 +4,8 @@ from collections.abc import Sequence
 from datetime import datetime, timedelta
 from typing import cast
 
+from pymongo.client_session import ClientSession
+
 from services.activities.sign_ups.domain.records import Interval, OpenCheckIn, SignUp
 from services.activities.sign_ups.store.changes import (
     Change,
@@ -109,12 +111,16 @@ class OnSite:
         rows = self.list_for_offline(shift_id, statuses, limit)
         return sorted(rows, key=lambda row: str(row["role"]))
 
-    def undo_check_in(self, row: SignUp, day: str, now: datetime) -> bool:
-        """Undo the open check-in. Return False if it has changed since it was read."""
+    def undo_check_in(
+        self, row: SignUp, day: str | None, now: datetime, session: ClientSession | None = None
+    ) -> bool:
+        """Undo the open check-in, counted on ``day`` if at all. Return False on a conflict."""
         first = min((interval["check_in_at"] for interval in row["intervals"]), default=None)
-        pairs = row.get("pairs", {})
-        change = Change(row, {"open": None, "pairs": {**pairs, day: pairs.get(day, 0) - 1}}, now)
-        return self._writer.save(change.with_first_check_in(first))
+        pairs = dict(row.get("pairs", {}))
+        if day:
+            pairs[day] = pairs.get(day, 0) - 1
+        change = Change(row, {"open": None, "pairs": pairs}, now)
+        return self._writer.save(change.with_first_check_in(first), session)
 
     def undo_check_out(
         self, row: SignUp, void: Interval, opened: OpenCheckIn, now: datetime

@@ -28,6 +28,7 @@ class CheckInUpdate:
     ``command``: the idempotency id, if any; a retry has no effect, even after a check-out.
     ``offline``: recorded offline; requires that no later attendance exists.
     ``reinstatement``: the change that clears a no-show, stored in the same write.
+    ``is_counted``: False if it takes back a check-out, which the daily limit does not count.
     """
 
     sign_up_id: str
@@ -41,6 +42,7 @@ class CheckInUpdate:
     command: str = ""
     offline: bool = False
     reinstatement: Change | None = None
+    is_counted: bool = True
 
     def filter(self) -> Document:
         """Express the rules of attendance/domain/check_in_rules.py as the write's condition."""
@@ -51,8 +53,9 @@ class CheckInUpdate:
             "open": None,
             "opens_at": {"$lte": now},
             "end": {"$gt": now},
-            f"pairs.{self.day}": {"$not": {"$gte": self.pairs_a_day}},
         }
+        if self.is_counted:
+            query[f"pairs.{self.day}"] = {"$not": {"$gte": self.pairs_a_day}}
         if self.command:
             query[COMMANDS] = {"$ne": self.command}
         if self.reinstatement:
@@ -70,7 +73,7 @@ class CheckInUpdate:
     def change(self) -> Document:
         change: Document = {
             "$set": {"open": dict(self.opened)},
-            "$inc": {f"pairs.{self.day}": 1},
+            "$inc": {f"pairs.{self.day}": int(self.is_counted)},
             "$min": {"first_in_at": self.opened["at"]},
         }
         if commands := push_command_id():

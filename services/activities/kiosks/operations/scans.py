@@ -1,16 +1,22 @@
-"""Check the owner of a code in or out at a kiosk, by the ordinary attendance operations."""
+"""Check the owner of a code in or out at a kiosk, and ask if the scan has two readings."""
 
 from contextlib import nullcontext, suppress
 from datetime import datetime, timedelta
 from typing import TypedDict
 
-from services.activities.attendance.domain.check_in_rules import shares_a_day
-from services.activities.attendance.operations.check_in import check_in
-from services.activities.attendance.operations.check_out import check_out
+from services.activities.attendance.domain import scans
+from services.activities.attendance.domain.check_in_rules import TooEarly, shares_a_day
+from services.activities.attendance.domain.questions import find_rescan_choice
+from services.activities.attendance.domain.scans import Action, Choice, Reading, Scan
 from services.activities.attendance.operations.proofs import Claim, Proof, get_check_in_rules
+from services.activities.attendance.operations.scans import (
+    ScanOvertaken,
+    find_retried,
+    record_reading,
+)
 from services.activities.context import Context
 from services.activities.kiosks import domain
-from services.activities.kiosks.domain import Action, Kiosk, Step
+from services.activities.kiosks.domain import Kiosk
 from services.activities.kiosks.operations.devices import authenticate_kiosk
 from services.activities.kiosks.operations.throttle import count_guess
 from services.activities.offline_roll_call.domain.personal_codes import PersonalCodeNotOurs
@@ -18,7 +24,6 @@ from services.activities.offline_roll_call.operations.sync import read_personal_
 from services.activities.programme.domain.records import Activity
 from services.activities.replicas.domain import VolunteerReplica
 from services.activities.sign_ups.domain.records import SignUp
-from services.activities.sign_ups.store.sign_ups import LONGEST_SHIFT
 from shared.parsing.text import clean_code
 
 
@@ -29,36 +34,67 @@ class Confirmation(TypedDict):
     action: Action
     at: datetime
     is_repeat: bool
+    choices: list[Choice]  # the answers, if a question remains
+    rescan_choice: Choice | None
+    needs_back_entry: bool
 
 
-def record_scan(token: str, code: str, *, context: Context) -> Confirmation:
+def record_scan(
+    token: str, code: str, choice: Choice | None = None, *, context: Context
+) -> Confirmation:
     """Check the code's owner in to a shift at the kiosk's venue, or out of it.
 
     Only kiosk codes can be guessed, so personal QR codes work even while the kiosk is throttled.
-    Raises the errors of authenticate_kiosk, check_in and check_out, and NoShiftAtKiosk, OwnKiosk,
-    KioskCodesPaused, NotAKioskCode, PersonalCodeOver, TooManyWrongCodes.
+    Raises the errors of authenticate_kiosk and record_reading, and NoShiftAtKiosk, OwnKiosk,
+    KioskCodesPaused, NotAKioskCode, PersonalCodeOver, TooManyWrongCodes, ChoiceNotOffered.
     """
+    try:
+        return _record_scan(token, code, choice, context)
+    except ScanOvertaken:  # usually by the other half of a double scan
+        return _record_scan(token, code, choice, context)
+
+
+def _record_scan(token: str, code: str, choice: Choice | None, context: Context) -> Confirmation:
     store, now = context.store, context.clock()
     kiosk, digits = authenticate_kiosk(token, context=context).kiosk, clean_code(code)
     if len(digits) == domain.VOLUNTEER_NUMBER_DIGITS and digits.isdecimal():
         raise domain.NotAKioskCode
     is_kiosk_code = len(digits) == domain.CODE_DIGITS and digits.isdecimal()
     person = _identify(digits if is_kiosk_code else code, context, is_kiosk_code=is_kiosk_code)
-    if person and (row := store.sign_ups.get_by_current_command(person["_id"])):
-        return _confirm_stored(person, row, is_repeat=False)
+    rows = store.attendance.list_around([person["_id"]], now, now) if person else []
+    scan, activities = _build_scan(rows, kiosk, context)
+    readings = scans.read_scan(scan)
+    offered = [] if choice else scans.list_choices(readings)
+    if person and (row := find_retried(rows)):
+        return _confirm(person, scans.confirm_stored(row), offered, now) | {"is_repeat": False}
     with count_guess(kiosk["_id"], context) if is_kiosk_code else nullcontext():
-        rows, activities = _find_shifts(person["_id"], kiosk, context) if person else ([], {})
-        if person is None or not rows:
+        if person is None or all(row["closes_at"] < now for row in scan.rows):
             raise domain.NoShiftAtKiosk
     if kiosk["created_by"] in (person["_id"], *person.get("merged_ids", ())):
         raise domain.OwnKiosk
-    step = domain.choose_step(rows, now, get_check_in_rules(context.settings))
-    if step.is_repeat:
-        return _confirm_stored(person, step.sign_up, is_repeat=True)
-    activity = activities[step.sign_up["activity_id"]]
-    at = _record(step, activity, "code" if is_kiosk_code else "qr", context)
-    store.kiosks.mark_used(kiosk["_id"], now)
-    return _confirm(person, step.action, at, is_repeat=False)
+    reading = _choose(readings, choice, scan, context)
+    if reading.choice == "continue":  # this scan was the answer
+        offered = []
+    if reading.moves:
+        activity, method = activities[reading.row["activity_id"]], "code" if is_kiosk_code else "qr"
+        claim = _build_claim(reading.row, activity, method, context)
+        at = record_reading(reading, scan, claim, is_presumed=bool(offered), context=context)
+        reading = reading._replace(at=at)
+        store.kiosks.mark_used(kiosk["_id"], now)
+    return _confirm(person, reading, offered, now)
+
+
+def _choose(
+    readings: list[Reading], choice: Choice | None, scan: Scan, context: Context
+) -> Reading:
+    if choice:
+        return scans.pick_reading(readings, choice)
+    if readings:
+        return readings[0]
+    error = scans.explain_refusal(scan)
+    if isinstance(error, TooEarly):
+        raise domain.TooEarlyAtKiosk(minutes=context.settings.check_in_opens_minutes)
+    raise error
 
 
 def _identify(code: str, context: Context, *, is_kiosk_code: bool) -> VolunteerReplica | None:
@@ -84,45 +120,44 @@ def _find_kiosk_code_owner(code: str, context: Context) -> str | None:
     return owner
 
 
-def _find_shifts(
-    volunteer_id: str, kiosk: Kiosk, context: Context
-) -> tuple[list[SignUp], dict[str, Activity]]:
-    """Return the person's sign-ups at the venue, for now or later today, and their activities."""
-    store, now, day = context.store, context.clock(), get_check_in_rules(context.settings).day
-    margin = 2 * LONGEST_SHIFT
-    rows = [
-        row
-        for row in store.kiosks.list_sign_ups(volunteer_id, now - margin, now + margin)
-        if now <= row["closes_at"] and day(row["opens_at"]) <= day(now)
-    ]
+def _build_scan(
+    rows: list[SignUp], kiosk: Kiosk, context: Context
+) -> tuple[Scan, dict[str, Activity]]:
+    """Return the scan of a person with these sign-ups, and her activities at the venue.
+
+    Closed shifts do not affect a check-out, so their activities are not read for one.
+    """
+    now, rules = context.clock(), get_check_in_rules(context.settings)
+    rows = [row for row in rows if rules.day(row["opens_at"]) <= rules.day(now)]
+    is_leaving = scans.is_settled_in(rows, now)
     activities = {
         key: activity
-        for key in {row["activity_id"] for row in rows}
-        if (activity := store.activities.get(key)) and activity.get("place_id") == kiosk["place_id"]
+        for key in {row["activity_id"] for row in rows if now <= row["closes_at"] or not is_leaving}
+        if (activity := context.store.activities.get(key))
+        and activity.get("place_id") == kiosk["place_id"]
     }
-    return [row for row in rows if row["activity_id"] in activities], activities
+    here = [row for row in rows if row["activity_id"] in activities]
+    elsewhere = [row for row in rows if row["activity_id"] not in activities]
+    return Scan(now, rules, here, elsewhere), activities
 
 
-def _record(step: Step, activity: Activity, method: str, context: Context) -> datetime:
-    """Record the step and return its time. Released consumers accept no new ``method``."""
-    shift_id, settings = step.sign_up["shift_id"], context.settings
+def _build_claim(row: SignUp, activity: Activity, method: str, context: Context) -> Claim:
+    """Build the kiosk's claim. Released consumers accept no new ``method``."""
+    shift_id, settings = row["shift_id"], context.settings
     early = timedelta(minutes=settings.check_in_opens_minutes)
     shared_day = shares_a_day(shift_id, activity["shifts"], early, get_check_in_rules(settings))
-    proof = Proof(shift_id, method, shared_day, at_kiosk=True)
-    claim = Claim(step.sign_up["volunteer_id"], proof=proof)
-    if step.action == "in":
-        return check_in(claim, context=context)["check_in_at"]
-    return check_out(claim, context=context)["check_out_at"]
-
-
-def _confirm_stored(person: VolunteerReplica, row: SignUp, *, is_repeat: bool) -> Confirmation:
-    if opened := row["open"]:
-        return _confirm(person, "in", opened["at"], is_repeat=is_repeat)
-    return _confirm(person, "out", row["intervals"][-1]["check_out_at"], is_repeat=is_repeat)
+    return Claim(row["volunteer_id"], proof=Proof(shift_id, method, shared_day, at_kiosk=True))
 
 
 def _confirm(
-    person: VolunteerReplica, action: Action, at: datetime, *, is_repeat: bool
+    person: VolunteerReplica, reading: Reading, offered: list[Reading], now: datetime
 ) -> Confirmation:
-    name = domain.mask_name(person["name"])
-    return {"masked_name": name, "action": action, "at": at, "is_repeat": is_repeat}
+    return {
+        "masked_name": domain.mask_name(person["name"]),
+        "action": reading.action,
+        "at": reading.at,
+        "is_repeat": not reading.moves,
+        "choices": [other.choice for other in offered],
+        "rescan_choice": find_rescan_choice(offered, now),
+        "needs_back_entry": reading.needs_back_entry,
+    }

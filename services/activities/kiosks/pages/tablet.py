@@ -1,16 +1,19 @@
 """The kiosk itself (/kiosk): the pairing form, and then the field for codes.
 
 The outcome of a scan is a notice after a redirect, so no page holds a code or can be resubmitted.
+A question crosses the redirect in a cookie, which the page that asks it deletes.
 """
 
-from flask import Response
+from flask import Response, request
 from marshmallow import ValidationError
 
+from services.activities.attendance.domain import questions
 from services.activities.context import Context
 from services.activities.kiosks import domain
 from services.activities.kiosks.api import KioskCodeInput, KioskPairingInput
 from services.activities.kiosks.operations.devices import authenticate_kiosk, pair_kiosk
-from services.activities.kiosks.operations.scans import Confirmation, record_scan
+from services.activities.kiosks.operations.questions import open_question, submit_input
+from services.activities.kiosks.operations.scans import Confirmation
 from shared.pages import Form, Pages, cookies, done, show, t
 from shared.pages.words import clock
 from shared.refusal import Refusal
@@ -22,6 +25,7 @@ from shared.web.problems import language
 _PATH = "/kiosk"
 _COOKIE_SECONDS = 400 * 24 * 3600  # the longest that browsers allow; each visit renews it
 _NOTICE_SECONDS = 7
+_QUESTION_SECONDS = 30
 
 
 def pages(context: Context) -> Pages:
@@ -37,10 +41,7 @@ def pages(context: Context) -> Pages:
             device = authenticate_kiosk(token, context=context)
         except (domain.KioskNotPaired, domain.KioskPaused) as error:
             return _show_setup(Form(), error.text(language()) if token else "")
-        response = show(
-            "kiosks/tablet.html", title=device.venue, form=Form(), seconds=_NOTICE_SECONDS
-        )
-        return _with_token(response, token)
+        return _with_token(_show_tablet(device.venue, token, context), token)
 
     @routes.post("/pair")
     @allow("public", secret=True)
@@ -60,15 +61,35 @@ def pages(context: Context) -> Pages:
     @allow("public")
     def submit_code() -> Response:
         try:
-            code = Form().load(KioskCodeInput())["code"]
-            confirmation = record_scan(cookies.get(cookies.KIOSK) or "", code, context=context)
+            text = Form().load(KioskCodeInput())["code"]
+            token, ticket = cookies.get(cookies.KIOSK) or "", request.form.get("ticket", "")
+            confirmation, ticket = submit_input(token, text, ticket, context=context)
         except ValidationError:
             return _refuse(domain.NoShiftAtKiosk())
         except Refusal as error:
             return _refuse(error)
-        return done(_PATH, *_describe(confirmation))
+        return _confirm(confirmation, ticket)
 
     return routes
+
+
+def _show_tablet(venue: str, token: str, context: Context) -> Response:
+    ticket = cookies.get(cookies.KIOSK_QUESTION) or ""
+    question = open_question(ticket, token, context)
+    choices = question.choices if question else []
+    response = show(
+        "kiosks/tablet.html",
+        title=venue,
+        form=Form(),
+        seconds=_QUESTION_SECONDS if question else _NOTICE_SECONDS,
+        ticket=ticket,
+        question=question and questions.word_question(choices, language()),
+        labels={choice: questions.CHOICE_LABELS[choice][language()] for choice in choices},
+        rescan_choice=question and question.rescan_choice,
+    )
+    if ticket:
+        cookies.drop(response, cookies.KIOSK_QUESTION, path=_PATH)
+    return response
 
 
 def _show_setup(form: Form, reason: str = "") -> Response:
@@ -78,6 +99,13 @@ def _show_setup(form: Form, reason: str = "") -> Response:
 
 def _with_token(response: Response, token: str) -> Response:
     cookies.put(response, cookies.KIOSK, token, seconds=_COOKIE_SECONDS, path=_PATH)
+    return response
+
+
+def _confirm(confirmation: Confirmation, ticket: str) -> Response:
+    response = done(_PATH, *_describe(confirmation))
+    if ticket:
+        cookies.put(response, cookies.KIOSK_QUESTION, ticket, seconds=_QUESTION_SECONDS, path=_PATH)
     return response
 
 
@@ -93,6 +121,9 @@ def _describe(confirmation: Confirmation) -> tuple[str, str]:
         confirmation["action"],
     )
     verb = "签到" if action == "in" else "签退"
+    if confirmation["needs_back_entry"]:
+        notice = questions.BACK_ENTRY_NOTICE
+        return f"{name}，已{verb}。{notice['zh']}", f"{name}, checked {action}. {notice['en']}"
     if confirmation["is_repeat"]:
         return f"{name}，您已于 {at} {verb}。", f"{name}, you already checked {action} at {at}."
     return f"{name}，{verb}成功 {at}", f"{name}, checked {action} at {at}"

@@ -11,7 +11,13 @@
   /* The next person must not find half a code. */
   function clearWhenIdle() {
     window.clearTimeout(idleTimer);
-    idleTimer = window.setTimeout(function () { field.value = ""; }, IDLE_MS);
+    idleTimer = window.setTimeout(function () { field.value = ""; dropQuestion(); }, IDLE_MS);
+  }
+  /* Nor may she answer the last person's question. It keeps its space while she is typing. */
+  function dropQuestion() {
+    Array.prototype.forEach.call(document.querySelectorAll("[data-question]"), function (part) {
+      if (field.value && !form.contains(part)) { part.style.visibility = "hidden"; } else { part.remove(); }
+    });
   }
   field.addEventListener("input", clearWhenIdle);
   keypad.addEventListener("click", function (event) {
@@ -24,7 +30,7 @@
   document.addEventListener("click", function (event) { if (event.detail) { field.focus(); } });
   keypad.hidden = false;
   field.setAttribute("inputmode", "none");
-  field.focus();
+  field.focus({ preventScroll: true });
 
   window.QrScanner.onScan = function (text) {
     field.value = text;
@@ -36,8 +42,9 @@
   /* The camera resumes only after the notice, when the last person has taken her code away. */
   window.setTimeout(function () {
     if (notice) { notice.remove(); }
+    dropQuestion();
     try {
       if (window.sessionStorage.getItem(CAMERA) === "true" && camera.getAttribute("aria-pressed") === "false") { camera.click(); }
     } catch (error) { /* it stays off */ }
-  }, notice ? seconds * 1000 : 0);
+  }, notice || form.elements.ticket ? seconds * 1000 : 0);
 })();

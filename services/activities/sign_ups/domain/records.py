@@ -45,6 +45,9 @@ class OpenCheckIn(DeviceData, KeyUsed):
     by: str  # the method, one of CHECK_WAYS
     recorded_by: str | None  # the organiser; None for a self check-in
     until: NotRequired[datetime]  # latest automatic check-out, if not the shift's current end
+    scanned_at: NotRequired[datetime]  # when it was recorded, which may be later than ``at``
+    is_presumed: NotRequired[bool]  # one of several readings of a scan; an answer replaces it
+    is_bridge: NotRequired[bool]  # ends with the shift, because she goes on to her next one
 
 
 class EndingTrace(TypedDict):

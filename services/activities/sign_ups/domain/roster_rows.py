@@ -46,6 +46,7 @@ FLAG_LABELS = {
     "over_places": ("超员", "over capacity"),
     "by_location": ("定位签到", "checked in by location"),
     "kiosk": ("签到机", "at a kiosk"),
+    "stayed_on": ("自报连班", "says she stayed on"),
     "corrected": ("已更正", "corrected"),
     "offline": ("离线点名", "kept without network"),
     "back_entry": ("补录", "entered afterwards"),

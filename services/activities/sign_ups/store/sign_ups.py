@@ -227,25 +227,6 @@ class OwnSignUps:
             ),
         )
 
-    def list_open_for_attendance(self, volunteer_id: str, now: datetime) -> list[SignUp]:
-        """Return the sign-ups open for check-in or check-out, by start time.
-
-        One that is checked in comes first, and those already left come last.
-        """
-        rows = self._rows.find(
-            {
-                "volunteer_id": volunteer_id,
-                "start": {"$gt": now - LONGEST_SHIFT, "$lt": now + LONGEST_SHIFT},
-                "opens_at": {"$lte": now},
-                "closes_at": {"$gte": now},
-                "status": "accepted",
-            },
-            _NO_EVENTS,
-        ).sort("start", ASCENDING)
-        available = [row for row in rows if row["open"] or row["end"] > now]
-        available.sort(key=lambda row: (row["open"] is None, bool(row["intervals"])))
-        return cast(list[SignUp], available)
-
     def in_activity(self, volunteer_id: str, activity_id: str) -> dict[str, SignUp]:
         """Return the volunteer's sign-ups for an activity, keyed by shift id."""
         rows = self._rows.find(

@@ -48,8 +48,9 @@ _NOTES = {
         "en": "no check-out was recorded, so it was set automatically",
     },
     "moved": {
-        "zh": "未签退，由系统按签到时的场次结束时间代为签退",
-        "en": "no check-out was recorded, so it was set to the shift's end time as of check-in",
+        "zh": "未签退，由系统按签到时的场次结束时间或最近一次签到时间代为签退",
+        "en": "no check-out was recorded, so it was set to the shift's end time as of check-in"
+        " or to the latest check-in",
     },
     "ended": {
         "zh": "服务提前结束，由系统代为签退：{reason}",

@@ -108,7 +108,7 @@ def test_wrong_digits_show_an_error_and_lead_to_a_lockout(service: ActivitiesSer
     assert short.html.find(id="e-digits").get_text() == "请输入6位数字。"
 
 
-def test_the_page_names_the_next_shift_rather_than_the_one_already_left(
+def test_the_page_offers_the_next_shift_beside_the_one_already_left(
     service: ActivitiesService,
 ) -> None:
     scenario = ShiftScenario(service, people=1)
@@ -117,7 +117,8 @@ def test_the_page_names_the_next_shift_rather_than_the_one_already_left(
     scenario.check_in(scenario.people[0])
     scenario.advance(minutes=100)
     scenario.check_out(scenario.people[0])
-    assert "下一场" in main_text(browser_for(service, scenario.people[0]).get("/c"))
+    page = browser_for(service, scenario.people[0]).get("/c").click(href="shift_id")
+    assert "下一场" in page.html.select_one(".hero").text
 
 
 def test_digits_select_between_two_shifts_and_the_lockout_covers_both(

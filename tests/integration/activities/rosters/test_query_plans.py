@@ -188,7 +188,7 @@ def test_after_shift_jobs_use_their_indexes(large_store: tuple[Store, QueryRecor
     change = {"$set": {"closes_at": START}}
     store.sign_ups.rows.update_many({"volunteer_id": {"$lt": f"{50:024x}"}}, change)
     finds.sent.clear()
-    assert store.attendance.list_forgotten_check_outs(late, 20) == []
+    assert store.attendance.list_forgotten_check_outs(late, timedelta(hours=1), 20) == []
     assert 0 < len(store.attendance.list_no_shows(late, 20)) <= 20
     keys, documents, stages = explain_queries(store, finds)
     assert documents <= 20

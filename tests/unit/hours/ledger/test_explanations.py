@@ -134,8 +134,9 @@ def test_one_minute_counts_in_the_singular() -> None:
             (
                 "90 minutes credited; no check-out was recorded, "
                 "so it was set to the shift's end time as of check-in"
+                " or to the latest check-in"
             ),
-            "计 90 分钟；未签退，由系统按签到时的场次结束时间代为签退",
+            "计 90 分钟；未签退，由系统按签到时的场次结束时间或最近一次签到时间代为签退",
         ),
         (
             attendance("09:00", "11:30", reason="扫码失败", revision=2),

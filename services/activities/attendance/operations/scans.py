@@ -1,0 +1,236 @@
+"""Record a reading of a scan, and read the scan of a shift's code.
+
+A plain reading is an ordinary check-in or check-out. Any other is one transaction.
+"""
+
+from collections.abc import Sequence
+from dataclasses import dataclass, replace
+from datetime import datetime
+from typing import NamedTuple
+
+from pymongo.client_session import ClientSession
+
+from services.activities.attendance.domain import scans
+from services.activities.attendance.domain.check_in_rules import (
+    NotSignedUp,
+    PairsUsed,
+    lockout_refusal,
+    own_code_refusal,
+)
+from services.activities.attendance.domain.records import CheckInView
+from services.activities.attendance.domain.scans import Action, Choice, Move, Reading, Scan
+from services.activities.attendance.operations.after_shift import build_lapse
+from services.activities.attendance.operations.check_in import (
+    build_device_data,
+    check_in,
+    serialise_check_in,
+)
+from services.activities.attendance.operations.check_out import (
+    build_check_out,
+    check_out,
+    serialise_interval,
+)
+from services.activities.attendance.operations.codes import choose_shift
+from services.activities.attendance.operations.proofs import (
+    Claim,
+    Proof,
+    get_check_in_codes,
+    get_check_in_rules,
+    prove_presence,
+)
+from services.activities.attendance.store.updates import CheckInUpdate
+from services.activities.context import Context
+from services.activities.programme.domain.records import required
+from services.activities.sign_ups.domain.intervals import close_interval, new_check_in
+from services.activities.sign_ups.domain.records import SignUp
+from shared.ids import id_from, new_id
+from shared.refusal import Conflict
+from shared.storage.repeats import is_retry
+
+
+class ScanOvertaken(Conflict):
+    """Raised when the attendance changed between reading a scan and recording it."""
+
+    zh = "考勤记录刚有变动，请重新扫码。"
+    en = "Your attendance has just changed. Please scan again."
+
+
+class ScanResult(NamedTuple):
+    """The sign-up that a shift's code was used for. ``token`` is set if a question remains."""
+
+    sign_up_id: str
+    token: str | None = None
+
+
+def record_reading(
+    reading: Reading, scan: Scan, claim: Claim, *, is_presumed: bool, context: Context
+) -> datetime:
+    """Record a reading of a proven claim, and return the time of its check-in or check-out.
+
+    An answer can replace a check-in that ``is_presumed``. Raises ScanOvertaken and the errors of
+    check_in and check_out.
+    """
+    proof = required(claim.proof)
+    if reading.is_plain and reading.row["shift_id"] == proof.shift_id:
+        if reading.action == "out":
+            return check_out(claim, context=context)["check_out_at"]
+        if not is_presumed:
+            return check_in(claim, context=context)["check_in_at"]
+    for move in reading.moves if proof.by_code else ():
+        if error := own_code_refusal(move.row):
+            raise error
+    if reading.moves:
+        recorder = _Recorder(scan, claim, proof, is_presumed, context)
+        context.store.transaction(lambda session: recorder.apply(reading.moves, session))
+    return reading.at
+
+
+@dataclass(frozen=True, slots=True)
+class _Recorder:
+    scan: Scan
+    claim: Claim
+    proof: Proof
+    is_presumed: bool
+    context: Context
+
+    def apply(self, moves: Sequence[Move], session: ClientSession) -> None:
+        expected = {row["_id"]: _get_state(row) for row in self.scan.rows}
+        for move in moves:
+            row = self.context.store.sign_ups.get(move.row["_id"], session)
+            if row is None or expected.pop(row["_id"], None) not in (None, _get_state(row)):
+                raise ScanOvertaken()
+            if not self._write(move._replace(row=row), session):
+                raise ScanOvertaken()
+
+    def _write(self, move: Move, session: ClientSession) -> bool:
+        store, scan, row = self.context.store, self.scan, move.row
+        if move.kind == "retract":
+            opened = required(row["open"])
+            day = None if opened.get("is_bridge") else scan.rules.day(opened["at"])
+            return store.on_site.undo_check_in(row, day, scan.now, session)
+        if move.kind == "lapse":
+            lapse = build_lapse(row, [*scan.rows, *scan.elsewhere], scan.now)
+            return store.attendance.write([lapse], session)
+        if move.kind == "out":
+            interval = close_interval(required(row["open"]), move.at, self.proof.method, None)
+            update = build_check_out(row, interval, scan.now, *self.proof.marks)
+            return store.attendance.write([update], session)
+        entry = self._build_check_in(move)
+        counts = store.attendance.lock_and_count_check_ins(
+            row["activity_id"], [row["volunteer_id"]], entry.day, session
+        )
+        if entry.is_counted and counts[row["volunteer_id"]] >= entry.pairs_a_day:
+            raise PairsUsed(limit=entry.pairs_a_day)
+        return store.attendance.write([entry], session)
+
+    def _build_check_in(self, move: Move) -> CheckInUpdate:
+        opened = new_check_in(new_id(), move.at, self.proof.method, None)
+        opened = {**opened, **build_device_data(self.claim, self.proof, self.context.settings)}
+        opened["scanned_at"] = self.scan.now
+        if move.kind == "bridge":
+            opened["is_bridge"] = True
+        if self.is_presumed:
+            opened["is_presumed"] = True
+        if self.is_presumed and move.kind == "unsure":
+            opened["until"] = move.at
+        return CheckInUpdate(
+            move.row["_id"],
+            opened,
+            self.scan.rules.day(move.at),
+            self.scan.rules.pairs_a_day,
+            marks=self.proof.marks + (("stayed_on",) if move.kind == "stayed" else ()),
+            is_counted=move.kind not in ("resume", "bridge"),
+        )
+
+
+def _get_state(row: SignUp) -> tuple[object, ...]:
+    return row["status"], row["start"], row["end"], row["open"], len(row["intervals"])
+
+
+def find_retried(rows: Sequence[SignUp]) -> SignUp | None:
+    """Return the sign-up in which the current command ended, if it has been recorded."""
+    written = [row for row in rows if is_retry(row) and (row["open"] or row["intervals"])]
+    return max(written, key=lambda row: (bool(row["open"]), row["start"]), default=None)
+
+
+def scan_shift_code(shift_id: str, rows: Sequence[SignUp], context: Context) -> Scan:
+    """Build the scan of a shift's code. It has no site unless she may use that code now."""
+    now, rules = context.clock(), get_check_in_rules(context.settings)
+    for named in rows:
+        is_usable = scans.accepts_code(named, now) and not own_code_refusal(named)
+        if named["shift_id"] == shift_id and is_usable:
+            here = [row for row in rows if scans.is_same_site(named, row)]
+            return Scan(now, rules, here, [row for row in rows if row not in here], shift_id)
+    return Scan(now, rules, [], rows, shift_id)
+
+
+def record_choice(claim: Claim, action: Action, choice: Choice, *, context: Context) -> CheckInView:
+    """Record the reading of a shift's code that the volunteer chose, and return the attendance.
+
+    Raises ChoiceNotOffered and the errors of prove_presence and record_reading.
+    """
+    now, store = context.clock(), context.store
+    rows = store.attendance.list_around([claim.volunteer_id], now, now)
+    row = find_retried(rows)
+    if row is None:
+        if scans.ACTIONS[choice] != action or claim.phone:
+            raise scans.ChoiceNotOffered(field="choice")
+        proof = prove_presence(claim, now, context=context)
+        _check_can_use_code(claim.volunteer_id, proof, context)
+        scan = scan_shift_code(proof.shift_id, rows, context)
+        reading = scans.pick_reading(scans.read_scan(scan), choice)
+        proven = replace(claim, proof=proof)
+        record_reading(reading, scan, proven, is_presumed=False, context=context)
+        row = required(store.sign_ups.get(reading.row["_id"]))
+    if action == "in" and row["open"]:
+        return serialise_check_in(row, row["open"])
+    return serialise_interval(row, row["intervals"][-1])
+
+
+def _check_can_use_code(volunteer_id: str, proof: Proof, context: Context) -> None:
+    """Refuse a right code as a wrong one would be refused, so that a guess reveals nothing."""
+    row = context.store.sign_ups.get(id_from(proof.shift_id, volunteer_id))
+    if row is None:
+        raise NotSignedUp()
+    rules = get_check_in_rules(context.settings)
+    lockout = lockout_refusal(row, context.clock(), rules) if proof.by_digits else None
+    if error := lockout or own_code_refusal(row):
+        raise error
+
+
+def record_explicit(claim: Claim, action: Action, *, context: Context) -> CheckInView:
+    """Check in to the claim's own shift, or out of it."""
+    return check_in(claim, context=context) if action == "in" else check_out(claim, context=context)
+
+
+def record_digits(claim: Claim, action: Action, *, context: Context) -> ScanResult:
+    """Record what typed digits mean, if it agrees with the button pressed; otherwise ask.
+
+    Raises the errors of choose_shift, prove_presence and record_reading.
+    """
+    now = context.clock()
+    rows = context.store.attendance.list_around([claim.volunteer_id], now, now)
+    if retried := find_retried(rows):
+        return ScanResult(retried["_id"])
+    named = choose_shift(rows, required(claim.digits), context=context)
+    proof = prove_presence(replace(claim, shift_id=named["shift_id"]), now, context=context)
+    claim, scan = replace(claim, proof=proof), scan_shift_code(proof.shift_id, rows, context)
+    readings = scans.read_scan(scan)
+    must_ask = bool(scans.list_choices(readings))
+    agreeing = [
+        reading
+        for reading in readings
+        if reading.action == action and (reading is readings[0] or reading.choice == "continue")
+    ]
+    if agreeing:
+        named, must_ask = agreeing[0].row, must_ask and agreeing[0].choice != "continue"
+        record_reading(agreeing[0], scan, claim, is_presumed=must_ask, context=context)
+    elif must_ask or (readings and any(row["open"] for row in scan.elsewhere)):
+        must_ask = True
+    else:
+        record_explicit(claim, action, context=context)
+    if not must_ask:
+        return ScanResult(named["_id"])
+    codes = get_check_in_codes(context.settings)
+    code = codes.at(proof.shift_id, now, shared_day=proof.shared_day)
+    return ScanResult(named["_id"], codes.token(code))
