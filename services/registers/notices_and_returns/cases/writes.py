@@ -25,7 +25,6 @@ from services.registers.notices_and_returns.domain.records import (
 from services.registers.notices_and_returns.domain.shares import (
     Figures,
     Shares,
-    covered_ids,
     tree_of,
 )
 from services.registers.notices_and_returns.domain.sums import (
@@ -34,6 +33,7 @@ from services.registers.notices_and_returns.domain.sums import (
     current_answer,
     sum_figures,
 )
+from services.registers.notices_and_returns.views.mergers import answered_for
 from services.registers.notices_and_returns.views.organisations import coordinators_of
 from services.registers.notices_and_returns.views.tally import indicators_of
 from shared.cases import SYSTEM, CaseRepository, File, Principal
@@ -152,6 +152,7 @@ class Writes:
         )
         collected = [row for row in related if row["_id"] in record["collects"]]
         parts = Shares(related).parts_of(row["organisation_id"] for row in collected)
+        asks = self.get_notice(record["notice_id"])["asks"]
         blank: Answer = {
             "version": previous["version"] + 1 if previous else 1,
             "revision": record["revision"] + 1,
@@ -160,7 +161,7 @@ class Writes:
             "day": self.today,
             "is_on_behalf": False,
             "is_own_part": bool(record["collects"]),
-            "covers": covered_ids(record, area, related),
+            "covers": answered_for(record, asks, area, related, self.context),
             "collected_ids": sorted(area_of(collected)),
             "parts": {
                 key: {name: as_text(value) for name, value in share.items()}
@@ -182,7 +183,6 @@ class Writes:
             values["changed_in"] = status.changed_in(previous)
         self.returns.apply(record["_id"], "answer", values, by=by)
         if figures := content.get("figures"):
-            asks = self.get_notice(record["notice_id"])["asks"]
             self._count(record, sum_figures([figures]), asks, organisation["path"], now)
             above = organisation["path"].split("/")[1:-2]
             if has_others or store.returns.has_totals(record["original_id"], above, self.session):

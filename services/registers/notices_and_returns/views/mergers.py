@@ -1,6 +1,6 @@
 """The changes that mergers make to the part for which a recipient answers itself."""
 
-from collections.abc import Sequence
+from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field
 
 from pymongo.client_session import ClientSession
@@ -9,6 +9,7 @@ from services.registers.context import Context
 from services.registers.notices_and_returns.domain.records import Answer, Asks, Return
 from services.registers.notices_and_returns.domain.shares import (
     Figures,
+    Position,
     Shares,
     covered_ids,
     tree_of,
@@ -60,7 +61,7 @@ def own_part_of(
     ids |= {unit for unit, place in tree.items() if place.path.startswith(paths)}
     returns = [row for row in related if row["organisation_id"] in ids]
     ids = (ids | area_of(returns)) - {key}
-    now = ids & {*covered_ids(record, tree, related)} - area_of(collected)
+    now = ids & {*answered_for(record, asks, tree, related, context)} - area_of(collected)
     before = ids & _own_area(previous, related) if previous else set()
     joined = now - {*(previous["covers"] if previous else ())}
     left = before - now - (collected_ids & area_of(collected))
@@ -79,6 +80,30 @@ def own_part_of(
     ]
     changes = len(ids & tree.keys()) + sum(row["revision"] for row in returns)
     return OwnPart(record["revision"] + changes, previous, units)
+
+
+def answered_for(
+    record: Return,
+    asks: Asks,
+    tree: Mapping[str, Position],
+    related: Sequence[Return],
+    context: Context,
+) -> list[str]:
+    """Return the other organisations that a new answer is for.
+
+    One that merged in after the year asked about is included only by way of its own answer,
+    because its records and entries of that year still count where it was.
+    """
+    copies, covered = context.store.copies, covered_ids(record, tree, related)
+    if not (covered and asks["indicators"] and asks["last"]):
+        return covered
+    year = int(asks["last"][:4])
+    if not copies.moves_since(year):
+        return covered
+    then = {row["_id"] for row in copies.within_year([copies.path_of(record)], year)}
+    answered = area_of(row for row in related if row["organisation_id"] in covered)
+    later = copies.moved_by_mergers().keys() - then - answered
+    return [key for key in covered if key not in later]
 
 
 def _own_area(answer: Answer, related: Sequence[Return]) -> set[str]:

@@ -159,3 +159,29 @@ def test_successors_running_total_cannot_drop_the_merged_village_unnoticed(count
     assert county.refusal(*entry(county, "River", "screened", 25)) == "merged-total-falls"
     county.ok(*entry(county, "River", "screened", 35))
     assert [county.figure("screened", half=half) for half in (1, 2, None)] == [30, 5, 35]
+
+
+def test_old_town_answers_for_a_village_that_merged_after_the_year_asked_about(county):
+    county.record_gifts("Hill", 3)
+    county.record_gifts("River", 2)
+    notice = county.send(indicators=["consoled"], **YEAR)
+    county.pass_on("East")
+    county.context.clock.advance(days=100)
+    county.merge(
+        "Hill", "River", former_parents=[{"parent_id": county.ids["East"], "last_year": 2026}]
+    )
+    county.browser("River").get(f"/desk/{county.return_of('River')}").mustcontain("Leave out Hill")
+    play(county, "River,East")
+    assert county.ok("County", notice)["totals"]["consoled"] == county.figure("consoled") == 5
+
+
+def test_records_of_a_village_that_never_answered_pass_between_the_towns_totals(county):
+    county.record_gifts("Hill", 3)
+    notice = county.send(indicators=["consoled"], **YEAR)
+    county.pass_on("East")
+    county.answer("East", consoled=10)
+    county.answer("West", consoled=20)
+    for step in ("Hill>Lake", "West", "East"):
+        play(county, step)
+        assert [county.figure("consoled", name) for name in ("East", "West")] == [7, 23], step
+    assert county.ok("County", notice)["totals"]["consoled"] == 30
