@@ -29,7 +29,7 @@ from deploy.signals import interruptible
 from shared.health.store import SERVICE
 from shared.observability import logs
 from shared.pages import Bilingual
-from shared.storage import clock_guard
+from shared.storage import clock_guard, restore_hold
 from shared.storage.mongo import Db
 from shared.time.clock import Clock, system_clock
 
@@ -177,7 +177,13 @@ class NightlyBackup:
             zh, en = "".join(text.zh for text in failures), " ".join(text.en for text in failures)
             raise BackupFailed(Bilingual(zh, f"{last['name']} was written. {en}"))
 
+    def _is_held(self) -> bool:
+        """Return whether this is a restored copy, whose places may hold the live one's backups."""
+        return restore_hold.is_held(self.client[f"kindhours_{restore_hold.OWNER}"])
+
     def _copy_places(self) -> Iterator[CopyPlace]:
+        if self._is_held():
+            return
         if self.settings.copy_folder:
             yield CopyFolder(self.settings.copy_folder, self.settings.folder)
         if self.settings.s3:
@@ -199,7 +205,7 @@ class NightlyBackup:
         return Entry(name=last["name"], size=last["size"], written_at=at, is_checked=is_checked)
 
     def _prune(self, catalogue: Catalogue, place: Place) -> None:
-        if clock_guard.is_trusted(self.database, now := self.clock()):
+        if clock_guard.is_trusted(self.database, now := self.clock()) and not self._is_held():
             catalogue.prune(place, now)
 
 

@@ -1,10 +1,8 @@
-"""Pause restored webhook endpoints and report the channels: either may have been removed since.
-
-Channels stay on, because they carry danger alerts and sign-in codes.
-"""
+"""Hold a restored copy's messages, pause its webhook endpoints and report its channels."""
 
 from collections.abc import Iterator
 from dataclasses import replace
+from datetime import datetime
 
 import bson
 
@@ -12,10 +10,26 @@ from deploy.backup.contents import DocumentBatch
 from deploy.backup.snapshot import Client
 from services.notifications.channels.store import configuration
 from services.notifications.webhooks.store import ENDPOINTS
+from shared.ids import new_id
+from shared.pages import Bilingual
+from shared.storage import restore_hold
 
 _DATABASE = "kindhours_notifications"
 _PAUSED = {"state": "paused", "pause_reason": "restore"}
 _CHANNEL_NAMES = {"email": "email", "sms": "SMS", "group": "WeCom group", "wechat": "WeChat"}
+HELD = Bilingual(
+    "本系统由备份恢复，不发送任何消息（包括紧急提醒和验证码），也不复制或清理备份。如这是正式系统，"
+    "请先停用原服务器，再在“邮件、短信和微信”中确认，或运行 kindhours live confirm。",
+    "This restored copy sends nothing, not even danger alerts or sign-in codes, and neither copies "
+    "nor prunes backups. If it is the live installation, stop the old server, then confirm under "
+    "Email, SMS and WeChat, or run kindhours live confirm.",
+)
+
+
+def hold_messages(client: Client, backup_at: datetime) -> None:
+    restore_id = new_id()
+    for service in (restore_hold.OWNER, restore_hold.REPLICA):
+        restore_hold.start(client[f"kindhours_{service}"], restore_id, backup_at)
 
 
 def pause_endpoints(parts: Iterator[DocumentBatch]) -> Iterator[DocumentBatch]:
@@ -37,6 +51,6 @@ def describe_senders(client: Client) -> Iterator[str]:
     configured = database[configuration.COLLECTION].distinct("_id", {"said": {"$exists": True}})
     if names := [name for channel, name in _CHANNEL_NAMES.items() if channel in configured]:
         yield (
-            f"Sending as set up at the time of the backup: {', '.join(names)}. "
+            f"Channels set up at the time of the backup: {', '.join(names)}. "
             "Repeat any later change under Settings."
         )

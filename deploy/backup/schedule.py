@@ -28,8 +28,8 @@ class Schedule:
         self.child: subprocess.Popen[bytes] | None = None
         self._started: float | None = None
 
-    def advance(self, database: Db, now: datetime) -> None:
-        """Collect a finished run, and start one if a backup or a copy is due."""
+    def advance(self, database: Db, now: datetime, *, is_held: bool = False) -> None:
+        """Collect a finished run, and start one if a backup is due, or a copy that is not held."""
         if self._is_running(database):
             return
         try:
@@ -42,7 +42,7 @@ class Schedule:
         if (
             settings.is_enabled
             and not self._must_wait(state, now)
-            and _is_due(state, settings, now)
+            and _is_due(state, settings, now, is_held=is_held)
         ):
             status.record_attempt(database, now)
             self._started = time.monotonic()
@@ -69,9 +69,9 @@ class Schedule:
         return timedelta() <= now - state["attempted_at"] < pause
 
 
-def _is_due(state: BackupStatus, settings: BackupSettings, now: datetime) -> bool:
+def _is_due(state: BackupStatus, settings: BackupSettings, now: datetime, *, is_held: bool) -> bool:
     return (
         bool(state.get("attempts") or state.get("failure") or state.get("later_failures"))
-        or state.get("copied_to") != settings.copy_addresses
+        or (not is_held and state.get("copied_to") != settings.copy_addresses)
         or not nightly.current_backup(state, settings, secret_store.load_secrets(), now)
     )

@@ -27,7 +27,7 @@ from deploy.backup.post_restore import (
 )
 from deploy.backup.progress_bar import phase
 from deploy.backup.restored_keys import revoke_restored_keys
-from deploy.backup.restored_senders import describe_senders, pause_endpoints
+from deploy.backup.restored_senders import HELD, describe_senders, hold_messages, pause_endpoints
 from deploy.backup.settings import backup_folder
 from deploy.commands import migrate
 from deploy.declare import delete_queues
@@ -43,8 +43,11 @@ from deploy.verify.changes import take_checkpoint
 from deploy.verify.main import print_verdict
 from deploy.verify.readers import oldest_message, open_databases
 from deploy.verify.verifier import Evidence
+from services.notifications.channels.operations.confirm_live import confirm_live
+from services.notifications.store import Store
 from shared.contracts.catalogue import KEY_USES
 from shared.health.store import SERVICE
+from shared.storage import restore_hold
 from shared.time.clock import system_clock
 
 _TIMEOUT_SECONDS = 600
@@ -83,6 +86,12 @@ _REHEARSAL_INTERRUPTED = "interrupted: the temporary servers are removed"
     help="Run the full check before exiting, or leave it to `kindhours watch`. "
     "By default, only a small backup is checked now. A rehearsal always is.",
 )
+@click.option(
+    "--live",
+    is_flag=True,
+    help="Confirm the copy as the live installation if the restore succeeds, so that it sends "
+    "messages. Stop the old server first.",
+)
 def command(
     file: BinaryIO | None,
     check: bool,
@@ -90,17 +99,20 @@ def command(
     secrets_file: BinaryIO | None,
     other_secrets: bool,
     when: str | None,
+    live: bool,
 ) -> None:
     """Restore a backup into an empty installation and verify it.
 
     FILE may be - for standard input. Without MONGO_URI and AMQP_URI, this restores the local
     installation; stop it first. With them, stop all services and restart them when prompted. If the
     restore is interrupted, run it again. A rehearsal leaves the installation running and unchanged.
+
+    The restored copy sends no messages until it is confirmed: see --live and `kindhours live`.
     """
     console = Console(highlight=False, emoji=False)
     is_external = bool(os.environ.get("MONGO_URI")) and not (check or rehearse)
-    if (check and rehearse) or not (file or rehearse):
-        raise click.UsageError("give FILE, --check FILE or --rehearse [FILE]")
+    if sum((check, rehearse, live)) > 1 or not (file or rehearse):
+        raise click.UsageError("give FILE, --live FILE, --check FILE or --rehearse [FILE]")
     if secrets_file and is_external:
         raise click.ClickException("with MONGO_URI, put the secrets in the services' settings")
     given = parse_secrets(secrets_file.read(_MAX_SECRETS_BYTES)) if secrets_file else None
@@ -119,9 +131,11 @@ def command(
             if rehearse:
                 is_consistent = _rehearse(secrets, manifest, parts, console)
             elif is_external:
-                is_consistent = _restore_external(manifest, parts, console, defer=defer)
+                is_consistent = _restore_external(manifest, parts, console, defer=defer, live=live)
             else:
-                is_consistent = _restore_local(given, manifest, parts, console, defer=defer)
+                is_consistent = _restore_local(
+                    given, manifest, parts, console, defer=defer, live=live
+                )
     except AlreadyRunning as error:
         raise click.ClickException(f"{error}: stop it first, or use --rehearse") from None
     except (Unreadable, NotEmpty, StartFailed, BackupFailed, OSError) as error:
@@ -179,6 +193,7 @@ def _restore_local(
     console: Console,
     *,
     defer: bool,
+    live: bool,
 ) -> bool:
     """Restore into the local stack, running it until the replayed events are processed."""
 
@@ -200,20 +215,32 @@ def _restore_local(
         is_consistent = _drain_and_verify(
             stack.run.mongo_uri, stack.run.amqp_uri, console, defer=defer
         )
+        _report_hold(stack.run.mongo_uri, console, confirm=live and is_consistent)
     start = "sudo systemctl start kindhours" if STATE == layout.DATA else "kindhours run"
     console.print(f"Start the installation with `{start}`.")
     return is_consistent
 
 
 def _restore_external(
-    manifest: Manifest, parts: Iterator[DocumentBatch], console: Console, *, defer: bool
+    manifest: Manifest, parts: Iterator[DocumentBatch], console: Console, *, defer: bool, live: bool
 ) -> bool:
     """Restore into external servers; the operator stops and starts the services."""
     mongo_uri, amqp_uri = os.environ["MONGO_URI"], os.environ["AMQP_URI"]
     _load_databases(mongo_uri, amqp_uri, manifest, parts, console)
     click.get_current_context().invoke(migrate.command)
     console.print("all data is restored: start the services now")
-    return _drain_and_verify(mongo_uri, amqp_uri, console, defer=defer)
+    is_consistent = _drain_and_verify(mongo_uri, amqp_uri, console, defer=defer)
+    _report_hold(mongo_uri, console, confirm=live and is_consistent)
+    return is_consistent
+
+
+def _report_hold(mongo_uri: str, console: Console, *, confirm: bool) -> None:
+    """Say whether the copy sends messages, after confirming it if that is wanted."""
+    database = open_databases(mongo_uri).notifications
+    if confirm:
+        confirm_live(Store(database), restore_hold.OPERATOR, system_clock())
+    text = HELD.en if restore_hold.is_held(database) else "Confirmed as the live installation."
+    console.print(text, soft_wrap=True, style="bold")
 
 
 def _load_databases(
@@ -227,15 +254,16 @@ def _load_databases(
     with MongoClient[Document](mongo_uri, appname="restore") as client:
         require_empty(client)
         with phase(console, "restoring") as on_progress:
-            finish = partial(_record_restore, client, console)
+            finish = partial(_record_restore, client, manifest, console)
             load(client, manifest, pause_endpoints(parts), on_progress, finish)
         for line in describe_senders(client):
             console.print(line, soft_wrap=True)
     delete_queues(amqp_uri)
 
 
-def _record_restore(client: MongoClient[Document], console: Console) -> None:
-    """Request the full check and revoke the API keys."""
+def _record_restore(client: MongoClient[Document], manifest: Manifest, console: Console) -> None:
+    """Hold all messages, request the full check and revoke the API keys."""
+    hold_messages(client, manifest.at)
     data_check.record_restore(client[f"kindhours_{SERVICE}"], system_clock())
     databases = {service: client[f"kindhours_{service}"] for service in KEY_USES}
     if count := revoke_restored_keys(databases, system_clock()):
@@ -254,7 +282,7 @@ def _drain_and_verify(
     except QueuesStalled:
         raise click.ClickException(
             "all data is restored, but no service is consuming events: start the "
-            "services, then run `kindhours verify`"
+            f"services, then run `kindhours verify`. {HELD.en}"
         ) from None
     if defer:
         findings = wait_for_erasures(databases)

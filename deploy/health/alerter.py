@@ -45,6 +45,9 @@ _NO_ROUTE = Bilingual(
     "administrator's profile, or set up a WeCom group. An SMS may not be sent, because the "
     "daily allowance is kept for danger alerts.",
 )
+_HELD = Bilingual(
+    "确认为正式系统之前不发送。", "None are sent until this copy is confirmed as live."
+)
 _NOT_REACHED = Bilingual(
     "上一条故障通知未能通过邮件、短信或企业微信发出。请在发送设置中发送测试消息，查明原因。",
     "The last message about a fault could not be sent by email, SMS or WeCom. Send a test message "
@@ -164,7 +167,8 @@ class Alerter:
     def _describe(self) -> Check:
         has_failed = not self._has_reached and self._history and self._history.sent
         problem = _NOT_REACHED if has_failed else None
-        problem = problem if self._contacts.routes else _NO_ROUTE
+        if not self._contacts.routes:
+            problem = _HELD if self._contacts.is_held else _NO_ROUTE
         status: Status = "warning" if problem else "ok"
         return Check(
             CONTACT, Bilingual("故障通知", "Fault messages"), status, problem or _REACHABLE

@@ -18,6 +18,7 @@ from services.notifications.channels.domain.deliveries import (
 from services.notifications.settings import ChannelConfig, Group, Mail, Sms
 from services.notifications.store import Store
 from shared.security.keyring import KeyMissing
+from shared.storage import restore_hold
 from shared.storage.mongo import Db
 
 _ROOT_PATH = {"$regex": "^/([^/]+/)?$"}
@@ -40,6 +41,7 @@ class Contacts:
 
     administrators: list[str] = field(default_factory=list)
     routes: list[Route] = field(default_factory=list)
+    is_held: bool = False
 
 
 def load_contacts(volunteers: Db, store: Store, now: datetime) -> Contacts:
@@ -55,6 +57,8 @@ def load_contacts(volunteers: Db, store: Store, now: datetime) -> Contacts:
         if config:
             for route in _find_routes(channel, config, ids, store, now):
                 routes.setdefault((channel.name, route.to), route)
+    if restore_hold.is_held(store.database):
+        return Contacts(ids, is_held=True)
     return Contacts(ids, list(routes.values()))
 
 

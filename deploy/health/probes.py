@@ -17,6 +17,7 @@ from click import ClickException
 from cryptography import x509
 
 from deploy.backup import check as backup_check
+from deploy.backup.restored_senders import HELD
 from deploy.health import support
 from deploy.health.alerter import Alerter
 from deploy.health.broker import BrokerProbe
@@ -29,7 +30,7 @@ from shared.health.checks import TIMEOUT_SECONDS, Check, Status, worst_first
 from shared.health.states import BROKER_UNREACHABLE, UNDELIVERED, state_of
 from shared.pages import Bilingual
 from shared.replicas.office_calendar import Calendar
-from shared.storage import kernel
+from shared.storage import kernel, restore_hold
 from shared.storage.clock_guard import find_hold
 from shared.storage.mongo import Db
 
@@ -76,6 +77,13 @@ def _deliveries(site: Installation) -> Finding:
     if has_failed_deliveries(site.database_of("notifications"), site.now):
         return "failing", UNDELIVERED.text
     return "ok", Bilingual("未发现发送失败。", "No failures found.")
+
+
+def _restore(site: Installation) -> Finding | None:
+    """Fail on a held copy, which also keeps it from requesting the live one's ``HEARTBEAT_URL``."""
+    if not restore_hold.is_held(site.database_of(restore_hold.OWNER)):
+        return None
+    return "failing", HELD
 
 
 def _broker(site: Installation) -> Finding | None:
@@ -183,6 +191,7 @@ PROBES = [
         Probe(name, title, partial(_service, name), needs_database=True)
         for name, title in _SERVICES.items()
     ),
+    Probe("restore", Bilingual("恢复后待确认", "Restored copy"), _restore, needs_database=True),
     Probe("broker", Bilingual("消息队列", "Message broker"), _broker),
     Probe("deliveries", Bilingual("短信和邮件", "SMS and email"), _deliveries, needs_database=True),
     Probe("disk", Bilingual("磁盘空间", "Disk space"), _disk),

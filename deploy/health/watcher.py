@@ -17,6 +17,7 @@ from shared.health import store, stored_secrets
 from shared.health.checks import CONTACT, TIMEOUT_SECONDS, WATCH, Check, export_metrics
 from shared.observability.logs import logger
 from shared.pages import Bilingual
+from shared.storage import restore_hold
 
 ROUND_SECONDS = 60
 _VALID_FOR = timedelta(minutes=5)
@@ -64,7 +65,8 @@ def _record(site: Installation, results: Mapping[str, Check | None]) -> Check | 
 def back_up(site: Installation) -> None:
     """Start the nightly backup if it is due."""
     with pymongo.timeout(TIMEOUT_SECONDS):
-        _BACKUPS.advance(site.database_of(store.SERVICE), site.now)
+        is_held = restore_hold.is_held(site.database_of(restore_hold.OWNER))
+        _BACKUPS.advance(site.database_of(store.SERVICE), site.now, is_held=is_held)
 
 
 def check_data(site: Installation) -> None:

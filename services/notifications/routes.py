@@ -21,6 +21,7 @@ def blueprints(context: Context) -> list[Pages]:
     return [
         preferences.pages(context.store),
         settings.pages(context),
+        settings.restore_pages(context),
         wechat.pages(context),
         inbox.pages(context),
         webhook_pages.pages(context),

@@ -39,6 +39,7 @@ def create(
         blueprints=[
             *inbox_api.blueprints(context),
             channels_api.blueprint(context),
+            channels_api.live_blueprint(context),
             webhooks_api.blueprint(context),
             task_api("notifications", partial(list_tasks, context=context)),
         ],

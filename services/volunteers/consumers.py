@@ -16,6 +16,7 @@ from services.volunteers.registration.operations.register import register_entere
 from services.volunteers.reorganisation.operations import merge_organisation
 from shared.messaging.batch import Batch, Handler
 from shared.replicas.volunteers import replication_handler
+from shared.storage import restore_hold
 from shared.storage.clock_guard import save_confirmations
 
 
@@ -34,6 +35,9 @@ def handlers(context: Context, amqp_uri: str = "") -> dict[str, Handler]:
         "volunteers.open_pair_check": replication_handler(partial(open_checks, context=context)),
         "volunteers.confirm_clock": replication_handler(
             partial(save_confirmations, context.store.database)
+        ),
+        "volunteers.confirm_live": replication_handler(
+            partial(restore_hold.apply_confirmations, context.store.database)
         ),
         "volunteers.log_hours_read": Handler(
             lambda batch: log_reads(batch.events, "hours", context=context)

@@ -154,6 +154,7 @@ SUBSCRIPTIONS: dict[str, tuple[type[Contract], ...]] = {
     ),
     "volunteers.open_pair_check": (activities.PairCheckOpened,),
     "volunteers.confirm_clock": (hours.ClockConfirmed,),
+    "volunteers.confirm_live": (notifications.LiveConfirmed,),
     "volunteers.log_hours_read": (hours_people.HoursViewed,),
     "volunteers.log_look_up": (activities.PeopleSearched,),
     "volunteers.log_key_use": tuple(KEY_USES.values()),

@@ -2,7 +2,7 @@
 
 from marshmallow import Schema, fields, validate
 
-from shared.contracts.envelope import Contract, integer, text
+from shared.contracts.envelope import Contract, Instant, integer, text
 from shared.contracts.volunteers_privacy import DataReply
 
 
@@ -30,6 +30,15 @@ class SendingChanged(Contract):
     )
     by = text(metadata={"description": "Id of the editor, who could read the messages sent."})
     revision = integer()
+
+
+class LiveConfirmed(Contract):
+    """A restored copy was confirmed as the live installation, and sends messages from now on."""
+
+    type = "notifications.live_confirmed"
+    restore_id = text()
+    by = text(metadata={"description": "Id of the administrator, or `operator` for a command."})
+    at = Instant(required=True)
 
 
 class AlertDeliveryChanged(Contract):

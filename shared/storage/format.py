@@ -106,6 +106,11 @@ def find_incompatibility(database: Db, target: Format) -> str | None:
     return None
 
 
+def is_restoring(database: Db) -> bool:
+    """Return whether a restore is running or was interrupted."""
+    return database[COLLECTION].find_one({"_id": "restore"}) is not None
+
+
 def plan(database: Db, target: Format) -> list[str]:
     """Describe the pending migrations. Raises Unfit if migration is impossible."""
     version, towards, restoring = _read_state(database)

@@ -135,6 +135,11 @@ EXAMPLES: dict[str, dict[str, Any]] = {
         "hidden_areas": ["rewards"],
         "revision": 1,
     },
+    "notifications.live_confirmed": {
+        "restore_id": "r1",
+        "by": "v2",
+        "at": "2026-11-21T01:00:00.000Z",
+    },
     "notifications.sending_changed": {
         "channel": "sms",
         "codes": True,

@@ -358,6 +358,8 @@ def test_last_nights_backup_is_restored_on_a_new_server(lab, server, phone, stat
     spare.sh("systemctl start kindhours")
     wait_until_serving(lab, phone)
     report("fresh server to restored office", started)
+    assert "sends nothing" in spare.sh("kindhours doctor", check=False).stdout
+    spare.sh("kindhours live confirm")
     state["shifts"] = state["backed up"]
     first_day.sign_in(state["volunteer"])
     assert_whole(spare, state)

@@ -30,7 +30,6 @@ from deploy.demo.temporary_stack import DemoStack
 from deploy.keys import secret_store
 from deploy.local.keys import load_or_generate
 from deploy.local.processes import Process
-from deploy.verify.main import print_verdict
 from deploy.verify.verifier import Evidence
 from services.notifications.channels.domain.channels import GROUP
 from services.notifications.channels.store.configuration import ChangeStamp, ChannelSettings
@@ -137,10 +136,13 @@ def test_a_nightly_backup_is_rehearsed_silently_and_restored_on_a_new_machine(
     monkeypatch.setattr(restore, "Evidence", partial(Evidence, answered))
     monkeypatch.setenv("KINDHOURS_CLOCK_FILE", str(live_system.county.clock.path))
 
-    def print_verdict_once_sent(*arguments):
-        """Keep the restored services running until the group's periodic job has had its turn."""
+    report_hold = restore._report_hold
+
+    def confirm_and_wait(*arguments, **options):
+        """Confirm the copy, and keep it running until the group's periodic job has had its turn."""
+        assert wecom.asked == 0, "nothing is sent before the confirmation"
+        report_hold(*arguments, **options)
         wait_for(lambda: wecom.asked > 0, "the group message", seconds=120)
-        print_verdict(*arguments)
 
     with vendors() as wecom:
         monkeypatch.setenv("GROUP_ADDRESS", f"{wecom.address}/cgi-bin/webhook/send")
@@ -151,12 +153,12 @@ def test_a_nightly_backup_is_rehearsed_silently_and_restored_on_a_new_machine(
 
         passwords = load_or_generate(new)  # as a new installation does
         use_data_folder(new, monkeypatch)
-        monkeypatch.setattr(restore, "print_verdict", print_verdict_once_sent)
+        monkeypatch.setattr(restore, "_report_hold", confirm_and_wait)
         output = run_command(
-            "restore", "--secrets", str(secrets), str(*backups.glob("*.kindhours"))
+            "restore", "--live", "--secrets", str(secrets), str(*backups.glob("*.kindhours"))
         )
         assert output.count("✓") == 8, output
-        assert "Sending as set up at the time of the backup:" in output
+        assert "Channels set up at the time of the backup:" in output
         assert wecom.asked > 0, "the real restore decrypts the bot's key and sends"
     assert load_or_generate(new)["MONGO_ROOT"] == passwords["MONGO_ROOT"]
     assert is_own_office(new)

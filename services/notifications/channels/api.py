@@ -1,4 +1,4 @@
-"""HTTP API with which a root administrator sets up, tests and turns off WeChat."""
+"""HTTP API with which a root administrator manages WeChat and confirms a restored copy."""
 
 from functools import partial
 from re import fullmatch
@@ -11,6 +11,11 @@ from services.notifications.channels.domain.channels import WECHAT
 from services.notifications.channels.domain.wechat import FIELD_TYPES, TOPICS
 from services.notifications.channels.domain.wechat_pushes import PUSH_MODES
 from services.notifications.channels.operations.configure import configure_channel, disable_channel
+from services.notifications.channels.operations.confirm_live import (
+    LiveStatus,
+    confirm_live,
+    get_live_status,
+)
 from services.notifications.channels.operations.wechat_calls import send_wechat_test
 from services.notifications.context import Context
 from shared.health.pages import is_root_administrator
@@ -20,7 +25,7 @@ from shared.security.auth import OutOfScope
 from shared.web import allow, current
 from shared.web.problems import language
 from shared.web.revisions import Tagged, etag, if_match
-from shared.web.schemas import Input, Text
+from shared.web.schemas import Input, Instant, Text, YesNo
 
 WECHAT_SECRETS = ("secret", "push_token", "push_key")
 
@@ -104,6 +109,25 @@ class WeChatAnswer(Schema):
     revision = fields.Integer(required=True)
 
 
+class LiveConfirmationInput(Input):
+    discard_waiting = YesNo(
+        load_default=False,
+        metadata={"description": "Discard the waiting notices. Danger alerts are always sent."},
+    )
+
+
+class LiveConfirmation(Schema):
+    """Whether this installation sends messages. The times are null if it was never restored."""
+
+    is_live = fields.Boolean(required=True)
+    backup_at = Instant(required=True, allow_none=True)
+    confirmed_at = Instant(required=True, allow_none=True)
+    confirmed_by = fields.String(
+        required=True, allow_none=True, metadata={"description": "A volunteer's id, or `operator`."}
+    )
+    waiting = fields.Integer(required=True, metadata={"description": "The notices being held."})
+
+
 def require_root_administrator() -> None:
     if not is_root_administrator(current()):
         raise OutOfScope
@@ -153,5 +177,29 @@ def blueprint(context: Context) -> Blueprint:
         """Check the credentials and send yourself a message for each template."""
         require_root_administrator()
         send_wechat_test(current().volunteer_id, language(), context=context)
+
+    return routes
+
+
+def live_blueprint(context: Context) -> Blueprint:
+    routes = Blueprint("live", __name__, url_prefix="/api/v1/messages/live-confirmation")
+
+    @routes.get("")
+    @allow("administrator")
+    @routes.response(200, LiveConfirmation())
+    def get_confirmation() -> LiveStatus:
+        """Check whether messages are held after a restore."""
+        require_root_administrator()
+        return get_live_status(context.store, context.clock())
+
+    @routes.post("")
+    @allow("administrator")
+    @routes.arguments(LiveConfirmationInput())
+    @routes.response(200, LiveConfirmation())
+    def confirm(body: JsonDict) -> LiveStatus:
+        """Confirm that this restored copy is the live installation."""
+        require_root_administrator()
+        confirm_live(context.store, current().volunteer_id, context.clock(), **body)
+        return get_live_status(context.store, context.clock())
 
     return routes

@@ -55,7 +55,7 @@ def measure(plan: Plan) -> list[Result]:
 def _measure_county(plan: Plan, county: KeptCounty, data: Path, size: Size, crowd: int) -> JsonDict:
     shutil.copy(county.secrets, data)
     clock, started = RehearsalClock(data / "clock", _AFTER_THE_BACKUP), time.monotonic()
-    plan.say(run_command(data, "restore", "--verify", "later", os.fspath(county.backup)))
+    plan.say(run_command(data, "restore", "--live", "--verify", "later", os.fspath(county.backup)))
     restored = time.monotonic()
     with run_installation(WORKING_TREE, plan.parts.log, data, clock) as system:
         seconds = {"restore": time.monotonic() - started, "start": time.monotonic() - restored}

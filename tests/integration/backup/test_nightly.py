@@ -20,6 +20,7 @@ import pytest
 from deploy.backup import folders, nightly
 from deploy.backup.failures import BackupFailed
 from deploy.backup.schedule import Schedule
+from shared.storage import restore_hold
 from tests.integration.backup.conftest import Nights, names_in
 
 DAY, HOUR, MINUTE = timedelta(days=1), timedelta(hours=1), timedelta(minutes=1)
@@ -188,3 +189,14 @@ def test_the_schedule_starts_nothing_when_switched_off_or_misconfigured(
     schedule.advance(nights.database, nights.now)
     assert schedule.child is None
     nights.expect(result, text)
+
+
+def test_a_restored_copy_neither_copies_nor_prunes_until_it_is_live(nights: Nights) -> None:
+    copies, database = nights.add_copy_folder(), nights.client["kindhours_notifications"]
+    earlier = [nights.run(DAY).name for _ in range(3)]
+    restore_hold.start(database, "r1", nights.now)
+    latest = nights.run(40 * DAY).name
+    assert (names_in(copies), names_in(nights.folder)) == (earlier, [*earlier, latest])
+    restore_hold.release(database, "r1", "operator", nights.now)
+    nights.run()
+    assert names_in(copies) == names_in(nights.folder) == [*earlier[1:], latest]

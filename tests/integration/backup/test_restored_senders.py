@@ -1,4 +1,4 @@
-"""A restore pauses webhooks and names the channels, which may have been switched off since.
+"""A restore holds all messages, pauses webhooks and names the channels.
 
 ``client`` is a MongoDB client with empty service databases, and ``clear`` drops them again.
 """
@@ -6,11 +6,15 @@
 import io
 
 import pytest
+from click.testing import CliRunner
 from rich.console import Console
 
 from deploy.backup.contents import read
 from deploy.backup.encryption import decrypt_blocks
-from deploy.commands import restore
+from deploy.commands import live, restore
+from deploy.health import probes
+from shared.storage import restore_hold
+from shared.time.clock import system_clock
 from tests.integration.backup.conftest import clear
 from tests.integration.backup.test_backup import KEYS, backup
 
@@ -29,9 +33,13 @@ def run_restore(client, mongo_uri, monkeypatch):
         ]
     )
     database["sending"].insert_many([{"_id": "group", "said": {}}, {"_id": "sms", "revision": 2}])
+    restore_hold.start(database, "earlier", system_clock())
+    restore_hold.release(database, "earlier", "operator", system_clock())
     data = backup(client)
     clear(client)
     monkeypatch.setattr(restore, "delete_queues", lambda _: None)  # there is no RabbitMQ
+
+    monkeypatch.setattr(live, "database_of", lambda service: client[f"kindhours_{service}"])
 
     def run():
         console = Console(file=io.StringIO())
@@ -42,10 +50,10 @@ def run_restore(client, mongo_uri, monkeypatch):
     return run
 
 
-def test_restore_reports_the_paused_endpoints_and_the_channels_that_send_again(run_restore):
+def test_restore_reports_the_paused_endpoints_and_the_channels(run_restore):
     output = run_restore()
     assert "Webhook endpoints paused: 2." in output
-    assert "Sending as set up at the time of the backup: WeCom group." in output
+    assert "Channels set up at the time of the backup: WeCom group." in output
 
 
 def test_endpoints_are_paused_even_if_the_restore_dies_once_services_may_start(
@@ -62,3 +70,27 @@ def test_endpoints_are_paused_even_if_the_restore_dies_once_services_may_start(
         {"_id": "b", **PAUSED},
         {"_id": "c", "state": "deleted", "pause_reason": None},
     ]
+    assert "partly restored" in CliRunner().invoke(live.command, "confirm").output
+    assert restore_hold.is_held(client["kindhours_notifications"])
+
+
+def test_copy_of_a_confirmed_installation_is_held_until_the_command_confirms_it(
+    client, run_restore
+):
+    run_restore()
+    site = probes.Installation(live.database_of, system_clock())
+    [probe] = (probe for probe in probes.PROBES if probe.name == "restore")
+    assert probe.examine(site)[0] == "failing"
+    assert restore_hold.is_held(client["kindhours_volunteers"])
+    results = [CliRunner().invoke(live.command, line) for line in ("", "confirm", "")]
+    assert [result.exit_code for result in results] == [1, 0, 0]
+    assert "confirmed by operator" in results[-1].output
+    assert probe.examine(site) is None
+
+
+def test_restore_ends_by_saying_whether_the_copy_is_live(run_restore, mongo_uri):
+    run_restore()
+    for confirm, text in ((False, "kindhours live confirm"), (True, "Confirmed as the live")):
+        console = Console(file=io.StringIO())
+        restore._report_hold(mongo_uri, console, confirm=confirm)
+        assert text in console.file.getvalue()

@@ -30,6 +30,7 @@ ROUTES = {
 ROOT_ONLY = {
     *((method, "/api/v1/messages/wechat") for method in ("GET", "PUT", "DELETE")),
     ("POST", "/api/v1/messages/wechat/test"),
+    *((method, "/api/v1/messages/live-confirmation") for method in ("GET", "POST")),
 }
 ROLES = ("volunteer", "organiser", "coordinator", "administrator")
 
@@ -66,10 +67,11 @@ def test_missing_or_invalid_token_gets_401(
 
 
 @pytest.mark.parametrize("route", sorted(ROOT_ONLY), ids=" ".join)
-def test_administrator_of_a_town_cannot_reach_the_wechat_settings(
+def test_administrator_of_a_town_cannot_reach_the_sending_settings(
     client: FlaskClient, bearer: Callable[..., dict[str, str]], route: tuple[str, str]
 ) -> None:
-    headers, body = bearer("v9", [("administrator", "/o1/o2/")]), {"app_id": "wx" + "0" * 16}
+    headers = bearer("v9", [("administrator", "/o1/o2/")])
+    body = {"app_id": "wx" + "0" * 16} if route[0] == "PUT" else {}
     assert client.open(route[1], method=route[0], json=body, headers=headers).status_code == 403
 
 

@@ -41,6 +41,8 @@ COMMANDS: dict[str, tuple[str, str, Any]] = {
 }
 # Retried in channels/test_wechat.py, which has the imitation of WeChat.
 WECHAT_COMMANDS = {"PUT /messages/wechat", "DELETE /messages/wechat", "POST /messages/wechat/test"}
+# Repeated in channels/test_restored_copy.py.
+RESTORE_COMMANDS = {"POST /messages/live-confirmation"}
 # Retried in webhooks/test_endpoints.py, which has a receiver.
 WEBHOOK_COMMANDS = {
     "POST /webhooks",
@@ -97,4 +99,9 @@ def test_retried_read_all_leaves_newer_messages_unread(
 
 
 def test_every_command_has_a_retry_case(client: FlaskClient) -> None:
-    assert commands_of(client.application) == set(COMMANDS) | WECHAT_COMMANDS | WEBHOOK_COMMANDS
+    assert commands_of(client.application) == {
+        *COMMANDS,
+        *WECHAT_COMMANDS,
+        *WEBHOOK_COMMANDS,
+        *RESTORE_COMMANDS,
+    }

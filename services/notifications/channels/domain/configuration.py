@@ -121,6 +121,13 @@ class MessageNotFound(NotFound):
     en = "This message could not be found."
 
 
+class SendingHeld(Conflict):
+    """Raised for a test message while a restored copy is not confirmed as live."""
+
+    zh = "本系统由备份恢复，确认为正式系统之前不对外发送任何消息。"
+    en = "This restored copy sends nothing until it is confirmed as the live installation."
+
+
 class NotSetUp(Conflict):
     """Raised when the channel is not configured."""
 

@@ -6,8 +6,8 @@ chat). A worker claims deliveries by leasing them, so that no other worker sends
 States: waiting → sent (the server accepted it; see sms_reports.py for whether an alert arrived) |
 refused (permanently rejected by the server) | unwanted (the recipient opted out, has no address or
 has left) | expired (not sent within the channel's maximum age) | cancelled (an alert that ended, or
-that a newer one replaced) | withheld (an SMS that would have used the number's reserve for new
-alerts).
+that a newer one replaced; a notice discarded after a restore) | withheld (an SMS that would have
+used the number's reserve for new alerts).
 
 The registers service numbers the events of each case, so they may arrive late, twice or out of
 order. Events of release 0.3 have no number and are ordered by their time.

@@ -27,6 +27,7 @@ from services.notifications.context import Context
 from services.notifications.settings import Sms
 from shared.observability.logs import logger
 from shared.security.keyring import KeyMissing
+from shared.storage import restore_hold
 from shared.storage.clock_guard import is_trusted
 
 _BATCH_SIZE = 100
@@ -42,7 +43,8 @@ class ReportChecker:
     _source: ReportSource | None = None
 
     def check_due(self) -> None:
-        if due := self.context.store.sms_reports.list_due(self.context.clock(), _BATCH_SIZE):
+        due = self.context.store.sms_reports.list_due(self.context.clock(), _BATCH_SIZE)
+        if due and not restore_hold.is_held(self.context.store.database):
             self._load_settings()
             with ThreadPoolExecutor(_MAX_THREADS) as threads:
                 list(threads.map(self._check, due))

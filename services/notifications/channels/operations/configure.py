@@ -25,6 +25,7 @@ from services.notifications.channels.domain.configuration import (
     wechat_secrets,
 )
 from services.notifications.channels.domain.deliveries import OutgoingMessage
+from services.notifications.channels.operations.confirm_live import require_live
 from services.notifications.channels.senders import Refused, ServerDown, TemporaryFailure
 from services.notifications.channels.senders.factory import create_sender, has_sms_library
 from services.notifications.channels.store.configuration import ChangeStamp
@@ -126,8 +127,9 @@ def send_test(
     """Send a test and return its recipient ("" for the group).
 
     An SMS test uses both templates, unless ``only`` is "notice" or "code". Raises NotSetUp,
-    SecretLost, NoAddress, or NotTaken with the cause.
+    SendingHeld, SecretLost, NoAddress, or NotTaken with the cause.
     """
+    require_live(context.store)
     config = _settings(channel, context)
     to = _own_address(channel, volunteer_id, context)
     title, body = (_TEST_GROUP_MESSAGE if channel is GROUP else _TEST_EMAIL)[language]

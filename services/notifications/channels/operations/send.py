@@ -62,6 +62,7 @@ from services.notifications.messages.domain.unsent_code import build_unsent_code
 from services.notifications.settings import ChannelConfig, Group, Sms
 from shared.observability.logs import logger
 from shared.security.keyring import KeyMissing
+from shared.storage import restore_hold
 from shared.storage.clock_guard import is_trusted
 
 # Long enough to send a batch to a slow server. A crash delays claimed deliveries by this much.
@@ -158,7 +159,11 @@ def _backoff_of(send_context: SendContext, lane: Lane) -> Backoff:
 
 def _is_ready(send_context: SendContext, lane: Lane) -> bool:
     now, backoff = send_context.context.clock(), _backoff_of(send_context, lane)
-    return not backoff.is_active(now) and send_context.deliveries.any_due(now, lane=lane)
+    return (
+        not backoff.is_active(now)
+        and send_context.deliveries.any_due(now, lane=lane)
+        and not restore_hold.is_held(send_context.context.store.database)
+    )
 
 
 def _send_lane(send_context: SendContext, lane: Lane) -> None:
@@ -394,6 +399,10 @@ class AlertSender:
         if person.closed or not to:
             self._record_failure(delivery, alerts)
             self._queue.finish(delivery, "unwanted", self.context.clock())
+            return
+        if restore_hold.is_held(store.database):  # the desk must know that it has to telephone
+            self._retry(delivery, "the restored copy is not confirmed as live")
+            self._record_failure(delivery, alerts)
             return
         outgoing = render_delivery(delivery, to, language_of(person, preferences), None)
         try:

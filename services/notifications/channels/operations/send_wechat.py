@@ -44,6 +44,7 @@ from services.notifications.store import Store
 from shared.contracts.envelope import Event
 from shared.observability.logs import logger
 from shared.security.keyring import KeyMissing
+from shared.storage import restore_hold
 from shared.storage.clock_guard import is_trusted
 
 # After this, a result without a message is about a test, or about another system's message.
@@ -88,7 +89,9 @@ class WeChatSender:
     _backoff: Backoff = field(default_factory=Backoff)
 
     def send_due(self) -> None:
-        queue = self.context.store.wechat_deliveries
+        queue, database = self.context.store.wechat_deliveries, self.context.store.database
+        if not queue.any_due(self.context.clock()) or restore_hold.is_held(database):
+            return
         for _ in range(WECHAT.rounds):
             now = self.context.clock()
             if not (claimed := queue.claim(now, now + LEASE, WECHAT.batch_size)):

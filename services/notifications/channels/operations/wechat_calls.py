@@ -18,6 +18,7 @@ from services.notifications.channels.domain.wechat_errors import (
     WechatNotLinked,
     WechatTestFailed,
 )
+from services.notifications.channels.operations.confirm_live import require_live
 from services.notifications.channels.senders.wechat import WeChatClient
 from services.notifications.context import Context
 from shared.ids import command_id, id_from
@@ -56,7 +57,7 @@ def issue_ticket(code: str, state: str, *, context: Context) -> str | None:
 def send_wechat_test(volunteer_id: str, language: str, *, context: Context) -> None:
     """Check the credentials, then send the administrator one message for each template.
 
-    Raises NotSetUp, SecretLost, WechatTestFailed, NoWechatTemplate, WechatNotLinked.
+    Raises NotSetUp, SendingHeld, SecretLost, WechatTestFailed, NoWechatTemplate, WechatNotLinked.
     """
     try:
         account = context.store.sending.get_wechat()
@@ -64,6 +65,7 @@ def send_wechat_test(volunteer_id: str, language: str, *, context: Context) -> N
         raise SecretLost from None
     if account is None:
         raise NotSetUp
+    require_live(context.store)
     client, now = WeChatClient(account), context.clock()
     try:
         client.get_token(now)

@@ -14,6 +14,7 @@ from marshmallow import ValidationError, fields, validate
 
 from services.notifications.channels.api import (
     WECHAT_SECRETS,
+    LiveConfirmationInput,
     WeChatInput,
     app_id_field,
     require_root_administrator,
@@ -35,9 +36,13 @@ from services.notifications.channels.operations.configure import (
     disable_channel,
     send_test,
 )
+from services.notifications.channels.operations.confirm_live import confirm_live, get_live_status
 from services.notifications.channels.operations.wechat_calls import send_wechat_test
 from services.notifications.context import Context
-from shared.pages import EditForm, Form, Pages, done, show, t
+from shared.health.pages import is_root_administrator
+from shared.pages import EditForm, Form, Pages, done, fragment, show, t
+from shared.pages.rendering import empty_fragment
+from shared.storage import restore_hold
 from shared.web import allow, current
 from shared.web.problems import language
 from shared.web.revisions import lock_for_edit
@@ -216,6 +221,36 @@ def pages(context: Context) -> Pages:
     return routes
 
 
+def restore_pages(context: Context) -> Pages:
+    """Build the banner and the confirmation of a restored copy."""
+    routes = Pages("restored", __name__)
+
+    @routes.post("/notifications/live-confirmation")
+    @allow("administrator")
+    def confirm_restored_copy() -> Response:
+        """Confirm that this restored copy is the live installation."""
+        require_root_administrator()
+        form, user_id = Form(), current().volunteer_id
+
+        def confirm() -> None:
+            choice = form.load(LiveConfirmationInput())
+            confirm_live(context.store, user_id, context.clock(), **choice)
+
+        if form.attempt(confirm):
+            return done(HERE, "已确认为正式系统，恢复发送。", "Confirmed as live. Sending resumes.")
+        return _render_page(form, context)
+
+    @routes.get("/notifications/parts/restore-banner")
+    @allow("volunteer")
+    def show_restore_banner() -> Response:
+        """Warn on every office page while a restored copy sends nothing."""
+        if not restore_hold.is_held(context.store.database):
+            return empty_fragment()
+        return fragment("channels/restore_banner.html", decides=is_root_administrator(current()))
+
+    return routes
+
+
 def _form(channel: Channel, context: Context) -> Form:
     stored = context.store.sending.get_record(channel).get("said", {})
     if channel is WECHAT and stored:
@@ -237,6 +272,7 @@ def _render_page(submitted: Form, context: Context) -> Response:
         title=t("邮件、短信和微信", "Email, SMS and WeChat"),
         status=submitted.status,
         form=submitted,
+        live=get_live_status(context.store, context.clock()),
         email=_channel_view(EMAIL, submitted, context),
         sms=_channel_view(SMS, submitted, context),
         group=_channel_view(GROUP, submitted, context),

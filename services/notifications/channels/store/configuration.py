@@ -1,6 +1,6 @@
 """Channel settings, from the environment or the ``sending`` collection. Secrets are encrypted.
 
-_id              "email" | "sms" | "group" | "wechat"
+_id              "email" | "sms" | "group" | "wechat"; "live" has only an outbox
 account          for WeChat, as in its event; it stays while the channel is off, and so do links
 said             non-secret values, named as in settings.py; absent when the channel is off
 cipher, version  the encrypted secrets and the version of their key
@@ -13,6 +13,7 @@ from datetime import datetime
 from typing import Any, NamedTuple
 
 from cryptography.exceptions import InvalidTag
+from pymongo.client_session import ClientSession
 from pymongo.collection import Collection
 from pymongo.errors import DuplicateKeyError
 
@@ -33,7 +34,8 @@ from services.notifications.settings import (
     Sms,
     WeChat,
 )
-from shared.contracts.notifications import SendingChanged
+from shared.contracts.envelope import format_instant
+from shared.contracts.notifications import LiveConfirmed, SendingChanged
 from shared.refusal import Changed
 from shared.security.keyring import KeyMissing, KeyRing
 from shared.security.wechat_tickets import public_key_of
@@ -133,6 +135,12 @@ class ChannelSettings:
         """Turn the channel off and delete its secrets. Raises Changed."""
         removed = dict.fromkeys(("said", "cipher", "version"), "")
         self._write(before, {"$set": {}, "$unset": removed}, codes=False, stamp=stamp)
+
+    def publish_live(self, restore_id: str, by: str, at: datetime, session: ClientSession) -> None:
+        """Store the event that ends a restore's hold in other services."""
+        data = {"restore_id": restore_id, "by": by, "at": format_instant(at)}
+        change = {"$push": {"outbox": outbox_entry(LiveConfirmed, restore_id, data, at=at)}}
+        self._rows.update_one({"_id": "live"}, change, upsert=True, session=session)
 
     def renew(self) -> int:
         """Re-encrypt records that use an older key and return their count. Raises KeyMissing."""

@@ -41,6 +41,7 @@ _LANES: dict[Lane, Document] = {
     "codes": {"until": {"$exists": True}},
     "notices": {"until": {"$exists": False}, "kind": {"$nin": sorted(ALERT_KINDS)}},
 }
+_WAITING_NOTICES: Document = {"state": "waiting", "due_at": {"$exists": True}, **_LANES["notices"]}
 SMS_INDEXES = [
     IndexModel(
         [("volunteer_id", ASCENDING), ("settled_at", ASCENDING)],
@@ -117,6 +118,20 @@ class Deliveries:
             query["case_number"] = case_number
         change = {"$set": {"state": "cancelled", "settled_at": now}, "$unset": {"due_at": ""}}
         self._deliveries.update_many(query, change, session=session)
+
+    def retry_alerts(self, now: datetime, session: ClientSession) -> None:
+        """Make the alerts that await another attempt due now."""
+        waiting = {"state": "waiting", "due_at": {"$gt": now}, "claim": None, **_ALERTS}
+        self._deliveries.update_many(waiting, {"$set": {"due_at": now}}, session=session)
+
+    def count_notices(self, now: datetime) -> int:
+        """Count the waiting notices that are recent enough to be sent."""
+        recent = {"at": {"$gte": now - self._channel.max_age}}
+        return self._deliveries.count_documents(_WAITING_NOTICES | recent)
+
+    def cancel_notices(self, now: datetime) -> None:
+        change = {"$set": {"state": "cancelled", "settled_at": now}, "$unset": {"due_at": ""}}
+        self._deliveries.update_many(_WAITING_NOTICES, change)
 
     def sent_times(self, volunteer_ids: Sequence[str], since: datetime) -> list[datetime]:
         """Return when deliveries were sent to these people."""

@@ -11,6 +11,7 @@ from services.notifications.inbox.pages.kinds import CATEGORIES, KINDS
 from services.notifications.messages.domain.formatting import LANGUAGES
 from services.notifications.store import Store
 from shared.pages import EditForm, Pages, done, fragment, show, t
+from shared.storage import restore_hold
 from shared.web import allow, current
 from shared.web.revisions import lock_for_edit
 from shared.web.schemas import Input
@@ -87,6 +88,7 @@ def pages(store: Store) -> Pages:
         """Warn on the pages of help requests and incidents if alerts cannot be sent by SMS."""
         return fragment(
             "inbox/alerts.html",
+            is_held=restore_hold.is_held(store.database),
             sms_enabled=SMS in store.sending.channels(),
             is_staff=current().has("coordinator"),
             has_failed=has_failed_sms(store.alerts.get(current().volunteer_id)),

@@ -9,6 +9,7 @@ from urllib.parse import urlsplit
 
 from pymongo.client_session import ClientSession
 
+from services.notifications.channels.operations.confirm_live import require_live
 from services.notifications.context import Context
 from services.notifications.webhooks.domain.destinations import check_destination, is_same_url
 from services.notifications.webhooks.domain.payloads import TEST_TYPE, TOPICS, Payload
@@ -179,6 +180,7 @@ def send_test(endpoint_id: str, *, by: Identity, context: Context) -> Delivery:
     deliveries, test_id, now = context.store.webhook_deliveries, command_id(), context.clock()
     endpoint = get_endpoint(endpoint_id, by, context)
     if not is_retry(endpoint):
+        require_live(context.store)
         data = {"endpoint_id": endpoint_id, "test_id": test_id}
         payload = Payload(type=TEST_TYPE, timestamp=format_instant(now), data=data)
         delivery = new_delivery(endpoint_id, test_id, payload, now)

@@ -22,6 +22,7 @@ from services.notifications.webhooks.senders import post, resolve_host
 from shared.observability.logs import logger
 from shared.refusal import Invalid
 from shared.security.keyring import KeyMissing
+from shared.storage import restore_hold
 
 LEASE = timedelta(minutes=1)
 """Longer than an attempt. A crash delays the one delivery in flight by this much."""
@@ -48,6 +49,8 @@ class WebhookSender:
 
     def _run(self, endpoint_id: str) -> None:
         try:
+            if restore_hold.is_held(self._context.store.database):
+                return
             while self._send_next(endpoint_id):
                 pass
         except Exception as error:

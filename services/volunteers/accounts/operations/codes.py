@@ -31,6 +31,7 @@ from shared.contracts.volunteers import PasswordCodeRequested
 from shared.ids import new_id
 from shared.observability.logs import logger
 from shared.refusal import Conflict, Invalid
+from shared.storage import restore_hold
 from shared.storage.outbox import outbox_entry
 
 _DAY = timedelta(days=1)
@@ -53,6 +54,16 @@ class SmsLimitReached(Conflict):
     )
 
 
+class CodesHeld(Conflict):
+    """Raised for every number while a restored copy is not confirmed as live."""
+
+    zh = "系统刚从备份恢复，管理员确认前无法发送验证码。请用密码登录，或联系所在的村（社区）妇联。"
+    en = (
+        "This site was restored from a backup and sends no codes until an administrator confirms "
+        "it. Use your password or contact your local women's federation."
+    )
+
+
 def available_channels(context: Context) -> set[str]:
     """Return the usable channels ("sms", "email"). Environment variables take precedence."""
     configured = {**context.store.channels.codes(), **context.settings.code_channels}
@@ -62,8 +73,10 @@ def available_channels(context: Context) -> set[str]:
 def count_request(requester: str, address: str, *, context: Context) -> None:
     """Count a request for a code, before it is known whether anybody gets one.
 
-    ``requester`` is what the caller identified herself by. Raises TooManyTries.
+    ``requester`` is what the caller identified herself by. Raises CodesHeld, TooManyTries.
     """
+    if restore_hold.is_held(context.store.database) and available_channels(context):
+        raise CodesHeld
     throttles, at = context.store.throttles, context.clock()
     throttles.count("ask for a code", address, at=at, free_attempts=FREE_CODES_PER_IP)
     max_delay = MAX_CODE_DELAY_SECONDS

@@ -20,6 +20,7 @@ from deploy.health.alerter import Alerter
 from services.notifications.settings import Group, Mail, NotificationSettings, Sms
 from shared.health.checks import Check
 from shared.pages import Bilingual
+from shared.storage import restore_hold
 from tests.integration.notifications.conftest import URL, free_port
 from tests.integration.notifications.vendors import ROBOT_KEY, vendors
 
@@ -143,3 +144,9 @@ def test_administrator_reads_the_message_in_her_inbox(watch, app, visitor, clien
     [message] = client.get("/api/v1/messages", headers=bearer(ADMINISTRATOR)).json["items"]
     page = visitor(app, ADMINISTRATOR).get(f"/messages/{message['id']}")
     assert page.html.select("main a[href='/office/health']")
+
+
+def test_a_restored_copy_reports_faults_only_in_the_inbox(watch):
+    restore_hold.start(watch.store.database, "r1", watch.clock.now)
+    assert "confirmed as live" in watch.run(4, DISK).text.en
+    assert (watch.count_sent(), len(watch.inbox())) == ((0, 0, 0), 1)

@@ -15,6 +15,7 @@ from structlog.testing import capture_logs
 from services.notifications.channels.domain.channels import SMS, Preferences
 from services.notifications.channels.domain.wechat import TOPICS
 from services.notifications.channels.domain.wechat_pushes import PUSH_PATH
+from services.notifications.channels.operations.confirm_live import confirm_live
 from services.notifications.channels.operations.send_wechat import WeChatSender
 from services.notifications.channels.store.wechat import has_failing_template
 from services.notifications.settings import Sms
@@ -22,6 +23,7 @@ from services.notifications.store import Store
 from shared.contracts import activities_sign_ups as sign_ups
 from shared.contracts import hours, volunteers
 from shared.contracts.activity_fields import VISIT_ACTIVITY_ID
+from shared.storage import restore_hold
 from tests import wechat as mock
 from tests.contexts import make_context
 from tests.integration.notifications.conftest import SERVICE_SETTINGS, URL
@@ -364,3 +366,14 @@ def test_a_duty_sends_one_message_instead_of_those_of_its_sign_ups(office):
     office.send()
     assert (office.wechat.messages, office.sms_kinds) == ([], ["duty_roster_changed"])
     assert office.store.database["messages"].distinct("kind") == ["duty_roster_changed"]
+
+
+def test_a_restored_copy_fetches_no_token_until_it_is_live(office):
+    restore_hold.start(office.store.database, "r1", office.clock.now)
+    office.publish(sign_ups.SignUpCancelled)
+    office.send()
+    assert office.call("POST", "/test").status_code == 409
+    assert (len(office.wechat.tokens), office.sms_kinds) == (0, [])
+    confirm_live(office.store, "v1", office.clock.now)
+    office.send()
+    assert len(office.wechat.messages) == 1

@@ -22,6 +22,7 @@ from services.notifications.webhooks.operations.queue import delete_old_deliveri
 from services.notifications.webhooks.operations.send import LEASE, WebhookSender
 from shared.contracts import activities, hours
 from shared.contracts.activities_sign_ups import SignUpChanged
+from shared.storage import restore_hold
 from tests.integration.deploy.certificates import Authority
 from tests.integration.notifications.webhooks.conftest import EAST, PATHS, WEST, Receiver
 
@@ -252,3 +253,15 @@ def test_both_secrets_verify_for_a_day_after_a_rotation(office, receiver):
         assert Webhook(secret).verify(*request)["type"] == "webhook.test"
     with pytest.raises(WebhookVerificationError):
         Webhook(old).verify(*after)
+
+
+def test_a_restored_copy_posts_nothing_even_to_an_active_endpoint(office, receiver, store):
+    restore_hold.start(store.database, "r1", office.clock.now)
+    endpoint, _ = office.add(receiver.url)
+    office.consume(office.event())
+    office.send()
+    assert office.call("POST", f"{endpoint}/test").status_code == 409
+    assert not receiver.requests
+    restore_hold.release(store.database, "r1", "operator", office.clock.now)
+    office.send()
+    assert len(receiver.requests) == 1

@@ -20,8 +20,9 @@ from services.volunteers.accounts.operations.recovery import (
     request_reset_code,
 )
 from services.volunteers.consumers import handlers
-from shared.contracts.notifications import SendingChanged
+from shared.contracts.notifications import LiveConfirmed, SendingChanged
 from shared.messaging.batch import process_events
+from shared.storage import restore_hold
 from tests.contexts import make_context
 from tests.integration.volunteers.accounts.test_second_factor import enable_second_factor
 from tests.integration.volunteers.conftest import VolunteersService
@@ -287,3 +288,21 @@ def test_channel_configured_on_the_settings_page_sends_codes(service: Volunteers
     assert service.person("volunteer")["provisional_by"] == "v2", (
         "the administrator could read the code"
     )
+
+
+def test_a_restored_copy_refuses_codes_until_its_own_confirmation(
+    service: VolunteersService,
+) -> None:
+    def confirm(restore_id: str) -> None:
+        name, confirmed = "volunteers.confirm_live", event(LiveConfirmed, restore_id=restore_id)
+        process_events(name, handlers(make_context(store=service.store))[name], [confirmed])
+
+    restore_hold.start(service.store.database, "r2", service.clock.now)
+    confirm("r1")  # replayed from the backup
+    for phone in (PHONE, "13900009999"):
+        assert request_code(service, phone).json["type"].endswith("codes-held")
+    assert not sent_codes(service)
+    assert service.sign_in(PHONE)["Authorization"]
+    confirm("r2")
+    request_code(service)
+    assert len(sent_codes(service)) == 1
