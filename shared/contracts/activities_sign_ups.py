@@ -9,6 +9,16 @@ ACTORS = ("volunteer", "organiser", "activity", "suspension", "leaving")
 STATUSES = ("applied", "accepted", "waitlisted", "declined", "withdrawn", "cancelled", "no_show")
 
 
+class DutyShift(Schema):
+    sign_up_id = fields.String()
+    start = Instant(required=True)
+    end = Instant(required=True)
+
+
+def _shifts(description: str) -> fields.List[DutyShift]:
+    return fields.List(fields.Nested(DutyShift()), metadata={"description": description})
+
+
 class SignUpReference(Contract):
     """The ids that place a sign-up."""
 
@@ -75,8 +85,9 @@ class SignUpFact(Contract):
         strict=True,
         metadata={"description": "For a series: dates affected, starting with this one."},
     )
+    other_dates = _shifts("The other dates of a series that this message covers.")
     summarised = fields.Boolean(
-        metadata={"description": "A duty_roster_changed event notifies the volunteer instead."}
+        metadata={"description": "duty_roster_changed or another date's event notifies instead."}
     )
     family = fields.Boolean(
         metadata={"description": "Ended because a member of the family cannot attend."}
@@ -225,16 +236,6 @@ class AgreementRevised(Contract):
     needs_guardian = fields.Boolean(metadata={"description": "The recipient may be under 18."})
 
 
-class DutyShift(Schema):
-    sign_up_id = fields.String()
-    start = Instant(required=True)
-    end = Instant(required=True)
-
-
-def _duty_shifts(description: str) -> fields.List[DutyShift]:
-    return fields.List(fields.Nested(DutyShift()), metadata={"description": description})
-
-
 class DutyRosterChanged(Contract):
     """Staff confirmed a duty's month or edited the duty. Published once per affected volunteer."""
 
@@ -243,11 +244,11 @@ class DutyRosterChanged(Contract):
     activity_title = text()
     address = text()
     volunteer_id = text()
-    added = _duty_shifts("The shifts that the volunteer was given.")
-    removed = _duty_shifts("Those that were taken away or cancelled.")
-    changed = _duty_shifts("Those with a new time, title or location.")
-    clashing = _duty_shifts("Those that now overlap another of the volunteer's shifts.")
-    ineligible = _duty_shifts("Those whose requirements the volunteer no longer meets.")
+    added = _shifts("The shifts that the volunteer was given.")
+    removed = _shifts("Those that were taken away or cancelled.")
+    changed = _shifts("Those with a new time, title or location.")
+    clashing = _shifts("Those that now overlap another of the volunteer's shifts.")
+    ineligible = _shifts("Those whose requirements the volunteer no longer meets.")
 
 
 class OfferFact(Contract):

@@ -25,7 +25,8 @@ _STATE = {
     "hours": ("journals", "accounts", "people", "organisations"),
     "notifications": ("messages", "people"),
 }
-_IGNORED_FIELDS = {"outbox": 0, "remind_at": 0, "changed_at": 0, "activity_revision": 0}
+_JOB_FIELDS = ("remind_at", "reminded_for", "taken_before", "cover", "is_watched")
+_IGNORED_FIELDS = dict.fromkeys(("outbox", "changed_at", "activity_revision", *_JOB_FIELDS), 0)
 
 
 def redeliver(databases: Databases, amqp_uri: str, random: Random) -> Poison:

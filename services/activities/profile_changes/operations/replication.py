@@ -4,7 +4,6 @@ A volunteer who is suspended or leaves is withdrawn from their shifts. Lifting a
 the sign-ups where places are still free. Leaving is final, even for someone who returns.
 """
 
-from collections import defaultdict
 from collections.abc import Iterable, Mapping, Sequence
 from functools import partial
 from typing import Any
@@ -22,7 +21,6 @@ from services.activities.profile_changes.operations.deaths import void_check_ins
 from services.activities.profile_changes.operations.merges import follow_merges
 from services.activities.replicas.domain import VolunteerReplica
 from services.activities.sign_ups.domain import payloads, rules
-from services.activities.sign_ups.domain.records import SignUp
 from services.activities.sign_ups.domain.terminations import (
     LEAVING,
     SUSPENSION,
@@ -32,6 +30,7 @@ from services.activities.sign_ups.domain.terminations import (
 from services.activities.sign_ups.operations.eligibility import recheck_people
 from services.activities.sign_ups.operations.rescheduling import reschedule_sign_ups
 from services.activities.sign_ups.operations.restoration import restore_sign_ups
+from services.activities.sign_ups.operations.series_notices import group_by_series
 from services.activities.sign_ups.operations.transaction import TransactionContext
 from services.activities.sign_ups.operations.withdrawal import give_up, release
 
@@ -100,7 +99,7 @@ def _withdraw_from_shifts(
         )
 
     unfinished = context.store.sign_ups.list_unfinished(person["_id"], context.clock())
-    for sign_up_ids in _by_activity(unfinished):
+    for sign_up_ids in group_by_series(unfinished, context.store):
         context.store.transaction(partial(work, sign_up_ids))
 
 
@@ -112,14 +111,6 @@ def _give_up_shifts(volunteer_id: str, context: Context, session: ClientSession)
     give_up(upcoming, LEAVING, transaction)
 
 
-def _by_activity(rows: Iterable[SignUp]) -> Iterable[list[str]]:
-    """Group sign-up ids by volunteer and activity."""
-    ids: defaultdict[tuple[str, str], list[str]] = defaultdict(list)
-    for row in rows:
-        ids[row["volunteer_id"], row["activity_id"]].append(row["_id"])
-    return ids.values()
-
-
 def _restore_after_suspension(people: Iterable[VolunteerReplica], context: Context) -> None:
     """Restore active volunteers' sign-ups that a suspension ended."""
     active = [person["_id"] for person in people if person["status"] == "active"]
@@ -129,7 +120,7 @@ def _restore_after_suspension(people: Iterable[VolunteerReplica], context: Conte
         restore_sign_ups(sign_up_ids, SUSPENSION, transaction)
 
     ended = context.store.sign_ups.list_ended_by(SUSPENSION, active, context.clock())
-    for sign_up_ids in _by_activity(ended):
+    for sign_up_ids in group_by_series(ended, context.store):
         context.store.transaction(partial(work, sign_up_ids))
     for activity_id in {row["activity_id"] for row in ended}:
         reschedule_sign_ups(activity_id, context=context)  # it may have changed meanwhile

@@ -41,27 +41,28 @@ def cancel_activity(message: CancelActivity, *, context: Context) -> Activity:
     ):
         request = VoidActivity(message.activity_id, message.reason, message.by)
         return void_activity(request, context=context)
+    return context.store.transaction(lambda session: apply_cancellation(message, context, session))
 
-    def work(session: ClientSession) -> Activity:
-        now = context.clock()
-        activity = get_activity_in_scope(message.activity_id, message.by, context.store, session)
-        if is_retry(activity):
-            return activity
-        lifecycle.check_cancellable(activity, now)
-        changes: ActivityChanges = {
-            "status": "cancelled",
-            "reason": message.reason,
-            "cancelled_at": now,
-        }
-        changes |= lifecycle.undo_snapshot(
-            activity, changes, now, context.settings.take_back_minutes
-        )
-        announcement = Announcement(ActivityCancelled, {"reason": message.reason})
-        cancelled = context.store.activities.apply(activity, changes, now, announcement, session)
-        context.store.places.set_places(cancelled, cancelled["revision"], session)
-        return cancelled
 
-    return context.store.transaction(work)
+def apply_cancellation(
+    message: CancelActivity, context: Context, session: ClientSession
+) -> Activity:
+    """Cancel a published activity in an open transaction. Refusals are raised before any write."""
+    now = context.clock()
+    activity = get_activity_in_scope(message.activity_id, message.by, context.store, session)
+    if is_retry(activity):
+        return activity
+    lifecycle.check_cancellable(activity, now)
+    changes: ActivityChanges = {
+        "status": "cancelled",
+        "reason": message.reason,
+        "cancelled_at": now,
+    }
+    changes |= lifecycle.undo_snapshot(activity, changes, now, context.settings.take_back_minutes)
+    announcement = Announcement(ActivityCancelled, {"reason": message.reason})
+    cancelled = context.store.activities.apply(activity, changes, now, announcement, session)
+    context.store.places.set_places(cancelled, cancelled["revision"], session)
+    return cancelled
 
 
 def cancel_shift(message: CancelShift, *, context: Context) -> Activity:

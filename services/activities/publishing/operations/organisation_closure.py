@@ -11,6 +11,7 @@ from pymongo.client_session import ClientSession
 
 from services.activities.context import Context
 from services.activities.programme.domain.records import Activity, ActivityChanges
+from services.activities.programme.store.series import series_of
 from services.activities.programme.store.writer import Announcement
 from services.activities.publishing.domain import organisation_closure
 from services.activities.sign_ups.domain.eligibility import OrganisationClosed
@@ -31,11 +32,19 @@ def follow_closures(organisation_ids: Iterable[str] | None = None, *, context: C
     owner_ids = {activity["organisation_id"] for activity in activities}
     organisations: dict[str, Document | None] = {**store.copies.organisations(owner_ids)}
     organisations |= {key: store.copies.final_successor(key) for key in owner_ids & {*merged_ids}}
+    by_series: dict[str, list[str]] = {}
     for activity in activities:
         if _is_closed(organisations.get(activity["organisation_id"])) != bool(
             activity.get("by_closure")
         ):
-            store.transaction(partial(_cancel_or_restore, activity["_id"], context))
+            by_series.setdefault(series_of(activity), []).append(activity["_id"])
+
+    def work(activity_ids: list[str], session: ClientSession) -> None:
+        for activity_id in activity_ids:
+            _cancel_or_restore(activity_id, context, session)
+
+    for activity_ids in by_series.values():  # together, so that each person gets one message
+        store.transaction(partial(work, activity_ids))
 
 
 def check_organisation_open(activity: Activity, context: Context) -> None:

@@ -4,7 +4,7 @@ Each week is a draft or published copy. A course is extended instead, by repeati
 lessons in later weeks.
 """
 
-from collections.abc import Callable, Collection
+from collections.abc import Collection
 from dataclasses import dataclass
 from datetime import datetime
 from typing import Any
@@ -16,7 +16,11 @@ from services.activities.programme.domain import validation, weekly_series
 from services.activities.programme.domain.records import Activity
 from services.activities.programme.operations.permissions import get_activity_in_scope
 from services.activities.programme.operations.series import list_later_weeks
-from services.activities.publishing.operations.cancellation import CancelActivity, cancel_activity
+from services.activities.publishing.operations.cancellation import (
+    CancelActivity,
+    apply_cancellation,
+    cancel_activity,
+)
 from services.activities.publishing.operations.drafts import DraftActivity, draft_activity
 from services.activities.publishing.operations.editing import (
     ChangeActivity,
@@ -201,33 +205,27 @@ def _with_links_for(week: Activity, activity: Activity, context: Context) -> Act
 
 
 def cancel_series(message: CancelActivity, *, context: Context) -> list[WeekOutcome]:
-    """Cancel the activity and its later published weeks; return an outcome for each.
+    """Cancel the activity and its later published weeks atomically; return an outcome for each.
 
     Raises the errors of cancel_activity for the first only.
     """
     old = get_activity_in_scope(message.activity_id, message.by, context.store)
     later = [week for week in list_later_weeks(old, context.store) if week["status"] != "draft"]
-    first = cancel_activity(message, context=context)
+    voided = cancel_activity(message, context=context) if old["published_at"] is None else None
 
-    def cancel(other: Activity) -> Activity:
-        return cancel_activity(
-            CancelActivity(other["_id"], message.reason, message.by), context=context
-        )
+    def work(session: ClientSession) -> list[WeekOutcome]:
+        first = voided or apply_cancellation(message, context, session)
+        outcomes = [WeekOutcome(first["starts_at"], "done", first)]
+        for week in later:
+            request = CancelActivity(week["_id"], message.reason, message.by)
+            try:
+                cancelled = apply_cancellation(request, context, session)
+                outcomes.append(WeekOutcome(cancelled["starts_at"], "done", cancelled))
+            except Refusal as refusal:
+                outcomes.append(WeekOutcome(week["starts_at"], "refused", week, refusal))
+        return outcomes
 
-    return [WeekOutcome(first["starts_at"], "done", first), *(_apply_to_each(later, cancel))]
-
-
-def _apply_to_each(
-    weeks: list[Activity], work: Callable[[Activity], Activity]
-) -> list[WeekOutcome]:
-    outcomes = []
-    for week in weeks:
-        try:
-            updated = work(week)
-            outcomes.append(WeekOutcome(updated["starts_at"], "done", updated))
-        except Refusal as error:
-            outcomes.append(WeekOutcome(week["starts_at"], "refused", week, error))
-    return outcomes
+    return context.store.transaction(work)
 
 
 class LessonsThere(Conflict):

@@ -187,6 +187,7 @@ class SignUp(TypedDict, total=False):
     unmet: list[str]  # requirements that the volunteer no longer meets
     bound_at: datetime  # when the place was given, or a change was last notified
     remind_at: datetime | None  # None once the reminder is sent
+    reminded_for: datetime  # the start that the latest reminder stated
     ended: TerminationDetails | None
     decision: Decision
     stand_in_offer: StandInOffer

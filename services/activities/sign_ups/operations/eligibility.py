@@ -5,7 +5,6 @@ Only a young child who would be alone loses a place here. Everything is derived 
 records, so events may repeat or arrive in any order.
 """
 
-from collections import defaultdict
 from collections.abc import Collection, Iterable
 from datetime import datetime
 from functools import partial
@@ -20,6 +19,7 @@ from services.activities.sign_ups.domain.records import SignUp, SignUpChanges
 from services.activities.sign_ups.domain.terminations import FAMILY, Termination
 from services.activities.sign_ups.operations.guardians import find_guardian
 from services.activities.sign_ups.operations.requirements import load_requirements
+from services.activities.sign_ups.operations.series_notices import combine_notices, group_by_series
 from services.activities.sign_ups.operations.transaction import TransactionContext
 from services.activities.sign_ups.operations.waitlist import promote_next, return_to_waitlist
 from services.activities.sign_ups.operations.withdrawal import release
@@ -57,20 +57,24 @@ def recheck_everyone(*, context: Context) -> None:
 
 
 def _recheck(sign_ups: Iterable[SignUp], context: Context) -> None:
-    """Find outdated rows with plain reads, then correct them per volunteer and activity."""
+    """Find outdated rows with plain reads, then correct them per volunteer and series."""
     store, rows = context.store, list(sign_ups)
     if not rows:
         return
     people = store.people.get_many({row["volunteer_id"] for row in rows})
     activities = store.activities.get_many({row["activity_id"] for row in rows})
     requirements = {key: load_requirements(row, context) for key, row in activities.items()}
-    outdated: defaultdict[tuple[str, str], list[str]] = defaultdict(list)
-    for row in rows:
-        person = people.get(row["volunteer_id"])
-        if person and _corrections(row, person, requirements[row["activity_id"]], context):
-            outdated[row["volunteer_id"], row["activity_id"]].append(row["_id"])
-    for (volunteer_id, activity_id), sign_up_ids in outdated.items():
-        store.transaction(partial(_update, volunteer_id, activity_id, sign_up_ids, context))
+    outdated = {
+        row["_id"]: row["volunteer_id"]
+        for row in rows
+        if (person := people.get(row["volunteer_id"]))
+        and _corrections(row, person, requirements[row["activity_id"]], context)
+    }
+    if outdated:
+        live = [*store.sign_up_sync.list_live_for_people({*outdated.values()}, context.clock())]
+        for sign_up_ids in group_by_series(live, store):
+            if volunteer_id := next(filter(None, map(outdated.get, sign_up_ids)), None):
+                store.transaction(partial(_update, volunteer_id, sign_up_ids, context))
     for row in rows:
         if _is_expected_child(row, context.clock()):
             store.transaction(partial(_recheck_child, row["_id"], context))
@@ -127,32 +131,32 @@ def _corrections(
 
 
 def _update(
-    volunteer_id: str,
-    activity_id: str,
-    sign_up_ids: list[str],
-    context: Context,
-    session: ClientSession,
+    volunteer_id: str, sign_up_ids: list[str], context: Context, session: ClientSession
 ) -> None:
-    """Update the flags. A change that affects several shifts is notified only once."""
-    store = context.store
+    """Update the flags. A change that affects several shifts or dates is notified only once."""
+    store, now = context.store, context.clock()
     person = store.people.require(volunteer_id, session)
-    activity = store.activities.require(activity_id, session)
     store.people.set_busy(volunteer_id, person["busy"], session)  # takes the volunteer's lock
-    requirements, notified = load_requirements(activity, context), []
-    for row in store.sign_ups.list_by_ids(sign_up_ids, session):
+    rows = store.sign_ups.list_by_ids(sign_up_ids, session)
+    by_activity = {
+        key: load_requirements(store.activities.require(key, session), context)
+        for key in {row["activity_id"] for row in rows}
+    }
+    changes, notified = [], []
+    for row in rows:
+        requirements = by_activity[row["activity_id"]]
         fields, notice = _corrections(row, person, requirements, context), None
-        if not fields:
-            continue
-        if "unmet" in fields and fields["unmet"] not in notified:
-            notified.append(fields["unmet"])
+        if "unmet" in fields and (row["activity_id"], fields["unmet"]) not in notified:
+            notified.append((row["activity_id"], fields["unmet"]))
             extra = {
                 "status": row["status"],
                 "unmet": fields["unmet"],
                 "missing_qualifications": requirements.missing_qualifications(person, row),
             }
             notice = Notice(SignUpEligibilityChanged, extra)
-        saved = store.sign_ups.apply(Change(row, fields, context.clock(), notice), session)
-        if families.ACCOMPANIED in fields.get("marks", ()) and rules.may_be_released(row):
-            _keep_with_guardian(
-                saved, TransactionContext(store, context.settings, context.clock(), session)
-            )
+        if fields:
+            changes.append(Change(row, fields, now, notice))
+    for change in combine_notices(changes):
+        saved = store.sign_ups.apply(change, session)
+        if families.ACCOMPANIED in change.fields.get("marks", ()) and rules.may_be_released(saved):
+            _keep_with_guardian(saved, TransactionContext(store, context.settings, now, session))

@@ -6,6 +6,7 @@ repeated one changes nothing.
 
 from collections.abc import Iterable, Mapping, Sequence
 from datetime import datetime
+from functools import reduce
 from typing import Any
 
 from pymongo.client_session import ClientSession
@@ -13,6 +14,7 @@ from pymongo.client_session import ClientSession
 from services.activities.context import Context
 from services.activities.programme.domain import lifecycle
 from services.activities.programme.domain.records import Activity, required
+from services.activities.programme.store.series import series_of
 from services.activities.replicas.domain import VolunteerReplica
 from services.activities.settings import ActivitySettings
 from services.activities.sign_ups.domain import edit_effects, enrolment, families, payloads, rules
@@ -27,6 +29,7 @@ from services.activities.sign_ups.domain.terminations import (
     restored_fields,
 )
 from services.activities.sign_ups.operations.guardians import find_guardian
+from services.activities.sign_ups.operations.series_notices import combine_notices
 from services.activities.sign_ups.operations.sign_up import EVENTS
 from services.activities.sign_ups.operations.waitlist import (
     placement_notice,
@@ -35,9 +38,11 @@ from services.activities.sign_ups.operations.waitlist import (
 from services.activities.sign_ups.operations.withdrawal import end_sign_up
 from services.activities.sign_ups.store.bookings import Bookings
 from services.activities.sign_ups.store.changes import Change
+from services.activities.sign_ups.store.sign_ups import LONGEST_SHIFT
 from services.activities.store import Store
 from shared.contracts.activities_sign_ups import SignUpRescheduled
 from shared.messaging.outcomes import Hold
+from shared.refusal import Changed
 
 BATCH_SIZE = 200
 _ROUNDS_WITHOUT_PROGRESS = 20
@@ -49,14 +54,20 @@ People = Mapping[str, VolunteerReplica]
 def reschedule_sign_ups(activity_id: str, *, context: Context) -> None:
     """Update all sign-ups to the activity's revision, then fill free places from the waitlists.
 
+    The other dates of its series are updated with it; their own events then recount them.
     Raises Hold if concurrent writes keep preventing progress.
     """
     stalled_rounds = 0
     while (activity := context.store.activities.get(activity_id)) and activity["status"] != "draft":
-        rows = context.store.sign_up_sync.list_outdated(activity, BATCH_SIZE)
+        rows = context.store.sign_up_sync.list_outdated([activity], BATCH_SIZE)
         if not rows:
             break
-        saved_count = _update_batch(rows, activity, context, context.clock())
+        if len(dates := _list_dates(activity, context)) > 1:
+            saved_count = _update_series(dates, context)
+        else:
+            people = _move_busy_times(rows, dates, context.store)
+            changes = _build_changes(rows, activity, people, context)
+            saved_count = context.store.sign_ups.save_many(changes)
         stalled_rounds = 0 if saved_count else stalled_rounds + 1
         if stalled_rounds > _ROUNDS_WITHOUT_PROGRESS:
             raise Hold(f"sign-ups of {activity_id} keep changing")
@@ -78,11 +89,40 @@ def recount(activity_id: str, store: Store) -> None:
     store.transaction(work)
 
 
-def _update_batch(
-    rows: Sequence[SignUp], activity: Activity, context: Context, now: datetime
-) -> int:
-    """Update one batch and return how many sign-ups were saved without a conflict."""
-    people = _move_busy_times(rows, activity, context.store)
+def _list_dates(activity: Activity, context: Context) -> list[Activity]:
+    """Return the activity with the dates of its series that may have changed with it."""
+    if _is_summarised(activity):
+        return [activity]
+    since = context.clock() - LONGEST_SHIFT
+    dates = [activity, *context.store.series.list_activities(series_of(activity), since)]
+    return [*{date["_id"]: date for date in dates if date["status"] != "draft"}.values()]
+
+
+def _update_series(dates: Sequence[Activity], context: Context) -> int:
+    """Update one batch atomically, as a message may cover several rows; return its size or 0."""
+    store = context.store
+    rows = store.sign_up_sync.list_outdated(dates, BATCH_SIZE)
+    people = _move_busy_times(rows, dates, store)
+    changes: list[Change] = []
+    for date in dates:
+        if own := [row for row in rows if row["activity_id"] == date["_id"]]:
+            changes += _build_changes(own, date, people, context)
+
+    def work(session: ClientSession) -> int:
+        if store.sign_ups.save_many(combine_notices(changes), session) < len(changes):
+            raise Changed()
+        return len(changes)
+
+    try:
+        return store.transaction(work)
+    except Changed:
+        return 0
+
+
+def _build_changes(
+    rows: Sequence[SignUp], activity: Activity, people: People, context: Context
+) -> list[Change]:
+    now = context.clock()
     by_outcome: dict[str, list[tuple[SignUp, SignUpChanges]]] = {}
     for row in rows:
         target = _target_fields(row, activity, context.settings)
@@ -103,7 +143,7 @@ def _update_batch(
     for row, target in updated:
         lessons = lesson_counts.get(row["_id"], 1)
         changes.append(_update_row(row, target, lessons, people, activity, now, context.settings))
-    return context.store.sign_ups.save_many(changes)
+    return changes
 
 
 def _is_summarised(activity: Activity) -> bool:
@@ -116,20 +156,31 @@ def _target_fields(row: SignUp, activity: Activity, settings: ActivitySettings) 
     shift = lifecycle.find_shift(activity, row["shift_id"])
     role = next(role for role in shift["roles"] if role["role_id"] == row["role_id"])
     target = payloads.fields_from_activity(activity, shift, role, settings.window)
-    if shift["start"] != row["start"]:
-        minutes = activity["withdrawal_minutes"]
+    minutes = activity["withdrawal_minutes"]
+    if shift["start"] != row["start"] or _awaits_reminder(row, minutes):
         target["remind_at"] = settings.remind_at(shift["start"], minutes)
     return target
 
 
-def _move_busy_times(rows: Sequence[SignUp], activity: Activity, store: Store) -> People:
+def _awaits_reminder(row: SignUp, minutes: int) -> bool:
+    """Return whether the reminder is still to come, or was skipped under an earlier deadline."""
+    is_deadline_new = row.get("withdrawal_minutes", minutes) != minutes
+    return bool(row.get("remind_at")) or (
+        is_deadline_new and row.get("reminded_for") != row["start"]
+    )
+
+
+def _move_busy_times(
+    rows: Sequence[SignUp], activities: Sequence[Activity], store: Store
+) -> People:
     """Move the volunteers' busy times to the new shift times and return the updated volunteers."""
     ids = {row["volunteer_id"] for row in rows if row["status"] == "accepted"}
     people = store.people.get_many(ids)
     moved = {
         key: busy
         for key, person in people.items()
-        if (busy := edit_effects.reschedule_busy_times(person["busy"], activity)) != person["busy"]
+        if (busy := reduce(edit_effects.reschedule_busy_times, activities, person["busy"]))
+        != person["busy"]
     }
     if not moved:
         return people

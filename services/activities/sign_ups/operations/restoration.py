@@ -17,6 +17,7 @@ from services.activities.sign_ups.domain.terminations import ended_by
 from services.activities.sign_ups.operations.guardians import find_guardian
 from services.activities.sign_ups.operations.placement import Placement
 from services.activities.sign_ups.operations.requirements import load_requirements
+from services.activities.sign_ups.operations.series_notices import combine_notices
 from services.activities.sign_ups.operations.sign_up import EVENTS
 from services.activities.sign_ups.operations.transaction import TransactionContext
 from services.activities.sign_ups.operations.waitlist import placement_notice
@@ -28,7 +29,7 @@ from shared.refusal import Refusal
 def restore_sign_ups(
     sign_up_ids: Iterable[str], cause: str, transaction: TransactionContext
 ) -> None:
-    """Restore a volunteer's sign-ups for one activity, notifying once per course.
+    """Restore a volunteer's sign-ups for one course or series, with one notification.
 
     Shifts that have started or now clash are skipped, as are those where a child would be alone.
     """
@@ -60,6 +61,7 @@ def restore_sign_ups(
     lessons = enrolment.lessons_per_notification(
         ({**row, "status": placement.status} for row, placement in placements), by_status=True
     )
+    changes = []
     for row, placement in placements:
         lesson_count, position = lessons[row["_id"]], placement.position
         extra: dict[str, Any] = {"restored": True} | ({"position": position} if position else {})
@@ -76,7 +78,8 @@ def restore_sign_ups(
         notice = placement_notice(
             EVENTS[placement.status], row | fields, activity, transaction.settings, **extra
         )
-        change = Change(row, fields, transaction.now, notice if lesson_count else None)
+        changes.append(Change(row, fields, transaction.now, notice if lesson_count else None))
+    for change in combine_notices(changes):
         transaction.store.sign_ups.apply(change, transaction.session)
 
 

@@ -33,6 +33,7 @@ from services.activities.sign_ups.domain.terminations import (
     termination_event_data,
     termination_fields,
 )
+from services.activities.sign_ups.operations.series_notices import combine_notices
 from services.activities.sign_ups.operations.transaction import TransactionContext
 from services.activities.sign_ups.operations.waitlist import promote_next
 from services.activities.sign_ups.store.changes import Change, Notice
@@ -172,10 +173,10 @@ def check_deadline(
 def release(
     rows: Sequence[SignUp], termination: Termination, transaction: TransactionContext
 ) -> list[SignUp]:
-    """End a volunteer's active sign-ups in one activity and promote from the waitlists.
+    """End a volunteer's active sign-ups in one series and promote from the waitlists.
 
     Their family's and children's sign-ups end too, except for those who have already checked in.
-    A course causes one notification per person. Raises Changed on a concurrent write.
+    A course or series causes one notification per person. Raises Changed on a concurrent write.
     """
     store, session = transaction.store, transaction.session
     for_family = Termination("withdrawn", FAMILY, dates=termination.dates)
@@ -192,9 +193,11 @@ def release(
             endings.setdefault(member["_id"], (member, cause))
     ending_rows = [row for row, _ in endings.values()]
     lessons = enrolment.lessons_per_notification(sorted(ending_rows, key=itemgetter("start")))
-    ended_rows = [
-        release_one(row, cause, lessons[key], transaction) for key, (row, cause) in endings.items()
+    changes = [
+        end_sign_up(row, cause, transaction.now, lessons=lessons[key])
+        for key, (row, cause) in endings.items()
     ]
+    ended_rows = [_free_place(change, transaction) for change in combine_notices(changes)]
     for row in ending_rows:
         if row["status"] == "accepted":
             promote_next(records.counter_id(row["shift_id"], row["role_id"]), transaction)
@@ -233,9 +236,12 @@ def release_one(
     row: SignUp, termination: Termination, lessons: int, transaction: TransactionContext
 ) -> SignUp:
     """End one sign-up and free its place, without promoting anyone. Raises Changed."""
-    store, session = transaction.store, transaction.session
+    return _free_place(end_sign_up(row, termination, transaction.now, lessons=lessons), transaction)
+
+
+def _free_place(change: Change, transaction: TransactionContext) -> SignUp:
+    store, session, row = transaction.store, transaction.session, change.row
     place_id = records.counter_id(row["shift_id"], row["role_id"])
-    change = end_sign_up(row, termination, transaction.now, lessons=lessons)
     store.sign_ups.apply(change, session)
     person = store.people.get(row["volunteer_id"], session)
     if person is not None:

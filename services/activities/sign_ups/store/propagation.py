@@ -36,6 +36,16 @@ def _live_filter(now: datetime) -> Document:
     return {"end": {"$gt": now}, "status": {"$in": [*sign_ups.LIVE]}}
 
 
+def _outdated_filter(activity: Activity) -> Document:
+    active_shifts = {"$in": active_shift_ids(activity)}
+    cancelled = {"status": "cancelled", "ended.by": ACTIVITY, "shift_id": active_shifts}
+    return {
+        "activity_id": activity["_id"],
+        "activity_revision": {"$lt": activity["revision"]},
+        "$or": [{"status": {"$in": list(sign_ups.LIVE)}}, cancelled],
+    }
+
+
 class SignUpSync:
     """Queries and bulk updates for sign-ups whose denormalised fields are out of date."""
 
@@ -43,23 +53,22 @@ class SignUpSync:
         self._writer = SignUpWriter(database)
         self.rows = database[sign_ups.COLLECTION]
 
-    def list_outdated(self, activity: Activity, limit: int) -> list[SignUp]:
-        """Return the sign-ups not yet updated to the activity's revision.
+    def list_outdated(self, activities: Sequence[Activity], limit: int) -> list[SignUp]:
+        """Return about ``limit`` sign-ups that are not yet updated to their activity's revision.
 
-        Covers live sign-ups and those ended by a cancellation that was undone. A course's are
-        grouped by learner, so that each learner is notified once.
+        Covers live sign-ups and those ended by a cancellation that was undone. A person's lessons
+        or dates stay together, so that each person is notified once.
         """
-        active_shifts = {"$in": active_shift_ids(activity)}
-        cancelled = {"status": "cancelled", "ended.by": ACTIVITY, "shift_id": active_shifts}
-        query = {
-            "activity_id": activity["_id"],
-            "activity_revision": {"$lt": activity["revision"]},
-            "$or": [{"status": {"$in": list(sign_ups.LIVE)}}, cancelled],
-        }
-        rows = self.rows.find(query, {"outbox": 0}, limit=limit)
-        if lessons(activity):
-            rows = rows.sort([("volunteer_id", 1), ("start", 1)])
-        return cast(list[SignUp], list(rows))
+        query: Document = {"$or": [*map(_outdated_filter, activities)]}
+        cursor = self.rows.find(query, {"outbox": 0}, limit=limit)
+        if len(activities) == 1 and not lessons(activities[0]):
+            return cast(list[SignUp], list(cursor))
+        rows = list(cursor.sort([("volunteer_id", 1), ("start", 1)]))
+        if len(rows) == limit:
+            query["volunteer_id"] = rows[-1]["volunteer_id"]
+            rows = [row for row in rows if row["volunteer_id"] != query["volunteer_id"]]
+            rows += self.rows.find(query, {"outbox": 0}).sort("start")
+        return cast(list[SignUp], rows)
 
     def list_live(self, activity_id: str, session: ClientSession | None = None) -> Iterator[SignUp]:
         """Return the activity's accepted, waitlisted and pending sign-ups."""

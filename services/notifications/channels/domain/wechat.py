@@ -7,7 +7,7 @@ name such as ``thing1``, which begins with its type.
 import re
 from collections.abc import Mapping
 from datetime import datetime, time, timedelta, tzinfo
-from typing import NamedTuple, TypedDict
+from typing import NamedTuple, NotRequired, TypedDict
 
 from services.notifications.channels.domain.channels import SMS_KINDS
 from services.notifications.messages.domain.formatting import format_duration
@@ -64,6 +64,7 @@ class Details(TypedDict):
     minutes: int
     path: str
     sign_up_id: str | None
+    dates: NotRequired[int]  # of a series, from ``start`` on
 
 
 def details_of(event: Event) -> Details | None:
@@ -79,6 +80,7 @@ def details_of(event: Event) -> Details | None:
         minutes=data.get("minutes", 0),
         path="/hours" if is_credit else "/my/shifts",
         sign_up_id=data.get("sign_up_id"),
+        dates=1 + len(data.get("other_dates", ())),
     )
 
 
@@ -107,6 +109,9 @@ def _format(part: str, field_type: str, details: Details, language: str, zone: t
         return format_duration(details["minutes"], language)
     if part == "hours":
         return f"{round(details['minutes'] / 60, 2):g}"
+    if part == "activity" and (dates := details.get("dates", 1)) > 1:
+        prefix = f"共{dates}次：" if language == "zh" else f"{dates} dates: "
+        return _shorten(prefix + details["activity"])
     return _shorten(details["activity"] if part == "activity" else details["place"])
 
 

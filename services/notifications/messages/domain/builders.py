@@ -11,7 +11,11 @@ from typing import Any
 
 from services.notifications.messages.domain.catalogue import TEMPLATES
 from services.notifications.messages.domain.courses import course_placeholders
-from services.notifications.messages.domain.duties import duty_placeholders, list_superseded
+from services.notifications.messages.domain.duties import (
+    duty_placeholders,
+    list_superseded,
+    other_dates_sentence,
+)
 from services.notifications.messages.domain.formatting import (
     CREDENTIAL_LABELS,
     LANGUAGES,
@@ -92,7 +96,7 @@ class Message:
     is_about_child: bool = False
     """It concerns the recipient's child, and is treated like one of the ``POWER_KINDS``."""
     supersedes: tuple[str, ...] = ()
-    """The sign-ups that a duty's one message removes or changes."""
+    """The sign-ups that a duty's or series' one message removes or changes."""
 
     def to_dict(self) -> dict[str, Any]:
         """Return the fields to store, without the slow deep copy of ``dataclasses.asdict``."""
@@ -128,7 +132,8 @@ def build_message(event: Event, zone: tzinfo) -> Message:
         if "qualification" in data:
             values |= course_placeholders(data, language)
         title = " ".join(template.title.format_map(values).split())
-        texts[language] = Text(title, template.body.format_map(values).strip())
+        body = template.body.format_map(values).strip() + other_dates_sentence(data, language, zone)
+        texts[language] = Text(title, body)
     about: dict[str, str] = {
         name: data[name]
         for name in ("activity_id", "shift_id", "sign_up_id", "case_url")
@@ -136,8 +141,7 @@ def build_message(event: Event, zone: tzinfo) -> Message:
     }
     previous_email, origin = data.get("email_before"), data.get("merged_from")
     recipient, is_about_child = data["volunteer_id"], data.get("is_about_child", False)
-    supersedes = list_superseded(data) if "duty_id" in data else ()
-    rest = (previous_email, origin, is_about_child, supersedes)
+    rest = (previous_email, origin, is_about_child, list_superseded(data))
     return Message(event["id"], recipient, kind, at, about, texts, *rest)
 
 

@@ -86,6 +86,26 @@ def test_late_sign_up_gets_a_reminder_only_after_a_postponement(service: Activit
     assert run_reminders(service) == ["sign_up_reminded"]
 
 
+@pytest.mark.parametrize(("before", "after", "due"), [(60, 1440, 12), (2880, 60, 26)])
+def test_reminder_follows_the_deadline_but_is_not_repeated(service, before, after, due) -> None:
+    activity = service.publish_activity(withdrawal_minutes=before)
+    service.sign_up(shift_id_of(activity), service.put_volunteer())
+    for minutes, hours, expected in ((after, due, ["sign_up_reminded"]), (30, 20, [])):
+        activity = service.edit_activity(activity, withdrawal_minutes=minutes).json
+        service.publish_and_consume()
+        service.clock.advance(hours=hours)
+        assert run_reminders(service) == expected
+
+
+def test_no_reminder_overtakes_a_cancellation(service: ActivitiesService) -> None:
+    activity = service.publish_activity(withdrawal_minutes=60)
+    service.sign_up(shift_id_of(activity), service.put_volunteer())
+    service.clock.advance(hours=26)
+    service.post_action(activity, "cancel", {"reason": "台风"})
+    service.publish_events()
+    assert run_reminders(service) == ["sign_up_cancelled"]
+
+
 def test_message_to_a_role_is_visible_to_later_sign_ups(service: ActivitiesService) -> None:
     roles = [{"name": "引导", "places": 3}, {"name": "打扫", "places": 3}]
     scenario = ShiftScenario(service, people=0, shifts=[shift_fields(service) | {"roles": roles}])
