@@ -233,7 +233,7 @@ class AgreementRevised(Contract):
     volunteer_id = text()
     agreement_version = integer()
     is_about_child = fields.Boolean(metadata={"description": "Set if only a child is signed up."})
-    needs_guardian = fields.Boolean(metadata={"description": "The recipient may be under 18."})
+    is_minor = fields.Boolean(metadata={"description": "The recipient may be under 18."})
 
 
 class DutyRosterChanged(Contract):

@@ -159,8 +159,8 @@ def _record(
                 acceptance = agreements.with_paper_signer(acceptance, people[key], context.zone)
             acceptances.append(acceptance)
         note_lapses(signed_up, context, session)
-        store.agreements.add(acceptances, session)
-        update_requests(signed_up, context, session)
+        if store.agreements.add(acceptances, session):
+            update_requests(signed_up, context, session)
 
     store.transaction(work)
 

@@ -198,5 +198,5 @@ def _event_data(recipient_id: str, request: _Request) -> JsonDict:
         "agreement_version": len(request.activity["agreements"]),
         "volunteer_id": recipient_id,
         **({"is_about_child": True} if request.role == "guardian" else {}),
-        **({"needs_guardian": True} if request.role == "minor" else {}),
+        **({"is_minor": True} if request.role == "minor" else {}),
     }

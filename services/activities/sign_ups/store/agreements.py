@@ -85,10 +85,10 @@ class Agreements:
         rows = self._sign_ups.find(query, ["volunteer_id", "activity_id", "start"], session=session)
         return cast(list[SignUp], sorted(rows, key=itemgetter("start", "_id")))
 
-    def add(self, acceptances: Sequence[Acceptance], session: ClientSession) -> None:
-        """Save acceptances. Accepting a version again keeps the first time, unless that lapsed."""
+    def add(self, acceptances: Sequence[Acceptance], session: ClientSession) -> bool:
+        """Save the acceptances that are new or replace a lapsed one; return whether any was."""
         if not acceptances:
-            return
+            return False
         stored = self.list_acceptances(
             {row["activity_id"] for row in acceptances},
             {row["volunteer_id"] for row in acceptances},
@@ -105,6 +105,7 @@ class Agreements:
                 writes.append(UpdateOne({"_id": key}, insert, upsert=True))
         if writes:
             self._rows.bulk_write(writes, session=session)
+        return bool(writes)
 
     def set_lapsed(self, by_id: Mapping[str, bool], session: ClientSession | None) -> None:
         writes = [UpdateOne({"_id": key}, {"$set": {"is_lapsed": by_id[key]}}) for key in by_id]

@@ -16,7 +16,7 @@ Data = Mapping[str, Any]
 _HAD_PLACE = ("accepted", "waitlisted")
 _VARIANT_FLAGS = (
     *("restored", "profiles_changed", "reopened_revision", "family", "handed_over"),
-    *("is_about_child", "needs_guardian"),
+    *("is_about_child", "is_minor"),
 )
 
 
@@ -412,7 +412,7 @@ SIGN_UP_TEMPLATES: dict[str, dict[str, MessageTemplate]] = {
             "agreement as guardian.",
         ),
     },
-    "agreement_revised.needs_guardian": {
+    "agreement_revised.is_minor": {
         "zh": MessageTemplate(
             "服务协议待监护人确认：{activity}",
             "请监护人用自己的账号确认「{activity}」现行的志愿服务协议，或签署纸质协议。"
