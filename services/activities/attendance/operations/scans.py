@@ -73,6 +73,8 @@ def record_reading(
     proof = required(claim.proof)
     if reading.is_plain and reading.row["shift_id"] == proof.shift_id:
         if reading.action == "out":
+            if proof.at_kiosk and _check_out_as_read(reading, proof, context):
+                return reading.at
             return check_out(claim, context=context)["check_out_at"]
         if not is_presumed:
             return check_in(claim, context=context)["check_in_at"]
@@ -83,6 +85,13 @@ def record_reading(
         recorder = _Recorder(scan, claim, proof, is_presumed, context)
         context.store.transaction(lambda session: recorder.apply(reading.moves, session))
     return reading.at
+
+
+def _check_out_as_read(reading: Reading, proof: Proof, context: Context) -> bool:
+    """Check out without reading the sign-up again. Return False if it has changed."""
+    interval = close_interval(required(reading.row["open"]), reading.at, proof.method, None)
+    update = build_check_out(reading.row, interval, reading.at, *proof.marks)
+    return context.store.attendance.write([update])
 
 
 @dataclass(frozen=True, slots=True)
