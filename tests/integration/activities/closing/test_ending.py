@@ -24,6 +24,8 @@ from tests.integration.activities.samples import COUNTY, PATHS, shift_fields, sh
 from tests.integration.activities.scenario import ShiftScenario, in_parallel
 from tests.integration.shared.retries import state
 
+pytestmark = pytest.mark.usefixtures("webhook_copy")
+
 
 @pytest.fixture
 def day(service: ActivitiesService) -> ShiftScenario:

@@ -36,6 +36,8 @@ from tests.integration.activities.samples import (
     shift_id_of,
 )
 
+pytestmark = pytest.mark.usefixtures("webhook_copy")
+
 
 def accept(service: ActivitiesService, shift_id: str, volunteer_id: str) -> None:
     path = f"/sign-ups/{id_from(shift_id, volunteer_id)}/accept"

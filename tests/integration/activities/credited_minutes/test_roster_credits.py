@@ -20,6 +20,8 @@ from tests.integration.activities.harness import ActivitiesService
 from tests.integration.activities.samples import event_names, problem_type
 from tests.integration.activities.scenario import ShiftScenario
 
+pytestmark = pytest.mark.usefixtures("webhook_copy")
+
 ENTRY = "be" * 12
 
 

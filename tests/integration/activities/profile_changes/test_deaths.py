@@ -8,6 +8,8 @@ from services.activities.attendance.operations.after_shift import close_forgotte
 from tests.integration.activities.harness import ActivitiesService
 from tests.integration.activities.scenario import ShiftScenario
 
+pytestmark = pytest.mark.usefixtures("webhook_copy")
+
 
 @pytest.mark.parametrize("minutes", [60, 150], ids=["during the shift", "after its end"])
 @pytest.mark.parametrize(("days_before", "is_void"), [(1, True), (0, False)])

@@ -12,6 +12,8 @@ from shared.ids import id_from
 from tests.integration.activities.samples import ORGANISER, event_names, shift_id_of
 from tests.integration.activities.sign_ups.shift_story import EIGHT_YEARS_OLD, ShiftStory
 
+pytestmark = pytest.mark.usefixtures("webhook_copy")
+
 ILLNESS = id_from("question", "Illness")
 
 

@@ -9,6 +9,8 @@ that starts in ``hours`` and lasts ``length`` hours. ORGANISER is in charge of e
 from functools import partial
 from typing import Any
 
+import pytest
+
 from shared.contracts.volunteers import VolunteerChanged
 from tests.integration.activities.harness import ActivitiesService
 from tests.integration.activities.samples import (
@@ -22,6 +24,8 @@ from tests.integration.activities.samples import (
     volunteer_state,
 )
 from tests.integration.activities.scenario import ShiftScenario
+
+pytestmark = pytest.mark.usefixtures("webhook_copy")
 
 ROLES = [{"name": "usher", "places": 1}, {"name": "cleaner", "places": 1}]
 

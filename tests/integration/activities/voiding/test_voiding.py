@@ -27,6 +27,8 @@ from tests.integration.activities.samples import (
 )
 from tests.integration.activities.scenario import ShiftScenario
 
+pytestmark = pytest.mark.usefixtures("webhook_copy")
+
 ZONE = ZoneInfo("Asia/Shanghai")
 REASON = {"reason": "重复记录"}
 
