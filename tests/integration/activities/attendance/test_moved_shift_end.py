@@ -127,10 +127,10 @@ def test_check_in_before_the_edit_reaches_the_sign_up_keeps_the_old_end(
 ) -> None:
     follow = SignUps.save_many
 
-    def after_a_check_in(self: SignUps, changes: Any) -> int:
+    def after_a_check_in(self: SignUps, *arguments: Any) -> int:
         if not scenario.row()["open"]:
             scenario.check_in(scenario.volunteer_id)
-        return follow(self, changes)
+        return follow(self, *arguments)
 
     monkeypatch.setattr(SignUps, "save_many", after_a_check_in)
     scenario.move(6)
