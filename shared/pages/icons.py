@@ -16,7 +16,7 @@ _SVG = Markup('<svg class="icon" viewBox="0 0 16 16" aria-hidden="true">{}</svg>
 @cache
 def icon(name: str) -> Markup:
     """Return a decorative icon. Raises LookupError for an unknown name."""
-    pattern = rf'\bid="{re.escape(name)}"[^>]*>(.*?)</symbol>'
+    pattern = rf' id="{re.escape(name)}"[^>]*>(.*?)</symbol>'
     symbol = re.search(pattern, _SPRITE.read_text(encoding="utf-8"), re.DOTALL)
     if symbol is None:
         raise LookupError(f"no such icon: {name}")

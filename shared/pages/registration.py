@@ -15,6 +15,7 @@ from shared.pages.gathering import gather
 from shared.pages.icons import icon
 from shared.pages.markup import attributes, unbroken_numbers
 from shared.pages.routes import Pages, on_unrouted_error
+from shared.pages.template_cache import TemplateCache
 from shared.parsing.phones import readable_phone
 from shared.web.access import policy_of
 from shared.web.problems import language
@@ -59,6 +60,7 @@ def register_pages(
     app.jinja_env.globals.update(_TEMPLATE_HELPERS)
     app.jinja_env.trim_blocks = app.jinja_env.lstrip_blocks = True
     app.jinja_env.finalize = _localise_stored_text
+    app.jinja_env.bytecode_cache = TemplateCache()
     app.register_error_handler(HTTPException, on_unrouted_error)
     for blueprint in blueprints:
         app.register_blueprint(blueprint)
