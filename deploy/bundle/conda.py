@@ -112,6 +112,7 @@ async def install(packages: Path, release: Path, only: list[str]) -> None:
             await rattler.install(
                 records, prefix, cache_dir=Path(scratch, "cache"), show_progress=False
             )
+            programs.remove_broker_plugins(prefix)
             (prefix / "whole").touch()
 
 

@@ -52,6 +52,13 @@ def user_cache() -> Path:
     return cache / "kindhours"
 
 
+def remove_broker_plugins(prefix: Path) -> None:
+    """Delete RabbitMQ's optional plugins. It loads even disabled ones, which doubles its start."""
+    for plugin in prefix.glob("lib/rabbitmq/plugins/rabbitmq_*/"):
+        if not plugin.name.startswith("rabbitmq_prelaunch-"):
+            shutil.rmtree(plugin)
+
+
 def _is_installed(prefix: Path) -> bool:
     return (prefix / "whole").exists()
 
@@ -74,6 +81,7 @@ def _install(name: str, version: str) -> None:
                 f"{name} {version} could not be installed from conda-forge: {reason}. "
                 f"Try again{_ALTERNATIVES.get(name, '')}."
             )
+        remove_broker_plugins(prefix)
         os.sync()  # or a power cut could leave the marker beside empty files
         (prefix / "whole").touch()
 
