@@ -24,6 +24,11 @@ _SOURCE = (
     *(".env.example", "LICENSE", "README.md", "README.zh.md", "CHANGELOG.md", "SECURITY.md"),
 )
 _SITE_PACKAGES = ".venv/lib/python3.??/site-packages"
+# Parts of packages that Kindhours hardly imports, and more than half of the text to compile.
+_NOT_COMPILED = (
+    r"/lib/python3\.\d+/(.*/)?(tests?|SelfTest|idlelib|lib2to3|tkinter|turtledemo|pydoc_data"
+    r"|phonenumbers/(geo|carrier)data|pygments/lexers|numpy/(f2py|distutils|testing))/"
+)
 _WITHOUT_BYTECODE = shutil.ignore_patterns("__pycache__")
 
 
@@ -203,6 +208,7 @@ def _copy_python_packages(bundle: Path, release: Path) -> None:
 def _finish(release: Path) -> None:
     """Compile the source, which the service's user cannot do, and check that the release starts."""
     compile_all: list[str | Path] = [release / ".venv/bin/python", "-m", "compileall", "-qq", "-j0"]
+    compile_all += ["-x", _NOT_COMPILED]
     compile_all += ["shared", "services", "deploy", next(release.glob(_SITE_PACKAGES)).parent]
     # Some packages include files that are not meant to compile.
     subprocess.run(compile_all, cwd=release, check=False, capture_output=True)
