@@ -1,5 +1,7 @@
 """The ``kindhours`` command line. Each command has its own module in commands/."""
 
+import atexit
+import gc
 import pkgutil
 import re
 import ssl
@@ -10,6 +12,7 @@ from typing import Any
 import click
 
 from deploy import commands
+from shared.garbage_collection import collect_rarely
 from shared.version import VERSION
 
 # pymongo appends its timeouts and a dump of the topology to the cause.
@@ -69,4 +72,6 @@ def main() -> None:
 
 
 if __name__ == "__main__":
+    collect_rarely()
+    atexit.register(gc.freeze)  # skip the interpreter's last collections
     main(prog_name="kindhours")

@@ -1,9 +1,10 @@
 """Gunicorn settings for every service, in containers and in the local run."""
 
-import gc
 import os
 import tempfile
 from typing import Any
+
+from shared.garbage_collection import collect_as_usual, freeze_loaded_objects
 
 bind = os.environ.get("BIND", "127.0.0.1:8000")
 workers = int(os.environ.get("WEB_WORKERS", "1"))
@@ -30,14 +31,13 @@ os.environ["PROMETHEUS_MULTIPROC_DIR"] = _counters.name
 
 def when_ready(_: Any) -> None:
     """Freeze shared objects, so that garbage collection does not trigger copy-on-write."""
-    gc.collect()
-    gc.freeze()
+    freeze_loaded_objects()
 
 
 def post_worker_init(_: Any) -> None:
     """Exempt the loaded application from garbage collection, which would scan it repeatedly."""
-    gc.collect()
-    gc.freeze()
+    freeze_loaded_objects()
+    collect_as_usual()
 
 
 def child_exit(server: Any, worker: Any) -> None:

@@ -154,10 +154,11 @@ class Process:
 
 def wait_until(ready: Callable[[], bool], process: Process, seconds: float = 120) -> None:
     """Poll ``ready()`` until it is true. Raises StartFailed on timeout or if the process exits."""
-    deadline = time.monotonic() + seconds
+    deadline, pause = time.monotonic() + seconds, 0.05
     while not ready():
         if not process.alive:
             raise process.fail("ended before it was ready")
         if time.monotonic() > deadline:
             raise process.fail(f"was not ready within {seconds:.0f} s")
-        time.sleep(0.05)
+        time.sleep(pause)
+        pause = min(pause * 1.2, 0.25)  # each check takes processor time from the starting process

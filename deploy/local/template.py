@@ -6,7 +6,6 @@ with the new PID.
 """
 
 import ctypes
-import gc
 import io
 import json
 import os
@@ -17,6 +16,8 @@ from importlib import import_module
 from typing import Any
 
 from setproctitle import setproctitle
+
+from shared.garbage_collection import collect_rarely, freeze_loaded_objects
 
 # Only what several services use. A page of memory is copied as soon as a child runs the code on it,
 # so preloading one service's modules would store them twice.
@@ -63,10 +64,10 @@ def load(kind: str) -> None:
     """Import the shared modules. Settings are read only after the fork."""
     if kind == "web":  # must be set at import; its value is read after each fork
         os.environ["PROMETHEUS_MULTIPROC_DIR"] = "/"
+    collect_rarely()
     for name in _SHARED[kind]:
         import_module(name)
-    gc.collect()
-    gc.freeze()  # garbage collection would trigger copy-on-write
+    freeze_loaded_objects()
 
 
 def serve(line: io.FileIO) -> None:

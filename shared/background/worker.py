@@ -8,7 +8,6 @@ from shared.background.patching import patch
 patch()  # before the imports below
 # ruff: noqa: E402
 
-import gc
 import os
 import signal
 import socket
@@ -25,6 +24,7 @@ from prometheus_client import start_http_server
 
 from shared import settings
 from shared.background.jobs import Job, JobRunner
+from shared.garbage_collection import collect_rarely, freeze_loaded_objects
 from shared.health.monitor import QueueMonitor
 from shared.memory import release_free_memory
 from shared.messaging.batch import Handler
@@ -190,17 +190,6 @@ def service_class(
     return type(config.service.capitalize(), (), body)
 
 
-def _tune_garbage_collector() -> None:
-    """Run the cyclic garbage collector less often.
-
-    A batch creates tens of thousands of objects without cycles, which reference counting frees.
-    Scanning them and the imported modules took a seventh of the worker's time.
-    """
-    gc.collect()
-    gc.freeze()
-    gc.set_threshold(20_000, 20, 20)
-
-
 def _wait_for_format(required_format: Format, config: Settings) -> None:
     """Block until the database has the required format, logging why. A restart would not help."""
     database, logged = connect(config), None
@@ -231,7 +220,8 @@ def run(service: str, build: Callable[[Settings], WorkerConfig], required_format
     runner.add_service(service_class(config, parts, owner(), required_format))
     signal.signal(signal.SIGTERM, lambda *_: eventlet.spawn_n(runner.stop))
     signal.signal(signal.SIGINT, lambda *_: eventlet.spawn_n(runner.stop))
-    _tune_garbage_collector()
+    freeze_loaded_objects()
+    collect_rarely()
     runner.start()
     logs.logger().info("worker ready", handlers=list(parts.handlers))
     runner.wait()
