@@ -21,6 +21,9 @@ _UNUSED_FEATURES = (
 _ARGUMENTS = (
     "--disable-dev-shm-usage",
     *("--disable-gpu", "--disable-software-rasterizer"),  # draw directly, without an emulated GPU
+    "--in-process-gpu",
+    # A page is gone before optimising its scripts, or collecting their garbage, would pay off.
+    "--js-flags=--no-turbofan --no-maglev --single-threaded-gc --min-semi-space-size=16",
     f"--disable-features={','.join(_UNUSED_FEATURES)}",
 )
 

@@ -62,7 +62,7 @@ def problems_of(form, address, client):
         data=urlencode(fields_of(form)),
         headers={"Content-Type": "application/x-www-form-urlencoded"},
     )
-    conflict = BeautifulSoup(response.text(), "html.parser").select_one(".conflict")
+    conflict = BeautifulSoup(response.text(), "lxml").select_one(".conflict")
     if response.status != 412 or conflict is None:
         yield f"a stale revision gets {response.status} and no conflict notice"
     elif rows := conflict.select("tbody tr"):
@@ -76,7 +76,7 @@ def test_every_form_that_shows_stored_values_detects_conflicts(service, office, 
         if address.who not in contexts:
             contexts[address.who] = browsers.signed_in_context(address.who)
         client = contexts[address.who].request
-        page = BeautifulSoup(client.get(address.path).text(), "html.parser")
+        page = BeautifulSoup(client.get(address.path).text(), "lxml")
         edit_forms += len(page.select("[name=revision]"))
         for form in page.select("main form[method=post]"):
             problems += [f"{address.rule}: {text}" for text in problems_of(form, address, client)]
