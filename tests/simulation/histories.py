@@ -3,13 +3,16 @@
 import time
 from collections import Counter, defaultdict, deque
 from collections.abc import Collection, Iterator, Sequence
+from contextlib import contextmanager
 from copy import deepcopy
 from dataclasses import dataclass, field, replace
 from random import Random
 from typing import Literal
 
+from shared.contracts.catalogue import SERVICES
 from tests.simulation.county import County, Memory, Refused, operation_name
 from tests.simulation.feature import Action, NotApplicable, Turn, load_features
+from tests.simulation.query_cache import QueryCache
 from tests.simulation.system import System
 from tests.simulation.violations import Violation
 
@@ -78,6 +81,7 @@ class Simulator:
         self._check(county)
         assert not county.violations, f"the starting county is faulty: {county.violations}"
         self._start = (system.save(), county.memory)
+        self.query_cache = QueryCache(map(system.db.of, SERVICES), system.writes)
 
     def write_operations(self) -> set[str]:
         """Return all operations of the API that are not GET."""
@@ -91,43 +95,46 @@ class Simulator:
 
     def explore(self, seed: int, steps: int = STEPS, only: Collection[str] = ()) -> History:
         """Play the seed's history. ``only`` names its features, instead of the seed."""
-        random, county, taken = Random(seed), self._new_county(), []
+        random, taken = Random(seed), []
         if not only and (seed + 1) % _SEPARATE_EVERY == 0:
             only = [name for name, row in self._features.items() if row.is_separate and row.actions]
         actions, weights = self._choose_actions(random, only)
         disorder, recent = random.choice((0, 0.1, 0.3)), deque(maxlen=_RECENT_CHOICES)
-        for _ in range(steps * 20):
-            (action,) = random.choices(actions, weights)
-            is_prompt = random.random() >= disorder
-            delivery = "prompt" if is_prompt else random.choice(("late", "untidy"))
-            step = Step(len(taken) + 1, action.name, {}, delivery)
-            if done := self._take(county, step, Turn(step.choices, random, recent)):
-                taken.append(done)
-                if len(taken) == steps:
-                    break
-                if done.number % _CHECK_EVERY == 0:
-                    self._check(county)
-        self._check(county)
+        with self._new_county() as county:
+            for _ in range(steps * 20):
+                (action,) = random.choices(actions, weights)
+                is_prompt = random.random() >= disorder
+                delivery = "prompt" if is_prompt else random.choice(("late", "untidy"))
+                step = Step(len(taken) + 1, action.name, {}, delivery)
+                if done := self._take(county, step, Turn(step.choices, random, recent)):
+                    taken.append(done)
+                    if len(taken) == steps:
+                        break
+                    if done.number % _CHECK_EVERY == 0:
+                        self._check(county)
+            self._check(county)
         return History(taken, county.violations)
 
     def tour(self, seed: int) -> County:
         """Try every action once, to leave a county with records of every kind."""
-        random, county = Random(seed), self._new_county()
+        random = Random(seed)
         features = sorted(self._features.values(), key=lambda feature: feature.is_change)
         actions = [action for row in features if not row.is_separate for action in row.actions]
-        for number, action in enumerate(actions, 1):
-            self._take(county, Step(number, action.name), Turn({}, random, deque(maxlen=1)))
+        with self._new_county() as county:
+            for number, action in enumerate(actions, 1):
+                self._take(county, Step(number, action.name), Turn({}, random, deque(maxlen=1)))
         return county
 
     def replay(self, steps: Sequence[Step], *, with_interim_checks: bool = False) -> History:
         """Take these steps, leaving out those that no longer apply, and check the result."""
-        county, taken = self._new_county(), []
-        for step in steps:
-            if done := self._take(county, step, Turn(step.choices)):
-                taken.append(done)
-            if with_interim_checks and step.number % _CHECK_EVERY == 0:
-                self._check(county)
-        self._check(county)
+        taken = []
+        with self._new_county() as county:
+            for step in steps:
+                if done := self._take(county, step, Turn(step.choices)):
+                    taken.append(done)
+                if with_interim_checks and step.number % _CHECK_EVERY == 0:
+                    self._check(county)
+            self._check(county)
         return History(taken, county.violations)
 
     def shrink(self, history: History, kind: str, seconds: float = 60) -> History:
@@ -161,10 +168,12 @@ class Simulator:
                 )
         return best
 
-    def _new_county(self) -> County:
+    @contextmanager
+    def _new_county(self) -> Iterator[County]:
         state, memory = self._start
         self._system.reset(state)
-        return County(self._system, deepcopy(memory), self.completed)
+        with self.query_cache.enabled():
+            yield County(self._system, deepcopy(memory), self.completed)
 
     def _choose_actions(
         self, random: Random, only: Collection[str]

@@ -4,7 +4,7 @@ A story in ``stories/`` is a shrunk history that once showed a fault. It also re
 outcome, so that it cannot pass by no longer applying.
 """
 
-from contextlib import ExitStack
+from contextlib import ExitStack, nullcontext
 
 import pytest
 
@@ -42,9 +42,10 @@ def test_a_seeded_history_violates_no_property(simulator, seed):
 
 
 @pytest.mark.system
-def test_a_seed_and_its_steps_both_repeat_the_history(simulator):
+def test_a_seed_and_its_steps_both_repeat_the_history(simulator, monkeypatch):
     history = simulator.explore(100, steps=40)
     assert simulator.explore(100, steps=40) == history
+    monkeypatch.setattr(simulator.query_cache, "enabled", nullcontext)  # it must change nothing
     assert simulator.replay(history.steps, with_interim_checks=True) == history
 
 

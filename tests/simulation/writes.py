@@ -1,5 +1,7 @@
 """Observe which collections the services use and change, by listening to the MongoDB driver."""
 
+from collections import Counter
+
 from pymongo import monitoring
 
 Collection = tuple[str, str]
@@ -11,12 +13,14 @@ _WRITES = ("insert", "update", "delete", "findAndModify")
 class WriteListener(monitoring.CommandListener):
     """Collects changed collections in ``changed``. A transaction counts once it has committed.
 
-    ``used`` collects the names of all collections that a command addresses.
+    ``used`` collects the names of all collections that a command addresses. A collection's entry
+    in ``versions`` rises whenever its documents may have changed.
     """
 
     def __init__(self) -> None:
         self.changed: set[Collection] = set()
         self.used: set[str] = set()
+        self.versions: Counter[Collection] = Counter()
         self._running: dict[int, tuple[Collection, bool]] = {}
         self._uncommitted: set[Collection] = set()
 
@@ -37,9 +41,11 @@ class WriteListener(monitoring.CommandListener):
     def succeeded(self, event):
         if event.command_name == "commitTransaction":
             self.changed |= self._uncommitted
+            self.versions.update(self._uncommitted)
         if (write := self._running.pop(event.request_id, None)) and _had_effect(event.reply):
             collection, is_in_transaction = write
             (self._uncommitted if is_in_transaction else self.changed).add(collection)
+            self.versions[collection] += 1
 
     def failed(self, event):
         self._running.pop(event.request_id, None)
