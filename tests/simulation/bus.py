@@ -52,6 +52,14 @@ class Bus:
         self.note_writes()
         return not (self._queued or self._changed_outboxes)
 
+    @property
+    def is_idle(self) -> bool:
+        """Whether the frequent jobs, too, have processed every change."""
+        return self.is_settled and not self._due_jobs()
+
+    def _due_jobs(self) -> list[_JobState]:
+        return [state for state in self._jobs if state.has_new_input and self._is_frequent(state)]
+
     def note_writes(self) -> set[str]:
         """Return the collections written since the last call, as "service.collection"."""
         services = self._system.service_of_database
@@ -72,10 +80,7 @@ class Bus:
             self._run_job(state)
         for _ in range(_MAX_ROUNDS):
             self._deliver_all()
-            due = [
-                state for state in self._jobs if state.has_new_input and self._is_frequent(state)
-            ]
-            if not due:
+            if not (due := self._due_jobs()):
                 break
             for state in due:
                 self._run_job(state)

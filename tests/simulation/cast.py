@@ -106,3 +106,7 @@ PEOPLE = (
     Person("Sun's sister", "孙桂香", "1976-05-09", "Hill Village"),
     Person("Lan", "赵兰", "1959-03-27", "Lake Village"),
 )
+TEENAGER = Person(
+    "Fang's teenager", "王小青", "2010-12-14", "Hill Village", guardian="Fang", phone="13900000099"
+)
+"""Old enough to sign up alone, but not to accept an agreement. That feature registers her."""

@@ -2,7 +2,7 @@
 
 import re
 from collections import defaultdict
-from collections.abc import Callable
+from collections.abc import Callable, Sequence
 from copy import deepcopy
 from dataclasses import dataclass, field
 from datetime import datetime, timedelta
@@ -101,7 +101,14 @@ class County:
     ``writes`` has the text of each successful write: the sender's id, the route and the JSON body.
     """
 
-    def __init__(self, system: System, memory: Memory, completed: set[str]) -> None:
+    def __init__(
+        self,
+        system: System,
+        memory: Memory,
+        completed: set[str],
+        subscribers: Sequence[Callable[["County"], None]] = (),
+    ) -> None:
+        self._subscribers = subscribers
         self.system, self.memory, self._completed = system, memory, completed
         self.db, self.bus = system.db, Bus(system, self.report)
         self.people, self.organisations = memory.people, memory.organisations
@@ -113,6 +120,10 @@ class County:
     def report(self, violation: Violation) -> None:
         """Keep the first violation of each kind, with the number of the current step."""
         self.violations.setdefault(violation.kind, (self.step_number, violation))
+
+    def update_subscribers(self) -> None:
+        for subscriber in self._subscribers:
+            subscriber(self)
 
     # Time
 
@@ -127,6 +138,8 @@ class County:
         """Let time pass. Events are never late by more than an hour."""
         if moment > self.from_now(hours=1):
             self.bus.settle()
+        if moment > self.from_now(days=1):
+            self.update_subscribers()
         if moment > self.now:
             self.system.clock.now = moment
             self.bus.pass_time(self._busy_services)

@@ -111,6 +111,7 @@ class Feature:
     actions: list[Action] = field(default_factory=list)
     setups: list[Callable[[County], None]] = field(default_factory=list)
     observers: list[Callable[[County], None]] = field(default_factory=list)
+    subscribers: list[Callable[[County], None]] = field(default_factory=list)
     checks: list[Check] = field(default_factory=list)
 
     def action(self, weight: float = 1):
@@ -131,6 +132,14 @@ class Feature:
     def observer(self, function):
         """Declare ``function(county)``, which takes notes after each step and sends no request."""
         self.observers.append(function)
+        return function
+
+    def subscriber(self, function):
+        """Declare ``function(county)``, which reads what the product has sent.
+
+        It runs after each step, and before a wait in which that could expire.
+        """
+        self.subscribers.append(function)
         return function
 
     def check(self, function: Check) -> Check:
@@ -155,6 +164,7 @@ def load_features() -> dict[str, Feature]:
             features[name] = feature
 
     load("founding")
+    load("copies")  # an endpoint gets no events from before it was added
     for path in sorted((Path(__file__).parent / "features").glob("[a-z]*.py")):
         load(path.stem)
     return features

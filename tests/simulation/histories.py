@@ -72,7 +72,8 @@ class Simulator:
         self.completed: set[str] = set()
         self.outcomes: defaultdict[str, Counter[str]] = defaultdict(Counter)
         self.refusals: dict[tuple[str, str], str] = {}
-        county = County(system, Memory(), self.completed)
+        self._subscribers = [each for row in self._features.values() for each in row.subscribers]
+        county = County(system, Memory(), self.completed, self._subscribers)
         for feature in self._features.values():
             for setup in feature.setups:
                 setup(county)
@@ -173,7 +174,7 @@ class Simulator:
         state, memory = self._start
         self._system.reset(state)
         with self.query_cache.enabled():
-            yield County(self._system, deepcopy(memory), self.completed)
+            yield County(self._system, deepcopy(memory), self.completed, self._subscribers)
 
     def _choose_actions(
         self, random: Random, only: Collection[str]
@@ -220,6 +221,7 @@ class Simulator:
         for feature in self._features.values():
             for observer in feature.observers:
                 observer(county)
+        county.update_subscribers()
 
     def _check(self, county: County) -> None:
         county.bus.settle(all_jobs=True)

@@ -70,13 +70,13 @@ class QueryCache:
             replies[key] = (response.address, bson.encode({"cursor": cursor}))
         return response
 
-    def _distinct(self, collection, field, filter=None, session=None, **options):
+    def _distinct(self, collection, field, query=None, session=None, **options):
         if session:
-            return _distinct(collection, field, filter, session, **options)
+            return _distinct(collection, field, query, session, **options)
         name = (collection.database.name, collection.name)
-        replies, key = self._locate(name, field, filter, options)
+        replies, key = self._locate(name, field, query, options)
         if key not in replies:
-            replies[key] = _distinct(collection, field, filter, **options)
+            replies[key] = _distinct(collection, field, query, **options)
         return deepcopy(replies[key])
 
 

@@ -1,4 +1,4 @@
-"""The ten properties, and the record of one being violated."""
+"""The properties, and the record of one being violated."""
 
 import traceback
 from dataclasses import dataclass
@@ -11,11 +11,13 @@ Property = Literal[
     "No orphan",
     "Private",
     "Not lost",
-    "Notified",
+    "Everyone notified",
     "Willing",
     "Still true",
     "Reversible",
     "No gain",
+    "Copies agree",
+    "As intended",
 ]
 
 

@@ -29,7 +29,6 @@ _CONDITIONS = {
 _DETAILS = {
     "the address": {"address": "村委会"},
     "the title": {"title": "邻里互助"},
-    "the cancellation deadline": {"withdrawal_minutes": 3 * 24 * 60},
 }
 
 
@@ -120,6 +119,14 @@ def change_details(county, turn):
     activity = turn.pick("activity", find_activities(county, "published"))
     detail = turn.pick("detail", _DETAILS)
     _edit(county, turn, activity, f"changes {detail} in {activity}", **_DETAILS[detail])
+
+
+@feature.action()
+def change_deadline(county, turn):
+    activity = turn.pick("activity", find_activities(county, "published"))
+    hours = turn.pick("hours", (72, 2, 120))
+    change = f"ends cancellations for {activity} {hours} hours before the start"
+    _edit(county, turn, activity, change, withdrawal_minutes=hours * 60)
 
 
 @feature.action(weight=2)

@@ -45,9 +45,12 @@ def found_county(county):
             }
             county.call(administrator, "POST grants", volunteer_id=person.id, **body)
         if person.guardian:
-            guardian_id = county.person(person.guardian).id
-            route = f"POST volunteers/{person.id}/guardians"
-            county.call(administrator, route, guardian_id=guardian_id)
+            link_mother(county, person)
+
+
+def link_mother(county: County, child: Person) -> None:
+    route, mother = f"POST volunteers/{child.id}/guardians", county.person(child.guardian)
+    county.call(county.administrator, route, guardian_id=mother.id)
 
 
 def register(county: County, person: Person) -> None:

@@ -15,9 +15,10 @@ class _Codes:
     by_person: dict[str, str] = field(default_factory=dict)
 
 
-def _issue_code(county, caller, person) -> None:
+def issue_code(county, caller, person) -> str:
     code = county.call(caller, f"POST kiosks/codes/{person.id}")["code"]
     county.notes(_Codes).by_person[person.label] = code
+    return code
 
 
 def _pick_kiosk(county, turn):
@@ -33,9 +34,13 @@ def set_up_kiosk(county, turn):
     venue = VENUES.pick(county, turn, VENUES.records(county))
     organiser = turn.pick("organiser", county.staff("organiser", venue["organisation_id"]))
     turn.say(f"{organiser} sets up kiosk {county.step_number} at {VENUES.label(county, venue)}")
-    kiosk = county.call(organiser, "POST kiosks", place_id=venue["_id"], name="前台")
+    add_kiosk(county, organiser, venue["_id"])
+
+
+def add_kiosk(county, organiser, place_id: str):
+    kiosk = county.call(organiser, "POST kiosks", place_id=place_id, name="前台")
     paired = county.call(None, "POST kiosks/pairings", pairing_code=kiosk["pairing_code"])
-    county.add("kiosk", kiosk["kiosk_id"], place_id=venue["_id"], token=paired["token"])
+    return county.add("kiosk", kiosk["kiosk_id"], place_id=place_id, token=paired["token"])
 
 
 @feature.action(weight=3)
@@ -49,7 +54,7 @@ def start_shift_at_kiosk(county, turn):
     )
     with track(county, "signs up", [person]):
         county.call(person, f"POST shifts/{activity['shifts'][0]['shift_id']}/sign-ups")
-    _issue_code(county, person, person)
+    issue_code(county, person, person)
 
 
 @feature.action(weight=6)
@@ -67,7 +72,7 @@ def replace_kiosk_code(county, turn):
     coordinator = turn.pick("coordinator", county.staff("coordinator", organisation.id))
     person = pick_volunteer(county, turn)
     turn.say(f"{coordinator} issues a new kiosk code to {person}")
-    _issue_code(county, coordinator, person)
+    issue_code(county, coordinator, person)
 
 
 @feature.action(weight=0.5)

@@ -101,7 +101,11 @@ def correct_name(county, turn):
 
 @feature.action(weight=1.5)
 def correct_birth_date(county, turn):
-    person, age = pick_subject(county, turn), turn.pick("age", _BIRTH_DATES)
+    correct_age(county, turn, pick_subject(county, turn))
+
+
+def correct_age(county, turn, person: Person) -> None:
+    age = turn.pick("age", _BIRTH_DATES)
     coordinator = pick_coordinator(county, turn, person)
     identity = replace(person, born=_BIRTH_DATES[age], document=None).identity
     body = {"birth_date": _BIRTH_DATES[age], "identity": identity}

@@ -16,6 +16,7 @@ _INDICATOR = "job_posts"
 class _Answer:
     total: int
     below: set[str]
+    collected: int
 
 
 @dataclass
@@ -98,7 +99,10 @@ def send_notice(county, turn):
 
 
 def _pick_return(county, turn):
-    record = turn.pick("return", county.things("return"))
+    withdrawn = () if turn.chance("any return", 0.2) else county.notes(_Model).withdrawn
+    record = turn.pick(
+        "return", [row for row in county.things("return") if row.id not in withdrawn]
+    )
     return record, _coordinator(county, turn, record.facts["organisation_id"])
 
 
@@ -127,14 +131,46 @@ def pass_on(county, turn):
 @feature.action(weight=7)
 def answer(county, turn):
     record, coordinator = _pick_return(county, turn)
-    number, model = turn.pick("number", (0, 7, 1200)), county.notes(_Model)
+    number = turn.pick("number", (0, 7, 1200))
     turn.say(f"{coordinator} answers {record} with {number}")
-    below = _answered_for(county, record)
+    _send_answer(county, coordinator, record, number)
+
+
+def _send_answer(county, coordinator, record, number: int) -> None:
+    below, model = _answered_for(county, record), county.notes(_Model)
     county.call(
         coordinator, f"POST returns/{record.id}/answer", figures={_INDICATOR: f"{number:,}"}
     )
     collected = _sum(county, model.collects.get(record.id, ())) or 0
-    model.answers[record.id] = _Answer(number + collected, below)
+    model.answers[record.id] = _Answer(number + collected, below, collected)
+
+
+@feature.action(weight=4)
+def answer_as_prefilled(county, turn):
+    """Send the form untouched. Resending it must lose nothing that merged units had reported."""
+    (record, coordinator), model = _pick_return(county, turn), county.notes(_Model)
+    turn.say(f"{coordinator} sends {record} as it is prefilled")
+    county.bus.settle()
+    questions = county.call(coordinator, f"GET returns/{record.id}")["questions"]
+    notice_id, old = record.facts["notices"][-1], model.answers.get(record.id)
+    before = _shown_sum(county, notice_id)
+    _send_answer(county, coordinator, record, sum(int(row["suggested"] or 0) for row in questions))
+    new = model.answers[record.id]
+    if not old or old.collected != new.collected:
+        return
+    has_only_merged = all(
+        county.current_organisation(key)["_id"] == record.facts["organisation_id"]
+        for key in old.below ^ new.below
+    )
+    if has_only_merged and (after := _shown_sum(county, notice_id)) < before:
+        kind = "resending a prefilled return lowers the sum"
+        county.report(Violation("As intended", kind, f"{record}: from {before} to {after}."))
+
+
+def _shown_sum(county, notice_id: str):
+    return county.call(county.administrator, f"GET office-notices/{notice_id}")["totals"][
+        _INDICATOR
+    ]
 
 
 @feature.action()
@@ -183,7 +219,7 @@ def withdraw(county, turn):
 def sums_match_the_model(county):
     for notice in county.things("office notice"):
         ids = [row.id for row in county.things("return") if row.facts["notices"][-1] == notice.id]
-        shown = county.call(county.administrator, f"GET office-notices/{notice.id}")["totals"]
-        if shown[_INDICATOR] != (expected := _sum(county, ids)):
-            detail = f"{notice} shows {shown[_INDICATOR]}, and its answers give {expected}."
+        shown = _shown_sum(county, notice.id)
+        if shown != (expected := _sum(county, ids)):
+            detail = f"{notice} shows {shown}, and its answers give {expected}."
             yield Violation("Exact", "a notice's sum differs from its answers", detail)

@@ -1,4 +1,4 @@
-"""The properties of sign-ups: Notified, Willing, Still true, Not lost, Private and Reversible.
+"""Check sign-ups for Everyone notified, Willing, Still true, Not lost, Private and Reversible.
 
 An activity is examined only if it, its sign-ups or its volunteers have changed.
 """
@@ -108,7 +108,7 @@ def _notified(roster: Roster):
             told, cause = _STATUS_BY_MESSAGE[own[-1]["kind"]], _circumstance(roster, row)
             cause = cause or (f" (by {row['ended']['by']})" if row.row.get("ended") else "")
             kind = f"a sign-up is {status}{cause}, but the last message says {told}"
-            yield Violation("Notified", kind, f"{row}.")
+            yield Violation("Everyone notified", kind, f"{row}.")
 
 
 def _has_duty_message(roster: Roster, row: Record, since) -> bool:

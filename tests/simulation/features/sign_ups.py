@@ -115,7 +115,11 @@ def sign_up_as_family(county, turn):
 
 @feature.action(weight=5)
 def withdraw(county, turn):
-    row, person, shift = pick_own_sign_up(county, turn)
+    cancel_own(county, turn)
+
+
+def cancel_own(county, turn, **query):
+    row, person, shift = pick_own_sign_up(county, turn, **query)
     turn.say(f"{person} cancels her sign-up for {shift}")
     with track(county, "gives up"):
         county.call(person, f"POST sign-ups/{row.id}/withdraw")

@@ -1,8 +1,11 @@
 """Volunteers offer their places, and others take them."""
 
+from datetime import timedelta
+
 from services.activities.sign_ups.domain.stand_ins import is_offered
 from tests.simulation.feature import Feature
 from tests.simulation.features.intentions import give_up_cancelled, track
+from tests.simulation.features.notified import deadline_of, reminders_precede_the_deadline
 from tests.simulation.features.programme import (
     build_shift,
     find_sign_ups,
@@ -12,7 +15,7 @@ from tests.simulation.features.programme import (
     upcoming_shifts,
 )
 from tests.simulation.features.responses import Form
-from tests.simulation.features.sign_ups import sign_up
+from tests.simulation.features.sign_ups import cancel_own, sign_up
 
 feature = Feature(needs=["sign_ups"])
 
@@ -31,6 +34,24 @@ def publish_with_early_deadline(county, turn):
     turn.say(f"{organiser} publishes a shift in six days that can no longer be cancelled")
     shifts = [build_shift(county.from_now(days=6), places=2)]
     publish(county, organiser, host, shifts=shifts, withdrawal_minutes=_WEEK_MINUTES)
+
+
+@feature.action(weight=0.5)
+def approach_deadline(county, turn):
+    rows = find_sign_ups(county, "accepted")
+    rows = [row for row in rows if deadline_of(row) > county.from_now(hours=1)]
+    row = turn.pick("sign-up", sorted(rows, key=deadline_of)[:1])
+    turn.say(f"The clock advances until {row} has an hour left to cancel")
+    county.wait_until(deadline_of(row) - timedelta(hours=1))
+    county.bus.pass_time(["activities"])
+    for violation in reminders_precede_the_deadline(county):
+        county.report(violation)
+
+
+@feature.action(weight=0.7)
+def cancel_late(county, turn):
+    """Cancel a place that was given so recently that the deadline may not apply."""
+    cancel_own(county, turn, bound_at={"$gt": county.from_now(minutes=-40)})
 
 
 @feature.action(weight=2)

@@ -63,7 +63,9 @@ def _confirm(county, organiser, month_path: str) -> None:
     sent = Counter(row["volunteer_id"] for row in messages.find(query | {"_id": {"$nin": before}}))
     if any(sent[key] != 1 for key in ids) or max(sent.values(), default=1) > 1:
         kind = "confirming a duty's month does not send each person one message"
-        county.report(Violation("Notified", kind, f"{sorted(sent.values())} for {len(ids)}."))
+        county.report(
+            Violation("Everyone notified", kind, f"{sorted(sent.values())} for {len(ids)}.")
+        )
 
 
 @feature.action(weight=2)

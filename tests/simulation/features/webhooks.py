@@ -7,19 +7,18 @@ import re
 
 from shared.contracts.activity_fields import VISIT_ACTIVITY_ID
 from tests.simulation.feature import Feature
+from tests.simulation.features.copies import RECORD_KEYS
 from tests.simulation.features.picking import organisations_where
 from tests.simulation.violations import Violation
 
 feature = Feature()
-
-_TOPICS = ["activity", "sign_up", "attendance", "hours"]
 
 
 @feature.action(weight=2)
 def add_endpoint(county, turn):
     organisation = turn.pick("organisation", organisations_where(county, {}))
     turn.say(f"A webhook endpoint is added for {organisation}")
-    body = {"name": "平台", "url": "http://127.0.0.1/", "topics": _TOPICS}
+    body = {"name": "平台", "url": "http://127.0.0.1/", "topics": [*RECORD_KEYS]}
     added = county.call(
         county.administrator, "POST webhooks", organisation_id=organisation.id, **body
     )
