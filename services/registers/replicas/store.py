@@ -10,7 +10,6 @@ teams          _id = team_id, name, organisation_id, organisation_path, leader_i
 
 from collections.abc import Iterable, Sequence
 from datetime import datetime
-from itertools import takewhile
 
 from pymongo import ASCENDING, IndexModel, UpdateOne
 
@@ -61,16 +60,6 @@ class Replicas(volunteers.Replicas):
             writes.append(UpdateOne({"_id": data["organisation_id"]}, change))
         if writes:
             self.kept["organisations"].rows.bulk_write(writes)
-
-    def mergers(self) -> list[tuple[Document, datetime]]:
-        """Return the merged organisations with the time of their merger, where that is known."""
-        mergers = []
-        for row in self.kept["organisations"].rows.find({"successor_id": {"$type": "string"}}):
-            states = sorted(row.get("states", {}).items(), key=lambda state: -int(state[0]))
-            since = [*takewhile(lambda state: "successor_id" in state[1], states)]
-            if since:
-                mergers.append((row, since[-1][1]["at"]))
-        return mergers
 
     @cacheable
     def moved_by_mergers(self) -> dict[str, Document]:

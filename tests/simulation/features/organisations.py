@@ -90,7 +90,9 @@ def merge(county, turn):
     body |= {"hands_over": hands_over, "reason": "行政区划调整"}
     _note_homes(county)
     created = county.call(county.administrator, "POST successions", **body)
-    county.add("merger", created["transfer_id"], old=old.label, is_revoked=False)
+    county.add(
+        "merger", created["transfer_id"], old=old.label, is_revoked=False, changed_at=county.now
+    )
 
 
 @feature.action(weight=4)
@@ -98,7 +100,7 @@ def revoke_merger(county, turn):
     merger = turn.pick("merger", _mergers_in_effect(county), lambda row: row.facts["old"])
     turn.say(f"The merger of {merger.facts['old']} is revoked")
     county.call(county.administrator, f"POST successions/{merger.id}/revoke", reason="登记有误")
-    merger.facts["is_revoked"] = True
+    merger.facts |= {"is_revoked": True, "changed_at": county.now}
 
 
 @feature.action()

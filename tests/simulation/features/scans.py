@@ -39,7 +39,10 @@ _BREAKS = {"none": None, "early": (0.2, 0.4), "middle": (0.5, 0.7), "late": (0.7
 
 @dataclass
 class _Stay:
-    """A time that she really spends in a shift. ``departure`` is scans, forgets or stays on."""
+    """A time that she really spends in a shift.
+
+    ``departure`` is "scans", "forgets", "stays on" for the next shift, or "stays on unscanned".
+    """
 
     row: Record
     start: datetime
@@ -63,7 +66,7 @@ def _hall(county):
 
 @feature.action(weight=2)
 def plan_day(county, turn):
-    person, gap = pick_volunteer(county, turn), turn.pick("gap", (0, 45, 15, 120))
+    person, gap = pick_volunteer(county, turn), turn.pick("gap", (0, 0, 45, 15, 120))
     is_split = turn.chance("two activities", 0.3)
     turn.say(
         f"{person} takes two shifts at the hall, {gap} minutes apart "
@@ -92,11 +95,12 @@ def spend_day(county, turn):
     scanner = _Scanner(county, person, [way] if way in _WAYS else [*_WAYS], repeats)
     for previous, stay in pairwise([None, *stays]):
         county.wait_until(stay.start)
-        if not scanner.scan(stay.row, _arrival(previous, stay)):
+        is_unscanned = previous and previous.departure == "stays on unscanned"
+        if not is_unscanned and not scanner.scan(stay.row, _arrival(previous, stay)):
             return
         if stay.departure == "scans":
             county.wait_until(stay.end)
-            if not scanner.scan(stay.row, ("out",)):
+            if not scanner.scan(stay.row, ("stayed_out", "out") if is_unscanned else ("out",)):
                 return
     county.wait_until(rows[-1]["closes_at"] + _MINUTE)
     _check_minutes(county, person, stays)
@@ -146,6 +150,10 @@ def _pick_stays(turn, rows) -> list[_Stay]:
         else:
             end = row["end"] + turn.pick(f"departure {number}", (0, -10, 5)) * _MINUTE
             stays.append(_Stay(row, start, max(end, start + 4 * _MINUTE)))
+    for stay, following in pairwise(stays):
+        is_seamless = stay.departure == "stays on" and stay.row["end"] == following.row["start"]
+        if is_seamless and following.departure == "scans" and turn.chance("no scan between"):
+            stay.departure = "stays on unscanned"
     return stays
 
 
@@ -196,7 +204,7 @@ class _Scanner:
         body = {"token": _hall(county).facts["token"], "code": code}
         for _ in range(1 + self._repeats):
             shown = county.call(None, "POST kiosks/scans", **body)
-        offered = [row["choice"] for row in shown.get("choices", ())]
+        offered = [row["choice"] for row in shown["choices"]]
         if choice := next((answer for answer in answers if answer in offered), None):
             shown = county.call(None, "POST kiosks/scans", choice=choice, **body)
         if (shown["action"] == "in") != bool(self._checked_in_to()):
@@ -227,9 +235,9 @@ def _minutes_served(stays: list[_Stay]) -> float:
     total, counted_until = timedelta(), stays[0].start
     for previous, stay in pairwise([None, *stays]):
         start, end = stay.start, stay.end
-        if previous and previous.departure == "stays on":
+        if previous and previous.departure.startswith("stays on"):
             start = previous.row["end"]
-        if stay.departure == "stays on":
+        if stay.departure.startswith("stays on"):
             end = stay.row["end"]
         start, end = (
             max(start, stay.row["start"] - _GRACE, counted_until),
