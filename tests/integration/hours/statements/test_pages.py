@@ -9,6 +9,7 @@ check in.
 
 from typing import Any
 
+from shared.language.stored_texts import ENDING_UNDONE
 from tests.integration.hours.access_matrix.callers import OTHER
 from tests.integration.hours.volunteer_site import COORDINATOR, VolunteerSite
 
@@ -38,6 +39,14 @@ def test_monthly_chart_pages_back_by_year_and_ignores_invalid_months(site: Volun
     assert "2024年6月 至 2025年5月" in page.text
     for wrong in ("2999-01", "x", "2026-13", "0000-00", "²026-01"):
         assert "2025年6月 至 5月" in browser.get("/hours", params={"until": wrong}).text
+
+
+def test_an_entry_without_minutes_says_why(site: VolunteerSite) -> None:
+    site.credit_attendance()
+    site.credit_attendance(revision=2, void=True, reason=ENDING_UNDONE)
+    assert (
+        "此考勤已作废：已撤销结束活动" in site.open().get("/hours").html.select_one("#lines").text
+    )
 
 
 def test_back_entries_are_labelled(site: VolunteerSite) -> None:
