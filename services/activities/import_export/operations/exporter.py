@@ -8,6 +8,8 @@ from collections.abc import Iterator
 from datetime import datetime, timedelta, tzinfo
 
 from services.activities.context import Context
+from services.activities.duties.domain.pattern import month_key
+from services.activities.duties.domain.records import Duty
 from services.activities.import_export.domain.rows import ARCHIVE
 from services.activities.import_export.operations.columns import COLUMNS
 from services.activities.import_export.operations.results import result_cells
@@ -16,7 +18,7 @@ from services.activities.import_export.store import count_attendees, iter_activi
 from services.activities.programme.domain.held_dates import DAY_PART_LABELS, get_held_dates
 from services.activities.programme.domain.records import Activity, Role, Shift
 from shared.contracts.volunteer_fields import WEEKDAYS
-from shared.exports.archive import Cells, ExportFile, ExportTable, without
+from shared.exports.archive import Cells, ExportFile, ExportTable, format_person, without
 from shared.exports.exporter import Exporter, ExportScope
 from shared.imports.columns import OWN_SOURCE
 from shared.imports.organisations import OrganisationNames
@@ -33,6 +35,11 @@ _DUTY_HEADINGS = (
         *("First day", "Last day", "Monthly limit"),
     ),
 )
+_DUTY_PEOPLE_HEADINGS = (
+    ("值班", "主办单位", "志愿者", "类别", "周几有空", "每月上限", "开始日期", "结束日期"),
+    ("Duty", "Host", "Volunteer", "Record", "Weekdays", "Monthly limit", "First day", "Last day"),
+)
+_ENTRY_LABELS = {"member": ("值班人员", "member"), "leave": ("请假", "leave")}
 
 
 def build_exporter(context: Context) -> Exporter:
@@ -51,22 +58,45 @@ def build_exporter(context: Context) -> Exporter:
 
 
 def _duty_files(scope: ExportScope, context: Context) -> Iterator[ExportFile]:
-    """List the duties' settings, to be read. Their people stay behind, as sign-ups do."""
+    """List the duties' settings, people and leave, to be read. Assignments stay behind."""
     names = OrganisationNames(context.store.copies.within([scope.path]), scope.organisation_id)
     index = int(language() != "zh")
+    duties = context.store.duties.list_within([scope.path])
     rows = [
         [
             *(duty["title"], names.label(duty["organisation_path"]), duty["address"]),
-            " ".join(labels[index] for key, labels in WEEKDAYS.items() if key in duty["weekdays"]),
+            _format_weekdays(duty["weekdays"], index),
             " ".join(f"{time['start']}-{time['end']}" for time in duty["times"]),
             duty["places"],
             (("否", "no"), ("是", "yes"))[duty["on_holidays"]][index],
             *(duty["starts_on"], duty["ends_on"], duty["monthly_limit"]),
         ]
-        for duty in context.store.duties.list_within([scope.path])
+        for duty in duties
     ]
     if rows:
         yield ExportFile("records/duties.xlsx", write_xlsx(_DUTY_HEADINGS[index], rows, "duties"))
+    if people := [row for duty in duties for row in _duty_people(duty, names, index, context)]:
+        content = write_xlsx(_DUTY_PEOPLE_HEADINGS[index], people, "duty-people")
+        yield ExportFile("records/duty-people.xlsx", content)
+
+
+def _duty_people(
+    duty: Duty, names: OrganisationNames, index: int, context: Context
+) -> Iterator[list[object]]:
+    entries = context.store.duty_entries.list_for_month(duty["_id"], month_key(context.today))
+    people = context.store.people.get_many({entry["volunteer_id"] for entry in entries})
+    for entry in entries:
+        if entry["kind"] in _ENTRY_LABELS and (person := people.get(entry["volunteer_id"])):
+            yield [
+                *(duty["title"], names.label(duty["organisation_path"]), format_person(person)),
+                _ENTRY_LABELS[entry["kind"]][index],
+                _format_weekdays(entry.get("weekdays", []), index),
+                *map(entry.get, ("monthly_limit", "first_day", "last_day")),
+            ]
+
+
+def _format_weekdays(keys: list[str], index: int) -> str:
+    return " ".join(labels[index] for key, labels in WEEKDAYS.items() if key in keys)
 
 
 def _rows(scope: ExportScope, context: Context) -> Iterator[Cells]:

@@ -13,12 +13,18 @@ from services.volunteers.records.domain.types import Volunteer
 from services.volunteers.registration.operations import columns as registration_domain
 from services.volunteers.store import Store
 from shared.contracts.volunteer_fields import WEEKLY_SLOTS
-from shared.exports.archive import Cells, ExportTable, format_person, without
+from shared.exports.archive import Cells, ExportFile, ExportTable, format_person, without
 from shared.exports.exporter import Exporter, ExportScope
+from shared.spreadsheets import write_xlsx
+from shared.web.problems import language
 
 _IDENTITY_COLUMNS = ("identity_kind", "identity_number", "identity_country")
 _ONLY_IMPORTED = ("age", "town", "team", "team_role", "source", "external_id")
 _PEOPLE_PER_LOG_ENTRY = 1000
+_AGE_HEADINGS = {
+    "zh": ("志愿者", "确认已成年的日期", "监护人填写的年龄", "填写日期"),
+    "en": ("Volunteer", "Stated to be an adult on", "Age given by a guardian", "Age given on"),
+}
 
 
 def build_exporter(context: Context) -> Exporter:
@@ -42,8 +48,9 @@ class _Tables:
         self._names = context.store.import_lookups.organisation_names(scope.organisation_id)
         self._members: dict[str, list[tuple[str, str]]] = defaultdict(list)
         self._qualifications: list[Cells] = []
+        self._ages: list[list[object]] = []
 
-    def build(self) -> Iterator[ExportTable]:
+    def build(self) -> Iterator[ExportTable | ExportFile]:
         yield ExportTable("organisations", organisations.COLUMNS, self._organisations())
         hidden = () if self._scope.identity_numbers else _IDENTITY_COLUMNS
         columns = without(registration_domain.COLUMNS, *_ONLY_IMPORTED, *hidden)
@@ -53,6 +60,9 @@ class _Tables:
             qualifications.COLUMNS, "phone", "identity_number", "organisation", "team"
         )
         yield ExportTable("qualifications", columns, self._qualifications)
+        if self._ages:
+            content = write_xlsx(_AGE_HEADINGS[language()], self._ages, "stated-ages")
+            yield ExportFile("records/stated-ages.xlsx", content)
 
     def _organisations(self) -> Iterator[Cells]:
         for node in self._names.descendants():
@@ -84,6 +94,11 @@ class _Tables:
     def _collect(self, person: Volunteer) -> None:
         for team_id in person["team_ids"] if person["status"] == "active" else ():
             self._members[team_id].append((person["_id"], format_person(person)))
+        adult, age = person.get("adult"), person.get("stated_age")
+        if (adult or age) and not person["birth_date"]:
+            stated_on = adult["at"].astimezone(self._zone).date().isoformat() if adult else None
+            given = (age["years"], age["on"]) if age else (None, None)
+            self._ages.append([format_person(person), stated_on, *given])
         expiries = {
             (held["name"], stated_expiry(held) or "长期") for held in list_qualifications(person)
         }
