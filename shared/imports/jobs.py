@@ -155,7 +155,7 @@ def start(
             with suppress(BadMapping):  # they were made for an earlier release's columns
                 read_rules(earlier.mapping, importer.columns)
                 upload, facts = Upload(file, earlier.mapping), {**facts, "repeats_choices": True}
-    if is_from_page(facts) and (names := getattr(importer, "people_from", ())):
+    if names := getattr(importer, "people_from", ()):
         query = {"name": {"$in": names}, "state": "done", "file_size": len(file[1])}
         done = database[COLLECTION].find(query, ["sealed_choices", "finished_at"])
         same = (row["_id"] for row in done if same_file.find_import(importer, file[1], [row]))

@@ -6,7 +6,12 @@ from flask_smorest import Blueprint
 from marshmallow import Schema, fields
 
 from services.hours.context import Context
-from services.hours.rules.operations import confirm_rules, set_rules, withdraw_rules
+from services.hours.rules.operations import (
+    confirm_rules,
+    keep_requiring_identity,
+    set_rules,
+    withdraw_rules,
+)
 from services.hours.rules.views import rules_history, rules_in_force
 from shared.storage.mongo import Document
 from shared.web import allow, current
@@ -32,6 +37,12 @@ class RulesBody(Input):
     organisation_id = Id(required=True)
     first = fields.Date(required=True, data_key="from")
     values = fields.Dict(required=True)
+
+
+class KeepIdentityRuleBody(Input):
+    """The top organisation, which decides for the installation."""
+
+    organisation_id = Id(required=True)
 
 
 class Source(Schema):
@@ -121,6 +132,14 @@ def blueprint(context: Context) -> Blueprint:
     def post_rules(body: dict[str, Any]) -> Document:
         """Propose a rule change from tomorrow or later, for a second approver."""
         return set_rules(**body, by=current(), context=context)
+
+    @routes.post("/keep-identity-rule")
+    @allow("coordinator")
+    @routes.arguments(KeepIdentityRuleBody())
+    @routes.response(204)
+    def keep_identity_rule(body: dict[str, str]) -> None:
+        """Record that an upgraded office still requires an ID before crediting hours."""
+        keep_requiring_identity(body["organisation_id"], by=current(), context=context)
 
     @routes.post("/<string:row_id>/confirm")
     @allow("coordinator")

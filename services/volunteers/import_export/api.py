@@ -1,6 +1,7 @@
 """API routes that import and export organisations, volunteers, teams and qualifications."""
 
 from flask_smorest import Blueprint
+from marshmallow import fields
 
 from services.volunteers.context import Context
 from services.volunteers.import_export.operations.exports import build_exporter
@@ -8,13 +9,13 @@ from services.volunteers.import_export.operations.jobs import IMPORTERS
 from services.volunteers.import_export.operations.volunteers import VolunteerImporter
 from shared.exports import routes as exports
 from shared.imports import http
-from shared.web.schemas import Input, YesNo
+from shared.web.schemas import Input
 
 
 class AdultStatement(Input):
     """The uploader's statement about the people of a list."""
 
-    adults = YesNo(
+    adults = fields.Boolean(  # a multipart form sends text
         load_default=False,
         metadata={"description": "Record that the new people without a birth date are adults."},
     )

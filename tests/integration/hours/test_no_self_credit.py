@@ -75,6 +75,7 @@ NO_GAIN = {
     "reserving": "pays",
     "setting rules": "they hold when another person confirms them before their day",
     "confirming rules": "another person's; one's own is refused, see below",
+    "keeping the ID rule": "only ends a reminder",
     "simulating rules": "changes nothing; another person applies it",
     "applying rules": "refused if the caller would gain, see below",
     "withdrawing rules": "only days to come",

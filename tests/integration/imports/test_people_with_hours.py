@@ -1,6 +1,11 @@
 """One upload brings a list's people, the statement that they are adults, and their hours."""
 
+from dataclasses import replace
+from io import BytesIO
+from zipfile import ZipFile
+
 import pytest
+from python_calamine import CalamineWorkbook
 from webtest import Upload
 
 from services.volunteers.earlier_hours.operations.decisions import import_hours
@@ -112,3 +117,26 @@ def test_the_check_page_asks_about_ages_if_the_tick_was_missed(volunteers, brows
     stated = [person["name"] for person in stored_people(volunteers) if person.get("adult")]
     assert stated == ["李梅"] * is_stated
     assert bool(started.follow().html.select("#unknown-ages a")) != is_stated
+
+
+def test_the_api_recognises_the_people_of_the_same_file(volunteers, clock):
+    volunteers.run_import(TABLE)
+    context = make_context(volunteers.store, clock, volunteers.settings)
+    hours = replace(volunteers, name="hours", work=lambda: import_hours(context=context))
+    job = hours.run_import(TABLE, source="2025年台账")
+    assert (job["accepted"], job["refused"]) == (3, 0)
+
+
+def test_move_out_lists_stated_ages(volunteers):
+    volunteers.run_import(TABLE, adults="true")
+    volunteers.run_import("姓名,本人同意\n小雨,是\n")
+    age = {"stated_age": {"years": 8, "on": "2026-01-05"}}
+    volunteers.store.database["people"].update_one({"name": "小雨"}, {"$set": age})
+    url = f"/api/v1/exports/volunteers?organisation_id={TOWN}"
+    archive = ZipFile(BytesIO(volunteers.client.get(url, headers=volunteers.headers).data))
+    book = CalamineWorkbook.from_filelike(BytesIO(archive.read("records/stated-ages.xlsx")))
+    rows = book.get_sheet_by_index(0).to_python()[1:]
+    assert {(name[:2], bool(adult), *rest) for name, adult, *rest in rows} == {
+        ("李梅", True, "", ""),
+        ("小雨", False, 8, "2026-01-05"),
+    }

@@ -26,6 +26,12 @@ ROUTES = {
         [401, 403, 403, 403, 403, 201, 403, 201, 201],
         {"organisation_id": TOWN, "from": "{tomorrow}", "values": {"step": 30}},
     ),
+    "keeping the ID rule": Route(
+        "POST",
+        "/api/v1/rules/keep-identity-rule",
+        [401, 403, 403, 403, 403, 204, 403, 204, 204],
+        {"organisation_id": TOWN},
+    ),
     "pending approvals": Route(
         "GET", "/api/v1/approvals", [401, 403, 403, 403, 403, 200, 200, 200, 200]
     ),

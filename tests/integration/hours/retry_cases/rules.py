@@ -1,5 +1,6 @@
 """Retry cases for rules, simulations and extra hours."""
 
+from services.hours.rules.store import keep_requiring_identity
 from tests.integration.hours.access_matrix.callers import COUNTY, TOWN, VOLUNTEER
 from tests.integration.hours.access_matrix.rules import prepare
 from tests.integration.hours.retry_cases.calls import Call, Commands
@@ -19,6 +20,12 @@ def confirm_rules(service: HoursService) -> Call:
 
 def withdraw_rules(service: HoursService) -> Call:
     return Call(f"/rules/{prepare(service)['row']}", None, SCOPE)
+
+
+def keep_identity_rule(service: HoursService) -> Call:
+    prepare(service)
+    keep_requiring_identity(service.database, lambda done, total: None)
+    return Call("/rules/keep-identity-rule", {"organisation_id": TOWN}, SCOPE)
 
 
 def approve(service: HoursService) -> Call:
@@ -50,5 +57,6 @@ COMMANDS: Commands = {
     "POST /approvals/<volunteer_id>/<day>": ("mark", [approve, decline]),
     "POST /rules": ("id", [set_rules]),
     "POST /rules/<row_id>/confirm": ("itself: confirming again changes nothing", [confirm_rules]),
+    "POST /rules/keep-identity-rule": ("itself: the first decision stays", [keep_identity_rule]),
     "DELETE /rules/<row_id>": ("itself: withdrawing again changes nothing", [withdraw_rules]),
 }

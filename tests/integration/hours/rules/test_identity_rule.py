@@ -89,3 +89,11 @@ def test_keeping_the_rule_ends_the_task_and_is_for_the_top_office(upgraded: Offi
     find_form(browser.get(TODAY), "organisation_id").submit(status=303)
     assert QUESTION not in browser.get(TODAY).text
     assert upgraded.service.store.rules.book().defaults.identity_required
+
+
+def test_the_api_keeps_the_rule_too(upgraded: OfficeSite, bearer) -> None:
+    url, body = "/api/v1/rules/keep-identity-rule", {"organisation_id": TOWN}
+    for path, status in ((PATH, 403), (f"/{COUNTY}/", 204), (f"/{COUNTY}/", 204)):
+        headers = bearer(SECOND, [("coordinator", path)])
+        assert upgraded.api.post(url, json=body, headers=headers).status_code == status
+        assert (QUESTION in upgraded.open().get(TODAY).text) == (status == 403)
