@@ -123,6 +123,12 @@ class Duties:
         rows = self._days.find(query, {"outbox": 0}, session=session).sort("ends_at")
         return cast(list[Activity], list(rows))
 
+    def list_day_settings(self, duty_id: str) -> list[Activity]:
+        """Return each day's agreement and form by date, as they were before a running edit."""
+        fields = {"duty_day": 1, "status": 1, "sign_up_form": 1, "agreements": {"$slice": -1}}
+        rows = self._days.find({"duty_id": duty_id}, fields).sort("ends_at")
+        return cast(list[Activity], list(rows))
+
     def list_days_to_close(self, moment: datetime) -> list[Activity]:
         """Return the unclosed days that ended by ``moment`` and were not reopened since."""
         query = {"status": "ended", "ends_at": {"$lte": moment}, **_IS_DUTY_DAY}

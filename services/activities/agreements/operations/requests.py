@@ -107,6 +107,7 @@ def update_requests(
     volunteer_ids: Collection[str], context: Context, session: ClientSession
 ) -> None:
     """Send these people and their guardians the new requests, and close the settled ones."""
+    _cover_duty_days(volunteer_ids, context, session)
     plan, now = _plan(volunteer_ids, context, session), context.clock()
     context.store.people.set_agreement_requests(plan.keys, session)
     events = [
@@ -114,6 +115,28 @@ def update_requests(
         for data in plan.messages
     ]
     context.store.people.push_events(events, session)
+
+
+def _cover_duty_days(
+    volunteer_ids: Collection[str], context: Context, session: ClientSession
+) -> None:
+    """Extend these families' acceptances to the duty days that they were given afterwards."""
+    store, now = context.store.agreements, context.clock()
+    family = {*volunteer_ids, *context.store.people.list_child_ids(volunteer_ids, session)}
+    rows = store.list_upcoming_sign_ups(family, now, session)
+    days = store.get_activities({row["activity_id"] for row in rows}, session)
+    seats = {
+        (row["activity_id"], row["volunteer_id"])
+        for row in rows
+        if "duty_id" in days.get(row["activity_id"], {})
+    }
+    if seats:
+        people = context.store.people.get_with_merged(family, session)
+        given = store.list_acceptances(None, people, session)
+        days |= store.get_activities({row["activity_id"] for row in given}, session)
+        consents = store.load_consents(days, family, now, context.zone, session)
+        copies = (consents.carry_over(days[day_id], key) for day_id, key in sorted(seats))
+        store.add([copy for copy in copies if copy], session)
 
 
 def find_other_pending_date(activity: Activity, caller: Identity, context: Context) -> str | None:

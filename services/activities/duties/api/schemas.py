@@ -34,7 +34,8 @@ class DutyInput(Input):
     """A duty's settings. An edit sends only those that change."""
 
     title = Prose(required=True, max=100)
-    address = Prose(required=True, max=200)
+    address = Prose(min=0, max=200, metadata={"description": "Needed unless the venue has one."})
+    place_id = Id(allow_none=True)
     risks = Prose(required=True, max=2000)
     weekdays = _weekdays(1, required=True)
     times = fields.List(
@@ -127,6 +128,7 @@ class DutyResponse(Schema):
     person_in_charge_id = fields.String(required=True)
     title = fields.String(required=True)
     address = fields.String(required=True)
+    place_id = fields.String(required=True, allow_none=True, dump_default=None)
     risks = fields.String(required=True)
     kind = fields.String(required=True)
     description = fields.String(required=True)

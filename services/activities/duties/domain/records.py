@@ -3,7 +3,7 @@
 from datetime import datetime
 from typing import Literal, TypedDict
 
-from shared.refusal import NotFound
+from shared.refusal import Invalid, NotFound
 
 Repeat = Literal["once", "weekly", "fortnightly"]
 EntryKind = Literal["member", "leave", "standing", "addition", "removal", "unnamed"]
@@ -14,6 +14,11 @@ class NoSuchDuty(NotFound):
 
     zh = "未找到该值班。"
     en = "Duty not found."
+
+
+class DutyAddressMissing(Invalid):
+    zh = "请填写地点。"
+    en = "Enter a location."
 
 
 class DutyTime(TypedDict):
@@ -34,6 +39,7 @@ class Duty(TypedDict, total=False):
     organisation_path: str
     person_in_charge_id: str  # of the days that are created from now on
 
+    place_id: str | None  # the venue
     kind: str
     description: str
     risks: str

@@ -1,6 +1,6 @@
 """Create a duty's days ahead, record which were staffed, and close them."""
 
-from collections.abc import Iterable
+from collections.abc import Iterable, Sequence
 from datetime import UTC, date, datetime, time, timedelta
 from functools import partial
 
@@ -18,6 +18,7 @@ from services.activities.programme.domain.records import (
 )
 from services.activities.programme.store.search import title_search_keys
 from services.activities.programme.store.writer import Announcement
+from services.activities.sign_ups.domain import agreements
 from shared.contracts.activities import ActivityClosed, ActivityPublished
 from shared.contracts.activity_fields import with_defaults
 from shared.ids import id_from, new_id
@@ -27,7 +28,7 @@ from shared.replicas.office_calendar import holiday_on
 CLOSE_AFTER = timedelta(days=3)
 _ATTEMPTS = 5
 ROLE = "志愿者"
-COPIED_FIELDS = ("title", "kind", "description", "risks", "address", "qualifications")
+COPIED_FIELDS = ("title", "kind", "description", "risks", "address", "place_id", "qualifications")
 
 
 def keep_duties(*, context: Context) -> None:
@@ -77,14 +78,29 @@ def create_days(
     today = datetime.combine(context.today, time(), context.zone)
     days = store.duties.list_days(duty["_id"], today, session)
     existing = {day["duty_day"] for day in days if not day.get("is_dropped")}
+    models = store.duties.list_day_settings(duty["_id"])
     for first in months:
         for day in pattern.days_of_month(first):
             if is_duty_day(duty, day) and day.isoformat() not in existing:
                 shifts = [build_shift(duty, day, shift, context) for shift in duty["times"]]
                 if coming := [shift for shift in shifts if shift["end"] > now]:
-                    _publish(_build_day(duty, day, coming, context) | common, context, session)
+                    new = _build_day(duty, day, coming, context) | common
+                    _publish(new | _inherit_settings(day, models), context, session)
         store.duties.add_month(duty["_id"], pattern.month_key(first), session)
     store.duties.choose_lead(duty["_id"], now, session)
+
+
+def _inherit_settings(day: date, models: Sequence[Activity]) -> Activity:
+    """Return the agreement and sign-up form of the day before, or else of the first day."""
+    held = [model for model in models if model["status"] != "cancelled"] or models
+    settings: Activity = {}
+    if held:
+        model = next((row for row in reversed(held) if row["duty_day"] <= day.isoformat()), held[0])
+        if text := agreements.get_text(model):
+            settings["agreements"] = [text]
+        if "sign_up_form" in model:
+            settings["sign_up_form"] = model["sign_up_form"]
+    return settings
 
 
 def is_duty_day(duty: Duty, day: date) -> bool:

@@ -8,7 +8,7 @@ from pymongo.client_session import ClientSession
 
 from services.activities.context import Context
 from services.activities.duties.domain import pattern
-from services.activities.duties.domain.records import Duty, NoSuchDuty
+from services.activities.duties.domain.records import Duty, DutyAddressMissing, NoSuchDuty
 from services.activities.duties.operations import days
 from services.activities.duties.operations.notices import Notices
 from services.activities.programme.domain import validation
@@ -26,6 +26,7 @@ from services.activities.publishing.operations.drafts import (
     PersonInChargeNeeded,
     check_references,
     organisation_path,
+    with_venue_details,
 )
 from services.activities.sign_ups.domain import edit_effects, rules
 from services.activities.sign_ups.domain import payloads as sign_up_payloads
@@ -134,8 +135,11 @@ def _merge(old: Duty, fields: Mapping[str, Any], by: Identity, context: Context)
     pattern.check_pattern(duty, context.today, context.settings.longest_shift_hours, context.zone)
     if any(duty.get(name) != old.get(name) for name in ("starts_on", "ends_on")):
         pattern.check_last_day(duty, context.today)
-    before: Activity | None = {"person_in_charge_id": old["person_in_charge_id"]} if old else None
+    before = cast(Activity, old)  # they name their person in charge and location alike
     check_references({**duty, "team_ids": []}, by, context.store, before=before)
+    duty["address"] = with_venue_details(duty, before, context.store).get("address", "")
+    if not duty["address"]:
+        raise DutyAddressMissing(field="address")
     return duty
 
 

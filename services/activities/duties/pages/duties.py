@@ -12,7 +12,7 @@ from services.activities.duties.domain import pattern
 from services.activities.duties.domain.records import Duty
 from services.activities.duties.operations import duties
 from services.activities.duties.pages import labels
-from services.activities.publishing.pages.form import organisation_options
+from services.activities.publishing.pages.form import list_venues, organisation_options
 from shared.pages import EditForm, Form, Pages, done, show, t
 from shared.pages.form_data import form_to_json
 from shared.people.directory import Directory
@@ -58,7 +58,7 @@ def pages(context: Context) -> Pages:
                 "值班已建立，班次会自动生成。",
                 "Duty created. Its shifts appear by themselves.",
             )
-        return _show_form(form, t("新建值班", "New duty"), None, organisations)
+        return _show_form(form, t("新建值班", "New duty"), None, organisations, context)
 
     @routes.route("/<string:duty_id>/edit", methods=["GET", "POST"])
     @allow("organiser")
@@ -75,7 +75,7 @@ def pages(context: Context) -> Pages:
 
         if form.sent and form.attempt(submit):
             return done(f"{labels.PREFIX}/{duty_id}", "值班已保存。", "The duty has been saved.")
-        return _show_form(form, t("修改值班", "Edit duty"), duty, [])
+        return _show_form(form, t("修改值班", "Edit duty"), duty, [], context)
 
     @routes.post("/<string:duty_id>/end")
     @allow("organiser")
@@ -115,8 +115,13 @@ def _load(
 
 
 def _show_form(
-    form: Form, title: str, duty: Duty | None, organisations: list[tuple[str, str]]
+    form: Form,
+    title: str,
+    duty: Duty | None,
+    organisations: list[tuple[str, str]],
+    context: Context,
 ) -> Response:
+    venues = list_venues(current(), (duty or {}).get("place_id") or "", context.store)
     return show(
         "duties/form.html",
         title=title,
@@ -125,6 +130,7 @@ def _show_form(
         form=form,
         duty=duty,
         organisations=organisations,
+        venues=[(venue["_id"], venue["title"]) for venue in venues],
         weekdays=labels.weekday_options(),
         max_times=pattern.MAX_TIMES,
     )

@@ -172,6 +172,39 @@ class Consents:
             (activity_id, self.holder_id(volunteer_id), agreement.version) not in self._accepted
         )
 
+    def carry_over(self, day: ActivityBase, volunteer_id: str) -> Acceptance | None:
+        """Copy a valid acceptance of a pending duty day's text from another day of that duty.
+
+        A paper covers only the days of the same person in charge, who can also remove it.
+        """
+        agreement = get_agreement(day)
+        if agreement is None or not self.is_pending(day["_id"], volunteer_id):
+            return None
+        version, text = agreement
+        for row in self.acceptances:
+            source = self._activities[row["activity_id"]]
+            if (
+                self.holder_id(row["volunteer_id"]) == self.holder_id(volunteer_id)
+                and source.get("duty_id") == day["duty_id"]
+                and source["agreements"][row["version"] - 1] == text
+                and (
+                    row["method"] != "paper"
+                    or source["person_in_charge_id"] == day["person_in_charge_id"]
+                )
+                and not row.get("is_lapsed")
+            ):
+                copy: Acceptance = {
+                    **row,
+                    "_id": f"{day['_id']}-{row['volunteer_id']}-{version}-{row['method']}",
+                    "activity_id": day["_id"],
+                    "activity_title": day["title"],
+                    "version": version,
+                    "text": text,
+                }
+                if self.is_valid(copy):
+                    return copy
+        return None
+
     def is_valid(self, row: Acceptance) -> bool:
         """Return whether the signer could give the acceptance, by today's birth dates and links.
 

@@ -12,6 +12,7 @@ from services.activities.duties.operations.days import keep_duties
 from services.registers.figures.domain.service_rows import activity_rows
 from tests.integration.activities.browsers import main_text, organiser_browser
 from tests.integration.activities.duties.office import DUTY, JANUARY, DutyOffice
+from tests.integration.activities.kiosks.builders import VENUE, add_kiosk, issue_code, pair
 from tests.integration.activities.samples import COUNTY, ORGANISER, OTHER, PATHS, problem_type
 
 
@@ -82,6 +83,8 @@ def test_ending_a_duty_cancels_later_shifts_and_creates_no_more(service):
         ({"times": [{"start": "11:00", "end": "09:00"}]}, "duty-time-unlikely"),
         ({"times": [{"start": "09:00", "end": "09:00"}]}, "duty-time-unlikely"),
         ({"times": [*DUTY["times"], {"start": "11:00", "end": "13:00"}]}, "duty-times-overlap"),
+        ({"address": ""}, "duty-address-missing"),
+        ({"place_id": VENUE}, "unknown-case"),
         ({"ends_on": "2026-11-01"}, "duty-ends-early"),
         ({"starts_on": "2030-01-01"}, "duty-starts-late"),
     ],
@@ -133,19 +136,44 @@ def test_a_day_reports_the_shifts_that_somebody_attended(service):
     assert activity_rows(event["data"] | {"staffed_shift_ids": []}, event["time"], UTC) == []
 
 
-def test_move_out_has_the_settings_but_no_unattended_day(service):
-    DutyOffice(service, ends_on="2026-11-25")
+def test_move_out_has_the_settings_and_people_but_no_unattended_day(service):
+    duty, mei = DutyOffice(service, ends_on="2026-11-25"), service.put_volunteer(name="李梅")
+    duty.ok("POST", "/people", {"volunteer_ids": [mei]})
+    duty.ok("POST", "/leave", {"volunteer_id": mei, "first_day": "2026-11-25"})
     service.clock.advance(days=3)
     by = service.bearer(ORGANISER, [("coordinator", PATHS[COUNTY])])
 
     response = service.request("GET", f"/exports/activities?organisation_id={COUNTY}", by=by)
 
     archive = ZipFile(BytesIO(response.data))
-    duties, days = (
+    duties, people, days = (
         CalamineWorkbook.from_filelike(BytesIO(archive.read(name)))
         .get_sheet_by_index(0)
         .to_python()
-        for name in ("records/duties.xlsx", "activities.xlsx")
+        for name in ("records/duties.xlsx", "records/duty-people.xlsx", "activities.xlsx")
     )
     assert duties[1][2:6] == [DUTY["address"], "周一 周三 周五", "09:00-11:30", 2]
     assert len(days) == 2  # the headings, and the coming Wednesday
+    assert {(row[2][:2], row[3], row[6]) for row in people[1:]} == {
+        ("李梅", "值班人员", ""),
+        ("李梅", "请假", "2026-11-25"),
+    }
+
+
+def test_the_kiosk_of_its_venue_serves_a_duty(service):
+    duty, mei = DutyOffice(service), service.put_volunteer()
+    duty.assign(2, mei)
+    duty.act("confirm", {})
+    browser, url = organiser_browser(service), f"/office{duty.path}/edit"
+    assert "place_id" not in browser.get(url).forms["duty"].fields
+    token = pair(service, add_kiosk(service)).json["token"]
+
+    form = browser.get(url).forms["duty"]
+    form["place_id"] = VENUE
+    form.submit(status=303)
+
+    for office in (duty, DutyOffice(service, place_id=VENUE, address="", ends_on="2026-11-25")):
+        assert office.ok("GET", "").items() >= {("place_id", VENUE), ("address", "村委会二楼")}
+    service.clock.now = datetime.fromisoformat(duty.shifts()[2]["start"])
+    body = {"token": token, "code": issue_code(service, mei)}
+    assert service.request("POST", "/kiosks/scans", body).json["action"] == "in"
