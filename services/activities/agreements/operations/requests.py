@@ -73,7 +73,10 @@ def follow_undone_claims(events: Sequence[Event], *, context: Context) -> None:
 
 
 def recheck_requests(*, context: Context) -> None:
-    """Catch up on what no event announces: an 18th birthday, or the end of the last date."""
+    """Catch up on what no event announces: an 18th birthday, or the end of the last date.
+
+    It also notes a lapse that preceded its acceptance or an upgrade, before the activity is over.
+    """
     store, now = context.store, context.clock()
     people = store.people.get_many(store.agreements.list_represented(now))
     adults = [
@@ -82,6 +85,7 @@ def recheck_requests(*, context: Context) -> None:
         if not agreements.needs_guardian_consent(person, now, context.zone)
     ]
     follow_profiles(adults, context=context)
+    note_lapses(people, context)
     _follow(store.people.list_ids_with_agreement_requests(), context)
 
 

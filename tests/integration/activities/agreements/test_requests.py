@@ -100,6 +100,29 @@ def test_replaced_guardians_acceptance_lapses_and_the_new_one_is_asked(service):
     assert [item["is_valid"] for item in signer["acceptances"]] == [False, True]
 
 
+@pytest.mark.parametrize("cause", ["outdated token", "earlier release"])
+def test_former_guardians_acceptance_does_not_count_once_the_activity_is_over(service, cause):
+    activity, mother, girl = join_with_consent(service)
+    service.put_volunteer(girl, revision=2, birth_date=TEENAGER, guardian_ids=[])
+    if cause == "outdated token":
+        body = {"agreement_version": 1, "volunteer_ids": [girl]}
+        call(
+            service,
+            activity,
+            "POST",
+            "/acceptances",
+            body,
+            service.bearer(mother, child_ids=[girl]),
+        )
+    else:
+        service.store.database["agreement_acceptances"].update_many(
+            {}, {"$unset": {"is_lapsed": ""}}
+        )
+    recheck_requests(context=service.context)
+    service.clock.advance(days=5)
+    assert pending(service, activity) == {girl}
+
+
 @pytest.mark.parametrize(
     "change", [{"birth_date": TEENAGER}, {"status": "left", "closed": "deceased"}]
 )
