@@ -307,12 +307,13 @@ SIGN_UP_TEMPLATES: dict[str, dict[str, MessageTemplate]] = {
         "zh": MessageTemplate(
             "有名额可接替：{activity}",
             "「{activity}」的{role}（{when}）有人在找替班。您可从{claim_at}起在“我的报名”中接替，"
-            "{open_at}起对所有人开放。",
+            "{open_at}起对所有人开放。如该处不再显示，说明已不需要替班。",
         ),
         "en": MessageTemplate(
             "A place is on offer: {activity}",
             "Someone needs a stand-in as {role} for “{activity}” ({when}). You can take the "
-            "place under My shifts from {claim_at}; anyone can from {open_at}.",
+            "place under My shifts from {claim_at}; anyone can from {open_at}. If it is no longer "
+            "shown there, no stand-in is needed.",
         ),
     },
     "stand_in_changed": {
@@ -404,12 +405,13 @@ SIGN_UP_TEMPLATES: dict[str, dict[str, MessageTemplate]] = {
     "agreement_revised.is_about_child": {
         "zh": MessageTemplate(
             "请为孩子确认服务协议：{activity}",
-            "您的孩子已报名「{activity}」，请您作为监护人阅读并确认现行的志愿服务协议。",
+            "您的孩子已报名「{activity}」，请您作为监护人阅读并确认现行的志愿服务协议。"
+            "如另一位监护人已确认，无需重复办理。",
         ),
         "en": MessageTemplate(
             "Please accept the agreement for your child: {activity}",
             "Your child is signed up for “{activity}”. Please read and accept its current service "
-            "agreement as guardian.",
+            "agreement as guardian, unless another guardian has done so.",
         ),
     },
     "agreement_revised.is_minor": {
