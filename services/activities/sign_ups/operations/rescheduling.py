@@ -12,7 +12,7 @@ from typing import Any
 from pymongo.client_session import ClientSession
 
 from services.activities.context import Context
-from services.activities.programme.domain import lifecycle
+from services.activities.programme.domain import courses, lifecycle
 from services.activities.programme.domain.records import Activity, required
 from services.activities.programme.store.series import series_of
 from services.activities.replicas.domain import VolunteerReplica
@@ -62,7 +62,7 @@ def reschedule_sign_ups(activity_id: str, *, context: Context) -> None:
         rows = context.store.sign_up_sync.list_outdated([activity], BATCH_SIZE)
         if not rows:
             break
-        if len(dates := _list_dates(activity, context)) > 1:
+        if len(dates := _list_dates(activity, context)) > 1 or courses.lessons(activity):
             saved_count = _update_series(dates, context)
         else:
             people = _move_busy_times(rows, dates, context.store)
@@ -157,17 +157,22 @@ def _target_fields(row: SignUp, activity: Activity, settings: ActivitySettings) 
     role = next(role for role in shift["roles"] if role["role_id"] == row["role_id"])
     target = payloads.fields_from_activity(activity, shift, role, settings.window)
     minutes = activity["withdrawal_minutes"]
-    if shift["start"] != row["start"] or _awaits_reminder(row, minutes):
+    if shift["start"] != row["start"] or _awaits_reminder(row, minutes, settings):
         target["remind_at"] = settings.remind_at(shift["start"], minutes)
     return target
 
 
-def _awaits_reminder(row: SignUp, minutes: int) -> bool:
+def _awaits_reminder(row: SignUp, minutes: int, settings: ActivitySettings) -> bool:
     """Return whether the reminder is still to come, or was skipped under an earlier deadline."""
-    is_deadline_new = row.get("withdrawal_minutes", minutes) != minutes
-    return bool(row.get("remind_at")) or (
-        is_deadline_new and row.get("reminded_for") != row["start"]
-    )
+    if row.get("remind_at"):
+        return True
+    if row.get("withdrawal_minutes", minutes) == minutes:
+        return False
+    if "reminded_for" in row:
+        return row["reminded_for"] != row["start"]
+    # Release 0.4 kept no record, but reminded everyone who had a place by then.
+    due = settings.remind_at(row["start"], row["withdrawal_minutes"])
+    return due is None or due < (row.get("bound_at") or row["signed_up_at"])
 
 
 def _move_busy_times(

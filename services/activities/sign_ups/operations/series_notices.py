@@ -1,4 +1,4 @@
-"""Send a volunteer one message when the same thing happens to several dates of a series."""
+"""Send a volunteer one message when the same thing happens to several dates or lessons."""
 
 from collections import defaultdict
 from collections.abc import Iterable, Sequence
@@ -7,6 +7,7 @@ from dataclasses import replace
 from services.activities.programme.domain.courses import lessons
 from services.activities.programme.domain.payloads import format_timestamp
 from services.activities.programme.domain.records import required
+from services.activities.programme.domain.role_credits import TRAINING, get_credit_type
 from services.activities.programme.store.series import series_of
 from services.activities.sign_ups.domain.records import SignUp
 from services.activities.sign_ups.store.changes import Change, Notice
@@ -26,7 +27,8 @@ def combine_notices(changes: Sequence[Change]) -> list[Change]:
             groups[repr(content)].append(change)
     combined: dict[str, Change] = {}
     for first, *others in groups.values():
-        if any(other.row["activity_id"] != first.row["activity_id"] for other in others):
+        is_series = any(other.row["activity_id"] != first.row["activity_id"] for other in others)
+        if is_series or (others and get_credit_type(first.row) == TRAINING):
             dates = [_date_of(other.after) for other in others]
             combined[first.row["_id"]] = _with_data(first, other_dates=dates)
             combined |= {other.row["_id"]: _with_data(other, summarised=True) for other in others}

@@ -22,6 +22,7 @@ from shared.storage.repeats import command_id_field, push_command_id
 COLLECTION = "sign_ups"
 SignUpWrite = InsertOne[Document] | UpdateOne
 _GUARDED_FIELDS = frozenset({*PUBLISHED_FIELDS, "revision", "open", "intervals"})
+_CONTESTED_FIELDS = frozenset({"marks", "remind_at"})  # unpublished, with independent writers
 
 
 def build_write(change: Change) -> SignUpWrite:
@@ -49,7 +50,8 @@ def build_update(change: Change) -> Document:
 def unchanged_filter(change: Change) -> Document:
     """Build the optimistic-locking filter.
 
-    It also compares attendance and who ended the sign-up, as neither increases ``revision``.
+    It also compares what changes without a new ``revision``: attendance, who ended the sign-up, and
+    the contested fields that the change overwrites.
     """
     row = change.row
     opened, ended, intervals = row["open"], row.get("ended"), row["intervals"]
@@ -64,6 +66,7 @@ def unchanged_filter(change: Change) -> Document:
             for index, interval in enumerate(intervals)
             for name in ("revision", "void")
         },
+        **{name: row.get(name) for name in _CONTESTED_FIELDS.intersection(change.fields)},
         "voided": {"$ne": None} if row.get("voided") else None,
     }
 

@@ -8,9 +8,10 @@ import pytest
 from services.activities.sign_ups.operations import rescheduling
 from services.activities.sign_ups.store.writer import SignUpWriter
 from services.notifications.messages.domain.builders import build_message
+from tests.integration.activities.courses.builders import publish_course
 from tests.integration.activities.crashes import Killed, crash_after
 from tests.integration.activities.publishing.series_builders import SeriesEditor
-from tests.integration.activities.samples import TOWN
+from tests.integration.activities.samples import TOWN, shift_body, shift_fields, shift_id_of
 from tests.integration.activities.scenario import in_parallel
 
 
@@ -53,6 +54,19 @@ def test_weeks_that_change_differently_have_their_own_messages(service):
     series.edit_series(address="文化礼堂")
     series.edit_week(2, address="村委会")
     assert sorted(messages(service)) == [("rescheduled", 1)] * 2 + [("rescheduled", 2)] * 2
+
+
+def test_retimed_lessons_share_one_message(service):
+    course = publish_course(service)
+    service.sign_up(shift_id_of(course), service.put_volunteer())
+    service.publish_events()
+    shifts = [
+        shift_body(shift)
+        | {key: shift_fields(service, 50 + 24 * day)[key] for key in ("start", "end")}
+        for day, shift in enumerate(course["shifts"])
+    ]
+    service.edit_activity(course, shifts=shifts)
+    assert messages(service) == [("rescheduled", 3)]
 
 
 def test_interrupted_and_concurrent_workers_send_one_message(service, monkeypatch):

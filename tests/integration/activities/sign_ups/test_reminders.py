@@ -13,6 +13,7 @@ import pytest
 
 from services.activities.sign_ups.domain.reminder_times import remind_at
 from services.activities.sign_ups.operations.reminders import remind
+from services.activities.sign_ups.store.changes import Change
 from tests.integration.activities.harness import ActivitiesService
 from tests.integration.activities.samples import (
     event_names,
@@ -95,6 +96,28 @@ def test_reminder_follows_the_deadline_but_is_not_repeated(service, before, afte
         service.publish_and_consume()
         service.clock.advance(hours=hours)
         assert run_reminders(service) == expected
+
+
+def test_reminder_sent_by_an_earlier_release_is_not_repeated(service: ActivitiesService) -> None:
+    activity = service.publish_activity(withdrawal_minutes=60)
+    service.sign_up(shift_id_of(activity), service.put_volunteer())
+    service.clock.advance(hours=26)
+    assert "sign_up_reminded" in run_reminders(service)
+    service.store.sign_ups.annotate({}, {"$unset": {"reminded_for": ""}})
+    service.edit_activity(activity, withdrawal_minutes=30)
+    service.publish_and_consume()
+    assert run_reminders(service) == []
+
+
+def test_job_cannot_clear_a_reminder_that_has_just_been_moved(service: ActivitiesService) -> None:
+    activity = service.publish_activity(withdrawal_minutes=1440)
+    service.sign_up(shift_id_of(activity), service.put_volunteer())
+    [read_by_job] = service.sign_ups()
+    service.edit_activity(activity, withdrawal_minutes=60)
+    service.publish_and_consume()
+    assert not service.store.sign_ups.save(
+        Change(read_by_job, {"remind_at": None}, service.clock.now)
+    )
 
 
 def test_no_reminder_overtakes_a_cancellation(service: ActivitiesService) -> None:
