@@ -12,7 +12,6 @@ from shared.cases.context import CaseContext, Filter, Record
 from shared.cases.deadlines import Deadline, update_deadlines
 from shared.cases.principals import SYSTEM
 from shared.cases.repository import CaseRepository
-from shared.cases.storage import CaseStorage
 from shared.observability.logs import logger
 from shared.replicas.office_calendar import Calendar
 from shared.storage.clock_guard import is_trusted
@@ -73,7 +72,7 @@ class DeadlineJob:
 
     def _list_ids(self, case_type: CaseType, where: Filter) -> list[str]:
         """List all at once, because acting on a case moves it within the order of deadlines."""
-        return CaseStorage(case_type, self._context, None).list_ids_by_deadline(where)
+        return CaseRepository(case_type, self._context).list_ids_by_deadline(where, by=SYSTEM)
 
     def _recompute_batch(self, case_type: CaseType) -> None:
         cases, name = CaseRepository(case_type, self._context), case_type.name

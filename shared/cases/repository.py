@@ -316,6 +316,12 @@ class CaseRepository:
         authoriser = self._authoriser(by)
         return authoriser.count([where or {}], self._access_for(where, authoriser))
 
+    def list_ids_by_deadline(self, where: Filter, *, by: Principal) -> list[str]:
+        """Return to SYSTEM the ids of the matching cases with a deadline, the earliest first."""
+        authoriser = self._authoriser(by)
+        authoriser.check_system()
+        return authoriser.storage.list_ids_by_deadline(where)
+
     def exists(self, where: Filter, *, by: Principal) -> bool:
         """Return to SYSTEM whether any case matches, which can save a policy's queries.
 
