@@ -14,6 +14,7 @@ import pytest
 
 from deploy.cli import main
 from deploy.pictures.__main__ import PICTURES, drawings
+from services.activities.attendance.domain.questions import CHOICE_LABELS
 from shared.pages.menu import MENU
 from tests.architecture.sources import ROOT, files
 
@@ -79,6 +80,7 @@ def test_every_label_that_a_guide_quotes_is_in_the_interface(whom: str, language
     }
     tabs = [tab for section in MENU for tab in section.tabs]
     entries = [*MENU, *tabs, *(page for tab in tabs for page in tab.pages)]
+    said |= {label["en" if language == "md" else "zh"] for label in CHOICE_LABELS.values()}
     said |= {entry.en if language == "md" else entry.zh for entry in entries}
     told = (ROOT / f"docs/guide/{whom}.{language}").read_text(encoding="utf-8")
     assert set(PRESSED[language].findall(told)) - said == set()

@@ -7,6 +7,7 @@ by default of 148 minutes on 3 May 2026. The progress route returns the ``rows``
 ``made`` when no export is running.
 """
 
+from concurrent.futures import ThreadPoolExecutor
 from datetime import datetime
 from io import BytesIO
 from zipfile import ZipFile
@@ -85,7 +86,8 @@ def test_export_reports_its_progress_to_the_requester_only(
 
     def write(people: People, key: str, rows: int) -> None:
         written(people, key, rows)
-        seen.append(other.get(f"{EXPORT}/now").json)
+        with ThreadPoolExecutor(1) as server_thread:
+            seen.append(server_thread.submit(other.get, f"{EXPORT}/now").result().json)
 
     monkeypatch.setattr(People, "set_export_progress", write)
     assert other.get(f"{EXPORT}/now").json == {"rows": 0, "made": True}, "no export is running"
