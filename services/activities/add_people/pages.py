@@ -13,6 +13,7 @@ from services.activities.add_people.operations import (
     check_new_person,
 )
 from services.activities.context import Context
+from services.activities.sign_ups.domain.eligibility import AgeUnknown
 from services.activities.sign_ups.domain.roster_rows import format_phone
 from shared.pages import Bilingual, t
 from shared.people.details import PersonDetails, count_companions
@@ -22,6 +23,7 @@ from shared.refusal import Refusal
 from shared.storage.mongo import Document
 from shared.time.births import age_range
 from shared.time.dates import ADULT_AGE
+from shared.web import current
 from shared.web.problems import language
 
 _LABELS = {
@@ -61,6 +63,7 @@ class Row:
     problem: str | None
     reason: str | None
     notes: list[str]
+    can_confirm_adult: bool
 
     @property
     def is_accepted(self) -> bool:
@@ -122,7 +125,18 @@ def _build_row(index: int, line: PersonLine, entry: LineOutcome, context: Contex
         problem=refusal.problem_type if refusal else None,
         reason=refusal.text(language()) if refusal else None,
         notes=_notes(line, entry, obstacle, context.today),
+        can_confirm_adult=can_confirm_adult(entry, context),
     )
+
+
+def can_confirm_adult(outcome: LineOutcome, context: Context) -> bool:
+    """Check whether the refused person lacks an adult statement that the user may make."""
+    if not (isinstance(outcome.refusal, AgeUnknown) and outcome.refused_id):
+        return False
+    person = context.store.people.get(outcome.refused_id)
+    if not person or person["birth_date"] or person.get("stated_age") or person.get("adult"):
+        return False
+    return current().reaches("coordinator", person["organisation_path"])
 
 
 def _new_person_refusal(details: PersonDetails, today: date) -> Refusal | None:

@@ -179,6 +179,7 @@ def _render_invite_page(vacancy: Vacancy, form: Form, context: Context) -> Respo
         ],
         skipped=_group_names(((row["reason"], row["name"]) for row in skipped), _OBSTACLES),
         sent=_group_names(((row["status"], row["name"]) for row in sent), REPLIES),
+        has_unknown_ages=any(row["reason"] == "age_unknown" for row in skipped),
         has_directory=current().has("coordinator"),
     )
 

@@ -5,6 +5,7 @@ from dataclasses import dataclass, replace
 from flask import Response, make_response, redirect, request
 
 from services.activities.add_people.operations import check_new_person
+from services.activities.add_people.pages import can_confirm_adult
 from services.activities.context import Context
 from services.activities.day.operations.day_list import Day, Search, get_day, read_list
 from services.activities.day.operations.pasted_list import (
@@ -58,6 +59,7 @@ class Row:
     options: list[tuple[str, str]]
     notes: list[str]
     reason: str
+    can_confirm_adult: bool
     needs_age: bool  # she is, or may be chosen as, a new person without an age
 
 
@@ -180,6 +182,7 @@ def _build_row(index: int, line: PastedLine, context: Context) -> Row:
         options=[*options, (SKIP, t("跳过", "Skip"))] if options or is_question else [],
         notes=_list_notes(line, obstacle, context),
         reason=outcome.refusal.text(language()) if outcome.refusal else "",
+        can_confirm_adult=can_confirm_adult(outcome, context),
         needs_age=bool(
             may_be_new and details and not obstacle and not details.birth_date(context.today)
         ),

@@ -8,7 +8,7 @@ from typing import Any
 import pytest
 
 from tests.integration.activities.attendance.test_on_site_pages import staff_browser
-from tests.integration.activities.browsers import main_text
+from tests.integration.activities.browsers import browser_for, main_text
 from tests.integration.activities.harness import ActivitiesService
 from tests.integration.activities.samples import COUNTY, OTHER, PATHS, TOWN, shift_fields
 from tests.integration.activities.scenario import ShiftScenario
@@ -149,3 +149,36 @@ def test_api_previews_then_adds_with_choices(service: ActivitiesService) -> None
         ("done", "晚到"), ("done", None), ("skipped", None)
     ]  # fmt: skip
     assert sorted(by_name(service)) == ["王芳", "赵小红"]
+
+
+def test_coordinator_confirms_adults_and_keeps_her_list(service: ActivitiesService) -> None:
+    scenario, link = ShiftScenario(service, people=0), "a[href='/office/people/adults'][target]"
+    listed = service.put_volunteer(name="王芳", birth_date="")
+    assert not paste(scenario, "1. 王芳\n2. 赵小红").html.select(link)  # an organiser cannot
+    browser = browser_for(service, service.put_volunteer(), [("coordinator", PATHS[COUNTY])])
+    box = browser.get(f"/onsite/{scenario.shift_id}").forms["box"]
+    box["text"] = "1. 王芳\n2. 赵小红"
+    preview = box.submit()
+    assert preview.html.select(link)
+    chosen = {"csrf": box["csrf"].value, "volunteer_ids": listed}
+    assert browser.post(f"/organise/shifts/{scenario.shift_id}/invite", chosen).html.select(link)
+
+    service.put_volunteer(listed, name="王芳", birth_date="", adult=True, revision=2)
+    url = preview.html.select_one("#unknown-ages button")["formaction"]
+    again = browser.post(url, preview.forms["rows"].submit_fields())
+    assert (badges(again), again.html.select(link)) == (["已找到", "新志愿者"], [])
+    assert service.sign_ups() == []
+
+
+def test_sign_in_sheet_also_leads_to_the_adult_statement(service: ActivitiesService) -> None:
+    scenario = ShiftScenario(service, people=0)
+    service.put_volunteer(name="王芳", birth_date="")
+    browser = browser_for(service, service.put_volunteer(), [("coordinator", PATHS[COUNTY])])
+    browser.get(f"/onsite/{scenario.shift_id}/sheet")  # only a printed sheet can be entered
+    service.clock.now = service.from_now(hours=51.5)
+    form = browser.get(f"/onsite/{scenario.shift_id}/paper").forms["sheet"]
+    form["more"] = "王芳"
+    preview = form.submit()
+    url = preview.html.select_one("#unknown-ages button")["formaction"]
+    again = browser.post(url, preview.forms["sheet"].submit_fields())
+    assert again.forms["sheet"]["row.0"].value == "王芳"
