@@ -26,7 +26,7 @@ from deploy.verify import status as data_check
 from services.notifications.channels.store.deliveries import has_failed_deliveries
 from shared.health import clock, store
 from shared.health.bus_store import load_snapshot
-from shared.health.checks import TIMEOUT_SECONDS, Check, Status, worst_first
+from shared.health.checks import RESTORE, TIMEOUT_SECONDS, Check, Status, worst_first
 from shared.health.states import BROKER_UNREACHABLE, UNDELIVERED, state_of
 from shared.pages import Bilingual
 from shared.replicas.office_calendar import Calendar
@@ -191,7 +191,7 @@ PROBES = [
         Probe(name, title, partial(_service, name), needs_database=True)
         for name, title in _SERVICES.items()
     ),
-    Probe("restore", Bilingual("恢复后待确认", "Restored copy"), _restore, needs_database=True),
+    Probe(RESTORE, Bilingual("恢复后待确认", "Restored copy"), _restore, needs_database=True),
     Probe("broker", Bilingual("消息队列", "Message broker"), _broker),
     Probe("deliveries", Bilingual("短信和邮件", "SMS and email"), _deliveries, needs_database=True),
     Probe("disk", Bilingual("磁盘空间", "Disk space"), _disk),

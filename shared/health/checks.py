@@ -10,6 +10,8 @@ from shared.pages import Bilingual
 TIMEOUT_SECONDS = 5
 WATCH, CONTACT = "watch", "contact"
 """The checks that ``kindhours watch`` runs, and that it can reach the administrators."""
+RESTORE = "restore"
+"""The check that fails while a restored copy sends nothing."""
 
 Status = Literal["failing", "unknown", "warning", "ok"]
 BADGES: dict[Status, tuple[Bilingual, str]] = {

@@ -7,7 +7,7 @@ from typing import NamedTuple
 from flask import Response, request
 
 from services.hours.store import Store
-from shared.health.checks import BADGES, CONTACT, WATCH
+from shared.health.checks import BADGES, CONTACT, RESTORE, WATCH
 from shared.health.pages import is_root_administrator
 from shared.health.pages import pages as health_pages
 from shared.health.store import Report, load_report
@@ -101,6 +101,8 @@ def routes(store: Store) -> list[Pages]:
         return fragment(
             "health/banner.html",
             report=report,
+            # A restored copy has its own banner, which ends as soon as it is confirmed as live.
+            has_fault=any(check.is_fault and check.name != RESTORE for check in report.checks),
             decides=is_root_administrator(current()),
             is_home="home" in request.args,
             is_unnoticed=any(

@@ -110,3 +110,9 @@ def test_the_api_lists_the_checks_in_the_callers_language(site: Any, bearer: Any
     report = site.open(None).get("/api/v1/health", headers=headers).json
     disk = {"name": "disk", "title": "disk", "status": "failing", "text": "advice"}
     assert (report["has_fault"], report["checks"][0]) == (True, disk)
+
+
+def test_restore_hold_is_left_to_its_own_banner(site: Any) -> None:
+    store_check_results(site, make_check("restore", "failing"))
+    assert open_status_page(site).select("#problems #check-restore")
+    assert not browse_as(site, "coordinator").get(BANNER).html.select(".alert-danger")
