@@ -201,9 +201,7 @@ def _field(question: Question, opened: OpenReturn, form: Form) -> _Field:
         )
     if indicator.confidential:
         hints.append(t("报送后上级可见此数。", "The offices above will see this number."))
-    return _Field(
-        f"figures.{indicator.key}", labels.indicator_heading(indicator), t("", " ").join(hints)
-    )
+    return _Field(f"figures.{indicator.key}", labels.input_label(indicator), t("", " ").join(hints))
 
 
 def _shown_figures(answer: Answer, opened: OpenReturn) -> list[_ShownFigure]:

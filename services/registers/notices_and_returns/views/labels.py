@@ -58,6 +58,12 @@ def indicator_heading(indicator: Indicator) -> str:
     return t(f"{zh}（{indicator.unit}）", f"{en} ({unit})" if has_unit else en)
 
 
+def input_label(indicator: Indicator) -> str:
+    """Name an indicator with the unit that may be typed after its value, and its translation."""
+    units = ", ".join(dict.fromkeys(reversed(indicator.unit_words)))
+    return t(indicator_heading(indicator), f"{indicator.words[1]} ({units})")
+
+
 def report_label(period: ReportPeriod) -> str:
     year = period["year"]
     zh, en = {
