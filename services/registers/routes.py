@@ -27,6 +27,7 @@ from services.registers.logbooks import pages as tables_pages
 from services.registers.logbooks.api import catalogue
 from services.registers.notices_and_returns.api import routes as returns_api
 from services.registers.notices_and_returns.pages import received, sent
+from services.registers.notices_and_returns.pages.plan_items import PlanItemPages
 from services.registers.overview import api as overview_api
 from services.registers.overview import pages as overview_pages
 from services.registers.plans.api import document as plan_text_api
@@ -109,7 +110,7 @@ def page_blueprints(context: Context) -> list[Pages]:
             },
         )
         for path, kind in KINDS.items()
-        if path != "reported"
+        if path not in ("reported", "tasks")
     ]
     return [
         search_routes.pages("registers", partial(search_cases.find, context=context)),
@@ -145,6 +146,7 @@ def page_blueprints(context: Context) -> list[Pages]:
         public_help.pages(context),
         public_help.link_fragment(context),
         team_figures_pages.team_fragment(context),
+        PlanItemPages(context).blueprint(),
         *kinds,
         *(forms_pages.pages(path, kind, context) for path, kind in KINDS.items()),
     ]

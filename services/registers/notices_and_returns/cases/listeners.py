@@ -6,9 +6,8 @@ from services.registers.context import Context
 from services.registers.notices_and_returns.cases.assignments import follow_item, send_assignment
 from services.registers.notices_and_returns.cases.writes import Writes
 from services.registers.notices_and_returns.domain.records import ReportPeriod
-from services.registers.notices_and_returns.views.assignments import assignee_rows
 from services.registers.plans.cases.assignment import ASSIGNMENT_LISTENERS
-from services.registers.plans.cases.items import ITEM_DETAILS, ITEM_LISTENERS
+from services.registers.plans.cases.items import ITEM_LISTENERS
 from services.registers.work_reports.operations import SUBMISSION_LISTENERS
 from shared.storage.mongo import Document
 
@@ -27,6 +26,5 @@ def follow_report(report: Document, context: Context, session: ClientSession) ->
 
 
 ASSIGNMENT_LISTENERS.append(send_assignment)
-ITEM_DETAILS.append(assignee_rows)
 ITEM_LISTENERS.append(follow_item)
 SUBMISSION_LISTENERS.append(follow_report)

@@ -55,6 +55,8 @@ def recipient_rows(tally: Tally, grid: sheets.Grid, *, only_missing: bool) -> li
 
 def _details(line: Line) -> list[str]:
     record, details = line.standing.record, []
+    if line.successor:
+        details.append(t("已并入{}", "Merged into {}").format(line.successor["name"]))
     if record["readers"]:
         moment, name = when(record["readers"][0]["at"]), line.reader
         by = name and f" by {name}"

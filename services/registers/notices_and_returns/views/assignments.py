@@ -6,19 +6,15 @@ from typing import Literal
 from services.registers.context import Context
 from services.registers.notices_and_returns.domain.records import Return
 from services.registers.notices_and_returns.domain.status import is_late
-from services.registers.notices_and_returns.views.labels import ITEM_STATES, STATES
 from services.registers.plans.domain import Progress, last_day
-from services.registers.plans.views.progress import progress_below, reached_of_wanted
-from shared.cases import DetailRow, Record
-from shared.pages import t
+from services.registers.plans.views.progress import progress_below
+from shared.cases import Record
 from shared.security.auth import Identity
 from shared.storage.mongo import Document
-from shared.web import current
 
 AssignmentState = Literal[
     "unread", "in_progress", "sent_back", "completed", "cancelled", "withdrawn", "ended"
 ]
-_LABELS = STATES | {"completed": ITEM_STATES["done"], "cancelled": ITEM_STATES["void"]}
 
 
 @dataclass(frozen=True, slots=True)
@@ -62,26 +58,3 @@ def _state(item: Document, record: Return | None, office: Document) -> Assignmen
     if record and record["status"] in ("sent_back", "withdrawn"):
         return "sent_back" if record["status"] == "sent_back" else "withdrawn"
     return "unread" if record and not (record["readers"] or record["answer"]) else "in_progress"
-
-
-def assignee_rows(item: Record, context: Context) -> list[DetailRow]:
-    """Return a row of the item's page for each assignee."""
-    return [
-        DetailRow(row.organisation["name"], _summary(row), f"/desk/tasks/{row.item['_id']}")
-        for row in list_assignments(item, current(), context)
-    ]
-
-
-def _summary(assignment: Assignment) -> str:
-    successor = assignment.successor["name"] if assignment.successor else ""
-    targets = (
-        t(f"{row.target.zh} ", f"{row.target.en.capitalize()}: ") + reached_of_wanted(row)
-        for row in assignment.progress
-    )
-    parts = (
-        t(*_LABELS[assignment.state][:2]),
-        t("逾期", "Late") if assignment.is_late else "",
-        successor and t(f"已并入{successor}", f"Merged into {successor}"),
-        t("，", ", ").join(targets),
-    )
-    return " · ".join(filter(None, parts))

@@ -54,6 +54,7 @@ class Line:
     rates_above_100: list[Indicator]
     counted_elsewhere: Figures
     """The part that the totals omit, because a village's new town has answered for it too."""
+    successor: Document | None
 
 
 @dataclass(frozen=True, slots=True)
@@ -72,7 +73,9 @@ class Tally:
 
     @property
     def read(self) -> int:
-        return sum(bool(line.standing.record["readers"]) for line in self.lines)
+        """Count those who opened the notice or answered it, if only by phone."""
+        records = (line.standing.record for line in self.lines)
+        return sum(bool(record["readers"] or record["answer"]) for record in records)
 
     @property
     def answered(self) -> int:
@@ -173,6 +176,8 @@ def _tally(returns: Sequence[Return], asks: Asks, context: Context) -> Tally:
     names = names_of((row["readers"][0]["by"] for row in returns if row["readers"]), context)
     lines, counted, rows = [], [], list[Row]()
     repeated = _repeated_shares(standings, context)
+    successor_ids = {key for row in standings if (key := row.organisation.get("successor_id"))}
+    successors = context.store.copies.organisations(successor_ids) if successor_ids else {}
     for standing in standings:
         asked, answer = asked_of(standing.organisation, indicators, threshold), standing.answer
         stored = answer["figures"] if answer else {}
@@ -191,7 +196,8 @@ def _tally(returns: Sequence[Return], asks: Asks, context: Context) -> Tally:
         values = with_ratios(sum_figures([figures]), asked)
         has_coordinator = bool(staff[standing.organisation["_id"]])
         rates = rates_above_100(figures, asked)
-        lines.append(Line(standing, has_coordinator, reader, values, rates, elsewhere))
+        successor = successors.get(standing.organisation.get("successor_id", ""))
+        lines.append(Line(standing, has_coordinator, reader, values, rates, elsewhere, successor))
     keys = {key for line in lines for key in line.figures}
     shown = [indicator for indicator in indicators if indicator.key in keys]
     totals = with_ratios(sum_figures(counted), shown)

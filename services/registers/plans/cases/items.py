@@ -1,7 +1,5 @@
 """The case type of plan items (工作事项)."""
 
-from collections.abc import Callable
-
 from pymongo.client_session import ClientSession
 
 from services.registers.case_forms.cases.options import (
@@ -40,8 +38,6 @@ from shared.web import current
 
 ITEM_LISTENERS: list[Hook] = []
 """Higher features' steps in the transaction that saves a plan item."""
-ITEM_DETAILS: list[Callable[[Record, Context], list[DetailRow]]] = []
-"""Higher features' rows on a plan item's page."""
 
 
 def _on_save(change: CaseChange) -> None:
@@ -116,7 +112,6 @@ def _detail_rows(record: Record, context: Context) -> list[DetailRow]:
         DetailRow(t("计划", "Plan"), span.label, plan_url(record["organisation_id"], span))
     )
     details += _long_term_rows(record, context)
-    details += (row for source in ITEM_DETAILS for row in source(record, context))
     return details
 
 

@@ -213,7 +213,8 @@ def test_assigned_item_shows_each_towns_state(county):
     assert county.call("West", f"tasks/{task}/assignments").status_code == 403
     county.merge("East", "West")
     page = county.browser("County").get(f"/desk/tasks/{task}")
-    page.mustcontain("Sent back · Late · Merged into West", "Unread")
+    rows = {" ".join(row.stripped_strings) for row in page.html.select("#assignments tbody tr")}
+    assert rows == {"East Merged into West Sent back Late", "West Unread Late"}
 
 
 def test_towns_assigned_one_at_a_time_share_the_target(county):
@@ -226,6 +227,8 @@ def test_towns_assigned_one_at_a_time_share_the_target(county):
     form.submit(status=422)
     form["shares.learners"] = "120人次"
     form.submit().follow()
+    table = browser.get(f"/desk/tasks/{task}").html.find(id="assignments")
+    assert table.select_one("td[data-label='People trained']").text == "0 / 120"
     browser.get(url).mustcontain("Target 200, assigned 120, 80 left", "already fully assigned")
     body = {"organisation_ids": [county.ids["West"]]}
     unknown = body | {"shares": {"sessions": 1}}
@@ -287,3 +290,11 @@ def test_coordinators_send_and_answer_through_the_forms_without_javascript(count
     form.submit().follow().mustcontain("The answer has been sent", "52,500")
     assert "1 of 2 done" in county.browser("County").get("/desk/office-notices")
     assert "Answered" in county.browser("East").get("/desk/returns")
+
+
+def test_notice_counts_a_recorded_answer_as_read_and_names_a_merger(county):
+    notice = county.send(audience="village", indicators=["job_posts"])
+    county.answer("Reed", by="County", job_posts=3)
+    county.merge("Hill", "River")
+    page = county.browser("County").get(f"/desk/{notice}")
+    page.mustcontain("1 of 4", "Merged into River", no=["0 of 4"])

@@ -196,7 +196,10 @@ def test_coordinator_copies_assigns_and_exports_the_plan_on_its_pages(
     form["organisation_ids"] = [VILLAGE]
     done = form.submit().follow()
     assert "Assigned to 1 organisation." in done.text
-    assert "Sessions held: 0 / 40, People reached: 0 / 10,000" in done.text
+    assert [cell.text for cell in done.html.select("#assignments td")][1:3] == [
+        "0 / 40",
+        "0 / 10,000",
+    ]
     assert "青禾村" not in done.click("Assign item").text
     plan = browser.get(f"/desk/plan/2026?organisation_id={TOWN}")
     table = plan.click("View as table")

@@ -1,0 +1,41 @@
+"""The pages of plan items, with a table of the organisations that an item was assigned to."""
+
+from typing import Any
+
+from services.registers.case_forms.pages import TITLE
+from services.registers.context import Context
+from services.registers.notices_and_returns.views.assignments import list_assignments
+from services.registers.notices_and_returns.views.labels import ITEM_STATES, STATES
+from services.registers.plans.cases.items import TASKS
+from services.registers.plans.views.progress import reached_of_wanted
+from shared.cases import CaseView
+from shared.cases.pages import CasePages
+from shared.pages import t
+from shared.pages.tables import Column
+from shared.web import current
+
+_URL = "/desk/tasks"
+_LABELS = STATES | {"completed": ITEM_STATES["done"], "cancelled": ITEM_STATES["void"]}
+
+
+class PlanItemPages(CasePages):
+    detail_template = "notices_and_returns/plan_item.html"
+
+    def __init__(self, context: Context) -> None:
+        super().__init__(TASKS, context, _URL, related={f"{_URL}/asked": (TITLE.zh, TITLE.en)})
+        self._context = context
+
+    def detail_context(self, case: CaseView) -> dict[str, Any]:
+        assignments = list_assignments(case, current(), self._context)
+        targets = {each.name: each.target for row in assignments for each in row.progress}
+        return {
+            "assignments": [
+                (row, {each.name: reached_of_wanted(each) for each in row.progress})
+                for row in assignments
+            ],
+            "assignment_states": _LABELS,
+            "target_columns": {
+                name: Column(t(target.zh, target.en[:1].upper() + target.en[1:]), is_number=True)
+                for name, target in targets.items()
+            },
+        }
