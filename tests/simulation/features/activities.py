@@ -123,7 +123,10 @@ def change_details(county, turn):
 
 @feature.action()
 def change_deadline(county, turn):
-    activity = turn.pick("activity", find_activities(county, "published"))
+    edit_deadline(county, turn, turn.pick("activity", find_activities(county, "published")))
+
+
+def edit_deadline(county, turn, activity) -> None:
     hours = turn.pick("hours", (72, 2, 120))
     change = f"ends cancellations for {activity} {hours} hours before the start"
     _edit(county, turn, activity, change, withdrawal_minutes=hours * 60)

@@ -81,7 +81,10 @@ def merge(county, turn):
     old = _pick_open(county, turn)
     level = _PARENT_LEVELS[old.level] if turn.chance("upwards", 0.15) else old.level
     query = {"level": level, "status": "active", "_id": {"$ne": old.id}}
-    successor = turn.pick("successor", organisations_where(county, query))
+    merge_into(county, turn, old, turn.pick("successor", organisations_where(county, query)))
+
+
+def merge_into(county, turn, old, successor) -> None:
     hands_over = not turn.chance("only certifies", 0.1)
     turn.say(
         f"{old} is merged into {successor}" if hands_over else f"{successor} certifies for {old}"

@@ -6,6 +6,7 @@ from itertools import combinations
 
 from tests.simulation.feature import Feature
 from tests.simulation.features.field_values import today
+from tests.simulation.features.organisations import merge_into
 from tests.simulation.features.picking import organisations_where
 from tests.simulation.violations import Violation
 
@@ -186,6 +187,17 @@ def answer_as_prefilled(county, turn):
     if has_only_merged and (after := _shown_sum(county, notice_id)) < before:
         kind = "resending a prefilled return lowers the sum"
         county.report(Violation("As intended", kind, f"{record}: from {before} to {after}."))
+
+
+@feature.action(weight=0.7)
+def merge_recipients(county, turn):
+    """Merge two organisations that have answered one notice, which must keep its sum."""
+    answered = [row for row in county.things("return") if row.id in county.notes(_Model).answers]
+    first = turn.pick("return", answered)
+    others = [row for row in answered if row.facts["notices"] == first.facts["notices"]]
+    second = turn.pick("successor's", [row for row in others if row is not first])
+    old, successor = (county.organisation(row.facts["organisation_id"]) for row in (first, second))
+    merge_into(county, turn, old, successor)
 
 
 def _shown_sum(county, notice_id: str):

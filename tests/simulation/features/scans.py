@@ -255,7 +255,11 @@ def _check_minutes(county, person, stays: list[_Stay]) -> None:
     day = {"$gt": stays[0].start - timedelta(hours=8), "$lt": county.now}
     rows = find_sign_ups(county, volunteer_id=person.id, start=day)
     credited = sum(interval.get("credited", 0) for row in rows for interval in row["intervals"])
-    if abs(credited - (served := _minutes_served(stays))) > len(stays) + 1:
+    served, last = _minutes_served(stays), stays[-1]
+    # A return in a shift's last minutes also checks her in to the next, whether or not she stays.
+    if last.start >= last.row["end"] - _GRACE and rows[-1].id != last.row.id:
+        credited = min(credited, served)
+    if abs(credited - served) > len(stays) + 1:
         kind = f"she is credited {'less' if credited < served else 'more'} than she served"
         detail = f"{person} has {credited} minutes for {served:.0f}: {', '.join(map(str, stays))}."
         county.report(Violation("As intended", kind, detail))

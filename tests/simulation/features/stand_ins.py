@@ -4,10 +4,12 @@ from datetime import timedelta
 
 from services.activities.sign_ups.domain.stand_ins import is_offered
 from tests.simulation.feature import Feature
+from tests.simulation.features.activities import edit_deadline
 from tests.simulation.features.intentions import give_up_cancelled, track
 from tests.simulation.features.notified import deadline_of, reminders_precede_the_deadline
 from tests.simulation.features.programme import (
     build_shift,
+    find_activities,
     find_sign_ups,
     pick_host,
     pick_volunteer,
@@ -36,11 +38,21 @@ def publish_with_early_deadline(county, turn):
     publish(county, organiser, host, shifts=shifts, withdrawal_minutes=_WEEK_MINUTES)
 
 
-@feature.action(weight=0.5)
-def approach_deadline(county, turn):
+def _pick_next_deadline(county, turn):
     rows = find_sign_ups(county, "accepted")
     rows = [row for row in rows if deadline_of(row) > county.from_now(hours=1)]
-    row = turn.pick("sign-up", sorted(rows, key=deadline_of)[:1])
+    return turn.pick("sign-up", sorted(rows, key=deadline_of)[:1])
+
+
+@feature.action(weight=0.5)
+def move_next_deadline(county, turn):
+    (activity,) = find_activities(county, _id=_pick_next_deadline(county, turn)["activity_id"])
+    edit_deadline(county, turn, activity)
+
+
+@feature.action(weight=0.5)
+def approach_deadline(county, turn):
+    row = _pick_next_deadline(county, turn)
     turn.say(f"The clock advances until {row} has an hour left to cancel")
     county.wait_until(deadline_of(row) - timedelta(hours=1))
     county.bus.pass_time(["activities"])
