@@ -107,7 +107,8 @@ class KioskCodeAnswer(Schema):
 
 def _serialise_scan(confirmation: Confirmation, lang: str) -> JsonDict:
     choices = confirmation["choices"]
-    labelled = [{"choice": key, "label": questions.CHOICE_LABELS[key][lang]} for key in choices]
+    labels = questions.word_answers(choices, lang)
+    labelled = [{"choice": key, "label": label} for key, label in labels.items()]
     response: JsonDict = {**confirmation, "choices": labelled}
     if choices:
         response["question"] = questions.word_question(choices, lang)

@@ -6,12 +6,22 @@ from datetime import datetime
 from services.activities.attendance.domain.scans import MARGIN, Choice, Reading
 
 CHOICE_LABELS: dict[Choice, dict[str, str]] = {
-    "in": {"zh": "我刚到，现在开始服务", "en": "I just got here and am starting"},
+    "in": {"zh": "我来参加服务", "en": "I am here to volunteer"},
     "next": {"zh": "我只参加下一场", "en": "I am only here for the next shift"},
     "continue": {"zh": "我继续服务", "en": "I am staying on"},
     "stayed": {"zh": "我一直在，继续服务", "en": "I was here all along and am staying"},
     "stayed_out": {"zh": "我一直在，现在离开", "en": "I was here all along and am leaving"},
-    "out": {"zh": "我不再继续服务", "en": "I am not staying"},
+    "out": {"zh": "我现在离开", "en": "I am leaving now"},
+}
+_RUNNING = {"zh": "我参加正在进行的这一场", "en": "I am here for the current shift"}
+_NOT_ALL_ALONG: dict[Choice, dict[str, str]] = {
+    "in": {"zh": "不是，刚到。{}", "en": "No, I just got here. {}"},
+    "next": {"zh": "不是，刚到。{}", "en": "No, I just got here. {}"},
+    "out": {"zh": "不是，后一场没参加。{}", "en": "No, I missed the later shift. {}"},
+}
+UNFINISHED_NOTICE = {
+    "zh": "还没有完成。请回答问题，否则可能少计时长。",
+    "en": "Not finished yet. Answer the question, or you may lose hours.",
 }
 BACK_ENTRY_NOTICE = {
     "zh": "中间有场次已过签退时间，请找负责人补录。",
@@ -19,13 +29,27 @@ BACK_ENTRY_NOTICE = {
 }
 _STAYING_ON = {"zh": "您还继续服务吗？", "en": "Are you staying on?"}
 _ALL_ALONG = {"zh": "您一直在这里服务吗？", "en": "Have you been here all along?"}
-_WHICH = {"zh": "您是哪种情况？", "en": "Which of these applies to you?"}
+_WHICH_WAY = {"zh": "您是来服务，还是要离开？", "en": "Are you arriving or leaving?"}
+_WHICH_SHIFT = {"zh": "您现在参加哪一场？", "en": "Which shift are you here for?"}
 
 
 def word_question(choices: Sequence[Choice], language: str) -> str:
     if "continue" in choices:
         return _STAYING_ON[language]
-    return (_ALL_ALONG if "stayed_out" in choices else _WHICH)[language]
+    if "stayed_out" in choices:
+        return _ALL_ALONG[language]
+    return (_WHICH_WAY if "out" in choices else _WHICH_SHIFT)[language]
+
+
+def word_answers(choices: Sequence[Choice], language: str) -> dict[Choice, str]:
+    """Label the choices so that each answers the question and excludes the others."""
+    labels = {choice: CHOICE_LABELS[choice][language] for choice in choices}
+    if "in" in choices and "next" in choices:
+        labels["in"] = _RUNNING[language]
+    if "stayed_out" in choices:
+        for choice in labels.keys() & _NOT_ALL_ALONG.keys():
+            labels[choice] = _NOT_ALL_ALONG[choice][language].format(labels[choice])
+    return labels
 
 
 def find_rescan_choice(offered: Sequence[Reading], now: datetime) -> Choice | None:

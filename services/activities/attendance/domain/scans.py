@@ -66,12 +66,13 @@ class Move(NamedTuple):
     - ``unsure``: a check-in that earns nothing without a check-out, because she may be leaving.
     - ``resume``: a check-in that takes back a check-out, outside the daily limit.
     - ``bridge``: the same for a shift's last minutes; it ends with the shift.
+    - ``hold``: her open check-in becomes the bridge, so that the shift has one attendance.
     - ``stayed``: a check-in at the shift's start, on her word.
     - ``lapse``: the automatic check-out, ahead of the job.
     - ``retract``: the removal of a presumed check-in.
     """
 
-    kind: Literal["in", "out", "unsure", "resume", "bridge", "stayed", "lapse", "retract"]
+    kind: Literal["in", "out", "unsure", "resume", "bridge", "hold", "stayed", "lapse", "retract"]
     row: SignUp
     at: datetime
 
@@ -124,6 +125,12 @@ def pick_reading(readings: Sequence[Reading], choice: Choice) -> Reading:
     raise ChoiceNotOffered(field="choice")
 
 
+def list_at_stake(readings: Sequence[Reading]) -> list[SignUp]:
+    """Return the sign-ups whose hours depend on her answering that she stays, or has stayed."""
+    rows = [reading.row for reading in readings if reading.choice == "continue"]
+    return rows + [move.row for each in readings for move in each.moves if move.kind == "stayed"]
+
+
 def list_due(scan: Scan) -> list[SignUp]:
     """Return the sign-ups that she may check in to or out of, the likeliest first."""
     readings = sorted(read_scan(scan), key=lambda reading: reading.choice != "stayed_out")
@@ -173,10 +180,10 @@ def close_lapsed(row: SignUp, others: Iterable[SignUp]) -> Interval:
             departures += [past["check_out_at"] for past in _list_valid(other)]
         if other["activity_id"] != row["activity_id"] and other["address"] != row["address"]:
             departures += _list_arrivals(other)
-    later = [at for at in departures if at > opened["at"]]
+    later = [at for at in departures if at > opened.get("held_at", opened["at"])]
     interval["check_out_at"] = min([interval["check_out_at"], *later])
     if opened.get("is_bridge"):
-        interval["checked_out_by"] = opened["by"]
+        interval["checked_out_by"] = opened.get("held_by", opened["by"])
     return interval
 
 
@@ -219,6 +226,8 @@ def _read_arrival(scan: Scan) -> list[Reading]:
         return [back]
     elif scan.shift_id == coming["shift_id"]:
         return [early, back] if is_return else [early]
+    elif not is_return and now - running["start"] <= min(MARGIN, coming["start"] - now):
+        return [back]
     return [back, early] if is_return or coming["start"] - now > _SOON else [early, back]
 
 
@@ -233,9 +242,9 @@ def _read_departure(scan: Scan) -> list[Reading]:
     leave = Reading("out", current, now, moves)
     if onward := _go_on(scan, present, now):
         if onward.row["open"]:
-            kept = tuple(move for move in moves + onward.moves if move.row is not onward.row)
+            kept = tuple(move for move in _join(moves, onward) if move.row is not onward.row)
             return [leave, confirm_stored(onward.row)._replace(choice="continue", moves=kept)]
-        return [leave, onward._replace(moves=moves + onward.moves)]
+        return [leave, onward._replace(moves=_join(moves, onward))]
     named = [row for row in scan.rows if row["shift_id"] == scan.shift_id]
     return [leave, *(_enter("next", row, now) for row in named if _can_enter(row, scan))]
 
@@ -276,6 +285,15 @@ def _go_on(scan: Scan, left: Sequence[SignUp], at: datetime) -> Reading | None:
             continue
         return Reading("continue", row, move.at, (*_bridge(first, row, at), move))
     return None
+
+
+def _join(leaving: tuple[Move, ...], onward: Reading) -> tuple[Move, ...]:
+    """Combine leaving with going on, without a check-out that a bridge would take back."""
+    first, *rest = onward.moves
+    if first.kind != "bridge":
+        return leaving + onward.moves
+    kept = [move for move in leaving if move != first._replace(kind="out")]
+    return (*kept, first._replace(kind="hold"), *rest)
 
 
 def _is_next(first: SignUp, second: SignUp, at: datetime) -> bool:
@@ -360,7 +378,7 @@ def _stay(rows: Sequence[SignUp], scan: Scan) -> list[Reading]:
     leave = Reading("stayed_out", last, now, (*moves, Move("out", last, now)))
     later = [row for row in scan.rows if row["start"] > last["start"]]
     if onward := _go_on(replace(scan, rows=later), [last], now):
-        return [leave, onward._replace(choice="stayed", moves=leave.moves + onward.moves)]
+        return [leave, onward._replace(choice="stayed", moves=_join(leave.moves, onward))]
     return [leave, Reading("stayed", last, last["start"], moves)] if now < last["end"] else [leave]
 
 

@@ -38,7 +38,7 @@ from services.activities.attendance.operations.proofs import (
     get_check_in_rules,
     prove_presence,
 )
-from services.activities.attendance.store.updates import CheckInUpdate
+from services.activities.attendance.store.updates import CheckInUpdate, HoldUpdate
 from services.activities.context import Context
 from services.activities.programme.domain.records import required
 from services.activities.sign_ups.domain.intervals import close_interval, new_check_in
@@ -82,7 +82,8 @@ def record_reading(
         if error := own_code_refusal(move.row):
             raise error
     if reading.moves:
-        recorder = _Recorder(scan, claim, proof, is_presumed, context)
+        ends = (move.row["end"] for move in reading.moves if move.kind in ("bridge", "hold"))
+        recorder = _Recorder(scan, claim, proof, is_presumed, next(ends, None), context)
         context.store.transaction(lambda session: recorder.apply(reading.moves, session))
     return reading.at
 
@@ -100,6 +101,7 @@ class _Recorder:
     claim: Claim
     proof: Proof
     is_presumed: bool
+    bridge_end: datetime | None
     context: Context
 
     def apply(self, moves: Sequence[Move], session: ClientSession) -> None:
@@ -120,6 +122,8 @@ class _Recorder:
         if move.kind == "lapse":
             lapse = build_lapse(row, [*scan.rows, *scan.elsewhere], scan.now)
             return store.attendance.write([lapse], session)
+        if move.kind == "hold":
+            return store.attendance.write([HoldUpdate(row, move.at, self.proof.method)], session)
         if move.kind == "out":
             interval = close_interval(required(row["open"]), move.at, self.proof.method, None)
             update = build_check_out(row, interval, scan.now, *self.proof.marks)
@@ -138,6 +142,8 @@ class _Recorder:
         opened["scanned_at"] = self.scan.now
         if move.kind == "bridge":
             opened["is_bridge"] = True
+        elif self.bridge_end and move.kind != "stayed":
+            opened["counts_from"] = self.bridge_end
         if self.is_presumed:
             opened["is_presumed"] = True
         if self.is_presumed and move.kind == "unsure":
@@ -187,9 +193,11 @@ def record_choice(claim: Claim, action: Action, choice: Choice, *, context: Cont
         proof = prove_presence(claim, now, context=context)
         _check_can_use_code(claim.volunteer_id, proof, context)
         scan = scan_shift_code(proof.shift_id, rows, context)
-        reading = scans.pick_reading(scans.read_scan(scan), choice)
+        readings = scans.read_scan(scan)
+        reading = scans.pick_reading(readings, choice)
         proven = replace(claim, proof=proof)
         record_reading(reading, scan, proven, is_presumed=False, context=context)
+        store.attendance.flag_unanswered(scans.list_at_stake(readings), is_unanswered=False)
         row = required(store.sign_ups.get(reading.row["_id"]))
     if action == "in" and row["open"]:
         return serialise_check_in(row, row["open"])
@@ -238,6 +246,7 @@ def record_digits(claim: Claim, action: Action, *, context: Context) -> ScanResu
         must_ask = True
     else:
         record_explicit(claim, action, context=context)
+    context.store.attendance.flag_unanswered(scans.list_at_stake(readings), is_unanswered=must_ask)
     if not must_ask:
         return ScanResult(named["_id"])
     codes = get_check_in_codes(context.settings)

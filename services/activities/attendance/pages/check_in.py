@@ -170,15 +170,16 @@ def _render_scan_page(token: str, form: Form, context: Context) -> Response:
         )
     choices, reading = scans.list_choices(readings), readings[0]
     title = t("签到", "Check in") if reading.action == "in" else t("签退", "Check out")
-    question = questions.word_question([choice.choice for choice in choices], language())
+    offered = [choice.choice for choice in choices]
     return page(
-        title=question if choices else title,
+        title=questions.word_question(offered, language()) if choices else title,
         row=reading.row,
         refusal=None,
         reading=reading,
         is_explicit=not choices and reading.is_plain and reading.row["shift_id"] == shift_id,
         choices=choices,
-        labels=questions.CHOICE_LABELS,
+        labels=questions.word_answers(offered, language()),
+        unfinished_notice=questions.UNFINISHED_NOTICE,
         back_entry_notice=questions.BACK_ENTRY_NOTICE,
     )
 

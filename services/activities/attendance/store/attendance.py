@@ -11,9 +11,10 @@ from pymongo.client_session import ClientSession
 from services.activities.attendance.store.updates import (
     CheckInUpdate,
     CheckOutUpdate,
+    HoldUpdate,
     IntervalUpdate,
 )
-from services.activities.sign_ups.domain.intervals import first_check_in_time
+from services.activities.sign_ups.domain.intervals import UNANSWERED, first_check_in_time
 from services.activities.sign_ups.domain.records import Interval, SignUp
 from services.activities.sign_ups.store.changes import (
     Change,
@@ -44,7 +45,7 @@ _NO_EVENTS = {"outbox": 0}
 AttendanceUpdate = CheckInUpdate | CheckOutUpdate | IntervalUpdate
 
 
-def _build_write(update: AttendanceUpdate) -> UpdateOne:
+def _build_write(update: AttendanceUpdate | HoldUpdate) -> UpdateOne:
     return UpdateOne(update.filter(), update.change(), hint="_id_")
 
 
@@ -87,7 +88,7 @@ class Attendance:
         return self.rows.bulk_write(writes, ordered=False).matched_count == len(writes)
 
     def write(
-        self, moves: Sequence[AttendanceUpdate], session: ClientSession | None = None
+        self, moves: Sequence[AttendanceUpdate | HoldUpdate], session: ClientSession | None = None
     ) -> bool:
         """Apply several updates in one round trip. Return False if any condition did not match."""
         writes = [_build_write(update) for update in moves]
@@ -177,6 +178,12 @@ class Attendance:
         A later sign-up takes the flag from the person's ``shown`` list.
         """
         self._writer.annotate({"_id": sign_up_id}, {"$set": {"shows_code": True}})
+
+    def flag_unanswered(self, rows: Sequence[SignUp], *, is_unanswered: bool) -> None:
+        """Set or clear the roster's flag for a scan whose question has no answer."""
+        if rows:
+            update = {"$addToSet" if is_unanswered else "$pull": {"marks": UNANSWERED}}
+            self._writer.annotate({"_id": {"$in": [row["_id"] for row in rows]}}, update)
 
     def list_around(
         self, volunteer_ids: Sequence[str], since: datetime, until: datetime

@@ -114,6 +114,23 @@ class CheckOutUpdate:
 
 
 @dataclass(frozen=True, slots=True)
+class HoldUpdate:
+    """An update that makes the open check-in end with its shift, because she stays on."""
+
+    row: SignUp
+    at: datetime
+    method: str
+
+    def filter(self) -> Document:
+        opened = required(self.row["open"])["attendance_id"]
+        return {"_id": self.row["_id"], "open.attendance_id": opened}
+
+    def change(self) -> Document:
+        held = {"open.is_bridge": True, "open.held_at": self.at, "open.held_by": self.method}
+        return {"$set": held, "$unset": {"open.until": ""}}
+
+
+@dataclass(frozen=True, slots=True)
 class IntervalUpdate:
     """A check-in and check-out in one update, which stores both command ids."""
 

@@ -18,7 +18,8 @@ from services.activities.day.api import UndoEveryoneInput
 from services.activities.day.operations.day_list import Day, Person, Search, get_day, read_list
 from services.activities.day.operations.everyone import Arrivals, check_in_everyone, undo_everyone
 from services.activities.sign_ups.domain.agreements import PENDING
-from services.activities.sign_ups.domain.roster_rows import UNMET_LABELS
+from services.activities.sign_ups.domain.intervals import UNANSWERED
+from services.activities.sign_ups.domain.roster_rows import FLAG_LABELS, UNMET_LABELS
 from services.activities.sign_ups.domain.rules import ShiftFull
 from shared.ids import id_from
 from shared.json_types import JsonDict
@@ -51,6 +52,7 @@ _WARNINGS = {
     **{flag: (Bilingual(*labels), "danger") for flag, labels in UNMET_LABELS.items()},
     "accompanied": (Bilingual("需陪同", "Must be accompanied"), "warning"),
     PENDING: (Bilingual("尚未同意协议", "Agreement not yet accepted"), "warning"),
+    UNANSWERED: (Bilingual(*FLAG_LABELS[UNANSWERED]), "warning"),
 }
 
 

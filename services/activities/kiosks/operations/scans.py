@@ -81,6 +81,7 @@ def _record_scan(token: str, code: str, choice: Choice | None, context: Context)
         at = record_reading(reading, scan, claim, is_presumed=bool(offered), context=context)
         reading = reading._replace(at=at)
         store.kiosks.mark_used(kiosk["_id"], now)
+    store.attendance.flag_unanswered(scans.list_at_stake(readings), is_unanswered=bool(offered))
     return _confirm(person, reading, offered, now)
 
 

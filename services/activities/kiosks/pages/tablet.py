@@ -84,7 +84,7 @@ def _show_tablet(venue: str, token: str, context: Context) -> Response:
         seconds=_QUESTION_SECONDS if question else _NOTICE_SECONDS,
         ticket=ticket,
         question=question and questions.word_question(choices, language()),
-        labels={choice: questions.CHOICE_LABELS[choice][language()] for choice in choices},
+        labels=questions.word_answers(choices, language()),
         rescan_choice=question and question.rescan_choice,
     )
     if ticket:
@@ -103,7 +103,8 @@ def _with_token(response: Response, token: str) -> Response:
 
 
 def _confirm(confirmation: Confirmation, ticket: str) -> Response:
-    response = done(_PATH, *_describe(confirmation))
+    is_unfinished = bool(ticket) or confirmation["needs_back_entry"]
+    response = done(_PATH, *_describe(confirmation), is_refusal=is_unfinished)
     if ticket:
         cookies.put(response, cookies.KIOSK_QUESTION, ticket, seconds=_QUESTION_SECONDS, path=_PATH)
     return response
@@ -121,6 +122,14 @@ def _describe(confirmation: Confirmation) -> tuple[str, str]:
         confirmation["action"],
     )
     verb = "签到" if action == "in" else "签退"
+    if "stayed_out" in confirmation["choices"]:
+        notice = questions.UNFINISHED_NOTICE
+        return f"{name}，{notice['zh']}", f"{name}: {notice['en']}"
+    if confirmation["choices"]:
+        return (
+            f"{name}，暂记为 {at} {verb}，请回答问题。",
+            f"{name}, checked {action} at {at} for now. Please answer the question.",
+        )
     if confirmation["needs_back_entry"]:
         notice = questions.BACK_ENTRY_NOTICE
         return f"{name}，已{verb}。{notice['zh']}", f"{name}, checked {action}. {notice['en']}"

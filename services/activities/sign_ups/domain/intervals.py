@@ -11,6 +11,7 @@ from services.activities.sign_ups.domain.records import Interval, KeyUsed, OpenC
 from shared.refusal import Conflict, Forbidden
 
 FORGOTTEN = "forgotten_check_out"
+UNANSWERED = "scan_unanswered"
 
 _DEVICE_FIELDS: Final = ("device", "distance")
 
@@ -111,11 +112,15 @@ def may_check_out(row: SignUp, now: datetime) -> bool:
 def close_interval(
     opened: OpenCheckIn, at: datetime, by: str, recorder: str | None, key_name: str | None = None
 ) -> Interval:
-    """Close an open check-in at ``at``, or at its check-in time if that is later."""
+    """Close an open check-in at ``at``, or at its check-in time if that is later.
+
+    It leaves out the minutes of a bridge, which the ledger might otherwise credit and reverse.
+    """
+    at = max(at, opened["at"])
     interval: Interval = {
         "attendance_id": opened["attendance_id"],
-        "check_in_at": opened["at"],
-        "check_out_at": max(at, opened["at"]),
+        "check_in_at": min(at, opened.get("counts_from", opened["at"])),
+        "check_out_at": at,
         "checked_in_by": opened["by"],
         "checked_out_by": by,
         "recorded_by": recorder or opened["recorded_by"],

@@ -48,6 +48,9 @@ class OpenCheckIn(DeviceData, KeyUsed):
     scanned_at: NotRequired[datetime]  # when it was recorded, which may be later than ``at``
     is_presumed: NotRequired[bool]  # one of several readings of a scan; an answer replaces it
     is_bridge: NotRequired[bool]  # ends with the shift, because she goes on to her next one
+    held_at: NotRequired[datetime]  # when an ordinary check-in became a bridge
+    held_by: NotRequired[str]  # the method of that scan
+    counts_from: NotRequired[datetime]  # the end of the bridge that leads to this check-in
 
 
 class EndingTrace(TypedDict):

@@ -10,7 +10,7 @@ from typing import TypedDict, cast
 
 from services.activities.programme.domain.role_credits import get_credit_type
 from services.activities.sign_ups.domain.eligibility import format_local_time
-from services.activities.sign_ups.domain.intervals import interval_minutes
+from services.activities.sign_ups.domain.intervals import UNANSWERED, interval_minutes
 from services.activities.sign_ups.domain.records import Answer, Interval, OpenCheckIn, SignUp
 from services.activities.sign_ups.domain.rules import ACTIVE_STATUSES
 from services.activities.sign_ups.domain.stand_ins import is_offered
@@ -47,6 +47,7 @@ FLAG_LABELS = {
     "by_location": ("定位签到", "checked in by location"),
     "kiosk": ("签到机", "at a kiosk"),
     "stayed_on": ("自报连班", "says she stayed on"),
+    UNANSWERED: ("已扫码，未确认连班", "scanned, but did not say if she stayed on"),
     "corrected": ("已更正", "corrected"),
     "offline": ("离线点名", "kept without network"),
     "back_entry": ("补录", "entered afterwards"),
@@ -153,6 +154,8 @@ def minutes_credited(row: SignUp) -> int | None:
 def roster_flags(row: SignUp) -> list[str]:
     """Return the sign-up's flags, those of its offer and, while active, unmet requirements."""
     flags = [*row["marks"], *(row.get("unmet", ()) if row["status"] in ACTIVE_STATUSES else ())]
+    if UNANSWERED in flags and {"stayed_on", "corrected", "back_entry"}.intersection(flags):
+        flags.remove(UNANSWERED)
     if is_offered(row):
         flags.append("seeks_stand_in")
     if (ended := row.get("ended")) and ended.get("handed_over"):

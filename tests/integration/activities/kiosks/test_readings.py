@@ -9,6 +9,7 @@ from services.activities.attendance.operations.after_shift import (
     mark_no_shows,
 )
 from services.activities.attendance.store.attendance import Attendance
+from services.activities.sign_ups.domain.roster_rows import roster_flags
 from shared.ids import id_from
 from tests.integration.activities.browsers import browser_for, form_posting_to, main_text
 from tests.integration.activities.crashes import Killed, crash_after
@@ -60,8 +61,8 @@ class Day(KioskScenario):
 STORIES = {  # the second shift's start; scans, each with any answer; the attendance
     "break": (180, "90 126", "0-90 126- |"),
     "back only for the next": (180, "90 170:next", "0-90 | 170-"),
-    "back just before the next": (180, "90 170 180:continue 360", "0-90 170-180 | 170-180 180-360"),
-    "early handover": (180, "170:continue 360", "0-170 170-180 | 170-360"),
+    "back just before the next": (180, "90 170 180:continue 360", "0-90 170-180 | 180-180 180-360"),
+    "early handover": (180, "170:continue 360", "0-170 170-180 | 180-360"),
     "late handover": (180, "190:continue 190.5", "0-190 | 180-"),
     "forgot, then arrives": (225, "225", "0-180 | 225-"),
     "overtime": (225, "210:out", "0-180 |"),
@@ -96,6 +97,35 @@ def test_unanswered_question_credits_nothing_and_expires(service: ActivitiesServ
     assert (day.send("stayed_out").status_code, day.send("all").status_code) == (409, 422)
     day.wait(500)
     assert day.times() == "0-180 | 300-300"
+
+
+@pytest.mark.parametrize(("minute", "answer"), [(178, "1"), (300, "1"), (361, "1"), (361, "2")])
+def test_open_question_is_no_success_and_shows_on_the_roster(
+    service: ActivitiesService, minute: int, answer: str
+) -> None:
+    day, tablet = Day(service), browser_for(service, language="en")
+    tablet.set_cookie("kiosk", day.token)
+    day.wait(minute)
+    form = tablet.get("/kiosk").forms["kiosk"]
+    form["code"] = day.kiosk_code
+    page = form.submit().follow()
+    assert page.html.select(".notice.alert-warning")
+    assert ("No, I missed the later shift" in page.text) == (minute == 361)
+    assert "scan_unanswered" in roster_flags(day.rows()[1])
+    assert page.forms["answers"].submit("code", value=answer).follow().html.select(".alert-success")
+    assert "scan_unanswered" not in day.rows()[1]["marks"]
+
+
+def test_staying_on_by_phone_gives_one_attendance_per_shift(service: ActivitiesService) -> None:
+    day = Day(service, (0, 180, 360))
+    for shift, minute in enumerate((178, 350)):
+        day.wait(minute)
+        body = {"token": day.code(day.shift_ids[shift])["url"], "choice": "continue"}
+        assert service.request("POST", "/check-ins", body, by=day.her).status_code < 300
+    day.wait(540)
+    day.send()
+    assert day.times() == "0-180 | 180-360 | 360-540"
+    assert all("forgotten_check_out" not in row["marks"] for row in day.rows())
 
 
 def test_her_word_does_not_replace_a_back_entry(service: ActivitiesService) -> None:

@@ -46,15 +46,18 @@ class Day:
         return scans.read_scan(scans.Scan(at(minute), RULES, rows, shift_id=shift_id))
 
     def record(self, reading: scans.Reading, minute: float, *, is_presumed: bool = False) -> None:
+        ends = [move.row["end"] for move in reading.moves if move.kind in ("bridge", "hold")]
         for kind, named, time in reading.moves:
             row = self.rows[named["_id"]]
             assert time <= at(minute), "nothing is recorded ahead of time"
-            assert bool(row["open"]) == (kind in ("out", "lapse", "retract"))
+            assert bool(row["open"]) == (kind in ("out", "lapse", "retract", "hold"))
             if kind == "out":
                 assert row["open"]["at"] <= time <= row["closes_at"]
                 self._close(row, close_interval(row["open"], time, "qr", None))
             elif kind == "lapse":
                 self._close(row, scans.close_lapsed(row, self.rows.values()))
+            elif kind == "hold":
+                row["open"] = row["open"] | {"is_bridge": True, "held_at": time}
             elif kind == "retract":
                 row["open"] = None
             else:
@@ -65,6 +68,8 @@ class Day:
                     "is_presumed": is_presumed,
                     "is_bridge": kind == "bridge",
                 }
+                if ends and kind not in ("bridge", "stayed"):
+                    row["open"]["counts_from"] = ends[0]
         assert bool(self.rows[reading.row["_id"]]["open"]) == (reading.action == "in")
 
     def _close(self, row: dict, interval: dict) -> None:
@@ -127,6 +132,13 @@ def test_truthful_volunteer_is_credited_exactly_the_minutes_she_served(at_kiosk:
             day.scan(minute, meant, at_kiosk=at_kiosk)
         served = {*range(max(came, 0), end), *range(start, left)} - away
         assert day.credited() == served, (seed, day.spans, sorted(steps))
+
+
+@pytest.mark.parametrize("length", [30, 60])
+def test_punctual_arrival_for_a_short_shift_is_asked_nothing(length: int) -> None:
+    day = Day(Random(0), [length], [0])
+    for minute in (-5, 0, 14):
+        assert [(each.choice, each.row["_id"]) for each in day.read(minute)] == [("in", "a")]
 
 
 def test_any_scan_is_valid_repeats_harmlessly_and_can_be_answered_afterwards() -> None:
