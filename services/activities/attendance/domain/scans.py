@@ -221,7 +221,7 @@ def _read_arrival(scan: Scan) -> list[Reading]:
     back, early = _enter("in", running, now), _enter("next", coming, now)
     is_return = bool(_list_valid(running))
     if is_return and (bridge := _bridge(running, coming, now)):
-        back = Reading("in", coming, now, bridge + early.moves)
+        back = Reading("in", coming, now, (*bridge, Move("unsure", coming, now)))
     elif scan.shift_id == running["shift_id"]:
         return [back]
     elif scan.shift_id == coming["shift_id"]:
@@ -241,7 +241,7 @@ def _read_departure(scan: Scan) -> list[Reading]:
     )
     leave = Reading("out", current, now, moves)
     if onward := _go_on(scan, present, now):
-        if onward.row["open"]:
+        if (opened := onward.row["open"]) and "until" not in opened:  # an unsure one is replaced
             kept = tuple(move for move in _join(moves, onward) if move.row is not onward.row)
             return [leave, confirm_stored(onward.row)._replace(choice="continue", moves=kept)]
         return [leave, onward._replace(moves=_join(moves, onward))]

@@ -146,7 +146,7 @@ class _Recorder:
             opened["counts_from"] = self.bridge_end
         if self.is_presumed:
             opened["is_presumed"] = True
-        if self.is_presumed and move.kind == "unsure":
+        if move.kind == "unsure" and (self.is_presumed or self.bridge_end):
             opened["until"] = move.at
         return CheckInUpdate(
             move.row["_id"],

@@ -89,6 +89,21 @@ def test_scan_means_what_she_came_to_do(service: ActivitiesService, story: str) 
     assert "continue" not in steps or day.rows()[0]["marks"] == ["kiosk"]
 
 
+@pytest.mark.parametrize(("stays", "expected"), [(False, "170-170"), (True, "180-180 180-360")])
+def test_late_return_earns_the_next_shift_only_if_she_is_seen_again(service, stays, expected):
+    day = Day(service)
+    for minute in (90, 170):
+        day.wait(minute)
+        day.send()
+    assert day.send("in").status_code == 200
+    if stays:
+        day.wait(180)
+        body = {"token": day.code(day.shift_ids[1])["url"], "choice": "continue"}
+        assert service.request("POST", "/check-ins", body, by=day.her).status_code < 300
+    day.wait(500)
+    assert day.times() == f"0-90 170-180 | {expected}"
+
+
 def test_unanswered_question_credits_nothing_and_expires(service: ActivitiesService) -> None:
     day = Day(service)
     day.wait(300)
