@@ -9,6 +9,7 @@ from werkzeug.exceptions import HTTPException
 
 from shared.language.stored_texts import TRANSLATIONS, localise
 from shared.pages import assets, charts, rendering, tables
+from shared.pages.components import PageTemplate
 from shared.pages.example_texts import translate_lines
 from shared.pages.figure_definitions import DEFINITIONS
 from shared.pages.gathering import gather
@@ -60,6 +61,7 @@ def register_pages(
     app.jinja_env.globals.update(_TEMPLATE_HELPERS)
     app.jinja_env.trim_blocks = app.jinja_env.lstrip_blocks = True
     app.jinja_env.finalize = _localise_stored_text
+    app.jinja_env.template_class = PageTemplate
     app.jinja_env.bytecode_cache = TemplateCache()
     app.register_error_handler(HTTPException, on_unrouted_error)
     for blueprint in blueprints:

@@ -2,6 +2,7 @@
 
 import json
 import secrets
+from functools import cache
 from typing import Any, cast
 from urllib.parse import urlencode
 
@@ -112,32 +113,39 @@ def csrf() -> str:
     return str(g.csrf)
 
 
-def template_globals() -> dict[str, Any]:
-    """Return the variables available to every template. The language is resolved once per page."""
-    lang = language()
+@cache
+def template_helpers(lang: str) -> dict[str, Any]:
+    """Return the variables that components use, which depend only on the language."""
     return {
-        "me": g.get("identity"),
         "language": lang,
-        "large": cookies.get_preference(cookies.SIZE) == "large",
-        "here": request.path,
         "there": _url_with_query,
         "t": words.translator_for(lang),
         "agree": agree,
+        "minutes": words.minutes,
+        "part": include_fragment,
+        "csrf": csrf,
+        "mark": new_id,
+    }
+
+
+def template_globals() -> dict[str, Any]:
+    """Return the variables available to every template. The language is resolved once per page."""
+    return {
+        **template_helpers(language()),
+        "me": g.get("identity"),
+        "large": cookies.get_preference(cookies.SIZE) == "large",
+        "here": request.path,
         "when": words.when,
         "day": words.day,
         "on_day": words.on_day,
         "clock": words.clock,
-        "minutes": words.minutes,
         "phone_link": words.phone_link,
         "asset": asset,
         "site": current_site,
         "office": _office_navigation(),
-        "part": include_fragment,
         "tour": current_tour(),
         "is_example": current_app.extensions["kindhours"].settings.is_example,
-        "csrf": csrf,
         "sole_decision_kinds": KINDS,
-        "mark": new_id,
     }
 
 

@@ -86,11 +86,13 @@ def _watch_templates(log: UseLog) -> None:
             log.note(uses.read(path))
         return template
 
-    def make_module_noted(template: Template, *arguments: Any, **options: Any) -> Any:
-        if arguments or options or not (path := _relative(template.filename)):
-            return make_module(template, *arguments, **options)
-        with log.scope(uses.read(path)):  # imported without context, and so only once
-            return make_module(template)
+    def make_module_noted(
+        template: Template, variables: Any = None, shared: bool = False, local_names: Any = None
+    ) -> Any:
+        if shared or not (path := _relative(template.filename)):
+            return make_module(template, variables, shared, local_names)
+        with log.scope(uses.read(path)):  # built without a page's context, and so only once
+            return make_module(template, variables)
 
     Environment._load_template, Template.make_module = load_noted, make_module_noted
 
