@@ -71,6 +71,7 @@ def blueprint(context: Context) -> Blueprint:
     @allow("volunteer")
     @routes.arguments(schemas.CorrectionInput())
     @routes.response(200, schemas.AttendanceAnswer())
+    @routes.alt_response(412)
     def submit_correction(body: JsonDict, attendance_id: str) -> CheckOutView:
         """Correct or void an attendance, as its organiser."""
         return correct_attendance(attendance_id, Correction(**body), current(), context=context)

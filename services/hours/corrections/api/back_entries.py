@@ -82,6 +82,7 @@ def blueprint(context: Context) -> Routes:
     @allow("coordinator")
     @routes.arguments(schemas.ApproveBody())
     @routes.response(200, schemas.BackEntry())
+    @routes.alt_response(412)
     def post_approval(body: dict[str, Any], key: str) -> dict[str, Any]:
         """Approve a back-entry submitted by someone else and credit its hours."""
         approved = approve_back_entry(key, body["proof_sha256"], by=current(), context=context)
