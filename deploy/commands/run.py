@@ -53,7 +53,7 @@ class _OneLineErrors(click.Command):
         try:
             return super().parse_args(ctx, args)
         except click.BadParameter as error:
-            if error.param is None:
+            if error.param is None or error.param.envvar is None:
                 raise
             raise click.ClickException(f"{error.param.envvar}: Must be yes or no") from None
 

@@ -12,8 +12,10 @@ import subprocess
 import sys
 
 import pytest
+from click.testing import CliRunner
 
 from deploy.admin.settings_check import find_problems
+from deploy.cli import main
 from deploy.local.service_environment import ENV_EXAMPLE, ROOT
 
 DEFAULTS = dict(re.findall(r"^(?:# )?([A-Z_]+)=(.+)$", ENV_EXAMPLE.read_text(), re.MULTILINE))
@@ -78,3 +80,8 @@ def test_run_refuses_before_any_server_starts(tmp_path, settings, expected):
     assert result.returncode == 1
     assert re.search(expected, line)
     assert {path.name for path in tmp_path.iterdir()} <= {"mongo", "lock"}
+
+
+def test_a_mistyped_start_time_is_refused_with_the_expected_format():
+    result = CliRunner().invoke(main, ["run", "--at", "tomorrow"])
+    assert "%Y-%m-%dT%H:%M" in result.output
