@@ -50,6 +50,8 @@ NOT_CARRIED = {
     # A profile's history, and when consent was given
     " standings former_homes former_identities former_account_ids messaged consents consented_at"
     " withdrawn_qualifications"
+    # Statements about a person, which the new office makes itself, and unchecked pairs
+    " adult stated_age entry_confirmed claimant_ids"
     # A death or deletion
     " closed erased_at died_on before_death"
     # Course qualifications, which become attested, and copies of the hours
@@ -64,6 +66,8 @@ NOT_CARRIED = {
     # Publication, cancellation, voiding and edits
     " published_at ended_at reopened_at reason cancelled cancelled_at by_closure voided void_log"
     " before summary_revision results_revision in_charge_gone handed_over_from"
+    # Endings by hand, and a day's link to its standing duty
+    " endings duty_id duty_day is_folded is_dropped staffed_shift_ids summarised_revision"
     # Pictures, links to plans and projects, copies and weekly series
     " picture_id belongs_to copied_from series origin exceptions before_series_edit drafted_under",
 }
