@@ -28,11 +28,12 @@ _LONGEST_GAP = timedelta(hours=1)
 Action = Literal["in", "out"]
 Choice = Literal["in", "next", "continue", "stayed", "stayed_out", "out"]
 ACTIONS: dict[Choice, Action] = {
+    # In the order of a question's answers, where "yes" always comes first.
+    "stayed_out": "out",  # she went on earlier without a scan, and is leaving
+    "stayed": "in",  # the same, and is staying
+    "continue": "in",  # she goes on from one shift to the next
     "in": "in",  # she has just arrived, or is back from a break
     "next": "in",  # she came only for the shift that is about to start
-    "continue": "in",  # she goes on from one shift to the next
-    "stayed": "in",  # she went on earlier without a scan, and is staying
-    "stayed_out": "out",  # the same, and is leaving
     "out": "out",
 }
 

@@ -348,7 +348,11 @@ def _show_hours(activity: Activity, form: Form, context: Context) -> Response:
 def _build_rows(hours: Hours) -> list[Row]:
     """Return the first rows: those that need attention, then those who came, then the absent."""
     lines = sorted(
-        hours.lines, key=lambda line: (not (line.held or line.is_forgotten), line.state == "absent")
+        hours.lines,
+        key=lambda line: (
+            not (line.held or line.is_forgotten or line.is_unanswered),
+            line.state == "absent",
+        ),
     )
     own_id = current().volunteer_id
     return [Row(line, _notes(line), line.volunteer_id == own_id) for line in lines[:MAX_LINES]]

@@ -11,6 +11,7 @@ from services.activities.context import Context
 from services.activities.credited_minutes.views import hold_reasons
 from services.activities.programme.domain.records import Activity
 from services.activities.programme.domain.role_credits import SERVICE, get_credit_type
+from services.activities.sign_ups.domain.intervals import UNANSWERED
 from services.activities.sign_ups.domain.records import Interval, SignUp
 from shared.hour_counting import DAY, CountingRules
 from shared.replicas.identity_rule import HoldReason
@@ -51,6 +52,7 @@ class Line:
     adjustments: list[Adjustment]
     explanations: list[Mapping[str, str]]
     is_forgotten: bool  # checked out automatically and not reviewed
+    is_unanswered: bool  # she scanned, but did not say whether she stayed on
 
 
 @dataclass(frozen=True, slots=True)
@@ -151,6 +153,7 @@ def _build_line(
         adjustments=[adjustment for count in due for adjustment in count.adjustments],
         explanations=[text for interval in settled if (text := interval.get("explanation"))],
         is_forgotten=bool(last and last["checked_out_by"] == "system" and not last["reason"]),
+        is_unanswered=UNANSWERED in row.get("marks", ()),
     )
 
 

@@ -11,7 +11,12 @@ from services.activities.attendance.operations.after_shift import (
 from services.activities.attendance.store.attendance import Attendance
 from services.activities.sign_ups.domain.roster_rows import roster_flags
 from shared.ids import id_from
-from tests.integration.activities.browsers import browser_for, form_posting_to, main_text
+from tests.integration.activities.browsers import (
+    browser_for,
+    form_posting_to,
+    main_text,
+    organiser_browser,
+)
 from tests.integration.activities.crashes import Killed, crash_after
 from tests.integration.activities.harness import ActivitiesService
 from tests.integration.activities.kiosks.builders import KioskScenario
@@ -131,6 +136,15 @@ def test_open_question_is_no_success_and_shows_on_the_roster(
     assert "scan_unanswered" not in day.rows()[1]["marks"]
 
 
+@pytest.mark.parametrize("minute", [358, 361])
+def test_all_along_is_the_first_answer_and_the_closing_page_names_who_gave_none(service, minute):
+    day = Day(service)
+    day.wait(minute)
+    assert day.send().json["choices"][0]["choice"] == "stayed_out"
+    page = organiser_browser(service).get(f"/organise/{day.activity['activity_id']}/close")
+    assert day.rows()[1]["name"] in page.html.select_one("#unanswered").text
+
+
 def test_staying_on_by_phone_gives_one_attendance_per_shift(service: ActivitiesService) -> None:
     day = Day(service, (0, 180, 360))
     for shift, minute in enumerate((178, 350)):
@@ -224,8 +238,8 @@ def test_tablet_takes_an_answer_by_scanner_keypad_or_button(service: ActivitiesS
     day.wait(500)
     page = enter(day.kiosk_code)
     day.advance(seconds=61)
-    assert "no longer available" in main_text(enter("3", page))
-    enter(day.kiosk_code).forms["answers"].submit("code", value="3")
+    assert "no longer available" in main_text(enter("1", page))
+    enter(day.kiosk_code).forms["answers"].submit("code", value="1")
     assert day.times() == "0-180 | 180-360 | 360-500"
 
 
