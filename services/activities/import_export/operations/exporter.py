@@ -23,6 +23,7 @@ from shared.exports.exporter import Exporter, ExportScope
 from shared.imports.columns import OWN_SOURCE
 from shared.imports.organisations import OrganisationNames
 from shared.spreadsheets import write_xlsx
+from shared.storage.mongo import Document
 from shared.web.problems import language
 
 _DUTY_HEADINGS = (
@@ -81,7 +82,7 @@ def _duty_files(scope: ExportScope, context: Context) -> Iterator[ExportFile]:
 
 
 def _duty_people(
-    duty: Duty, names: OrganisationNames, index: int, context: Context
+    duty: Duty, names: OrganisationNames[Document], index: int, context: Context
 ) -> Iterator[list[object]]:
     entries = context.store.duty_entries.list_for_month(duty["_id"], month_key(context.today))
     people = context.store.people.get_many({entry["volunteer_id"] for entry in entries})
