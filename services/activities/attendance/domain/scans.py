@@ -220,7 +220,7 @@ def _read_arrival(scan: Scan) -> list[Reading]:
     if running is None or coming is None:
         return [_enter("in", row, now) for row in (running, coming) if row]
     back, early = _enter("in", running, now), _enter("next", coming, now)
-    is_return = bool(_list_valid(running))
+    is_return = any(past["check_out_at"] > running["start"] for past in _list_valid(running))
     if is_return and (bridge := _bridge(running, coming, now)):
         back = Reading("in", coming, now, (*bridge, Move("unsure", coming, now)))
     elif scan.shift_id == running["shift_id"]:
@@ -299,13 +299,16 @@ def _join(leaving: tuple[Move, ...], onward: Reading) -> tuple[Move, ...]:
 
 def _is_next(first: SignUp, second: SignUp, at: datetime) -> bool:
     is_due = min(first["end"], second["start"]) - MARGIN <= at and second["start"] - at <= _SOON
-    return second["end"] > first["end"] and (is_due or at > first["end"] + MARGIN)
+    follows = first["start"] <= at and second["end"] > first["end"]
+    return follows and (is_due or at > first["end"] + MARGIN)
 
 
 def _was_waiting(row: SignUp, scan: Scan, at: datetime) -> bool:
     """Return whether she was here well before the shift, so that a scan may mark its start."""
     if row["status"] != "accepted" or abs(at - row["start"]) > MARGIN or scan.now >= row["end"]:
         return False
+    if any(each["shift_id"] == scan.shift_id and not _list_arrivals(each) for each in scan.rows):
+        return False  # she came for the shift whose code she scans
     return any(
         arrival < row["start"] - MARGIN
         for other in scan.rows

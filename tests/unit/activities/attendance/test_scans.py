@@ -162,3 +162,18 @@ def test_any_scan_is_valid_repeats_harmlessly_and_can_be_answered_afterwards() -
                 assert answer.choice in [reading.choice for reading in again], story
                 day.record(scans.pick_reading(again, answer.choice), minute + 0.1)
                 assert deepcopy(day).credited() == asked_first.credited(), story
+
+
+@pytest.mark.parametrize("pause", [0.1, 1, 3, 5])
+@pytest.mark.parametrize("first", [-14, -8])
+def test_a_shift_left_before_its_start_is_not_resumed_by_the_next_ones_code(first, pause) -> None:
+    day = Day(Random(0), [2], [0])
+    for number, key in enumerate("abc"):
+        came = first + number * (1 + pause)
+        if came + 1 >= day.spans[number][0]:
+            break
+        [arrival] = day.read(came, key)
+        assert [(move.kind, move.row["_id"]) for move in arrival.moves] == [("in", key)]
+        day.record(arrival, came)
+        day.record(day.read(came + 1, key)[0], came + 1)
+        assert not any(row["open"] for row in day.rows.values())
