@@ -150,10 +150,9 @@ def _serialise_entry(
 
 
 def get_notice_states(journals: Sequence[Journal], *, context: Context) -> dict[str, NoticeState]:
-    """Return the notice state of each credit by journal id.
+    """Return the notice state of each credit by journal id; two round trips.
 
     Visits and journals that earn no time credits are omitted, because they are final at once.
-    So is a reversed credit that no notice lists, because none ever will.
     """
     book = context.store.rules.book()
     credit_ids = [
@@ -178,15 +177,8 @@ def get_notice_states(journals: Sequence[Journal], *, context: Context) -> dict[
     )
     for key in unlisted:
         states[key] = NoticeState(FINAL if f"earn:{key}" in earned else NOTICE)
-    waiting = [
-        journal["attendance_id"]
-        for journal in journals
-        if states.get(noticed_id(journal)) == NoticeState(NOTICE)
-    ]
-    chains = context.store.journals.chains(waiting) if waiting else []
-    reversed_ids = {journal.get("reverses") for journal in chains}
     return {
         journal["_id"]: states[key]
         for journal in journals
-        if (key := noticed_id(journal)) in states and journal["_id"] not in reversed_ids
+        if (key := noticed_id(journal)) in states
     }

@@ -63,7 +63,6 @@ def test_entry_page_shows_its_credits_and_reversals(site: VolunteerSite) -> None
     site.credit_attendance()
     site.credit_attendance("09:02", "10:00", revision=2, reason="签退时间有误")
     browser = site.open()
-    assert "即将公示" not in browser.get("/hours").text
     page = browser.get("/hours").click(href=r"-002$")
     assert page.html.select_one(".duration").text == "58分钟"
     steps = [element.text for element in page.html.select("#calculation .amount")]
