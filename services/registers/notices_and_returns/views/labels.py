@@ -59,9 +59,8 @@ def indicator_heading(indicator: Indicator) -> str:
 
 
 def input_label(indicator: Indicator) -> str:
-    """Name an indicator with the unit that may be typed after its value, and its translation."""
-    units = ", ".join(dict.fromkeys(reversed(indicator.unit_words)))
-    return t(indicator_heading(indicator), f"{indicator.words[1]} ({units})")
+    """Name an indicator with its unit, even if the English name implies it."""
+    return t(indicator_heading(indicator), f"{indicator.words[1]} ({indicator.unit_words[1]})")
 
 
 def report_label(period: ReportPeriod) -> str:

@@ -123,8 +123,8 @@ def test_village_confirms_a_rate_above_100_percent_and_the_sender_sees_a_remark(
     county.browser("County").get(f"/desk/{notice}").mustcontain("解决率 is above 100%")
 
 
-@pytest.mark.parametrize("language", ["zh", "en"])
-def test_figure_is_labelled_with_its_unit(county, language):
+@pytest.mark.parametrize(("language", "unit"), [("zh", "（人次）"), ("en", "(times)")])
+def test_figure_is_labelled_with_its_unit(county, language, unit):
     county.send(indicators=["consoled"])
     page = county.browser("East", language).get(f"/desk/{county.return_of('East')}")
-    assert "人次" in page.html.select_one("label[for='f-figures.consoled']").text
+    assert unit in page.html.select_one("label[for='f-figures.consoled']").text
