@@ -18,6 +18,7 @@ from shared.pages.markup import attributes, unbroken_numbers
 from shared.pages.routes import Pages, on_unrouted_error
 from shared.pages.template_cache import TemplateCache
 from shared.parsing.phones import readable_phone
+from shared.people.namesakes import Namesakes
 from shared.web.access import policy_of
 from shared.web.problems import language
 
@@ -33,6 +34,7 @@ _TEMPLATE_HELPERS = {
     "figure_definitions": DEFINITIONS,
     "gather": gather,
     "icon": icon,
+    "namesakes": Namesakes,
     "series": charts.Series,
     "translate_lines": translate_lines,
     "trend_points": charts.trend_points,
