@@ -72,7 +72,7 @@ def _close_activities(county: DemoCounty) -> None:
     for activity in county.held_activities:
         actions.transition_activity(activity.organiser, activity.data, "close")
     for day in county.coordinator.get("approvals")["items"]:
-        body = {"decision": "approve", "reason": "与排班表一致"}
+        body = {"decision": "approve", "reason": "与值班表一致"}
         county.coordinator.post(f"approvals/{day['volunteer_id']}/{day['date']}", body)
 
 

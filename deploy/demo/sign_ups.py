@@ -106,7 +106,7 @@ def select_applicants(county: DemoCounty) -> None:
         else:
             organiser.post(f"sign-ups/{sign_up_id}/decline", {"reason": "名额已满"})
 
-    county.phases.map("录取 accept", decisions, lambda decision: decide(*decision))
+    county.phases.map("通过 accept", decisions, lambda decision: decide(*decision))
 
 
 def cancel_some_sign_ups(county: DemoCounty) -> None:

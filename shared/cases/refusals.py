@@ -20,7 +20,7 @@ class StepTaken(Conflict):
 class OwnCase(Forbidden):
     """Raised when the caller tries to decide a case that is about them or that they handled."""
 
-    zh = "不能处理本人的或本人经办的事项，请由另一位管理员处理。"
+    zh = "不能处理本人的或本人经办的事项，请由另一位妇联干部处理。"
     en = (
         "You cannot decide on a record that is about you or that you handled. Ask another "
         "coordinator."

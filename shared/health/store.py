@@ -20,7 +20,7 @@ _OUT_OF_DATE = Bilingual(
 )
 WATCH_TITLE = Bilingual("自动检查", "Automatic checks")
 _NOT_COVERED = Bilingual(
-    "因此不会自动备份，不会检查磁盘和证书，出现故障也不会通知管理员。"
+    "因此不会自动备份，不会检查磁盘和证书，出现故障也不会通知系统管理员。"
     "正式使用时请在服务器上启动 kindhours watch；示例和试用不需要。",
     "No backups are made, the disk and certificate are not checked, and nobody gets a message "
     "about a fault. For real use, start kindhours watch on the server; an example or a trial "

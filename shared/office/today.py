@@ -71,17 +71,17 @@ class Shortcut(NamedTuple):
 
 
 _SHORTCUTS = (
-    Shortcut("/organise/held", Bilingual("记活动", "Log an activity"), "flag", "organiser"),
+    Shortcut("/organise/held", Bilingual("补录活动", "Log an activity"), "flag", "organiser"),
     Shortcut("/desk/visits/due", Bilingual("走访", "Visit"), "heart", area="families"),
     Shortcut(
         "/desk/requests/new",
-        Bilingual("有人求助", "Help request"),
+        Bilingual("登记求助", "Help request"),
         "shield-lock",
         area="rights_desk",
     ),
     Shortcut(
         "/desk/incidents/new",
-        Bilingual("出事了", "Incident"),
+        Bilingual("事件上报", "Incident"),
         "exclamation-triangle",
         area="rights_desk",
         style="danger",

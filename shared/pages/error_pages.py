@@ -62,7 +62,7 @@ def explain(error: Refusal) -> str:
     """Return a refusal's text for a page, which adds ``find_confirmation_part`` below it."""
     if isinstance(error, NotVouched):
         return t(
-            "您的密码或手机号是经管理员办理设置的，此事须先请另一位管理员当面确认是您本人。"
+            "您的密码或手机号是经妇联干部办理设置的，此事须先请另一位妇联干部当面确认是您本人。"
             "报名、签到、签退和查看不受影响。",
             "A coordinator helped to set your password or phone number, so another coordinator "
             "must first confirm your identity in person. You can still sign up, check in and out, "

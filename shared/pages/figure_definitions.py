@@ -89,7 +89,7 @@ DEFINITIONS = {
         ("满员率", "Fill rate"),
         (
             (
-                "已结束场次所需人数中已录取的比例。岗位所需人数为最少人数，未设则为名额；超出部分"
+                "已结束场次所需人数中已通过的比例。岗位所需人数为最少人数，未设则为名额；超出部分"
                 "、已取消的场次和补录的活动不计。"
             ),
             (
@@ -102,7 +102,7 @@ DEFINITIONS = {
     "no_shows": Definition(
         ("缺席率", "No-shows"),
         (
-            "已结束场次的录取人次中没有签到记录的比例。已退出的报名和课程的课次不计。",
+            "已结束场次的报名通过人次中没有签到记录的比例。已退出的报名和课程的课次不计。",
             (
                 "The share of accepted sign-ups without a check-in, in shifts that have ended. "
                 "Withdrawn sign-ups and lessons of a course do not count."
@@ -155,7 +155,7 @@ DEFINITIONS = {
     "trainings": Definition(
         ("培训记录", "Training records"),
         (
-            "课程结业记录和管理员登记、导入的培训记录，不含已撤销的。",
+            "课程结业记录和妇联干部登记、导入的培训记录，不含已撤销的。",
             "Course passes, and training that staff recorded or imported, unless revoked.",
         ),
     ),

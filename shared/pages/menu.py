@@ -156,7 +156,7 @@ _VOLUNTEERS = Section(
                 ),
             ),
         ),
-        _tab("/office/people/duplicates", "重复资料", "Duplicates"),
+        _tab("/office/people/duplicates", "重复档案", "Duplicates"),
     ),
 )
 
@@ -286,7 +286,7 @@ _PLANS = Section(
 _REPORTS = Section(
     "reports",
     "bar-chart",
-    "报告",
+    "统计报送",
     "Reports",
     (
         _tab(

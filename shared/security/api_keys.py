@@ -71,7 +71,7 @@ PERMISSIONS = {
         ),
     ),
     "sign-ups:write": Permission(
-        "代为报名、录取和移出",
+        "代为报名、审核和移出",
         "Add, accept and remove sign-ups",
         "organiser",
         (

@@ -20,7 +20,7 @@ staff     one member of staff handed the account over, and no second person has 
 ROLE_NAMES_ZH = {
     "volunteer": "志愿者",
     "organiser": "活动负责人",
-    "coordinator": "管理员",
+    "coordinator": "妇联干部",
     "administrator": "系统管理员",
 }
 
@@ -54,7 +54,7 @@ class NotVouched(Forbidden):
     """
 
     zh = (
-        "您的密码或手机号是经管理员办理设置的。请另一位管理员当面确认是您本人，之后才能办理此事；"
+        "您的密码或手机号是经妇联干部办理设置的。请另一位妇联干部当面确认是您本人，之后才能办理此事；"
         "报名、签到、签退和查看不受影响。如已确认，请退出后重新登录。"
     )
     en = (
@@ -75,7 +75,7 @@ class ConfirmationNeeded(Forbidden):
     """Raised when a recovered or handed-over account attempts more than its evidence allows."""
 
     zh = (
-        "办理此事前，请先找管理员当面确认是您本人（管理员须找系统管理员）。"
+        "办理此事前，请先找妇联干部当面确认是您本人（妇联干部须找系统管理员）。"
         "如已确认，请退出后重新登录。"
     )
     en = (

@@ -116,7 +116,7 @@ def test_director_reports_in_four_taps_and_sees_the_acknowledgement(browsers, pr
         effort.press("[name=dangers][value=minor]")
         effort.type("[name=what]", "A child was beaten")
         effort.press(
-            page.get_by_role("button", name=profile.translate("报告", "Send report"), exact=True)
+            page.get_by_role("button", name=profile.translate("上报", "Send report"), exact=True)
         )
         expect(page.locator("main")).to_contain_text(
             profile.translate("尚未开通短信", "SMS is not set up")

@@ -50,14 +50,14 @@ def test_the_directors_week(browsers, profile):
         reload_until(page, "/desk/visits/due", second)
 
         record("走访", "Visit")
-        tap(f"记走访: {first}", f"Record visit: {first}")
+        tap(f"登记走访: {first}", f"Record visit: {first}")
         tap("见到了", "Seen", "button")
         expect(page.get_by_role("status")).to_contain_text(
             profile.translate("已记录", "Visit recorded")
         )
         assert main.inner_text().index(second) < main.inner_text().index(first)
 
-        tap(f"记走访: {second}", f"Record visit: {second}")
+        tap(f"登记走访: {second}", f"Record visit: {second}")
         main.locator("summary").click()
         page.fill("#f-note", "Her wages are unpaid.")
         page.select_option("#f-concern", "help")
@@ -86,9 +86,9 @@ def test_the_directors_week(browsers, profile):
         assert f"{second}\tBridge Road" in cells
 
         for label in (
-            ("记活动", "Log an activity"),
-            ("有人求助", "Help request"),
-            ("出事了", "Incident"),
+            ("补录活动", "Log an activity"),
+            ("登记求助", "Help request"),
+            ("事件上报", "Incident"),
         ):
             record(*label)
             expect(main.locator("form[method=post]").first).to_be_visible()

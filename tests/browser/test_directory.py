@@ -42,4 +42,4 @@ def test_a_directory_result_is_messaged_and_invited(browsers, office):
         page.get_by_role("link", name="活动邀请：河道巡护").click()
         assert page_checks.layout(page) == []
         page.get_by_role("button", name="接受邀请").click()
-        expect(page.locator("main .badge").first).to_have_text("已录取")
+        expect(page.locator("main .badge").first).to_have_text("已通过")

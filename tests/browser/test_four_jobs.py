@@ -47,7 +47,7 @@ def test_a_volunteer_registers_serves_and_gets_a_certificate(
         user.press("main a[href^='/register']")
         _register(user, "沈秀英", date(1962, 5, 4), "13915759999")
         user.press(page.locator("main").get_by_role("button", name="报名"))
-        expect(page.locator("main .badge").first).to_have_text("已录取")
+        expect(page.locator("main .badge").first).to_have_text("已通过")
         for step in ("签到", "签退"):
             user.press("a[href='/c']:visible")
             digits = office.code(activity["shifts"][0]["shift_id"])["digits"]
@@ -73,7 +73,7 @@ def test_a_newcomer_gets_a_place_from_a_shared_link_in_large_text(
         _register(user, "沈桂花", date(1963, 6, 5), "13915759998")
         expect(page.locator("h1")).to_have_text(activity["title"])
         user.press(page.locator("main").get_by_role("button", name="报名"))
-        expect(page.locator("main .badge").first).to_have_text("已录取")
+        expect(page.locator("main .badge").first).to_have_text("已通过")
     assert user.sum == (6, 6)
 
 

@@ -59,7 +59,7 @@ def test_a_volunteer_signs_up_and_checks_in_by_digits(
         skip_navigation(page)
         enter_and_navigate(page, "main form button")
         expect(page.locator("main .badge").first).to_have_text(
-            profile.translate("已录取", "Accepted")
+            profile.translate("已通过", "Accepted")
         )
         enter_and_navigate(page, ".action-bar a[href='/c']")
         skip_navigation(page)

@@ -38,20 +38,20 @@ def case_form(page, profile, zh, en):
 def test_a_member_records_and_closes_a_simple_call_in_four_taps(browsers, profile):
     with browsers.open_in_profile(profile, "coordinator") as page:
         show_shortcuts(page)
-        tap(page, profile, "link", "有人求助", "Help request")
+        tap(page, profile, "link", "登记求助", "Help request")
         tap(page, profile, "radio", "财产权益", "Property")
         tap(page, profile, "button", "已当场解答", "Answered on the spot")
         expect(page.locator("main")).to_contain_text(
             profile.translate("已登记并办结", "recorded and closed")
         )
         # The next call can be recorded from the same page.
-        tap(page, profile, "link", "有人求助", "Record a request")
+        tap(page, profile, "link", "登记求助", "Record a request")
 
 
 def test_a_member_follows_up_a_violence_case_and_prints_its_record(browsers, profile):
     with browsers.open_in_profile(profile, "coordinator") as page:
         show_shortcuts(page)
-        tap(page, profile, "link", "有人求助", "Help request")
+        tap(page, profile, "link", "登记求助", "Help request")
         tap(page, profile, "radio", "家庭暴力", "Domestic violence")
         page.locator("[name=story]").fill("He threatens me")
 

@@ -19,7 +19,7 @@ from tests.browser.sample_office import Plain, SampleOffice
 WORDS = {
     "zh": {
         "sign up": "我要报名",
-        "signed up": "已录取",
+        "signed up": "已通过",
         "shifts": "我的报名",
         "in": "签到",
         "out": "签退",

@@ -14,7 +14,7 @@ def test_coordinator_compares_this_year_with_last(
     with browsers.open_in_profile(profile, "coordinator") as page:
         page.goto("/")
         open_office(page)
-        open_section(page, "报告", "Reports")
+        open_section(page, "统计报送", "Reports")
         year = int(page.locator("#f-year").input_value())
         expect(page.locator(".stat")).to_have_count(5)  # from both services
         expect(page.locator("#hours .chart-legend span")).to_have_text([str(year - 1), str(year)])

@@ -58,7 +58,7 @@ def test_the_waitlisted_volunteer_is_promoted_and_can_cancel(
         office.post(
             f"sign-ups/{first_sign_up['sign_up_id']}/withdraw", None, office.people["helper"]
         )
-        reload_until(page, shift_page, profile.translate("已录取", "Accepted"))
+        reload_until(page, shift_page, profile.translate("已通过", "Accepted"))
         assert calendar_event(feed, activity)["STATUS"] == "CONFIRMED"
         read_promotion_message(page, activity, profile)
         before = calendar_event(feed, activity)

@@ -21,7 +21,7 @@ def test_a_coordinator_asks_for_a_table_and_sees_the_sum(
         page.get_by_role("button", name=words("发通知", "Send notice")).click()
 
         rows = page.locator("#recipients tbody tr")
-        rows.filter(has_text=words("没有管理员", "No coordinator")).first.get_by_role(
+        rows.filter(has_text=words("没有妇联干部账号", "No coordinator")).first.get_by_role(
             "link"
         ).click()
         page.get_by_label("Books").fill("1.2万")

@@ -39,7 +39,7 @@ def test_a_coordinator_invites_people_in_three_taps_and_accepts_an_applicant(
         panel.get_by_role("button", name=re.compile("邀请全部|Invite all")).click()
         expect_confirmation(page)
         expect(panel).to_contain_text(re.compile(r"已邀请\d+人|\d+ invited"))
-        panel.get_by_role("button", name=re.compile(f"^(录取|Accept): {applicant.name}")).click()
+        panel.get_by_role("button", name=re.compile(f"^(通过|Accept): {applicant.name}")).click()
         accepted = panel.locator("li", has=page.locator(".badge-success"))
         expect(accepted).to_contain_text(applicant.name)
         expect(page.locator(".shift[aria-current=true]:visible")).to_contain_text(title)

@@ -132,16 +132,16 @@ def test_the_organiser_accepts_one_applicant_and_declines_another(
         assert_layout(page)
         page.locator("tr", has_text=chosen.number).locator("button[value=accept]").click()
         expect(page.get_by_role("status").first).to_contain_text(
-            profile.translate("已录取", "accepted")
+            profile.translate("已通过", "accepted")
         )
         page.locator("tr", has_text=other.number).get_by_role("checkbox").check()
         page.locator("summary").filter(
-            has=page.get_by_text(profile.translate("不录取", "Decline"))
+            has=page.get_by_text(profile.translate("不通过", "Decline"))
         ).click()
         page.locator("#f-reason").fill("名额已满")
-        page.get_by_role("button", name=profile.translate("确认不录取", "Decline selected")).click()
+        page.get_by_role("button", name=profile.translate("确认不通过", "Decline selected")).click()
         expect(page.get_by_role("status").first).to_contain_text(
-            profile.translate("未录取", "declined")
+            profile.translate("未通过", "declined")
         )
         page.locator("nav.tabs a[href$='/message']").click()
         page.locator("#f-text").fill(text)

@@ -12,7 +12,7 @@ from tests.browser.sample_office import SampleOffice
 def test_an_application_is_accepted_in_place_and_a_colleague_learns_who_was_first(
     browsers: Browsers, office: SampleOffice
 ) -> None:
-    title = "今日就地录取"
+    title = "今日就地通过"
     activity = office.publish(
         title, begins=timedelta(minutes=45), lasts=timedelta(hours=1), mode="organiser_chooses"
     )
@@ -24,9 +24,9 @@ def test_an_application_is_accepted_in_place_and_a_colleague_learns_who_was_firs
         for page in (first, second):
             page.goto("/office?show=decisions&all=1")
         row = first.locator("#tasks .item", has_text=title)
-        row.get_by_role("button", name=re.compile("^录取")).click()
+        row.get_by_role("button", name=re.compile("^通过")).click()
         expect(first).to_have_url(re.compile(r"/office\?show=decisions"))
-        expect(first.get_by_role("status")).to_contain_text("已录取1人")
+        expect(first.get_by_role("status")).to_contain_text("已通过1人")
         expect(row).to_have_count(0)
 
         stale = second.locator("#tasks .item", has_text=title)

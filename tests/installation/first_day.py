@@ -102,7 +102,7 @@ def register_and_sign_up(page):
 
     wait_for(is_offered, "the sign-up button")
     page.locator("main").get_by_role("button", name="报名").click()
-    expect(page.locator("main .badge").first).to_have_text("已录取")
+    expect(page.locator("main .badge").first).to_have_text("已通过")
 
 
 def scan(page, screen, shift_id, action):

@@ -135,8 +135,8 @@ def _report_decision(
     activity_id: str, verdict: str, count: int, refused: list[tuple[str, Refusal]]
 ) -> Response:
     verb = {
-        "accept": Bilingual("已录取", "accepted"),
-        "decline": Bilingual("未录取或已移出名单", "declined or removed"),
+        "accept": Bilingual("已通过", "accepted"),
+        "decline": Bilingual("未通过或已移出名单", "declined or removed"),
         "withdraw": Bilingual("已代为取消报名", "cancelled on their behalf"),
     }[verdict]
     errors = [f"{name}{t('：', ': ')}{error.text(language())}" for name, error in refused]

@@ -37,9 +37,9 @@ _OBSTACLES = {
         "不在您的管理范围内，或资料尚未同步", "Outside your organisations, or not synchronised yet"
     ),
     "signed_up": Bilingual("已报名", "Signed up"),
-    "sign_up_ended": Bilingual("报名已取消、未录取或缺席", "Sign-up cancelled, declined or missed"),
+    "sign_up_ended": Bilingual("报名已取消、未通过或缺席", "Sign-up cancelled, declined or missed"),
     "not_active": Bilingual("已停用或退出", "Suspended or left"),
-    "no_account": Bilingual("现场登记，待管理员确认", "Entered on site, not confirmed yet"),
+    "no_account": Bilingual("现场登记，待妇联干部确认", "Entered on site, not confirmed yet"),
     "already_invited": Bilingual("已邀请过", "Already invited"),
     "opted_out": Bilingual("本人不接收邀请", "Opted out of invitations"),
     "unavailable": Bilingual("该时段没有空", "Not available at this time"),

@@ -9,7 +9,7 @@ from services.activities.programme.operations.permissions import (
     require_managed_activity,
 )
 from services.activities.sign_ups.domain.eligibility import format_local_time
-from services.activities.sign_ups.domain.roster_rows import STATUS_LABELS
+from services.activities.sign_ups.domain.roster_rows import EXPORTED_STATUSES
 from services.activities.sign_ups.domain.rules import ACTIVE_STATUSES
 from services.activities.sign_ups.operations.roster_access import (
     Criteria,
@@ -26,7 +26,7 @@ _STATUSES = (*ACTIVE_STATUSES, "no_show")
 
 
 class RotaTooLarge(Conflict):
-    zh = "排班表超过{limit}格（人数×场次），请改用花名册导出。"
+    zh = "值班表超过{limit}格（人数×场次），请改用花名册导出。"
     en = "The rota has more than {limit} cells (people × shifts). Export the roster instead."
 
 
@@ -120,7 +120,7 @@ def export_rota(
     def text(cell: RotaCell | None) -> str:
         if cell is None:
             return ""
-        status = STATUS_LABELS[cell.status][index]
+        status = EXPORTED_STATUSES[cell.status][index]
         return cell.role if cell.status == "accepted" else f"{cell.role} ({status})"
 
     columns = [

@@ -87,12 +87,12 @@ def _application_task(group: Sequence[SignUp]) -> Task:
     row, page = group[0], f"/organise/{group[0]['activity_id']}"
     names = t("、", ", ").join(dict.fromkeys(member["name"] for member in group))
     title, chosen = row["activity_title"], {"people": row["_id"], "pending": row["_id"]}
-    accept = Action(t("录取", "Accept"), f"{page}/decide", {**chosen, "verdict": "accept"})
+    accept = Action(t("通过", "Accept"), f"{page}/decide", {**chosen, "verdict": "accept"})
     decline = Action(
-        t("不录取", "Decline"),
+        t("不通过", "Decline"),
         f"{page}/decide",
         {**chosen, "verdict": "decline"},
-        t(f"确定不录取{names}？系统会通知本人。", f"Decline {names}? They will be notified."),
+        t(f"确定不通过{names}的报名？系统会通知本人。", f"Decline {names}? They will be notified."),
     )
     is_eligible = not any(member.get("unmet") for member in group)
     return APPLICATION.task(

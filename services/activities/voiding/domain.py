@@ -47,7 +47,7 @@ class NotVoided(Conflict):
 class CoordinatorNeeded(Forbidden):
     """Raised when an organiser would change everyone's hours at once."""
 
-    zh = "该活动已有考勤记录，作废或恢复会影响志愿者的时长，请由管理员办理。"
+    zh = "该活动已有考勤记录，作废或恢复会影响志愿者的时长，请由妇联干部办理。"
     en = "This activity has attendance records, so only a coordinator can void or restore it."
 
 

@@ -27,5 +27,5 @@ class ApprovalOutOfRange(Invalid):
 class OwnRecord(Forbidden):
     """Raised when the approver recorded the attendance."""
 
-    zh = "这次考勤由您本人登记，请由另一位管理员处理。"
+    zh = "这次考勤由您本人登记，请由另一位妇联干部处理。"
     en = "You recorded this attendance. Ask another coordinator to review it."

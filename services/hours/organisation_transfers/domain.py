@@ -47,7 +47,7 @@ class TransferDecided(Conflict):
 class OwnTransfer(Forbidden):
     """Raised when the caller decides their own transfer."""
 
-    zh = "不能处理自己的转移申请，请由另一位管理员处理。"
+    zh = "不能处理自己的转移申请，请由另一位妇联干部处理。"
     en = "You cannot review your own transfer. Ask another coordinator."
 
 

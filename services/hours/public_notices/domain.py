@@ -60,7 +60,7 @@ class ObjectionDecided(Conflict):
 class NeedsAnotherPerson(Forbidden):
     """Raised when the reviewer raised the objection, or recorded or received the hours."""
 
-    zh = "提出异议、登记或获得该时长的人不能处理这条异议，请由另一位管理员处理。"
+    zh = "提出异议、登记或获得该时长的人不能处理这条异议，请由另一位妇联干部处理。"
     en = (
         "You cannot review an objection if you raised it, or recorded or received the "
         "hours. Ask another coordinator."

@@ -18,7 +18,7 @@ class NoSuchRecord(NotFound):
 class AboutOneself(Forbidden):
     """Raised when the caller records or revokes their own honour, training or evaluation."""
 
-    zh = "不能登记或撤销自己的记录，请由另一位管理员操作。"
+    zh = "不能登记或撤销自己的记录，请由另一位妇联干部操作。"
     en = "You cannot add or revoke your own records. Ask another coordinator."
 
 

@@ -98,7 +98,7 @@ class WrongCode(Conflict):
 class OwnReservation(Forbidden):
     """Raised when staff process the collection or return of their own reward."""
 
-    zh = "不能处理自己的兑换，请由另一位管理员操作。"
+    zh = "不能处理自己的兑换，请由另一位妇联干部操作。"
     en = "You cannot process your own reservation. Ask another coordinator."
 
 

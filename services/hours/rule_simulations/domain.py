@@ -59,7 +59,7 @@ class ApproverWouldGain(Forbidden):
     """Raised when the rules being applied would increase the caller's own hours."""
 
     problem_type = "gains-by-it"
-    zh = "应用后您本人的时长会增加，请由另一位管理员应用。"
+    zh = "应用后您本人的时长会增加，请由另一位妇联干部应用。"
     en = "This change would increase your own hours. Ask another coordinator to apply it."
 
 

@@ -122,7 +122,7 @@ FREEZES: CaseType = CaseType(
     policy=RolePolicy(owner_field="volunteer_id"),
     on_create=_freeze,
     description=(
-        "冻结期间时间币不能使用，服务时长照常计入。解冻须由另一位管理员操作。",
+        "冻结期间时间币不能使用，服务时长照常计入。解冻须由另一位妇联干部操作。",
         "Frozen credits cannot be spent; hours still count. A second coordinator must unfreeze.",
     ),
     url_field="volunteer_id",

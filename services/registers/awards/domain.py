@@ -130,7 +130,7 @@ class AlreadyNominated(Conflict):
 class InterestedParty(Forbidden):
     """Raised when the nominee, a member or the nominator tries to decide."""
 
-    zh = "被推荐人和推荐人须回避，请由另一位管理员办理。"
+    zh = "被推荐人和推荐人须回避，请由另一位妇联干部办理。"
     en = "Neither the nominee nor the nominator can decide. Ask another coordinator."
 
 

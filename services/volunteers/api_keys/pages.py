@@ -56,7 +56,7 @@ USE_LABELS = {
     "POST /activities/{id}/publish": Bilingual("发布了活动", "Published an activity"),
     "POST /activities/{id}/cancel": Bilingual("取消了活动", "Cancelled an activity"),
     "POST /shifts/{id}/entries": Bilingual("为场次添加了人员", "Added people to a shift"),
-    "POST /sign-ups/{id}/accept": Bilingual("录取了报名", "Accepted a sign-up"),
+    "POST /sign-ups/{id}/accept": Bilingual("通过了报名", "Accepted a sign-up"),
     "POST /sign-ups/{id}/decline": Bilingual("拒绝或移出了报名", "Declined or removed a sign-up"),
     "POST /shifts/{id}/roll-call": Bilingual("登记了签到或签退", "Checked people in or out"),
 }

@@ -79,12 +79,12 @@ class ClaimNotAccepted(Conflict):
 
 
 class OwnClaim(Forbidden):
-    zh = "不能办理自己的认领申请，请由另一位管理员办理。"
+    zh = "不能办理自己的认领申请，请由另一位妇联干部办理。"
     en = "You cannot decide your own claim. Ask another coordinator."
 
 
 class OwnCheck(Forbidden):
-    zh = "这条认领是您当面核对的，须由另一位管理员确认。"
+    zh = "这条认领是您当面核对的，须由另一位妇联干部确认。"
     en = "You checked this claim in person, so another coordinator has to accept it."
 
 

@@ -27,7 +27,7 @@ class SameProfile(Invalid):
 
 
 class OwnMerge(Forbidden):
-    zh = "不能合并或拆分自己的资料，请由另一位管理员操作。"
+    zh = "不能合并或拆分自己的资料，请由另一位妇联干部操作。"
     en = "You cannot merge or separate your own profile. Ask another coordinator."
 
 

@@ -60,7 +60,7 @@ def pages(context: Context) -> Pages:
         people = (row for pair in page["items"] for row in (pair["duplicate"], pair["survivor"]))
         return show(
             "duplicates/duplicates.html",
-            title=t("重复资料", "Duplicates"),
+            title=t("重复档案", "Duplicates"),
             results=page,
             reasons=_REASONS,
             first=_LIST if cursor else "",
@@ -166,7 +166,7 @@ def _render_comparison(duplicate: Volunteer, into: str, form: Form, context: Con
         "duplicates/merge.html",
         title=t("合并资料", "Merge profiles"),
         status=form.status,
-        back=(_LIST, t("重复资料", "Duplicates")),
+        back=(_LIST, t("重复档案", "Duplicates")),
         form=form,
         survivor=kept,
         duplicate=merged,

@@ -95,12 +95,12 @@ class HoursImport(TypedDict):
 
 
 class OwnImport(Forbidden):
-    zh = "不能审核自己提交的导入，请另一位管理员审核。"
+    zh = "不能审核自己提交的导入，请另一位妇联干部审核。"
     en = "You cannot approve an import that you submitted. Ask another coordinator."
 
 
 class OwnImportedHours(Forbidden):
-    zh = "待审核的只有您本人的时长，请另一位管理员审核。"
+    zh = "待审核的只有您本人的时长，请另一位妇联干部审核。"
     en = "Only your own hours are awaiting approval. Ask another coordinator."
 
 

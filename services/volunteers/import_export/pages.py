@@ -91,7 +91,7 @@ STEPS = (
         "/desk/families/import",
         Bilingual("家庭档案", "Families"),
         Bilingual(
-            "困难家庭及其成员。只有所属组织的管理员能查看。",
+            "困难家庭及其成员。只有所属组织的妇联干部能查看。",
             "Families in need. Only the coordinators of their organisation can read them.",
         ),
     ),

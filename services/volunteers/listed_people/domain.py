@@ -10,7 +10,7 @@ MAX_PEOPLE = 100
 
 
 class OwnEntry(Forbidden):
-    zh = "不能确认本人的现场登记，请由另一位管理员确认。"
+    zh = "不能确认本人的现场登记，请由另一位妇联干部确认。"
     en = "You cannot confirm your own entry. Ask another coordinator."
 
 

@@ -9,7 +9,7 @@ from shared.refusal import Conflict, Invalid
 class GrantorsAccount(Conflict):
     """Raised when the account shares a contact or an earlier identity with the grantor."""
 
-    zh = "该账号与授予人使用相同的手机号、邮箱或身份信息。请改用本人的，或请其他管理员授予。"
+    zh = "该账号与授予人使用相同的手机号、邮箱或身份信息。请改用本人的，或请其他有权限的人授予。"
     en = (
         "This account shares a phone, email address or identity with the person assigning the "
         "role. Use its owner's own details, or ask another administrator to assign the role."
@@ -37,7 +37,7 @@ class IdentityNumberMissing(IdentityNumberNeeded):
     """The same error for an account that exists already."""
 
     problem_type = IdentityNumberNeeded.problem_type
-    zh = "新任管理员须有证件号码。请先由管理员在其档案中补填。"
+    zh = "新任妇联干部须有证件号码。请先由妇联干部在其档案中补填。"
     en = "A new coordinator needs an ID number. A coordinator must first add it to the profile."
 
 

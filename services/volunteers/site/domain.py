@@ -6,7 +6,7 @@ from shared.refusal import Conflict, Forbidden
 class AlreadySetUp(Conflict):
     """Raised when the installation has an administrator."""
 
-    zh = "本系统已完成初始设置，已有管理员。"
+    zh = "本系统已完成初始设置，已有系统管理员。"
     en = "This installation is already set up and has an administrator."
 
 

@@ -61,7 +61,7 @@ def setup_pages(context: Context) -> Pages:
         if form.sent and form.attempt(lambda: _submit(token, form, schema, context)):
             response = done(
                 "/office",
-                "单位和管理员账号已创建。今后请用手机号和密码登录。",
+                "单位和系统管理员账号已创建。今后请用手机号和密码登录。",
                 "Set-up is complete. From now on, sign in with your phone and password.",
             )
             return cookies.start_session(response, form.result, context.settings)

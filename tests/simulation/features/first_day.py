@@ -55,7 +55,7 @@ def approve_alone(county, turn):
     subjects = {key for key, _ in thing.facts["entries"]}
     staff = county.staff("coordinator", thing.facts["organisation_id"])
     colleagues = [person for person in staff if person.id not in {actor.id, *subjects}]
-    approve(county, actor, thing, time_credits=False, alone_reason="没有其他管理员")
+    approve(county, actor, thing, time_credits=False, alone_reason="没有其他妇联干部")
     if colleagues:
         county.report(
             Violation("Private", "an import is approved alone beside a colleague", str(thing))

@@ -31,10 +31,10 @@ class NotSignedUp(Conflict):
 class NotAccepted(Conflict):
     """Raised when the sign-up is pending, waitlisted, withdrawn or declined."""
 
-    zh = "您的报名目前是“{status_zh}”，只有已录取的报名才能签到。"
+    zh = "您的报名目前是“{status_zh}”，只有已通过的报名才能签到。"
     en = "Your sign-up status is “{status}”. You can only check in if you have been accepted."
     for_staff = (
-        "该志愿者的报名目前是“{status_zh}”，只有已录取的报名才能签到。",
+        "该志愿者的报名目前是“{status_zh}”，只有已通过的报名才能签到。",
         "This sign-up's status is “{status}”. Only accepted volunteers can be checked in.",
     )
 
@@ -109,7 +109,7 @@ class CheckInRules:
 STATUS_ZH = {
     "applied": "待审核",
     "waitlisted": "候补中",
-    "declined": "未录取",
+    "declined": "未通过",
     "withdrawn": "已取消报名",
     "no_show": "缺席",
 }

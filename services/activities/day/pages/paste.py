@@ -232,7 +232,7 @@ def _list_notes(line: PastedLine, obstacle: Refusal | None, context: Context) ->
     if born and age_range(born, context.today).may_be_under(ADULT_AGE):
         notes.append(
             t(
-                "未成年人：未满规定年龄（默认14周岁）的，须由管理员登记监护人同意。",
+                "未成年人：未满规定年龄（默认14周岁）的，须由妇联干部登记监护人同意。",
                 "Minor: the office must record a guardian's consent for a child "
                 "under the age limit (14 by default).",
             )

@@ -22,7 +22,7 @@ from shared.refusal import Conflict, Invalid
 class PlacesTaken(Conflict):
     """Raised when a role's capacity would drop below the number of accepted sign-ups."""
 
-    zh = "岗位“{role}”已录取{taken}人，名额不能少于{taken}。"
+    zh = "岗位“{role}”已通过{taken}人，名额不能少于{taken}。"
     en = "Places for “{role}” cannot be fewer than the {taken} already filled."
 
 

@@ -90,7 +90,7 @@ class TooOld(Conflict):
 class AgeUnknown(Conflict):
     """Raised when the birth date is missing, or too imprecise to decide an age limit."""
 
-    zh = "出生日期未登记或不完整，无法确认是否符合年龄要求。请管理员确认已成年，或补填出生日期。"
+    zh = "出生日期未登记或不完整，无法确认是否符合年龄要求。请妇联干部确认已成年，或补填出生日期。"
     en = (
         "The date of birth is missing or incomplete, so the age limits cannot be checked. "
         "Ask a coordinator to confirm adulthood or add the date."

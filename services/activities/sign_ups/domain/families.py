@@ -49,17 +49,17 @@ class ChildNamedTwice(Invalid):
 
 
 class ChildAgeDiffers(Conflict):
-    zh = "您已登记过{name}，登记的年龄是{age}周岁。如有误，请联系管理员更正。"
+    zh = "您已登记过{name}，登记的年龄是{age}周岁。如有误，请联系妇联干部更正。"
     en = "{name} is already linked to you, aged {age}. If that is wrong, ask a coordinator."
 
 
 class GuardianNotAdult(Conflict):
-    zh = "年满18周岁才能带孩子报名。如您已成年，请联系管理员补填出生日期。"
+    zh = "年满18周岁才能带孩子报名。如您已成年，请联系妇联干部补填出生日期。"
     en = "Only an adult can bring a child. If you are one, ask a coordinator to record your age."
 
 
 class TooManyNewChildren(Conflict):
-    zh = "每人最多自行登记{limit}个孩子，共可关联{total}个。请联系管理员补全或解除已有的关联。"
+    zh = "每人最多自行登记{limit}个孩子，共可关联{total}个。请联系妇联干部补全或解除已有的关联。"
     en = (
         "You can add at most {limit} children yourself, and be linked to {total} in all. "
         "Ask a coordinator to complete or unlink one."
@@ -72,7 +72,7 @@ class TooManyChildrenOnShift(Invalid):
 
 
 class NotYourChild(Invalid):
-    zh = "只能为未满18周岁、且已由管理员关联到您账号的孩子报名。"
+    zh = "只能为未满18周岁、且已由妇联干部关联到您账号的孩子报名。"
     en = "You can only sign up children under 18 whom a coordinator has linked to your account."
 
 
@@ -89,7 +89,7 @@ class CourseIsIndividual(Conflict):
 class MemberRefused(Conflict):
     """Raised when one member cannot take part, and so nobody in the family can."""
 
-    zh = "{name}不能参加，因此全家均未录取：{zh}"
+    zh = "{name}不能参加，因此全家均未通过：{zh}"
     en = "{name} cannot take part, so nobody in the family has a place: {en}"
 
     @classmethod
@@ -98,7 +98,7 @@ class MemberRefused(Conflict):
 
 
 class GuardianNotSignedUp(Conflict):
-    zh = "{name}须由监护人陪同，但监护人没有该场次的名额。请先录取监护人，或由监护人带孩子报名。"
+    zh = "{name}须由监护人陪同，但监护人没有该场次的名额。请先安排监护人，或由监护人带孩子报名。"
     en = (
         "{name} must come with a guardian, and no guardian has a place on this shift. "
         "Accept the guardian first, or ask them to sign up with the child."

@@ -24,13 +24,20 @@ VISIBLE_PHONE_DIGITS = 4
 
 STATUS_LABELS = {
     "applied": ("待审核", "applied"),
-    "accepted": ("已录取", "accepted"),
+    "accepted": ("已通过", "accepted"),
     "waitlisted": ("候补", "waitlisted"),
-    "declined": ("未录取", "declined"),
-    "withdrawn": ("已退出", "withdrawn"),
+    "declined": ("未通过", "declined"),
+    "withdrawn": ("已取消报名", "withdrawn"),
     "cancelled": ("已取消", "cancelled"),
     "no_show": ("缺席", "no-show"),
 }
+EXPORTED_STATUSES = {
+    **STATUS_LABELS,
+    "accepted": ("已录取", "accepted"),
+    "declined": ("未录取", "declined"),
+    "withdrawn": ("已退出", "withdrawn"),
+}
+"""Released cell values, on which offices' formulas depend."""
 REMOVED_LABEL = ("已移出名单", "taken off the list")
 UNMET_LABELS = {
     "qualification_missing": ("缺少所需资格", "qualification missing"),
@@ -245,7 +252,7 @@ def export_cells(
         format_time(row["start"]),
         format_time(row["end"]),
         row["role"],
-        (REMOVED_LABEL if was_removed(row) else STATUS_LABELS[row["status"]])[label_index],
+        (REMOVED_LABEL if was_removed(row) else EXPORTED_STATUSES[row["status"]])[label_index],
         format_time(row.get("first_in_at")),
         format_time(max(ends, default=None)),
         minutes_present(row),

@@ -30,7 +30,7 @@ class AlreadySignedUp(Conflict):
 class WasDeclined(Conflict):
     """Raised when a declined volunteer signs up again without being allowed to."""
 
-    zh = "负责人未录取您参加该场次，不能再次报名。如有变化，负责人可以重新录取您。"
+    zh = "您在该场次的报名未通过，不能再次报名。如有变化，负责人可以重新审核。"
     en = (
         "The organiser declined your sign-up for this shift, so you cannot sign up "
         "again. They can still accept you later."

@@ -23,7 +23,7 @@ _LONGEST_CLAIMS = timedelta(hours=1)
 
 
 class NotOfferable(Conflict):
-    zh = "只有已录取、未签到且尚未开始的场次可以找人替班，课程不能替班。"
+    zh = "只有已通过、未签到且尚未开始的场次可以找人替班，课程不能替班。"
     en = (
         "You can only offer a place that you hold, before check-in and before the shift starts. "
         "A lesson cannot be offered."

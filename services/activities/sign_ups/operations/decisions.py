@@ -43,7 +43,7 @@ from shared.security.auth import Identity, name_with_key
 from shared.storage.repeats import is_retry
 
 VERDICTS = ("accept", "decline", "withdraw")
-_OUTCOMES = {"accepted": ("已录取", "Accepted"), "declined": ("未录取", "Declined")}
+_OUTCOMES = {"accepted": ("已通过", "Accepted"), "declined": ("未通过", "Declined")}
 _ReserveTime = Callable[[Sequence[BusyTime], SignUp], list[BusyTime]]
 
 

@@ -11,9 +11,9 @@ Badge = tuple[Bilingual, str]
 
 _STATUS_BADGES: Mapping[str, Badge] = {
     "applied": (Bilingual("待审核", "Pending approval"), "warning"),
-    "accepted": (Bilingual("已录取", "Accepted"), "success"),
+    "accepted": (Bilingual("已通过", "Accepted"), "success"),
     "waitlisted": (Bilingual("候补中", "On the waitlist"), "warning"),
-    "declined": (Bilingual("未录取", "Declined"), "secondary"),
+    "declined": (Bilingual("未通过", "Declined"), "secondary"),
     "withdrawn": (Bilingual("已取消报名", "Sign-up cancelled"), "secondary"),
     "cancelled": (Bilingual("已取消", "Cancelled"), "danger"),
     "no_show": (Bilingual("缺席", "No-show"), "danger"),

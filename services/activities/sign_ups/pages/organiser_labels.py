@@ -9,9 +9,9 @@ from shared.pages import Bilingual
 Row = Mapping[str, Any]
 SIGN_UPS: Mapping[str, Bilingual] = {
     "applied": Bilingual("待审核", "Pending"),
-    "accepted": Bilingual("已录取", "Accepted"),
+    "accepted": Bilingual("已通过", "Accepted"),
     "waitlisted": Bilingual("候补", "Waitlist"),
-    "declined": Bilingual("未录取", "Declined"),
+    "declined": Bilingual("未通过", "Declined"),
     "withdrawn": Bilingual("已取消报名", "Sign-up cancelled"),
     "cancelled": Bilingual("已取消", "Cancelled"),
     "no_show": Bilingual("缺席", "No-show"),

@@ -21,7 +21,7 @@ class ReviewerInvolved(Forbidden):
     """Raised when the caller reviews a finding about their own hours or hours they recorded."""
 
     problem_type = "concerned-herself"
-    zh = "该异常线索与您有关，请由另一位管理员处理。"
+    zh = "该异常线索与您有关，请由另一位妇联干部处理。"
     en = "This anomaly involves you or hours you recorded. Ask another coordinator to review it."
 
 

@@ -33,7 +33,7 @@ class TooManyServices(Invalid):
 class IssuerUnprepared(Conflict):
     """Raised when an organisation has not set its signatories (民发〔2015〕149号)."""
 
-    zh = "“{name}”尚未填写证明负责人、经办人和联系方式，请联系该组织的管理员。"
+    zh = "“{name}”尚未填写证明负责人、经办人和联系方式，请联系该组织的妇联干部。"
     en = (
         "“{name}” has not set its certificate signatories and contact details yet. "
         "Contact its coordinator."

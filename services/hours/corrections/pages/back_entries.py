@@ -171,7 +171,7 @@ def _add_create_route(routes: Pages, context: OfficeContext) -> None:
         form = Form(_initial_values(shifts))
         if form.sent and form.attempt(lambda: _submit_back_entry(form, context)):
             message = (
-                "已提交。请上传证明，并由其他管理员审核。",
+                "已提交。请上传证明，并由其他妇联干部审核。",
                 "Back-entry saved. Upload evidence so that someone else can approve it.",
             )
             return done(f"{HREF}/{form.result['_id']}", *message)

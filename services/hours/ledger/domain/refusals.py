@@ -6,7 +6,7 @@ from shared.refusal import Conflict, Forbidden, NotFound
 class OwnHours(Forbidden):
     """Raised when the caller makes a decision about their own hours."""
 
-    zh = "不能处理自己的时长，请由另一位管理员操作。"
+    zh = "不能处理自己的时长，请由另一位妇联干部操作。"
     en = "You cannot manage your own hours. Ask another coordinator."
 
 

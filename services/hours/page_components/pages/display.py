@@ -19,7 +19,7 @@ METHOD_LABELS = {
     "offline": Bilingual("离线记录，后上传", "offline, uploaded later"),
     "correction": Bilingual("更正", "correction"),
     "back_entry": Bilingual("事后补录", "back-entry"),
-    "visit": Bilingual("走访，经管理员确认", "visit, confirmed by a coordinator"),
+    "visit": Bilingual("走访，经妇联干部确认", "visit, confirmed by a coordinator"),
     "system": Bilingual("系统自动签退", "automatic"),
 }
 

@@ -108,7 +108,7 @@ def pages(context: OfficeContext) -> Pages:
         form = Form({"organisation_id": organisation_id})
         if form.sent and form.attempt(lambda: _submit_change(form, context)):
             message = (
-                "已提交。须由另一位管理员在生效日前确认。",
+                "已提交。须由另一位妇联干部在生效日前确认。",
                 "Change submitted. Another coordinator must confirm it before its start date.",
             )
             if is_alone(current(), form.result["path"], context):

@@ -109,5 +109,5 @@ class UnfreezeNeedsSecondPerson(Forbidden):
     """Raised when the coordinator who froze a wallet tries to unfreeze it."""
 
     problem_type = "froze-it-herself"
-    zh = "解冻须由冻结人以外的另一位管理员操作。"
+    zh = "解冻须由冻结人以外的另一位妇联干部操作。"
     en = "You froze this wallet, so another coordinator must unfreeze it."

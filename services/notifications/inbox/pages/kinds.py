@@ -58,7 +58,7 @@ CATEGORIES: Mapping[str, tuple[Bilingual, Mapping[str, Kind]]] = {
         {
             "sign_up_received": _kind("报名已收到", "Application received", _SHIFT),
             "sign_up_accepted": _kind("报名成功", "Sign-up accepted", _SHIFT),
-            "sign_up_declined": _kind("未被录取", "Sign-up declined", _ACTIVITY),
+            "sign_up_declined": _kind("报名未通过", "Sign-up declined", _ACTIVITY),
             "sign_up_waitlisted": _kind("进入候补", "On the waitlist", _SHIFT),
             "sign_up_moved_up": _kind("候补成功", "Accepted from the waitlist", _SHIFT),
             "sign_up_eligibility_changed": _kind("报名条件提醒", "Eligibility changes", _SHIFT),
@@ -173,7 +173,7 @@ CATEGORIES: Mapping[str, tuple[Bilingual, Mapping[str, Kind]]] = {
         },
     ),
     "returns": (
-        Bilingual("通知与报送（管理员）", "Notices and returns (coordinators)"),
+        Bilingual("通知与报送（妇联干部）", "Notices and returns (coordinators)"),
         {
             "office_notice_sent": _kind("上级通知", "Notice from above", _OFFICE_NOTICE),
             "office_notice_repeated": _kind("催办", "Reminder of a notice", _OFFICE_NOTICE),

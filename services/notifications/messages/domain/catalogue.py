@@ -52,7 +52,7 @@ TEMPLATES: dict[str, dict[str, MessageTemplate]] = {
         "zh": MessageTemplate(
             "新关联了一位监护人",
             "{added_by_name}为志愿者{child_number}关联了一个监护人账号，"
-            "该账号可以代为报名并查看场次。如有疑问，请向本级或上级妇联的其他管理员核实。",
+            "该账号可以代为报名并查看场次。如有疑问，请向本级或上级妇联的其他干部核实。",
         ),
         "en": MessageTemplate(
             "A guardian was linked",
@@ -96,7 +96,7 @@ TEMPLATES: dict[str, dict[str, MessageTemplate]] = {
     "earlier_hours_credited": {
         "zh": MessageTemplate(
             "历史时长已计入：{hours}",
-            "您在「{source}」的历史时长{hours}已计入服务时长。如有出入，请联系管理员。",
+            "您在「{source}」的历史时长{hours}已计入服务时长。如有出入，请联系妇联干部。",
         ),
         "en": MessageTemplate(
             "Earlier hours added: {hours}",
@@ -108,7 +108,7 @@ TEMPLATES: dict[str, dict[str, MessageTemplate]] = {
         "zh": MessageTemplate(
             "历史时长已计入：{hours}",
             "您在「{source}」的历史时长{hours}已计入服务时长，您已达到{star}星级志愿者标准。"
-            "如有出入，请联系管理员。",
+            "如有出入，请联系妇联干部。",
         ),
         "en": MessageTemplate(
             "Earlier hours added: {hours}",

@@ -27,7 +27,7 @@ DECISION_TEMPLATES: dict[str, dict[str, MessageTemplate]] = {
         "zh": MessageTemplate(
             "走访时长未通过：{date}",
             "您{date}的走访（{number}）不计入服务时长。结对期间可在走访记录中查看原因；"
-            "如有疑问，请联系管理员。",
+            "如有疑问，请联系妇联干部。",
         ),
         "en": MessageTemplate(
             "Visit hours rejected: {date}",
@@ -89,7 +89,7 @@ DECISION_TEMPLATES: dict[str, dict[str, MessageTemplate]] = {
         "zh": MessageTemplate(
             "更正申请已收到：{activity}",
             "您申请将「{activity}」的服务时间记为{when}。申请先由活动负责人核实，"
-            "再由管理员审核，处理进展会通知您。",
+            "再由妇联干部审核，处理进展会通知您。",
         ),
         "en": MessageTemplate(
             "Request received: {activity}",
@@ -113,7 +113,7 @@ DECISION_TEMPLATES: dict[str, dict[str, MessageTemplate]] = {
         "zh": MessageTemplate(
             "更正申请已核实：{activity}",
             "您关于「{activity}」（{when}）的更正申请已由活动负责人核实："
-            "{finding}现等待管理员审核。",
+            "{finding}现等待妇联干部审核。",
         ),
         "en": MessageTemplate(
             "Your request was checked: {activity}",

@@ -167,7 +167,7 @@ ACCOUNT_TEMPLATES: dict[str, dict[str, MessageTemplate]] = {
     "sign_in_code_issued": {
         "zh": MessageTemplate(
             "有人为您开具了登录码",
-            "{organisation}的管理员为您开具了登录码，可用于重设您的密码。"
+            "{organisation}的妇联干部为您开具了登录码，可用于重设您的密码。"
             "开具人可在“我的资料”中查看。如非本人申请，请立即修改密码，并联系上级妇联。",
         ),
         "en": MessageTemplate(

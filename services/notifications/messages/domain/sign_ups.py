@@ -35,7 +35,7 @@ SIGN_UP_TEMPLATES: dict[str, dict[str, MessageTemplate]] = {
     "sign_up_received": {
         "zh": MessageTemplate(
             "报名已收到：{activity}",
-            "您报名了「{activity}」的{role}，{when}，地点：{address}。由负责人录取，结果会通知您。",
+            "您报名了「{activity}」的{role}，{when}，地点：{address}。由负责人审核，结果会通知您。",
         ),
         "en": MessageTemplate(
             "Application received: {activity}",
@@ -47,7 +47,7 @@ SIGN_UP_TEMPLATES: dict[str, dict[str, MessageTemplate]] = {
     "sign_up_accepted": {
         "zh": MessageTemplate(
             "报名成功：{activity}",
-            "您已被录取为「{activity}」的{role}。时间：{when}；地点：{address}。{lessons}{unless}",
+            "报名已通过，您将担任「{activity}」的{role}。时间：{when}；地点：{address}。{lessons}{unless}",
         ),
         "en": MessageTemplate(
             "Sign-up accepted: {activity}",
@@ -148,8 +148,8 @@ SIGN_UP_TEMPLATES: dict[str, dict[str, MessageTemplate]] = {
     },
     "sign_up_declined": {
         "zh": MessageTemplate(
-            "未被录取：{activity}",
-            "很抱歉，您报名的「{activity}」的{role}（{when}）未被录取。{lessons}{because}",
+            "报名未通过：{activity}",
+            "很抱歉，您报名的「{activity}」的{role}（{when}）未通过审核。{lessons}{because}",
         ),
         "en": MessageTemplate(
             "Sign-up declined: {activity}",
@@ -330,7 +330,7 @@ SIGN_UP_TEMPLATES: dict[str, dict[str, MessageTemplate]] = {
     "stand_in_changed.applied": {
         "zh": MessageTemplate(
             "替班申请待审核：{activity}",
-            "有人申请接替「{activity}」的{role}（{when}）。录取后即完成替班。",
+            "有人申请接替「{activity}」的{role}（{when}）。审核通过后即完成替班。",
         ),
         "en": MessageTemplate(
             "A stand-in has applied: {activity}",
@@ -418,7 +418,7 @@ SIGN_UP_TEMPLATES: dict[str, dict[str, MessageTemplate]] = {
         "zh": MessageTemplate(
             "服务协议待监护人确认：{activity}",
             "请监护人用自己的账号确认「{activity}」现行的志愿服务协议，或签署纸质协议。"
-            "如您已成年，请联系管理员核对出生日期。报名仍然保留。",
+            "如您已成年，请联系妇联干部核对出生日期。报名仍然保留。",
         ),
         "en": MessageTemplate(
             "A guardian must accept the agreement: {activity}",

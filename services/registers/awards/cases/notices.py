@@ -133,7 +133,7 @@ OBJECTIONS = CaseType(
     "award_objections",
     noun=("评选异议", "award objection"),
     description=(
-        "仅主办单位及其上级的管理员可查看，被推荐人和推荐人除外。系统管理员须另有管理员权限。",
+        "仅主办单位及其上级的妇联干部可查看，被推荐人和推荐人除外。系统管理员须另有妇联干部权限。",
         (
             "Only coordinators of the round's organisation or above can see objections, and never "
             "the nominee or nominator. Administrators need the coordinator role as well."

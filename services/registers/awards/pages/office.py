@@ -174,7 +174,7 @@ class NominationPages(_AwardPages):
                 ]
         if not key and current().has("coordinator"):
             variables["description"] = t(
-                "推荐人须回避：有其他管理员时，您提交的推荐须由对方审核和授予。",
+                "推荐人须回避：有其他妇联干部时，您提交的推荐须由对方审核和授予。",
                 "You cannot decide a nomination that you make, unless nobody else can.",
             )
         return super().show_form(form, title, fields, key, **variables)

@@ -123,7 +123,7 @@ FIELDS = (
     replace(
         ORGANISATION_FIELD,
         hint=(
-            "只有该组织的管理员和结对志愿者可以查看档案，上级只能看到编号和走访期限。",
+            "只有该组织的妇联干部和结对志愿者可以查看档案，上级只能看到编号和走访期限。",
             (
                 "Only this organisation's coordinators and the paired volunteers can read the "
                 "record. Higher levels see its number and when a visit is due."

@@ -14,7 +14,7 @@ OWN, LISTED = "own", "listed"
 
 
 class NobodyCouldRead(Invalid):
-    zh = "该家庭所在的组织还没有管理员，导入后无人能查看档案。请选择归入哪个组织。"
+    zh = "该家庭所在的组织还没有妇联干部账号，导入后无人能查看档案。请选择归入哪个组织。"
     en = "This family's organisation has no coordinator to read it. Choose where to file it."
 
 
@@ -54,7 +54,7 @@ def ask_where_to_file(own: Document) -> Question:
     name = own["name"]
     return Question(
         FILING,
-        "有些家庭所在的村（社区）还没有管理员。家庭档案只有所属组织的管理员能查看，归入哪里？",
+        "有些家庭所在的村（社区）还没有妇联干部账号。家庭档案只有所属组织的妇联干部能查看，归入哪里？",
         "Some villages have no coordinator, and only an organisation's own coordinators can read "
         "its families. Where should theirs be filed?",
         [
@@ -67,7 +67,7 @@ def ask_where_to_file(own: Document) -> Question:
             answer(
                 FILING,
                 LISTED,
-                "归入各村；只有该村今后的管理员能查看",
+                "归入各村；只有该村今后的妇联干部能查看",
                 "Under the villages; only their future coordinators can read them",
             ),
         ],

@@ -389,19 +389,19 @@ class VisitorNotAdult(Conflict):
 
 
 class ScreeningMissing(Conflict):
-    zh = "走访儿童须有一年内的违法犯罪记录查询，请管理员先登记查询记录。"
+    zh = "走访儿童须有一年内的违法犯罪记录查询，请妇联干部先登记查询记录。"
     en = "Visiting children needs a record check from the last year. A coordinator can add one."
 
 
 class PairingNotConfirmed(Conflict):
-    zh = "该志愿者的资料已合并，须由管理员重新确认结对。"
+    zh = "该志愿者的资料已合并，须由妇联干部重新确认结对。"
     en = "This volunteer's profile was merged. A coordinator must confirm the pairing again."
 
 
 class MemberNotConfirmed(Conflict):
     zh = (
-        "您是在该服务队与家庭结对后加入的。经该家庭所在地的管理员确认后，"
-        "才能查看档案和走访；已提醒管理员。"
+        "您是在该服务队与家庭结对后加入的。经该家庭所在地的妇联干部确认后，"
+        "才能查看档案和走访；已提醒妇联干部。"
     )
     en = (
         "You joined this team after it was paired with a family. You can see and visit the family "

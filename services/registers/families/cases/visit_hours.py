@@ -58,7 +58,7 @@ _PUBLIC_LEVELS = ("city", "county", "town")
 
 
 class OwnVisit(Forbidden):
-    zh = "本人的走访须由其他管理员或上级管理员确认。"
+    zh = "本人的走访须由其他妇联干部或上级妇联干部确认。"
     en = "Your own visits must be confirmed by another coordinator, here or at a higher level."
 
 

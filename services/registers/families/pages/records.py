@@ -51,7 +51,7 @@ _RELATED = {
     "gifts": {"/desk/registers/distribution": ("发放表", "Distribution sheet")},
 }
 _ADD_LINKED = {
-    "visits": ("记走访", "Record visit"),
+    "visits": ("登记走访", "Record visit"),
     "gifts": ("新增慰问", "Add gift"),
     "pairings": ("新增结对", "Add pairing"),
 }

@@ -133,7 +133,7 @@ def _pending_row(
     ):
         notes.append(
             t(
-                "本人的走访，须由其他管理员确认。",
+                "本人的走访，须由其他妇联干部确认。",
                 "Your own visit. Another coordinator must confirm it.",
             )
         )
@@ -251,7 +251,7 @@ class VisitPages(CarePages):
         if has_ended and case.get("minutes"):
             return done(
                 url,
-                "走访已结束，管理员确认后计入时长。",
+                "走访已结束，妇联干部确认后计入时长。",
                 "Visit ended. Its hours count once a coordinator confirms them.",
             )
         if has_ended:

@@ -156,7 +156,7 @@ class NotAnswered(Conflict):
 class RecipientAnswers(Forbidden):
     """Raised when somebody else acts for an organisation that has a coordinator."""
 
-    zh = "该组织有管理员，请由其本人办理。"
+    zh = "该组织有妇联干部账号，请由其本人办理。"
     en = "This organisation has a coordinator, who must do this."
 
 

@@ -62,7 +62,7 @@ def _details(line: Line) -> list[str]:
         by = name and f" by {name}"
         details.append(t(f"{name} {moment} 已读".strip(), f"Read{by}, {moment}"))
     if line.standing.is_missing and not line.has_coordinator:
-        details.append(t("没有管理员，请电话联系", "No coordinator: telephone them"))
+        details.append(t("没有妇联干部账号，请电话联系", "No coordinator: telephone them"))
     elif line.standing.is_missing and record["reminded_on"]:
         day = on_day(record["reminded_on"])
         details.append(t(f"{day} 已催办", f"Reminded {day}"))

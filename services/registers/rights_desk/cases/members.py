@@ -160,8 +160,8 @@ DESK_MEMBERS = CaseType(
     noun=("权益岗成员", "desk member"),
     description=(
         (
-            "只有权益岗成员能查看求助。成员须是管理员，由他人提名、在岗成员确认；"
-            "首位成员由提名人以外的另一位管理员确认。"
+            "只有权益岗成员能查看求助。成员须是妇联干部，由他人提名、在岗成员确认；"
+            "首位成员由提名人以外的另一位妇联干部确认。"
         ),
         (
             "Only desk members can read help requests. Propose another coordinator, and a current "
@@ -236,7 +236,7 @@ DESK_MEMBERS = CaseType(
                     en="reason",
                     required=False,
                     hint=(
-                        "其他管理员可见，请勿写求助内容。最后一位成员离岗后，全部记录转上级权益岗。",
+                        "其他妇联干部可见，请勿写求助内容。最后一位成员离岗后，全部记录转上级权益岗。",
                         (
                             "Other coordinators can read this, so mention no case. When the "
                             "last member leaves, all cases pass to the desk above."

@@ -111,7 +111,7 @@ _EXCLUDED_ORGANISATION = CaseField(
 EXCLUSION_FIELDS = (
     CaseField(
         name="keep_from",
-        zh="不能让谁知道",
+        zh="需回避人员",
         en="who must not know",
         required=False,
         hint=(

@@ -135,14 +135,14 @@ class ReviewTooLate(Invalid):
 class SelfAppointment(Forbidden):
     """Raised when coordinators appoint or confirm themselves."""
 
-    zh = "不能提名或确认本人，请由另一位管理员办理。"
+    zh = "不能提名或确认本人，请由另一位妇联干部办理。"
     en = "You cannot appoint or confirm yourself. Ask another coordinator."
 
 
 class NotACoordinator(Invalid):
     """Raised when the person appointed is not an active coordinator of the organisation."""
 
-    zh = "权益岗成员须是该组织的管理员。请先在“权限管理”中授权。"
+    zh = "权益岗成员须是该组织的妇联干部。请先在“权限管理”中授权。"
     en = "A desk member must be a coordinator of this organisation. Give them that role first."
 
 

@@ -77,7 +77,7 @@ class HelpRequestPages(CasePages):
         related = _MEMBER_PAGES if desk["is_member"] else {_REPORTED_URL: _REPORTED_TITLE}
         return desk | {
             "new_url": f"{URL}/new" if desk["has_desk"] else "",
-            "new_label": t("有人求助", "Record a request"),
+            "new_label": t("登记求助", "Record a request"),
             "related": [(url, t(*title)) for url, title in related.items() if desk["has_desk"]],
             "organisations": [],
             "waiting": awaiting_user(self.cases, current(), self.context),

@@ -82,7 +82,7 @@ def _visit_task(family: CaseView) -> Task:
         t(f"走访家庭 {number}", f"Visit family {number}"),
         _last_seen(family),
         href=f"/desk/families/{key}",
-        actions=[Action(t("记走访", "Record visit"), f"/desk/visits/new?family_id={key}")],
+        actions=[Action(t("登记走访", "Record visit"), f"/desk/visits/new?family_id={key}")],
         due=family["next_due"],
     )
 

@@ -67,7 +67,7 @@ def _missing_tasks(own_ids: list[str], context: Context) -> Iterator[Task]:
             title, total = notices[key]["title"], len(standings)
             yield MISSING.task(
                 key,
-                t(f"{missing}个单位未办：{title}", f"{missing} of {total} missing: {title}"),
+                t(f"{missing}个单位未报送：{title}", f"{missing} of {total} missing: {title}"),
                 href=f"{NOTICES_URL}/{key}",
                 due=date.fromisoformat(notices[key]["due"]),
             )

@@ -47,7 +47,7 @@ class OwnCodeWrong(Invalid):
 class SmsLimitReached(Conflict):
     """Raised for every number once the office's daily limit of SMS codes is reached."""
 
-    zh = "今天的短信验证码已发完。请用密码登录、明天再试，或联系所在的村（社区）妇联。"
+    zh = "今天的短信验证码已发完。请用密码登录、明天再试，或联系村（社区）妇联。"
     en = (
         "No more codes can be sent by SMS today. Use your password, try again tomorrow or "
         "contact your local women's federation."
@@ -57,7 +57,7 @@ class SmsLimitReached(Conflict):
 class CodesHeld(Conflict):
     """Raised for every number while a restored copy is not confirmed as live."""
 
-    zh = "系统刚从备份恢复，管理员确认前无法发送验证码。请用密码登录，或联系所在的村（社区）妇联。"
+    zh = "系统刚从备份恢复，系统管理员确认前无法发送验证码。请用密码登录，或联系村（社区）妇联。"
     en = (
         "This site was restored from a backup and sends no codes until an administrator confirms "
         "it. Use your password or contact your local women's federation."

@@ -13,11 +13,11 @@ from shared.sole_decisions.waivers import Waiver, decide_alone, waive
 from shared.storage.repeats import is_retry
 
 _SERVER_RESET = (
-    "没有其他管理员的，请安装人员在服务器上运行 kindhours reset-password。",
+    "无人可以确认的，请安装人员在服务器上运行 kindhours reset-password。",
     " If there is none, ask whoever runs the server to use kindhours reset-password.",
 )
 _COLLEAGUE_FIRST = (
-    "该管理员自己的账号也待确认的，须先为其办理。",
+    "该妇联干部自己的账号也待确认的，须先为其办理。",
     " If that coordinator's own account awaits confirmation, deal with it first.",
 )
 
@@ -25,7 +25,7 @@ _COLLEAGUE_FIRST = (
 class IssuerVouches(Forbidden):
     """Raised when a coordinator tries to confirm a step that she took herself."""
 
-    zh = "此账号的登录码、号码修改或认领合并由您经办，须由另一位管理员当面确认。"
+    zh = "此账号的登录码、号码修改或认领合并由您经办，须由另一位妇联干部当面确认。"
     en = (
         "You issued this account's code, entered its number or handed it over, so another "
         "coordinator must confirm the volunteer's identity in person."
@@ -35,7 +35,7 @@ class IssuerVouches(Forbidden):
 class VouchesForHerself(Forbidden):
     """Raised when a coordinator tries to confirm their own account."""
 
-    zh = "不能为自己确认，请由另一位管理员办理。"
+    zh = "不能为自己确认，请由另一位妇联干部办理。"
     en = "You cannot confirm your own identity. Ask another coordinator."
 
 

@@ -47,7 +47,7 @@ class PasswordDiffers(Invalid):
 class CodeWrong(Invalid):
     """Raised when a sign-in code does not match the volunteer number, has expired or was used."""
 
-    zh = "志愿者编号或登录码不正确，或登录码已过期，请向管理员重新获取。"
+    zh = "志愿者编号或登录码不正确，或登录码已过期，请向妇联干部重新获取。"
     en = (
         "The volunteer number or code is incorrect, or the code has expired. Ask your "
         "coordinator for a new code."

@@ -36,7 +36,7 @@ class OneTimeCodeWrong(Invalid):
 class NotForHerself(Forbidden):
     """Raised when a coordinator tries to use the staff reset on their own account."""
 
-    zh = "请另一位管理员为您办理，或在“我的资料”中凭密码关闭。"
+    zh = "请另一位妇联干部为您办理，或在“我的资料”中凭密码关闭。"
     en = "Ask another coordinator, or turn it off with your password in “My profile”."
 
 

@@ -19,7 +19,7 @@ _REQUESTED = (
     "If there is a record to claim, a code is on its way to the phone on file.",
 )
 _FORWARDED = (
-    "如有可认领的记录，管理员会看到您的申请。",
+    "如有可认领的记录，妇联干部会看到您的申请。",
     "If there is a record to claim, your coordinator will see your request.",
 )
 

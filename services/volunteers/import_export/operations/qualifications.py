@@ -40,7 +40,7 @@ _FROM_THEN_ON = re.compile(rf".+[-–—~～至]\s*(?:{'|'.join(PERMANENT)})")
 
 
 class QualificationWithdrawn(Invalid):
-    zh = "管理员已取消此人的这项资格，或缩短了有效期。请说明是否恢复。"
+    zh = "妇联干部已取消此人的这项资格，或缩短了有效期。请说明是否恢复。"
     en = "A coordinator removed or shortened this qualification. Say whether to restore it."
 
 

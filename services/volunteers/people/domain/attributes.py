@@ -130,7 +130,7 @@ def replace_attested(
 
 
 class OwnGuardianLink(Forbidden):
-    zh = "不能确认自己的监护关系，请由另一位管理员办理。"
+    zh = "不能确认自己的监护关系，请由另一位妇联干部办理。"
     en = "You cannot confirm your own guardian link. Ask another coordinator."
 
 
@@ -140,7 +140,7 @@ class NotAChild(Conflict):
 
 
 class AgeUnconfirmed(Conflict):
-    zh = "该志愿者的出生日期由成年改为未成年，须经另一位管理员当面确认身份后，才能关联监护人。"
+    zh = "该志愿者的出生日期由成年改为未成年，须经另一位妇联干部当面确认身份后，才能关联监护人。"
     en = (
         "This volunteer's birth date was changed from an adult's. Another coordinator must confirm "
         "their identity in person before a guardian can be linked."

@@ -82,7 +82,7 @@ class DeletionNotConfirmed(Invalid):
 class DeletionNeedsCoordinator(Conflict):
     """Raised when a suspended volunteer deletes their account, which would end the suspension."""
 
-    zh = "账号停用期间，请联系所在组织的管理员办理注销。"
+    zh = "账号停用期间，请联系所在组织的妇联干部办理注销。"
     en = "While your account is suspended, ask your coordinator to delete it."
 
 

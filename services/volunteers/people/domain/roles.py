@@ -38,7 +38,7 @@ class RoleNotYours(Forbidden):
 class OwnRole(Forbidden):
     """Raised when the caller tries to grant themselves a role."""
 
-    zh = "不能给自己授予角色，请由其他管理员操作。"
+    zh = "不能给自己授予角色，请由其他系统管理员操作。"
     en = "You cannot assign a role to yourself. Ask another administrator."
 
 

@@ -112,7 +112,7 @@ class AlreadyMerged(Conflict):
 class OwnQualification(Forbidden):
     """Raised when a coordinator tries to verify their own qualification."""
 
-    zh = "不能为自己认定资格，请由另一位管理员操作。"
+    zh = "不能为自己认定资格，请由另一位妇联干部操作。"
     en = "You cannot verify your own qualification. Ask another coordinator."
 
 

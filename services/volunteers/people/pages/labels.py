@@ -41,7 +41,7 @@ MISSING_DETAILS = {
 }
 ROLES = {
     "organiser": Bilingual("活动负责人", "Organiser"),
-    "coordinator": Bilingual("管理员", "Coordinator"),
+    "coordinator": Bilingual("妇联干部", "Coordinator"),
     "administrator": Bilingual("系统管理员", "Administrator"),
 }
 COLOURS = {

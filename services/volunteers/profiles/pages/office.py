@@ -52,7 +52,7 @@ _CONFIRMED = (
     "Confirmed. Ask the volunteer to reload their page and choose Continue.",
 )
 _PARTLY_CONFIRMED = (
-    "已确认。其中由您经办的事项，还须另一位管理员确认。",
+    "已确认。其中由您经办的事项，还须另一位妇联干部确认。",
     "Confirmed, except for your own part, which another coordinator must confirm.",
 )
 

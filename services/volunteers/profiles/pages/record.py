@@ -45,7 +45,7 @@ _TABS = {
 }
 _MERGE_STEPS = {
     "merged": Bilingual("并入", "Merged into"),
-    "absorbed": Bilingual("合并了重复资料", "Merged with duplicate"),
+    "absorbed": Bilingual("合并了重复档案", "Merged with duplicate"),
     "undone": Bilingual("撤销合并", "Separated from"),
 }
 
@@ -164,7 +164,7 @@ def _list_unconfirmed(volunteer: Volunteer, context: Context) -> list[Detail]:
     names = context.store.people.names(evidence.list_participants(volunteer))
     details = []
     if issuer := volunteer.get("provisional_by"):
-        label = t("经管理员设置了密码", "Password set with a coordinator's help")
+        label = t("经妇联干部设置了密码", "Password set with a coordinator's help")
         details.append(Detail(label, _handled_by(names.get(issuer))))
     for step in evidence.list_steps(volunteer):
         is_by_staff = step["step"] not in ("reset", "claim")
@@ -291,7 +291,9 @@ def _list_changes(person: Profile) -> list[HistoryEntry]:
         title = t(
             f"同意个人信息处理说明第{version}版", f"Accepted the privacy notice, version {version}"
         )
-        note = t("由管理员代为登记", "entered by a coordinator") if consent["entered_by"] else None
+        note = (
+            t("由妇联干部代为登记", "entered by a coordinator") if consent["entered_by"] else None
+        )
         entries.append(HistoryEntry(consent["at"], "shield-check", title, (note,)))
     for change in person["standings"]:
         title = str(labels.STATUS_CHANGES[change["step"]])

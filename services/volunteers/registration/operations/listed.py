@@ -38,7 +38,7 @@ class ConsentUndeclared(Invalid):
 class DeletedOnRequest(Invalid):
     """Raised when a row would bring back the details of a deleted account."""
 
-    zh = "此人的账号已注销，不能再导入，请删除该行。本人愿意的，可自行注册或由管理员代为登记。"
+    zh = "此人的账号已注销，不能再导入，请删除该行。本人愿意的，可自行注册或由妇联干部代为登记。"
     en = (
         "This person's account was deleted, so a file cannot add them again. Remove the row. "
         "If they wish to return, they can register, or you can use “Add volunteer”."

@@ -61,7 +61,7 @@ def test_bulk_accept_names_the_applicant_who_gets_no_place(service: ActivitiesSe
     page = organiser_browser(service).get(f"/organise/{activity['activity_id']}")
     form = tick(page.forms["decide"], 0, 1, 2)
     text = main_text(form.submit("verdict", value="accept").follow())
-    assert "已录取2人" in text
+    assert "已通过2人" in text
     assert "李002" in text
     assert "已满员" in text
     assert sorted(row["status"] for row in service.sign_ups()) == [
@@ -90,7 +90,7 @@ def test_decision_submitted_twice_applies_once(service: ActivitiesService) -> No
     page = organiser_browser(service).get(f"/organise/{activity['activity_id']}")
     form = tick(page.forms["decide"], 0)
     for _ in range(2):
-        assert "已录取1人" in main_text(form.submit("verdict", value="accept").follow())
+        assert "已通过1人" in main_text(form.submit("verdict", value="accept").follow())
     assert sorted(row["status"] for row in service.sign_ups()) == ["accepted", "applied"]
 
 

@@ -168,7 +168,7 @@ def test_page_names_the_next_shift_when_none_is_open(service: ActivitiesService)
     service.store.sign_ups.rows.update_one(
         {"_id": scenario.sign_up_ids[1]}, {"$set": {"status": "waitlisted", "queue": 1}}
     )
-    assert "录取后才能签到" in main_text(browser_for(service, scenario.people[1]).get("/c"))
+    assert "审核通过后才能签到" in main_text(browser_for(service, scenario.people[1]).get("/c"))
     nothing = browser_for(service, service.put_volunteer()).get("/c")
     assert nothing.html.find("main").find("a", href="/activities")
     browser_for(service, scenario.people[0]).get(

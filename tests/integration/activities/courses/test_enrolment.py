@@ -103,7 +103,7 @@ def test_page_has_one_button_for_all_lessons(service: ActivitiesService) -> None
     assert "到课满60%即通过" in main_text(page)
     buttons = page.html.find_all("button", string="报名全部 3 节课")
     assert len(buttons) == 1
-    assert "已录取" in main_text(form_posting_to(page, "/sign-up").submit().follow())
+    assert "已通过" in main_text(form_posting_to(page, "/sign-up").submit().follow())
     assert len(service.sign_ups()) == 3
 
 

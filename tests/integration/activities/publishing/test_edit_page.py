@@ -79,7 +79,7 @@ def test_places_below_those_taken_are_refused_beside_the_field(service: Activiti
     refused = fill_activity_form(page, shifts__0__roles__0__places="1").submit(
         "do", value="save", status=409
     )
-    assert "已录取2人" in refused.html.find(id="e-shifts.0.roles.0.places").text
+    assert "已通过2人" in refused.html.find(id="e-shifts.0.roles.0.places").text
 
 
 def test_draft_is_completed_and_published(service: ActivitiesService) -> None:

@@ -60,7 +60,7 @@ def test_search_shows_all_rows_with_counts_and_is_logged(
 ) -> None:
     page = browser.get("/office/rosters?show=1")
     assert len(names(page)) == 10
-    assert "共 10 人次：已录取 8、候补 2" in main_text(page)
+    assert "共 10 人次：已通过 8、候补 2" in main_text(page)
     assert "13800138000" in page.text
     [log_entry] = service.store.database["looks"].find()
     assert (log_entry["form"], log_entry["rows"], log_entry["whole_phones"]) == ("page", 10, 10)

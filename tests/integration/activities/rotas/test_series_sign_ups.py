@@ -92,8 +92,8 @@ def test_volunteer_chooses_dates_and_leaves_the_series_on_the_pages(service, ser
     assert "至少选择一个日期" in main_text(page)
     form = page.forms["sign-up"]
     form["shift_ids"] = shifts[:3]
-    assert main_text(form.submit()).count("已录取") == 3
-    assert main_text(form.submit()).count("已录取") == 3
+    assert main_text(form.submit()).count("已通过") == 3
+    assert main_text(form.submit()).count("已通过") == 3
     page = browser.get(page.request.url)
     assert [box["value"] for box in page.html.select("[name=shift_ids]")] == shifts[3:]
     month = organiser_browser(service).get(f"/organise/{activity_id}").click(href="/rota$").follow()

@@ -37,7 +37,7 @@ def test_volunteer_signs_up_in_two_taps_from_the_home_page(
     assert received.status_code == 303
     sign_up_page = received.follow()
     assert {"zh": "报名成功", "en": "your place is confirmed"}[language] in main_text(sign_up_page)
-    assert {"zh": "已录取", "en": "Accepted"}[language] in main_text(sign_up_page)
+    assert {"zh": "已通过", "en": "Accepted"}[language] in main_text(sign_up_page)
     [row] = service.sign_ups()
     assert sign_up_page.request.path == f"/my/shifts/{row['_id']}"
     assert row["status"] == "accepted"

@@ -159,7 +159,7 @@ def test_giver_is_not_asked_to_call_and_then_sees_that_she_was_replaced(service)
     service.sign_up(later, shift.giver)
     shift.take(service.put_volunteer())
     badges = giver.get("/my/shifts").html.select(".item .badge")
-    assert [badge.text.strip() for badge in badges] == ["已录取", "已由他人替班"]
+    assert [badge.text.strip() for badge in badges] == ["已通过", "已由他人替班"]
 
 
 def test_early_offer_shows_only_to_the_waitlist_and_through_its_link(service):

@@ -37,7 +37,7 @@ def colleague(service):
 
 @pytest.mark.parametrize(
     ("first", "second", "status", "outcome"),
-    [("accept", "decline", "accepted", "已录取"), ("decline", "accept", "declined", "未录取")],
+    [("accept", "decline", "accepted", "已通过"), ("decline", "accept", "declined", "未通过")],
 )
 def test_the_second_organiser_changes_nothing_and_learns_who_decided(
     service, first, second, status, outcome

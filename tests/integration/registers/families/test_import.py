@@ -268,4 +268,4 @@ def test_uploader_chooses_where_to_file_families_that_nobody_could_read(
     [family] = village.database.families.find()
     assert family["organisation_id"] == filed_under
     page = browser.get(f"/desk/families/{family['_id']}")
-    assert ("何月娥" in page, "还没有管理员" in page) == (choice == "own", choice == "listed")
+    assert ("何月娥" in page, "还没有妇联干部账号" in page) == (choice == "own", choice == "listed")

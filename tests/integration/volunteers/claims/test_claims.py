@@ -322,7 +322,7 @@ def test_claimant_is_sent_to_the_nearest_office_with_a_coordinator(
 ) -> None:
     _, headers = register(service)
     browser = open_browser(service.app, headers["Authorization"].removeprefix("Bearer "), "zh")
-    browser.get("/me/claim").mustcontain("找东区的管理员")
+    browser.get("/me/claim").mustcontain("找东区的妇联干部")
 
 
 def test_people_from_a_list_are_one_task_on_today(service: VolunteersService) -> None:

@@ -51,7 +51,7 @@ def test_removing_a_role_leads_to_what_the_person_still_holds(service):
 
 @pytest.mark.parametrize(
     ("language", "names"),
-    [("zh", ["活动负责人", "管理员"]), ("en", ["Organiser", "Coordinator"])],
+    [("zh", ["活动负责人", "妇联干部"]), ("en", ["Organiser", "Coordinator"])],
 )
 def test_powers_name_each_role_and_lead_to_that_persons_roles(service, language, names):
     person = service.person("organiser")
