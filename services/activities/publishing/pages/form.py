@@ -62,7 +62,7 @@ class ActivityForm(Form):
 
     def __init__(self, first: Mapping[str, Any], name: str = "") -> None:
         super().__init__(first, name)
-        self._initial_settings = _collapsed_values(self.first)
+        self._initial_values = _filled_values(self.first)
         self.boxes = request.form.getlist("boxes")
         self.effects: Effects | None = None
         self.step = request.form.get("do", "") if self.sent else ""
@@ -80,10 +80,11 @@ class ActivityForm(Form):
         return row_layout(self.first)
 
     @property
-    def shows_settings(self) -> bool:
-        """Return whether the collapsed section contains an error or a changed value."""
-        has_error = any(name.partition(".")[0] in _COLLAPSED_FIELDS for name in self.errors)
-        return has_error or (self.sent and _collapsed_values(self.first) != self._initial_settings)
+    def open_groups(self) -> set[str]:
+        """Name the groups of settings that contain an error or a changed value."""
+        changed = _filled_values(self.first) ^ self._initial_values if self.sent else set()
+        names = {name.partition(".")[0] for name in (*self.errors, *dict(changed))}
+        return {group for group, fields in _SETTING_GROUPS.items() if names.intersection(fields)}
 
     def read_picture(self) -> bytes | None:
         """Return the new picture, empty bytes to remove it, or None to keep it.
@@ -161,32 +162,22 @@ class ActivityEditForm(EditForm, ActivityForm):
         return succeeded
 
 
-_COLLAPSED_FIELDS = (
-    "belongs_to",
-    "bring",
-    "contact",
-    "mode",
-    "withdrawal_minutes",
-    "opens_at",
-    "closes_at",
-    "minimum_age",
-    "maximum_age",
-    "qualifications",
-    "in_charge",
-    "person_in_charge_id",
-    "point",
-    "check_in",
-    "team_ids",
-    "course",
-)
+_SETTING_GROUPS = {
+    "contact": ("in_charge", "person_in_charge_id", "contact", "bring"),
+    "work": ("belongs_to",),
+    "sign_up": ("mode", "opens_at", "closes_at", "withdrawal_minutes"),
+    "eligibility": ("minimum_age", "maximum_age", "qualifications", "team_ids"),
+    "course": ("course",),
+    "location": ("point", "check_in"),
+}
+"""The fields of each folded group under More settings."""
 
 
-def _collapsed_values(values: Mapping[str, Any]) -> set[tuple[str, str]]:
-    """Return (name, text) of each value that is filled in within the collapsed section."""
+def _filled_values(values: Mapping[str, Any]) -> set[tuple[str, str]]:
+    """Return (name, text) of each value that is filled in."""
     return {
         (name, str(item))
         for name, value in values.items()
-        if name.partition(".")[0] in _COLLAPSED_FIELDS
         for item in (value if isinstance(value, list) else [value])
         if item not in (None, "") and item is not False
     }

@@ -253,10 +253,17 @@ def test_an_organiser_sees_all_errors_in_plain_words(service: ActivitiesService)
     assert "The end must be after the start." in summary
 
 
-@pytest.mark.parametrize(("mode", "is_open"), [("first_come", False), ("organiser_chooses", True)])
-def test_an_organisers_changed_settings_stay_open_after_a_refusal(
-    service: ActivitiesService, mode: str, is_open: bool
+@pytest.mark.parametrize(
+    ("values", "opened"),
+    [
+        ({"mode": "first_come"}, []),
+        ({"mode": "organiser_chooses"}, ["settings-sign_up"]),
+        ({"minimum_age": "many", "bring": "手套"}, ["settings-contact", "settings-eligibility"]),
+    ],
+)
+def test_only_the_groups_that_an_organiser_changed_stay_open_after_a_refusal(
+    service: ActivitiesService, values: dict[str, str], opened: list[str]
 ) -> None:
-    form = fill_activity_form(organiser_browser(service).get("/organise/new"), mode=mode)
+    form = fill_activity_form(organiser_browser(service).get("/organise/new"), **values)
     refused = form.submit("do", value="publish", status=422)
-    assert refused.html.find(id="more-settings").has_attr("open") == is_open
+    assert [group["id"] for group in refused.html.select("#more-settings [open]")] == opened
