@@ -1,5 +1,7 @@
 """The statistics of confidential cases (/desk/statistics), to view, print or download."""
 
+from typing import NamedTuple
+
 from flask import Response
 
 from services.registers.context import Context
@@ -7,7 +9,12 @@ from services.registers.documents.pages import BackLink, is_download, table_resp
 from services.registers.documents.views.tables import Table
 from services.registers.figures.api import CaseStatisticsArgs, parse_statistics_query
 from services.registers.figures.domain.privacy import StatisticsWithheld
-from services.registers.figures.views.case_statistics import SCOPES, CaseTable, build_table
+from services.registers.figures.views.case_statistics import (
+    SCOPES,
+    CaseTable,
+    StatisticsRow,
+    build_table,
+)
 from services.registers.figures.views.confidential_types import counted_types
 from shared.pages import Form, Pages, t
 from shared.pages.form_data import load_query
@@ -23,6 +30,15 @@ _COLUMNS = {
     "change": ("同比（%）", "Change (%)"),
 }
 _HALVES = {None: ("", ""), 1: ("上半年", ", first half"), 2: ("下半年", ", second half")}
+_CHANNELS = ("visits", "calls")
+
+
+class RowGroup(NamedTuple):
+    """Rows that answer one question. ``total`` is given if they add up to it."""
+
+    label: str
+    rows: list[StatisticsRow]
+    total: StatisticsRow | None = None
 
 
 def pages(context: Context) -> Pages:
@@ -41,8 +57,12 @@ def pages(context: Context) -> Pages:
             f"{name}{year}年{half[0]}{case_type.title[0]}分类统计表",
             f"{name}: {case_type.title[1].lower()} by category, {year}{half[1]}",
         )
+        groups: list[RowGroup] = []
+        totals: dict[str, StatisticsRow] = {}
         try:
-            table = _as_sheet(title, build_table(statistics, args["scope"]), context)
+            counts = build_table(statistics, args["scope"])
+            totals = {row["name"]: row for row in counts["totals"]}
+            table, groups = _as_sheet(title, counts, context), _group_rows(counts)
         except StatisticsWithheld as refusal:
             if is_download():
                 raise
@@ -54,6 +74,8 @@ def pages(context: Context) -> Pages:
             BackLink("/desk/report", t("工作总结", "Work report")),
             "figures/case_statistics.html",
             title=t("维权统计", "Statistics"),
+            groups=groups,
+            totals=totals,
             years=[(choice, str(choice)) for choice in years_to_review(context.today, int(year))],
             form=Form(args | chosen),
             types=[(key, t(*entry.case_type.title)) for key, entry in counted_types().items()],
@@ -62,6 +84,19 @@ def pages(context: Context) -> Pages:
         )
 
     return routes
+
+
+def _group_rows(table: CaseTable) -> list[RowGroup]:
+    """Split the table by subject, channel and outcome, leaving out rows without any case."""
+    total, *others = table["totals"]
+    rows = [row for row in others if row["count"] or row["previous"]]
+    channels = [row for row in rows if row["name"] in _CHANNELS]
+    groups = (
+        RowGroup(t("反映的问题", "Subject"), table["categories"] or [], total),
+        RowGroup(t("来源渠道", "Channel"), channels, total),
+        RowGroup(t("办理情况", "Outcome"), [row for row in rows if row not in channels]),
+    )
+    return [group for group in groups if group.rows]
 
 
 def _as_sheet(title: str, table: CaseTable, context: Context) -> Table:

@@ -132,6 +132,30 @@ def test_a_desk_counts_live_without_the_cases_that_exclude_the_caller(office, st
     assert ["Handled", 3, 75, 0, ""] in rows
 
 
+def page_tables(page):
+    return [
+        [" ".join(row.stripped_strings) for row in table.select("tr")]
+        for table in page.html.select("main table")
+    ]
+
+
+def test_the_page_groups_subjects_channels_and_outcomes_with_one_precision(office):
+    assert "Nothing was recorded" in office.browser(office.town).get("/desk/statistics")
+    office.receive(office.town, 2)
+    office.receive(office.town, category="property", answered=False)
+    subjects, channels, outcomes = page_tables(office.browser(office.town).get("/desk/statistics"))
+    assert sorted(row.split()[-1] for row in subjects[1:]) == ["100.0%", "33.3%", "66.7%"]
+    assert channels == ["Channel Cases Share", "By phone 3 100.0%", "Total 3 100.0%"]
+    assert outcomes == ["Outcome Cases Share", "Handled 2 66.7%"]
+
+
+def test_the_page_hides_a_small_category_from_outsiders(office, clock):
+    office.receive(office.town, 2)
+    clock.now = NEXT_YEAR
+    subjects, *_ = page_tables(office.browser(office.outsider).get("/desk/statistics?year=2026"))
+    assert subjects[1:] == ["Other 2 100.0%", "Total 2 100.0%"]
+
+
 def test_a_submitted_report_shares_the_desks_total_and_no_later_case(office):
     """``value`` is the submitted total (2 cases + 10 from paper), and ``now`` today's figure."""
     office.receive(office.town, 2)
