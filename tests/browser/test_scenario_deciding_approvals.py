@@ -129,13 +129,13 @@ def _about(finding: Plain, activity: Plain) -> bool:
 def pending_count(page: Page, kind: str) -> int:
     """Open the list of a kind, which starts with the pending items, and count them."""
     page.goto(f"/office/{kind}")
-    return page.locator(f"main .item a[href^='/office/{kind}/']").count()
+    return page.locator(f"main tbody a[href^='/office/{kind}/']").count()
 
 
 def open_item(page: Page, kind: str, key: str) -> None:
     """Open an item from the list of its kind."""
     page.goto(f"/office/{kind}")
-    page.locator(f"main .item a[href^='/office/{kind}/{key}']").click()
+    page.locator(f"main tbody a[href^='/office/{kind}/{key}']").click()
     assert page_checks.layout(page) == []
 
 

@@ -43,16 +43,16 @@ def test_only_the_issuers_coordinator_finds_and_revokes_a_certificate(
         signed.open(OTHER, [("coordinator", f"/{COUNTY}/")]),
     )
     stranger = signed.open(OTHER, [("coordinator", f"/{ELSEWHERE}/")])
-    [row] = county.get(office).html.select("#issued .item")
+    [row] = county.get(office).html.select("#issued tbody tr")
     number = row.select_one("[name=number]")["value"]
     for term in (number.lower(), "王秀英"):
-        assert len(county.get(office, {"number": term}).html.select("#issued .item")) == 1
-        assert not stranger.get(office, {"number": term}).html.select("#issued .item")
-    assert not county.get(office, {"number": "无此人"}).html.select("#issued .item")
+        assert len(county.get(office, {"number": term}).html.select("#issued tbody tr")) == 1
+        assert not stranger.get(office, {"number": term}).html.select("#issued tbody tr")
+    assert not county.get(office, {"number": "无此人"}).html.select("#issued tbody tr")
 
     form = next(form for form in county.get(office).forms.values() if "reason" in form.fields)
     form["reason"] = "单位名称有误"
-    [row] = form.submit().follow().html.select("#issued .item")
+    [row] = form.submit().follow().html.select("#issued tbody tr")
     assert row.select_one(".badge").text == "已撤销"
     assert "单位名称有误" in row.text
     assert not row.select("form")

@@ -143,4 +143,4 @@ def test_without_a_proof_nobody_can_approve_and_the_filer_may_withdraw(
     waiting = office_site.open().get("/office/back-entries")
     assert "No back-entries to approve" in waiting.text
     withdrawn = office_site.open().get("/office/back-entries", {"state": "withdrawn"})
-    assert len(withdrawn.html.select("main .item")) == 1
+    assert len(withdrawn.html.select("main tbody tr")) == 1

@@ -40,9 +40,9 @@ def test_decision_is_applied_and_the_next_day_is_shown(
     assert flash_message(page) == "Decision saved. There is nothing else to review."
     assert office_site.service.minutes(VOLUNTEER) == 540 + 480
     history = office_site.open().get("/office/approvals").click("Decided")
-    assert [badge.text for badge in history.html.select(".item .badge")] == ["Rejected", "Approved"]
+    assert [badge.text for badge in history.html.select("tbody .badge")] == ["Rejected", "Approved"]
     town = office_site.open(grants=[("coordinator", PATH)])
-    assert not town.get("/office/approvals?state=decided").html.select(".item"), (
+    assert not town.get("/office/approvals?state=decided").html.select("tbody"), (
         "the county decides"
     )
 
