@@ -138,6 +138,8 @@ def template_globals() -> dict[str, Any]:
         "when": words.when,
         "day": words.day,
         "on_day": words.on_day,
+        "period_end": words.period_end,
+        "stars": words.stars,
         "clock": words.clock,
         "phone_link": words.phone_link,
         "asset": asset,

@@ -4,13 +4,14 @@ import re
 import unicodedata
 from collections.abc import Callable
 from dataclasses import dataclass
-from datetime import date, datetime
+from datetime import date, datetime, time, timedelta
 from typing import cast
 from zoneinfo import ZoneInfo
 
 from flask import current_app, g
 from markupsafe import Markup, escape
 
+from shared.language.numerals import star_name
 from shared.time.periods import first_day, is_day
 from shared.web.problems import language
 
@@ -102,6 +103,19 @@ def clock(at: datetime) -> str:
 def when(at: datetime) -> str:
     """Format the local date and time."""
     return f"{day(at)} {clock(at)}"
+
+
+def period_end(at: datetime) -> str:
+    """Format the end of a period as ``when`` does, or as its last day if it ends at midnight."""
+    local = at.astimezone(zone())
+    if local.time() != time.min:
+        return when(at)
+    return short_date(local.date() - timedelta(days=1), now().astimezone(zone()).date())
+
+
+def stars(star: int) -> str:
+    """Name a star rating in the user's language."""
+    return star_name(star, language())
 
 
 def dial(phone: str) -> str:

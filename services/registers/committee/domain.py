@@ -8,6 +8,7 @@ from typing import Any, NamedTuple
 
 from services.registers.figures.domain.office_rows import Lines
 from shared.fields import Words
+from shared.language.numerals import chinese_numeral
 from shared.refusal import Conflict, Invalid
 
 Record = Mapping[str, Any]
@@ -52,7 +53,6 @@ _BY_LABEL = {
     for key in labels
     for label in labels[key]
 }
-_DIGITS = "零一二三四五六七八九"
 
 
 class InTheFuture(Invalid):
@@ -150,9 +150,7 @@ def seat_label(member: Record) -> Words:
 
 def term_label(ordinal: int) -> Words:
     """Name a term: 第十二届, Term 12."""
-    tens, units = divmod(ordinal, 10)
-    numeral = _DIGITS[tens] * (tens > 1) + "十" * (tens > 0) + _DIGITS[units] * (units > 0)
-    return f"第{numeral}届", f"Term {ordinal}"
+    return f"第{chinese_numeral(ordinal)}届", f"Term {ordinal}"
 
 
 def roster_order(member: Record) -> tuple[int, int]:

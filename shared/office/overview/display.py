@@ -43,7 +43,7 @@ def format_reading(reading: Reading, *, with_counts: bool = False) -> str:
 
 
 def compare(name: str, comparison: Comparison, period: str) -> tuple[str, float]:
-    """Return a note such as "18% on 2025", and the change. ``period`` names the earlier one."""
+    """Return a note such as 同比增加19人, and the change. ``period`` names the earlier year."""
     current, previous = comparison["current"]["value"], comparison["previous"]["value"]
     if previous is None or not (previous or name in RATES):
         return t(f"{period}无数据", f"No figure for {period}"), 0
@@ -51,10 +51,16 @@ def compare(name: str, comparison: Comparison, period: str) -> tuple[str, float]
     if current is None:
         return t(f"{period}为{before}", f"{before} in {period}"), 0
     if not (change := round(current - previous, 1)):
-        return t(f"与{period}持平", f"Same as {period}"), 0
+        return t("同比持平", f"Same as {period}"), 0
     size = format_number(abs(change))
     if name in RATES:
+        up, down = "上升", "下降"
         size = t(f"{size}个百分点", f"{size} point{'' if size == '1' else 's'}")
     elif name == "hours":
+        up, down = "增长", "下降"
         size = f"{format_number(100 * abs(change) / previous)}%"
-    return t(f"{size}，{period}为{before}", f"{size} on {period} ({before})"), change
+    else:
+        up, down = "增加", "减少"
+        size = t(f"{size}人", size)
+    direction = t(up, "up") if change > 0 else t(down, "down")
+    return t(f"同比{direction}{size}", f"{direction} {size} on {period} ({before})"), change

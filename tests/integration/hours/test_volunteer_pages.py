@@ -53,7 +53,7 @@ def test_volunteer_applies_for_a_star_when_the_rules_require_it(
 ) -> None:
     set_rules(site.service, stars=[60, 600], stars_on_application=True)
     site.credit_attendance()
-    assert "申请 1 星级" in site.open().get("/hours").text
+    assert "申请一星级" in site.open().get("/hours").text
     page = site.open().get("/stars")
     form = next(form for form in page.forms.values() if form.action == "/stars/apply")
     result_page = form.submit().follow()
@@ -126,8 +126,8 @@ def test_each_tab_of_a_volunteers_record_gets_only_its_own_cards(honoured: Volun
     )
     figures = [figure.text.strip() for figure in overview.html.select(".stat-value")]
     assert figures == ["2小时28分", "2小时28分", "1"]  # in all, this year, attendances
-    assert "距 1 星级还差 97小时32分" in overview.text
-    assert "比去年截至5月底多 2小时28分" in overview.text
+    assert "距一星级还差 97小时32分" in overview.text
+    assert "同比增加2小时28分" in overview.text
     assert len(overview.html.select(".chart rect")) == 1
     for page in (overview, hours):
         [entry] = page.html.select("a[href^='/office/hours/lines/']")

@@ -23,6 +23,7 @@ from shared.cases import (
 from shared.conditions import Unmet, as_warnings, status_conditions
 from shared.context import request_id
 from shared.contracts.hours_rewards import StarDeclined
+from shared.language.numerals import star_name
 from shared.refusal import Conflict, Forbidden, Invalid, NotFound, NotYet
 from shared.replicas.conditions import kept_profile, membership_conditions
 from shared.storage.outbox import pack_events
@@ -52,7 +53,7 @@ class NoStarToApplyFor(Conflict):
 class StarHoursTooLow(Conflict):
     """Raised when the applicant's hours or the thresholds have changed since the application."""
 
-    zh = "该志愿者现有服务时长{hours:g}小时，按现行标准达不到{star}星级。"
+    zh = "该志愿者现有服务时长{hours:g}小时，按现行标准达不到{star_zh}。"
     en = "The volunteer now has {hours:g} h, which is not enough for a rating of {star}."
 
 
@@ -139,7 +140,8 @@ def _star_conditions(
     account = _get_account(person["_id"], context, session)
     granted = store.star_applications.granted_star(person["_id"], session)
     if star_for_minutes(account["minutes"], rules.stars) < star:
-        yield Unmet(StarHoursTooLow(hours=account["minutes"] // 6 / 10, star=star))
+        hours = account["minutes"] // 6 / 10
+        yield Unmet(StarHoursTooLow(hours=hours, star=star, star_zh=star_name(star, "zh")))
     elif not rules.stars_on_application:
         yield Unmet(StarsNowAutomatic(), blocks=False)
     elif current_star(account, star, granted, on_application=True) == star:

@@ -18,7 +18,7 @@ from services.hours.statements.views import read_statement
 from services.hours.time_credits.views import read_wallet
 from shared.pages import Pages, fragment, t
 from shared.pages.charts import Series
-from shared.pages.words import minutes
+from shared.pages.words import minutes, stars
 from shared.web import allow, current
 from shared.web.problems import language
 
@@ -114,7 +114,7 @@ def _describe_next_star(balance: dict[str, Any]) -> str:
     if not balance["next_star"]:
         return t("已达到最高星级标准", "Enough for the highest star rating")
     star, missing = balance["next_star"]["star"], minutes(balance["next_star"]["minutes"])
-    return t(f"距 {star} 星级还差 {missing}", f"{missing} to a {star}-star rating")
+    return t(f"距{stars(star)}还差 {missing}", f"{missing} to a {stars(star)} rating")
 
 
 def _compare_years(volunteer_id: str, context: Context) -> YearComparison:
@@ -138,14 +138,14 @@ def _compare_years(volunteer_id: str, context: Context) -> YearComparison:
 def _describe_change(change: int, today: date) -> str:
     amount, zh, en = (
         minutes(abs(change)),
-        f"去年截至{today.month}月底",
+        f"（截至{today.month}月底）",
         f"by the end of {today:%B} last year",
     )
     if change > 0:
-        return t(f"比{zh}多 {amount}", f"{amount} more than {en}")
+        return t(f"同比增加{amount}{zh}", f"{amount} more than {en}")
     if change < 0:
-        return t(f"比{zh}少 {amount}", f"{amount} less than {en}")
-    return t(f"与{zh}持平", f"The same as {en}")
+        return t(f"同比减少{amount}{zh}", f"{amount} less than {en}")
+    return t(f"同比持平{zh}", f"The same as {en}")
 
 
 def _series(year: int, totals: Sequence[int], months_begun: int) -> Series:

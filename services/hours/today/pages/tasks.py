@@ -19,7 +19,7 @@ from shared.office import tasks as shared_tasks
 from shared.office.task_lists import is_overdue
 from shared.office.tasks import Action, Task, TaskKind
 from shared.pages import now, t
-from shared.pages.words import day, on_day
+from shared.pages.words import day, on_day, stars
 from shared.security.auth import Identity
 from shared.sole_decisions.waivers import is_alone
 from shared.storage.read_cache import cached_reads
@@ -149,7 +149,8 @@ def _case_tasks(
 
 
 def _star_title(case: CaseView, name: str) -> str:
-    return t(f"{name}申请{case['star']}星级", f"{name} asks for a {case['star']}-star rating")
+    rating = stars(case["star"])
+    return t(f"{name}申请{rating}", f"{name} asks for a {rating} rating")
 
 
 def _transfer_title(_: CaseView, name: str) -> str:

@@ -28,6 +28,7 @@ from services.notifications.messages.domain.formatting import (
 )
 from services.notifications.messages.domain.sign_ups import sign_up_placeholders, template_variant
 from shared.contracts.event import Event
+from shared.language.numerals import star_name
 from shared.language.stored_texts import localise
 
 _TITLES = {
@@ -152,7 +153,7 @@ def _placeholders(data: Mapping[str, Any], language: str, zone: tzinfo) -> dict[
         "role": data.get("role"),
         "address": data.get("address"),
         "position": data.get("position"),
-        "star": data.get("star"),
+        "star": star_name(data["star"], language) if data.get("star") else None,
         "organisation": data.get("organisation"),
         "what": CREDENTIAL_LABELS[language].get(data.get("what", "")),
         "titles": ("、" if language == "zh" else ", ").join(data.get("titles", ())),

@@ -107,12 +107,12 @@ TEMPLATES: dict[str, dict[str, MessageTemplate]] = {
     "earlier_hours_credited.star": {
         "zh": MessageTemplate(
             "历史时长已计入：{hours}",
-            "您在「{source}」的历史时长{hours}已计入服务时长，您已达到{star}星级志愿者标准。"
+            "您在「{source}」的历史时长{hours}已计入服务时长，您已达到{star}志愿者标准。"
             "如有出入，请联系妇联干部。",
         ),
         "en": MessageTemplate(
             "Earlier hours added: {hours}",
-            "Your record now includes {hours} from “{source}”, which makes you a {star}-star "
+            "Your record now includes {hours} from “{source}”, which makes you a {star} "
             "volunteer. Contact a coordinator if this is wrong.",
         ),
     },
@@ -127,12 +127,12 @@ TEMPLATES: dict[str, dict[str, MessageTemplate]] = {
     },
     "star_reached": {
         "zh": MessageTemplate(
-            "恭喜您成为{star}星级志愿者",
-            "您的爱心计时累计{hours}，达到{star}星级志愿者标准。感谢您的付出！",
+            "恭喜您成为{star}志愿者",
+            "您的爱心计时累计{hours}，达到{star}志愿者标准。感谢您的付出！",
         ),
         "en": MessageTemplate(
-            "You are now a {star}-star volunteer",
-            "You have volunteered for {hours} and earned a {star}-star rating. Thank you!",
+            "You are now a {star} volunteer",
+            "You have volunteered for {hours} and earned a {star} rating. Thank you!",
         ),
     },
     "certificate_superseded": {

@@ -254,12 +254,10 @@ REWARD_TEMPLATES: dict[str, dict[str, MessageTemplate]] = {
         ),
     },
     "star_declined": {
-        "zh": MessageTemplate(
-            "{star}星级申请未通过", "您申请的{star}星级志愿者未通过审核。{because}"
-        ),
+        "zh": MessageTemplate("{star}申请未通过", "您申请的{star}志愿者未通过审核。{because}"),
         "en": MessageTemplate(
-            "{star}-star rating request rejected",
-            "Your request for a {star}-star rating was rejected.{because}",
+            "{star} rating request rejected",
+            "Your request for a {star} rating was rejected.{because}",
         ),
     },
 }

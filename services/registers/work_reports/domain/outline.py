@@ -7,13 +7,13 @@ from typing import NamedTuple, TypedDict
 
 from services.registers.work_reports.domain.sentences import Words
 from shared.json_types import JsonDict
+from shared.language.numerals import chinese_numeral
 
 ANNEXES = {
     "charts": ("统计图", "Charts"),
     "photos": ("活动照片", "Photos"),
     "sources": ("数据来源和统计表", "Sources and tables"),
 }
-_DIGITS = "零一二三四五六七八九"
 _NUMBERED = re.compile(
     r"[一二三四五六七八九十]+[是、]|[(（][一二三四五六七八九十\d]+[)）]|\d+(、|[.．](?!\d))"
 )
@@ -107,18 +107,6 @@ def add_numbering(sections: Sequence[Section], language: str) -> None:
         for index, paragraph in enumerate(points, 1):
             if language != "en" and points[1:] and not _NUMBERED.match(paragraph["text"]):
                 paragraph["marker"] = form.format(chinese_numeral(index))
-
-
-def chinese_numeral(number: int) -> str:
-    """Write 1 to 99 in Chinese, and larger numbers in digits."""
-    tens, ones = divmod(number, 10)
-    if tens > 9:
-        return str(number)
-    return (
-        (_DIGITS[tens] if tens > 1 else "")
-        + ("十" if tens else "")
-        + (_DIGITS[ones] if ones else "")
-    )
 
 
 class Topic(NamedTuple):

@@ -13,7 +13,7 @@ from typing import Any, NamedTuple
 from services.registers.documents.views.downloads import MIME_TYPES
 from services.registers.documents.views.tables import SOURCES, Cell, Table, format_number
 from services.registers.documents.views.word import OfficialDocument
-from services.registers.work_reports.domain.outline import ANNEXES, chinese_numeral
+from services.registers.work_reports.domain.outline import ANNEXES
 from services.registers.work_reports.views.annex import figure_tables, imported_note, record_tables
 from services.registers.work_reports.views.document import (
     COLUMNS,
@@ -26,6 +26,7 @@ from services.registers.work_reports.views.document import (
     title_of,
 )
 from services.registers.work_reports.views.report import Report
+from shared.language.numerals import chinese_numeral
 
 TABLE = ("数字来源", "Where the figures come from")
 HEADS = (

@@ -24,7 +24,7 @@ def test_statement_shows_balance_months_star_and_entries(site: VolunteerSite) ->
     line = site.credit_attendance()
     page = site.open().get("/hours")
     assert page.html.select_one(".duration").text == "2小时28分"
-    assert "再服务 97小时32分 即可达到 1 星级" in page.text
+    assert "再服务 97小时32分 即可达到一星级" in page.text
     assert page.html.select_one(".meter rect")["width"] == "2.5%"
     assert "公示至" in page.text
     rows = {row.th.text: row.select_one(".figure").text for row in page.html.select(".bars tr")}
@@ -136,3 +136,11 @@ def test_statement_is_available_in_english(site: VolunteerSite) -> None:
     assert "Statement" in page.text
     text = site.open(language="en").get(f"/hours/{line}", headers={"Accept-Language": "en"}).text
     assert "How these hours were calculated" in text
+
+
+def test_reversed_credit_does_not_await_public_notice(site: VolunteerSite) -> None:
+    site.credit_attendance()
+    site.credit_attendance("09:02", "10:00", revision=2, reason="签退时间有误")
+    badges = [badge.text.strip() for badge in site.open().get("/hours").html.select("main .badge")]
+    assert [badge for badge in badges if "公示" in badge] == ["公示至5月8日"]
+    assert badges.count("已冲销") == 1

@@ -201,7 +201,7 @@ def test_a_correction_says_before_after_and_why() -> None:
 
 def test_star_message_gives_the_total_hours() -> None:
     assert render(hours.StarReached, "zh").startswith(
-        "恭喜您成为1星级志愿者\n您的爱心计时累计100小时"
+        "恭喜您成为一星级志愿者\n您的爱心计时累计100小时"
     )
 
 
