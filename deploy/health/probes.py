@@ -96,7 +96,7 @@ def _broker(site: Installation) -> Finding | None:
     if not is_blocked:
         return "ok", Bilingual("可以接收消息。", "It accepts messages.")
     return "failing", Bilingual(
-        "服务器磁盘或内存不足，消息队列已暂停接收，通知和危险警报都会延误。请清理磁盘或释放内存，之后将自动补发。",
+        "服务器磁盘或内存不足，消息队列已暂停接收，通知和紧急提醒都会延误。请清理磁盘或释放内存，之后将自动补发。",
         "It is blocked because the server is short of disk space or memory, which delays "
         "notifications and danger alerts. Free some, and they will be sent automatically.",
     )

@@ -12,7 +12,7 @@ from shared.storage.clock_guard import Hold
 
 NAME, TITLE = "clock", Bilingual("服务器时间", "Server clock")
 _ADVICE = Bilingual(
-    "结束活动、记缺勤、删除过期数据等定时任务已暂停；紧急提醒、消息和计时照常。"
+    "结束活动、记缺席、删除过期数据等定时任务已暂停；紧急提醒、消息和计时照常。"
     "如时间有误，请校正服务器时间，任务会自动恢复；如时间无误，请系统管理员在“系统状态”页确认，"
     "或运行 kindhours clock confirm。",
     "Scheduled jobs, such as ending activities, marking no-shows and deleting old data, are on "

@@ -55,7 +55,7 @@ STALLED = State(
     "danger",
     _RED,
     Bilingual(
-        "消息已超过一分钟未能发出，危险警报也会延误。通常是服务器磁盘或内存不足，消息队列暂停接收。"
+        "消息已超过一分钟未能发出，紧急提醒也会延误。通常是服务器磁盘或内存不足，消息队列暂停接收。"
         "请清理磁盘或释放内存，之后将自动补发。",
         "Messages have not been sent for over a minute, which also delays danger alerts. Usually "
         "the broker is blocked because the server is short of disk space or memory. Free some, "
@@ -66,7 +66,7 @@ UNDELIVERED = State(
     "danger",
     _RED,
     Bilingual(
-        "有短信、邮件或群消息未能发出或未确认送达，可能包括危险警报。"
+        "有短信、邮件或群消息未能发出或未确认送达，可能包括紧急提醒。"
         "请检查短信余额和发送设置，并电话通知值班人员。",
         "Some SMS, email or group messages could not be sent or are not confirmed as delivered, "
         "possibly including danger alerts. "

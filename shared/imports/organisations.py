@@ -38,7 +38,7 @@ _MAX_OPTIONS = 30
 
 
 class OrganisationNotListed(Invalid):
-    zh = "所选组织内没有该组织，或该组织已关闭。"
+    zh = "所选组织内没有该组织，或该组织已停用。"
     en = "There is no such active organisation within the selected one."
 
 

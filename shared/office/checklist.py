@@ -30,7 +30,7 @@ STEPS = {
     "site": Step(
         Bilingual("填写联系方式", "Add your contact details"),
         Bilingual(
-            "请留下电话，志愿者忘记密码时会打来。还可以设置名称和标志。",
+            "填写联系电话，供志愿者忘记密码时咨询。还可以设置名称和标志。",
             "Give a number to ring about a forgotten password. You can also set a name and logo.",
         ),
         "/office/settings?then=/office",
@@ -38,7 +38,8 @@ STEPS = {
     "organisations": Step(
         Bilingual("添加下级组织", "Add your sub-organisations"),
         Bilingual(
-            "镇街和村社区。没有下级的请跳过。", "Towns and villages. Skip this if you have none."
+            "镇街和村（社区）。没有下级的请跳过。",
+            "Towns and villages. Skip this if you have none.",
         ),
         "/office/organisations/{root_id}/list?then=/office",
     ),

@@ -21,7 +21,7 @@ class Kind(NamedTuple):
 
 
 KINDS = {
-    "cases": Kind(Bilingual("编号记录", "Numbered records"), "hash"),
+    "cases": Kind(Bilingual("按编号查到的记录", "Numbered records"), "hash"),
     "certificates": Kind(Bilingual("服务证明", "Certificates"), "patch-check"),
     "people": Kind(Bilingual("志愿者", "Volunteers"), "person"),
     "pages": Kind(Bilingual("页面", "Pages"), "window"),

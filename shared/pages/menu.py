@@ -294,7 +294,7 @@ _REPORTS = Section(
             "概览",
             "Overview",
             "organiser",
-            _unlisted("/desk/figures", "数字明细", "Records behind a figure"),
+            _unlisted("/desk/figures", "数据明细", "Records behind a figure"),
         ),
         Tab(
             "工作总结",
@@ -358,7 +358,7 @@ SETTINGS = Section(
                     "组织机构",
                     "Organisations",
                     icon="diagram-3",
-                    about=("镇街、村社区和单位", "Towns, villages and units"),
+                    about=("镇街、村（社区）和单位", "Towns, villages and units"),
                 ),
                 MenuPage(
                     "/office/transfers/successions",
@@ -366,7 +366,7 @@ SETTINGS = Section(
                     "Organisation mergers",
                     icon="sign-merge-left",
                     about=(
-                        "村社区合并后，由承接组织接收人员和记录",
+                        "村（社区）合并后，由承接组织接收人员和记录",
                         "Hand a merged village's people and records to its successor",
                     ),
                 ),
@@ -382,7 +382,7 @@ SETTINGS = Section(
                     "Roles and permissions",
                     icon="person-lock",
                     about=(
-                        "谁可以发布活动、管理志愿者和审核时长",
+                        "分配发布活动、管理志愿者和审核时长的权限",
                         "Who may run activities, manage volunteers and approve hours",
                     ),
                 ),
@@ -402,7 +402,7 @@ SETTINGS = Section(
                     "API keys",
                     "administrator",
                     icon="key",
-                    about=("让其他程序有限地访问数据", "Give another program limited access"),
+                    about=("授权其他系统访问指定数据", "Give another program limited access"),
                 ),
                 MenuPage(
                     "/office/grants/sole-decisions",
@@ -410,7 +410,7 @@ SETTINGS = Section(
                     "Decided alone",
                     icon="person-exclamation",
                     about=(
-                        "没有第二人时，由一人办理的事项",
+                        "无人复核时单独办理的事项",
                         "Decisions taken without a second person",
                     ),
                 ),
@@ -426,7 +426,7 @@ SETTINGS = Section(
                     "Hour rules",
                     "organiser",
                     icon="sliders",
-                    about=("时长和时间币如何计算", "How hours and time credits are calculated"),
+                    about=("时长和时间币的计算规则", "How hours and time credits are calculated"),
                 ),
                 _unlisted("/office/rules/waiting", "待确认的新规则", "Rules to confirm"),
                 MenuPage(
@@ -459,7 +459,7 @@ SETTINGS = Section(
                     "Email, SMS and WeChat",
                     "administrator",
                     icon="send",
-                    about=("消息如何发送到志愿者", "How messages reach volunteers"),
+                    about=("向志愿者发送通知的渠道", "How messages reach volunteers"),
                 ),
                 MenuPage(
                     "/office/settings/webhooks",
@@ -503,7 +503,7 @@ SETTINGS = Section(
                     "系统状态",
                     "System status",
                     icon="activity",
-                    about=("各项服务和备份是否正常", "Whether services and backups are working"),
+                    about=("各项服务和备份的运行情况", "Whether services and backups are working"),
                 ),
                 MenuPage(
                     "/office/settings/looks",

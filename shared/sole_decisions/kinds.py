@@ -24,7 +24,7 @@ KINDS = {
     "claim": Kind("本人核对的认领", "Claim checked by oneself", "/office/people/claims/{}"),
     "back_entry": Kind("补录", "Back-entry", "/office/back-entries/{}"),
     "correction": Kind("更正申请", "Correction", "/office/corrections/{}"),
-    "extra_hours": Kind("超时服务", "Extra hours", "/office/approvals/{}"),
+    "extra_hours": Kind("超限时长", "Extra hours", "/office/approvals/{}"),
     "reversal": Kind("冲销本人的时长", "Own hours reversed", "/office/hours/lines/{}"),
     "certificate": Kind("作废本人的证明", "Own certificate revoked", "/office/hours/certificates"),
     "rule_change": Kind("计时规则变更", "Rule change", "/office/rules/rows/{}"),

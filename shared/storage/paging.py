@@ -41,7 +41,7 @@ class CountedPage(CursorPage[Item]):
 class CursorInvalid(Invalid):
     """Raised for a malformed cursor."""
 
-    zh = "翻页标记无效，请从第一页重新开始。"
+    zh = "页面链接已失效，请从第一页重新开始。"
     en = "This cursor is not valid. Start again from the first page."
 
 

@@ -68,7 +68,7 @@ def test_the_learner_signs_up_once_and_earns_the_qualification(
         assert_layout(page)
         attend_lesson(office, course, learner)
         office.post(f"activities/{course['activity_id']}/close", None, office.organiser)
-        reload_until(page, "/my/courses", profile.translate("已通过", "Passed"))
+        reload_until(page, "/my/courses", profile.translate("已结业", "Passed"))
         assert_layout(page)
     with browsers.open_in_profile(profile, "organiser") as page:
         open_office_page(page, "/organise/past")
@@ -76,5 +76,5 @@ def test_the_learner_signs_up_once_and_earns_the_qualification(
         page.get_by_role("link", name=profile.translate("出勤簿", "Attendance sheet")).click()
         line = page.locator("tbody tr").filter(has_text=learner.name)
         expect(line).to_contain_text("2 / 2")
-        expect(line).to_contain_text(profile.translate("通过", "Passed"))
+        expect(line).to_contain_text(profile.translate("结业", "Passed"))
         assert_layout(page)

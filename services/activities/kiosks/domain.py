@@ -108,7 +108,7 @@ class TooEarlyAtKiosk(TooEarly):
 class NotAKioskCode(Invalid):
     """Raised for digits with the length of a volunteer number, which are not looked up."""
 
-    zh = "这像是志愿者编号。请输入10位签到号：在手机上点“签到”，再点“我的个人码”。"
+    zh = "您输入的可能是志愿者编号。请输入10位签到号：在手机上点“签到”，再点“我的个人码”。"
     en = (
         "That looks like a volunteer number. Enter your 10-digit kiosk code: "
         "on your phone, tap Check in, then My personal code."

@@ -45,17 +45,17 @@ FILTER_NAMES = (
 )  # fmt: skip
 Options = list[tuple[str, str]]
 PRESENCES = {
-    "in": Bilingual("正在现场", "On site now"),
+    "in": Bilingual("在现场", "On site now"),
     "came": Bilingual("已到场", "Attended"),
     "absent": Bilingual("未签到", "Not checked in"),
 }
 SORTS = {
     "name": Bilingual("按姓名", "By name"),
-    "start": Bilingual("按场次时间，先早后晚", "By shift, earliest first"),
-    "-start": Bilingual("按场次时间，先晚后早", "By shift, latest first"),
+    "start": Bilingual("按场次时间升序", "By shift, earliest first"),
+    "-start": Bilingual("按场次时间降序", "By shift, latest first"),
     "status": Bilingual("按状态", "By status"),
-    "check_in": Bilingual("按签到时间，先早后晚", "By check-in, earliest first"),
-    "-check_in": Bilingual("按签到时间，先晚后早", "By check-in, latest first"),
+    "check_in": Bilingual("按签到时间升序", "By check-in, earliest first"),
+    "-check_in": Bilingual("按签到时间降序", "By check-in, latest first"),
 }
 _STATUS_TONES = {
     "accepted": "success",
@@ -66,7 +66,7 @@ _STATUS_TONES = {
 _LOGGED_ACTIONS = {
     "page": Bilingual("在线查看", "Viewed"),
     "csv": Bilingual("导出 CSV", "Exported as CSV"),
-    "xlsx": Bilingual("导出 XLSX", "Exported as XLSX"),
+    "xlsx": Bilingual("导出 Excel", "Exported as XLSX"),
     "paper": Bilingual("打印", "Opened for printing"),
     "offline": Bilingual("下载用于离线点名", "Downloaded for an offline roll call"),
     "walk_in": Bilingual("现场登记时查找", "Searched for a walk-in"),

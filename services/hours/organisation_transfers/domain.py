@@ -19,7 +19,7 @@ class ToItself(Invalid):
 class ReceiverClosed(Conflict):
     """Raised when the receiving organisation has closed."""
 
-    zh = "接收的组织已注销。"
+    zh = "接收组织已停用。"
     en = "The receiving organisation has closed."
 
 

@@ -10,7 +10,7 @@ from shared.spreadsheets import write_csv, write_xlsx
 from shared.storage.mongo import Document
 
 _COLUMNS = {
-    "zh": ("志愿者编号", "姓名", "考勤数", "原分钟", "新分钟", "增减"),
+    "zh": ("志愿者编号", "姓名", "考勤条数", "原分钟", "新分钟", "增减"),
     "en": ("Number", "Name", "Attendances", "Minutes before", "Minutes after", "Difference"),
 }
 _TITLE = {"zh": "规则试算", "en": "Trial of rules"}

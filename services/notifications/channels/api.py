@@ -32,7 +32,7 @@ WECHAT_SECRETS = ("secret", "push_token", "push_key")
 
 def _check(pattern: str, example: str, value: str) -> None:
     if value and not fullmatch(pattern, value):
-        raise ValidationError(t(f"格式不对，应类似 {example}。", f"Enter it like {example}."))
+        raise ValidationError(t(f"格式不正确，应类似 {example}。", f"Enter it like {example}."))
 
 
 def _check_length(shortest: int, longest: int, value: str) -> None:

@@ -22,12 +22,12 @@ _MAX_ESTIMATE_ERROR_YEARS = 15
 
 
 class SameProfile(Invalid):
-    zh = "请选择两份不同的资料。"
+    zh = "请选择两份不同的档案。"
     en = "Select two different profiles."
 
 
 class OwnMerge(Forbidden):
-    zh = "不能合并或拆分自己的资料，请由另一位妇联干部操作。"
+    zh = "不能合并或拆分自己的档案，请由另一位妇联干部操作。"
     en = "You cannot merge or separate your own profile. Ask another coordinator."
 
 
@@ -42,7 +42,7 @@ class MergeClosed(Conflict):
 
 
 class MergeHasRoles(Conflict):
-    zh = "{number}有管理角色或担任队长，角色不随合并转移。请改为保留这份资料，或先撤销其角色。"
+    zh = "{number}有管理角色或担任队长，角色不随合并转移。请改为保留这份档案，或先撤销其角色。"
     en = (
         "Volunteer {number} has a role or leads a team, and a merge never transfers roles. "
         "Keep that profile instead, or remove its roles first."
@@ -58,22 +58,22 @@ class GuardianUnchecked(Conflict):
 
 
 class MergeLosesDocument(Conflict):
-    zh = "只有{number}登记了证件，请改为保留这份资料。"
+    zh = "只有{number}登记了证件，请改为保留这份档案。"
     en = "Only volunteer {number} has an ID document. Keep that profile instead."
 
 
 class MergeLosesHours(Conflict):
-    zh = "{number}仅按姓名登记，身份尚未核实，不能计入时长。请改为保留另一份资料。"
+    zh = "{number}仅按姓名登记，身份尚未核实，不能计入时长。请改为保留另一份档案。"
     en = "Volunteer {number} is known only by name and cannot hold hours. Keep the other profile."
 
 
 class DocumentsDiffer(Invalid):
-    zh = "两份资料的证件号码不同。请当面核对证件，确认是同一人后勾选此项。"
+    zh = "两份档案的证件号码不同。请当面核对证件，确认是同一人后勾选此项。"
     en = "The profiles have different ID documents. Check both in person, then confirm this."
 
 
 class PhoneNotChecked(Invalid):
-    zh = "合并后，持有保留资料手机号的人可以看到两份资料的全部场次。请先向本人核实，再勾选此项。"
+    zh = "合并后，持有保留档案手机号的人可以看到两份档案的全部场次。请先向本人核实，再勾选此项。"
     en = (
         "Whoever holds the kept profile's phone will see the shifts of both. "
         "Ask the volunteer whether it is hers, then confirm this."
@@ -86,17 +86,17 @@ class MergeTooLarge(Conflict):
 
 
 class TooManyMerges(Conflict):
-    zh = "一份资料最多并入{most}份资料。"
+    zh = "一份档案最多并入{most}份档案。"
     en = "At most {most} profiles can be merged into one."
 
 
 class NotMerged(Conflict):
-    zh = "该资料未被合并，或合并已撤销。"
+    zh = "该档案未被合并，或合并已撤销。"
     en = "This profile is not merged, or the merge has already been undone."
 
 
 class LaterMergeFirst(Conflict):
-    zh = "{number}此后又并入了其他资料，请先撤销那次合并。"
+    zh = "{number}此后又并入了其他档案，请先撤销那次合并。"
     en = "Volunteer {number} has since been merged into another profile. Undo that merge first."
 
 

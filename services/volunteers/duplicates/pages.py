@@ -85,7 +85,7 @@ def pages(context: Context) -> Pages:
         )
         return show(
             "duplicates/merge_search.html",
-            title=t("合并资料", "Merge profiles"),
+            title=t("合并档案", "Merge profiles"),
             status=form.status,
             back=(f"/office/people/{volunteer_id}", person["name"]),
             person=person,
@@ -164,7 +164,7 @@ def _render_comparison(duplicate: Volunteer, into: str, form: Form, context: Con
     )
     return show(
         "duplicates/merge.html",
-        title=t("合并资料", "Merge profiles"),
+        title=t("合并档案", "Merge profiles"),
         status=form.status,
         back=(_LIST, t("重复档案", "Duplicates")),
         form=form,

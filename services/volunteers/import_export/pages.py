@@ -44,7 +44,7 @@ STEPS = (
         "/office/organisations/import",
         Bilingual("组织机构", "Organisations"),
         Bilingual(
-            "镇街和村社区。须由系统管理员导入。",
+            "镇街和村（社区）。须由系统管理员导入。",
             "Towns and villages. This needs an administrator.",
         ),
     ),

@@ -21,7 +21,7 @@ TEAM_LEADER = TaskKind(
 )
 GUARDIAN = TaskKind(
     "merged_guardian",
-    Bilingual("资料合并后待关联的监护人", "Guardians to link again after a merge"),
+    Bilingual("档案合并后待关联的监护人", "Guardians to link again after a merge"),
     "/office/people",
     "person-check",
 )

@@ -118,7 +118,7 @@ def test_an_age_and_a_local_landline_are_left_out_only_after_a_question(
 ) -> None:
     table = "姓名,出生年月,电话\n王芳,56岁,84123456\n"
     assert load(volunteers, table, CONSENT)["state"] == "refused"
-    load(volunteers, table, CONSENT, "先空着", "不填")
+    load(volunteers, table, CONSENT, "暂不填写", "不填")
     assert [(row["birth_date"], row["phone"]) for row in people(volunteers)] == [("", None)]
     [problem] = load(volunteers, "姓名,年龄\n李小雨,9\n", CONSENT)["problems"]
     assert "监护人" in problem["zh"]

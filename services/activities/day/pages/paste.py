@@ -145,9 +145,9 @@ def _preview(
     ]
     return show(
         "day/pasted_list.html",
-        title=t("从接龙加人", "Add from a list")
+        title=t("从接龙添加人员", "Add from a list")
         if len(result.lines) > 1
-        else t("加人", "Add a person"),
+        else t("添加人员", "Add a person"),
         back=(f"/onsite/{message.shift_id}", t("现场", "On site")),
         today=day,
         message=message,
@@ -208,7 +208,7 @@ def _choose_badge(line: PastedLine) -> tuple[str, str] | None:
 
 def _word_question(line: PastedLine) -> str:
     if line.entry.withdraws:
-        return t("似乎不来了，仍要加入吗？", "This reads like a cancellation. Add anyway?")
+        return t("可能已表示不参加，仍要加入吗？", "This reads like a cancellation. Add anyway?")
     if line.entry.is_doubtful:
         return t(f"{line.entry.name}也参加吗？", f"Is {line.entry.name} coming too?")
     if line.outcome.candidates:

@@ -41,7 +41,7 @@ class TooLargeToFill(Conflict):
 
 
 class NotFilled(Conflict):
-    zh = "这次没能算出排法，值班表没有改动。请再试一次，或手动安排。"
+    zh = "自动排班未能完成，值班表没有改动。请再试一次，或手动安排。"
     en = (
         "No rota could be worked out this time, and nothing changed. Try again, or fill it by hand."
     )

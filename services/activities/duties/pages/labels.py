@@ -23,7 +23,10 @@ _GAP_REASONS = {
         "Everyone who could come has another shift ({}).",
     ),
     Obstacle.ON_LEAVE: ("能来的{}人已请假。", "Everyone who could come is on leave ({})."),
-    Obstacle.UNAVAILABLE: ("符合条件的{}人这时都没空。", "Nobody eligible is available then ({})."),
+    Obstacle.UNAVAILABLE: (
+        "符合条件的{}人该时段均无空闲。",
+        "Nobody eligible is available then ({}).",
+    ),
     Obstacle.UNQUALIFIED: ("其余{}人都不符合条件。", "None of the others is eligible ({})."),
 }
 

@@ -159,7 +159,7 @@ def _copy(edit: _Edit) -> Response:
 
 def _fill(edit: _Edit) -> Response:
     result = draft.fill_gaps(edit.duty_id, edit.first, current(), context=edit.context)
-    zh, en = "没有可以补上的人。", "Nobody could be added."
+    zh, en = "没有可补排的人员。", "Nobody could be added."
     if result.added:
         zh = f"已建议{result.added}人次，请核对后确认。"
         en = f"Places filled: {result.added}. Check and confirm them."

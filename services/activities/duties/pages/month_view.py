@@ -157,7 +157,7 @@ def _describe_gaps(month: Month, gaps: list[Gap]) -> list[str]:
         day = month.cells_by_id[gap.shift_id].day
         days_by_reason[labels.describe_gap(gap)][t(f"{day.day}日", short_date(day, day))] = None
     return [
-        t("{}补不齐：{}", "{} cannot be filled. {}").format(t("、", ", ").join(days), reason)
+        t("{}无法补齐：{}", "{} cannot be filled. {}").format(t("、", ", ").join(days), reason)
         for reason, days in days_by_reason.items()
     ]
 
@@ -177,7 +177,7 @@ def _note(month: Month, choice: Choice) -> str:
     if key not in month.members:
         return t("将加入值班人员", "Will be added to this duty")
     warnings = {
-        Obstacle.UNAVAILABLE: t("这时可能没空 · ", "May not be available · "),
+        Obstacle.UNAVAILABLE: t("该时段可能无空闲 · ", "May not be available · "),
         Obstacle.AT_LIMIT: t("已达上限 · ", "At her limit · "),
     }
     warning = warnings.get(choice.obstacle, "") if choice.obstacle else ""

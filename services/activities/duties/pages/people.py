@@ -92,7 +92,7 @@ def person_pages(context: Context) -> Pages:
         if form.sent and form.attempt(save):
             return done(url, "已保存。", "Saved.")
         if leave.sent and leave.attempt(record_leave):
-            zh = "已登记请假。她在请假期间如已有班，请在那个月点“确认并通知”，才会取消。"
+            zh = "已登记请假。请假期间已排的班次，须在当月点“确认并通知”，才会取消。"
             en = "Leave recorded. Her shifts in it are cancelled once you press Confirm and notify."
             return done(url, zh, en)
         return show(

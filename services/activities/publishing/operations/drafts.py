@@ -34,7 +34,7 @@ class OrganisationNotYet(NotYet):
 
 
 class UnknownOrganisation(Invalid):
-    zh = "没有这个组织，或该组织已撤销。"
+    zh = "没有这个组织，或该组织已停用。"
     en = "This organisation does not exist or is closed."
 
 

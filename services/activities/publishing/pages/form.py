@@ -43,7 +43,7 @@ _CONTROL_FIELDS = ("csrf", "command", "form", "do", "boxes", "revision")
 Option = tuple[str, str]
 _MAX_OPTIONS = 300
 _DEADLINES = {
-    0: Bilingual("开始前都可以", "Until it starts"),
+    0: Bilingual("开始前均可", "Until it starts"),
     120: Bilingual("开始前2小时", "2 hours before"),
     720: Bilingual("开始前12小时", "12 hours before"),
     1440: Bilingual("开始前1天", "1 day before"),

@@ -39,7 +39,7 @@ _STATES = {
     "draft": Bilingual("草稿", "Draft"),
     "cancelled": Bilingual("已取消", "Cancelled"),
     "not_open": Bilingual("未开放报名", "Sign-up not open yet"),
-    "staffed": Bilingual("人手已够", "Enough people"),
+    "staffed": Bilingual("人手充足", "Enough people"),
     "running": Bilingual("进行中", "On now"),
     "over": Bilingual("已结束", "Ended"),
 }
@@ -133,7 +133,7 @@ def build_panel(
 def _explain_enough(missing: int, pending: int) -> str:
     """Return why no more invitations are needed, or an empty text if some are."""
     if not missing:
-        return t("人手已够，仍有空余名额。", "There are enough people, and places to spare.")
+        return t("人手充足，仍有空余名额。", "There are enough people, and places to spare.")
     if pending < _INVITATIONS_PER_PLACE * missing:
         return ""
     return t(

@@ -20,7 +20,7 @@ class NoSuchShift(NotFound):
 class BackEntryOff(Conflict):
     """Raised where the organisation's rules do not allow back-entries."""
 
-    zh = "该组织不允许补录时长（规则 back_entry_allowed）。"
+    zh = "该组织不允许补录时长。"
     en = "This organisation does not allow back-entries (rule back_entry_allowed)."
 
 
@@ -86,7 +86,7 @@ class IntervalTooLong(Conflict):
 class NeedsSecondPerson(Forbidden):
     """Raised when the approver also submitted or checked the request."""
 
-    zh = "这一步须由另一人完成：登记（核实）与批准不能是同一人，无论以何种身份。"
+    zh = "这一步须由另一人完成：登记（核查）与批准不能是同一人，无论以何种身份。"
     en = "Someone else must do this. The person who submits or checks a request cannot approve it."
 
 
@@ -175,7 +175,7 @@ class NothingToCorrect(Conflict):
 class NotCheckedYet(Conflict):
     """Raised when a request is decided before the organiser has checked it."""
 
-    zh = "请先由活动负责人核实，再作决定。"
+    zh = "请先由活动负责人核查，再作决定。"
     en = "The organiser must check this request before it can be approved or rejected."
 
 
@@ -203,7 +203,7 @@ class BackEntryWaits(Conflict):
 class WitnessIsVolunteer(Conflict):
     """Raised when a merge shows that the volunteer submitted or checked their own hours."""
 
-    zh = "资料合并后，登记（核实）人就是志愿者本人。请驳回，由他人重新办理。"
+    zh = "档案合并后，登记（核查）人就是志愿者本人。请驳回，由他人重新办理。"
     en = (
         "Since a merge of profiles, the person who submitted or checked these hours is the "
         "volunteer. Reject them, so that someone else can do that."
@@ -213,7 +213,7 @@ class WitnessIsVolunteer(Conflict):
 class WitnessSuspended(Conflict):
     """A warning that the person who submitted or checked the hours is suspended."""
 
-    zh = "登记（核实）人{number}已被停用。"
+    zh = "登记（核查）人{number}已被停用。"
     en = "{number}, who submitted or checked these hours, is suspended."
 
 

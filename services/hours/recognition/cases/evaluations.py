@@ -108,7 +108,7 @@ EVALUATIONS: CaseType = CaseType(
             en="evaluation type",
             kind="choice",
             choices={
-                ORGANISER: ("组织者评价", "By the organiser"),
+                ORGANISER: ("活动负责人评价", "By the organiser"),
                 SERVED: ("服务对象评价", "By a beneficiary"),
             },
         ),

@@ -49,7 +49,7 @@ from shared.time.periods import first_day
 VOLUNTEER_FIELD = CaseField(name="volunteer_id", zh="志愿者", en="volunteer", kind="person")
 REASON = CaseField(
     name="reason",
-    zh="撤销的理由",
+    zh="撤销理由",
     en="reason for revoking",
     minimum=2,
     maximum=500,
@@ -209,7 +209,7 @@ _REINSTATE = Transition(
     sources=("revoked",),
     barred={"volunteer_id": AboutOneself},
     guard=_check_revoked_by_office,
-    inputs=(replace(REASON, zh="恢复的理由", en="reason for reinstating"),),
+    inputs=(replace(REASON, zh="恢复理由", en="reason for reinstating"),),
     on_apply=_reinstate_training,
     stored_as="reinstated",
     reopens=True,

@@ -46,7 +46,7 @@ def validate_rules(values: Mapping[str, Any]) -> dict[str, Any]:
     if low and high and low > high:
         raise RuleInvalid(
             field="values.day_limit_parent",
-            wanted_zh="不小于 day_limit",
+            wanted_zh="不小于每日上限",
             wanted="day_limit or more",
         )
     return validated

@@ -20,7 +20,7 @@ _UNIT_NOTES = {
         "（小时，从低到高，用逗号隔开）", " (hours, lowest first, separated by commas)"
     ),
     labels.WEIGHTS: Bilingual(
-        "（每行一类，如 elderly = 150）", " (one per line, such as elderly = 150)"
+        "（每行一类，如 助老 = 150）", " (one per line, such as elderly = 150)"
     ),
 }
 _OPTIONS = {
@@ -73,7 +73,7 @@ _CONFIRMED = ChangeStatus(
         "已确认，自生效日期起执行。", "This change is confirmed and applies from its start date."
     ),
 )
-_PENDING = ChangeStatus(Badge(Bilingual("待第二人确认", "Awaiting second approver"), "warning"))
+_PENDING = ChangeStatus(Badge(Bilingual("待他人确认", "Awaiting second approver"), "warning"))
 _EXPIRED = ChangeStatus(Badge(Bilingual("未确认，已失效", "Expired unconfirmed")))
 
 

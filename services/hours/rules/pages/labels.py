@@ -208,7 +208,7 @@ def format_rule_value(key: str, value: Any) -> str:
         return t("、", ", ").join(f"{threshold // 60:,}" for threshold in value) + t(" 小时", " h")
     if unit == WEIGHTS:
         pairs = [f"{kind} {share} %" for kind, share in sorted(value.items())]
-        return t("、", ", ").join(pairs) or t("全部 100 %", "all 100 %")
+        return t("、", ", ").join(pairs) or t("均为100%", "all 100 %")
     if unit in (MINUTES, HOURS):
         return format_minutes(value)
     return agree(f"{value} {_UNITS[unit]}", value)

@@ -31,11 +31,11 @@ _TEXTS = {
         "en": "{minutes} refunded for a cancelled reservation",
     },
     ("merge", True): {
-        "zh": "因资料合并或撤销合并转入 {minutes}",
+        "zh": "因档案合并或撤销合并转入 {minutes}",
         "en": "{minutes} added because profiles were merged or separated",
     },
     ("merge", False): {
-        "zh": "因资料合并或撤销合并转出 {minutes}",
+        "zh": "因档案合并或撤销合并转出 {minutes}",
         "en": "{minutes} deducted because profiles were merged or separated",
     },
     ("expire", False): {

@@ -55,8 +55,8 @@ def build_card(review: YearReview, name: str, context: Context) -> Card:
     year, imported = review.year, minutes(review.imported_minutes)
     figures = (
         (t("参加活动", "Activities"), t("%d 个", "%d") % review.activities, review.activities),
-        (t("做得最多", "Favourite"), review.favourite_kind or "", review.favourite_kind),
-        (t("现在的星级", "Rating today"), "★" * review.star, review.star),
+        (t("最常参加", "Favourite"), review.favourite_kind or "", review.favourite_kind),
+        (t("当前星级", "Rating today"), "★" * review.star, review.star),
     )
     note = t(f"含导入的历史时长 {imported}", f"Including {imported} from earlier records")
     return Card(

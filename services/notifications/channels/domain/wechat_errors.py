@@ -21,7 +21,7 @@ _EXPLANATIONS = {
     ),
     40001: _SECRET,
     40003: (
-        "微信不认识您的绑定，请解除后重新绑定。",
+        "微信绑定已失效，请解除后重新绑定。",
         "WeChat does not recognise your link. Unlink it and link it again.",
     ),
     40013: ("AppID 不正确。", "The app ID is wrong."),
@@ -57,7 +57,7 @@ _EXPLANATIONS = {
         "The account's administrator must confirm this call in WeChat. Then try again.",
     ),
 }
-_UNKNOWN = ("微信没有接受。", "WeChat did not accept it.")
+_UNKNOWN = ("微信拒绝了此次请求。", "WeChat did not accept it.")
 
 
 class WeChatError(Exception):

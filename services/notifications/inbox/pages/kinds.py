@@ -107,7 +107,7 @@ CATEGORIES: Mapping[str, tuple[Bilingual, Mapping[str, Kind]]] = {
         Bilingual("更正申请", "Correction requests"),
         {
             "correction_filed": _kind("申请已收到", "Request received", _CORRECTIONS),
-            "correction_checked": _kind("申请已核实", "Request checked", _CORRECTIONS),
+            "correction_checked": _kind("申请已核查", "Request checked", _CORRECTIONS),
             "correction_decided": _kind("申请审核结果", "Request decided", _CORRECTIONS),
         },
     ),
@@ -136,8 +136,8 @@ CATEGORIES: Mapping[str, tuple[Bilingual, Mapping[str, Kind]]] = {
             "guardian_linked": _kind("已关联监护人", "Guardian linked", _ME),
             "sign_in_code_issued": _kind("登录码已开具", "Sign-in code issued", _ME),
             "sign_in_changed": _kind("联系方式或密码已更改", "Contact or password changed", _ME),
-            "profiles_merged": _kind("资料已合并", "Profiles merged", _ME),
-            "profiles_separated": _kind("资料合并已撤销", "Merge undone", _ME),
+            "profiles_merged": _kind("档案已合并", "Profiles merged", _ME),
+            "profiles_separated": _kind("档案合并已撤销", "Merge undone", _ME),
             "renewal_reused": _kind("设备已下线", "Signed out on a device", _ME),
         },
     ),
@@ -186,7 +186,7 @@ CATEGORIES: Mapping[str, tuple[Bilingual, Mapping[str, Kind]]] = {
     "organising": (
         Bilingual("我负责的活动", "Activities I organise"),
         {
-            "correction_requested": _kind("请核实更正申请", "Correction to check", _TO_CHECK),
+            "correction_requested": _kind("请核查更正申请", "Correction to check", _TO_CHECK),
             "record_due": _kind("活动待结项", "Activity to close", _MY_ACTIVITIES),
             "tasks_due": _kind("计划尚未安排", "Plan item not scheduled", _PLAN),
             "projects_due": _kind("项目节点临近", "Project deadline", _PROJECTS),

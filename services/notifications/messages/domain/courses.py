@@ -12,8 +12,8 @@ from services.notifications.messages.domain.formatting import MessageTemplate
 COURSE_TEMPLATES: dict[str, dict[str, MessageTemplate]] = {
     "course_passed": {
         "zh": MessageTemplate(
-            "培训通过：{activity}",
-            "您已通过「{activity}」，{hours}记入您的培训记录。{gained}",
+            "培训结业：{activity}",
+            "您已修完「{activity}」，{hours}记入您的培训记录。{gained}",
         ),
         "en": MessageTemplate(
             "Course passed: {activity}",
@@ -23,7 +23,7 @@ COURSE_TEMPLATES: dict[str, dict[str, MessageTemplate]] = {
     "course_passed.again": {
         "zh": MessageTemplate(
             "培训记录已更正：{activity}",
-            "「{activity}」的考勤更正后，您的培训记录为{hours}，仍为通过。{gained}",
+            "「{activity}」的考勤更正后，您的培训记录为{hours}，仍为结业。{gained}",
         ),
         "en": MessageTemplate(
             "Training corrected: {activity}",
@@ -33,8 +33,8 @@ COURSE_TEMPLATES: dict[str, dict[str, MessageTemplate]] = {
     },
     "course_passed.void": {
         "zh": MessageTemplate(
-            "培训未通过：{activity}",
-            "「{activity}」的考勤更正后，您的到课次数不足，通过记录已撤销。如有疑问请联系负责人。",
+            "培训未结业：{activity}",
+            "「{activity}」的考勤更正后，您的到课次数不足，结业记录已撤销。如有疑问请联系负责人。",
         ),
         "en": MessageTemplate(
             "Course not passed: {activity}",

@@ -88,7 +88,7 @@ DECISION_TEMPLATES: dict[str, dict[str, MessageTemplate]] = {
     "correction_filed": {
         "zh": MessageTemplate(
             "更正申请已收到：{activity}",
-            "您申请将「{activity}」的服务时间记为{when}。申请先由活动负责人核实，"
+            "您申请将「{activity}」的服务时间记为{when}。申请先由活动负责人核查，"
             "再由妇联干部审核，处理进展会通知您。",
         ),
         "en": MessageTemplate(
@@ -100,8 +100,8 @@ DECISION_TEMPLATES: dict[str, dict[str, MessageTemplate]] = {
     },
     "correction_requested": {
         "zh": MessageTemplate(
-            "请核实更正申请：{activity}",
-            "有志愿者申请将其在「{activity}」的服务时间记为{when}。请核实并写明结果。",
+            "请核查更正申请：{activity}",
+            "有志愿者申请将其在「{activity}」的服务时间记为{when}。请核查并写明结果。",
         ),
         "en": MessageTemplate(
             "Correction request to check: {activity}",
@@ -111,8 +111,8 @@ DECISION_TEMPLATES: dict[str, dict[str, MessageTemplate]] = {
     },
     "correction_checked": {
         "zh": MessageTemplate(
-            "更正申请已核实：{activity}",
-            "您关于「{activity}」（{when}）的更正申请已由活动负责人核实："
+            "更正申请已核查：{activity}",
+            "您关于「{activity}」（{when}）的更正申请已由活动负责人核查："
             "{finding}现等待妇联干部审核。",
         ),
         "en": MessageTemplate(
@@ -156,7 +156,7 @@ DECISION_TEMPLATES: dict[str, dict[str, MessageTemplate]] = {
     },
     "purse_frozen": {
         "zh": MessageTemplate(
-            "您的时间币钱包已冻结",
+            "您的时间币账户已冻结",
             "您的时间币暂时不能使用，服务时长照常记录。{because}如有疑问，请联系您所在的组织。",
         ),
         "en": MessageTemplate(
@@ -166,7 +166,7 @@ DECISION_TEMPLATES: dict[str, dict[str, MessageTemplate]] = {
         ),
     },
     "purse_unfrozen": {
-        "zh": MessageTemplate("您的时间币钱包已解冻", "您的时间币可以正常使用了。{because}"),
+        "zh": MessageTemplate("您的时间币账户已解冻", "您的时间币可以正常使用了。{because}"),
         "en": MessageTemplate(
             "Your wallet is no longer frozen", "You can use your time credits again.{because}"
         ),
@@ -217,7 +217,7 @@ REWARD_TEMPLATES: dict[str, dict[str, MessageTemplate]] = {
     "offer_returned": {
         "zh": MessageTemplate(
             "兑换已退回：{title}",
-            "您兑换的「{title}」已退回，{hours}已退还至您的钱包。{because}",
+            "您兑换的「{title}」已退回，{hours}已退还至您的账户。{because}",
         ),
         "en": MessageTemplate(
             "Refunded: {title}",

@@ -65,7 +65,7 @@ OFFICE_TEMPLATES: dict[str, dict[str, MessageTemplate]] = {
     "desk_account_changed": {
         "zh": MessageTemplate(
             "权益岗成员或协办人的账号有变动",
-            "{number}的登录信息有变动或资料被合并。请向本人核实；如非本人要求，请办理离岗或结束协办。",
+            "{number}的登录信息有变动或档案被合并。请向本人核实；如非本人要求，请办理离岗或结束协办。",
         ),
         "en": MessageTemplate(
             "A desk member's or adviser's account changed",
@@ -76,7 +76,7 @@ OFFICE_TEMPLATES: dict[str, dict[str, MessageTemplate]] = {
     "paused_volunteer_returned": {
         "zh": MessageTemplate(
             "被暂停走访的人员账号有变动",
-            "{number}：此人已重新注册、恢复账号或资料被合并。暂停继续有效，请登录核实。",
+            "{number}：此人已重新注册、恢复账号或档案被合并。暂停继续有效，请登录核实。",
         ),
         "en": MessageTemplate(
             "A paused volunteer has returned",
@@ -192,9 +192,9 @@ ACCOUNT_TEMPLATES: dict[str, dict[str, MessageTemplate]] = {
     },
     "profiles_merged": {
         "zh": MessageTemplate(
-            "您的两份资料已合并",
-            "编号{number}的资料已并入您的账号，其时长、报名和服务队一并转入，重叠的时间只计一次。"
-            "如该资料不属于您，请联系所在村（社区）妇联。",
+            "您的两份档案已合并",
+            "编号{number}的档案已并入您的账号，其时长、报名和服务队一并转入，重叠的时间只计一次。"
+            "如该档案不属于您，请联系所在村（社区）妇联。",
         ),
         "en": MessageTemplate(
             "Your two profiles were merged",
@@ -205,7 +205,7 @@ ACCOUNT_TEMPLATES: dict[str, dict[str, MessageTemplate]] = {
     },
     "profiles_separated": {
         "zh": MessageTemplate(
-            "资料合并已撤销", "您的资料已与编号{number}的资料分开，各自的时长和报名已恢复。"
+            "档案合并已撤销", "您的档案已与编号{number}的档案分开，各自的时长和报名已恢复。"
         ),
         "en": MessageTemplate(
             "A profile merge was undone",
@@ -215,9 +215,9 @@ ACCOUNT_TEMPLATES: dict[str, dict[str, MessageTemplate]] = {
     },
     "sign_in_changed.merged": {
         "zh": MessageTemplate(
-            "您的资料已并入另一份资料",
-            "您的资料已并入另一份手机号不同的资料，原手机号不能再登录。"
-            "如您没有两份资料，请立即联系所在村（社区）妇联撤销合并。",
+            "您的档案已并入另一份档案",
+            "您的档案已并入另一份手机号不同的档案，原手机号不能再登录。"
+            "如您没有两份档案，请立即联系所在村（社区）妇联撤销合并。",
         ),
         "en": MessageTemplate(
             "Your profile was merged into another",

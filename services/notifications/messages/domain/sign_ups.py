@@ -80,8 +80,8 @@ SIGN_UP_TEMPLATES: dict[str, dict[str, MessageTemplate]] = {
     },
     "sign_up_accepted.profiles_changed": {
         "zh": MessageTemplate(
-            "您有名额：{activity}",
-            "志愿者资料合并或撤销合并后，您在「{activity}」有{role}名额。"
+            "报名仍然有效：{activity}",
+            "志愿者档案合并或撤销合并后，您在「{activity}」有{role}名额。"
             "时间：{when}；地点：{address}。{unless}",
         ),
         "en": MessageTemplate(
@@ -190,8 +190,8 @@ SIGN_UP_TEMPLATES: dict[str, dict[str, MessageTemplate]] = {
     },
     "sign_up_withdrawn.profiles_changed": {
         "zh": MessageTemplate(
-            "您没有报名：{activity}",
-            "志愿者资料合并或撤销合并后，您在「{activity}」（{when}）没有有效报名。如想参加，请重新报名。",
+            "暂无有效报名：{activity}",
+            "志愿者档案合并或撤销合并后，您在「{activity}」（{when}）没有有效报名。如想参加，请重新报名。",
         ),
         "en": MessageTemplate(
             "You are not signed up: {activity}",
@@ -201,7 +201,7 @@ SIGN_UP_TEMPLATES: dict[str, dict[str, MessageTemplate]] = {
     },
     "sign_up_withdrawn.reopened_revision": {
         "zh": MessageTemplate(
-            "您没有报名：{activity}",
+            "暂无有效报名：{activity}",
             "您的账号曾被误停用，现已恢复。您在「{activity}」（{when}）没有有效报名。如想参加，请重新报名。",
         ),
         "en": MessageTemplate(
@@ -542,7 +542,7 @@ def _partial_course_sentence(data: Data, language: str) -> str:
         return ""
     held, total, needed = (data.get(f"lessons_{name}") for name in ("held", "total", "needed"))
     if language == "zh":
-        return f"课程共{total}节，您有其中{held}节的名额；到课{needed}节才能通过。"
+        return f"课程共{total}节，您有其中{held}节的名额；到课{needed}节才能结业。"
     return f"You have a place in {held} of the {total} lessons. You must attend {needed} to pass."
 
 

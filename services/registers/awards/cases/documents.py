@@ -76,7 +76,7 @@ def describe_stage(nomination: Record, award: Record, context: Context) -> str:
         return format_state(NOMINATIONS, nomination)
     if context.today <= last_notice_day(nomination, award, context):
         return t("公示中", "On public notice")
-    return t("公示期满，待决定", "Notice ended, awaiting decision")
+    return t("公示期满，待审定", "Notice ended, awaiting decision")
 
 
 def summary_table(award_id: str, by: Identity, context: Context) -> Table:

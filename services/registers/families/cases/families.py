@@ -94,7 +94,7 @@ class TeamNotListed(Invalid):
 
 
 class NothingToConfirm(Conflict):
-    zh = "该结对没有因资料合并而待确认的走访人员。"
+    zh = "该结对没有因档案合并而待确认的走访人员。"
     en = "No visitor of this pairing is waiting to be confirmed after a merge."
 
 
@@ -382,7 +382,7 @@ PAIRINGS = CaseType(
         ),
         Transition(
             "confirm_merged",
-            "资料合并后确认结对",
+            "档案合并后确认结对",
             "Confirm after merge",
             guard=_check_has_merged_visitor,
             on_apply=_regrant,

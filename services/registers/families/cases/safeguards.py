@@ -319,7 +319,7 @@ PAUSES = CaseType(
         Transition("lift", "解除暂停", "Lift pause", target="lifted", inputs=(REASON,)),
         Transition(
             "report_return",
-            "本人重新注册、恢复账号或资料合并，暂停继续有效",
+            "本人重新注册、恢复账号或档案合并，暂停继续有效",
             "Registered again, reinstated or merged: still paused",
             role="system",
             inputs=(CaseField(name="account_id", zh="现用账号", en="account", kind="person"),),
@@ -394,7 +394,7 @@ class ScreeningMissing(Conflict):
 
 
 class PairingNotConfirmed(Conflict):
-    zh = "该志愿者的资料已合并，须由妇联干部重新确认结对。"
+    zh = "该志愿者的档案已合并，须由妇联干部重新确认结对。"
     en = "This volunteer's profile was merged. A coordinator must confirm the pairing again."
 
 

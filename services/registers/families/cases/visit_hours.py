@@ -251,7 +251,7 @@ CORRECT = Transition(
 )
 WITHHOLD = Transition(
     "withhold",
-    "走访人与确认人资料合并，须重新确认",
+    "走访人与确认人档案合并，须重新确认",
     "Needs confirming again: the visitor's and confirmer's profiles were merged",
     sources=_NOT_VOID,
     when=_is_credited,

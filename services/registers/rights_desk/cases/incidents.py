@@ -176,7 +176,7 @@ INCIDENTS = CaseType(
         ),
         CaseField(
             name="what",
-            zh="发生了什么",
+            zh="事件情况",
             en="what happened",
             minimum=1,
             maximum=5000,

@@ -36,7 +36,7 @@ class IncidentPages(CasePages):
         return {
             "waiting": awaiting_user(self.cases, current(), self.context),
             "organisations": [],
-            "new_label": t("报告事件", "Report an incident"),
+            "new_label": t("上报事件", "Report an incident"),
         }
 
     def detail_context(self, case: CaseView) -> dict[str, Any]:
@@ -76,7 +76,7 @@ class IncidentPages(CasePages):
             fields = [field for field in fields if field.name != "excluded_people"]
         return show(
             "rights_desk/incidents/new.html",
-            title=t("报告事件", "Report an incident"),
+            title=t("上报事件", "Report an incident"),
             status=form.status,
             form=form,
             controls=self.forms.controls(fields),

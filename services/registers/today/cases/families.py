@@ -91,7 +91,7 @@ def _pairing_task(pairing: CaseView) -> Task:
     return PAIRING.task(
         pairing["_id"],
         format_title(PAIRINGS, pairing),
-        t("结对人的走访已逾期", "The helper's visit is overdue"),
+        t("结对志愿者的走访已逾期", "The helper's visit is overdue"),
         _last_seen(pairing),
         href=f"/desk/pairings/{pairing['_id']}",
         due=pairing["next_due"],

@@ -19,19 +19,19 @@ from shared.storage.mongo import Document
 
 PAIRING = TaskKind(
     "merged_pairing",
-    Bilingual("资料合并后待确认的结对", "Pairings to confirm after a merge"),
+    Bilingual("档案合并后待确认的结对", "Pairings to confirm after a merge"),
     "/desk/pairings",
     "heart",
 )
 ADVISER = TaskKind(
     "merged_adviser",
-    Bilingual("资料合并后须重新邀请的协办人", "Advisers to invite again after a merge"),
+    Bilingual("档案合并后须重新邀请的协办人", "Advisers to invite again after a merge"),
     "/desk/requests",
     "shield-lock",
 )
 SEAT = TaskKind(
     "merged_seat",
-    Bilingual("资料合并后须重新提名的权益岗成员", "Desk members to propose again after a merge"),
+    Bilingual("档案合并后须重新提名的权益岗成员", "Desk members to propose again after a merge"),
     members.URL,
     "shield-lock",
 )

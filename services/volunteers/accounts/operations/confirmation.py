@@ -13,7 +13,7 @@ from shared.sole_decisions.waivers import Waiver, decide_alone, waive
 from shared.storage.repeats import is_retry
 
 _SERVER_RESET = (
-    "无人可以确认的，请安装人员在服务器上运行 kindhours reset-password。",
+    "无人可以确认的，请运维人员在服务器上运行 kindhours reset-password。",
     " If there is none, ask whoever runs the server to use kindhours reset-password.",
 )
 _COLLEAGUE_FIRST = (

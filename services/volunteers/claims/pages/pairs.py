@@ -16,11 +16,11 @@ from shared.web import allow, current
 _MAX_WAITS = 8  # of a second each, for the event that opens the check
 _NOTICES = {
     "merged": (
-        "已核对，两份资料已合并。如有误，请妇联干部撤销。",
+        "已核对，两份档案已合并。如有误，请妇联干部撤销。",
         "Checked: the two profiles are now one. A coordinator can undo this.",
     ),
     "awaits_coordinator": (
-        "已记下当面核对，妇联干部在“今日”中确认后，两份资料合并。",
+        "已记下当面核对，妇联干部在“今日”中确认后，两份档案合并。",
         "Your check is recorded. The profiles are merged once a coordinator accepts it on Today.",
     ),
     "different": ("已记下不是同一人。", "Recorded: they are not the same person."),

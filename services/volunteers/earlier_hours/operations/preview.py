@@ -46,7 +46,7 @@ _WARNINGS = {
         "Identical to an earlier row. Both will count.",
     ),
     "merged": (
-        "已合并的另一份资料在本表中有相同的一行，只计一次。",
+        "已合并的另一份档案在本表中有相同的一行，只计一次。",
         "The file has the same row for a profile merged with this one. It will count once.",
     ),
     "deceased": (

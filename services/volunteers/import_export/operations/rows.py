@@ -28,9 +28,9 @@ from shared.time.births import is_full_date
 LEAVE_OUT = "leave out"
 _AGES = Question(
     "ages",
-    "出生日期一栏有的填的是年龄。年龄不能换算成出生日期，这些人的出生日期先空着吗？",
+    "出生日期一栏有的填的是年龄。年龄不能换算成出生日期，这些人的出生日期是否暂不填写？",
     "Some birth dates are given as ages, which are not turned into dates. Leave those empty?",
-    [answer("ages", LEAVE_OUT, "先空着，以后补填", "Leave them empty for now")],
+    [answer("ages", LEAVE_OUT, "暂不填写，以后补填", "Leave them empty for now")],
 )
 _LANDLINES = Question(
     "landlines",

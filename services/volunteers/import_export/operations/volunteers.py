@@ -93,7 +93,7 @@ class RegisteredToAnother(Invalid):
 class RegisteredUnderOtherNumber(Invalid):
     """Raised when an exported volunteer has meanwhile registered in this installation."""
 
-    zh = "此人已在本系统注册，编号不同。请清空该行的证件号码后导入，再合并两份资料。"
+    zh = "此人已在本系统注册，编号不同。请清空该行的证件号码后导入，再合并两份档案。"
     en = (
         "This person has registered here under another number. Import the row without its ID "
         "number, then merge the two profiles."

@@ -28,7 +28,7 @@ _AREA = re.compile(r"\d{6}|\d{9}|\d{12}")
 class LevelMisplaced(Invalid):
     """Raised when a level is not allowed under the chosen parent."""
 
-    zh = "该层级不能设在所选上级之下：顺序为 市、区县、镇街、村社区、网格；单位之下只能是单位。"
+    zh = "该层级不能设在所选上级之下：顺序为 市、区县、镇街、村（社区）、网格；单位之下只能是单位。"
     en = (
         "This level is not allowed under the selected parent. The order is city, "
         "county, town, village, grid. A unit can only contain other units."
@@ -38,7 +38,7 @@ class LevelMisplaced(Invalid):
 class CodeUnknown(Invalid):
     """Raised when a GB/T 2260 code is malformed or its district is unknown."""
 
-    zh = "区划代码不正确：市6位、区县6位、镇街9位、村社区12位，且前6位须是现行行政区划代码。"
+    zh = "区划代码不正确：市6位、区县6位、镇街9位、村（社区）12位，且前6位须是现行行政区划代码。"
     en = (
         "Enter a valid area code: 6 digits for a city or county, 9 for a town or 12 for "
         "a village. The first 6 must be a current GB/T 2260 code."
@@ -48,7 +48,7 @@ class CodeUnknown(Invalid):
 class AreaMissing(Invalid):
     """Raised when a registration with an ID document has no area of residence."""
 
-    zh = "请填写居住地的区划代码：区县6位、镇街9位或村社区12位。"
+    zh = "请填写居住地的区划代码：区县6位、镇街9位或村（社区）12位。"
     en = "Enter the area code of the place of residence: 6, 9 or 12 digits."
 
 

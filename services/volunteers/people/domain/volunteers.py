@@ -105,7 +105,7 @@ class StandingUnfit(Conflict):
 class AlreadyMerged(Conflict):
     """Raised when acting on a record that is merged into another."""
 
-    zh = "{number}已并入另一份资料，请使用保留的资料，或先撤销合并。"
+    zh = "{number}已并入另一份档案，请使用保留的档案，或先撤销合并。"
     en = "Volunteer {number} was merged into another profile. Use that one, or undo the merge."
 
 

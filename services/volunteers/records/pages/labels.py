@@ -8,7 +8,7 @@ LEVELS = {
     "city": Bilingual("市", "City"),
     "county": Bilingual("区县", "County or district"),
     "town": Bilingual("镇街", "Town or subdistrict"),
-    "village": Bilingual("村社区", "Village or community"),
+    "village": Bilingual("村（社区）", "Village or community"),
     "grid": Bilingual("网格", "Grid"),
     "unit": Bilingual("单位", "Unit"),
 }

@@ -97,7 +97,7 @@ COLUMNS = (
     Column("identity_country", "签发国", "Issuing country", "只有护照需要，三个字母。",
            "For passports: three letters.", parse=text_up_to(3), example="CHN"),
     Column("residence_code", "居住区域代码", "Area of residence",
-           "区划代码：区县6位、镇街9位或村社区12位；空白为所属组织的区域。",
+           "区划代码：区县6位、镇街9位或村（社区）12位；空白为所属组织的区域。",
            "Area code (GB/T 2260): 6 digits for a district, 9 for a town, 12 for a "
            "village. Defaults to the organisation's area.", parse=parse_code,
            example="310101", also=("居住地代码", "居住地区划代码", "区划代码", "行政区划代码")),

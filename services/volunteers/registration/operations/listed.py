@@ -26,7 +26,7 @@ CONSENT = Question(
     "表中没有“本人同意”一栏。名单上的人是否都已同意个人信息处理说明？系统将记录由您确认。",
     "The list has no consent column. Has everyone on it accepted the privacy notice? "
     "Your confirmation is recorded.",
-    [answer("consent", "declared", "我确认，他们都已同意", "I confirm that they all have")],
+    [answer("consent", "declared", "我确认，名单上的人均已同意", "I confirm that they all have")],
 )
 
 

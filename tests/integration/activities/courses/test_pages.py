@@ -40,7 +40,7 @@ def test_learner_sees_progress_qualification_and_matching_activities(course_run:
     service = course_run.service
     browser = browser_for(service, course_run.volunteer_id)
     page = main_text(browser.get("/my/courses"))
-    assert "已到 0 节，共 3 节；到满 2 节即通过。" in page
+    assert "已到 0 节，共 3 节；到满 2 节即可结业。" in page
     needs = service.publish_activity(qualifications=["急救证"], shifts=[shift_fields(service, 600)])
     course_run.attend(0)
     course_run.attend(1)

@@ -52,7 +52,7 @@ def test_two_of_three_lessons_earn_the_qualification(course_run: CourseRun) -> N
     assert course_run.passes() == [], "the pass is published once"
     assert service.sign_up(shift_id_of(needs), course_run.volunteer_id).status_code == 201
     message = build_message(event, service.activity_settings.zone)
-    assert message.texts["zh"].body.startswith("您已通过「急救培训」，3小时10分")
+    assert message.texts["zh"].body.startswith("您已修完「急救培训」，3小时10分")
     assert "the qualification “急救证” until" in message.texts["en"].body
 
 
@@ -73,7 +73,7 @@ def test_corrections_revoke_and_restore_a_pass(course_run: CourseRun) -> None:
         build_message(event, course_run.service.activity_settings.zone).texts["zh"].title
         for event in (gone, again)
     ]
-    assert bodies == ["培训未通过：急救培训", "培训记录已更正：急救培训"]
+    assert bodies == ["培训未结业：急救培训", "培训记录已更正：急救培训"]
 
 
 def test_less_than_half_a_lesson_does_not_count(course_run: CourseRun) -> None:

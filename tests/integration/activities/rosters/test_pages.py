@@ -142,7 +142,7 @@ def test_export_has_the_same_rows_and_is_logged(service: ActivitiesService, brow
     forms = [log_entry["form"] for log_entry in service.store.database["looks"].find()]
     assert sorted(forms) == ["csv", "page", "xlsx"]
     noted = main_text(page.click("访问记录"))
-    assert "导出 XLSX" in noted
+    assert "导出 Excel" in noted
     assert "在线查看" in noted
 
 

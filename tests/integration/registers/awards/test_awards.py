@@ -559,9 +559,9 @@ def test_papers_state_the_vetting_result_and_whether_the_notice_still_runs(offic
         return [Document(io.BytesIO(file)).element.xml for file in files]
 
     assert "已核实材料，未发现问题（书面材料）" in papers()[0]
-    assert all("公示中" in paper and "待决定" not in paper for paper in papers())
+    assert all("公示中" in paper and "待审定" not in paper for paper in papers())
     clock.advance(days=14)
-    assert all("公示期满，待决定" in paper for paper in papers())
+    assert all("公示期满，待审定" in paper for paper in papers())
 
 
 def test_the_certificate_has_the_approval_on_its_own_line(office, visitor):
