@@ -32,7 +32,7 @@ _URGENT_PACE, _PACE = 2.5, 10
 # A round has a fixed cost in the relay, the broker and every consumer. When a rush saturates the
 # machine, fewer rounds leave that time to the requests.
 _RUSH_EVENTS = 10
-_SATURATED_FACTOR = 5
+_SATURATED_PACE = 50
 _INITIAL_BATCH_SIZE = 20
 _MAX_BACKOFF_SECONDS = 5.0
 _CUT_OFF_SECONDS = 10.0  # longer than it takes to get past one silent node
@@ -125,9 +125,9 @@ class Relay:
 
     def pause_after(self, events: int) -> float:
         """Return the seconds to wait after a round of this many events."""
-        pause = self._idle * (_URGENT_PACE if self._urgent else _PACE)
-        is_saturated = self._saturation.check() and events >= _RUSH_EVENTS
-        return pause * _SATURATED_FACTOR if is_saturated else pause
+        if self._saturation.check() and events >= _RUSH_EVENTS:
+            return self._idle * _SATURATED_PACE
+        return self._idle * (_URGENT_PACE if self._urgent else _PACE)
 
     def _sleep(self) -> None:
         """Block until something is written, then mark all outboxes as due."""

@@ -115,7 +115,7 @@ class Codes:
 
     def read_digits(self, shift_id: str, digits: str, now: datetime) -> Code:
         """Return the current code that matches the digits. Raises WrongDigits."""
-        for step in self._valid_steps(now):
+        for step in reversed(self._valid_steps(now)):
             for shared_day in (False, True):
                 code = Code(shift_id, step, shared_day)
                 if hmac.compare_digest(self.digits(code).encode(), digits.encode()):

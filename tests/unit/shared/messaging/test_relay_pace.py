@@ -29,7 +29,7 @@ def test_the_kernel_reports_the_processors_time() -> None:
 
 
 @pytest.mark.parametrize(
-    ("percent_busy", "events", "seconds"), [(70, 50, 0.05), (100, 3, 0.05), (100, 50, 0.25)]
+    ("percent_busy", "events", "seconds"), [(70, 50, 0.05), (100, 3, 0.05), (100, 50, 1)]
 )
 def test_the_relay_slows_down_only_for_a_rush_on_a_saturated_machine(
     percent_busy: int, events: int, seconds: float
