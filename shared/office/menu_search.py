@@ -14,6 +14,7 @@ FORMER_NAMES = {
     "/office": ("待办", "To do", "工作台", "My desk", "法定期限", "Deadlines"),
     "/office/hours": ("法定期限", "Deadlines"),
     "/office/rosters": ("Rosters",),
+    "/office/people/duplicates": ("重复资料",),
     "/office/front": ("Home page and news",),
     "/office/records": ("荣誉与培训", "Honours and training"),
     "/office/records/trainings": ("荣誉与培训", "Honours and training"),

@@ -138,6 +138,7 @@ def template_globals() -> dict[str, Any]:
         "when": words.when,
         "day": words.day,
         "on_day": words.on_day,
+        "full_date": words.full_date,
         "period_end": words.period_end,
         "stars": words.stars,
         "clock": words.clock,

@@ -78,8 +78,10 @@ def on_day(local: date | str) -> str:
     )
 
 
-def full_date(value: date) -> str:
-    """Format a date with its year and no weekday: 1981年3月13日 or 13 Mar 1981."""
+def full_date(value: date | str) -> str:
+    """Format a date or its ISO text with its year and no weekday: 1981年3月13日 or 13 Mar 1981."""
+    if isinstance(value, str):
+        return full_date(first_day(value)) if is_day(value) else on_day(value)
     return t(f"{value.year}年{value.month}月{value.day}日", f"{value.day} {value:%b} {value.year}")
 
 

@@ -456,7 +456,7 @@ NOMINATIONS: CaseType = CaseType(
         "nominated": ("待逐级审核", "Under review"),
         "reviewed": ("待资格审查", "Awaiting vetting"),
         "vetted": ("待公示", "Ready for public notice"),
-        "on_notice": ("公示中或待决定", "On notice or awaiting decision"),
+        "on_notice": ("已发布公示", "Notice published"),
         "awarded": ("已授予", "Awarded"),
         "rejected": ("未入选", "Not selected"),
         "withdrawn": ("已撤回", "Withdrawn"),

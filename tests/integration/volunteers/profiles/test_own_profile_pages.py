@@ -25,7 +25,7 @@ NEW_PASSWORD = "另一把好伞 for sunshine"
 
 def test_profile_shows_everything_except_the_identity_number(service: VolunteersService) -> None:
     page = browser_as(service, "volunteer").get("/me")
-    for text in ("王小芳", "试点市 › 东区 › 东一镇", "居民身份证", "1980-02-01", "139 0000 0004"):
+    for text in ("王小芳", "试点市 › 东区 › 东一镇", "居民身份证", "1980年2月1日", "139 0000 0004"):
         assert text in page.text
     assert service.identity_numbers["volunteer"] not in page.text
     assert "国家标准保存不少于10年" in page.text
