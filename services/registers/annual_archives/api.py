@@ -104,8 +104,8 @@ def _plan(plan: Plan) -> Content:
             index,
             *(format_value(field, item.get(field.stored_name), names) for field in fields),
             "\n".join(
-                f"{target.target.zh}：计划{target.wanted}，"
-                + (f"完成{target.reached}" if target.has_value else "暂无数据")
+                f"{target.target.zh}：计划{target.wanted}{target.target.unit}，"
+                + (f"完成{target.reached}{target.target.unit}" if target.has_value else "暂无数据")
                 for target in progress
             ),
             format_state(TASKS, item),

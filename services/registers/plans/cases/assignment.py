@@ -14,6 +14,7 @@ from services.registers.plans.domain import (
 from services.registers.plans.domain.shares import Allocation, allocations, share_fields
 from services.registers.plans.domain.targets import indicator_targets
 from services.registers.plans.store import copy_id, position_of
+from services.registers.plans.views.measures import get_measures
 from shared.cases import (
     CaseRepository,
     CaseView,
@@ -97,7 +98,7 @@ def assign_item(
 
 def allocations_of(item: Record, context: Context) -> list[Allocation]:
     """Return an item's targets with the amounts that are already assigned."""
-    indicators = context.store.indicators.get_many(indicator_targets(item))
+    indicators = get_measures(indicator_targets(item), context)
     return allocations(item, context.store.cases.direct_assignments(item["_id"]), indicators)
 
 

@@ -97,11 +97,7 @@ def _detail_rows(record: Record, context: Context) -> list[DetailRow]:
         DetailRow(
             t(f"{target.zh}完成率", f"Completion: {target.en}"),
             f"{progress.percent:g}%"
-            + (
-                t(f"，尚差{progress.remaining}{target.unit}", f", {progress.remaining:,} to go")
-                if progress.remaining
-                else ""
-            ),
+            + (t("，尚差{}", ", {} to go").format(t(*progress.gap)) if progress.remaining else ""),
         )
         for progress in results
         if progress.has_value

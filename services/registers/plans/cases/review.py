@@ -12,7 +12,6 @@ from pymongo.client_session import ClientSession
 from services.registers.context import Context
 from services.registers.figures.cases.indicators import INDICATOR
 from services.registers.figures.domain.indicators import Indicator
-from services.registers.figures.views.indicators import usable_indicators
 from services.registers.plans.cases.document import block_ids
 from services.registers.plans.cases.items import TASKS, create_item
 from services.registers.plans.domain import TARGETS, EndMonthBeforeStart, document, review
@@ -39,6 +38,7 @@ from services.registers.plans.domain.targets import (
     counted_target,
     indicator_target,
 )
+from services.registers.plans.views.measures import usable_measures
 from services.registers.replicas.views import resolve_organisation
 from shared.cases import CaseRepository
 from shared.ids import command_id, id_from
@@ -74,7 +74,7 @@ def read_plan(
     ids = [*islice(block_ids(key), len(outline.blocks))]
     measures = [
         Measure(row.key, row.zh, row.unit, adds_up=row.kind in ("amount", "running"))
-        for row in usable_indicators(home, context).values()
+        for row in usable_measures(home, context).values()
     ]
     items, targets = review.proposals(outline, ids, stated, measures)
     notes = [[*note] for note in outline.notes]
@@ -162,7 +162,7 @@ class _Saving:
 
     @cached_property
     def _indicators(self) -> dict[str, Indicator]:
-        return usable_indicators(self.home, self.context, session=self.session)
+        return usable_measures(self.home, self.context, session=self.session)
 
     def run(self) -> None:
         blocks, decisions = self.draft["blocks"], self.decisions

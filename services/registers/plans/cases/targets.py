@@ -5,7 +5,6 @@ from typing import TypedDict
 from pymongo.client_session import ClientSession
 
 from services.registers.context import Context
-from services.registers.figures.views.indicators import usable_indicators
 from services.registers.plans.cases.items import TASKS
 from services.registers.plans.domain.targets import (
     ItemNotInPlan,
@@ -13,6 +12,7 @@ from services.registers.plans.domain.targets import (
     UnknownMeasure,
     indicator_target,
 )
+from services.registers.plans.views.measures import usable_measures
 from shared.cases import CaseRepository, CaseView
 from shared.security.auth import Identity
 
@@ -34,7 +34,7 @@ def set_targets(
         tasks = CaseRepository(TASKS, context, session)
         item = tasks.get_for_edit(key, by=by)
         home = context.store.copies.known_organisation(item["organisation_id"])
-        indicators = usable_indicators(home, context, with_retired=True, session=session)
+        indicators = usable_measures(home, context, with_retired=True, session=session)
         goals: dict[str, str] = {}
         for index, target in enumerate(targets):
             indicator, field = indicators.get(target["indicator"]), f"targets.{index}"

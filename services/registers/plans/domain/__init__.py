@@ -5,10 +5,15 @@ from datetime import date, timedelta
 from decimal import Decimal
 from typing import Any, NamedTuple
 
+from services.registers.documents.domain import format_exact
 from services.registers.figures.domain.figures import Figure
 from services.registers.figures.domain.indicators import Indicator
+from shared.fields import Words
+from shared.language.english import agree
+from shared.parsing.numbers import PERCENT, YUAN
 from shared.refusal import Conflict, Invalid
 
+POINTS = ("个百分点", " percentage point[s]")
 _NUMERAL_ORDER = str.maketrans("一二三四五六七八九十、", "abcdefghij ")
 
 
@@ -103,6 +108,18 @@ class Progress(NamedTuple):
     @property
     def remaining(self) -> float:
         return max(round(self.wanted - self.reached, 4), 0)
+
+    @property
+    def is_percentage(self) -> bool:
+        return self.target.unit == PERCENT
+
+    @property
+    def gap(self) -> Words:
+        """Return the remainder as text. Two percentages differ by percentage points."""
+        amount, unit = self.remaining, self.target.unit
+        if self.is_percentage:
+            return f"{amount:g}{POINTS[0]}", f"{amount:g}{agree(POINTS[1], amount)}"
+        return format_exact(amount, unit, "zh") if unit == YUAN else f"{amount}{unit}", str(amount)
 
 
 def chapter_sort_key(chapter: str) -> str:

@@ -27,6 +27,8 @@ _SYNONYMS = {
     "donations": "募[集捐]|捐[款赠]|善款",
     "job_posts": "(?:提供|招聘).{0,12}岗位",
     "proposals": "[议提]案",
+    "handled_rate": "(?:信访|来[信访电]|求助|诉求)(?:案?件|事项)?的?(?:处理|办理|办结)率",
+    "units_rate": "(?:两新|单位).{0,8}(?:组建|建会)率",
 }
 """The usual words for the presets, besides their names."""
 _ALSO_COUNTS = {

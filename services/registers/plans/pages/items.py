@@ -7,7 +7,6 @@ from flask import Response
 from services.registers.context import Context
 from services.registers.figures.cases.indicators import label_indicators
 from services.registers.figures.domain.indicators import Indicator, parse_value
-from services.registers.figures.views.indicators import usable_indicators
 from services.registers.plans.api.schemas import PlanItemTargets
 from services.registers.plans.cases.assignment import (
     allocations_of,
@@ -20,6 +19,7 @@ from services.registers.plans.domain.document import Span
 from services.registers.plans.domain.shares import Allocation
 from services.registers.plans.domain.targets import indicator_targets
 from services.registers.plans.pages.document import HREF
+from services.registers.plans.views.measures import usable_measures
 from shared.cases import CaseRepository, CaseView
 from shared.language.english import agree
 from shared.pages import EditForm, Form, Pages, done, show, t
@@ -105,7 +105,7 @@ def _targets_page(context: Context, key: str) -> Response:
     rows = [{"indicator": name, "amount": amount} for name, amount in goals.items()]
     form = EditForm({"targets": rows, "part_of": item.get("part_of")}, record=item)
 
-    usable = usable_indicators(home, context, with_retired=True)
+    usable = usable_measures(home, context, with_retired=True)
 
     def save() -> CaseView:
         schema, typed = PlanItemTargets(), form.submitted.copy()

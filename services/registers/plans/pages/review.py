@@ -11,7 +11,6 @@ from werkzeug.datastructures import MultiDict
 from services.registers.context import Context
 from services.registers.figures.cases.indicators import label_indicators
 from services.registers.figures.domain.indicators import KINDS, Indicator, parse_value
-from services.registers.figures.views.indicators import usable_indicators
 from services.registers.plans.api import schemas
 from services.registers.plans.cases.review import load_draft, read_plan, save_review
 from services.registers.plans.domain import TARGETS, document, review
@@ -26,6 +25,7 @@ from services.registers.plans.pages.rows import (
     style_options,
 )
 from services.registers.plans.views.document import plan_url
+from services.registers.plans.views.measures import usable_measures
 from services.registers.replicas.pages import selected_organisation
 from services.registers.replicas.views import resolve_organisation
 from shared.pages import Form, Pages, done, show, t
@@ -111,7 +111,7 @@ def _review_page(context: Context, key: str) -> Response:
     form = Form(_proposed_values(draft))
 
     def save() -> Response:
-        decisions = _decisions(form, draft, usable_indicators(home, context))
+        decisions = _decisions(form, draft, usable_measures(home, context))
         url = plan_url(home["_id"], Span.of(decisions))
         if not save_review(key, decisions, by=by, context=context):
             return done(url, "计划已保存。", "Plan saved.")
@@ -295,4 +295,4 @@ def _measure_options(home: Document, context: Context) -> list[tuple[str, str]]:
         (key, t(f"{target.zh}（{target.unit}）", target.en.capitalize()))
         for key, target in TARGETS.items()
     ]
-    return [*options, *label_indicators([*usable_indicators(home, context).values()], context)]
+    return [*options, *label_indicators([*usable_measures(home, context).values()], context)]

@@ -79,9 +79,8 @@ def _meter(progress: Progress, year: int) -> TargetMeter:
         return TargetMeter(progress, text, "")
     so_far = _quantity(progress, reached) if unit == "元" else reached
     parts = [t(f"{name} {so_far} / {goal}", f"{name}: {reached} of {english_goal}")]
-    if remaining := progress.remaining:
-        gap = f"{remaining}个百分点" if unit == "%" else _quantity(progress, remaining)
-        parts.append(t(f"尚差{gap}", f"{remaining} to go"))
+    if progress.remaining:
+        parts.append(t("尚差{}", "{} to go").format(t(*progress.gap)))
     if (arranged := progress.arranged) > reached:
         parts.append(t(f"含已安排共{arranged}{unit}", f"{arranged} including scheduled"))
     text = t("，", ", ").join(parts)
@@ -97,8 +96,10 @@ def format_targets(targets: Sequence[Progress], attribute: str) -> str:
     for progress in targets:
         target, number = progress.target, getattr(progress, attribute)
         name = target.zh if progress.indicator else ""
-        if attribute == "reached" and not progress.has_value:
+        if attribute != "wanted" and not progress.has_value:
             parts.append(t(f"{name}暂无数据", f"{target.en}: no figure yet"))
+        elif attribute == "remaining" and progress.is_percentage:
+            parts.append(t(name, f"{target.en}: ") + t(*progress.gap))
         else:
             en = f"{target.en}: {number}{english_unit(progress)}"
             parts.append(t(name + _quantity(progress, number), en))

@@ -146,7 +146,8 @@ def _total_progress(lines: list[PlanRow], *, only_unmet: bool = False) -> list[P
 def _completion_cells(targets: Sequence[Progress]) -> list[str]:
     """Return the rates, each with its target's name if there are several, and what remains."""
     rates = (
-        (t(row.target.zh, f"{row.target.en}: ") if targets[1:] else "") + f"{row.percent:g}%"
+        (t(row.target.zh, f"{row.target.en}: ") if targets[1:] else "")
+        + (f"{row.percent:g}%" if row.has_value else "–")
         for row in targets
     )
     return [

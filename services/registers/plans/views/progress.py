@@ -17,8 +17,10 @@ from services.registers.figures.views.figures import FigureScope, figure_api_url
 from services.registers.figures.views.indicators import read_indicators
 from services.registers.plans.domain import TARGETS, Progress, pro_rata_goal
 from services.registers.plans.domain.document import Span
+from services.registers.plans.domain.rates import RATES
 from services.registers.plans.domain.targets import indicator_targets
 from services.registers.plans.store import copy_id
+from services.registers.plans.views.measures import get_measures, read_rate
 from services.registers.replicas.views import counting_organisation
 from shared.security.auth import Identity
 from shared.storage.mongo import Document
@@ -133,12 +135,17 @@ def indicator_progress(
     keys = {key for item in items for key in indicator_targets(item)}
     if not keys:
         return
-    indicators = context.store.indicators.get_many(keys)
+    indicators = get_measures(keys, context)
     homes = context.store.copies.organisations({item["organisation_id"] for item in items})
-    readings = read_indicators(indicators.values(), [*homes.values()], period, by, context)
+    entered = [row for row in indicators.values() if row.key not in RATES]
+    readings = read_indicators(entered, [*homes.values()], period, by, context)
     for item in items:
         for key, goal in indicator_targets(item).items():
-            value = readings[item["organisation_id"]][key].value
+            home = homes[item["organisation_id"]]
+            if key in RATES:
+                value = read_rate(key, FigureScope(home, period, by, context))
+            else:
+                value = readings[home["_id"]][key].value
             reached = 0 if value is None else plain_number(value)
             target = Progress(key, plain_number(goal), reached, reached, indicator=indicators[key])
             yield item["_id"], target._replace(has_value=value is not None)
