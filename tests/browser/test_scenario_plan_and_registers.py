@@ -89,7 +89,7 @@ def test_the_single_save_keeps_the_edits_of_two_sentences(
         page.goto("/desk/report")
         sentences = page.locator("main ol > li")
         for number, text in enumerate(("今年第一句。", "今年第二句。")):
-            sentences.nth(number).locator("summary").click()
+            sentences.nth(number).locator(".editor > summary").click()
             sentences.nth(number).locator("textarea").focus()
             sentences.nth(number).locator("textarea").fill(text)
         sentences.nth(1).get_by_role("button", name=profile.translate("保存", "Save")).click()
@@ -105,7 +105,7 @@ def test_an_unsaved_sentence_survives_a_conflict(browsers):
 
     def reword(page, number, text):
         sentence = page.locator("main ol > li").nth(number)
-        sentence.locator("summary").click()
+        sentence.locator(".editor > summary").click()
         sentence.locator("textarea").focus()  # the script moves the caret when it first sees it
         sentence.locator("textarea").fill(text)
         return sentence.get_by_role("button", name="保存")

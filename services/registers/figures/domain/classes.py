@@ -18,6 +18,12 @@ _TRAINING_TITLE = re.compile(
     re.IGNORECASE,
 )
 _NOT_TEACHING = re.compile("(?:仪式|典礼|揭牌|调研|座谈会|筹备会|招聘会|招生|赛)(?:活动)?$")
+_MEETING = re.compile(
+    "会议|(?:(?:座谈|推进|部署|动员|总结|表彰|研讨|交流|协调|筹备|议事|恳谈|评审|述职|评议|现场|联席"
+    "|工作|调度|执委|常委|妇代|[例年大）)])会|座谈|仪式|典礼|调研|选举)(?:活动)?$"
+    r"|\b(?:meeting|conference|congress|ceremony)s?\b",
+    re.IGNORECASE,
+)
 _SUFFIX = re.compile(r"(?:[(（][^()（）]*[)）]|第?[一二三四五六七八九十\d]+[期场次]|[\s”\"])+$")
 
 
@@ -26,6 +32,11 @@ def is_class(title: str, category: str) -> bool:
     title = _SUFFIX.sub("", title)
     is_training = _TRAINING_CATEGORY.search(category) or _TRAINING_TITLE.search(title)
     return bool(is_training) and not _NOT_TEACHING.search(title)
+
+
+def is_meeting(title: str, category: str) -> bool:
+    """Check whether an activity is one that people attend, rather than a service to them."""
+    return any(_MEETING.search(_SUFFIX.sub("", words)) for words in (title, category))
 
 
 def class_row_ids(activity_id: str) -> tuple[str, str]:

@@ -7,17 +7,21 @@ A title may be a noun or a whole sentence, so it stands alone or is quoted, with
 """
 
 from calendar import month_name
-from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
+from collections.abc import Callable, Collection, Iterable, Iterator, Mapping, Sequence
+from dataclasses import replace
 from hashlib import sha256
 from itertools import chain, groupby
 from typing import NamedTuple
 
-from services.registers.plans.domain import Progress
+from services.registers.plans.domain import POINTS, Progress
+from services.registers.plans.domain.rates import RATE_FIGURES
 from services.registers.plans.domain.stated_targets import is_stated, stated_targets
 from services.registers.work_reports.domain.headings import is_list_of_tasks, theme_of, unnumbered
-from services.registers.work_reports.domain.indicators import wording_of
+from services.registers.work_reports.domain.indicators import Wording, wording_of
 from services.registers.work_reports.domain.material import (
     LEVELS,
+    PARTICIPANTS,
+    PARTICIPANTS_LABEL,
     Citation,
     Highlight,
     Honour,
@@ -48,7 +52,7 @@ _DESCRIBED = 3
 _MAX_NAMES, _MAX_TEAMS = 4, 2
 _COUNTABLE = ("讲座", "报告", "报告会", "宣讲", "讲堂", "课堂", "演出", "比赛")
 """Endings of titles that a number of sessions can follow directly."""
-_EVENT_NOUNS = (*_COUNTABLE, "班", "会", "仪式", "活动", "行动", "服务", "培训")
+_EVENT_NOUNS = (*_COUNTABLE, "班", "会", "会议", "仪式", "活动", "行动", "服务", "培训")
 """Endings of titles that need no 活动 after them."""
 _MAX_THEME_LENGTH, _MAX_HONOURS = 16, 12
 _GOALS = {
@@ -58,6 +62,7 @@ _GOALS = {
     "learners": ("培训{}人次", "{} learner[s]"),
     "volunteers": ("组织{}名志愿者参与", "{} volunteer[s]"),
 }
+_TRAINING = ("courses", "learners")
 _SESSIONS = ("累计开展活动{}场", "共组织活动{}场", "举办相关活动{}场")
 _EVENTS = (
     "{when}，{host}的{title}{where}举行",
@@ -76,11 +81,20 @@ class DraftParagraph(NamedTuple):
     records: Sequence[Citation] = ()
 
 
-class Draft:
-    """The generated text in one language. ``numbers`` has the names given in ``facts.py``.
+class Edits(NamedTuple):
+    """The author's changes, as far as the generated text depends on them."""
 
-    ``customised`` names the sections and paragraphs that the author has changed or excluded. These
-    stay whole under a structural heading, so that the changes still apply.
+    customised: Collection[str]
+    """The changed or excluded sections and paragraphs. These stay whole under a structural
+    heading, so that the changes still apply."""
+    final_text: Callable[[DraftParagraph], Text]
+    """Gives a paragraph's text after editing, or none if it is excluded."""
+
+
+class Draft:
+    """The generated text in one language. ``numbers`` has the names given in ``material.py``.
+
+    A figure that a plan item's paragraph states is left out of the later paragraphs.
     """
 
     def __init__(
@@ -89,9 +103,10 @@ class Draft:
         sentences: Sequence[Sentence],
         numbers: Mapping[str, Number],
         language: str,
-        customised: Collection[str],
+        edits: Edits,
     ) -> None:
-        self._customised = customised
+        self._customised, self._final_text = edits
+        self._stated: set[str] = set()
         self._material, self._numbers, self._language = material, numbers, language
         self._sentences = {sentence.name: sentence for sentence in sentences}
 
@@ -113,7 +128,7 @@ class Draft:
         """Return the paragraphs in order. One with nothing to report has no pieces."""
         material = self._material
         body = [
-            *(self._plan_item(item, turn) for turn, item in enumerate(material.plan)),
+            *self._plan_items(),
             *(self._project(project, turn) for turn, project in enumerate(material.projects)),
             *(self._category(name, turn) for turn, name in enumerate(material.categories)),
             *(
@@ -167,6 +182,8 @@ class Draft:
 
     def _classes(self) -> Text:
         """State the classes among the sessions, since the paragraph on training has them too."""
+        if self._value("classes.courses") and self._is_all_training("classes"):
+            return [self._t("以上均含培训班", "including classes")]
         courses = self._clause("classes.courses", "其中培训{}期", "including {} [class|classes]")
         return courses + self._clause("classes.learners", "、{}人次", " for {} learner[s]")
 
@@ -203,6 +220,22 @@ class Draft:
         en = f" ({{}} in {part} of {self._material.year - 1})"
         return clause + self._clause(f"{name}.before", zh, en)
 
+    def _plan_items(self) -> Iterator[DraftParagraph]:
+        self._stated.clear()
+        for turn, item in enumerate(self._material.plan):
+            paragraph = self._plan_item(item, turn)
+            text = self._final_text(paragraph)
+            self._stated |= {piece["figure"] for piece in text if not isinstance(piece, str)}
+            training = {f"{item.id}.{name}" for name in _TRAINING if self._value(f"courses.{name}")}
+            if training <= self._stated and self._is_all_training(item.id):
+                self._stated |= {f"courses.{name}" for name in _TRAINING}
+            yield paragraph
+
+    def _is_all_training(self, subject: str) -> bool:
+        return all(
+            self._value(f"{subject}.{name}") == self._value(f"courses.{name}") for name in _TRAINING
+        )
+
     def _plan_item(self, item: PlanItem, turn: int) -> DraftParagraph:
         lead, has_numbers = self._lead(item.title), bool(stated_targets(item.title))
         if has_numbers:  # on their own they would read as results
@@ -226,14 +259,12 @@ class Draft:
                         "The sessions and people reached include the classes. ",
                     )
                 ]
-        results = [
-            self._figure(f"{item.id}.{row.name}.reached", *wording_of(row.indicator).templates)
-            for row in item.targets
-            if row.indicator
-        ]
+        results = [self._result(item, row) for row in item.targets]
         totals = self._sentence(*clauses.values(), *results)
         examples, records = self._examples(item.id, turn)
-        text: Text = [lead, *totals, *note] if totals else []
+        text: Text = []
+        if totals or any(row.indicator and not row.is_percentage for row in item.targets):
+            text = [lead, *totals, *note]
         is_countable = item.title.endswith(_COUNTABLE) and not (classes or has_numbers)
         if is_countable and self._value(f"{item.id}.sessions"):
             text = [*self._standard(item.id), *self._sentence(*results)]
@@ -247,20 +278,48 @@ class Draft:
             text = [lead, self._t("该项工作已完成。", "This item is complete.")]
         return DraftParagraph(item.id, self._chapter_name(item), text, [_cite(item), *records])
 
-    def _completion(self, item: PlanItem, turn: int) -> Text:
-        if not item.targets:
+    def _result(self, item: PlanItem, progress: Progress) -> Text:
+        """State an indicator's value, as the report's own figure if the periods are the same."""
+        if not progress.indicator:
             return []
-        rates = [
-            self._figure(
-                f"{item.id}.{target.name}.rate", "{}%", f"{wording_of(target.target).en} {{}}%"
-            )
-            for target in item.targets
+        prefix, wording = f"{item.id}.{progress.name}", wording_of(progress.indicator)
+        figure = RATE_FIGURES.get(progress.name, progress.indicator.figure)
+        names = [
+            f"{sentence.name}.{clause.name}"
+            for sentence in self._sentences.values()
+            for clause in sentence.clauses
+            if clause.figure == figure and self._material.half != 2
         ]
-        names = "、".join(target.target.zh for target in item.targets)
+        name = names[-1] if names else f"{prefix}.reached"
+        if name in self._stated:
+            return []
+        text = self._figure(name, *wording.templates)
+        if self._material.half == 2:
+            text = [self._t("全年", "for the whole year, "), *text]
+        if progress.is_percentage and not progress.behind:
+            text += self._figure(f"{prefix}.goal", "（年度目标{}%）", " (annual target {}%)")
+        return text
+
+    def _completion(self, item: PlanItem, turn: int) -> Text:
+        """State the completion rates. A percentage of a percentage would mislead."""
+        rates, labels = [], []
+        for target in (target for target in item.targets if not target.is_percentage):
+            label = self._wording(item, target)
+            rates.append(self._figure(f"{item.id}.{target.name}.rate", "{}%", label.en + " {}%"))
+            labels.append(label.zh)
+        if not rates:
+            return []
+        names = "、".join(labels)
         each, whole = "分别" if rates[1:] else "", "全年" if self._material.half == 2 else ""
         zh = (f"{whole}{names}{each}完成年度目标的", f"对照年度计划，{whole}{names}完成率{each}为")
         lead = self._t(_rotate(zh, turn), "Against the annual targets: ")
         return self._sentence([lead, *_join(rates, self._t("、", ", "))])
+
+    def _wording(self, item: PlanItem, progress: Progress) -> Wording:
+        wording = wording_of(progress.target)
+        if progress.name == "people" and self._material.has_meeting(item.id):
+            return Wording(*PARTICIPANTS_LABEL, wording.zh_unit, wording.en_unit)
+        return wording
 
     def _project(self, project: Project, turn: int) -> DraftParagraph:
         examples, records = self._examples(project.id, turn)
@@ -282,10 +341,11 @@ class Draft:
         category = self._material.categories[name]
         title = category if category.endswith("活动") else category.removesuffix("类") + "类活动"
         lead = self._t(f"{title}。", f"{category}: ")
+        people = PARTICIPANTS if self._material.has_meeting(name) else _GOALS["people"]
         totals = _join(
             (
                 self._clause(f"{name}.sessions", "共开展{}场", "{} session[s]"),
-                self._clause(f"{name}.guests", "服务群众{}人次", "{} [person|people] reached"),
+                self._clause(f"{name}.guests", *people),
             ),
             self._t("，", ", "),
         )
@@ -301,7 +361,7 @@ class Draft:
         described = sorted(activities[:_DESCRIBED], key=lambda activity: activity.first_month)
         text: Text = []
         for index, activity in enumerate(described):
-            text += self._activity(activity, described[:index], turn + index)
+            text += self._activity(activity, name, described[:index], turn + index)
         if others := self._names(
             (activity.title for activity in activities[_DESCRIBED:]), quoted=True
         ):
@@ -318,7 +378,9 @@ class Draft:
         records = [Citation(kind="activity", id=row.id, title=row.title) for row in activities]
         return text, records + named
 
-    def _activity(self, activity: Highlight, earlier: list[Highlight], turn: int) -> Text:
+    def _activity(
+        self, activity: Highlight, paragraph: str, earlier: list[Highlight], turn: int
+    ) -> Text:
         previous = earlier[-1] if earlier else None
         zh, en = _rotate(_EVENTS, turn), "{host} held {title}{where} {when}"
         when, title = self._months(activity), _quote(activity.title)
@@ -342,18 +404,24 @@ class Draft:
             where=self._t("在", " at ") + activity.location if activity.location else "",
             title=title,
         )
-        sessions = f"{activity.id}.sessions"
-        text = self._sentence(
-            [event],
-            self._figure(sessions, "共{}场", "in {} sessions") if self._value(sessions) > 1 else [],
-            self._clause(
-                f"{activity.id}.guests", _rotate(_REACHED, turn), "reaching {} [person|people]"
-            ),
-        )
+        text = self._sentence([event], *self._activity_figures(activity, paragraph, turn))
         if excerpt := activity.excerpt:
             is_closed = excerpt.rstrip('”’"）)').endswith((*"。！？.!?…",))
             text.append(excerpt + (self._t("", " ") if is_closed else self._t("。", ". ")))
         return text
+
+    def _activity_figures(self, activity: Highlight, paragraph: str, turn: int) -> Iterator[Text]:
+        """Yield an activity's sessions and people, unless they are its paragraph's totals."""
+        people = (_rotate(_REACHED, turn), "reaching {} [person|people]")
+        if activity.is_meeting:
+            people = ("{}人次参加", "with {} participant[s]")
+        for name, least, words in (
+            ("sessions", 2, ("共{}场", "in {} sessions")),
+            ("guests", 1, people),
+        ):
+            own, total = f"{activity.id}.{name}", self._numbers.get(f"{paragraph}.{name}")
+            if self._value(own) >= least and not (total and total.value == self._value(own)):
+                yield self._figure(own, *words)
 
     def _topic(self, name: str) -> DraftParagraph:
         topic, text = topic_of(name), self._standard(name)
@@ -424,17 +492,17 @@ class Draft:
             yield DraftParagraph(name, SHORTCOMINGS, text and [lead, *text], records)
 
     def _gap(self, item: PlanItem, progress: Progress) -> Text:
-        target, name = wording_of(progress.target), f"{item.id}.{progress.name}"
+        target, name = self._wording(item, progress), f"{item.id}.{progress.name}"
+        zh_unit, en_unit = POINTS if progress.is_percentage else (target.zh_unit, target.en_unit)
+        rate = self._figure(f"{name}.rate", "，完成率{}%", ", {}% complete")
         return [
             *self._figure(
                 f"{name}.goal",
                 f"{target.zh}目标为{{}}{target.zh_unit}",
                 f"{target.en}, target {{}}{target.en_unit}",
             ),
-            *self._figure(f"{name}.rate", "，完成率{}%", ", {}% complete"),
-            *self._figure(
-                f"{name}.remaining", f"，尚差{{}}{target.zh_unit}", f", {{}}{target.en_unit} to go"
-            ),
+            *([] if progress.is_percentage or f"{name}.rate" in self._stated else rate),
+            *self._figure(f"{name}.remaining", f"，尚差{{}}{zh_unit}", f", {{}}{en_unit} to go"),
         ]
 
     def _outlook(self) -> Iterator[DraftParagraph]:
@@ -488,8 +556,12 @@ class Draft:
         )
 
     def _standard(self, name: str) -> Text:
-        """Return a yearly sentence as the API gives it."""
-        pieces = generate_sentence(self._sentences[name], self._numbers, self._language)
+        """Return a yearly sentence without the figures that are stated already."""
+        sentence = self._sentences[name]
+        clauses = [row for row in sentence.clauses if f"{name}.{row.name}" not in self._stated]
+        pieces = generate_sentence(
+            replace(sentence, clauses=clauses), self._numbers, self._language
+        )
         return pieces and [*pieces, self._t("", " ")]
 
     def _lead(self, title: str, english_stop: str = ": ") -> str:

@@ -35,6 +35,8 @@ LABELS: dict[str, Words] = {
     "honours": ("获奖人次", "honours"),
 }
 """Labels for the clauses whose own wording makes a poor one."""
+PARTICIPANTS: Words = ("参加{}人次", "{} participant[s]")
+PARTICIPANTS_LABEL: Words = ("参加人次", "participants")
 LEVELS: dict[str, Words] = {
     "nation": ("国家级", "national"),
     "province": ("省级", "provincial"),
@@ -68,6 +70,7 @@ class Highlight:
     first_month: int
     last_month: int
     is_course: bool
+    is_meeting: bool
     excerpt: str
     teams: Sequence[Citation]
 
@@ -133,6 +136,10 @@ class Material:
     highlights: Mapping[str, Sequence[Highlight]]
     """The largest activities of each plan item, project and category, largest first."""
 
+    def has_meeting(self, name: str) -> bool:
+        """Check whether a paragraph names a meeting, whose participants are no beneficiaries."""
+        return any(activity.is_meeting for activity in self.highlights.get(name, ()))
+
 
 class Fact(NamedTuple):
     """A live figure. ``lines`` is the API URL of the rows or the record behind it."""
@@ -145,6 +152,8 @@ class Fact(NamedTuple):
 
 
 def clause_label(clause: Clause) -> Words:
+    if (clause.zh, clause.en) == PARTICIPANTS:
+        return PARTICIPANTS_LABEL
     zh = clause.zh.replace("{}" + clause.unit, "").replace("{}", "")
     return LABELS.get(clause.name) or (zh, agree(clause.en, 2).replace("{}", "").strip(" ×"))
 

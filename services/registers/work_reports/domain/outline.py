@@ -130,6 +130,7 @@ TOPICS = {
     "homes": Topic("building", ("现有阵地", "Venues in use"), "妇女阵地方面，"),
     "others": Topic("care", ("民生实事", "Other bodies"), "关注妇女民生。据有关单位统计，"),
     "places": Topic("building", ("阵地", "Venues"), "建设服务阵地。", "Venues: "),
+    "models": Topic("building", ("示范阵地", "Model venues"), "示范阵地方面，"),
     "teams": Topic("building", ("服务队", "Teams"), "组建志愿队伍。"),
     "units": Topic("building", ("组织建设", "Federations"), "推进组织覆盖。"),
     "indicators": Topic(OTHER, ("其他指标", "Other indicators"), "据统计，"),

@@ -4,17 +4,19 @@ Each clause has a name, Chinese and English wording, a unit and the figure (stat
 in.
 """
 
+from dataclasses import replace
+
 from services.registers.figures.domain.figures import SCHOOLS as ALL_SCHOOLS
 from services.registers.figures.domain.figures import Figure
 from services.registers.figures.domain.service_rows import IMPORTED
+from services.registers.plans.domain.rates import RATE_FIGURES
+from services.registers.work_reports.domain.material import LEVELS, PARTICIPANTS
 from services.registers.work_reports.domain.sentences import Clause, Sentence
 
 
-def _figure(
-    what: str, aggregate: str = "rows", timing: str = "in", denominator: str = "", **filters: str
-) -> Figure:
+def _figure(what: str, aggregate: str = "rows", timing: str = "in", **filters: str) -> Figure:
     """Define a statistic that applies ``aggregate`` to records of type ``what``."""
-    return Figure(aggregate, {"what": what, **filters}, timing, denominator)
+    return Figure(aggregate, {"what": what, **filters}, timing)
 
 
 def _reported_count(kind: str) -> Figure:
@@ -87,13 +89,7 @@ HELP = Sentence(
             "legal_aid", "法律援助{}人", "{} received legal aid", "人", _reported_count("legal_aid")
         ),
         Clause("mediated", "调解纠纷{}件", "{} mediated", "件", _reported_count("mediated")),
-        Clause(
-            "handled",
-            "处理率{}%",
-            "{}% handled",
-            "%",
-            _figure("reported", "sum:people", denominator="help", kind="handled"),
-        ),
+        Clause("handled", "处理率{}%", "{}% handled", "%", RATE_FIGURES["handled_rate"]),
     ),
     ("", "Help requests: "),
 )
@@ -176,6 +172,27 @@ HOMES = Sentence(
         ),
     ),
     ("现有", "Venues in use: "),
+)
+MODELS = Sentence(
+    "models",
+    tuple(
+        Clause(
+            f"{kind}_{level}",
+            f"{LEVELS[level][0]}示范{zh}{{}}{unit}",
+            f"{{}} {en}[s] at {LEVELS[level][1]} level",
+            unit,
+            _figure("place", timing="standing", kind=f"{kind}_model", level=level),
+            "、",
+        )
+        for kind, zh, en, unit in (
+            ("women", "妇女之家", "women's home", "个"),
+            ("children", "儿童之家", "children's home", "个"),
+            ("school", "家长学校", "parents' school", "所"),
+            ("station", "志愿服务站", "volunteer station", "个"),
+        )
+        for level in ("province", "city", "county")
+    ),
+    ("现有", "Model venues: "),
 )
 SCHOOLS = Sentence(
     "schools",
@@ -300,13 +317,7 @@ UNITS = Sentence(
             "个",
             _figure("organisation", kind="unit"),
         ),
-        Clause(
-            "share",
-            "组建率{}%",
-            "{}% coverage",
-            "%",
-            _figure("organisation", timing="standing", denominator="units", kind="unit"),
-        ),
+        Clause("share", "组建率{}%", "{}% coverage", "%", RATE_FIGURES["units_rate"]),
     ),
     ("", "Workplace women's federations: "),
 )
@@ -357,6 +368,7 @@ AFTER_THE_PLAN = (
     SCHOOLS,
     HOMES,
     PLACES,
+    MODELS,
     POSTS,
     AWARDS,
     HONOURS,
@@ -399,6 +411,16 @@ def plan_item_sentence(key: str, title: str, goods: tuple[str, ...]) -> Sentence
         ),
         (title, f"{title}: "),
     )
+
+
+def with_participants(sentence: Sentence) -> Sentence:
+    """Reword a plan item's sentence for meetings."""
+    zh, en = PARTICIPANTS
+    clauses = [
+        replace(clause, zh=zh, en=en) if clause.name == "guests" else clause
+        for clause in sentence.clauses
+    ]
+    return replace(sentence, clauses=clauses)
 
 
 def project_sentence(key: str, title: str) -> Sentence:

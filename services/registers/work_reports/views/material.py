@@ -6,7 +6,7 @@ from dataclasses import dataclass, replace
 from datetime import date, timedelta
 from functools import cached_property
 
-from services.registers.figures.domain.classes import LOGGED
+from services.registers.figures.domain.classes import LOGGED, is_meeting
 from services.registers.figures.domain.figures import SCHEDULED_TYPES, Figure, Period
 from services.registers.figures.domain.rows import organisation_id_of
 from services.registers.figures.views.figures import FigureScope, figure_api_url
@@ -24,6 +24,7 @@ from services.registers.work_reports.domain.headings import is_list_of_tasks, su
 from services.registers.work_reports.domain.material import (
     LABELS,
     LEVELS,
+    PARTICIPANTS_LABEL,
     Citation,
     Fact,
     Highlight,
@@ -123,7 +124,10 @@ class MaterialLoader:
         for item in self.material.plan:
             facts |= target_facts(item, (item.title, item.title))
         for row in (row for row in self._totals if row["_id"] in self._activities):
-            subject = f"“{self._activities[row['_id']]['title']}”"
+            title = self._activities[row["_id"]]["title"]
+            subject, labels = f"“{title}”", LABELS
+            if is_meeting(title, row["kind"]):
+                labels = LABELS | {"guests": PARTICIPANTS_LABEL}
             for name, target, value in (
                 ("sessions", TARGETS["sessions"], row["sessions"]),
                 ("guests", TARGETS["people"], row["guests"]),
@@ -132,7 +136,7 @@ class MaterialLoader:
                 facts[f"{row['_id']}.{name}"] = Fact(
                     Number(value, target.unit),
                     (subject, subject),
-                    LABELS[name],
+                    labels[name],
                     source_of(figure),
                     figure_api_url(figure, self.scope),
                 )
@@ -306,6 +310,7 @@ class MaterialLoader:
                 first_month=int(row["first"][5:7] or 0),
                 last_month=int(row["last"][5:7] or 0),
                 is_course=not row["sessions"],
+                is_meeting=is_meeting(activity["title"], row["kind"]),
                 excerpt=activity.get("summary_excerpt", ""),
                 teams=[
                     Citation(kind="team", id=key, title=teams[key]["name"])

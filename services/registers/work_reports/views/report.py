@@ -13,7 +13,7 @@ from services.registers.figures.domain.indicators import RATIO
 from services.registers.figures.views.figures import FigureScope, figure_api_url
 from services.registers.plans.store import copy_id
 from services.registers.work_reports.domain import sentences, yearly
-from services.registers.work_reports.domain.draft import Draft, DraftParagraph
+from services.registers.work_reports.domain.draft import Draft, DraftParagraph, Edits
 from services.registers.work_reports.domain.indicators import Answer, indicator_sentence
 from services.registers.work_reports.domain.material import (
     HEADLINES,
@@ -133,6 +133,15 @@ class Report:
         }
         return [*written, indicator_sentence(self.scope.indicators.values(), answers, written)]
 
+    @cached_property
+    def _worded_sentences(self) -> list[Sentence]:
+        """Return the templates in the words that suit their activities."""
+        material = self._records.material
+        return [
+            yearly.with_participants(sentence) if material.has_meeting(sentence.name) else sentence
+            for sentence in self.sentences
+        ]
+
     @property
     def _plan(self) -> list[Document]:
         return [*self._records.plan, *self._records.former[0]]
@@ -158,7 +167,7 @@ class Report:
             row["_id"]: (row["title"], row["title"]) for row in (*self._plan, *self._projects)
         }
         facts = {}
-        for sentence in self.sentences:
+        for sentence in self._worded_sentences:
             subject = titles.get(sentence.name) or topic_of(sentence.name).label
             for clause in sentence.clauses:
                 name, figure = f"{sentence.name}.{clause.name}", clause.figure
@@ -191,7 +200,7 @@ class Report:
     def generated_sentences(self, language: str) -> dict[str, list[Piece]]:
         return {
             sentence.name: generate_sentence(sentence, self.numbers, language)
-            for sentence in self.sentences
+            for sentence in self._worded_sentences
         }
 
     def draft(self, language: str) -> Draft:
@@ -202,7 +211,18 @@ class Report:
             *record["left_sections"],
             *record["placed"].values(),
         }
-        return Draft(self._records.material, self.sentences, self._values, language, customised)
+
+        def final_text(paragraph: DraftParagraph) -> list[Piece]:
+            if self._is_excluded(paragraph.name, paragraph.section):
+                return []
+            return self.edited(paragraph.name, language) or paragraph.pieces
+
+        material, templates = self._records.material, self._worded_sentences
+        return Draft(material, templates, self._values, language, Edits(customised, final_text))
+
+    def _is_excluded(self, name: str, default_section: str) -> bool:
+        section = self.record["placed"].get(name, default_section)
+        return name in self.record["left"] or section in self.record["left_sections"]
 
     def edited(self, name: str, language: str) -> list[Piece]:
         """Return a paragraph's stored text, or [] if it is generated."""
@@ -252,11 +272,11 @@ class Report:
         """
         if self.record["sent"]:
             return self.from_snapshot(self.record["sent"]["sentences"][language], language)
-        shown = {
-            row["name"]
-            for section in included(self.live_sections(language))
-            for row in section["paragraphs"]
-        }
+        sections = self.live_sections(language)
+        shown = {row["name"] for section in included(sections) for row in section["paragraphs"]}
+        # A topic has no paragraph if plan items state all its figures.
+        absent = TOPICS.keys() - {row["name"] for part in sections for row in part["paragraphs"]}
+        shown |= {name for name in absent if not self._is_excluded(name, TOPICS[name].section)}
         generated = self.generated_sentences(language) | {name: [] for name in self.record["own"]}
         return [
             self._render(name, pieces, language)

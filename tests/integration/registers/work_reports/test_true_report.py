@@ -38,10 +38,11 @@ def test_logged_classes_count_once_as_training(call, deliver):
     rows = paragraphs(call())
     assert rows[key]["text"].startswith("技能提升。举办培训2期，参训110人次。")
     assert "100%、110%" in rows[key]["text"]
-    assert "其中培训2期、110人次" in rows["held"]["text"]
-    assert "2期培训110人次" in rows["courses"]["text"]
+    assert "以上均含培训班" in rows["held"]["text"]
+    assert "courses" not in rows
     deliver([talk("插花", 60, kind="技能培训", belongs_to=[key], revision=2, voided=True)])
-    assert "1期培训50人次" in paragraphs(call())["courses"]["text"]
+    deliver([talk("电商培训班", 7)])
+    assert "2期培训57人次" in paragraphs(call())["courses"]["text"]
 
 
 def test_the_upgrade_counts_classes_logged_earlier(deliver, store, make_database):
@@ -155,5 +156,87 @@ def test_the_report_states_progress_towards_a_target_in_an_indicator(call):
     call("/api/v1/reported", entry | {"number": 600, "day": "2026-12-31"}, status=201)
     text = "".join(row["text"] for row in paragraphs(call()).values())
     assert "两癌筛查。两癌普查600人次。" in text
-    assert "两癌普查目标为800人次，完成率75%，尚差200人次" in text
+    assert "两癌普查目标为800人次，尚差200人次" in text
+    assert (text.count("600"), text.count("75%")) == (1, 1)
     assert "全年目标为两癌普查800人次" in text
+
+
+def add_target(call, indicator, amount):
+    key = call("/api/v1/tasks", {**TASK, "title": "夯实基础"}, status=201)["task_id"]
+    body = {"targets": [{"indicator": indicator, "amount": amount}]}
+    call(f"/api/v1/tasks/{key}/targets", body, method="PUT")
+    return key
+
+
+def enter(call, **numbers):
+    entry = {"organisation_id": VILLAGE, "paper": "年终统计表", "day": "2026-12-31"}
+    for fact, number in numbers.items():
+        call("/api/v1/reported", entry | {"fact": fact, "number": number}, status=201)
+
+
+@pytest.mark.parametrize("edit", [{"left": True}, {"text": "另行报告。"}])
+def test_a_figure_returns_to_its_topic_when_its_item_no_longer_states_it(call, edit):
+    key = add_target(call, "screened", 800)
+    enter(call, screened=600)
+    report = call()
+    assert "others" not in paragraphs(report)
+    assert "两癌普查600人次。" in [row["text"] for row in report["sentences"]]
+    rows = paragraphs(call("/sentences", {"name": key, **edit}))
+    assert "600人次" in rows["others"]["text"]
+    assert "完成率75%" in rows["missed"]["text"]
+
+
+def test_a_rate_falls_short_by_percentage_points(call, app, visitor):
+    body = {"title": "妇女之家覆盖率", "unit": "%", "kind": "stock", "organisation_id": VILLAGE}
+    rate = call("/api/v1/indicators", body, status=201)["indicator_id"]
+    key = add_target(call, rate, 90)
+    enter(call, **{rate: 72})
+    text = "".join(word_lines(call))
+    assert "妇女之家覆盖率目标为90%，尚差18个百分点。" in text
+    assert (text.count("72%"), text.count("80%")) == (1, 0)
+    browser = visitor(app, "0" * 24, [("coordinator", VILLAGE_PATH)])
+    for path in (f"tasks/{key}", "plan/2026", "plan/2026/table", "plan/2026/assessment"):
+        browser.get(f"/desk/{path}").mustcontain("18个百分点", no="18%")
+
+
+def test_the_reports_own_rates_measure_targets_without_revealing_small_numbers(call):
+    text = "2026年工作计划\n一、做好信访接待\n来信来访处理率达到97%以上。\n二、建强组织\n"
+    body = {"organisation_id": VILLAGE, "year": 2026, "text": text + "两新组织妇联组建率达到90%。"}
+    targets = call("/api/v1/plans/drafts", body, status=201)["targets"].values()
+    assert [row["measure"] for row in targets] == ["handled_rate", "units_rate"]
+    add_target(call, "handled_rate", 97)
+
+    def reached(at=VILLAGE_PATH):
+        items = call(f"/api/v1/plans/2026?organisation_id={VILLAGE}", at=at)["items"]
+        return next(target["reached"] for row in items for target in row["indicator_targets"])
+
+    enter(call, visits=4)
+    assert reached() is None
+    enter(call, handled=3)
+    assert (reached(), reached(TOWN_PATH)) == (75, None)
+    enter(call, handled=42)
+    assert reached() is None  # more were handled than received
+    enter(call, visits=26, calls=20)
+    assert reached() == 90
+    assert "处理率90%" in paragraphs(call())["help"]["text"]
+
+
+def test_people_attend_a_meeting_and_a_single_activitys_figure_is_stated_once(call, deliver):
+    key = call("/api/v1/tasks", {**TASK, "title": "执委履职", "people": 50}, status=201)["task_id"]
+    deliver([talk("六届三次执委会议", 37, belongs_to=[key])])
+    deliver([talk("工作推进会", 21, kind="其他"), talk("座谈会（第二场）", 8, kind="其他")])
+    report = call()
+    rows = [*paragraphs(report).values(), *report["sentences"]]
+    text = "".join(row["text"] for row in rows if row["name"] == key or "推进会" in row["text"])
+    assert not any(word in text for word in ("受益", "惠及", "服务群众"))
+    assert "21人次参加" in text
+    assert paragraphs(report)[key]["text"].count("37") == 1
+
+
+def test_model_venues_are_reported_with_their_levels(call):
+    for kind, level in (("women", "city"), ("children", "county"), ("school", "province")):
+        venue = {"title": kind, "type": kind, "level": level, "address": "礼堂"}
+        call("/api/v1/places", venue | {"organisation_id": VILLAGE}, status=201)
+    assert paragraphs(call("/api/v1/reports/2027"))["models"]["text"].endswith(
+        "现有市级示范妇女之家1个、县级示范儿童之家1个、省级示范家长学校1所。"
+    )
