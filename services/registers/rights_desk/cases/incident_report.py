@@ -95,7 +95,7 @@ def write_report(
     document.heading(t("一、基本情况", "1. The incident"))
     document.paragraph("\n".join(_describe_incident(case, context)))
     document.heading(t("二、处置情况", "2. Action taken"))
-    parts = _describe_handling(case, full_history(cases, case_id, by), context)
+    parts = _describe_handling(case, issuer.id, full_history(cases, case_id, by), context)
     for index, (heading, text) in enumerate(parts):
         lead = t(f"（{_NUMERALS[index]}）{heading}。", f"({index + 1}) {heading}. ")
         document.paragraph(text, lead if parts[1:] else "", level=2)
@@ -128,7 +128,7 @@ def _describe_incident(case: Record, context: Context) -> Iterator[str]:
 
 
 def _describe_handling(
-    case: Record, history: Sequence[HistoryEntry], context: Context
+    case: Record, issuer_id: str, history: Sequence[HistoryEntry], context: Context
 ) -> list[tuple[str, str]]:
     """Return the heading and text of each part for which something was recorded."""
 
@@ -137,7 +137,7 @@ def _describe_handling(
 
     parts = {
         t("先期处置", "First steps"): _sentence(case.get("measures") or ""),
-        t("逐级上报", "Reporting"): _join([*_describe_alerts(case, context)]),
+        t("逐级上报", "Reporting"): _join([*_describe_alerts(case, issuer_id, context)]),
         t("表明态度", "Position"): steps("state_position"),
         t("采取行动", "Action"): steps("police_report", "act"),
         t("处理结果", "Outcome"): steps("close", "void", "reopen"),
@@ -145,8 +145,11 @@ def _describe_handling(
     return [(heading, text) for heading, text in parts.items() if text]
 
 
-def _describe_alerts(case: Record, context: Context) -> Iterator[str]:
+def _describe_alerts(case: Record, issuer_id: str, context: Context) -> Iterator[str]:
+    """State which other desks were informed. The issuer does not report to itself."""
     for status in alert_statuses(case, context):
+        if status["desk_id"] == issuer_id:
+            continue
         desk, sent = status["desk"], _moment(status["sent_at"], context)
         result = t("尚未确认收悉。", "which has not yet acknowledged it.")
         if moment := status["acknowledged_at"]:

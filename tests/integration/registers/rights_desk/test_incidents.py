@@ -236,6 +236,8 @@ def test_the_written_report_is_prose_that_adds_no_fact_and_has_no_name_in_its_ti
         "特此报告。",
     ]
     assert "：" not in "".join(body)
+    assert "报County" in "".join(body)
+    assert title.partition("\n")[0] not in "".join(body)
     assert response.headers["Content-Disposition"].endswith(quote("情况报告.docx"))
     assert not city.stores("每周回访")
 
