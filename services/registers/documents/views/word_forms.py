@@ -4,13 +4,14 @@ import io
 from collections.abc import Sequence
 from typing import Any
 
-from services.registers.documents.views.grids import Box, Grid, fit_photo
+from services.registers.documents.views.grids import Box, Grid, GridRow, fit_photo
 from services.registers.documents.views.tables import count_lines
 from services.registers.documents.views.word import OfficialDocument
 from shared.parsing.text import clean_text
 
 _RED = "A4161A"
-_FORM_SIZE, _SMALL_SIZE, _LONG_TEXT = 12, 10.5, 600  # small print keeps long deeds to two pages
+_FORM_SIZE, _SMALL_SIZE, _FORM_SPACING = 12, 10.5, 1.25
+_FORM_HEIGHT_MM, _PADDING_MM, _SEAL_SPACE_MM = 252, 2, 6  # the height allows for other fonts
 _CERTIFICATE_SIZES = (30, 26, 22, 18, 14)  # in points
 APPROVAL_SIZE = 18  # at most
 _CERTIFICATE_WIDTH_MM, _TEXT_HEIGHT_MM, _CODE_WIDTH_MM, _FOOT_HEIGHT_MM = 225, 78, 60, 40
@@ -40,8 +41,27 @@ def certificate_issuer_size(issuer: str) -> int:
     return min(22, _fitting_size([issuer, ""], width, _FOOT_HEIGHT_MM))
 
 
+def _row_height_mm(grid: Grid, row: GridRow, size: float) -> float:
+    heights = [float(row.min_height_mm)]
+    for column, box in row.placed():
+        width = sum(grid.widths[column : column + box.columns]) - _PADDING_MM
+        indent = "\u3000" * 2 if row.size == "long" and box.kind == "prose" else ""
+        lines = filter(str.strip, f"{box.text}\n{box.closing}".splitlines())
+        count = sum(count_lines(indent + line, width, size) for line in lines)
+        space = _PADDING_MM + (_SEAL_SPACE_MM if box.closing else 0)
+        heights.append(count * size * _FORM_SPACING * _MM_PER_POINT + space)
+    return max(heights)
+
+
+def _spare_height_mm(grid: Grid, size: float) -> float:
+    """Estimate the room left on the form's first page with text of ``size`` points."""
+    heading = 34 * count_lines(grid.title, sum(grid.widths), 22) + 10 + size * _SPACING
+    rows = sum(_row_height_mm(grid, row, size) for row in grid.rows)
+    return _FORM_HEIGHT_MM - heading * _MM_PER_POINT - rows
+
+
 class GridDocument(OfficialDocument):
-    """A form with merged cells."""
+    """A form with merged cells, in small print if it would not fit one page otherwise."""
 
     def __init__(self, grid: Grid) -> None:
         from docx.oxml import OxmlElement
@@ -52,7 +72,9 @@ class GridDocument(OfficialDocument):
         page = self._document.sections[0]
         page.top_margin, page.bottom_margin, page.footer_distance = Mm(17), Mm(17), Mm(8)
         self._document.paragraphs[0].paragraph_format.space_after = Pt(10)
-        _write(self._add("", "Cell"), grid.caption, _FORM_SIZE, "LEFT")
+        size = _FORM_SIZE if _spare_height_mm(grid, _FORM_SIZE) >= 0 else _SMALL_SIZE
+        spare = _spare_height_mm(grid, size)
+        _write(self._add("", "Cell"), grid.caption, size, "LEFT")
         table = _add_table(self._document, len(grid.rows), grid.widths, "Table Grid")
         margins = OxmlElement("w:tblCellMar")
         for side in ("top", "left", "bottom", "right"):
@@ -61,10 +83,14 @@ class GridDocument(OfficialDocument):
         for index, (line, row) in enumerate(zip(table.rows, grid.rows, strict=True)):
             if row.size != "long":
                 line._tr.get_or_add_trPr().append(OxmlElement("w:cantSplit"))
-            line.height = Mm(row.min_height_mm - 2)
+            fills_page = row.size == "long" and spare > 0
+            height = _row_height_mm(grid, row, size) + spare if fills_page else row.min_height_mm
+            line.height = Mm(height - _PADDING_MM)
             for column, box in row.placed():
                 corner = table.cell(index + box.rows - 1, column + box.columns - 1)
-                _fill(table.cell(index, column).merge(corner), box, is_long=row.size == "long")
+                _fill(
+                    table.cell(index, column).merge(corner), box, size, is_long=row.size == "long"
+                )
         for line in table.rows[-3:-1]:  # the last seal is never alone on a page
             line.cells[0].paragraphs[0].paragraph_format.keep_with_next = True
 
@@ -131,14 +157,13 @@ def _add_table(document: Any, rows: int, widths_mm: Sequence[int], style: str | 
     return table
 
 
-def _fill(cell: Any, box: Box, *, is_long: bool) -> None:
+def _fill(cell: Any, box: Box, size: float, *, is_long: bool) -> None:
     from docx.enum.table import WD_CELL_VERTICAL_ALIGNMENT
     from docx.enum.text import WD_ALIGN_PARAGRAPH
     from docx.shared import Mm, Pt
 
     [paragraph] = cell.paragraphs
-    is_small = box.text[_LONG_TEXT:] or (box.kind == "label" and box.text.isascii())
-    size = _SMALL_SIZE if is_small else _FORM_SIZE
+    size = _SMALL_SIZE if box.kind == "label" and box.text.isascii() else size
     if box.photo:
         paragraph.alignment = WD_ALIGN_PARAGRAPH.CENTER
         shape = paragraph.add_run().add_picture(io.BytesIO(box.photo))
@@ -155,9 +180,11 @@ def _fill(cell: Any, box: Box, *, is_long: bool) -> None:
         if is_long:
             cell.vertical_alignment = WD_CELL_VERTICAL_ALIGNMENT.TOP
     if box.closing:
-        _write(cell.add_paragraph(), box.closing, _FORM_SIZE, "RIGHT")
+        _write(cell.add_paragraph(), box.closing, size, "RIGHT")
         layout = cell.paragraphs[-1].paragraph_format
-        layout.space_before, layout.right_indent = Mm(12), Mm(6)
+        layout.space_before, layout.right_indent = Mm(_SEAL_SPACE_MM), Mm(6)
+    for paragraph in () if box.photo else cell.paragraphs:
+        paragraph.paragraph_format.line_spacing = Pt(size * _FORM_SPACING)
 
 
 def _write(paragraph: Any, text: str, size: float, alignment: str, font: str = "仿宋") -> Any:

@@ -541,6 +541,24 @@ def test_the_form_is_a_grid_with_a_photo_and_empty_cells_for_missing_values(offi
     assert not word_form(office, path).inline_shapes
 
 
+def test_three_hundred_characters_of_deeds_fit_the_forms_page(office):
+    office.open_round()
+    form = word_form(office, office.published(deeds="孝" * 300, career="任" * 80))
+    [page], [table] = form.sections, form.tables
+
+    def height(cell):
+        return sum(
+            -(-len(line) // ((cell.width.pt - 6) // run.font.size.pt))
+            * paragraph.paragraph_format.line_spacing.mm
+            for paragraph in cell.paragraphs
+            for run in paragraph.runs
+            for line in run.text.splitlines()
+        )
+
+    room = page.page_height.mm - page.top_margin.mm - page.bottom_margin.mm
+    assert sum(max(row.height.mm, *map(height, row.cells)) + 2 for row in table.rows) < room - 25
+
+
 def test_a_villagers_form_with_three_seals_leaves_room_on_one_page(office):
     office.open_round()
     form = word_form(office, office.published())
