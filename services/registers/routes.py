@@ -26,7 +26,7 @@ from services.registers.import_export import pages as import_export_pages
 from services.registers.logbooks import pages as tables_pages
 from services.registers.logbooks.api import catalogue
 from services.registers.notices_and_returns.api import routes as returns_api
-from services.registers.notices_and_returns.pages import received, sent
+from services.registers.notices_and_returns.pages import papers, received, sent
 from services.registers.notices_and_returns.pages.plan_items import PlanItemPages
 from services.registers.overview import api as overview_api
 from services.registers.overview import pages as overview_pages
@@ -121,6 +121,7 @@ def page_blueprints(context: Context) -> list[Pages]:
         reports_pages.pages(context),
         sent.pages(context),
         received.pages(context),
+        papers.pages(context),
         overview_pages.pages(context),
         rows.pages(context),
         IndicatorPages(context).blueprint(),

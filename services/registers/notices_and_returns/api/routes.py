@@ -6,9 +6,10 @@ from flask import Response, request
 from flask_smorest import Blueprint
 
 from services.registers.context import Context
+from services.registers.documents.views.downloads import MIME_TYPES
 from services.registers.notices_and_returns.api import schemas
 from services.registers.notices_and_returns.api.assignments import assignment_routes
-from services.registers.notices_and_returns.cases import answers, notices, reading
+from services.registers.notices_and_returns.cases import answers, notices, papers, reading
 from services.registers.notices_and_returns.domain import status
 from services.registers.notices_and_returns.domain.records import Notice
 from services.registers.notices_and_returns.views.files import serve_attachment
@@ -21,11 +22,27 @@ from shared.web.middleware import MAX_UPLOAD_BODY_BYTES
 from shared.web.schemas import CursorArgs
 
 _BINARY = {"type": "string", "format": "binary"}
-_XLSX = "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet"
+_DOCX, _XLSX = MIME_TYPES["docx"], MIME_TYPES["xlsx"]
 
 
 def blueprints(context: Context) -> list[Blueprint]:
-    return [_notice_routes(context), _return_routes(context), assignment_routes(context)]
+    sent, received = _notice_routes(context), _return_routes(context)
+
+    @sent.get("/<string:key>/paper.docx")
+    @allow("coordinator")
+    @sent.response(200, _BINARY, content_type=_DOCX)
+    def get_sent_paper(key: str) -> Response:
+        """Download a sent notice as an official document."""
+        return papers.download_paper(papers.sent_paper(key, by=current(), context=context))
+
+    @received.get("/<string:key>/paper.docx")
+    @allow("coordinator")
+    @received.response(200, _BINARY, content_type=_DOCX)
+    def get_received_paper(key: str) -> Response:
+        """Download a received notice as an official document."""
+        return papers.download_paper(papers.received_paper(key, by=current(), context=context))
+
+    return [sent, received, assignment_routes(context)]
 
 
 def _blueprint(name: str, path: str, description: str) -> Blueprint:

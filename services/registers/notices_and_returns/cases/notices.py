@@ -22,6 +22,7 @@ from services.registers.notices_and_returns.domain.asks import (
     with_parts,
 )
 from services.registers.notices_and_returns.domain.records import Asks, Notice, Return
+from services.registers.notices_and_returns.domain.wording import SEPARATOR
 from services.registers.notices_and_returns.views.organisations import (
     active_below,
     coordinators_of,
@@ -150,7 +151,7 @@ def _passed_on_values(received: Notice, own: Document) -> Document:
     inherited = [{"notice_id": received["_id"], **file} for file in received["attachments"]]
     return own | {
         "title": received["title"],
-        "text": "\n\n———\n\n".join(filter(None, (own["text"], received["text"]))),
+        "text": SEPARATOR.join(filter(None, (own["text"], received["text"]))),
         "asks": received["asks"],
         "attachments": [*own["attachments"], *inherited],
         "above": [*received["above"], received["_id"]],

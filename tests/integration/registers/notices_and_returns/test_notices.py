@@ -94,13 +94,14 @@ def test_only_sender_and_recipient_reach_a_notice(county):
     file, due = f"attachments/{attachment['attachment_id']}", {"due": "2026-10-09"}
     of_sender = {
         **{f"{notice}{page}": None for page in ("", "/summary.xlsx", "/rows.xlsx", f"/{file}")},
+        f"{notice}/paper.docx": None,
         f"{notice}/remind": {},
         f"{notice}/withdraw": {},
         f"{notice}/extend": due,
         f"{east}/send-back": {"reason": "Check it"},
     }
     of_recipient = {f"{east}/answer": {}, f"{east}/pass-on": due | {"audience": "children"}}
-    of_both = {east: None, f"{east}/{file}": None, f"{east}/read": {}}
+    of_both = {east: None, f"{east}/paper.docx": None, f"{east}/{file}": None, f"{east}/read": {}}
     for name, routes in (
         ("West", of_sender | of_recipient | of_both),
         ("Hill", of_sender | of_recipient | of_both),

@@ -1,0 +1,50 @@
+"""Divide a notice's typed text into the parts of an official document."""
+
+import re
+from typing import NamedTuple
+
+SEPARATOR = "\n\n———\n\n"
+"""This stands between the words of an office that passes a notice on and those it received."""
+_ADDRESSEE = re.compile("各[^。：:]*(?:妇联|单位|[会组织室村区道镇位员席）)])[：:]")
+_DATE = re.compile(r"\d{4}年\d{1,2}月\d{1,2}日")
+_ISSUER = re.compile("[^，。：:]{0,30}(?:妇联|联合会|办公室|委员会)")
+_HEADINGS = (
+    re.compile("[一二三四五六七八九十]+、[^。；：]{1,26}"),
+    re.compile("[(（][一二三四五六七八九十]+[)）][^。；：]{1,26}"),
+)
+
+
+class Passage(NamedTuple):
+    """A heading of level 1 or 2, or with level 0 a paragraph."""
+
+    text: str
+    level: int = 0
+
+
+class TypedText(NamedTuple):
+    """A text's parts. A pasted document brings its own addressee, last words and signature."""
+
+    addressee: str
+    body: list[Passage]
+    ending: list[Passage]
+    signature: list[str]
+
+
+def own_words(text: str, received: str) -> str:
+    """Return the words that an office added when it passed a notice on."""
+    return text.removesuffix(received).removesuffix(SEPARATOR)
+
+
+def parse_text(text: str, title: str) -> TypedText:
+    lines = [line for line in map(str.strip, text.splitlines()) if line]
+    lines = lines[1:] if lines[:1] == [title] else lines
+    addressee = lines.pop(0) if lines and _ADDRESSEE.fullmatch(lines[0]) else ""
+    signature: list[str] = []
+    if lines[1:] and _DATE.fullmatch(lines[-1]) and _ISSUER.fullmatch(lines[-2]):
+        lines, signature = lines[:-2], lines[-2:]
+    ending = [Passage(lines.pop())] if lines and lines[-1].startswith("特此通知") else []
+    return TypedText(addressee, [Passage(line, _level(line)) for line in lines], ending, signature)
+
+
+def _level(line: str) -> int:
+    return next((level for level, form in enumerate(_HEADINGS, 1) if form.fullmatch(line)), 0)
