@@ -30,6 +30,7 @@ A ``CaseType`` declares the fields, states, transitions and policy::
             NOTE,
         ),
         policy=RolePolicy(create_role="organiser", read_role="organiser"),
+        layout=Layout(columns=("title", "organisation_id", "until", "status"), lead=("until",)),
     )
 
 ``routes(LOANS, context, "loans")`` builds its API and ``pages(LOANS, context, "loans")`` its pages.
@@ -40,10 +41,11 @@ A ``confidential`` type needs a ``Policy`` of its own, which starts by denying e
 text is encrypted with a key per case, and reads are logged. A complete example is in
 tests/integration/registers/confidential_cases/consultations.py.
 
-declaring    case_type, fields, transitions, deadlines, policy, changes, custom_fields, indexes
+declaring    case_type, fields, transitions, deadlines, policy, layout, changes, custom_fields,
+             indexes
 using        repository, principals, views, refusals, facts, retention
 internals    authoriser, writer, storage, encryption, attachments, events
-web          routes, schemas, pages, forms, display
+web          routes, schemas, pages, forms, tables, display
 compat       Kind, Step, Field, Case and the other names of earlier releases
 """
 
@@ -56,6 +58,7 @@ from shared.cases.deadlines import Deadline, calendar_days, minutes, working_day
 from shared.cases.facts import Fact
 from shared.cases.fields import CaseField, Sensitivity
 from shared.cases.indexes import case_indexes
+from shared.cases.layout import Cell, FormGroup, Layout, ListColumn, TimelineEvent
 from shared.cases.policy import Access, AccessRules, Caller, OrganisationFields, Policy, RolePolicy
 from shared.cases.principals import ANONYMOUS, SYSTEM, Anonymous, Principal
 from shared.cases.repository import CaseRepository
@@ -82,12 +85,16 @@ __all__ = [
     "CaseRepository",
     "CaseType",
     "CaseView",
+    "Cell",
     "Deadline",
     "DetailRow",
     "Fact",
     "Field",
     "File",
+    "FormGroup",
     "Kind",
+    "Layout",
+    "ListColumn",
     "OrganisationFields",
     "PageAction",
     "Policy",
@@ -97,6 +104,7 @@ __all__ = [
     "RolePolicy",
     "Sensitivity",
     "Step",
+    "TimelineEvent",
     "Transition",
     "calendar_days",
     "case_indexes",

@@ -14,6 +14,7 @@ from shared.cases.context import CaseContext, Filter, Record
 from shared.cases.custom_fields import FormSettings
 from shared.cases.deadlines import Deadline
 from shared.cases.fields import CaseField, Sensitivity
+from shared.cases.layout import STANDARD_COLUMNS, Layout
 from shared.cases.policy import OrganisationFields, Policy
 from shared.cases.refusals import NoSuchCase, StepTaken
 from shared.cases.retention import Retention
@@ -92,8 +93,12 @@ class CaseType:
     noun: Words | None = None
     """The name of one case, if it differs from the Chinese title and ``name``."""
     description: Words = ("", "")
+    layout: Layout = dataclass_field(default_factory=Layout)
     list_fields: tuple[str, ...] = ()
-    """The fields of a list row; by default the first five that the caller gets in a list."""
+    """The fields that summarise a case, by default the first five.
+
+    Lists, which are not logged, disclose an encrypted field only if it is named here.
+    """
     first_day: Callable[[Record], str] | None = None
     """Returns the day before which pages show the initial state as "Not started"."""
     detail_rows: Callable[[Record, Any], Sequence[DetailRow]] | None = None
@@ -253,6 +258,9 @@ class CaseType:
                 yield f"{deadline.name} names the unknown transition {name}"
         for name in {*self.list_fields} - {field.name for field in self.fields}:
             yield f"list_fields names the unknown field {name}"
+        laid_out = {*self.layout.column_sources()} - {*STANDARD_COLUMNS}
+        for name in {*laid_out, *self.layout.field_names()} - {item.name for item in self.fields}:
+            yield f"layout names the unknown field {name}"
         for field in self.all_fields:
             if field.kind == "case" and field.name not in self.links:
                 yield f"{field.name} needs an entry in links"
@@ -265,6 +273,10 @@ class CaseType:
         """Describe declarations that would expose confidential data."""
         if self.confidential and not (self.policy.conceals_cases and self.number_prefix):
             yield "a confidential type needs a number_prefix and a policy that conceals cases"
+        unlisted = {*self.layout.column_sources()} - {*self.list_fields}
+        for field in self.fields:
+            if field.name in unlisted and self.is_encrypted(field):
+                yield f"the column {field.name} is encrypted and not in list_fields"
         for field in (inner for outer in self.all_fields for inner in (outer, *outer.members)):
             if not self.confidential and (self.is_encrypted(field) or field.blind_index):
                 yield f"{field.name} can only be encrypted in a confidential type"

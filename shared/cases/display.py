@@ -1,7 +1,9 @@
 """Format case views for pages and tables, in the user's language."""
 
-from collections.abc import Callable, Iterable, Sequence
-from datetime import date, datetime
+from collections import Counter
+from collections.abc import Callable, Iterable, Mapping, Sequence
+from datetime import date, datetime, time
+from functools import cached_property
 from typing import Any, NamedTuple
 
 from shared.cases.case_type import CaseType, DetailRow
@@ -9,17 +11,22 @@ from shared.cases.context import CaseContext, Record, is_empty, value_at
 from shared.cases.custom_fields import FormSettings
 from shared.cases.fields import CaseField, walk_values
 from shared.cases.header import state_tone
+from shared.cases.layout import Cell, TimelineEvent
 from shared.cases.retention import STAGES, RetentionStatus
 from shared.cases.schemas import CORRECTION, REASON, RETENTION_INPUTS
 from shared.cases.transitions import merged_inputs
 from shared.cases.views import AccessLogEntry, CaseView, HistoryEntry
 from shared.fields import Words
+from shared.language.english import agree
 from shared.pages import t, words
 from shared.parsing.phones import national_digits
+from shared.time.periods import is_day
 from shared.web import current
 
 _SUMMARY_FIELDS, _SUMMARY_LENGTH = 5, 80
 _BIRTH_DATES = ("birth_date", "child_born_on")  # shown as on a profile, without a weekday
+_SIDE_LENGTH = 60  # a longer text follows the lead, where there is room
+_SOON_DAYS = 7
 _MASK = "***"
 _ACTORS = {"public": ("群众", "Member of the public"), "system": ("系统", "System")}
 _ACTIONS: dict[str, Words] = {
@@ -94,6 +101,18 @@ class Names:
         return str((self._organisations.get(organisation_id) or {}).get("name", "?"))
 
 
+class PageNames(Names):
+    """Names for a page, where a volunteer number only distinguishes namesakes."""
+
+    @cached_property
+    def _counts(self) -> Counter[str]:
+        return Counter(map(self.person_name, self._people))
+
+    def person(self, person_id: str) -> str:
+        name = self.person_name(person_id)
+        return name if name and self._counts[name] == 1 else super().person(person_id)
+
+
 class FieldRow(NamedTuple):
     """A detail row. If its value is masked, ``reveals`` names the field."""
 
@@ -127,15 +146,56 @@ class AccessRow(NamedTuple):
 
 
 class TimelineItem(NamedTuple):
-    entry: HistoryEntry
-    label: str
-    actor: str
-    rows: list[FieldRow]
-    corrected_by: list[int]
+    """A line of a timeline. Those from the case's own history have an ``entry``."""
+
+    event: TimelineEvent
+    entry: HistoryEntry | None = None
+    rows: Sequence[FieldRow] = ()
+    corrected_by: Sequence[int] = ()
 
     @property
     def is_correctable(self) -> bool:
-        return self.entry.action == "transition" and bool(self.rows)
+        return bool(self.entry and self.entry.action == "transition" and self.rows)
+
+    @property
+    def moment(self) -> datetime:
+        at = self.event.at
+        return at if isinstance(at, datetime) else datetime.combine(at, time.max, words.zone())
+
+    @property
+    def byline(self) -> str:
+        at = self.event.at
+        clock = f" {words.clock(at)}" if isinstance(at, datetime) else ""
+        return " · ".join(filter(None, [format_day(at) + clock, *self.event.details]))
+
+
+def format_day(value: date | str) -> str:
+    """Format a date, its ISO text or a time's local date, without the weekday."""
+    if isinstance(value, str):
+        return format_day(date.fromisoformat(value)) if is_day(value) else words.on_day(value)
+    day = _local_day(value) if isinstance(value, datetime) else value
+    return words.short_date(day, _local_day(words.now()))
+
+
+def due_cell(due: datetime) -> Cell:
+    """State a deadline as the days left or overdue or, if it is distant, as its date."""
+    days, clock = (_local_day(due) - _local_day(words.now())).days, words.clock(due)
+    if days < 0:
+        text = t(f"逾期{-days}天", agree(f"{-days} day[s] overdue", -days))
+    elif due < words.now():
+        text = t(f"{clock}起逾期", f"Overdue since {clock}")
+    elif days == 0:
+        by_clock = t(f"今天{clock}到期", f"Due today at {clock}")
+        text = t("今天到期", "Due today") if clock == "23:59" else by_clock
+    elif days <= _SOON_DAYS:
+        text = t(f"还有{days}天", agree(f"{days} day[s] left", days))
+    else:
+        return Cell(format_day(due), order=due.timestamp())
+    return Cell(text, "danger" if due < words.now() else "warning", order=due.timestamp())
+
+
+def _local_day(at: datetime) -> date:
+    return at.astimezone(words.zone()).date()
 
 
 def format_value(field: CaseField, value: Any, names: Names) -> str:
@@ -172,14 +232,33 @@ def format_title(case_type: CaseType, record: Record) -> str:
     if record.get("title") and not case_type.confidential:
         return str(record["title"])
     label = t(*case_type.label())
-    return f"{label} {record['number']}" if case_type.number_prefix else label
+    if not case_type.number_prefix:
+        return label
+    number = str(record["number"])
+    return number if label.startswith(case_type.number_prefix) else f"{label} {number}"
+
+
+def format_heading(case_type: CaseType, case: Record, names: Names) -> str:
+    """Name a case within a page: by its layout's heading, its title or its number."""
+    for field in fields_named(case_type, case_type.layout.heading):
+        if field.kind != "case" and (texts := _summary([field], case, names)):
+            return texts[0]
+    return str(case["number"]) if case_type.confidential else format_title(case_type, case)
+
+
+def fields_named(case_type: CaseType, names: Iterable[str]) -> list[CaseField]:
+    by_name = {field.name: field for field in case_type.fields}
+    return [by_name[name] for name in names]
+
+
+def summary_fields(case_type: CaseType) -> list[CaseField]:
+    readable = [field for field in case_type.fields if field.kind not in ("id", "key", "case")]
+    return fields_named(case_type, case_type.list_fields) or readable[:_SUMMARY_FIELDS]
 
 
 def list_row(case_type: CaseType, case: CaseView, names: Names, url: str) -> ListRow:
-    by_name = {field.name: field for field in case_type.fields}
-    fields = [by_name[name] for name in case_type.list_fields] or [
-        field for field in case_type.fields if field.kind not in ("id", "key", "case")
-    ][:_SUMMARY_FIELDS]
+    """Summarise a case in one line, for a drop-down list or a phone page."""
+    fields = summary_fields(case_type)
     texts = [case["number"]] if case_type.number_prefix else []
     texts += [
         text if len(text) <= _SUMMARY_LENGTH else f"{text[:_SUMMARY_LENGTH]}…"
@@ -248,7 +327,7 @@ def retention_rows(
 
 
 class CaseDisplay:
-    """The rows and timeline of the detail page at ``url``."""
+    """The rows and timeline of the detail page at ``url``. ``links`` names linked cases by id."""
 
     def __init__(
         self,
@@ -257,31 +336,64 @@ class CaseDisplay:
         history: Sequence[HistoryEntry],
         url: str,
         context: CaseContext,
+        links: Mapping[str, str] | None = None,
     ) -> None:
+        self._layout, self._links = case_type.layout, links or {}
         self._type, self._case, self._history, self._url = case_type, case, history, url
         values = [values for entry in history for values in (entry.values, entry.previous)]
         actors = [case.get("by"), *(entry.by for entry in history)]
-        self.names = Names(case_type, [case, *values], context, actors)
+        self.names = PageNames(case_type, [case, *values], context, actors)
         path = case.get(case_type.organisation.path) or ""
         self._settings: FormSettings = case_type.form_settings(path, context)
 
+    def heading(self) -> str:
+        return next((row.text for row in self._pick(self._layout.heading)), "")
+
+    def badges(self) -> list[Cell]:
+        """Return the layout's badges, and the deadline if it is near or past."""
+        badges = []
+        for field in fields_named(self._type, self._layout.badges):
+            value = self._case.get(field.stored_name)
+            parts = [[key] for key in value or ()] if field.kind == "choices" else [value]
+            for part in parts:
+                texts = _summary([field], {field.stored_name: part}, self.names)
+                badges += [Cell(text, "secondary") for text in texts]
+        deadlines = self._type.deadlines
+        if deadlines and self._case.get("next_due"):
+            due = due_cell(self._case["next_due"])
+            is_named = len(deadlines) == 1 and self._case.has_content
+            label = t(deadlines[0].zh, f"{deadlines[0].en}: ") if is_named else ""
+            badges += [due._replace(text=label + due.text)] if due.tone else []
+        return badges
+
+    def subtitle(self) -> str:
+        """Return what the heading leaves out of the type and number, then the layout's fields."""
+        case_type, case, parts = self._type, self._case, []
+        if self.heading() or (case.get("title") and not case_type.confidential):
+            parts.append(format_title(case_type, {"number": case.get("number")}))
+        return " · ".join([*parts, *(row.text for row in self._pick(self._layout.subtitle))])
+
+    def lead(self) -> list[FieldRow]:
+        """Return the layout's lead and, after one, the texts that are too long for the side."""
+        rows = self._pick(self._layout.lead)
+        return rows and rows + [row for row in self._unplaced() if len(row.text) > _SIDE_LENGTH]
+
     def details(self) -> list[FieldRow]:
-        case_type, case, rows = self._type, self._case, []
-        for field in case_type.fields:
-            if field.name in case.masked:
-                mask = case[field.stored_name] or _MASK
-                rows.append(FieldRow(t(*field.words), mask, reveals=field.name))
-            elif field.name not in self._settings.hidden or case.get(field.stored_name):
-                rows += self._rows([field], case)
-        return rows + [self._row(field, value) for field, value in self._settings.values_of(case)]
+        """Return the values that the header and the lead do not show."""
+        lead = self.lead()
+        return [row for row in self._unplaced() if row not in lead]
 
     def filing(self) -> list[FieldRow]:
-        """Return where and when the case was filed. A field may already name the organisation."""
+        """Return the organisation and the date, unless a field or the timeline states them."""
         case_type, case, rows = self._type, self._case, []
-        if all(field.stored_name != case_type.organisation.id for field in case_type.fields):
-            organisation = self.names.organisation(case_type.organisation.id_of(case))
+        organisation_id = case_type.organisation.id_of(case)
+        stored_names = [field.stored_name for field in case_type.fields]
+        if organisation_id and case_type.organisation.id not in stored_names:
+            organisation = self.names.organisation(organisation_id)
             rows.append(FieldRow(t("组织", "Organisation"), organisation))
-        return [*rows, FieldRow(t("提交时间", "Submitted"), words.when(case["at"]))]
+        if not case.has_content:
+            rows.append(FieldRow(t("登记日期", "Recorded"), format_day(case["at"])))
+        return rows
 
     def attachments(self, entries: Iterable[HistoryEntry]) -> list[FieldRow]:
         """Return the files of these history entries, each labelled with its time."""
@@ -296,9 +408,11 @@ class CaseDisplay:
         ]
 
     def outcome(self) -> list[FieldRow]:
-        """Return the inputs and time of each decision that is in force."""
-        rows = []
+        """Return the inputs and time of each decision that is in force and not in the history."""
+        rows, logged = [], {entry.transition for entry in self._history}
         for name, transitions in self._type.summaries.items():
+            if any(item.name in logged and item.logs_inputs for item in transitions):
+                continue
             if (summary := self._case.get(name)) and not transitions[0].reopens:
                 rows += self._rows(merged_inputs(transitions), summary)
                 rows.append(FieldRow(t("处理时间", "Processed"), words.when(summary["at"])))
@@ -314,25 +428,67 @@ class CaseDisplay:
                     note = t("逾期完成", "Met late") if is_late else t("按期完成", "Met")
                 else:
                     note = t("已逾期", "Overdue") if is_late else t("待办", "Pending")
-                text = f"{words.when(state['due'])} · {note}"
+                text = f"{_format_due(state['due'])} · {note}"
                 rows.append(DetailRow(t(deadline.zh, deadline.en), text))
+        if self._type.deadlines and not rows and (due := self._case.get("next_due")):
+            rows.append(DetailRow(t("办理期限", "Due"), _format_due(due)))
         return rows
 
-    def timeline(self) -> list[TimelineItem]:
-        return [
-            TimelineItem(
-                entry,
-                label=t(f"更正第{entry.corrects}条记录", f"Correction of entry {entry.corrects}")
-                if entry.corrects
-                else entry_label(self._type, entry),
-                actor=self.names.person(entry.by) if entry.by else "",
-                rows=self._entry_rows(entry),
-                corrected_by=[
-                    later.sequence for later in self._history if later.corrects == entry.sequence
-                ],
-            )
-            for entry in self._history
+    def timeline(
+        self, events: Iterable[TimelineEvent] = (), *, is_last_page: bool = True
+    ) -> list[TimelineItem]:
+        """Merge events with the history and the case's creation, newest first."""
+        items = [*map(TimelineItem, events), *map(self._history_item, self._history)]
+        if is_last_page and self._case.has_content:
+            creator = self._case.get("by") if self._type.has_timeline else None
+            details = [self.names.person(creator)] if creator else []
+            created = TimelineEvent(self._case["at"], t("登记", "Recorded"), details=details)
+            items.append(TimelineItem(created))
+        return sorted(items, key=lambda item: item.moment, reverse=True)
+
+    def _history_item(self, entry: HistoryEntry) -> TimelineItem:
+        label = entry_label(self._type, entry)
+        if entry.corrects:
+            label = t(f"更正第{entry.corrects}条记录", f"Correction of entry {entry.corrects}")
+        details = [self.names.person(entry.by)] if entry.by else []
+        if self._type.has_timeline:  # corrections refer to entries by number
+            details.append(t(f"第{entry.sequence}条", f"entry {entry.sequence}"))
+        return TimelineItem(
+            TimelineEvent(entry.at, label, details=details),
+            entry,
+            self._entry_rows(entry),
+            [later.sequence for later in self._history if later.corrects == entry.sequence],
+        )
+
+    @cached_property
+    def _field_rows(self) -> dict[str, FieldRow]:
+        """The informative values by field name. Zero and "no" count only as required answers."""
+        rows = {}
+        for field in self._type.fields:
+            value = value_at(self._case, field.stored_name)
+            is_asked = field.required and not field.computed and field.kind != "yes"
+            if field.name in self._case.masked:
+                rows[field.name] = FieldRow(t(*field.words), value or _MASK, reveals=field.name)
+            elif value or (is_asked and field.name not in self._settings.hidden):
+                rows[field.name] = self._row(field, value)
+        return {name: row for name, row in rows.items() if row.text}
+
+    def _pick(self, names: Iterable[str]) -> list[FieldRow]:
+        return [self._field_rows[name] for name in names if name in self._field_rows]
+
+    def _unplaced(self) -> list[FieldRow]:
+        """Return the remaining rows. The header has no links or buttons, so those rows remain."""
+        layout = self._layout
+        heading = [name for name in layout.heading if name in self._field_rows][:1]
+        in_header = (*heading, *layout.badges, *layout.subtitle)
+        rows = [
+            row
+            for name, row in self._field_rows.items()
+            if name not in (*layout.lead, *layout.omitted)
+            and (name not in in_header or row.href or row.reveals)
         ]
+        custom = self._settings.values_of(self._case)
+        return rows + [self._row(field, value) for field, value in custom if value is not False]
 
     def _entry_rows(self, entry: HistoryEntry) -> list[FieldRow]:
         if entry.action != "edit":
@@ -360,6 +516,8 @@ class CaseDisplay:
 
     def _row(self, field: CaseField, value: Any) -> FieldRow:
         text = format_value(field, value, self.names)
+        if text and field.kind == "case":
+            text = self._links.get(value, text)
         href = self._href(field, value) if text else ""
         return FieldRow(t(*field.words), text.capitalize() if field.kind == "yes" else text, href)
 
@@ -376,6 +534,10 @@ class CaseDisplay:
                 return f"tel:{value}"
             case _:
                 return ""
+
+
+def _format_due(due: datetime) -> str:
+    return f"{format_day(due)} {words.clock(due)}".removesuffix(" 23:59")
 
 
 def _summary(fields: Iterable[CaseField], values: Record, names: Names) -> list[str]:

@@ -9,9 +9,10 @@ from marshmallow import Schema
 from werkzeug.datastructures import MultiDict
 
 from shared.cases.case_type import CaseType
-from shared.cases.context import CaseContext, Record
-from shared.cases.display import Names, list_row
+from shared.cases.context import CaseContext, Record, is_empty
+from shared.cases.display import PageNames, list_row
 from shared.cases.fields import CaseField, Options, walk_values
+from shared.cases.layout import FormGroup
 from shared.cases.policy import Caller
 from shared.cases.principals import Principal
 from shared.cases.repository import CaseRepository
@@ -39,6 +40,31 @@ class Control(NamedTuple):
     def is_short(self) -> bool:
         """Whether the control can share a line with another."""
         return self.field.kind in _SHORT_KINDS and not self.field.radios
+
+
+class Fold(NamedTuple):
+    """A form group with its controls, as the ``folds`` macro renders it."""
+
+    label: str
+    controls: list[Control]
+    is_open: bool
+
+
+def fold_controls(
+    form: Form, controls: Sequence[Control], groups: Iterable[FormGroup]
+) -> tuple[list[Control], list[Fold]]:
+    """Split controls into those shown first, which include all required ones, and the groups."""
+    values = form.submitted.items(multi=True) if form.sent else form.first.items()
+    filled = [name for name, value in values if value is not False and not is_empty(value)]
+    in_use = {name.partition(".")[0] for name in (*filled, *form.errors, *form.lost_files)}
+    optional = {control.field.name: control for control in controls if not control.field.required}
+    folds, folded = [], set[str]()
+    for group in groups:
+        if names := [name for name in group.fields if name in optional]:
+            members = [optional[name] for name in names]
+            folds.append(Fold(t(*group.label), members, not in_use.isdisjoint(names)))
+            folded.update(names)
+    return [control for control in controls if control.field.name not in folded], folds
 
 
 class CaseForms:
@@ -115,7 +141,7 @@ class CaseForms:
         repository = CaseRepository(target, self._context)
         cases = repository.find({"_id": request.values.get(field.name)}, by=self._by, limit=1)
         cases += repository.find({}, by=self._by, limit=_MAX_LINK_OPTIONS)
-        names = Names(target, cases, self._context)
+        names = PageNames(target, cases, self._context)
         rows = {
             target.id_of(case): list_row(target, case, names, url)
             for case in cases

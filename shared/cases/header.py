@@ -15,7 +15,6 @@ _WAITING = ("triage", "applied", "asked", "planned", "frozen")
 
 class Header(NamedTuple):
     primary: PageAction | None
-    edit: PageAction | None
     more: list[PageAction]
 
 
@@ -43,7 +42,7 @@ def transition_action(transition: Transition, href: str, verdict: str = "") -> P
 
 
 def arrange(actions: Iterable[PageAction], edit: PageAction | None) -> Header:
-    """Choose the first action that may be primary, and list the rest, destructive ones last."""
-    ordered = sorted(actions, key=lambda action: action.is_destructive)
-    primary = next((action for action in ordered if action.is_primary), None)
-    return Header(primary, edit, [action for action in ordered if action is not primary])
+    """Choose the first action that may be primary, or else ``edit``; list destructive ones last."""
+    ordered = sorted(filter(None, [edit, *actions]), key=lambda action: action.is_destructive)
+    primary = next((action for action in ordered if action.is_primary), edit)
+    return Header(primary, [action for action in ordered if action is not primary])

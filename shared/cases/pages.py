@@ -2,7 +2,7 @@
 
 from collections.abc import Callable, Collection, Mapping, Sequence
 from functools import partial, reduce
-from typing import Any
+from typing import Any, NamedTuple
 
 from flask import Response, request
 from marshmallow import Schema
@@ -13,35 +13,45 @@ from shared.cases.context import CaseContext
 from shared.cases.custom_fields import CUSTOM_VALUES, FormSettings
 from shared.cases.display import (
     CaseDisplay,
-    Names,
     access_rows,
     format_state,
     format_title,
-    list_row,
     retention_rows,
 )
 from shared.cases.fields import CaseField
-from shared.cases.forms import CaseForms
+from shared.cases.forms import CaseForms, fold_controls
 from shared.cases.header import Header, arrange, state_tone, transition_action
+from shared.cases.layout import FormGroup, TimelineEvent
 from shared.cases.policy import Access
 from shared.cases.refusals import ActionNotAllowed
-from shared.cases.repository import CaseRepository, Permissions
+from shared.cases.repository import PAGE_SIZE, CaseRepository, Permissions
 from shared.cases.retention import CHILD_BORN_ON, DECISIONS
 from shared.cases.routes import attachment_response
 from shared.cases.schemas import ALL_STATES, CORRECTION, REASON
+from shared.cases.tables import Table, build_table, columns_of, link_labels
 from shared.cases.transitions import Transition, by_verdict, merged_inputs
 from shared.cases.views import CasePage, CaseView, HistoryEntry, HistoryPage
 from shared.conditions import Unmet, distinct, is_blocked
 from shared.fields import Words
 from shared.pages import EditForm, Form, Pages, done, show, t
 from shared.pages.navigation import locate
+from shared.storage import paging
 from shared.web import allow, current
 from shared.web.problems import language
 from shared.web.revisions import lock_for_edit
 
+MAX_SORTED = 1000
+"""A sorted list is decrypted and ordered in memory, so it covers only this many cases."""
 _BY_DEADLINE = "by-deadline"
 _GET, _POST, _FORM = ("GET",), ("POST",), ("GET", "POST")
 _ADD = ("新增", "Add")
+
+
+class LinkedEvents(NamedTuple):
+    """Events for a timeline, and (URL, label) links to those that it leaves out."""
+
+    events: Sequence[TimelineEvent] = ()
+    links: Sequence[tuple[str, str]] = ()
 
 
 def pages(
@@ -143,6 +153,15 @@ class CasePages:
         actions = self.case_type.detail_actions if case.has_content else None
         return actions(case, self.context) if actions else ()
 
+    def timeline_events(self, case: CaseView) -> Sequence[TimelineEvent]:
+        """Return the events to merge with the history of a case whose content the user may read."""
+        load = self.case_type.layout.timeline
+        return load(case, current(), self.context) if load else ()
+
+    def linked_events(self, case: CaseView) -> LinkedEvents:
+        """Override this in place of ``timeline_events`` if the events have several pages."""
+        return LinkedEvents(self.timeline_events(case))
+
     def rare_transitions(self, case: CaseView) -> Collection[str]:
         """Name the transitions that are never the primary action."""
         return ()
@@ -195,21 +214,30 @@ class CasePages:
         state = state if state in states else next(iter(states))
         organisation_id = organisation_id if organisation_id in dict(organisations) else None
         search, page = Form(), CasePage(items=[], next_cursor=None)
+        sort, cursor = request.args.get("sort", ""), request.args.get("cursor") or None
+        sortable = ["at", *(column.name for column in columns_of(case_type))]
+        if search.sent or sort.removeprefix("-") not in sortable:
+            sort = ""
         if not search.sent:
             page = self.cases.page(
                 by=by,
                 state=state if state in case_type.states else None,
                 organisation_id=organisation_id,
                 order="due" if state == _BY_DEADLINE else "newest",
-                cursor=request.args.get("cursor") or None,
+                cursor=None if sort else cursor,
+                limit=MAX_SORTED if sort else PAGE_SIZE,
             )
         elif search.attempt(lambda: self._search(search)):
             page = search.result
         is_filtered = search.sent or bool(organisation_id) or state != next(iter(states))
-        is_unused = not (page["items"] or is_filtered or request.args.get("cursor")) and (
+        is_unused = not (page["items"] or is_filtered or cursor) and (
             state == ALL_STATES or not self.cases.page(by=by)["items"]
         )
-        names = Names(case_type, page["items"], self.context)
+        order = None if search.sent else sort  # a heading's link would lose a posted search
+        table = build_table(case_type, page["items"], self.url, by, self.context, sort=order)
+        sort_limit = MAX_SORTED if sort and page["next_cursor"] else None
+        if sort:
+            table, page = _page_of_sorted(table, cursor)
         variables: dict[str, Any] = {
             "title": t(*self._title),
             "symbol": self._symbol,
@@ -218,11 +246,14 @@ class CasePages:
             "is_unused": is_unused,
             "all_url": f"{self.url}?state={ALL_STATES}",
             "indexes": self._search_indexes(),
-            "filters": Form({"state": state, "organisation_id": organisation_id}, "filters"),
+            "filters": Form(
+                {"state": state, "organisation_id": organisation_id, "sort": sort}, "filters"
+            ),
             "search": search,
             "states": [(name, t(*label)) for name, label in states.items()],
             "organisations": organisations,
-            "rows": [list_row(case_type, case, names, self.url) for case in page["items"]],
+            "table": table,
+            "sort_limit": sort_limit,
             "next_cursor": page["next_cursor"],
             "new_url": self._new_url if by.has(self._policy.create_role) else "",
             "related": [
@@ -253,7 +284,10 @@ class CasePages:
         extra_rows = case_type.detail_rows if case.has_content else None
         obstacle = None if allowed else permissions.obstacle
         url = self.case_url(case)
-        display = CaseDisplay(case_type, case, history["items"], url, self.context)
+        links = self._link_labels(case)
+        display = CaseDisplay(case_type, case, history["items"], url, self.context, links)
+        has_events = case.has_content and not request.args.get("cursor")
+        events, earlier = self.linked_events(case) if has_events else LinkedEvents()
         variables: dict[str, Any] = {
             "title": format_title(case_type, case),
             "back": (self.url, t(*self._title)),
@@ -265,6 +299,10 @@ class CasePages:
             "state": format_state(case_type, case, self.context.today),
             "tone": state_tone(case_type, case_type.state_of(case)),
             "display": display,
+            "lead": display.lead(),
+            "details": display.details(),
+            "timeline": display.timeline(events, is_last_page=not history["next_cursor"]),
+            "timeline_links": earlier,
             "attachments": display.attachments(self._file_entries(key, case, history)),
             "next_cursor": history["next_cursor"],
             "extra_rows": extra_rows(case, self.context) if extra_rows else (),
@@ -296,8 +334,13 @@ class CasePages:
         if form.sent and form.attempt(save):
             return self._after_create(form.result, settings)
         fields = settings.form_fields(case_type.input_fields)
-        description = t(*case_type.description)
-        return self.show_form(form, t(*case_type.label(*_ADD)), fields, description=description)
+        return self.show_form(
+            form,
+            t(*case_type.label(*_ADD)),
+            fields,
+            description=t(*case_type.description),
+            form_groups=case_type.layout.form_groups,
+        )
 
     def edit_page(self, key: str) -> Response:
         lock_for_edit(key)
@@ -316,7 +359,8 @@ class CasePages:
         if form.sent and form.attempt(save):
             url = self.case_url(case) if form.result.access else self.url
             return done(url, "已修改。", "Changes saved.")
-        return self.show_form(form, t(*case_type.label("修改", "Edit")), fields, key)
+        title = t(*case_type.label("修改", "Edit"))
+        return self.show_form(form, title, fields, key, form_groups=case_type.layout.form_groups)
 
     def transition_page(self, key: str, transition: Transition) -> Response:
         """Show and handle a transition's form. A refusal keeps the text, even if access is lost."""
@@ -408,6 +452,8 @@ class CasePages:
         self, form: Form, title: str, fields: Sequence[CaseField], key: str = "", **variables: Any
     ) -> Response:
         """Render ``form_template`` for the case ``key``, or for a new case."""
+        groups: Sequence[FormGroup] = variables.pop("form_groups", ())
+        controls, folds = fold_controls(form, self.forms.controls(fields), groups)
         return show(
             self.form_template,
             title=title,
@@ -416,10 +462,19 @@ class CasePages:
             case_type=self.case_type,
             is_new=not key,
             form=form,
-            controls=self.forms.controls(fields),
+            controls=controls,
+            folds=folds,
             has_files=any(field.kind == "file" for field in fields),
             **variables,
         )
+
+    def _link_labels(self, case: CaseView) -> dict[str, str]:
+        labels: dict[str, str] = {}
+        for field in self.case_type.fields:
+            if field.kind == "case" and (case_id := case.get(field.stored_name)):
+                target = self.case_type.links[field.name].case_type
+                labels |= link_labels(target, [case_id], current(), self.context)
+        return labels
 
     def _back_link(self, key: str) -> tuple[str, str]:
         where = {self.case_type.url_field: key}
@@ -448,8 +503,8 @@ class CasePages:
             actions.append(PageAction(t("访问记录", "Access log"), f"{url}/accesses", "eye"))
         if permissions.can_decide_retention:
             actions.append(PageAction(t("保管与销毁", "Retention"), f"{url}/retention", "archive"))
-        edit = PageAction(t("修改", "Edit"), f"{url}/change") if permissions.can_edit else None
-        return arrange(actions, edit)
+        edit = PageAction(t("修改", "Edit"), f"{url}/change", "pencil")
+        return arrange(actions, edit if permissions.can_edit else None)
 
     def _file_entries(self, key: str, case: CaseView, shown: HistoryPage) -> list[HistoryEntry]:
         """Return history entries that include the latest files, however long the history is."""
@@ -541,3 +596,13 @@ class CasePages:
             "已处理。没有其他待处理事项。",
             "Decision saved. There are no more pending items.",
         )
+
+
+def _page_of_sorted(table: Table, cursor: str | None) -> tuple[Table, CasePage]:
+    """Cut out one page. The cursor is a position, because a URL must not carry a name."""
+    parse = paging.checked(int, lambda position: position >= 0)
+    start = parse(paging.decode(cursor, 1)[0]) if cursor else 0
+    end = start + PAGE_SIZE
+    rows, next_cursor = table.rows[start:end], paging.encode([end]) if table.rows[end:] else None
+    page = CasePage(items=[row.case for row in rows], next_cursor=next_cursor)
+    return table._replace(rows=rows), page

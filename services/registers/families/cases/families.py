@@ -14,11 +14,13 @@ from services.registers.families.cases.duplicates import (
 from services.registers.families.cases.fields import (
     CLOSED_ON,
     FIELDS,
+    FORM_GROUPS,
     INTERVAL,
     LAST_SEEN,
     NEXT_VISIT,
     update_last_seen,
 )
+from services.registers.families.cases.helper_names import helper_cells
 from services.registers.families.cases.policy import (
     CHILD_RETENTION,
     LocalPolicy,
@@ -55,6 +57,10 @@ from shared.cases import (
     CaseRepository,
     CaseType,
     CaseView,
+    Cell,
+    FormGroup,
+    Layout,
+    ListColumn,
     Record,
     Transition,
 )
@@ -63,6 +69,7 @@ from shared.cases.indexes import WAITING_SINCE
 from shared.cases.refusals import UnknownPerson
 from shared.cases.repository import PAGE_SIZE
 from shared.cases.schemas import REASON
+from shared.pages import t
 from shared.refusal import Conflict, Invalid
 from shared.security.auth import Identity
 
@@ -192,6 +199,17 @@ def update_pairings(change: CaseChange) -> None:
             pairings.update(pairing["_id"], follow, by=SYSTEM)
 
 
+def family_helpers(families: Sequence[Record], by: Identity, context: Context) -> dict[str, Cell]:
+    """Name each family's current helpers, as far as the user may read their pairings."""
+    where = {"family_id": {"$in": [family["_id"] for family in families]}, "status": "open"}
+    pairings = [*CaseRepository(PAIRINGS, context).iterate(where, by=by)]
+    cells, helpers = helper_cells(pairings, context), dict[str, list[str]]()
+    for pairing in pairings:
+        helpers.setdefault(pairing["family_id"], []).append(cells[pairing["_id"]].text)
+    return {key: Cell(t("、", ", ").join(names)) for key, names in helpers.items()}
+
+
+_NEXT_VISIT_COLUMN = ListColumn("next_due", (NEXT_VISIT.zh, NEXT_VISIT.en))
 FAMILIES = CaseType(
     "family",
     ("家庭档案", "Families"),
@@ -203,6 +221,23 @@ FAMILIES = CaseType(
     editable=True,
     fields=FIELDS,
     list_fields=("name", "types", "children", "organisation_id"),
+    layout=Layout(
+        columns=(
+            ListColumn("name", ("家庭", "Family")),
+            "organisation_id",
+            "types",
+            "children",
+            ListColumn("helpers", ("结对", "Paired with"), load=family_helpers),
+            "last_seen",
+            _NEXT_VISIT_COLUMN,
+            "status",
+        ),
+        heading=("name",),
+        badges=("types",),
+        subtitle=("organisation_id",),
+        lead=("needs",),
+        form_groups=FORM_GROUPS,
+    ),
     states={"open": ("帮扶中", "Supported"), "closed": ("已结案", "Closed")},
     transitions=(
         Transition("close", "结案", "Close record", target="closed", inputs=(REASON,)),
@@ -370,6 +405,27 @@ PAIRINGS = CaseType(
     ),
     links=FAMILY_LINK,
     list_fields=("village_id", "volunteer_id", "last_seen"),
+    layout=Layout(
+        columns=(
+            ListColumn("family_id", ("结对对象", "Family or village"), otherwise="village_id"),
+            ListColumn(
+                "helper",
+                ("志愿者或服务队", "Volunteer or team"),
+                load=lambda pairings, _, context: helper_cells(pairings, context),
+            ),
+            "organisation",
+            "last_seen",
+            _NEXT_VISIT_COLUMN,
+            "status",
+        ),
+        heading=("family_id", "village_id"),
+        omitted=("volunteer_id", "every_days"),
+        form_groups=(
+            FormGroup(("由服务队结对", "Pair a team instead"), ("team_id", "visitors")),
+            FormGroup(("与村（社区）结对", "Pair with a village instead"), ("village_id",)),
+            FormGroup(("走访安排", "Visiting schedule"), ("every_days",)),
+        ),
+    ),
     states={"open": ("结对中", "Active"), "ended": ("已结束", "Ended")},
     transitions=(
         Transition(

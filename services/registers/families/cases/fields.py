@@ -6,7 +6,7 @@ from typing import Any
 
 from services.registers.case_forms.cases.options import ORGANISATION_FIELD
 from services.registers.families.domain import FAMILY_TYPES
-from shared.cases import CaseField, Deadline, Sensitivity, calendar_days
+from shared.cases import CaseField, Deadline, FormGroup, Sensitivity, calendar_days
 from shared.cases.indexes import WAITING_SINCE
 from shared.storage.mongo import Document
 
@@ -118,7 +118,6 @@ FURTHER_DETAILS = (
     _optional("aid", "救助情况", "help received so far", maximum=1000),
     _optional("seen_before", "建档前最近走访", "last earlier visit", kind="date", blank=None),
 )
-"""The form folds these away."""
 FIELDS = (
     replace(
         ORGANISATION_FIELD,
@@ -176,3 +175,16 @@ FIELDS = (
     CLOSED_ON,
 )
 BY_NAME = {field.name: field for field in FIELDS}
+FORM_GROUPS = (
+    FormGroup(("电话和住址", "Phone and address"), ("phone", "address", "registered_address")),
+    FormGroup(
+        ("年龄和个人情况", "Age and personal details"),
+        (IDENTITY.name, AGE_GROUP.name, *(field.name for field in PERSON_DETAILS)),
+    ),
+    FormGroup(("家庭成员", "Family members"), (MEMBERS.name,)),
+    FormGroup(
+        ("监护和救助（儿童台账所需）", "Care and aid, for the children's register"),
+        ("parents", "guardian", "assessment", "aid"),
+    ),
+    FormGroup(("走访安排", "Visiting schedule"), (INTERVAL.name, "seen_before")),
+)

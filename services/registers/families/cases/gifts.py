@@ -46,6 +46,9 @@ from shared.cases import (
     CaseField,
     CaseRepository,
     CaseType,
+    FormGroup,
+    Layout,
+    ListColumn,
     Record,
     Sensitivity,
     Transition,
@@ -283,6 +286,25 @@ GIFTS = CaseType(
     ),
     links=FAMILY_LINK,
     list_fields=("recipient", "kind", "cash", "goods", "occasion", "day"),
+    layout=Layout(
+        columns=(
+            ListColumn("recipient", otherwise="family_id"),
+            ListColumn("kind", note="occasion"),
+            "cash",
+            "goods",
+            "organisation",
+            ListColumn("day", ("发放日期", "Date given")),
+            "status",
+        ),
+        heading=("recipient", "family_id"),
+        lead=("goods", "cash", "occasion"),
+        omitted=("planned",),
+        form_groups=(
+            FormGroup(
+                ("物品数量和折款", "Quantity and value of goods"), ("quantity", "goods_value")
+            ),
+        ),
+    ),
     states={
         "planned": ("待发放", "Planned"),
         "given": ("已发放", "Handed over"),

@@ -46,6 +46,8 @@ from shared.cases import (
     CaseLink,
     CaseRepository,
     CaseType,
+    FormGroup,
+    Layout,
     Record,
     Retention,
     Transition,
@@ -121,6 +123,11 @@ SCREENINGS = CaseType(
         LOCAL_ORGANISATION,
     ),
     list_fields=("volunteer_id", "checked_on", "organisation_id"),
+    layout=Layout(
+        columns=("volunteer_id", "organisation_id", "checked_on", "status"),
+        heading=("volunteer_id",),
+        lead=("source",),
+    ),
     states={"recorded": ("已登记", "Recorded"), "void": ("已作废", "Void")},
     transitions=(VOID,),
     on_create=_check_date,
@@ -314,6 +321,17 @@ PAUSES = CaseType(
     ),
     links=_LINKS,
     list_fields=("volunteer_id", "organisation_id"),
+    layout=Layout(
+        columns=("volunteer_id", "organisation_id", "at", "status"),
+        heading=("volunteer_id",),
+        lead=("reason",),
+        form_groups=(
+            FormGroup(
+                ("需要回避的人员和组织", "People and organisations to exclude"),
+                tuple(EXCLUSION_LISTS),
+            ),
+        ),
+    ),
     states={"open": ("暂停中", "Paused"), "lifted": ("已解除", "Lifted")},
     transitions=(
         Transition("lift", "解除暂停", "Lift pause", target="lifted", inputs=(REASON,)),

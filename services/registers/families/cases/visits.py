@@ -55,6 +55,9 @@ from shared.cases import (
     CaseRepository,
     CaseType,
     CaseView,
+    FormGroup,
+    Layout,
+    ListColumn,
     Record,
 )
 from shared.cases.refusals import FieldMissing, UnknownLinkedCase
@@ -249,6 +252,24 @@ VISITS = CaseType(
     ),
     links={**FAMILY_LINK, "pairing_id": CaseLink(PAIRINGS, "/desk/pairings")},
     list_fields=("day", "outcome", "volunteer_id", "worries"),
+    layout=Layout(
+        columns=(
+            "family_id",
+            ListColumn("day", ("走访日期", "Visited on")),
+            ListColumn("outcome", note="worries"),
+            "volunteer_id",
+            "organisation",
+            "status",
+        ),
+        heading=("family_id",),
+        lead=("note", "outcome", "worries"),
+        form_groups=(
+            FormGroup(
+                ("填写详情（如对方需要帮助、有危险）", "Needs help, in danger, or add notes"),
+                ("day", "worries", "note", "concern", "keep_from"),
+            ),
+        ),
+    ),
     states={
         "recorded": ("已记录", "Recorded"),
         "running": ("未结束", "Not ended"),

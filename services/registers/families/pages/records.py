@@ -1,7 +1,7 @@
 """The lists, forms and detail pages of care records."""
 
 from collections.abc import Collection, Sequence
-from typing import Any, NamedTuple
+from typing import Any
 
 from flask import Response, request
 
@@ -9,8 +9,8 @@ from services.registers.context import Context
 from services.registers.families.api import FamilyExportScope, download_families
 from services.registers.families.cases.catalogue import CARE_TYPES
 from services.registers.families.cases.duplicates import DuplicatePair, duplicate_pairs
-from services.registers.families.cases.families import FAMILIES, VISITOR_FIELDS
-from services.registers.families.cases.fields import FURTHER_DETAILS
+from services.registers.families.cases.families import FAMILIES, VISITOR_FIELDS, family_helpers
+from services.registers.families.cases.helper_names import helper_cells
 from services.registers.families.cases.policy import local_coordinators, local_organisations
 from services.registers.families.cases.safeguards import Visitor, VisitorsNotNamed, named_visitors
 from services.registers.families.cases.team_members import (
@@ -19,7 +19,8 @@ from services.registers.families.cases.team_members import (
     TeamMember,
     list_members,
 )
-from services.registers.families.domain import FAMILY_TYPES, children_of, is_age_given
+from services.registers.families.domain import children_of, is_age_given
+from services.registers.families.pages.timeline import care_events, describe_pairing
 from shared.cases import (
     SYSTEM,
     Access,
@@ -31,13 +32,12 @@ from shared.cases import (
     DetailRow,
     PageAction,
 )
-from shared.cases.display import ListRow, Names, list_row
-from shared.cases.pages import CasePages
+from shared.cases.display import ListRow, PageNames, list_row
+from shared.cases.pages import CasePages, LinkedEvents
 from shared.cases.repository import Permissions
 from shared.cases.schemas import REASON
+from shared.language.english import agree
 from shared.pages import Form, Pages, show, t
-from shared.pages.navigation import Link
-from shared.pages.words import on_day
 from shared.web import allow, current
 from shared.web.problems import language
 from shared.web.schemas import Prose
@@ -55,40 +55,12 @@ _ADD_LINKED = {
     "gifts": ("新增慰问", "Add gift"),
     "pairings": ("新增结对", "Add pairing"),
 }
-_FAMILY_TABS = {
-    "overview": ("概况", "Overview"),
-    "visits": ("走访", "Visits"),
-    "pairings": ("结对", "Pairings"),
-    "gifts": ("慰问与救助", "Gifts"),
-    "history": ("办理记录", "History"),
+_TOTALS = {"visits": ("走访{}次", "{} visit[s]"), "gifts": ("慰问{}次", "{} gift[s]")}
+_EARLIER = {
+    "visits": ("更早的走访", "Earlier visits"),
+    "gifts": ("更早的慰问", "Earlier gifts"),
+    "pairings": ("更早的结对", "Earlier pairings"),
 }
-
-
-class LinkedRecords(NamedTuple):
-    """One page of the visits, pairings or gifts that belong to a record."""
-
-    name: str
-    title: str
-    rows: list[ListRow]
-    next_cursor: str | None
-    add: PageAction | None
-
-
-class _NamesWithoutNumbers(Names):
-    """People's names alone, for the few rows of one family."""
-
-    def person(self, person_id: str) -> str:
-        return self.person_name(person_id) or super().person(person_id)
-
-
-def _title_by_day(row: ListRow, visit: CaseView) -> ListRow:
-    """Title a visit by its day alone, and leave out when it was entered."""
-    day = visit.get("day")
-    return row._replace(heading=on_day(day), at=None) if day else row
-
-
-def type_labels(family: CaseView) -> list[str]:
-    return [t(*FAMILY_TYPES[name]) for name in family.get("types") or ()]
 
 
 def care_rows(
@@ -96,15 +68,13 @@ def care_rows(
     cases: Sequence[CaseView],
     url: str,
     context: Context,
-    *,
-    name_family: bool = True,
 ) -> list[ListRow]:
     """Build list rows that start with the names of the family and the team, where readable."""
-    family_ids = [*{case["family_id"] for case in cases if name_family and case.get("family_id")}]
+    family_ids = [*{case["family_id"] for case in cases if case.get("family_id")}]
     families = CaseRepository(FAMILIES, context).find_by_ids(family_ids, by=current())
     teams = context.store.copies.teams(case["team_id"] for case in cases if case.get("team_id"))
     labels = {record["_id"]: record.get("name") for record in (*families, *teams.values())}
-    names, rows = (Names if name_family else _NamesWithoutNumbers)(case_type, cases, context), []
+    names, rows = PageNames(case_type, cases, context), []
     for case in cases:
         row = list_row(case_type, case, names, url)
         parts = [labels.get(case.get(name)) for name in ("family_id", "team_id")]
@@ -120,29 +90,38 @@ class CarePages(CasePages):
 
     context: Context
     form_template = "families/form.html"
-    detail_template = "families/detail.html"
-    folded: tuple[str, ...] = ()
-    """The fields that the form folds away until one of them has a value or an error."""
+    list_template = "families/list.html"
     sections: tuple[str, ...] = ()
-    """The paths of the types whose linked records the detail page lists."""
+    """The paths of the types whose linked records the timeline includes."""
 
     def list_context(self, page: CasePage) -> dict[str, Any]:
         is_staff = current().has("coordinator")
         related = _RELATED.get(self.case_type.collection, {}) if is_staff else {}
-        rows = care_rows(self.case_type, page["items"], self.url, self.context)
         return {
-            "rows": [
-                row.by_subject() if case.has_content else row
-                for row, case in zip(rows, page["items"], strict=True)
-            ],
             "related": [(url, t(*title)) for url, title in related.items()],
+            "has_closed_rows": any(
+                not (case.has_content or case.get("locked_at")) for case in page["items"]
+            ),
         }
 
     def detail_context(self, case: CaseView) -> dict[str, Any]:
-        return {
-            "family": self._family(case.get("family_id")),
-            "sections": [self._section(path, case) for path in self._shown_sections(case)],
-        }
+        return {"timeline_title": t("经过", "History")} if self.sections else {}
+
+    def linked_events(self, case: CaseView) -> LinkedEvents:
+        """Return the latest records of each linked type, or those that the address continues."""
+        paths, events, links = self._readable_sections(case), [], []
+        for path in [path for path in paths if request.args.get(path)] or paths:
+            page = CaseRepository(CARE_TYPES[path], self.context).linked_page(
+                f"{self.case_type.name}_id",
+                case["_id"],
+                by=current(),
+                cursor=request.args.get(path) or None,
+                limit=_SECTION_SIZE,
+            )
+            events += care_events(path, page["items"], self.context)
+            if cursor := page["next_cursor"]:
+                links.append((f"{self.case_url(case)}?{path}={cursor}#history", t(*_EARLIER[path])))
+        return LinkedEvents(events, links)
 
     def detail_actions(self, case: CaseView, permissions: Permissions) -> Sequence[PageAction]:
         actions = (self._add_action(path, case) for path in self._readable_sections(case))
@@ -165,10 +144,7 @@ class CarePages(CasePages):
         settled = ("family_id", "village_id", "pairing_id") if family else ()
         implied = ("family_id",) if request.args.get("pairing_id") else ()
         remaining = [field for field in fields if field.name not in (*settled, *implied)]
-        folded = [field.name for field in remaining if field.name in self.folded]
-        is_unfolded = any(form.value(name) or name in form.errors for name in folded)
-        variables |= {"family": family, "folded": folded, "is_unfolded": is_unfolded}
-        return super().show_form(form, title, remaining, key, **variables)
+        return super().show_form(form, title, remaining, key, family=family, **variables)
 
     def _family(self, family_id: str | None) -> CaseView | None:
         family = CaseRepository(FAMILIES, self.context).find_by_id(family_id, by=current())
@@ -178,34 +154,10 @@ class CarePages(CasePages):
         paths = self.sections if case.has_content else ()
         return [path for path in paths if case.access is Access.CONTENT or path == "visits"]
 
-    def _shown_sections(self, case: CaseView) -> list[str]:
-        return self._readable_sections(case)
-
     def _add_action(self, path: str, case: CaseView) -> PageAction | None:
         href = f"/desk/{path}/new?{self.case_type.name}_id={case['_id']}"
         action = PageAction(t(*_ADD_LINKED[path]), href, "plus-lg", is_primary=True)
         return action if case["status"] == "open" else None
-
-    def _section(self, path: str, case: CaseView) -> LinkedRecords:
-        case_type = CARE_TYPES[path]
-        page = CaseRepository(case_type, self.context).linked_page(
-            f"{self.case_type.name}_id",
-            case["_id"],
-            by=current(),
-            cursor=request.args.get(path) or None,
-            limit=_SECTION_SIZE,
-        )
-        rows = care_rows(case_type, page["items"], f"/desk/{path}", self.context, name_family=False)
-        rows = [row.by_subject() for row in rows]
-        if path == "visits":
-            rows = [*map(_title_by_day, rows, page["items"])]
-        return LinkedRecords(
-            path,
-            t(*case_type.title),
-            rows,
-            page["next_cursor"],
-            self._add_action(path, case),
-        )
 
 
 class _ExportForm(FamilyExportScope):
@@ -213,9 +165,7 @@ class _ExportForm(FamilyExportScope):
 
 
 class FamilyPages(CarePages):
-    folded = tuple(field.name for field in FURTHER_DETAILS)
     sections = ("visits", "gifts", "pairings")
-    list_template = "families/families.html"
     detail_template = "families/family.html"
 
     def blueprint(self) -> Pages:
@@ -247,14 +197,8 @@ class FamilyPages(CarePages):
 
     def detail_context(self, case: CaseView) -> dict[str, Any]:
         withheld = () if case.access is Access.CONTENT else {*case.masked} - {*VISITOR_FIELDS}
-        selected = self._selected_tab(case)
         return super().detail_context(case) | {
-            "tab": selected,
-            "tabs": [
-                Link(f"{self.case_url(case)}?tab={name}", t(*_FAMILY_TABS[name]), name == selected)
-                for name in self._tabs(case)
-            ],
-            "types": type_labels(case),
+            "extra_rows": self._summary(case) if case.access is Access.CONTENT else [],
             "withheld": withheld,
             "duplicates": self._duplicates(case["_id"]),
             "unknown_ages": self._unknown_ages(case),
@@ -263,21 +207,24 @@ class FamilyPages(CarePages):
             "can_invite": bool(current().paths("administrator")),
         }
 
-    def _tabs(self, case: CaseView) -> list[str]:
-        names = ("overview", *self._readable_sections(case), "history")
-        return [name for name in _FAMILY_TABS if name in names]
-
-    def _selected_tab(self, case: CaseView) -> str:
-        """Return the requested tab, or the one whose list an address with a cursor continues."""
-        continued = [path for path in self.sections if request.args.get(path)]
-        continued += ["history"] if request.args.get("cursor") else []
-        requested = [request.args.get("tab", ""), *continued]
-        return next((name for name in requested if name in self._tabs(case)), "overview")
-
-    def _shown_sections(self, case: CaseView) -> list[str]:
-        tab = self._selected_tab(case)
-        shown = "visits" if tab == "overview" else tab
-        return [path for path in self._readable_sections(case) if path == shown]
+    def _summary(self, case: CaseView) -> list[DetailRow]:
+        """Name the family's helpers, and count this year's visits and gifts."""
+        by, year = current(), self.context.today.year
+        helpers = family_helpers([case], by, self.context).values()
+        rows = [DetailRow(t("结对", "Paired with"), cell.text) for cell in helpers]
+        where = {
+            "family_id": case["_id"],
+            "day": {"$gte": f"{year}-01-01"},
+            "status": {"$nin": ["void", "planned", "running"]},
+        }
+        totals = [
+            t(zh.format(count), agree(en.format(count), count))
+            for path, (zh, en) in _TOTALS.items()
+            if (count := CaseRepository(CARE_TYPES[path], self.context).count(where, by=by))
+        ]
+        if totals:
+            rows.append(DetailRow(t("今年", "This year"), t("，", ", ").join(totals)))
+        return rows
 
     def _duplicates(self, family_id: str | None = None) -> list[DuplicatePair]:
         families = CaseRepository(FAMILIES, self.context)
@@ -300,20 +247,23 @@ class PairingPages(CarePages):
         return (CONFIRM_MEMBER.name, DECLINE_MEMBER.name)
 
     def detail_context(self, case: CaseView) -> dict[str, Any]:
-        """Add the team, and whether each visitor may visit. Volunteers see only their own line."""
-        rows = []
-        if team := self.context.store.copies.team(case.get("team_id") or ""):
-            rows.append(DetailRow(t("服务队", "Team"), team["name"]))
+        """Lead with the helper, and state who may visit. Volunteers see only their own line."""
+        rows, lead = [], []
+        if case.has_content:
+            helper = helper_cells([case], self.context)[case["_id"]].text
+            lead.append(DetailRow(t("结对安排", "Arrangement"), describe_pairing(case, helper)))
         if case.has_content and case["status"] == "open":
             is_local = case.access is Access.CONTENT
             ids = [*named_visitors(case).values()] if is_local else [current().volunteer_id]
             for visitor in (Visitor(key, self.context) for key in ids):
                 error = visitor.obstacle(case)
                 text = error().text(language()) if error else t("可以走访", "Cleared to visit")
-                rows.append(DetailRow(visitor.person.get("name", ""), text))
+                # The number shows which of two namesakes can read the family's address.
+                label = " ".join(visitor.person.get(key) or "" for key in ("name", "number"))
+                rows.append(DetailRow(label, text))
             if case["has_children"] and not ids:
                 rows.append(DetailRow(t("队员", "Members"), VisitorsNotNamed().text(language())))
-        extra = {"extra_rows": rows, "extra_title": t("走访人员", "Visitors")}
+        extra = {"lead": lead, "extra_rows": rows, "extra_title": t("走访人员", "Visitors")}
         return super().detail_context(case) | extra | {"members": self._members(case)}
 
     def _members(self, case: CaseView) -> list[TeamMember] | None:

@@ -15,7 +15,7 @@ from services.registers.families.cases.confirmation import (
     confirm_visits,
     pending_visits,
 )
-from services.registers.families.cases.families import PAIRINGS, families_to_visit
+from services.registers.families.cases.families import FAMILIES, PAIRINGS, families_to_visit
 from services.registers.families.cases.safeguards import MemberNotConfirmed, Visitor
 from services.registers.families.cases.visit_hours import CONFIRM, CORRECT, END, OUTCOME
 from services.registers.families.cases.visits import (
@@ -30,10 +30,10 @@ from services.registers.families.pages.records import (
     FamilyPages,
     PairingPages,
     care_rows,
-    type_labels,
 )
 from services.registers.rights_desk.cases import incidents
 from shared.cases import CaseField, CaseView, Transition
+from shared.cases.tables import build_table
 from shared.conditions import is_blocked
 from shared.language.english import agree
 from shared.pages import Form, Pages, done, show, t
@@ -43,6 +43,7 @@ from shared.web import allow, current
 from shared.web.problems import language
 
 MY_PAIRINGS, PENDING = "/pairings", "/desk/visits/pending"
+_DUE_COLUMNS = ("name", "types", "helpers", "last_seen", "next_due")
 
 
 class NoVisitSelected(Invalid):
@@ -193,7 +194,6 @@ def _without_visitor(cases: list[CaseView]) -> list[CaseView]:
 
 class VisitPages(CarePages):
     form_template = "families/visit.html"
-    folded = ("day", "worries", "note", "concern", "keep_from")
 
     def blueprint(self) -> Pages:
         blueprint = super().blueprint()
@@ -202,13 +202,14 @@ class VisitPages(CarePages):
 
     def due_page(self) -> Response:
         page = families_to_visit(current(), self.context, request.args.get("cursor") or None)
+        columns = [column for column in FAMILIES.layout.list_columns if column.name in _DUE_COLUMNS]
         return show(
             "families/due.html",
             title=t("待走访", "Due"),
-            families=page["items"],
+            table=build_table(
+                FAMILIES, page["items"], "/desk/families", current(), self.context, columns=columns
+            ),
             next_cursor=page["next_cursor"],
-            type_labels=type_labels,
-            current_time=self.context.clock(),
         )
 
     def detail_context(self, case: CaseView) -> dict[str, Any]:
@@ -229,6 +230,7 @@ class VisitPages(CarePages):
     ) -> Response:
         if fields is CORRECT.inputs and not form.sent:
             form = Form(self.forms.initial_values(fields, self.cases.get(key, by=current())))
+        variables["form_groups"] = VISITS.layout.form_groups
         variables["one_tap"] = [] if fields is CORRECT.inputs else ["outcome"]
         return super().show_form(form, title, fields, key, **variables)
 

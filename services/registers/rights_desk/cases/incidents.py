@@ -49,6 +49,8 @@ from shared.cases import (
     CaseType,
     Deadline,
     Fact,
+    FormGroup,
+    Layout,
     Record,
     Retention,
     Sensitivity,
@@ -233,6 +235,20 @@ INCIDENTS = CaseType(
         replace(DESK, computed=True),
     ),
     list_fields=("dangers", "place_id", "organisation_id"),
+    layout=Layout(
+        columns=("number", "dangers", "place_id", "organisation_id", "next_due", "status"),
+        subtitle=("organisation_id",),
+        lead=("what", "dangers", "measures", "keep_from"),
+        form_groups=(
+            FormGroup(
+                ("需回避人员", "Who must not know"), tuple(field.name for field in EXCLUSION_FIELDS)
+            ),
+            FormGroup(
+                ("时间、地点和其他情况", "When, where and other details"),
+                ("place_id", "occurred_at", "source", "phone", "persons", "measures"),
+            ),
+        ),
+    ),
     states=_STATES,
     transitions=(
         acknowledgement(_STATES),

@@ -29,6 +29,8 @@ from shared.cases import (
     CaseField,
     CaseRepository,
     CaseType,
+    Layout,
+    ListColumn,
     Record,
     RolePolicy,
     Transition,
@@ -174,6 +176,16 @@ DESK_MEMBERS = CaseType(
     fields=(
         CaseField(name="volunteer_id", zh="成员", en="member", kind="person"),
         CaseField(name="organisation_id", zh="所属组织", en="organisation", kind="organisation"),
+    ),
+    layout=Layout(
+        columns=(
+            "volunteer_id",
+            "organisation_id",
+            ListColumn("at", ("提名日期", "Proposed on")),
+            "status",
+        ),
+        heading=("volunteer_id",),
+        lead=("organisation_id",),
     ),
     states={
         "open": ("待确认", "Awaiting confirmation"),

@@ -8,9 +8,10 @@ from flask import Response, redirect, request
 from services.registers.context import Context
 from services.registers.rights_desk.cases.members import DESK_MEMBERS, URL
 from services.registers.rights_desk.cases.policy import own_desks
+from shared.cases import DetailRow
 from shared.cases.pages import CasePages
 from shared.cases.views import CasePage, CaseView
-from shared.pages import Pages, fragment
+from shared.pages import Pages, fragment, t
 from shared.pages.menu import RIGHTS_DESK
 from shared.pages.rendering import empty_fragment
 from shared.security.auth import Identity
@@ -30,6 +31,12 @@ class DeskMemberPages(CasePages):
             "desks": [desk for desk in desks if user.reaches("coordinator", desk.path)],
             "has_key": store.data_keys.available,
         }
+
+    def detail_context(self, case: CaseView) -> dict[str, Any]:
+        """Add the nominee's number, so that nobody confirms a namesake by mistake."""
+        person = self.context.store.copies.person(case["volunteer_id"]) or {}
+        number = DetailRow(t("志愿者编号", "Volunteer number"), person.get("number") or "")
+        return {"extra_rows": [number]}
 
     def rare_transitions(self, case: CaseView) -> Collection[str]:
         return ("make_head", "end")

@@ -30,7 +30,7 @@ from services.registers.rights_desk.domain.help_requests import (
 )
 from services.registers.rights_desk.pages.transitions import rare_transitions
 from shared.cases import Access, CaseField, CaseView, PageAction
-from shared.cases.display import Names
+from shared.cases.display import PageNames
 from shared.cases.pages import CasePages
 from shared.cases.repository import Permissions
 from shared.cases.schemas import input_schema
@@ -89,7 +89,7 @@ class HelpRequestPages(CasePages):
             return {}
         today = self.context.today.isoformat()
         advisers = [row for row in case.get("advisers", ()) if row["until"] >= today]
-        names = Names(HELP_REQUESTS, (), self.context, (row["id"] for row in advisers))
+        names = PageNames(HELP_REQUESTS, (), self.context, (row["id"] for row in advisers))
         return {
             "awaits_user": self._awaits_user(case),
             "extra_title": t("提醒情况", "Alerts"),
@@ -176,6 +176,12 @@ class HelpRequestPages(CasePages):
             fields = [
                 replace(field, required=True) if field.name == needed else field for field in fields
             ]
+        if request.path.endswith("/new"):
+            title = t("登记求助", "Record a request")
+            unasked = [] if variables["is_member"] else ["petition", "petition_number"]
+            if not current().has("organiser"):  # who cannot look people up
+                unasked.append("excluded_people")
+            fields = [field for field in fields if field.name not in unasked]
         if key:  # saved exclusions cannot be edited, and a transition adds new ones
             fields = [field for field in fields if field.name not in EXCLUSION_LISTS]
         return super().show_form(form, title, fields, key, **variables)

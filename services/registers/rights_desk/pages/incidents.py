@@ -16,6 +16,7 @@ from services.registers.rights_desk.domain.desks import up_to_county, waiting_de
 from services.registers.rights_desk.domain.help_requests import needs_police_report
 from services.registers.rights_desk.pages.transitions import rare_transitions
 from shared.cases import CaseView, PageAction, schemas
+from shared.cases.forms import fold_controls
 from shared.cases.pages import CasePages
 from shared.cases.repository import Permissions
 from shared.cases.views import CasePage
@@ -74,12 +75,15 @@ class IncidentPages(CasePages):
         path = own[0].path if own else store.copies.path_of(person) if person else ""
         if not current().has("organiser"):  # who cannot look people up
             fields = [field for field in fields if field.name != "excluded_people"]
+        groups = INCIDENTS.layout.form_groups
+        controls, folds = fold_controls(form, self.forms.controls(fields), groups)
         return show(
             "rights_desk/incidents/new.html",
             title=t("上报事件", "Report an incident"),
             status=form.status,
             form=form,
-            controls=self.forms.controls(fields),
+            controls=controls,
+            folds=folds,
             desks=up_to_county(tree.chain(path)),
             is_available=bool(tree.staffed),
         )

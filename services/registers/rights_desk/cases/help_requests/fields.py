@@ -9,7 +9,7 @@ from services.registers.rights_desk.domain.help_requests import (
     DANGERS,
     OUTCOMES,
 )
-from shared.cases import CaseField, Sensitivity
+from shared.cases import CaseField, FormGroup, Layout, ListColumn, Sensitivity
 
 _text = partial(CaseField, required=False)
 _optional = partial(CaseField, required=False, blank=None)
@@ -102,4 +102,33 @@ FIELDS = (
         name="outcome", zh="结果", en="outcome", kind="choice", choices=OUTCOMES, computed=True
     ),
     _text(name="conclusion", zh="处理意见", en="answer", maximum=5000, computed=True),
+)
+LAYOUT = Layout(
+    columns=(
+        "number",
+        ListColumn("name", ("求助人", "Person"), note="phone"),
+        "category",
+        "dangers",
+        "organisation_id",
+        "next_due",
+        "status",
+    ),
+    badges=("category",),
+    subtitle=("channel", "organisation_id"),
+    lead=("story", "dangers", "wants", "keep_from", "contact_note", "conclusion"),
+    # The questions about danger and who must not know are never folded.
+    form_groups=(
+        FormGroup(
+            ("求助人和联系方式", "Person and contact details"),
+            ("name", "phone", "safe_contact", "contact_note", "address", "sex", "age", "wants"),
+        ),
+        FormGroup(
+            ("需要回避的人员和组织", "People and organisations to exclude"),
+            ("excluded_people", "excluded_organisations"),
+        ),
+        FormGroup(
+            ("日期、办理单位等", "Date, desk and other details"),
+            ("received_on", "organisation_id", "location", "petition", "petition_number"),
+        ),
+    ),
 )

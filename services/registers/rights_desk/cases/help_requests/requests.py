@@ -22,7 +22,7 @@ from services.registers.rights_desk.cases.alerts import (
     stop_escalation,
 )
 from services.registers.rights_desk.cases.announcements import announce_work
-from services.registers.rights_desk.cases.help_requests.fields import FIELDS
+from services.registers.rights_desk.cases.help_requests.fields import FIELDS, LAYOUT
 from services.registers.rights_desk.cases.help_requests.online import (
     ADD,
     ADDITION_DEADLINE,
@@ -185,6 +185,7 @@ HELP_REQUESTS = CaseType(
     policy=HelpRequestPolicy(),
     editable=True,
     fields=FIELDS,
+    layout=LAYOUT,
     list_fields=("category", "dangers", "name", "phone", "organisation_id"),
     states=STATES,
     transitions=(

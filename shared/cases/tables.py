@@ -1,0 +1,200 @@
+"""Build and sort the table of a list of cases.
+
+Cells come only from the reader's list views, and rows are sorted by their cells. An order therefore
+reveals nothing that is masked, encrypted or closed to that reader.
+"""
+
+from collections.abc import Sequence
+from dataclasses import replace
+from datetime import datetime
+from typing import NamedTuple
+
+from shared.cases.case_type import CaseType
+from shared.cases.context import CaseContext, value_at
+from shared.cases.display import (
+    PageNames,
+    due_cell,
+    format_day,
+    format_heading,
+    format_state,
+    format_value,
+    summary_fields,
+)
+from shared.cases.fields import CaseField
+from shared.cases.header import state_tone
+from shared.cases.layout import STANDARD_COLUMNS, Cell, ListColumn
+from shared.cases.repository import CaseRepository
+from shared.cases.views import CaseView
+from shared.pages import t
+from shared.pages.example_texts import translate_lines
+from shared.pages.tables import Column
+from shared.security.auth import Identity
+
+_NUMBERS = ("number", "minutes", "measure", "money")
+_CELL_LENGTH = 60
+
+
+class TableRow(NamedTuple):
+    case: CaseView
+    href: str
+    cells: list[Cell]
+
+
+class Table(NamedTuple):
+    """The argument of the ``table`` macro in cases/parts.html."""
+
+    columns: list[Column]
+    rows: list[TableRow]
+    sort: str
+
+
+def columns_of(case_type: CaseType) -> list[ListColumn]:
+    """Return the declared columns, or derive some from the fields."""
+    if case_type.layout.columns:
+        return case_type.layout.list_columns
+    fields = summary_fields(case_type)
+    names = ["number"] if case_type.number_prefix else []
+    names += [field.name for field in fields]
+    if case_type.deadlines:
+        names.append("next_due")
+    elif not any(field.kind in ("date", "moment") for field in fields):
+        names.append("at")
+    return [*map(ListColumn, dict.fromkeys([*names, "status"]))]
+
+
+def link_labels(
+    target: CaseType, ids: Sequence[str], by: Identity, context: CaseContext
+) -> dict[str, str]:
+    """Name linked cases as the reader's list of them would."""
+    cases = CaseRepository(target, context).find_by_ids([*{*ids}], by=by)
+    names = PageNames(target, cases, context)
+    return {case["_id"]: format_heading(target, case, names) for case in cases}
+
+
+def build_table(
+    case_type: CaseType,
+    cases: Sequence[CaseView],
+    url: str,
+    by: Identity,
+    context: CaseContext,
+    *,
+    columns: Sequence[ListColumn] = (),
+    sort: str | None = None,
+) -> Table:
+    """Tabulate cases, leaving out the columns that are empty in every row.
+
+    ``sort`` is a column's name, after "-" for descending order. "" keeps the order of ``cases``,
+    and None also offers no other.
+    """
+    source = _Cells(case_type, cases, by, context)
+    first, *others = columns or columns_of(case_type)
+    if case_type.confidential and not any(case.has_content for case in cases):
+        first = replace(first, label=STANDARD_COLUMNS["number"])
+        if not any(column.name in ("at", "next_due") for column in others):
+            others.insert(-1, ListColumn("at"))
+    cells = {column: source.column(column) for column in (first, *others)}
+    cells[first] = [
+        cell if cell.text else Cell(format_heading(case_type, case, source.names))
+        for cell, case in zip(cells[first], cases, strict=True)
+    ]
+    shown = [first, *(column for column in others if any(cell.text for cell in cells[column]))]
+    rows = [
+        TableRow(case, f"{url}/{case_type.id_of(case)}", [cells[column][row] for column in shown])
+        for row, case in enumerate(cases)
+    ]
+    for index, column in enumerate(shown):
+        if sort in (column.name, f"-{column.name}"):
+            rows = _sort_rows(rows, index, is_descending=sort != column.name)
+    headings = [source.heading(column, is_sortable=sort is not None) for column in shown]
+    return Table(headings, rows, sort or "")
+
+
+def _sort_rows(rows: Sequence[TableRow], index: int, *, is_descending: bool) -> list[TableRow]:
+    """Sort by one column. Ties keep their order, and empty cells come last."""
+
+    def key(row: TableRow) -> tuple[float, bytes]:
+        cell = row.cells[index]
+        order = cell.text if cell.order is None else cell.order
+        if isinstance(order, str):  # GB 18030 has the common characters in pinyin order
+            return 0, order.casefold().encode("gb18030", "replace")
+        return order, b""
+
+    filled = sorted((row for row in rows if row.cells[index].text), key=key, reverse=is_descending)
+    return filled + [row for row in rows if not row.cells[index].text]
+
+
+class _Cells:
+    """The cells of some cases, a column at a time."""
+
+    def __init__(
+        self, case_type: CaseType, cases: Sequence[CaseView], by: Identity, context: CaseContext
+    ) -> None:
+        self._type, self._cases, self._by, self._context = case_type, cases, by, context
+        self._fields = {field.name: field for field in case_type.fields}
+        self.names = PageNames(case_type, cases, context)
+
+    def heading(self, column: ListColumn, *, is_sortable: bool) -> Column:
+        field = self._fields.get(column.name)
+        return Column(
+            t(*(column.label or (field.words if field else STANDARD_COLUMNS[column.name]))),
+            ascending=column.name if is_sortable else "",
+            descending=f"-{column.name}" if is_sortable else "",
+            is_number=column.is_number or bool(field and field.kind in _NUMBERS),
+        )
+
+    def column(self, column: ListColumn) -> list[Cell]:
+        cells = self._computed(column) if column.value or column.load else self._named(column.name)
+        if column.otherwise:
+            pairs = zip(cells, self._named(column.otherwise), strict=True)
+            cells = [cell if cell.text else other for cell, other in pairs]
+        if column.note:
+            pairs = zip(cells, self._named(column.note), strict=True)
+            cells = [cell._replace(note=note.text) for cell, note in pairs]
+        return cells
+
+    def _computed(self, column: ListColumn) -> list[Cell]:
+        readable = [case for case in self._cases if case.has_content]
+        cells = {case["_id"]: column.value(case) for case in readable} if column.value else {}
+        if column.load and readable:
+            cells.update(column.load(readable, self._by, self._context))
+        return [cells.get(case["_id"], Cell()) for case in self._cases]
+
+    def _named(self, name: str) -> list[Cell]:
+        field = self._fields.get(name)
+        if field is None:
+            return [self._standard(name, case) for case in self._cases]
+        if field.kind == "case":
+            ids = [case.get(field.stored_name) or "" for case in self._cases]
+            target = self._type.links[name].case_type
+            labels = link_labels(target, [*filter(None, ids)], self._by, self._context)
+            return [Cell(labels.get(case_id, "")) for case_id in ids]
+        return [self._field(field, case) for case in self._cases]
+
+    def _field(self, field: CaseField, case: CaseView) -> Cell:
+        value = value_at(case, field.stored_name)
+        text = translate_lines(format_value(field, value, self.names))
+        if not text or value is False:
+            return Cell()
+        if field.kind == "date":
+            return Cell(format_day(value), order=str(value))
+        if isinstance(value, datetime):
+            return Cell(text, order=value.timestamp())
+        if field.kind in _NUMBERS:
+            return Cell(text, order=value)
+        return Cell(text if len(text) <= _CELL_LENGTH else f"{text[:_CELL_LENGTH]}…")
+
+    def _standard(self, name: str, case: CaseView) -> Cell:
+        match name:
+            case "status":
+                state = self._type.state_of(case)
+                label = format_state(self._type, case, self.names.today)
+                order = [*self._type.states].index(state)
+                return Cell(label, state_tone(self._type, state), order=order)
+            case "at":
+                return Cell(format_day(case["at"]), order=case["at"].timestamp())
+            case "next_due" if case.get("next_due"):
+                return due_cell(case["next_due"])
+            case "organisation" if organisation_id := self._type.organisation.id_of(case):
+                return Cell(self.names.organisation(organisation_id))
+            case _:
+                return Cell(case.get(name) or "")
