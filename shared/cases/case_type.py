@@ -22,6 +22,7 @@ from shared.cases.transitions import Transition
 from shared.fields import Words
 from shared.refusal import Conflict, NotFound
 
+_DEFAULT_LAYOUT = Layout()
 _RESERVED_NAMES = (
     *("at", "by", "status", "number", "revision", "own", "deadlines", "next_due", "access"),
     *("masked", "locked_at", "destroyed_at", "outbox", "commands", "standing"),
@@ -93,7 +94,7 @@ class CaseType:
     noun: Words | None = None
     """The name of one case, if it differs from the Chinese title and ``name``."""
     description: Words = ("", "")
-    layout: Layout = dataclass_field(default_factory=Layout)
+    layout: Layout = _DEFAULT_LAYOUT
     list_fields: tuple[str, ...] = ()
     """The fields that summarise a case, by default the first five.
 
@@ -273,10 +274,6 @@ class CaseType:
         """Describe declarations that would expose confidential data."""
         if self.confidential and not (self.policy.conceals_cases and self.number_prefix):
             yield "a confidential type needs a number_prefix and a policy that conceals cases"
-        unlisted = {*self.layout.column_sources()} - {*self.list_fields}
-        for field in self.fields:
-            if field.name in unlisted and self.is_encrypted(field):
-                yield f"the column {field.name} is encrypted and not in list_fields"
         for field in (inner for outer in self.all_fields for inner in (outer, *outer.members)):
             if not self.confidential and (self.is_encrypted(field) or field.blind_index):
                 yield f"{field.name} can only be encrypted in a confidential type"

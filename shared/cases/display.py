@@ -1,6 +1,5 @@
 """Format case views for pages and tables, in the user's language."""
 
-from collections import Counter
 from collections.abc import Callable, Iterable, Mapping, Sequence
 from datetime import date, datetime, time
 from functools import cached_property
@@ -20,6 +19,7 @@ from shared.fields import Words
 from shared.language.english import agree
 from shared.pages import t, words
 from shared.parsing.phones import national_digits
+from shared.people.namesakes import Namesakes
 from shared.time.periods import is_day
 from shared.web import current
 
@@ -105,12 +105,11 @@ class PageNames(Names):
     """Names for a page, where a volunteer number only distinguishes namesakes."""
 
     @cached_property
-    def _counts(self) -> Counter[str]:
-        return Counter(map(self.person_name, self._people))
+    def _namesakes(self) -> Namesakes:
+        return Namesakes(self._people.values())
 
     def person(self, person_id: str) -> str:
-        name = self.person_name(person_id)
-        return name if name and self._counts[name] == 1 else super().person(person_id)
+        return self._namesakes.label(self._people.get(person_id, {})) or super().person(person_id)
 
 
 class FieldRow(NamedTuple):

@@ -25,6 +25,7 @@ from shared.cases.header import state_tone
 from shared.cases.layout import STANDARD_COLUMNS, Cell, ListColumn
 from shared.cases.repository import CaseRepository
 from shared.cases.views import CaseView
+from shared.language.pinyin import character_readings
 from shared.pages import t
 from shared.pages.example_texts import translate_lines
 from shared.pages.tables import Column
@@ -110,14 +111,14 @@ def build_table(
 
 
 def _sort_rows(rows: Sequence[TableRow], index: int, *, is_descending: bool) -> list[TableRow]:
-    """Sort by one column. Ties keep their order, and empty cells come last."""
+    """Sort by one column, Chinese by pinyin. Ties keep their order, and empty cells come last."""
 
-    def key(row: TableRow) -> tuple[float, bytes]:
+    def key(row: TableRow) -> tuple[float, list[tuple[str, ...]]]:
         cell = row.cells[index]
         order = cell.text if cell.order is None else cell.order
-        if isinstance(order, str):  # GB 18030 has the common characters in pinyin order
-            return 0, order.casefold().encode("gb18030", "replace")
-        return order, b""
+        if isinstance(order, str):
+            return 0, [(*character_readings(letter)[:1], letter) for letter in order.casefold()]
+        return order, []
 
     filled = sorted((row for row in rows if row.cells[index].text), key=key, reverse=is_descending)
     return filled + [row for row in rows if not row.cells[index].text]
