@@ -234,7 +234,7 @@ def format_title(case_type: CaseType, record: Record) -> str:
     if not case_type.number_prefix:
         return label
     number = str(record["number"])
-    return number if label.startswith(case_type.number_prefix) else f"{label} {number}"
+    return number if case_type.number_prefix in label else f"{label} {number}"
 
 
 def format_heading(case_type: CaseType, case: Record, names: Names) -> str:
@@ -517,6 +517,8 @@ class CaseDisplay:
         text = format_value(field, value, self.names)
         if text and field.kind == "case":
             text = self._links.get(value, text)
+        elif text and field.kind == "date" and field.name not in _BIRTH_DATES:
+            text = format_day(value)
         href = self._href(field, value) if text else ""
         return FieldRow(t(*field.words), text.capitalize() if field.kind == "yes" else text, href)
 

@@ -23,6 +23,7 @@ from shared.security.auth import Identity
 
 _ID = re.compile("[0-9a-f]{24}")
 _MAX_LINK_OPTIONS = 200
+_SHORT_OPTION_BYTES = 24  # eight Chinese characters
 _SHORT_KINDS = (
     *("number", "minutes", "measure", "money", "date", "moment"),
     *("text", "phone", "choice", "organisation", "person"),
@@ -40,6 +41,12 @@ class Control(NamedTuple):
     def is_short(self) -> bool:
         """Whether the control can share a line with another."""
         return self.field.kind in _SHORT_KINDS and not self.field.radios
+
+    @property
+    def has_short_options(self) -> bool:
+        """Whether its boxes or radio buttons fit into narrow columns."""
+        lengths = [len(label.encode()) for _, label in self.options]
+        return bool(lengths) and max(lengths) <= _SHORT_OPTION_BYTES
 
 
 class Fold(NamedTuple):

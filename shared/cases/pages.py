@@ -215,7 +215,7 @@ class CasePages:
         organisation_id = organisation_id if organisation_id in dict(organisations) else None
         search, page = Form(), CasePage(items=[], next_cursor=None)
         sort, cursor = request.args.get("sort", ""), request.args.get("cursor") or None
-        sortable = ["at", *(column.name for column in columns_of(case_type))]
+        sortable = [column.name for column in columns_of(case_type)]
         if search.sent or sort.removeprefix("-") not in sortable:
             sort = ""
         if not search.sent:

@@ -91,8 +91,6 @@ def build_table(
     first, *others = columns or columns_of(case_type)
     if case_type.confidential and not any(case.has_content for case in cases):
         first = replace(first, label=STANDARD_COLUMNS["number"])
-        if not any(column.name in ("at", "next_due") for column in others):
-            others.insert(-1, ListColumn("at"))
     cells = {column: source.column(column) for column in (first, *others)}
     cells[first] = [
         cell if cell.text else Cell(format_heading(case_type, case, source.names))
@@ -150,7 +148,7 @@ class _Cells:
             cells = [cell if cell.text else other for cell, other in pairs]
         if column.note:
             pairs = zip(cells, self._named(column.note), strict=True)
-            cells = [cell._replace(note=note.text) for cell, note in pairs]
+            cells = [cell._replace(note=note.text) if cell.text else note for cell, note in pairs]
         return cells
 
     def _computed(self, column: ListColumn) -> list[Cell]:

@@ -64,11 +64,11 @@ def test_the_directors_week(browsers, profile):
         tap("见到了", "Seen", "button")
         expect(page.get_by_role("status")).to_contain_text(profile.translate("权益岗", "passed on"))
         page.goto("/desk/requests?state=all")
-        main.locator(".item a").first.click()
+        main.locator("tbody th a").first.click()
         expect(main).to_contain_text("Her wages are unpaid.")
 
         page.goto("/desk/families")
-        main.locator("li", has_text=second).get_by_role("link").click()
+        main.locator("tr", has_text=second).get_by_role("link").click()
         open_more(page)
         tap("新增慰问", "Add gift")
         page.check("[name=kind][value=gift]")

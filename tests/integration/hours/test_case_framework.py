@@ -191,7 +191,7 @@ def test_generated_pages_file_show_and_decide_a_case(app: Flask, visitor: Any) -
     form["keeper_id"] = "v8"
     page = form.submit().follow()
     facts = page.html.select_one("dl").text
-    for value in ("<b>帐篷</b>", "湖镇", "Keeper\n8\n", "Tue 1 Dec", "fetched"):
+    for value in ("<b>帐篷</b>", "湖镇", "Keeper\n8\n", "1 Dec", "fetched"):
         assert value in facts
     assert page.html.select_one(".page-header .badge").text == "Waiting"
     assert not page.html.select("main form"), "there is no step for an organiser"

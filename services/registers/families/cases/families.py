@@ -64,6 +64,7 @@ from shared.cases import (
     Record,
     Transition,
 )
+from shared.cases.display import format_day
 from shared.cases.fields import Options
 from shared.cases.indexes import WAITING_SINCE
 from shared.cases.refusals import UnknownPerson
@@ -209,6 +210,12 @@ def family_helpers(families: Sequence[Record], by: Identity, context: Context) -
     return {key: Cell(t("、", ", ").join(names)) for key, names in helpers.items()}
 
 
+def _last_seen_cell(case: Record) -> Cell:
+    day = case.get("last_seen") or ""
+    return Cell(format_day(day) if day else t("尚未走访", "Not visited yet"), order=day)
+
+
+_LAST_SEEN_COLUMN = ListColumn("last_seen", value=_last_seen_cell)
 _NEXT_VISIT_COLUMN = ListColumn("next_due", (NEXT_VISIT.zh, NEXT_VISIT.en))
 FAMILIES = CaseType(
     "family",
@@ -228,7 +235,7 @@ FAMILIES = CaseType(
             "types",
             "children",
             ListColumn("helpers", ("结对", "Paired with"), load=family_helpers),
-            "last_seen",
+            _LAST_SEEN_COLUMN,
             _NEXT_VISIT_COLUMN,
             "status",
         ),
@@ -414,14 +421,13 @@ PAIRINGS = CaseType(
                 load=lambda pairings, _, context: helper_cells(pairings, context),
             ),
             "organisation",
-            "last_seen",
+            _LAST_SEEN_COLUMN,
             _NEXT_VISIT_COLUMN,
             "status",
         ),
         heading=("family_id", "village_id"),
         omitted=("volunteer_id", "every_days"),
         form_groups=(
-            FormGroup(("由服务队结对", "Pair a team instead"), ("team_id", "visitors")),
             FormGroup(("与村（社区）结对", "Pair with a village instead"), ("village_id",)),
             FormGroup(("走访安排", "Visiting schedule"), ("every_days",)),
         ),

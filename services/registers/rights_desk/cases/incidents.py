@@ -236,7 +236,7 @@ INCIDENTS = CaseType(
     ),
     list_fields=("dangers", "place_id", "organisation_id"),
     layout=Layout(
-        columns=("number", "dangers", "place_id", "organisation_id", "next_due", "status"),
+        columns=("number", "dangers", "place_id", "organisation_id", "at", "next_due", "status"),
         subtitle=("organisation_id",),
         lead=("what", "dangers", "measures", "keep_from"),
         form_groups=(

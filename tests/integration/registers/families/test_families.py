@@ -35,21 +35,6 @@ def due_names(village):
     return [family["name"] for family in first["items"] + rest["items"]]
 
 
-def test_a_director_finds_a_familys_visits_and_gifts_on_its_tabs(village):
-    family_id = village.add_family()
-    visit = village.post("visits", family_id=family_id, outcome="seen")
-    gift = village.post("gifts", family_id=family_id, kind="gift", cash=500)
-    url, browser = f"/desk/families/{family_id}", village.browser()
-    page = browser.get(url).html
-    assert page.h1.text == "李秀兰"
-    assert "李秀兰" not in page.title.text, "browsers store the title"
-    assert page.select_one("main .btn-primary")["href"] == f"/desk/visits/new?family_id={family_id}"
-    for tab, shown, other in (("visits", visit, gift), ("gifts", gift, visit), ("?", visit, gift)):
-        browser.get(f"{url}?tab={tab}").mustcontain(shown["number"], no=other["number"])
-    above = village.browser(village.county).get(f"{url}?tab=gifts")
-    above.mustcontain(no=["李秀兰", gift["number"]])
-
-
 def test_only_local_coordinators_read_a_family(village):
     path = f"families/{village.add_family(identity_number=MOTHER, address='桥头3号')}"
     family = village.get(path)

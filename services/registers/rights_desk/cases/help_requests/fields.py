@@ -107,9 +107,9 @@ LAYOUT = Layout(
     columns=(
         "number",
         ListColumn("name", ("求助人", "Person"), note="phone"),
-        "category",
-        "dangers",
+        ListColumn("category", note="dangers"),
         "organisation_id",
+        "received_on",
         "next_due",
         "status",
     ),

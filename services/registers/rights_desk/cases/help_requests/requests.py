@@ -180,6 +180,10 @@ HELP_REQUESTS = CaseType(
     ("求助登记", "Help requests"),
     collections.HELP_REQUESTS,
     noun=("求助", "help request"),
+    description=(
+        "登记来电、来访和网上求助，由权益岗跟进到办结。",
+        "Record calls, visits and online requests, which the rights desk follows up.",
+    ),
     confidential=True,
     number_prefix="求",
     policy=HelpRequestPolicy(),
