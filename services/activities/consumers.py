@@ -31,6 +31,7 @@ from shared.privacy.handler import data_request_handler
 from shared.replicas import site
 from shared.replicas.api_keys import replicate_keys
 from shared.replicas.moves import replicate_organisations
+from shared.replicas.usage import usage_handler
 from shared.replicas.volunteers import replication_handler
 from shared.storage import revocations
 from shared.storage.clock_guard import save_confirmations
@@ -101,6 +102,7 @@ def handlers(context: Context, amqp_uri: str = "") -> dict[str, Handler]:
         ),
         "activities.keep_volunteer": Handler(on_volunteers),
         "activities.keep_organisation": Handler(on_organisations),
+        "activities.keep_usage": usage_handler(context.store.database),
         "activities.keep_site": replication_handler(
             site.create_replica(context.store.database).keep
         ),

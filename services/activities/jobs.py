@@ -18,10 +18,12 @@ from services.activities.sign_ups.operations.eligibility import recheck_everyone
 from services.activities.sign_ups.operations.emergency_contacts import delete_expired_contacts
 from services.activities.sign_ups.operations.reminders import remind
 from services.activities.sign_ups.operations.waitlist import sweep_waitlists
+from services.activities.store.areas import find_users
 from services.activities.store.inventory import INVENTORY
 from shared.background.jobs import Job
 from shared.contracts.activities_powers import ActivitiesPowersChanged
-from shared.replicas import powers
+from shared.contracts.activities_usage import ActivitiesUsageChanged
+from shared.replicas import powers, usage
 from shared.replicas.moves import follow_moves
 
 
@@ -34,7 +36,12 @@ def jobs(context: Context) -> tuple[Job, ...]:
             database, INVENTORY.powers, ActivitiesPowersChanged, context.today, now
         )
 
+    def publish_usage() -> None:
+        database = context.store.database
+        usage.publish_usage(database, find_users(database), ActivitiesUsageChanged, context.clock())
+
     return (
+        Job("publish_usage", usage.PUBLISH_SECONDS, publish_usage, rest=600, on_any_clock=True),
         Job("publish_powers", powers.PUBLISH_SECONDS, publish_powers, rest=600, on_any_clock=True),
         Job("sweep_waitlists", 3, lambda: sweep_waitlists(context=context)),
         Job("report_cover", 5, lambda: report_cover(context=context), rest=60),

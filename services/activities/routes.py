@@ -140,7 +140,7 @@ def page_blueprints(context: Context) -> list[Pages]:
     """Return the service's page blueprints."""
     return [
         search_routes.pages("activities", partial(search_views.find, context=context)),
-        task_pages("activities", partial(list_tasks, context=context)),
+        task_pages("activities", partial(list_tasks, by_activity=True, context=context)),
         today_pages.pages(context),
         browsing_pages.home_pages(context),
         news_pages.public_pages(context),
@@ -216,6 +216,7 @@ _HANDLER_LABELS = {
     "activities.end_links": Bilingual("停用旧的日历链接和签到号", "Ending old links and codes"),
     "activities.keep_volunteer": Bilingual("更新志愿者资料", "Updating volunteers"),
     "activities.keep_organisation": Bilingual("更新组织资料", "Updating organisations"),
+    "activities.keep_usage": Bilingual("更新菜单中的功能", "Updating the menu"),
     "activities.keep_site": Bilingual("更新网站名称和标志", "Updating the site name and logo"),
     "activities.keep_team": Bilingual("更新服务队资料", "Updating teams"),
     "activities.keep_case": Bilingual(

@@ -34,6 +34,7 @@ from shared.privacy.handler import data_request_handler
 from shared.replicas import site
 from shared.replicas.api_keys import replicate_keys
 from shared.replicas.moves import replicate_organisations
+from shared.replicas.usage import usage_handler
 from shared.replicas.volunteers import replication_handler
 from shared.storage import revocations
 from shared.storage.clock_guard import save_confirmations
@@ -85,6 +86,7 @@ def handlers(context: Context, amqp_uri: str = "") -> dict[str, Handler]:
         "hours.keep_organisation": Handler(
             lambda batch: replicate_organisations(batch.events, context.store.database, INVENTORY)
         ),
+        "hours.keep_usage": usage_handler(context.store.database),
         "hours.keep_site": replication_handler(site.create_replica(context.store.database).keep),
         "hours.keep_team": replication_handler(replicas["teams"].keep),
         "hours.keep_activity": Handler(activities),

@@ -12,15 +12,24 @@ from services.hours.profile_merges.operations import move_leftovers
 from services.hours.public_notices.operations import finalise_notices, open_new_notices
 from services.hours.rewards.operations import expire_reservations
 from services.hours.rule_simulations.operations import recount_by_rules
+from services.hours.store.areas import find_users
 from services.hours.store.inventory import INVENTORY
 from services.hours.time_credits.operations import expire_minutes
 from shared.background.jobs import Job
+from shared.contracts.hours_usage import HoursUsageChanged
+from shared.replicas import usage
 from shared.replicas.moves import follow_moves
 
 
 def jobs(context: Context) -> tuple[Job, ...]:
     """Return the jobs that need only the service's database."""
+
+    def publish_usage() -> None:
+        database = context.store.database
+        usage.publish_usage(database, find_users(database), HoursUsageChanged, context.clock())
+
     return (
+        Job("publish_usage", usage.PUBLISH_SECONDS, publish_usage, rest=600, on_any_clock=True),
         Job("list_credits", 5, lambda: open_new_notices(context=context), on_any_clock=True),
         Job("settle_notices", 5, lambda: finalise_notices(context=context)),
         Job("remind_of_duties", 600, lambda: remind_of_duties(context=context)),

@@ -21,6 +21,7 @@ from shared.messaging.batch import Batch, Handler
 from shared.privacy.erasure import ServiceData
 from shared.privacy.handler import data_request_handler
 from shared.replicas import site
+from shared.replicas.usage import usage_handler
 from shared.replicas.volunteers import State, replication_handler
 from shared.storage import revocations
 from shared.storage.clock_guard import save_confirmations
@@ -67,6 +68,7 @@ def handlers(
             context.store.copies.kept["organisations"].keep
         ),
         "notifications.keep_phone": replication_handler(context.store.phones.keep),
+        "notifications.keep_usage": usage_handler(context.store.database),
         "notifications.keep_site": replication_handler(
             site.create_replica(context.store.database).keep
         ),

@@ -36,6 +36,7 @@ _HANDLER_LABELS = {
     "notifications.end_access": Bilingual("撤销已失效的登录", "Revoking access"),
     "notifications.keep_organisation": Bilingual("更新组织机构", "Updating organisations"),
     "notifications.keep_phone": Bilingual("更新手机号码", "Updating phone numbers"),
+    "notifications.keep_usage": Bilingual("更新菜单中的功能", "Updating the menu"),
     "notifications.keep_site": Bilingual("更新网站名称和标志", "Updating the site name and logo"),
     "notifications.keep_volunteer": Bilingual("更新志愿者联系方式", "Updating contact details"),
     "notifications.keep_wechat_link": Bilingual("更新微信绑定", "Updating WeChat links"),

@@ -49,6 +49,7 @@ from shared.privacy.erasure import ServiceData
 from shared.privacy.handler import data_request_handler
 from shared.replicas import site
 from shared.replicas.moves import may_have_moved
+from shared.replicas.usage import usage_handler
 from shared.replicas.volunteers import replication_handler
 from shared.storage import revocations
 from shared.storage.clock_guard import save_confirmations
@@ -121,6 +122,7 @@ def handlers(context: Context, amqp_uri: str = "") -> dict[str, Handler]:
         "registers.keep_volunteer": Handler(people),
         "registers.keep_organisation": Handler(organisations),
         "registers.keep_calendar": replication_handler(context.store.calendar.replica.keep),
+        "registers.keep_usage": usage_handler(context.store.database),
         "registers.keep_site": replication_handler(
             site.create_replica(context.store.database).keep
         ),

@@ -10,11 +10,13 @@ from services.registers.import_export.cases.jobs import run_imports
 from services.registers.reminders.cases import send_reminders
 from services.registers.retention.cases import enforce_retention
 from services.registers.rights_desk.cases.upkeep import maintain_desks
+from services.registers.store.areas import find_users
 from services.registers.store.inventory import INVENTORY
 from shared.background.jobs import Job
 from shared.cases.deadline_job import DeadlineJob
 from shared.contracts.registers_powers import RegistersPowersChanged
-from shared.replicas import powers
+from shared.contracts.registers_usage import RegistersUsageChanged
+from shared.replicas import powers, usage
 
 
 def jobs(context: Context) -> tuple[Job, ...]:
@@ -27,7 +29,17 @@ def jobs(context: Context) -> tuple[Job, ...]:
             database, INVENTORY.powers, RegistersPowersChanged, context.today, now
         )
 
+    def publish_usage() -> None:
+        database = context.store.database
+        usage.publish_usage(
+            database,
+            find_users(database, context.today.year),
+            RegistersUsageChanged,
+            context.clock(),
+        )
+
     return (
+        Job("publish_usage", usage.PUBLISH_SECONDS, publish_usage, rest=600, on_any_clock=True),
         Job("publish_powers", powers.PUBLISH_SECONDS, publish_powers, rest=600, on_any_clock=True),
         Job("remind_of_quiet", 600, lambda: send_reminders(context=context), rest=3600),
         Job("process_deadlines", 5, deadlines.run, on_any_clock=True),

@@ -15,6 +15,7 @@ from services.volunteers.privacy.consumers import collect_replies
 from services.volunteers.registration.operations.register import register_entered
 from services.volunteers.reorganisation.operations import merge_organisation
 from shared.messaging.batch import Batch, Handler
+from shared.replicas.usage import usage_handler
 from shared.replicas.volunteers import replication_handler
 from shared.storage import restore_hold
 from shared.storage.clock_guard import save_confirmations
@@ -59,6 +60,7 @@ def handlers(context: Context, amqp_uri: str = "") -> dict[str, Handler]:
                 merge_organisation(event["data"], context=context) for event in batch.events
             ]
         ),
+        "volunteers.keep_usage": usage_handler(context.store.database),
         "volunteers.keep_powers": Handler(lambda batch: context.store.powers.keep(batch.events)),
         "volunteers.keep_sending": replication_handler(context.store.channels.keep),
     }

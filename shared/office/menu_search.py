@@ -4,7 +4,7 @@ from collections.abc import Iterator
 
 from shared.office.search import Hit, hit
 from shared.pages import t
-from shared.pages.menu import MENU
+from shared.pages.menu import MENU, MenuPage
 from shared.pages.navigation import build_navigation
 from shared.pages.rendering import current_site
 from shared.parsing.keywords import Keywords
@@ -60,7 +60,7 @@ def _named_pages(user: Identity) -> Iterator[tuple[Hit, tuple[str, ...]]]:
         yield hit(link.label, link.href), (section.zh, section.en)
     for section in (section for section in MENU if section.key not in hidden):
         for tab in section.tabs:
-            for page in (page for page in tab.pages if user.has(page.role)):
+            for page in (page for page in tab.pages if _is_for(page, user)):
                 title = t(page.zh, page.en)
                 above = dict.fromkeys((t(section.zh, section.en), t(tab.zh, tab.en)))
                 trail = " › ".join(name for name in above if name != title)
@@ -71,3 +71,7 @@ def _named_pages(user: Identity) -> Iterator[tuple[Hit, tuple[str, ...]]]:
                 names = (page.zh, page.en, *tab_names, *other_names)
                 yield hit(title, page.href, trail), names
     yield hit(t("使用指南", "Guide"), "/office/guide"), ("使用指南", "Guide", "帮助", "Help")
+
+
+def _is_for(page: MenuPage, user: Identity) -> bool:
+    return user.has(page.role) and not (page.not_for and user.has(page.not_for))

@@ -23,6 +23,8 @@ class TaskRow(NamedTuple):
     tone: str
     badge: Badge | None
     actions: list[Action]
+    parts: list["TaskRow"]
+    is_open: bool
 
 
 class Chip(NamedTuple):
@@ -32,8 +34,12 @@ class Chip(NamedTuple):
     number: str
 
 
-def present_tasks(tasks: Iterable[Task], return_url: str) -> list[TaskRow]:
-    """Return a row for each task. Its forms lead back to ``return_url``."""
+def present_tasks(tasks: Iterable[Task], return_url: str, opened: str = "") -> list[TaskRow]:
+    """Return a row for each task. Its forms lead back to ``return_url``.
+
+    ``opened`` is the subject of the row to unfold, which its parts' forms ask for by ``open``.
+    """
+    reopen = f"{return_url}{'&' if '?' in return_url else '?'}open="
     then = f"?then={quote_local_url(return_url)}"
     return [
         TaskRow(
@@ -44,6 +50,8 @@ def present_tasks(tasks: Iterable[Task], return_url: str) -> list[TaskRow]:
                 replace(action, href=action.href + then) if action.values else action
                 for action in task.actions
             ],
+            parts=present_tasks(task.parts, reopen + task.subject_id) if task.parts else [],
+            is_open=task.subject_id == opened,
         )
         for task in tasks
     ]

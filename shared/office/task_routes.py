@@ -57,7 +57,11 @@ class OfficeTasks(Schema):
     items = fields.List(fields.Nested(OfficeTask()))
 
 
-TASKS = OfficeTask(many=True)
+class _GatheredTask(OfficeTask):
+    parts = fields.List(fields.Nested(OfficeTask()))
+
+
+TASKS = _GatheredTask(many=True)
 
 
 def task_api(service: str, list_tasks: TaskSource) -> Blueprint:

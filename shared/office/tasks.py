@@ -44,6 +44,8 @@ class Task:
     """The number of unlisted tasks that this last line of its kind stands for."""
     is_capped: bool = False
     """Whether there may be more still, because counting stopped."""
+    parts: Sequence["Task"] = ()
+    """The tasks into which this line unfolds on Today."""
 
 
 TaskSource = Callable[[Identity], Iterable[Task]]

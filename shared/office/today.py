@@ -21,6 +21,7 @@ URL = "/office"
 _SOURCES = ("registers", "activities", "hours", "volunteers")
 _ADMINISTRATORS_SOURCES = (*_SOURCES, "notifications")
 _ROOT_PATH_SLASHES = 2
+_ID_LENGTH = 40
 _FIRST_ROWS = 8
 _PHONE_ROWS = 5  # today.css hides the others
 _WEEKDAYS = "一二三四五六日"
@@ -108,20 +109,21 @@ def pages() -> Pages:
             shortcuts=shortcuts,
             checklist=include_checklist(on_today=True) if _is_top_administrator(current()) else "",
             has_large_buttons=len(shortcuts) > 1,
-            tasks=gather("tasks", sources, **view),
+            tasks=gather("tasks", sources, **view, open=request.args.get("open", "")[:_ID_LENGTH]),
         )
 
     @routes.get("/parts/gathered/tasks")
     @allow("organiser")
     def show_gathered_tasks() -> Response:
         contributions, missing, view = gathered()
+        opened = view.pop("open", "")
         tasks = sort_tasks(task for data in contributions.values() for task in TASKS.load(data))
         chosen = _FILTERS[view["show"]]
         matches = [task for task in tasks if chosen.matches(task)]
         listed = matches if view["all"] else matches[:_FIRST_ROWS]
         return fragment(
             "today/tasks.html",
-            rows=present_tasks(listed, _url(**view)),
+            rows=present_tasks(listed, _url(**view), opened),
             chips=_build_chips(tasks, view["show"]),
             rest=_fold(matches, _FIRST_ROWS, view),
             phone_rest=_fold(matches, _PHONE_ROWS, view),

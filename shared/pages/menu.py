@@ -2,6 +2,18 @@
 
 from typing import NamedTuple
 
+from shared.replicas.usage import Reach
+
+
+class OnceUsed(NamedTuple):
+    """The condition for listing a page: a record in one of the ``areas``, within its reach."""
+
+    areas: tuple[tuple[str, Reach], ...]
+    starter: str = ""
+    """The lowest role that can add the first record there. Until then it finds it under More."""
+    always_for: str = ""
+    """The lowest role whose main job it is, and for which it is always listed."""
+
 
 class MenuPage(NamedTuple):
     """An office page, with every address under ``href``. ``role`` is the lowest that opens it."""
@@ -19,6 +31,9 @@ class MenuPage(NamedTuple):
     icon: str = "gear"
     about: tuple[str, str] = ("", "")
     """The page's purpose in Chinese and English, for the index of settings."""
+    once_used: OnceUsed | None = None
+    not_for: str = ""
+    """The lowest role that has a better page instead."""
 
 
 class Tab(NamedTuple):
@@ -56,6 +71,131 @@ def _desk_tab(href: str, zh: str, en: str) -> Tab:
     return Tab(zh, en, (MenuPage(href, zh, en, desk_only=True),))
 
 
+def _tab_of(page: MenuPage, *more: MenuPage, key: str = "") -> Tab:
+    return Tab(page.zh, page.en, (page, *more), key)
+
+
+def _once(area: str, starter: str = "") -> OnceUsed:
+    return OnceUsed(((area, "within"),), starter)
+
+
+_VENUES = MenuPage(
+    "/desk/places",
+    "阵地",
+    "Venues",
+    "organiser",
+    icon="geo-alt",
+    about=("妇女之家、儿童之家等活动场所", "Women's homes, children's homes and other venues"),
+    once_used=_once("venues", "organiser"),
+)
+_KIOSKS = MenuPage(
+    "/office/activities/kiosks",
+    "签到机",
+    "Kiosks",
+    "organiser",
+    icon="tablet",
+    about=("在阵地放一台平板，供志愿者自助签到", "A tablet at a venue, where volunteers check in"),
+    once_used=_once("kiosks", "organiser"),
+)
+_TRAINING = MenuPage(
+    "/office/records/trainings",
+    "培训",
+    "Training",
+    "organiser",
+    icon="mortarboard",
+    about=("登记志愿者参加的培训", "Record the training that volunteers attend"),
+    once_used=_once("training", "organiser"),
+)
+_HONOURS = MenuPage(
+    "/office/records/honours",
+    "已获荣誉",
+    "Honours received",
+    "organiser",
+    icon="award",
+    about=("登记志愿者获得的荣誉", "Record the honours that volunteers receive"),
+    once_used=_once("honours", "coordinator"),
+)
+_AWARDS = MenuPage(
+    "/desk/awards",
+    "评选表彰",
+    "Award rounds",
+    "organiser",
+    icon="trophy",
+    about=("推荐、审核、公示和表彰", "Nominations, reviews, public notice and awards"),
+    once_used=OnceUsed((("awards", "within"), ("awards", "above")), "coordinator"),
+)
+_EVALUATIONS = MenuPage(
+    "/office/records/evaluations",
+    "服务评价",
+    "Evaluations",
+    "organiser",
+    icon="chat-heart",
+    about=("活动负责人和服务对象对志愿者的评价", "Ratings by organisers and beneficiaries"),
+    once_used=_once("evaluations", "organiser"),
+)
+_COMMITTEE = MenuPage(
+    "/desk/committee",
+    "名册",
+    "Committee roster",
+    "coordinator",
+    icon="people",
+    about=("名册、联系村和履职记录", "Members, their contact villages and their duties"),
+    once_used=_once("committee", "coordinator"),
+)
+_REWARDS = MenuPage(
+    "/office/shop/offers",
+    "兑换物品",
+    "Reward items",
+    "organiser",
+    icon="gift",
+    about=("志愿者用时间币兑换物品", "Items that volunteers get for their time credits"),
+    once_used=_once("rewards", "coordinator"),
+)
+_WORK_PLAN = MenuPage(
+    "/desk/plan",
+    "工作计划",
+    "Work plan",
+    "organiser",
+    has_years=True,
+    icon="bullseye",
+    about=("年度工作事项、目标和进度", "The year's items, targets and progress"),
+    once_used=OnceUsed((("plan", "own"),), "organiser", always_for="coordinator"),
+)
+_PROJECTS = MenuPage(
+    "/desk/projects",
+    "项目",
+    "Projects",
+    "organiser",
+    icon="briefcase",
+    about=("项目的经费、进度和成效", "Budgets, progress and results"),
+    once_used=_once("projects", "organiser"),
+)
+_CALLS = MenuPage(
+    "/desk/calls",
+    "项目征集",
+    "Calls for projects",
+    "organiser",
+    icon="megaphone",
+    about=("向下级组织征集并评审项目", "Invite and assess project proposals"),
+    once_used=_once("calls", "coordinator"),
+)
+_PROPOSALS = MenuPage(
+    "/desk/applications",
+    "项目申报",
+    "Project proposals",
+    "organiser",
+    once_used=OnceUsed((("proposals", "within"), ("calls", "within"), ("calls", "above"))),
+)
+_ARCHIVES = MenuPage(
+    "/desk/archives",
+    "年度归档",
+    "Archives",
+    "coordinator",
+    icon="archive",
+    about=("把一年的材料整理成档案包", "Package a year's records for the archive"),
+    once_used=_once("archives", "coordinator"),
+)
+
 TODAY = Section("today", "house", "今日", "Today", (_tab("/office", "今日", "Today", "organiser"),))
 
 _SCHEDULE = Section(
@@ -88,14 +228,10 @@ _ACTIVITIES = Section(
         ),
         _tab("/organise/to-close", "待结项", "To close", "organiser"),
         _tab("/organise/past", "往期", "Past", "organiser"),
-        _tab(
-            "/desk/places",
-            "阵地",
-            "Venues",
-            "organiser",
-            _unlisted("/desk/places/import", "导入阵地", "Import venues"),
-        )._replace(key="venues"),
-        _tab("/office/activities/kiosks", "签到机", "Kiosks", "organiser"),
+        _tab_of(
+            _VENUES, _unlisted("/desk/places/import", "导入阵地", "Import venues"), key="venues"
+        ),
+        _tab_of(_KIOSKS),
         _tab("/office/front", "首页和新闻", "News"),
     ),
 )
@@ -117,24 +253,31 @@ _VOLUNTEERS = Section(
             _unlisted("/office/people/id-numbers", "补填证件号码", "Add ID numbers"),
             _unlisted("/office/people/import-qualifications", "导入资格", "Import qualifications"),
         ),
+        _tab_of(
+            MenuPage(
+                "/office/rosters/people",
+                "我的志愿者",
+                "My volunteers",
+                "organiser",
+                not_for="coordinator",
+            )
+        ),
         _tab("/office/teams", "服务队", "Teams"),
-        _tab(
-            "/office/records/trainings",
-            "培训",
-            "Training",
-            "organiser",
+        _tab_of(
+            _TRAINING,
             _unlisted("/office/records/new/trainings", "登记培训", "Record training", "organiser"),
             _unlisted(
                 "/office/records/import-trainings", "导入培训记录", "Import training records"
             ),
-        )._replace(key="training"),
+            key="training",
+        ),
         Tab(
             "荣誉与评选",
             "Honours and awards",
             (
-                MenuPage("/office/records/honours", "已获荣誉", "Honours received", "organiser"),
-                MenuPage("/desk/awards", "评选表彰", "Award rounds", "organiser"),
-                MenuPage("/office/records/evaluations", "服务评价", "Evaluations", "organiser"),
+                _HONOURS,
+                _AWARDS,
+                _EVALUATIONS,
                 _unlisted("/office/records", "荣誉与评选", "Honours and awards", "organiser"),
                 _unlisted("/office/records/import-honours", "导入荣誉", "Import honours"),
                 _unlisted("/desk/nominations", "评选推荐", "Nominations", "organiser"),
@@ -146,9 +289,16 @@ _VOLUNTEERS = Section(
             "执委与代表",
             "Committee",
             (
-                MenuPage("/desk/committee", "名册", "Committee roster"),
-                MenuPage("/desk/committee/villages", "联系村（社区）", "Contact villages"),
-                MenuPage("/desk/committee-duties", "履职记录", "Duties"),
+                _COMMITTEE,
+                MenuPage(
+                    "/desk/committee/villages",
+                    "联系村（社区）",
+                    "Contact villages",
+                    once_used=_once("committee"),
+                ),
+                MenuPage(
+                    "/desk/committee-duties", "履职记录", "Duties", once_used=_once("committee")
+                ),
                 _unlisted("/desk/committee-members", "执委与代表", "Members and delegates"),
                 _unlisted("/desk/committee-terms", "历届", "Terms"),
                 _unlisted(
@@ -193,9 +343,21 @@ _HOURS = Section(
             "兑换",
             "Rewards",
             (
-                MenuPage("/office/shop", "凭码领取", "Reward collection", "organiser"),
-                MenuPage("/office/shop/offers", "兑换物品", "Reward items", "organiser"),
-                MenuPage("/office/shop/reservations", "兑换记录", "Reservations", "organiser"),
+                MenuPage(
+                    "/office/shop",
+                    "凭码领取",
+                    "Reward collection",
+                    "organiser",
+                    once_used=_once("rewards"),
+                ),
+                _REWARDS,
+                MenuPage(
+                    "/office/shop/reservations",
+                    "兑换记录",
+                    "Reservations",
+                    "organiser",
+                    once_used=_once("rewards"),
+                ),
             ),
             key="rewards",
         ),
@@ -264,7 +426,7 @@ _PLANS = Section(
             "工作计划",
             "Work plan",
             (
-                MenuPage("/desk/plan", "工作计划", "Work plan", "organiser", has_years=True),
+                _WORK_PLAN,
                 _unlisted("/desk/tasks", "工作事项", "Plan items", "organiser"),
             ),
         ),
@@ -272,9 +434,9 @@ _PLANS = Section(
             "项目",
             "Projects",
             (
-                MenuPage("/desk/projects", "项目", "Projects", "organiser"),
-                MenuPage("/desk/calls", "项目征集", "Calls for projects", "organiser"),
-                MenuPage("/desk/applications", "项目申报", "Project proposals", "organiser"),
+                _PROJECTS,
+                _CALLS,
+                _PROPOSALS,
                 _unlisted("/desk/expenses", "项目支出", "Project expenses", "organiser"),
             ),
             key="projects",
@@ -309,8 +471,15 @@ _REPORTS = Section(
             "通知与报送",
             "Notices and returns",
             (
-                MenuPage("/desk/office-notices", "发出的通知", "Sent notices"),
-                MenuPage("/desk/returns", "收到的通知", "Received notices"),
+                MenuPage(
+                    "/desk/office-notices", "发出的通知", "Sent notices", once_used=_once("notices")
+                ),
+                MenuPage(
+                    "/desk/returns",
+                    "收到的通知",
+                    "Received notices",
+                    once_used=OnceUsed((("returns", "own"),)),
+                ),
             ),
         ),
         _tab(
@@ -320,7 +489,7 @@ _REPORTS = Section(
             "organiser",
             _unlisted("/desk/retention", "保管与销毁", "Retention"),
         ),
-        _tab("/desk/archives", "年度归档", "Archives"),
+        _tab_of(_ARCHIVES),
     ),
 )
 
@@ -435,6 +604,7 @@ SETTINGS = Section(
                     "Rule simulations",
                     icon="calculator",
                     about=("用已有记录试算新规则", "Try a new rule on past records"),
+                    once_used=_once("simulations", "coordinator"),
                 ),
                 MenuPage(
                     "/office/hours/calendar",

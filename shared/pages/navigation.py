@@ -8,6 +8,7 @@ from typing import NamedTuple
 
 from shared.pages.menu import MENU, RIGHTS_DESK, SETTINGS, TODAY, MenuPage, Section, Tab
 from shared.pages.words import t
+from shared.replicas.usage import Usage
 from shared.security.auth import ROLES, Identity
 
 OFFICE_PREFIXES = ("/office", "/organise", "/desk", "/hours/people")
@@ -24,6 +25,12 @@ class Link(NamedTuple):
     is_current: bool = False
     number: int | str = 0
     """A count to show beside the label."""
+
+
+class FoldedLink(Link):
+    """A link that a row of tabs keeps under More."""
+
+    is_folded = True
 
 
 class Location(NamedTuple):
@@ -59,7 +66,7 @@ class Navigation:
     """The navigation of the page at ``path`` for a user with ``roles``.
 
     ``hidden`` are the keys of the sections and tabs that the office does not use. Their pages still
-    open, and then show their own place in the menu.
+    open, and then show their own place in the menu. So do the pages that ``usage`` leaves out.
     """
 
     path: str
@@ -67,6 +74,7 @@ class Navigation:
     location: Location | None
     hidden: Collection[str] = ()
     is_desk_member: Callable[[], bool] = bool
+    usage: Callable[[], Usage] = Usage
 
     @property
     def section(self) -> Section | None:
@@ -99,6 +107,21 @@ class Navigation:
             return []
         return [page for page in tab.pages if self._is_listed(page)]
 
+    def unused_pages(self, sections: Sequence[Section] = MENU) -> list[MenuPage]:
+        """Return the unused pages where the user can add the first record.
+
+        A tab that is one area gives its own name to its page.
+        """
+        return [
+            page._replace(zh=tab.zh, en=tab.en) if _is_one_area(tab) else page
+            for section in sections
+            for tab in section.tabs
+            if section.key not in self.hidden and tab.key not in self.hidden
+            for page in tab.pages
+            if page.once_used and page.once_used.starter in self.roles
+            if not self._is_used(page)
+        ]
+
     def tabs(self, queries: Mapping[str, str] | None = None) -> list[Link]:
         """Return the current section's tabs, if this page is one of them.
 
@@ -107,13 +130,15 @@ class Navigation:
         if not (self.location and self.is_tab_page):
             return []
         urls = {path: f"{path}?{query}" for path, query in (queries or {}).items() if query}
-        return [
+        tabs = [
             Link(
                 urls.get(pages[0].href, pages[0].href), t(tab.zh, tab.en), tab is self.location.tab
             )
             for tab in self.location.section.tabs
             if (pages := self.pages(tab))
         ]
+        unused = self.unused_pages([self.location.section])
+        return [*tabs, *(FoldedLink(page.href, t(page.zh, page.en)) for page in unused)]
 
     def views(self) -> list[Link]:
         """Return the pages of the current tab, if it has several."""
@@ -141,13 +166,29 @@ class Navigation:
         return [link for link in by_href.values() if link.href != self.path]
 
     def _is_listed(self, page: MenuPage) -> bool:
-        if not page.is_listed or page.role not in self.roles:
+        if not page.is_listed or page.role not in self.roles or not self._is_used(page):
+            return False
+        if page.not_for in self.roles and page.href != self.path:
             return False
         return not page.desk_only or (self.section is RIGHTS_DESK and self.is_desk_member())
+
+    def _is_used(self, page: MenuPage) -> bool:
+        condition = page.once_used
+        if condition is None or condition.always_for in self.roles:
+            return True
+        here = self.location
+        if here and (page is here.page or (page in here.tab.pages and _is_one_area(here.tab))):
+            return True
+        return any(self.usage().has(area, reach) for area, reach in condition.areas)
 
     def _section_link(self, section: Section) -> Link:
         first = next((page.href for tab in section.tabs for page in self.pages(tab)), "/office")
         return Link(section.home or first, t(section.zh, section.en), section is self.section)
+
+
+def _is_one_area(tab: Tab) -> bool:
+    listed = (page.once_used for page in tab.pages if page.is_listed)
+    return len({condition.areas if condition else () for condition in listed}) == 1
 
 
 def is_office_page(path: str, user: Identity | None) -> bool:
@@ -160,6 +201,7 @@ def build_navigation(
     hidden: Collection[str] = (),
     *,
     is_desk_member: Callable[[], bool] = bool,
+    usage: Callable[[], Usage] = Usage,
 ) -> Navigation:
     roles = frozenset(filter(user.has, ROLES))
-    return Navigation(path, roles, locate(path), hidden, cache(is_desk_member))
+    return Navigation(path, roles, locate(path), hidden, cache(is_desk_member), usage)

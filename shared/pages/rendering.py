@@ -18,6 +18,8 @@ from shared.pages.return_urls import safe_local_url
 from shared.pages.tour import current_tour
 from shared.pages.words import Bilingual
 from shared.replicas.site import Site, load_site
+from shared.replicas.usage import Usage, load_usage
+from shared.security.auth import ROLES
 from shared.sole_decisions.kinds import KINDS
 from shared.sole_decisions.store import SoleDecision, SoleDecisions
 from shared.web.problems import language
@@ -145,6 +147,8 @@ def template_globals() -> dict[str, Any]:
         "phone_link": words.phone_link,
         "asset": asset,
         "site": current_site,
+        "usage": current_usage,
+        "own_organisation": _own_organisation_name,
         "office": _office_navigation(),
         "tour": current_tour(),
         "is_example": current_app.extensions["kindhours"].settings.is_example,
@@ -157,6 +161,26 @@ def current_site() -> Site:
     if "site" not in g:
         g.site = load_site(current_app.extensions["kindhours"].database)
     return cast(Site, g.site)
+
+
+def current_usage() -> Usage:
+    """Return the areas that the user's organisations use or, outside the office, the whole site."""
+    if "usage" not in g:
+        user = g.get("identity")
+        paths = user.paths("organiser") if navigation.is_office_page(request.path, user) else ["/"]
+        g.usage = load_usage(current_app.extensions["kindhours"].database, paths)
+    return cast(Usage, g.usage)
+
+
+def _own_organisation_name() -> str:
+    """Name the top organisation of the user's highest role, unless the site is named after it."""
+    if "own_organisation" not in g:
+        paths = next(filter(None, map(g.identity.paths, reversed(ROLES))), ["/"])
+        *above, key = min((path.strip("/").split("/") for path in sorted(paths)), key=len)
+        rows = current_app.extensions["kindhours"].database["organisations"]
+        name = (rows.find_one({"_id": key}, ["name"]) or {}).get("name", "") if above else ""
+        g.own_organisation = "" if name in current_site().name else name
+    return str(g.own_organisation)
 
 
 def _url_with_query(**changes: str) -> str:
@@ -172,5 +196,9 @@ def _office_navigation() -> navigation.Navigation | None:
         return None
     is_desk_member = current_app.extensions.get("is_desk_member", lambda _: False)
     return navigation.build_navigation(
-        request.path, user, current_site().hidden_areas, is_desk_member=lambda: is_desk_member(user)
+        request.path,
+        user,
+        current_site().hidden_areas,
+        is_desk_member=lambda: is_desk_member(user),
+        usage=current_usage,
     )

@@ -115,7 +115,7 @@ INFRASTRUCTURE = (
     *("archives", "archive_parts", "archive_files.chunks", "archive_files.files"),
     *("archive_files.pending", "archive_numbers"),
     *("bus_seen", "bus_wishes", "downloads", "endings", "format", "leases", "worker_beats"),
-    *("data_keys", "data_replies", "move_outs", "organisations", "site"),
+    *("data_keys", "data_replies", "move_outs", "organisations", "site", "usage"),
     "secrets_confirmations",
     "inbox",  # event ids, left by the first release
 )

@@ -106,6 +106,7 @@ _OPEN_MENUS = """
   for (const one of document.querySelectorAll('details')) one.open = true;
   /* A floating menu would close as the focus passes, so it is laid out in the page instead. */
   for (const menu of document.querySelectorAll('.more-items')) menu.style.position = 'static';
+  for (const tabs of document.querySelectorAll('.tabs:has(.more)')) tabs.style.display = 'block';
 """
 # Open the menus first, so that their contents are checked too.
 _BEGIN = f"""() => {{ {_TOOLS} {_OPEN_MENUS}

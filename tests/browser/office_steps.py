@@ -36,7 +36,15 @@ def open_office_page(page: Page, path: str) -> None:
     open_office(page)
     section, tab, _ = locate(path)
     open_section(page, section.zh, section.en)
-    if section is not SETTINGS and urlsplit(page.url).path != path:
+    folded = page.locator(f"nav.tabs .more a[href='{path}']")
+    expect(page.locator(".office-menu [aria-current]")).to_have_text(
+        re.compile(f"{section.zh}|{section.en}")
+    )
+    page.wait_for_load_state("domcontentloaded")
+    if folded.count():  # its area has no record yet
+        page.locator("nav.tabs summary").click()
+        folded.click()
+    elif section is not SETTINGS and urlsplit(page.url).path != path:
         name = re.compile(f"^({tab.zh}|{tab.en})")
         page.locator("nav.tabs a").filter(has_text=name).first.click()
     if urlsplit(page.url).path != path:

@@ -26,7 +26,7 @@ def test_a_coordinator_finds_a_volunteer_and_opens_full_record(
         expect(page.locator("main table a[href^='/office/people/']").first).to_be_visible()
         for query in ("lixiulan", helper.phone[-4:], helper.number):
             search(page, query)
-            expect(page.locator("main tbody tr", has_text=helper.number)).to_be_visible()
+            expect(page.locator(f"main tbody a[href$='/{helper.volunteer_id}']")).to_be_visible()
         page.get_by_role("link", name=helper.name).first.click()
         expect(page.locator("h1")).to_have_text(helper.name)
         record = page.locator("main")
@@ -87,7 +87,7 @@ def test_an_administrator_adds_closes_and_reopens_organisation(
     name = f"青禾镇妇联分会 {profile}"
     with browsers.open_in_profile(profile, "coordinator") as page:
         open_office_page(page, "/office/organisations")
-        page.get_by_role("link", name="柯桥区妇联").click()
+        page.locator("main").get_by_role("link", name="柯桥区妇联").click()
         page.get_by_role("link", name="青禾镇妇联").click()
         expect(page.locator("h1")).to_have_text("青禾镇妇联")
         expect(page.get_by_role("link", name="青禾村妇联")).to_be_visible()

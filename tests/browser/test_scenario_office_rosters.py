@@ -41,7 +41,7 @@ def test_a_coordinator_filters_saves_and_exports_a_roster(
         filter_by_presence(page, office, activity, present)
         assert page_checks.layout(page) == []
         [row] = page.locator("main tbody tr").all()
-        expect(row).to_contain_text(present.number)
+        expect(row).to_contain_text(present.name)
         expect(row).to_contain_text(activity["title"])
         table = sheet_text(downloaded(page, page.locator(f"a[href^='{ROSTERS_URL}/export.xlsx']")))
         assert present.number in table

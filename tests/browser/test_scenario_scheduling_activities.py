@@ -130,11 +130,11 @@ def test_the_organiser_accepts_one_applicant_and_declines_another(
                 profile.translate("请先勾选人员", "Select at least one person")
             )
         assert_layout(page)
-        page.locator("tr", has_text=chosen.number).locator("button[value=accept]").click()
+        page.locator("tr", has_text=chosen.name).locator("button[value=accept]").click()
         expect(page.get_by_role("status").first).to_contain_text(
             profile.translate("已通过", "accepted")
         )
-        page.locator("tr", has_text=other.number).get_by_role("checkbox").check()
+        page.locator("tr", has_text=other.name).get_by_role("checkbox").check()
         page.locator("summary").filter(
             has=page.get_by_text(profile.translate("不通过", "Decline"))
         ).click()

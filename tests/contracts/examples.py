@@ -497,6 +497,16 @@ EXAMPLES: dict[str, dict[str, Any]] = {
             ("registers", "pairing", "结对走访", "Paired for visits", "/desk/pairings"),
         )
     },
+    **{
+        f"{service}.{service}_usage_changed": {
+            "organisation_id": "o1",
+            "own": [],
+            "within": [area],
+            "tracked": [],
+            "revision": 1,
+        }
+        for service, area in (("activities", "kiosks"), ("hours", "rewards"), ("registers", "plan"))
+    },
     "hours.objection_decided": {**_CREDIT, "verdict": "upheld"},
     "hours.certificate_superseded": _CERTIFICATE,
     "hours.certificate_revoked": _CERTIFICATE,

@@ -5,6 +5,7 @@ from datetime import datetime
 from typing import NamedTuple
 
 from services.activities.programme.domain.records import ActivityView, RoleView, ShiftView
+from services.activities.programme.domain.staffing import Staffing, count_missing, count_staffing
 from services.activities.sign_ups.domain.roster_rows import RosterAttendance, RosterRow
 from services.activities.sign_ups.domain.rules import find_clash
 from services.activities.store import Store
@@ -22,7 +23,8 @@ class PersonRow(NamedTuple):
 
 class RoleRow(NamedTuple):
     role: RoleView
-    missing: int  # people still needed to reach its minimum
+    staffing: Staffing
+    missing: int  # people still needed, while it recruits
     can_invite: bool
 
 
@@ -34,23 +36,9 @@ class ShiftRow(NamedTuple):
     can_cancel: bool
 
 
-class PlaceTotals(NamedTuple):
-    places: int
-    taken: int
-    waiting: int
-    applied: int
-
-
-def sum_places(activity: ActivityView) -> PlaceTotals:
-    roles = [
-        role for shift in activity["shifts"] if not shift["cancelled"] for role in shift["roles"]
-    ]
-    return PlaceTotals(
-        places=sum(role["places"] for role in roles),
-        taken=sum(role["taken"] for role in roles),
-        waiting=sum(role["waiting"] for role in roles),
-        applied=sum(role["applied"] for role in roles),
-    )
+def sum_places(activity: ActivityView) -> Staffing:
+    shifts = (shift for shift in activity["shifts"] if not shift["cancelled"])
+    return count_staffing(role for shift in shifts for role in shift["roles"])
 
 
 def build_shift_rows(activity: ActivityView, *, manages: bool, now: datetime) -> list[ShiftRow]:
@@ -62,7 +50,8 @@ def build_shift_rows(activity: ActivityView, *, manages: bool, now: datetime) ->
         roles = [
             RoleRow(
                 role,
-                missing=max(0, (role.get("minimum") or 0) - role["taken"]) if is_recruiting else 0,
+                count_staffing([role]),
+                missing=count_missing(role) if is_recruiting else 0,
                 can_invite=manages and is_recruiting and role["free"] > 0,
             )
             for role in shift["roles"]

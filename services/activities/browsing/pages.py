@@ -18,6 +18,7 @@ from services.activities.programme.api import ActivitiesArgs
 from services.activities.programme.domain import courses, role_credits
 from services.activities.programme.domain.case_links import to_coordinates
 from services.activities.programme.domain.records import Activity, ActivityView
+from services.activities.programme.domain.staffing import count_staffing
 from services.activities.programme.operations.permissions import can_manage_activity
 from services.activities.programme.store.series import series_of
 from services.activities.programme.views import describe_location, get_visible_activity
@@ -319,6 +320,7 @@ def activity_pages(context: Context) -> Pages:
         return show(
             "browsing/activity.html",
             title=activity["title"],
+            count_staffing=count_staffing,
             status=form.status,
             back=("/activities", t("全部活动", "All activities")),
             activity=activity,

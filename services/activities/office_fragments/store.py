@@ -18,7 +18,7 @@ from shared.storage.subtrees import in_subtrees
 
 _APPLICATION_FIELDS = (
     *("activity_id", "activity_title", "shift_id", "role", "start", "gives"),
-    *("volunteer_id", "name", "guardian_id", "unmet"),
+    *("volunteer_id", "name", "number", "guardian_id", "unmet"),
 )
 
 

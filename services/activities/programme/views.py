@@ -24,6 +24,7 @@ from services.activities.programme.domain.records import (
     counter_id,
     fill_defaults,
 )
+from services.activities.programme.domain.staffing import Staffing, count_staffing
 from services.activities.programme.store.search import ActivityQuery
 from services.activities.store import Store
 from shared.pages.words import on_day, t, when, zone
@@ -193,11 +194,11 @@ def get_managed_activity(activity_id: str, identity: Identity, *, store: Store) 
 
 
 class ActivityCounts(TypedDict):
-    places: int  # capacity
-    taken: int  # accepted sign-ups
+    staffing: Staffing
+    shifts: int  # not cancelled
     waiting: int  # waitlisted
     applied: int  # pending approval
-    missing: int  # people still needed to reach the roles' minimums
+    missing: int  # people still needed in the coming shifts
     still_in: int  # not checked out of a finished shift
     forgotten: int  # automatic check-outs to review
 
@@ -234,13 +235,15 @@ def add_counts(rows: Sequence[Activity], store: Store, now: datetime) -> dict[st
     by_id: dict[str, CountedActivity] = {}
     for activity in serialise_activities(rows, store):
         key = activity["activity_id"]
-        roles = [r for s in activity["shifts"] if s["cancelled"] is None for r in s["roles"]]
+        shifts = [shift for shift in activity["shifts"] if shift["cancelled"] is None]
+        staffing = count_staffing(role for shift in shifts for role in shift["roles"])
+        coming = (role for shift in shifts if shift["start"] > now for role in shift["roles"])
         numbers: ActivityCounts = {
-            "places": sum(role["places"] for role in roles),
-            "taken": sum(role["taken"] for role in roles),
-            "waiting": sum(role["waiting"] for role in roles),
-            "applied": sum(role["applied"] for role in roles),
-            "missing": sum(max(0, (role.get("minimum") or 0) - role["taken"]) for role in roles),
+            "staffing": staffing,
+            "shifts": len(shifts),
+            "waiting": staffing.waiting,
+            "applied": staffing.applied,
+            "missing": count_staffing(coming).missing,
             "still_in": still_in.get(key, 0),
             "forgotten": forgotten.get(key, 0),
         }

@@ -1,10 +1,13 @@
 """Read a page of a roster or export it as CSV or Excel, masking phones and logging the access."""
 
 from collections.abc import Iterator
+from datetime import timedelta
+from typing import NamedTuple
 
 from services.activities.agreements.operations.acceptance import flag_pending
 from services.activities.context import Context
 from services.activities.programme.operations.permissions import can_manage_activity
+from services.activities.rosters.store.rosters import RosterPerson
 from services.activities.sign_ups.domain.roster_rows import (
     COLUMNS,
     RosterRow,
@@ -64,6 +67,28 @@ def read_roster_page(
         "counts": by_status,
         "counted_all": counted_all,
     }
+
+
+class OwnPeople(NamedTuple):
+    people: list[RosterPerson]
+    total: int
+    is_complete: bool  # False if only the latest 10,000 sign-ups were read
+
+
+def read_own_people(
+    organisation_id: str | None, text: str | None, part: slice, by: Identity, *, context: Context
+) -> OwnPeople:
+    """Return those with a place since a year ago, in the organisation or all of the caller's.
+
+    It is a roster by person, with a roster's access rules and log.
+    """
+    since, statuses = context.clock() - timedelta(days=365), ("accepted", "no_show")
+    criteria = Criteria(organisation_id=organisation_id, since=since, statuses=statuses, text=text)
+    access = authorise_roster(criteria, by, context=context)
+    people, is_complete = context.store.rosters.list_people(access.query)
+    shown = people[part]
+    log_roster_access(criteria, access, by, "page", len(shown), len(shown), context)
+    return OwnPeople(shown, len(people), is_complete)
 
 
 class RosterTooLong(Conflict):

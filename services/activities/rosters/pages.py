@@ -16,7 +16,12 @@ from services.activities.rosters.api import (
     ViewInput,
     download_response,
 )
-from services.activities.rosters.operations import RosterPage, export_roster, read_roster_page
+from services.activities.rosters.operations import (
+    RosterPage,
+    export_roster,
+    read_own_people,
+    read_roster_page,
+)
 from services.activities.rosters.views import (
     Choices,
     list_access_log,
@@ -89,6 +94,7 @@ def pages(context: Context) -> Pages:
     """
     routes = Pages("rosters", __name__, url_prefix=BASE_PATH)
     _add_search_route(routes, context)
+    _add_people_route(routes, context)
     _add_export_route(routes, context)
     _add_saved_view_routes(routes, context.store)
     _add_access_log_route(routes, context.store)
@@ -283,6 +289,33 @@ def _join_team_names(page: RosterPage, store: Store) -> dict[str, str]:
 def _saved_views(store: Store) -> list[dict[str, Any]]:
     rows = list_views(current(), store)
     return [row | {"query": urlencode(row["words"]) or "show=1"} for row in rows]
+
+
+def _add_people_route(routes: Pages, context: Context) -> None:
+    @routes.get("/people")
+    @allow("organiser")
+    def list_own_people() -> Response:
+        caller, text = current(), request.args.get("q", "").strip()
+        search = RosterArgs().load({"q": text} if text else {}).get("text")
+        root = context.store.copies.root() if "/" in caller.paths("organiser") else None
+        scope, page = root["_id"] if root else None, max(0, request.args.get("page", 0, type=int))
+        part = slice(page * _PAGE_SIZE, (page + 1) * _PAGE_SIZE)
+        people, total, is_complete = read_own_people(scope, search, part, caller, context=context)
+        period = t("近一年", "in the past year") if is_complete else t("近期", "recently")
+        summary = t(
+            f"{period}有{total}人报名本单位的活动",
+            agree(f"{total} volunteer[s] signed up for your activities {period}", total),
+        )
+        return show(
+            "rosters/people.html",
+            title=t("我的志愿者", "My volunteers"),
+            form=Form({"q": text}),
+            people=people,
+            summary=summary if total and not text else "",
+            page=page,
+            has_next_page=total > part.stop,
+            roster_url=_roster_url({"organisation_id": scope, "sort": "-start"}),
+        )
 
 
 def _add_export_route(routes: Pages, context: Context) -> None:

@@ -85,6 +85,7 @@ def list_access_log(
         {
             "id": row["_id"],
             **row,
+            "name": names.get(row["by"]) or row["number"],
             "reader": name_with_key(names.get(row["by"]) or row["number"], row.get("api_key")),
         }
         for row in page

@@ -1,35 +1,15 @@
-"""A shift's staffing and its state on the schedule."""
+"""A shift and its state on the schedule."""
 
 from collections.abc import Iterable
 from dataclasses import dataclass
 from datetime import datetime
 from typing import Literal
 
-from services.activities.programme.domain.records import Activity, RoleView, ShiftBase, ShiftView
+from services.activities.programme.domain.records import Activity, ShiftBase, ShiftView
 from services.activities.programme.domain.role_credits import TRAINING, get_credit_type
+from services.activities.programme.domain.staffing import Staffing, count_staffing
 
 State = Literal["draft", "cancelled", "not_open", "short", "staffed", "running", "over"]
-
-
-@dataclass(frozen=True, slots=True)
-class Staffing:
-    """A shift's numbers. ``filled`` leaves out those ``accepted`` beyond their role's need."""
-
-    needed: int
-    filled: int
-    accepted: int
-    places: int
-    applied: int
-    waiting: int
-
-    @property
-    def missing(self) -> int:
-        return self.needed - self.filled
-
-    @property
-    def is_critical(self) -> bool:
-        """Whether at least half of the people needed are missing."""
-        return self.missing > 0 and self.missing >= self.filled
 
 
 @dataclass(frozen=True, slots=True)
@@ -76,29 +56,6 @@ class ShiftFilter:
             and (not self.kind or self.kind == shift.kind)
             and (not self.only_short or shift.is_short)
         ]
-
-
-def count_needed(role: RoleView) -> int:
-    return role.get("minimum") or (0 if get_credit_type(role) == TRAINING else role["places"])
-
-
-def count_missing(role: RoleView) -> int:
-    return max(0, count_needed(role) - role["taken"])
-
-
-def count_staffing(roles: Iterable[RoleView]) -> Staffing:
-    rows = [
-        (
-            needed := count_needed(role),
-            min(needed, role["taken"]),
-            role["taken"],
-            role["places"],
-            role["applied"],
-            role["waiting"],
-        )
-        for role in roles
-    ]
-    return Staffing(*map(sum, zip((0, 0, 0, 0, 0, 0), *rows, strict=True)))
 
 
 def schedule_shift(activity: Activity, shift: ShiftView, now: datetime) -> ScheduledShift:

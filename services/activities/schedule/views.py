@@ -6,8 +6,9 @@ from typing import NamedTuple
 
 from services.activities.context import Context
 from services.activities.programme.domain.records import Activity, ShiftView, counter_id
+from services.activities.programme.domain.staffing import count_missing
 from services.activities.programme.views import shifts_with_counts
-from services.activities.schedule.domain import ScheduledShift, count_missing, schedule_shift
+from services.activities.schedule.domain import ScheduledShift, schedule_shift
 from services.activities.schedule.store import ShiftQuery
 from shared.refusal import Invalid
 from shared.security.auth import Identity

@@ -45,7 +45,7 @@ from services.activities.store.format import FORMAT
 from services.activities.store.inventory import INVENTORY
 from services.activities.turnout.store import Turnout
 from services.activities.voiding.store import Voiding
-from shared.replicas import api_keys, powers
+from shared.replicas import api_keys, powers, usage
 from shared.replicas.counting_rules import CountingRulesReplica
 from shared.replicas.identity_rule import IdentityRule
 from shared.replicas.merges import Merges
@@ -67,6 +67,7 @@ OUTBOXES = (
     api_keys.COLLECTION,
     access_log.COLLECTION,
     powers.COLLECTION,
+    usage.COLLECTION,
     DATA_REPLIES,
 )
 

@@ -27,7 +27,7 @@ from services.activities.store.migrations import repair_sign_ups, skip_reused_re
 from shared.contracts.activities import ActivityClosed
 from shared.health import bus_store
 from shared.imports import jobs
-from shared.replicas import api_keys, powers, volunteers
+from shared.replicas import api_keys, powers, usage, volunteers
 from shared.replicas.moves import catch_up_migration
 from shared.storage import archives, attachments, kernel, saved_views
 from shared.storage.format import Format, Migration, Progress, rewrite
@@ -85,6 +85,7 @@ _COLLECTIONS = (activities, places, sign_ups, people, access_log, messages_store
 FORMAT = Format(
     merge_indexes(
         kernel.INDEXES,
+        usage.INDEXES,
         powers.INDEXES,
         api_keys.INDEXES,
         archives.INDEXES,

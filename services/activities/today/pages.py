@@ -9,7 +9,7 @@ from flask import Response
 from services.activities.context import Context
 from services.activities.programme.operations.permissions import can_manage_activity
 from services.activities.schedule.views import list_short_shifts
-from shared.pages import Pages, fragment
+from shared.pages import Pages, fragment, t
 from shared.pages.rendering import empty_fragment
 from shared.pages.words import clock, when
 from shared.security.auth import Identity
@@ -28,6 +28,7 @@ class ShiftRow(NamedTuple):
     done: int
     whole: int
     tone: str
+    total: str = ""
 
 
 def pages(context: Context) -> Pages:
@@ -106,6 +107,7 @@ def _list_short(by: Identity, context: Context) -> tuple[list[ShiftRow], int]:
             done=shift.staffing.filled,
             whole=shift.staffing.needed,
             tone="danger" if shift.staffing.is_critical else "warning",
+            total=shift.staffing.describe(t),
         )
         for shift in listed
     ]

@@ -2,7 +2,8 @@
 which knows its legal deadline.
 """
 
-from collections.abc import Iterable, Sequence
+from collections.abc import Iterable, Iterator, Sequence
+from dataclasses import replace
 
 from services.activities.context import Context
 from services.activities.duties.views.unconfirmed import Unconfirmed, list_unconfirmed
@@ -15,9 +16,11 @@ from shared.office.import_tasks import list_import_tasks
 from shared.office.tasks import Action, Task, TaskKind
 from shared.pages import Bilingual, now, t
 from shared.pages.words import when
+from shared.people.namesakes import Namesakes
 from shared.security.auth import Identity
 
 _MAX_COUNT = 200
+_MAX_PARTS, _MAX_NAMES = 6, 3
 APPLICATION = TaskKind(
     "application",
     Bilingual("报名申请", "Applications"),
@@ -51,15 +54,18 @@ IMPORT = TaskKind(
 )
 
 
-def list_tasks(by: Identity, *, context: Context) -> list[Task]:
-    """List the tasks of the organisations where the caller is at least an organiser."""
+def list_tasks(by: Identity, *, context: Context, by_activity: bool = False) -> list[Task]:
+    """List the tasks of the organisations where the caller is at least an organiser.
+
+    With ``by_activity``, the applications to one activity are the parts of one task.
+    """
     store, paths = context.store, by.paths("organiser")
     applications = store.overview.list_applications(paths, now(), _MAX_COUNT)
     flagged = store.sign_up_sync.list_flagged_activities(paths, now(), _MAX_COUNT)
     leaderless = store.overview.list_without_person_in_charge(paths, _MAX_COUNT)
     return [
         *APPLICATION.shorten(
-            map(_application_task, _group_by_decision(applications)),
+            _application_tasks(applications, by_activity),
             is_capped=len(applications) == _MAX_COUNT,
         ),
         *INELIGIBLE.shorten(map(_ineligible_task, flagged), is_capped=len(flagged) == _MAX_COUNT),
@@ -83,9 +89,49 @@ def _group_by_decision(rows: Iterable[SignUp]) -> Iterable[list[SignUp]]:
     return groups.values()
 
 
-def _application_task(group: Sequence[SignUp]) -> Task:
+def _application_tasks(rows: Sequence[SignUp], by_activity: bool) -> Iterator[Task]:
+    namesakes = Namesakes(rows)
+    lines: dict[str, list[list[SignUp]]] = {}
+    for group in _group_by_decision(rows):
+        key = group[0]["activity_id"] if by_activity else group[0]["_id"]
+        lines.setdefault(key, []).append(group)
+    for groups in lines.values():
+        if len(groups) == 1:
+            yield _application_task(groups[0], namesakes)
+        else:
+            yield _activity_task(groups, namesakes, is_capped=len(rows) == _MAX_COUNT)
+
+
+def _activity_task(
+    groups: Sequence[list[SignUp]], namesakes: Namesakes, *, is_capped: bool
+) -> Task:
+    parts = [
+        replace(_application_task(group, namesakes), title=_join(map(namesakes.label, group)))
+        for group in groups[:_MAX_PARTS]
+    ]
+    first, people = groups[0][0], {row["volunteer_id"]: row for group in groups for row in group}
+    title, count = first["activity_title"], f"{len(people)}{'+' if is_capped else ''}"
+    names = t("、", ", ").join([row["name"] for row in people.values()][:_MAX_NAMES])
+    applicants = agree(f"{count} [person|people]", len(people))
+    task = APPLICATION.task(
+        first["activity_id"],
+        t(f"{count}人申请参加“{title}”", f"{applicants} applied for {title}"),
+        when(first["start"]),
+        t(f"{names}等", f"{names} and others") if len(people) > _MAX_NAMES else names,
+        href=parts[0].href,
+        actions=[Action(t("查看全部申请", "See all applications"), parts[0].href)],
+        due=first["start"],
+    )
+    return replace(task, parts=parts)
+
+
+def _join(names: Iterable[str]) -> str:
+    return t("、", ", ").join(dict.fromkeys(names))
+
+
+def _application_task(group: Sequence[SignUp], namesakes: Namesakes) -> Task:
     row, page = group[0], f"/organise/{group[0]['activity_id']}"
-    names = t("、", ", ").join(dict.fromkeys(member["name"] for member in group))
+    names = _join(map(namesakes.label, group))
     title, chosen = row["activity_title"], {"people": row["_id"], "pending": row["_id"]}
     accept = Action(t("通过", "Accept"), f"{page}/decide", {**chosen, "verdict": "accept"})
     decline = Action(

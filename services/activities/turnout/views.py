@@ -8,7 +8,8 @@ from typing import NamedTuple
 from services.activities.context import Context
 from services.activities.programme.domain.records import Activity, RoleView, Shift, counter_id
 from services.activities.programme.domain.role_credits import TRAINING, get_credit_type
-from services.activities.schedule.domain import Staffing, count_staffing, get_state
+from services.activities.programme.domain.staffing import Staffing, count_staffing
+from services.activities.schedule.domain import get_state
 from shared.office.overview.cache import FigureCache
 from shared.office.overview.measures import (
     Overview,

@@ -21,6 +21,7 @@ from shared.cases.schemas import transition_schema
 from shared.language.english import agree
 from shared.pages import Bilingual, Form, Pages, done, show, t
 from shared.pages.form_data import load_query
+from shared.people.namesakes import Namesakes
 from shared.security.auth import Identity
 from shared.sole_decisions.waivers import is_alone
 from shared.web import allow, current
@@ -78,7 +79,10 @@ def pages(context: OfficeContext) -> Pages:
         """Show an anomaly, and dismiss it or freeze the wallets involved."""
         by = current()
         finding = read_finding(key, by=by, context=context)
-        people = [(person["volunteer_id"], _person_label(person)) for person in finding["people"]]
+        names = Namesakes(finding["people"])
+        people = [
+            (person["volunteer_id"], names.label(person) or "?") for person in finding["people"]
+        ]
         initial = {"volunteer_ids": [volunteer_id for volunteer_id, _ in people]}
         forms = {"dismiss": Form(name="dismiss"), "freeze": Form(initial, name="freeze")}
         if _submit_decision(forms, key, context):
@@ -137,7 +141,3 @@ def _denial_reason(finding: Any, by: Identity, context: OfficeContext) -> str | 
 def _count_evidence(total: int, listed: int) -> str:
     note = t(f"，列出前 {listed} 条", f", showing the first {listed}") if total > listed else ""
     return t(f"共 {total} 条记录", agree(f"{total} record[s]", total)) + note
-
-
-def _person_label(person: Any) -> str:
-    return " ".join(part for part in (person["name"], person["number"]) if part) or "?"

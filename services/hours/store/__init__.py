@@ -44,7 +44,7 @@ from services.hours.store.inventory import INVENTORY
 from services.hours.time_credits import store as time_credits_store
 from services.hours.time_credits.store import TimeCreditJournals, Wallets
 from services.hours.working_days.store import Calendar
-from shared.replicas import api_keys, counting_rules, identity_rule
+from shared.replicas import api_keys, counting_rules, identity_rule, usage
 from shared.replicas.merges import Merges
 from shared.replicas.office_calendar import PUBLISHED
 from shared.settings import Keys as MasterKeys
@@ -63,6 +63,7 @@ OUTBOXES = (
     PUBLISHED,
     counting_rules.COLLECTION,
     identity_rule.COLLECTION,
+    usage.COLLECTION,
     BACK_ENTRIES,
     CORRECTIONS,
     RESERVATIONS,

@@ -28,7 +28,7 @@ from services.hours.store.inventory import INVENTORY
 from services.hours.time_credits import store as time_credits_store
 from shared.health import bus_store
 from shared.imports import jobs
-from shared.replicas import api_keys, counting_rules, identity_rule
+from shared.replicas import api_keys, counting_rules, identity_rule, usage
 from shared.replicas.moves import catch_up_migration
 from shared.replicas.office_calendar import PUBLISHED
 from shared.sole_decisions import store as sole_decisions_store
@@ -47,6 +47,7 @@ STEPS = (
 FORMAT = Format(
     merge_indexes(
         kernel.INDEXES,
+        usage.INDEXES,
         api_keys.INDEXES,
         sole_decisions_store.INDEXES,
         jobs.INDEXES,

@@ -31,7 +31,7 @@ from services.registers.rights_desk.store.throttles import Throttles
 from services.registers.store.format import FORMAT
 from services.registers.store.inventory import INVENTORY
 from services.registers.work_reports.store import Items, Reports
-from shared.replicas import powers
+from shared.replicas import powers, usage
 from shared.replicas.merges import Merges
 from shared.replicas.office_calendar import Calendar
 from shared.security.keyring import KeyRing
@@ -53,6 +53,7 @@ OUTBOXES = (
     NOTICES,
     RETURNS,
     powers.COLLECTION,
+    usage.COLLECTION,
     DATA_REPLIES,
 )
 

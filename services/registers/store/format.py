@@ -24,7 +24,7 @@ from services.registers.work_reports import store as reports_store
 from shared.cases.indexes import SHARED_INDEXES
 from shared.health import bus_store
 from shared.imports import jobs
-from shared.replicas import powers
+from shared.replicas import powers, usage
 from shared.replicas.moves import catch_up_migration
 from shared.sole_decisions import store as sole_decisions_store
 from shared.storage import archives, data_keys, kernel
@@ -42,6 +42,7 @@ STEPS: tuple[Migration, ...] = (
 FORMAT = Format(
     merge_indexes(
         kernel.INDEXES,
+        usage.INDEXES,
         powers.INDEXES,
         sole_decisions_store.INDEXES,
         archives.INDEXES,

@@ -14,6 +14,7 @@ from shared.office.search import Group, Hit, Query, hit
 from shared.pages import t
 from shared.parsing.identity_numbers import redact
 from shared.parsing.keywords import Keywords
+from shared.people.namesakes import Namesakes
 from shared.security.auth import Identity
 
 
@@ -47,7 +48,8 @@ def find(query: Query, user: Identity, *, context: Context) -> list[Group]:
     home_ids += [team["organisation_id"] for team in teams]
     home_ids += [unit["parent_id"] for unit in units if unit["parent_id"]]
     names = {key: unit["name"] for key, unit in get_by_ids(store, home_ids).items()}
-    person_hits = [_person_hit(person, words, names, context.today) for person in people]
+    namesakes = Namesakes(people)
+    person_hits = [_person_hit(person, namesakes, words, names, context.today) for person in people]
     team_hits = [
         hit(team["name"], f"/office/teams/{team['_id']}", names.get(team["organisation_id"], ""))
         for team in teams
@@ -69,15 +71,19 @@ def find(query: Query, user: Identity, *, context: Context) -> list[Group]:
 
 
 def _person_hit(
-    person: Volunteer, words: Sequence[str], names: Mapping[str, str], today: date
+    person: Volunteer,
+    namesakes: Namesakes,
+    words: Sequence[str],
+    names: Mapping[str, str],
+    today: date,
 ) -> Hit:
-    """Describe a person by number and organisation, and by the abilities that matched."""
+    """Describe a person by organisation, and by the abilities that matched."""
     keywords = Keywords(words[0])
     abilities = _abilities(person, today.isoformat()) if keywords.is_specific else []
     return hit(
         person["name"],
         f"/office/people/{person['_id']}",
-        person["number"],
+        namesakes.number(person),
         names.get(person["organisation_id"], ""),
         *(name for name in abilities if name in words or keywords.is_phrase_in(name)),
         status="" if person["status"] == "active" else t(*STATUS_LABELS[person["status"]]),

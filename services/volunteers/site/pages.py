@@ -23,6 +23,7 @@ from shared.pages import EditForm, Form, Pages, done, show, t
 from shared.pages.error_pages import status_of
 from shared.pages.menu import OPTIONAL_AREAS, SETTINGS
 from shared.pages.navigation import build_navigation
+from shared.pages.rendering import current_site, current_usage
 from shared.web import allow, current, current_or_none
 from shared.web.problems import language
 from shared.web.revisions import lock_for_edit
@@ -138,13 +139,16 @@ def settings_pages(context: Context) -> Pages:
     @allow("organiser")
     def list_settings() -> Response:
         """List the caller's settings pages. Site-wide ones need the root's administrator."""
-        navigation = build_navigation(SETTINGS.home, current())
+        navigation = build_navigation(
+            SETTINGS.home, current(), current_site().hidden_areas, usage=current_usage
+        )
         if not current().reaches("administrator", context.store.organisations.root()["path"]):
             navigation = replace(navigation, roles=set(navigation.roles) - {"administrator"})
         return show(
             "site/index.html",
             title=t(SETTINGS.zh, SETTINGS.en),
             groups=[(tab, pages) for tab in SETTINGS.tabs if (pages := navigation.pages(tab))],
+            unused=navigation.unused_pages(),
             is_administrator=current().has("administrator"),
         )
 

@@ -19,6 +19,7 @@ from shared.office.listed_people import ADULTS_URL, CONFIRM_URL
 from shared.office.tasks import MAX_PER_KIND, Action, Task, TaskKind
 from shared.pages import Bilingual, now, t
 from shared.pages.words import when
+from shared.people.namesakes import Namesakes
 from shared.security.auth import Identity
 from shared.sole_decisions.waivers import is_alone
 
@@ -148,11 +149,12 @@ def _claim_task(claim: claims_views.ClaimSummary, names: dict[str, str], by: Ide
 
 def _reset_tasks(search: Search, by: Identity, context: Context) -> list[Task]:
     people, has_more = context.store.people.search(replace(search, limit=search.limit + 1))
+    namesakes = Namesakes(people)
     tasks = [
         PROVISIONAL.task(
             person["_id"],
             t(f"当面确认{person['name']}的账号", f"Confirm {person['name']}'s account in person"),
-            person["number"],
+            namesakes.number(person),
             href=f"/office/people/{person['_id']}?tab=account",
             urgency="normal",
         )

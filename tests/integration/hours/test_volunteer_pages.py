@@ -71,8 +71,7 @@ def test_application_is_refused_when_stars_are_automatic(site: VolunteerSite) ->
 def test_honours_page_lists_honours_trainings_and_evaluations(honoured: VolunteerSite) -> None:
     page = honoured.open().get("/honours")
     assert "年度优秀志愿者" in page.text
-    assert "还没有培训记录" in page.text
-    assert "还没有服务评价" in page.text
+    assert [heading.text for heading in page.html.select("main h2")] == ["荣誉"]
     only = honoured.open().get("/honours?kind=trainings")
     assert "年度优秀志愿者" not in only.text
     assert "年度优秀志愿者" not in honoured.open(OTHER).get("/honours").text
@@ -132,7 +131,7 @@ def test_each_tab_of_a_volunteers_record_gets_only_its_own_cards(honoured: Volun
     for page in (overview, hours):
         [entry] = page.html.select("a[href^='/office/hours/lines/']")
         assert entry.text == "敬老院陪伴"
-    assert ["时长与时间币" in page.text for page in (overview, hours)] == [False, True]
+    assert ["<h2>累计</h2>" in page.text for page in (overview, hours)] == [False, True]
     assert ["年度优秀志愿者" in page.text for page in (hours, honours)] == [False, True]
 
 

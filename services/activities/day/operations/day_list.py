@@ -23,6 +23,7 @@ from services.activities.sign_ups.operations.roster_access import (
     authorise_roster,
     log_roster_access,
 )
+from shared.people.namesakes import Namesakes
 from shared.security.auth import Identity
 
 PAGE_SIZE = 50
@@ -143,13 +144,13 @@ def read_list(
     rows, next_cursor = context.store.rosters.page(access.query, "name", search.cursor, PAGE_SIZE)
     counts = context.store.on_site.count_arrivals(day.shift["shift_id"])
     counts["absent"] = counts["expected"] - counts["came"]
-    names, now = [row["name"] for row in rows], context.clock()
+    namesakes, now = Namesakes(rows), context.clock()
     groups: dict[str, list[Person]] = {role["role_id"]: [] for role in day.shift["roles"]}
     groups[""] = []
     paired = context.store.people.find_paired(row["volunteer_id"] for row in rows)
     for row in flag_pending(rows, context):
-        has_namesake, is_paired = names.count(row["name"]) > 1, row["volunteer_id"] in paired
-        person = _build_person(row, has_namesake, is_paired, caller, now, context)
+        number, is_paired = namesakes.number(row), row["volunteer_id"] in paired
+        person = _build_person(row, number, is_paired, caller, now, context)
         person = replace(person, version=_fingerprint(person, day.phase))
         groups.setdefault("" if row["status"] in _WAITING else row["role_id"], []).append(person)
     is_anyone_absent = counts["absent"] > 0
@@ -184,7 +185,7 @@ def _build_criteria(day: Day, search: Search) -> Criteria:
 
 def _build_person(
     row: SignUp,
-    has_namesake: bool,
+    number: str,
     is_paired: bool,
     caller: Identity,
     now: datetime,
@@ -202,7 +203,7 @@ def _build_person(
         sign_up_id=row["_id"],
         volunteer_id=row["volunteer_id"],
         name=row["name"],
-        number=row["number"] if has_namesake else "",
+        number=number,
         phone=format_phone(row["phone"], whole=True),
         role_id=row["role_id"],
         status=row["status"],

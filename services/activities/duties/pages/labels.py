@@ -1,6 +1,5 @@
 """The addresses and wording that the duty pages share."""
 
-from collections import Counter
 from collections.abc import Iterable
 from datetime import date
 
@@ -14,6 +13,7 @@ from services.activities.replicas.domain import VolunteerReplica
 from shared.contracts.volunteer_fields import WEEKDAYS
 from shared.pages import t
 from shared.pages.words import short_date
+from shared.people.namesakes import Namesakes
 
 PREFIX = "/office/schedule/duties"
 _GAP_REASONS = {
@@ -96,10 +96,5 @@ def describe_gap(gap: Gap) -> str:
 def distinct_names(people: Iterable[VolunteerReplica]) -> dict[str, str]:
     """Return names by id. Namesakes have their numbers."""
     by_id = {person["_id"]: person for person in people}
-    counts = Counter(person["name"] for person in by_id.values())
-    return {
-        key: f"{person['name']} {person['number']}"
-        if counts[person["name"]] > 1
-        else person["name"]
-        for key, person in by_id.items()
-    }
+    namesakes = Namesakes(by_id.values())
+    return {key: namesakes.label(person) for key, person in by_id.items()}

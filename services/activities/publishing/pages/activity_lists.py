@@ -186,7 +186,8 @@ def _build_row(activity: CountedActivity, now: datetime, starts_by: datetime) ->
     badges: list[tuple[object, str]] = [badge_of(stage, activity["shifts"], now)]
     if stage in ("published", "running"):
         if missing := numbers["missing"]:
-            badges.append((t(f"还差 {missing} 人", f"{missing} more needed"), "warning"))
+            unit = "人次" if numbers["shifts"] > 1 else "人"
+            badges.append((t(f"还差 {missing} {unit}", f"{missing} more needed"), "warning"))
         if waiting := numbers["waiting"]:
             badges.append((t(f"候补 {waiting} 人", f"{waiting} waiting"), "secondary"))
     if activity["needs_somebody"]:

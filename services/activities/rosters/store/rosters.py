@@ -6,7 +6,7 @@ and for name within an organisation, so later pages cost the same as the first.
 
 from collections.abc import Iterator
 from datetime import datetime
-from typing import cast
+from typing import TypedDict, cast
 
 from pymongo import ASCENDING, DESCENDING, IndexModel
 
@@ -45,6 +45,19 @@ _BY_NAME = [(field, ASCENDING) for field in ("organisation_ids", *SORTS["name"],
 INDEXES.append(IndexModel(_BY_NAME, name="roster_organisation_ids_name"))
 
 
+class RosterPerson(TypedDict):
+    """A volunteer with her latest sign-up. ``sign_ups`` counts them all."""
+
+    _id: str
+    name: str
+    number: str
+    phone: str | None
+    activity_title: str
+    start: datetime
+    sign_ups: int
+    attended: int
+
+
 class Rosters:
     """Read access to rosters. Raises ExecutionTimeout if a query is too broad."""
 
@@ -78,6 +91,24 @@ class Rosters:
         fields, direction = parse_sort(sort)
         cursor = self._rows.find(query.filter(), {"outbox": 0}, batch_size=1000)
         yield from cast(Iterator[SignUp], cursor.sort([(field, direction) for field in fields]))
+
+    def list_people(self, query: RosterQuery) -> tuple[list[RosterPerson], bool]:
+        """Return the active volunteers of the latest rows by name, and whether all were read."""
+        latest = ("name", "name_key", "number", "phone", "activity_title", "start")
+        totals = {"sign_ups": {"$sum": 1}, "attended": {"$sum": {"$cond": ["$first_in_at", 1, 0]}}}
+        person = {"_id": "$volunteer_id", **{name: {"$first": f"${name}"} for name in latest}}
+        pipeline: list[Document] = [
+            {"$match": query.filter()},
+            {"$sort": {"start": DESCENDING}},
+            {"$limit": MAX_COUNTED},
+            {"$group": {**person, **totals}},
+            {"$sort": {"name_key": ASCENDING, "_id": ASCENDING}},
+        ]
+        rows = [*self._rows.aggregate(pipeline, hint=query.index("start"), maxTimeMS=_TIMEOUT_MS)]
+        inactive = {"_id": {"$in": [row["_id"] for row in rows]}, "status": {"$ne": "active"}}
+        gone = set(self._rows.database["people"].distinct("_id", inactive))
+        people = [cast(RosterPerson, row) for row in rows if row["_id"] not in gone]
+        return people, sum(row["sign_ups"] for row in rows) < MAX_COUNTED
 
     def list_unfinished(self, query: RosterQuery, now: datetime) -> list[SignUp]:
         """Return the volunteer and activity of each matching row that has not finished."""

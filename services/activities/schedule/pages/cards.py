@@ -90,12 +90,8 @@ def _describe_staffing(shift: ScheduledShift, t: Translate) -> str:
     staffing = shift.staffing
     if not shift.is_held:
         return t("草稿", "Draft") if shift.state == "draft" else t("已取消", "Cancelled")
-    if not staffing.needed:
-        return t(f"{staffing.accepted}人报名", f"{staffing.accepted} enrolled")
-    text = t(f"{staffing.filled}/{staffing.needed}人", f"{staffing.filled} of {staffing.needed}")
-    if extra := staffing.accepted - staffing.filled:
-        text += f" (+{extra})"
-    return text if staffing.missing else f"✓ {text}"
+    text = staffing.describe(t)
+    return f"✓ {text}" if staffing.needed and not staffing.missing else text
 
 
 def _describe_state(shift: ScheduledShift, t: Translate) -> str:

@@ -25,6 +25,7 @@ _HANDLER_LABELS = {
     "hours.end_access": Bilingual("结束已失效的登录", "Revoking access tokens"),
     "hours.keep_volunteer": Bilingual("更新志愿者资料", "Updating volunteers"),
     "hours.keep_organisation": Bilingual("更新组织资料", "Updating organisations"),
+    "hours.keep_usage": Bilingual("更新菜单中的功能", "Updating the menu"),
     "hours.keep_site": Bilingual("更新网站名称和标志", "Updating the site name and logo"),
     "hours.keep_team": Bilingual("更新服务队资料", "Updating teams"),
     "hours.keep_activity": Bilingual("更新活动资料", "Updating activities"),

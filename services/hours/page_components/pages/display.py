@@ -33,13 +33,13 @@ def trim_leading_zeros(bars: list[Bar]) -> list[Bar]:
     return list(dropwhile(lambda bar: not bar[1], bars))
 
 
-def format_month(year_month: str) -> str:
+def format_month(year_month: str, *, with_year: bool = False) -> str:
     """Format "2026-10" as 10月 or Oct, adding the year unless it is the current one."""
     if "-" not in year_month:  # hours imported with only a year
         return t(f"{year_month}年（未分月）", f"{year_month} (no month)")
     first = date.fromisoformat(f"{year_month}-01")
     is_other_year = first.year != now().astimezone(zone()).year
-    year = t(f"{first.year}年", f" {first.year}") if is_other_year else ""
+    year = t(f"{first.year}年", f" {first.year}") if with_year or is_other_year else ""
     return t(f"{year}{first.month}月", f"{first:%b}{year}")
 
 

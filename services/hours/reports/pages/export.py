@@ -12,6 +12,7 @@ from services.hours.reports.views import Export, as_csv, as_xlsx
 from shared.ids import new_id
 from shared.pages import Form, Pages, answer, show, t
 from shared.pages.words import when
+from shared.people.namesakes import Namesakes
 from shared.security.auth import Identity
 from shared.web import allow, current
 from shared.web.files import FileName
@@ -98,10 +99,10 @@ def _export_log(by: Identity, context: OfficeContext) -> list[LoggedExport]:
     rows = context.store.people.exports(ids, _EXPORT_LOG_ROWS)
     people = context.store.copies.people({row["by"] for row in rows})
     units = context.store.copies.organisations({row["organisation_id"] for row in rows})
-    log = []
+    log, namesakes = [], Namesakes(people.values())
     for row in rows:
         person, unit = people.get(row["by"], {}), units.get(row["organisation_id"], {})
-        name = " ".join(filter(None, (person.get("name"), person.get("number"))))
+        name = namesakes.label(person)
         log.append(
             LoggedExport(
                 f"{unit.get('name', '?')} · {row['from']} – {row['to']}",

@@ -111,14 +111,14 @@ def _load_totals(key: str, year: int, cache: FigureCache, context: OfficeContext
         (t("兑换收入", "Spent on rewards"), minutes(wallets["shop"])),
         (t("过期未用", "Expired"), minutes(wallets["expired"])),
     ]
+    details = [(t("志愿者情况", "Volunteers"), _volunteer_details(statistics))]
+    if any(wallets[name] for name in ("pool", "shop", "expired")):
+        details.append((t("本组织的时间币", "This organisation's time credits"), time_credits))
     return Totals(
         f"{statistics['name']} · {year}",
         _stats(statistics, f"/office/overview?organisation_id={key}&year={year}"),
         [breakdown for breakdown in breakdowns if breakdown.rows],
-        [
-            (t("志愿者情况", "Volunteers"), _volunteer_details(statistics)),
-            (t("本组织的时间币", "This organisation's time credits"), time_credits),
-        ],
+        details,
     )
 
 
@@ -171,5 +171,5 @@ def _volunteer_details(statistics: Statistics) -> list[tuple[str, str]]:
         (t("有记录的培训", "Trainings on record"), f"{statistics['trainings']['count']:,}"),
         (measure_label("trainings"), f"{statistics['trainings']['participants']:,}"),
         (t("荣誉", "Honours"), f"{statistics['honours']:,}"),
-        (t("服务评价", "Evaluations"), f"{evaluations:,}{score}"),
+        *([(t("服务评价", "Evaluations"), f"{evaluations:,}{score}")] if evaluations else []),
     ]

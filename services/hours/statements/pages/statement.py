@@ -27,6 +27,7 @@ from services.hours.statements.views import get_attendance_history, imported_pag
 from services.hours.time_credits.views import read_wallet
 from shared.pages import Pages, fragment, show, t
 from shared.pages.words import minutes
+from shared.replicas.usage import load_usage
 from shared.web import allow, current
 from shared.web.problems import language
 
@@ -45,6 +46,9 @@ class Summary:
     balance: dict[str, Any]
     totals: list[str]
     credits: int
+    has_rewards: bool
+    uses_credits: bool
+    has_long_days: bool
     frozen_reason: str | None
     honours: int
     bars: list[tuple[str, int, str]]
@@ -119,15 +123,21 @@ def _summarise(volunteer_id: str, context: Context) -> Summary:
     copies = context.store.copies
     person = copies.person(volunteer_id)
     organisation = copies.organisation(person["organisation_id"]) if person else None
+    usage = load_usage(context.store.database, [person["organisation_path"]] if person else [])
+    has_rewards = usage.has("rewards", "above")
+    long_days, _ = context.store.approvals.list_for_volunteer(volunteer_id, None, 1)
     return Summary(
         organisation=organisation["name"] if organisation else "",
         balance=balance,
         totals=_describe_totals(balance),
         credits=wallet["minutes"],
+        has_rewards=has_rewards,
+        uses_credits=has_rewards or any(map(wallet.get, ("spent", "received", "frozen"))),
+        has_long_days=bool(long_days),
         frozen_reason=wallet.get("frozen"),
         honours=len(context.store.honours.valid(volunteer_id)),
         bars=trim_leading_zeros([_month_bar(month) for month in months]),
-        span=tuple(format_month(str(months[index]["month"])) for index in (0, -1)),
+        span=tuple(format_month(str(months[index]["month"]), with_year=True) for index in (0, -1)),
         earlier=f"/hours?until={last.plus(-_CHART_MONTHS)}#months",
         later=f"/hours?until={last.plus(_CHART_MONTHS)}#months" if last < this_month else "",
     )

@@ -9,6 +9,7 @@ from shared.language.english import agree
 from shared.office.tasks import Action, Task
 from shared.pages import Bilingual, t
 from shared.pages.words import day, minutes, on_day
+from shared.people.namesakes import Namesakes
 from shared.security.auth import Identity
 from shared.sole_decisions.waivers import is_alone
 
@@ -28,7 +29,8 @@ def build_duty_tasks(duties: Sequence[Duty], by: Identity, context: Context) -> 
     ids = {key for duty in duties for key in (duty.person_id, duty.record.get("volunteer_id"))}
     people = copies.people(filter(None, ids)) if duties else {}
     units = copies.organisations({duty.organisation_id for duty in duties}) if duties else {}
-    names = {key: row.get("name") or row["number"] for key, row in people.items()}
+    namesakes = Namesakes(people.values())
+    names = {key: namesakes.label(row) for key, row in people.items()}
     for duty in duties:
         (kind, label), unit = _KINDS[duty.kind], units.get(duty.organisation_id, {}).get("name")
         title = f"{label}{t('：', ': ')}{duty.title}"

@@ -20,6 +20,7 @@ from shared.office.task_lists import is_overdue
 from shared.office.tasks import Action, Task, TaskKind
 from shared.pages import now, t
 from shared.pages.words import day, on_day, stars
+from shared.people.namesakes import Namesakes
 from shared.security.auth import Identity
 from shared.sole_decisions.waivers import is_alone
 from shared.storage.read_cache import cached_reads
@@ -131,6 +132,7 @@ def _case_tasks(
         return
     cases = repository.page(by=by, state=case_type.initial_state, limit=MAX_PER_KIND)["items"]
     people = context.store.copies.people({case["volunteer_id"] for case in cases}) if cases else {}
+    namesakes = Namesakes(people.values())
     for case in reversed(cases):
         person, is_own = (
             people.get(case["volunteer_id"], {}),
@@ -140,7 +142,7 @@ def _case_tasks(
         yield kind.task(
             case["_id"],
             title(case, person.get("name") or t("（未知）", "(unknown)")),
-            person.get("number"),
+            namesakes.number(person),
             day(case["at"]),
             t("等待其他同事办理", "Waiting for a colleague") if is_own else None,
             href=f"{kind.href}/{case_type.id_of(case)}",

@@ -139,7 +139,11 @@ def test_night_shift_appears_on_both_days_and_holidays_are_marked(
     service.publish_activity(shifts=[shift_fields(service, **times)])
     browser = organiser_browser(service, "en")
     page = browser.get(f"/office/schedule/day?date={day}")
-    assert texts(page, ".shift > *") == ["22:00–06:00 next day", "重阳节敬老", "0 of 1 1 short"]
+    assert texts(page, ".shift > *") == [
+        "22:00–06:00 next day",
+        "重阳节敬老",
+        "0 joined, 1 needed 1 short",
+    ]
     page = browser.get(f"/office/schedule/day?date={day + timedelta(days=1)}")
     assert f"{day.day} {day:%b} 22:00–06:00" in texts(page, ".shift")[0]
     for text, marks in (

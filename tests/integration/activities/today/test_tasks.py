@@ -4,6 +4,7 @@
 """
 
 import re
+from urllib.parse import urlencode
 from zoneinfo import ZoneInfo
 
 import pytest
@@ -65,7 +66,7 @@ def test_a_long_queue_ends_in_one_line_for_the_rest(service):
 def test_a_short_shift_offers_to_invite_on_the_schedule(service):
     activity = publish_with_applicants(service, 0)
     card = organiser_browser(service).get("/activities/parts/short-shifts").html
-    assert card.select_one(".meter").text.strip() == "0 / 20"
+    assert card.select_one(".meter").text.strip() == "已报0人，需20人"
     assert card.select_one("a.btn")["href"].endswith(f"&shift={shift_id_of(activity)}#shift")
 
 
@@ -88,3 +89,46 @@ def test_more_applications_and_shifts_cost_no_more_queries(service):
     for _ in range(4):
         publish_with_applicants(service, 3)
     assert count_queries() <= few <= 16
+
+
+def test_one_activitys_applications_are_one_row_in_which_each_is_decided(service):
+    activity = publish_with_applicants(service, 12, title="义诊")
+    publish_with_applicants(service, 1)
+    browser = organiser_browser(service)
+    page = browser.get(TASKS).html
+    assert len(page.select("[id^=task-]")) == 2
+    assert page.select_one("summary .item-title").text == "12人申请参加“义诊”"
+    assert not page.select(".task-group > details[open]")
+
+    back = open_forms(browser)["accept"].submit().location
+    assert back == f"/office?open={activity['activity_id']}"
+    state = re.search(r"gathered/tasks\?lang=zh&page=([^&]+)", browser.get(back).text)[1]
+    body = {"page": state, "activities": browser.get("/activities/parts/tasks").text}
+    page = browser.request(
+        "http://kindhours.test/parts/gathered/tasks",
+        body=urlencode(body).encode(),
+        content_type="application/x-www-form-urlencoded",
+    ).html
+    assert page.select_one("details[open] .item-title").text == "11人申请参加“义诊”"
+
+
+def test_lists_show_the_numbers_of_namesakes_only(service):
+    activity = publish_with_applicants(service, 0)
+    for name in ("王芳", "王芳", "李梅"):
+        service.sign_up(shift_id_of(activity), service.put_volunteer(name=name))
+    browser, key = organiser_browser(service), activity["activity_id"]
+    for path in (TASKS, f"/organise/{key}?tab=people", f"/office/rosters?activity_id={key}"):
+        text = browser.get(path).html.text
+        assert [row["name"] for row in service.sign_ups() if row["number"] in text] == ["王芳"] * 2
+
+
+def test_a_shift_has_the_same_total_everywhere(service):
+    shift = shift_fields(service, places=8)
+    shift["roles"][0]["minimum"] = 6
+    activity = service.publish_activity(shifts=[shift])
+    service.sign_up(shift_id_of(activity), service.put_volunteer())
+    browser, key = organiser_browser(service), activity["activity_id"]
+    card = "/activities/parts/short-shifts"
+    schedule = browser.get(card).html.select_one("a.btn")["href"].partition("&")[0]
+    for path in (card, schedule, "/organise", f"/organise/{key}", f"/activities/{key}"):
+        assert "已报1人，需6人，限8人" in browser.get(path).text, path

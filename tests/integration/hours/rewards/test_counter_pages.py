@@ -49,7 +49,7 @@ def test_goods_are_handed_over_by_their_code(counter: ShopCounter) -> None:
     key, code = counter.code()
     page = counter.open().get("/office/shop", {"code": f" {code.lower()} "})
     assert "洗衣液" in page.text
-    assert "V000001" in page.text
+    assert page.html.select_one("main .person").text.strip() not in ("", "(unknown)")
     page = submit(find_form(page, "code", "csrf"))
     assert flash_message(page) == "Collected: 洗衣液."
     assert counter.service.store.reservations.get(key)["status"] == "handed_over"

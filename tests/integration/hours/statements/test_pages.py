@@ -38,7 +38,7 @@ def test_monthly_chart_pages_back_by_year_and_ignores_invalid_months(site: Volun
     page = browser.get("/hours").click(href=r"until=")
     assert "2024年6月 至 2025年5月" in page.text
     for wrong in ("2999-01", "x", "2026-13", "0000-00", "²026-01"):
-        assert "2025年6月 至 5月" in browser.get("/hours", params={"until": wrong}).text
+        assert "2025年6月 至 2026年5月" in browser.get("/hours", params={"until": wrong}).text
 
 
 def test_an_entry_without_minutes_says_why(site: VolunteerSite) -> None:

@@ -22,7 +22,11 @@ from tests.integration.volunteers.conftest import VolunteersService
 
 def test_administrator_browses_the_tree_and_adds_a_village(service: VolunteersService) -> None:
     browser = browser_as(service, "administrator")
-    page = browser.get("/office/organisations").click("东区").click("东一镇")
+    page = (
+        browser.get("/office/organisations")
+        .click("东区", href="/office/organisations/")
+        .click("东一镇")
+    )
     assert "东一村" in page.text
     form = form_with(page.click("添加下级组织"), "level")
     assert {value for value, *_ in form["level"].options} == {"village", "grid", "unit"}

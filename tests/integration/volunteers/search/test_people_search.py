@@ -40,7 +40,7 @@ def test_a_qualification_finds_its_holder_and_the_access_is_logged(service):
         "PATCH", f"/volunteers/{person['_id']}", "root", json={"qualifications": ["急救员"]}
     )
     [group] = service.call("GET", "/search/volunteers?word=急救", "coordinator").json["items"]
-    assert group["hits"][0]["detail"] == f"{person['number']} · 东一镇 · 急救员"
+    assert group["hits"][0]["detail"] == "东一镇 · 急救员"
     entries, _ = service.store.accesses.list_page("about", person["_id"], None, 1)
     assert entries[0]["by"] == service.person("coordinator")["_id"]
 

@@ -1,0 +1,66 @@
+"""The numbers of people that a role or shift has, needs and admits, and their one wording."""
+
+from collections.abc import Callable, Iterable
+from dataclasses import dataclass
+
+from services.activities.programme.domain.records import RoleView
+from services.activities.programme.domain.role_credits import TRAINING, get_credit_type
+
+
+@dataclass(frozen=True, slots=True)
+class Staffing:
+    """A shift's numbers. ``filled`` leaves out those ``accepted`` beyond their role's need."""
+
+    needed: int
+    filled: int
+    accepted: int
+    places: int
+    applied: int
+    waiting: int
+
+    @property
+    def missing(self) -> int:
+        return self.needed - self.filled
+
+    @property
+    def is_critical(self) -> bool:
+        """Whether at least half of the people needed are missing."""
+        return self.missing > 0 and self.missing >= self.filled
+
+    def describe(self, t: Callable[[str, str], str], shifts: int = 1) -> str:
+        """Word the total of this many shifts. The limit is left out if it equals the need."""
+        unit = "人次" if shifts > 1 else "人"
+        parts = [t(f"已报{self.accepted}{unit}", f"{self.accepted} joined")]
+        if self.needed:
+            parts.append(t(f"需{self.needed}{unit}", f"{self.needed} needed"))
+        if self.places != self.needed:
+            parts.append(t(f"限{self.places}{unit}", f"limit {self.places}"))
+        return t("，", ", ").join(part.replace(" ", "\N{NO-BREAK SPACE}") for part in parts)
+
+    @property
+    def goal(self) -> tuple[int, int]:
+        """The part and the whole of a meter: of the need or, for a lesson, of the places."""
+        return (self.filled, self.needed) if self.needed else (self.accepted, self.places)
+
+
+def count_needed(role: RoleView) -> int:
+    return role.get("minimum") or (0 if get_credit_type(role) == TRAINING else role["places"])
+
+
+def count_missing(role: RoleView) -> int:
+    return max(0, count_needed(role) - role["taken"])
+
+
+def count_staffing(roles: Iterable[RoleView]) -> Staffing:
+    rows = [
+        (
+            needed := count_needed(role),
+            min(needed, role["taken"]),
+            role["taken"],
+            role["places"],
+            role["applied"],
+            role["waiting"],
+        )
+        for role in roles
+    ]
+    return Staffing(*map(sum, zip((0, 0, 0, 0, 0, 0), *rows, strict=True)))

@@ -1,0 +1,16 @@
+"""The optional areas of the hours service, which pages show once they have a record."""
+
+from shared.replicas.usage import Users
+from shared.storage.mongo import Db
+
+_COLLECTIONS = {
+    "training": "trainings",
+    "honours": "honours",
+    "evaluations": "evaluations",
+    "rewards": "offers",
+    "simulations": "trials",
+}
+
+
+def find_users(database: Db) -> Users:
+    return {area: database[name].distinct("organisation_id") for area, name in _COLLECTIONS.items()}
