@@ -102,6 +102,8 @@ class CaseType:
     """
     first_day: Callable[[Record], str] | None = None
     """Returns the day before which pages show the initial state as "Not started"."""
+    stage: Callable[[Record, Any], tuple[str, str] | None] | None = None
+    """Returns a more exact label for a state whose meaning changes with the date."""
     detail_rows: Callable[[Record, Any], Sequence[DetailRow]] | None = None
     """Returns extra rows for those who may read the content."""
     detail_actions: Callable[[Record, Any], Sequence[PageAction]] | None = None

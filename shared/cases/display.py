@@ -84,6 +84,7 @@ class Names:
                 for item in walk_values(fields, holder) if isinstance(holder, dict) else ():
                     if item.field.kind in ids:
                         ids[item.field.kind].add(item.value)
+        self.context = context
         self.today = context.today
         self._people = context.store.copies.people(ids["person"])
         self._organisations = context.store.copies.organisations(ids["organisation"])
@@ -217,11 +218,13 @@ def format_value(field: CaseField, value: Any, names: Names) -> str:
             return (words.amount if field.amount else _FORMATTERS.get(kind, str))(value)
 
 
-def format_state(case_type: CaseType, record: Record, today: date | None = None) -> str:
-    """Name the stored state or, given ``today``, say that the work has yet to begin."""
+def format_state(case_type: CaseType, record: Record, context: CaseContext | None = None) -> str:
+    """Name the stored state or, given ``context``, the stage that the case is at today."""
     state = case_type.state_of(record)
-    is_dated = today and state == case_type.initial_state
-    if is_dated and case_type.first_day and str(today) < case_type.first_day(record):
+    if context and case_type.stage and (stage := case_type.stage(record, context)):
+        return t(*stage)
+    first_day = case_type.first_day if state == case_type.initial_state else None
+    if context and first_day and str(context.today) < first_day(record):
         return t("未开始", "Not started")
     return t(*case_type.states[state])
 
@@ -266,7 +269,7 @@ def list_row(case_type: CaseType, case: CaseView, names: Names, url: str) -> Lis
     return ListRow(
         heading=texts[0] if texts else t(*case_type.label()),
         summary=" · ".join(texts[1:]),
-        state=format_state(case_type, case, names.today),
+        state=format_state(case_type, case, names.context),
         at=case["at"],
         due=case.get("next_due") if case_type.deadlines else None,
         href=f"{url}/{case_type.id_of(case)}",

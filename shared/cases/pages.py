@@ -296,7 +296,7 @@ class CasePages:
             "case_type": case_type,
             "case": case,
             "url": url,
-            "state": format_state(case_type, case, self.context.today),
+            "state": format_state(case_type, case, self.context),
             "tone": state_tone(case_type, case_type.state_of(case)),
             "display": display,
             "lead": display.lead(),

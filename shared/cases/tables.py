@@ -186,7 +186,7 @@ class _Cells:
         match name:
             case "status":
                 state = self._type.state_of(case)
-                label = format_state(self._type, case, self.names.today)
+                label = format_state(self._type, case, self.names.context)
                 order = [*self._type.states].index(state)
                 return Cell(label, state_tone(self._type, state), order=order)
             case "at":

@@ -71,7 +71,7 @@ def find(query: Query, user: Identity, *, context: Context) -> list[Group]:
                 t(*link.case_type.label()) if len(_TITLED[kind]) > 1 else "",
                 names.get(case["organisation_id"], ""),
                 str(case.get("year") or _years_in_office(case)),
-                status=format_state(link.case_type, case, context.today),
+                status=format_state(link.case_type, case, context),
             )
             for link, case in pairs
         ]
@@ -118,7 +118,7 @@ def _find_by_number(number: CaseNumber, user: Identity, context: Context) -> Ite
             for case in cases.find(where, by=user, limit=LONG_LIMIT):
                 if case.has_content or not case_type.confidential:
                     href, label = f"{link.url}/{case['_id']}", t(*case_type.label())
-                    state = format_state(case_type, case, context.today)
+                    state = format_state(case_type, case, context)
                     yield hit(case["number"], href, label, status=state, is_exact=True)
 
 

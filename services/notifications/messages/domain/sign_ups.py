@@ -80,7 +80,7 @@ SIGN_UP_TEMPLATES: dict[str, dict[str, MessageTemplate]] = {
     },
     "sign_up_accepted.profiles_changed": {
         "zh": MessageTemplate(
-            "报名仍然有效：{activity}",
+            "报名有效：{activity}",
             "志愿者档案合并或撤销合并后，您在「{activity}」有{role}名额。"
             "时间：{when}；地点：{address}。{unless}",
         ),

@@ -6,7 +6,7 @@ from typing import NamedTuple
 
 import segno
 
-from services.registers.awards.cases.nominations import NOMINATIONS, held_honours, last_notice_day
+from services.registers.awards.cases.nominations import NOMINATIONS, held_honours
 from services.registers.awards.cases.rounds import ROUNDS
 from services.registers.awards.domain import ACTIVE, LEVELS
 from services.registers.context import Context
@@ -70,15 +70,6 @@ def describe_honours(nomination: Record, context: Context) -> str:
     )
 
 
-def describe_stage(nomination: Record, award: Record, context: Context) -> str:
-    """Name the state, and distinguish a running notice from one that has ended."""
-    if nomination["status"] != "on_notice":
-        return format_state(NOMINATIONS, nomination)
-    if context.today <= last_notice_day(nomination, award, context):
-        return t("公示中", "On public notice")
-    return t("公示期满，待审定", "Notice ended, awaiting decision")
-
-
 def summary_table(award_id: str, by: Identity, context: Context) -> Table:
     """List the pending and successful nominations that the caller may read, never by merit."""
     award = CaseRepository(ROUNDS, context).get(award_id, by=by)
@@ -96,7 +87,7 @@ def summary_table(award_id: str, by: Identity, context: Context) -> Table:
             *(format_field(row, name, names) for name in fields),
             "" if row["minutes"] is None else round(row["minutes"] / 60, 2),
             describe_honours(row, context),
-            describe_stage(row, award, context),
+            format_state(NOMINATIONS, row, context),
         ]
         for row in nominations
     ]

@@ -4,7 +4,7 @@ from collections.abc import Iterator
 from datetime import date
 from itertools import zip_longest
 
-from services.registers.awards.cases.documents import describe_honours, describe_stage, format_field
+from services.registers.awards.cases.documents import describe_honours, format_field
 from services.registers.awards.cases.nominations import NOMINATIONS, last_notice_day
 from services.registers.awards.store import PHOTO_STEP, levels_below_host
 from services.registers.context import Context
@@ -12,7 +12,7 @@ from services.registers.documents.views.grids import Box, Grid, GridRow, RowSize
 from services.registers.documents.views.tables import format_full_date
 from services.registers.documents.views.word_forms import GridDocument
 from shared.cases import CaseRepository, Record
-from shared.cases.display import Names
+from shared.cases.display import Names, format_state
 from shared.cases.refusals import ActionNotAllowed
 from shared.pages import t
 from shared.security.auth import Identity
@@ -47,7 +47,11 @@ def nomination_form(nomination_id: str, by: Identity, context: Context) -> Grid:
         _wide_row(t("主要事迹", "Achievements"), nomination["deeds"], "long"),
         *_opinion_rows(nomination, award, context),
     ]
-    details = (nomination["number"], texts["source"], describe_stage(nomination, award, context))
+    details = (
+        nomination["number"],
+        texts["source"],
+        format_state(NOMINATIONS, nomination, context),
+    )
     caption = t("编号：%s\u3000\u3000推荐方式：%s\u3000\u3000%s", "No. %s · Nominated by: %s · %s")
     title = nomination["honour"] + t("推荐表", ": nomination form")
     return Grid(title, caption % details, _WIDTHS[language()], rows)

@@ -89,6 +89,16 @@ def last_notice_day(nomination: Record, award: Record, context: Context) -> date
     return context.store.calendar.days().after(first, award["notice_days"])
 
 
+def _notice_stage(nomination: Record, context: Context) -> tuple[str, str] | None:
+    """Distinguish a running notice from one that has ended."""
+    if nomination["status"] != "on_notice" or not nomination.get("notice_from"):
+        return None
+    award = context.store.awards.get_round(nomination["award_id"])
+    if context.today <= last_notice_day(nomination, award, context):
+        return "公示中", "On public notice"
+    return "待审定", "Awaiting decision"
+
+
 def held_honours(
     nomination: Record, context: Context, session: ClientSession | None = None
 ) -> list[HeldHonour]:
@@ -462,6 +472,7 @@ NOMINATIONS: CaseType = CaseType(
         "withdrawn": ("已撤回", "Withdrawn"),
         "revoked": ("已撤销", "Revoked"),
     },
+    stage=_notice_stage,
     transitions=(
         Transition(
             "review",

@@ -11,7 +11,7 @@ from services.registers.notices_and_returns.api import schemas
 from services.registers.notices_and_returns.cases import answers, notices, reading
 from services.registers.notices_and_returns.cases.reading import OpenReturn, Version
 from services.registers.notices_and_returns.domain import status
-from services.registers.notices_and_returns.domain.asks import CHILDREN
+from services.registers.notices_and_returns.domain.asks import CHILDREN, period_asked
 from services.registers.notices_and_returns.domain.records import (
     MAX_ROWS,
     NOTICES_URL,
@@ -41,7 +41,7 @@ from services.registers.work_reports.pages import report_url
 from shared.cases import SYSTEM, CaseRepository
 from shared.cases.repository import PAGE_SIZE
 from shared.pages import Form, Pages, done, show, t
-from shared.pages.words import when
+from shared.pages.words import full_date, when
 from shared.web import allow, current
 
 
@@ -192,13 +192,11 @@ def _field(question: Question, opened: OpenReturn, form: Form) -> _Field:
     if question.source == "entries":
         hints.append(t("所填数字含此前填报的数据。", "The value includes figures entered earlier."))
     if indicator.kind == "stock":
-        hints.append(
-            t(f"填{asks['last']}的实有数。", f"Enter how many there are on {asks['last']}.")
-        )
+        last = full_date(period_asked(asks).last)
+        hints.append(t(f"填{last}的实有数。", f"Enter how many there are on {last}."))
     elif indicator.kind == "running":
-        hints.append(
-            t(f"填{asks['first']}以来的累计数。", f"Enter the total since {asks['first']}.")
-        )
+        first = full_date(period_asked(asks).first)
+        hints.append(t(f"填{first}以来的累计数。", f"Enter the total since {first}."))
     if indicator.confidential:
         hints.append(t("报送后上级可见此数。", "The offices above will see this number."))
     return _Field(f"figures.{indicator.key}", labels.input_label(indicator), t("", " ").join(hints))

@@ -1,6 +1,7 @@
 """A coordinator's decisions on project proposals, award nominations and objections."""
 
 from collections.abc import Iterator
+from functools import partial
 
 from services.registers.awards.cases.nominations import NOMINATIONS
 from services.registers.awards.cases.notices import OBJECTIONS, awaiting_coordinator
@@ -42,7 +43,12 @@ OBJECTION = TaskKind(
 def list_review_tasks(by: Identity, *, context: Context) -> Iterator[Task]:
     for kind, case_type, where, build in (
         (PROPOSAL, APPLICATIONS, _awaiting_reviewer(by, context), _proposal_task),
-        (NOMINATION, NOMINATIONS, awaiting_coordinator(by, context), _nomination_task),
+        (
+            NOMINATION,
+            NOMINATIONS,
+            awaiting_coordinator(by, context),
+            partial(_nomination_task, context),
+        ),
         (OBJECTION, OBJECTIONS, {"status": "open"}, _objection_task),
     ):
         yield from list_case_tasks(kind, CaseRepository(case_type, context), where, build, by=by)
@@ -64,13 +70,13 @@ def _proposal_task(proposal: CaseView) -> Task:
     )
 
 
-def _nomination_task(nomination: CaseView) -> Task:
+def _nomination_task(context: Context, nomination: CaseView) -> Task:
     name, honour = nomination["name"], nomination["honour"]
     return NOMINATION.task(
         nomination["_id"],
         t(f"{name} 被推荐为“{honour}”", f"{name} is nominated for {honour}"),
         nomination["number"],
-        format_state(NOMINATIONS, nomination),
+        format_state(NOMINATIONS, nomination, context),
         href=f"{NOMINATION.href}/{nomination['_id']}",
     )
 

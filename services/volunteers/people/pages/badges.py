@@ -7,6 +7,7 @@ from services.volunteers.people.domain.attributes import Qualification, stated_e
 from services.volunteers.people.domain.search import EXPIRING_DAYS
 from services.volunteers.people.pages import labels
 from shared.pages import t
+from shared.pages.words import full_date
 
 _STATUS_TONES = {"active": "success", "suspended": "warning", "left": "secondary"}
 
@@ -22,9 +23,10 @@ def status_badge(status: str) -> Badge:
 
 def qualification_badge(entry: Qualification, today: date, *, dated: bool = False) -> Badge:
     """Return the badge, which gives the last day of validity if that is near or ``dated``."""
-    name, until, stated = entry["name"], entry["until"], stated_expiry(entry)
+    name, until = entry["name"], entry["until"]
     if not until:
         return Badge(name, "success")
+    stated = full_date(stated_expiry(entry) or until)
     if until < today.isoformat():
         return Badge(t(f"{name} 已过期（{stated}）", f"{name} expired {stated}"), "danger")
     text = t(f"{name} 有效期至{stated}", f"{name} until {stated}")

@@ -579,7 +579,17 @@ def test_papers_state_the_vetting_result_and_whether_the_notice_still_runs(offic
     assert "已核实材料，未发现问题（书面材料）" in papers()[0]
     assert all("公示中" in paper and "待审定" not in paper for paper in papers())
     clock.advance(days=14)
-    assert all("公示期满，待审定" in paper for paper in papers())
+    assert all("待审定" in paper for paper in papers())
+
+
+def test_pages_state_whether_the_notice_still_runs(office, clock, visitor):
+    urls = (office.open_round(), office.published(), "nominations?status=on_notice")
+    for state in ("公示中", "待审定"):
+        browser = visitor(office.app, id_from("chair"), GRANTS["chair"])
+        for url in urls:
+            badges = browser.get(f"/desk/{url}").html.select("main .badge")
+            assert state in [badge.text.strip() for badge in badges], url
+        clock.advance(days=14)
 
 
 def test_the_certificate_has_the_approval_on_its_own_line(office, visitor):
