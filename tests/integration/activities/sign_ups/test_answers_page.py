@@ -106,13 +106,12 @@ def test_volunteer_cannot_settle_an_answer_merged_in_after_she_opened_the_page(s
 
 
 def test_organiser_finds_the_kept_profile_by_the_duplicates_number(service, story, merged):
-    other = join(story, "M", "None", "Wang")
+    join(story, "M", "No shellfish", "Wang")
     old = service.store.people.require(merged[0])["number"]
-    kept, other = (service.store.people.require(key)["phone"][3:] for key in (merged[1], other))
     key = story.activity["activity_id"]
     for path in (f"/organise/{key}?q={old}", f"/office/rosters?activity_id={key}&q={old}"):
-        text = main_text(organiser_browser(service).get(path))
-        assert (kept in text, other in text) == (True, False)
+        [row] = organiser_browser(service).get(path).html.select("main tbody tr")
+        assert "No shellfish" not in row.text
 
 
 @pytest.mark.parametrize(
