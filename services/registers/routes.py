@@ -36,7 +36,8 @@ from services.registers.plans.pages import document as plan_pages
 from services.registers.plans.pages import items as plan_item_pages
 from services.registers.plans.pages import review as plan_review_pages
 from services.registers.plans.pages import tables as plan_table_pages
-from services.registers.projects import pages as projects_pages
+from services.registers.projects.pages import closing_report
+from services.registers.projects.pages.records import CallPages, ProjectPages
 from services.registers.retention import pages as retention_pages
 from services.registers.rights_desk import api as rights_desk_api
 from services.registers.rights_desk.pages import desks, help_requests, incidents, public_help
@@ -50,14 +51,19 @@ from services.registers.work_reports import api as reports_api
 from services.registers.work_reports import pages as reports_pages
 from shared.annual_archives import routes as archives
 from shared.annual_archives.service import Archives
-from shared.cases.pages import pages
+from shared.cases.pages import CasePages
 from shared.cases.routes import routes
 from shared.health.pages import pages as health_pages
 from shared.office import search_routes, sole_decision_routes
 from shared.office.task_routes import task_api, task_pages
 from shared.pages import Bilingual, Pages
 
-_RELATED = {"projects": {"expenses": ("项目支出", "Project expenses")}}
+_PAGE_CLASSES: dict[str, type[CasePages]] = {
+    "projects": ProjectPages,
+    "calls": CallPages,
+    "places": venues_pages.VenuePages,
+}
+_RELATED = {"projects": {"/desk/expenses": ("项目支出", "Project expenses")}}
 """The unlisted pages under a list's More menu."""
 
 
@@ -99,16 +105,15 @@ def api_blueprints(context: Context) -> list[Blueprint]:
 def page_blueprints(context: Context) -> list[Pages]:
     """Build the service's page blueprints."""
     kinds = [
-        pages(
+        _PAGE_CLASSES.get(path, CasePages)(
             kind,
             context,
-            path,
-            under="desk",
-            beside={
+            f"/desk/{path}",
+            related={
                 **_RELATED.get(path, {}),
-                f"{path}/asked": (forms_pages.TITLE.zh, forms_pages.TITLE.en),
+                f"/desk/{path}/asked": (forms_pages.TITLE.zh, forms_pages.TITLE.en),
             },
-        )
+        ).blueprint()
         for path, kind in KINDS.items()
         if path not in ("reported", "tasks")
     ]
@@ -133,7 +138,7 @@ def page_blueprints(context: Context) -> list[Pages]:
         plan_item_pages.pages(context),
         plan_review_pages.pages(context),
         plan_table_pages.pages(context),
-        projects_pages.pages(context),
+        closing_report.pages(context),
         tables_pages.pages(context),
         venues_pages.public_pages(context),
         venues_pages.sign_pages(context),

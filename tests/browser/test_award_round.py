@@ -31,6 +31,9 @@ def submit(page, **values):
     """Fill in and submit the form: True ticks a box, a list selects, and a string is typed."""
     for name, value in values.items():
         control = page.locator(f"#f-{name}")
+        control.wait_for(state="attached")
+        if not control.is_visible():
+            page.locator("details", has=control).locator("> summary").click()
         if value is True:
             control.check()
         elif isinstance(value, list):
@@ -80,7 +83,7 @@ def test_an_award_round(browsers, office, profile):
         office_page.reload()
         follow(office_page, key)
         expect(office_page.locator("main")).to_contain_text(
-            profile.translate("培训时长", "Training hours")
+            profile.translate("服务记录截至", "Service record as of")
         )
         take(office_page, "review", opinion="同意推荐")
         take(office_page, "vet", confirmed=True, evidence="征求意见表")
@@ -102,7 +105,7 @@ def test_an_award_round(browsers, office, profile):
         )
         follow(office_page, key)
         follow(office_page, "objections?state=open")
-        office_page.locator("main .item a").first.click()
+        office_page.locator("main tbody a").first.click()
         take(office_page, "dismiss", finding="经核实无误")
         follow(office_page, key)
         take(office_page, "award", decision="县妇字8号")

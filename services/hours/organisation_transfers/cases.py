@@ -30,6 +30,8 @@ from shared.cases import (
     CaseField,
     CaseRepository,
     CaseType,
+    Layout,
+    ListColumn,
     OrganisationFields,
     Record,
     RolePolicy,
@@ -133,6 +135,17 @@ TRANSFERS: CaseType = CaseType(
         "declined": ("不同意", "Declined"),
         "withdrawn": ("已撤回", "Withdrawn"),
     },
+    layout=Layout(
+        columns=(
+            "volunteer_id",
+            "from_organisation_id",
+            "to_organisation_id",
+            ListColumn("at", ("申请日期", "Requested on")),
+            "status",
+        ),
+        heading=("volunteer_id",),
+        lead=("to_organisation_id", "from_organisation_id"),
+    ),
     transitions=(
         Transition(
             "accept",
@@ -248,6 +261,17 @@ SUCCESSIONS = CaseType(
         ),
     ),
     states={"accepted": ("已承接", "In effect"), "revoked": ("已撤销", "Revoked")},
+    layout=Layout(
+        columns=(
+            "from_organisation_id",
+            ListColumn("to_organisation_id", ("承接组织", "Successor")),
+            "reason",
+            "at",
+            "status",
+        ),
+        heading=("from_organisation_id",),
+        lead=("to_organisation_id", "reason"),
+    ),
     transitions=(
         Transition(
             "revoke",

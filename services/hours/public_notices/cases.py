@@ -26,6 +26,8 @@ from shared.cases import (
     CaseRepository,
     CaseType,
     DetailRow,
+    Layout,
+    ListColumn,
     Record,
     RolePolicy,
     Transition,
@@ -155,6 +157,17 @@ OBJECTIONS: CaseType = CaseType(
         "upheld": ("异议成立", "Upheld"),
         "dismissed": ("不成立", "Dismissed"),
     },
+    layout=Layout(
+        columns=(
+            "volunteer_id",
+            "activity_title",
+            "reason",
+            ListColumn("at", ("提出日期", "Raised on")),
+            "status",
+        ),
+        heading=("activity_title",),
+        lead=("reason",),
+    ),
     transitions=(
         Transition(
             "uphold",

@@ -19,6 +19,8 @@ from shared.cases import (
     CaseField,
     CaseRepository,
     CaseType,
+    Layout,
+    ListColumn,
     Record,
     RolePolicy,
     Transition,
@@ -108,6 +110,17 @@ FREEZES: CaseType = CaseType(
         CaseField(name="by", zh="冻结人", en="frozen by", kind="person", computed=True),
     ),
     states={"frozen": ("已冻结", "Frozen"), "lifted": ("已解冻", "Unfrozen")},
+    layout=Layout(
+        columns=(
+            "volunteer_id",
+            "reason",
+            "by",
+            ListColumn("at", ("冻结日期", "Frozen on")),
+            "status",
+        ),
+        heading=("volunteer_id",),
+        lead=("reason",),
+    ),
     transitions=(
         Transition(
             "unfreeze",

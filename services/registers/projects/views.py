@@ -5,12 +5,14 @@ from typing import Any, NamedTuple
 from services.registers.context import Context
 from services.registers.figures.domain.figures import Figure, Period
 from services.registers.figures.views.figures import FigureScope, figure_api_url, figure_page_url
+from services.registers.figures.views.timelines import activity_events
 from services.registers.plans.domain import Target
 from services.registers.projects.domain.budgets import budget_lines, line_labels
 from services.registers.projects.domain.rules import FIGURES
 from services.registers.replicas.views import counting_organisation
 from shared.cases import (
     Record,
+    TimelineEvent,
 )
 from shared.security.auth import Identity
 
@@ -67,6 +69,10 @@ def sessions_of(project: Record, *, by: Identity, context: Context) -> list[dict
         figure, None, _MAX_SESSIONS
     )["items"]
     return items[::-1]
+
+
+def project_activities(project: Record, by: Identity, context: Context) -> list[TimelineEvent]:
+    return activity_events(project["_id"], _project_scope(project, by, context))
 
 
 def _project_scope(project: Record, by: Identity, context: Context) -> FigureScope:

@@ -1,4 +1,4 @@
-"""Public venue pages (address, opening hours, activities) and the printable entrance sign."""
+"""A venue's office page, its public page and its printable entrance sign."""
 
 from datetime import datetime
 from typing import Any
@@ -7,19 +7,52 @@ import segno
 from flask import Response
 
 from services.registers.context import Context
+from services.registers.figures.domain.figures import period_of
 from services.registers.figures.store.subjects import next_shift
-from services.registers.venues.cases.venues import PLACES, list_open_venues, position_of
+from services.registers.venues.cases.venues import PLACES, STANDARD, list_open_venues, position_of
+from services.registers.venues.views import USAGE_FIGURES, venue_usage
 from shared.cases import (
     SYSTEM,
     CaseRepository,
+    CaseView,
+    DetailRow,
     Record,
 )
+from shared.cases.display import format_day
+from shared.cases.pages import CasePages
 from shared.contracts.envelope import format_instant
 from shared.pages import Pages, show, t
 from shared.pages.maps import map_url
 from shared.web import allow, current
 
 _MAX_PLACES = 500
+
+
+class VenuePages(CasePages):
+    """The office's pages, which lead with this year's use and the criteria that a venue meets."""
+
+    context: Context
+    detail_template = "venues/office_venue.html"
+
+    def detail_context(self, case: CaseView) -> dict[str, Any]:
+        key, today = case["_id"], self.context.today
+        usage = venue_usage([key], period_of(today.year), context=self.context)[key]
+        figures = [
+            DetailRow(
+                t(f"{today.year}年{target.zh}", f"{target.en} in {today.year}".capitalize()),
+                f"{usage[name]:,}",
+            )
+            for name, target in USAGE_FIGURES.items()
+            if usage[name]
+        ]
+        if last := self.context.store.lines.last_days([key]).get(key):
+            is_ahead = last > today.isoformat()
+            label = (
+                t("已安排到", "Scheduled until") if is_ahead else t("最近一次活动", "Last activity")
+            )
+            figures.append(DetailRow(label, format_day(last)))
+        met = [t(zh, en.capitalize()) for name, (zh, en) in STANDARD.items() if case.get(name)]
+        return {"figures": figures, "criteria_met": met}
 
 
 def public_pages(context: Context) -> Pages:

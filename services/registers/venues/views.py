@@ -3,9 +3,13 @@
 from collections.abc import Sequence
 
 from services.registers.context import Context
-from services.registers.figures.domain.figures import Period
+from services.registers.figures.domain.figures import Period, period_of
+from services.registers.figures.views.figures import FigureScope
+from services.registers.figures.views.timelines import activity_events
 from services.registers.plans.domain import TARGETS
+from shared.cases import Cell, Record, TimelineEvent
 from shared.contracts.envelope import format_instant
+from shared.security.auth import Identity
 
 USAGE_FIGURES = {name: TARGETS[name] for name in ("sessions", "people")}
 
@@ -16,3 +20,23 @@ def venue_usage(
     """Return each venue's sessions and people reached in the period, up to today."""
     totals = context.store.lines.session_totals(keys, *period, format_instant(context.clock()))
     return {key: totals.get(key, dict.fromkeys(USAGE_FIGURES, 0)) for key in keys}
+
+
+def session_cells(venues: Sequence[Record], _by: Identity, context: Context) -> dict[str, Cell]:
+    """Count each venue's sessions in the current year."""
+    keys = [venue["_id"] for venue in venues]
+    usage = venue_usage(keys, period_of(context.today.year), context=context)
+    return {key: Cell(f"{row['sessions']:,}", order=row["sessions"]) for key, row in usage.items()}
+
+
+def venue_events(venue: Record, by: Identity, context: Context) -> list[TimelineEvent]:
+    """List this and last year's activities at a venue, held within the caller's area."""
+    copies, year = context.store.copies, context.today.year
+    home = copies.path_of(venue)
+    paths = [path for path in by.paths("coordinator") if home.startswith(path)]
+    if not paths:
+        return []
+    depth = max(min(path.count("/") for path in paths) - 1, 1)
+    area = copies.known_organisation(home.split("/")[depth])
+    period = Period(period_of(year - 1).first, period_of(year).last)
+    return activity_events(venue["_id"], FigureScope(area, period, by, context))

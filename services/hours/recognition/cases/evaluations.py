@@ -29,6 +29,8 @@ from shared.cases import (
     CaseField,
     CaseRepository,
     CaseType,
+    Layout,
+    ListColumn,
     Record,
 )
 from shared.pages.words import day
@@ -143,6 +145,19 @@ EVALUATIONS: CaseType = CaseType(
             computed=True,
             about="The deadline under Order 67, article 11.",
         ),
+    ),
+    layout=Layout(
+        columns=(
+            "volunteer_id",
+            "activity_title",
+            "kind",
+            "score",
+            ListColumn("date", ("评价日期", "Evaluated on")),
+            "status",
+        ),
+        heading=("volunteer_id",),
+        badges=("kind", "late"),
+        lead=("text", "score"),
     ),
     transitions=revocation_transitions(),
     policy=record_policy("organiser"),

@@ -16,6 +16,8 @@ from shared.cases import (
     CaseField,
     CaseRepository,
     CaseType,
+    Layout,
+    ListColumn,
     Record,
     RolePolicy,
     Transition,
@@ -206,6 +208,18 @@ STARS: CaseType = CaseType(
         "granted": ("已授予", "Awarded"),
         "declined": ("已驳回", "Rejected"),
     },
+    layout=Layout(
+        columns=(
+            "volunteer_id",
+            "organisation",
+            "star",
+            "minutes",
+            ListColumn("at", ("申请日期", "Requested on")),
+            "status",
+        ),
+        heading=("volunteer_id",),
+        lead=("star", "minutes"),
+    ),
     transitions=(
         Transition(
             "grant",

@@ -4,7 +4,7 @@ from functools import partial
 
 from services.registers.awards.domain import BACKGROUND, LEVELS, NOMINEE_TYPES
 from services.registers.context import Context
-from shared.cases import CaseField, Sensitivity
+from shared.cases import CaseField, FormGroup, Layout, ListColumn, Sensitivity
 from shared.cases.fields import Options
 from shared.security.auth import Identity
 
@@ -185,4 +185,25 @@ FIELDS = (
     ),
     _computed(name="awarded_on", zh="授予日期", en="award date", kind="date", sensitivity=_VISIBLE),
     _computed(name="until", zh="复核日期", en="next review", kind="date", sensitivity=_VISIBLE),
+)
+LAYOUT = Layout(
+    columns=(
+        ListColumn("name", ("推荐对象", "Nominee"), note="workplace"),
+        "honour",
+        "organisation_id",
+        "minutes",
+        ListColumn("at", ("推荐日期", "Nominated on")),
+        "status",
+    ),
+    heading=("name",),
+    subtitle=("honour", "organisation_id"),
+    lead=("deeds", "reviews"),
+    omitted=("nominee_type",),
+    form_groups=(
+        FormGroup(
+            ("个人情况（用于推荐表）", "Personal details for the form"),
+            ("sex", "birth_date", "ethnicity", "political_status", "education", "career"),
+        ),
+        FormGroup(("曾获荣誉", "Earlier honours"), ("earlier_honours",)),
+    ),
 )

@@ -12,6 +12,7 @@ from services.registers.awards import domain as awards_domain
 from services.registers.awards.cases.nomination_fields import (
     FIELDS,
     GROUP_ONLY,
+    LAYOUT,
     OPINION,
     PERSON_ONLY,
 )
@@ -473,6 +474,7 @@ NOMINATIONS: CaseType = CaseType(
         "revoked": ("已撤销", "Revoked"),
     },
     stage=_notice_stage,
+    layout=LAYOUT,
     transitions=(
         Transition(
             "review",

@@ -33,6 +33,8 @@ from shared.cases import (
     CaseRepository,
     CaseType,
     CaseView,
+    Layout,
+    ListColumn,
     Record,
     Sensitivity,
     Transition,
@@ -161,6 +163,15 @@ OBJECTIONS = CaseType(
         "dismissed": ("不成立", "Dismissed"),
         "upheld": ("成立", "Upheld"),
     },
+    layout=Layout(
+        columns=(
+            "number",
+            ListColumn("nomination_id", ("推荐对象", "Nominee")),
+            ListColumn("at", ("收到日期", "Received on")),
+            "status",
+        ),
+        lead=("text",),
+    ),
     transitions=(
         NOTE,
         ATTACH,

@@ -15,6 +15,8 @@ from shared.cases import (
     CaseRepository,
     CaseType,
     CaseView,
+    FormGroup,
+    Layout,
     Transition,
 )
 from shared.cases.refusals import FieldMissing
@@ -191,6 +193,39 @@ ROUNDS = CaseType(
     ),
     list_fields=("title", "level", "places", "nominate_by"),
     states={"open": ("进行中", "Open"), "done": ("已结束", "Closed")},
+    layout=Layout(
+        columns=(
+            "title",
+            "organisation_id",
+            "level",
+            "nominee_type",
+            "places",
+            "nominate_by",
+            "status",
+        ),
+        subtitle=("organisation_id",),
+        lead=("criteria",),
+        omitted=("title", "places"),
+        form_groups=(
+            FormGroup(
+                ("参评条件", "Who is eligible"),
+                (
+                    "criteria",
+                    "min_hours",
+                    "min_age",
+                    "max_age",
+                    "prerequisite",
+                    "prerequisite_level",
+                    "official_share",
+                    "allows_repeats",
+                ),
+            ),
+            FormGroup(
+                ("授予单位、文号和复核", "Awarding body, approval and review"),
+                ("awarded_by", "approval", "until"),
+            ),
+        ),
+    ),
     transitions=(
         Transition(
             "close",

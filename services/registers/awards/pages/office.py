@@ -6,6 +6,7 @@ from dataclasses import replace
 from typing import Any
 
 from flask import Response, request
+from shared.cases.tables import build_table
 
 from services.registers.awards.cases import documents
 from services.registers.awards.cases.nomination_fields import GROUP_ONLY, PERSON_ONLY
@@ -36,7 +37,6 @@ from shared.cases import (
     DetailRow,
     PageAction,
 )
-from shared.cases.display import Names, list_row
 from shared.cases.pages import CasePages
 from shared.cases.repository import Permissions
 from shared.pages import Form, Pages, done, show, t
@@ -92,12 +92,18 @@ class RoundPages(_AwardPages):
         page = CaseRepository(NOMINATIONS, self.context).linked_page(
             "award_id", case["_id"], by=current(), cursor=request.args.get("after") or None
         )
-        names = Names(NOMINATIONS, page["items"], self.context)
+        columns = [
+            row for row in NOMINATIONS.layout.list_columns if row.name not in ("honour", "at")
+        ]
         return {
-            "rows": [
-                list_row(NOMINATIONS, row, names, "/desk/nominations").by_subject()
-                for row in page["items"]
-            ],
+            "nominations": build_table(
+                NOMINATIONS,
+                page["items"],
+                "/desk/nominations",
+                current(),
+                self.context,
+                columns=columns,
+            ),
             "after": page["next_cursor"],
             "awarded": count_awarded(case["_id"], self.context),
         }

@@ -15,6 +15,10 @@ from shared.cases import (
     CaseRepository,
     CaseType,
     CaseView,
+    Cell,
+    FormGroup,
+    Layout,
+    ListColumn,
     Record,
     RolePolicy,
     Transition,
@@ -23,6 +27,7 @@ from shared.cases.context import Filter
 from shared.cases.refusals import FieldMissing, UnknownLinkedCase
 from shared.contracts.volunteer_fields import ERASED_NAME
 from shared.fields import Kind
+from shared.pages import t
 
 ROSTER_URL = "/desk/committee"
 TERMS_URL, MEMBERS_URL = "/desk/committee-terms", "/desk/committee-members"
@@ -127,6 +132,12 @@ TERM_FIELDS = (
         hint=("届满前90天在“今日”提醒换届。", "Today reminds you 90 days before."),
     ),
 )
+
+
+def _term_cell(term: Record) -> Cell:
+    return Cell(t(*domain.term_label(term["ordinal"])), order=term["ordinal"])
+
+
 TERMS = CaseType(
     "committee_term",
     ("历届", "Terms"),
@@ -138,6 +149,17 @@ TERMS = CaseType(
         "done": ("已结束", "Ended"),
         "void": ("已作废", "Voided"),
     },
+    layout=Layout(
+        columns=(
+            ListColumn("term", ("届次", "Term"), value=_term_cell),
+            "organisation_id",
+            "starts",
+            "ends",
+            "status",
+        ),
+        lead=("ends", "starts"),
+        omitted=("ordinal",),
+    ),
     transitions=(
         Transition(
             "end",
@@ -376,6 +398,35 @@ MEMBERS = CaseType(
         "left": ("已卸免", "Left"),
         "void": ("已作废", "Voided"),
     },
+    layout=Layout(
+        columns=(
+            "name",
+            ListColumn(
+                "seat", ("职务", "Post"), value=lambda member: Cell(t(*domain.seat_label(member)))
+            ),
+            "organisation",
+            "workplace",
+            "since",
+            "status",
+        ),
+        omitted=("term_id", "name", "post", "is_delegate", "workplace", "entry", "joined_on"),
+        form_groups=(
+            FormGroup(
+                ("联系方式和个人情况", "Contact and personal details"),
+                (
+                    "volunteer_id",
+                    "phone",
+                    "birth_date",
+                    "ethnicity",
+                    "politics",
+                    "education",
+                    "sector",
+                ),
+            ),
+            FormGroup(("届中增替补", "Mid-term entry"), ("entry", "joined_on", "entry_reason")),
+            FormGroup(("联系村（社区）", "Contact villages"), ("village_ids",)),
+        ),
+    ),
     transitions=(
         Transition(
             "leave",
@@ -476,6 +527,11 @@ DUTIES = CaseType(
         ),
     ),
     states={"open": ("有效", "Valid"), "void": ("已作废", "Voided")},
+    layout=Layout(
+        columns=("member_id", "kind", "text", ListColumn("day", ("履职日期", "Date")), "status"),
+        badges=("kind",),
+        lead=("text",),
+    ),
     transitions=(_VOID, reopen_transition(sources=("void",), role="coordinator")),
     links={"member_id": CaseLink(MEMBERS, MEMBERS_URL)},
     list_fields=("text", "kind", "day"),

@@ -2,6 +2,7 @@
 
 from collections.abc import Collection, Sequence
 from dataclasses import replace
+from datetime import date
 from typing import Any
 
 from flask import Response, request
@@ -19,16 +20,17 @@ from services.registers.committee.cases.rosters import yearly_record
 from services.registers.committee.pages import papers
 from services.registers.committee.views import places_to_cover, village_names
 from services.registers.context import Context
+from services.registers.documents.views.tables import format_number
 from shared.cases import (
     CaseField,
-    CasePage,
     CaseRepository,
     CaseView,
     DetailRow,
     PageAction,
     Record,
+    TimelineEvent,
 )
-from shared.cases.display import Names, list_row
+from shared.cases.display import Names
 from shared.cases.fields import Options
 from shared.cases.pages import CasePages
 from shared.cases.repository import Permissions
@@ -115,17 +117,32 @@ class MemberPages(CasePages):
             "extra_rows": [row for row in rows if row.text],
             "year": record.year,
             "years": years,
-            "summary": papers.summarise_year(record),
-            "duties": [
-                (
-                    f"{DUTIES_URL}/{duty['_id']}",
-                    t(*domain.DUTY_KINDS[duty["kind"]]),
-                    duty["day"],
-                    duty["text"],
-                )
-                for duty in reversed(record.duties)
+            "figures": [
+                *(
+                    (t(*label), count)
+                    for kind, label in domain.DUTY_KINDS.items()
+                    if (count := record.counts[kind])
+                ),
+                *(
+                    [(t("志愿服务（小时）", "Hours volunteered"), format_number(record.hours))]
+                    if record.hours
+                    else []
+                ),
             ],
         }
+
+    def timeline_events(self, case: CaseView) -> Sequence[TimelineEvent]:
+        """List the duties of the selected year."""
+        year = selected_year(case, self.context)
+        return [
+            TimelineEvent(
+                date.fromisoformat(duty["day"]),
+                t(*domain.DUTY_KINDS[duty["kind"]]),
+                duty["text"],
+                href=f"{DUTIES_URL}/{duty['_id']}",
+            )
+            for duty in reversed(yearly_record(case["_id"], year, current(), self.context).duties)
+        ]
 
     def detail_actions(self, case: CaseView, permissions: Permissions) -> Sequence[PageAction]:
         href = f"{DUTIES_URL}/new?member_id={case['_id']}"
@@ -178,24 +195,6 @@ class MemberPages(CasePages):
 class DutyPages(CasePages):
     def initial_values(self) -> dict[str, Any]:
         return super().initial_values() | {"day": self.context.today.isoformat()}
-
-    def list_context(self, page: CasePage) -> dict[str, Any]:
-        duties, names = page["items"], Names(self.case_type, (), self.context)
-        members = CaseRepository(MEMBERS, self.context).find_by_ids(
-            [duty["member_id"] for duty in duties], by=current()
-        )
-        titles = {member["_id"]: member["title"] for member in members}
-        rows = [list_row(self.case_type, duty, names, self.url) for duty in duties]
-        return {
-            "rows": [
-                row._replace(
-                    heading=titles[duty["member_id"]],
-                    summary=f"{row.heading} · {row.summary}",
-                    at=None,
-                )
-                for duty, row in zip(duties, rows, strict=True)
-            ]
-        }
 
     def detail_context(self, case: CaseView) -> dict[str, Any]:
         member = CaseRepository(MEMBERS, self.context).get(case["member_id"], by=current())

@@ -21,6 +21,8 @@ from shared.cases import (
     CaseChange,
     CaseField,
     CaseType,
+    FormGroup,
+    Layout,
     Record,
     RolePolicy,
     Transition,
@@ -211,6 +213,13 @@ INDICATOR = CaseType(
         ),
     ),
     states={"open": ("使用中", "In use"), "retired": ("已停用", "Retired")},
+    layout=Layout(
+        lead=("kind", "numerator", "denominator"),
+        omitted=("title",),
+        form_groups=(
+            FormGroup(("比率的分子和分母", "Parts of a ratio"), ("numerator", "denominator")),
+        ),
+    ),
     transitions=(
         Transition("retire", "停用", "Retire", target="retired"),
         reopen_transition(sources=("retired",), role="coordinator"),

@@ -44,6 +44,7 @@ from services.registers.figures.domain.mergers import merged_total_before
 from services.registers.figures.domain.rows import organisation_id_of
 from services.registers.figures.store.indicators import spanning
 from services.registers.figures.store.reported import reported_read_filter, undecided_entries
+from services.registers.figures.views.entries import indicator_cells, meaning_cells, value_cells
 from services.registers.figures.views.indicators import fit_entries, usable_indicators
 from shared.cases import (
     AccessRules,
@@ -52,6 +53,9 @@ from shared.cases import (
     CaseField,
     CaseRepository,
     CaseType,
+    FormGroup,
+    Layout,
+    ListColumn,
     Record,
     RolePolicy,
     Transition,
@@ -248,6 +252,25 @@ REPORTED = CaseType(
         ),
     ),
     states={"open": ("有效", "Valid"), "void": ("已作废", "Voided")},
+    layout=Layout(
+        columns=(
+            ListColumn("fact", load=indicator_cells, note="paper"),
+            "organisation_id",
+            ListColumn("number", load=value_cells),
+            ListColumn("meaning", load=meaning_cells),
+            "day",
+            "status",
+        ),
+        subtitle=("organisation_id",),
+        lead=("number", "paper"),
+        omitted=("fact",),
+        form_groups=(
+            FormGroup(
+                ("口径不同或含下级时", "If it counts differently or includes those below"),
+                ("meaning", "is_total", "first"),
+            ),
+        ),
+    ),
     transitions=(
         Transition("take_back", "作废", "Void this entry", target="void", role="coordinator"),
         reopen_transition(sources=("void",), role="coordinator"),

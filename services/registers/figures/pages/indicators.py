@@ -11,11 +11,11 @@ from services.registers.figures.api import IndicatorValuesArgs, read_usable_indi
 from services.registers.figures.cases.indicators import INDICATOR, label_indicators
 from services.registers.figures.domain.indicators import INSTRUCTIONS, KINDS, Indicator
 from services.registers.figures.pages.reported import URL as REPORTED_URL
-from services.registers.figures.pages.reported import format_value
+from services.registers.figures.views.entries import format_value
 from services.registers.figures.views.figures import FigureScope, figure_api_url, figure_page_url
 from services.registers.figures.views.indicators import Reading
-from shared.cases import CaseField, CaseView, DetailRow, PageAction
-from shared.cases.display import CaseDisplay
+from shared.cases import CaseField, CaseView, PageAction
+from shared.cases.display import CaseDisplay, FieldRow
 from shared.cases.pages import CasePages
 from shared.cases.repository import Permissions
 from shared.pages import Form, show, t
@@ -37,8 +37,6 @@ class IndicatorRow(NamedTuple):
 
 class IndicatorPages(CasePages):
     """The case pages, with a list that also has the presets and the values."""
-
-    detail_template = "figures/indicator.html"
 
     def __init__(self, context: Context) -> None:
         super().__init__(INDICATOR, context, URL)
@@ -76,11 +74,11 @@ class IndicatorPages(CasePages):
         for name, part in zip(("numerator", "denominator"), parts.values(), strict=False):
             described[name] = t(*part.words)
         view = CaseView(described, case.access, case.masked)
+        display = CaseDisplay(INDICATOR, view, [], URL, self.context)
+        instruction = FieldRow(t("填报说明", "What to enter"), t(*INSTRUCTIONS[indicator.kind]))
         return {
-            "details": CaseDisplay(INDICATOR, view, [], URL, self.context).details(),
-            "extra_rows": [
-                DetailRow(t("填报说明", "What to enter"), t(*INSTRUCTIONS[indicator.kind]))
-            ],
+            "lead": [*display.lead(), instruction],
+            "details": display.details(),
             "obstacle": "",  # reading a parent's definition is no failed decision
         }
 

@@ -1,7 +1,6 @@
 """The pages of reported figures (/desk/reported), and the question about unclear entries."""
 
 from collections.abc import Iterable, Sequence
-from decimal import Decimal
 from typing import Any, NamedTuple
 
 from flask import Response, request
@@ -14,11 +13,12 @@ from services.registers.figures.cases.reported import CLARIFY, REPORTED, clarify
 from services.registers.figures.domain.entries import MEANINGS
 from services.registers.figures.domain.errors import MeaningDoesNotFit, UnknownIndicator
 from services.registers.figures.domain.figures import Figure
-from services.registers.figures.domain.indicators import INSTRUCTIONS, Indicator, parse_value
+from services.registers.figures.domain.indicators import INSTRUCTIONS, parse_value
+from services.registers.figures.views.entries import format_value, value_of
 from services.registers.figures.views.figures import FigureScope
 from services.registers.figures.views.unclear_entries import UnclearYear, unclear_years
 from shared.cases import CaseField, CasePage, CaseView, schemas
-from shared.cases.display import CaseDisplay, ListRow, Names, list_row
+from shared.cases.display import CaseDisplay
 from shared.cases.fields import Options
 from shared.cases.pages import CasePages
 from shared.office.tasks import Action, Task, TaskKind
@@ -54,11 +54,6 @@ class IndicatorGroup(NamedTuple):
     label: str
     instruction: str
     options: Options
-
-
-def format_value(value: Decimal, indicator: Indicator) -> str:
-    """Format a value exactly, with its unit: 12,257人次."""
-    return f"{value.normalize():,f}" + t(*indicator.suffixes)
 
 
 def question_about(unclear: UnclearYear) -> Question:
@@ -136,18 +131,8 @@ class ReportedPages(CasePages):
         return blueprint
 
     def list_context(self, page: CasePage) -> dict[str, Any]:
-        by, cases = current(), page["items"]
-        unclear = unclear_years(by.paths("coordinator"), by, self._context)
-        flagged = {key for year in unclear for key in year.entry_ids}
-        indicators = self._context.store.indicators.get_many({case["fact"] for case in cases})
-        names = Names(REPORTED, cases, self.context)
-        return {
-            "questions": [question_about(year) for year in unclear[:_MAX_QUESTIONS]],
-            "rows": [
-                _list_row(case, indicators[case["fact"]], names, case["_id"] in flagged)
-                for case in cases
-            ],
-        }
+        unclear = unclear_years(current().paths("coordinator"), current(), self._context)
+        return {"questions": [question_about(year) for year in unclear[:_MAX_QUESTIONS]]}
 
     def detail_context(self, case: CaseView) -> dict[str, Any]:
         store = self._context.store
@@ -156,15 +141,17 @@ class ReportedPages(CasePages):
         described = {
             **case,
             "fact": t(*indicator.words),
-            "number": format_value(_value_of(case), indicator),
+            "number": format_value(value_of(case), indicator),
             "meaning": case.get("meaning") or t("未注明，按相加计算", "Not stated, so it is added"),
             "is_total": case.get("is_total") or None,
             "is_reduced": case.get("is_reduced") or None,
         }
         view = CaseView(described, case.access, case.masked)
+        display = CaseDisplay(REPORTED, view, [], URL, self.context)
         return {
             "title": t(*indicator.words),
-            "details": CaseDisplay(REPORTED, view, [], URL, self.context).details(),
+            "lead": display.lead(),
+            "details": display.details(),
             "questions": [question_about(row) for row in unclear if case["_id"] in row.entry_ids],
         }
 
@@ -219,24 +206,3 @@ def _recent_mergers(by: Identity, context: Context) -> list[str]:
         for row in merged
         if (successor := successors.get(row["successor_id"]))
     ]
-
-
-def _value_of(case: CaseView) -> Decimal:
-    return Decimal(case.get("value") or case["number"])
-
-
-def _list_row(case: CaseView, indicator: Indicator, names: Names, is_unclear: bool) -> ListRow:
-    details = (
-        names.organisation(case["organisation_id"]),
-        t(f"截至{case['day']}", f"to {case['day']}"),
-        t(*MEANINGS[case["meaning"]]) if case.get("meaning") else "",
-        t("含下级", "includes lower organisations") if case.get("is_total") else "",
-        t("含已并入的组织", "includes merged organisations") if case.get("includes_merged") else "",
-        case["paper"],
-    )
-    row = list_row(REPORTED, case, names, URL)._replace(
-        heading=t(*indicator.words) + t("：", ": ") + format_value(_value_of(case), indicator),
-        summary=" · ".join(filter(None, details)),
-        at=None,
-    )
-    return row._replace(state=t("口径待确认", "Unclear"), tone="warning") if is_unclear else row

@@ -18,7 +18,7 @@ from services.registers.figures.domain.indicators import (
     session_aggregate,
 )
 from services.registers.figures.domain.service_rows import IMPORTED
-from services.registers.figures.pages.reported import format_value
+from services.registers.figures.views.entries import format_value
 from services.registers.figures.views.figures import FigureScope
 from shared.language.english import agree
 from shared.pages import Bilingual, Pages, show, t

@@ -1,13 +1,18 @@
-"""The pages of plan items, with a table of the organisations that an item was assigned to."""
+"""The pages of plan items, which lead with progress: overall, then by assigned organisation."""
 
 from typing import Any
 
 from services.registers.case_forms.pages import TITLE
 from services.registers.context import Context
-from services.registers.notices_and_returns.views.assignments import list_assignments
+from services.registers.figures.views.figures import figure_page_url
+from services.registers.notices_and_returns.views.assignments import (
+    list_assignments,
+    reached_directly,
+)
 from services.registers.notices_and_returns.views.labels import ITEM_STATES, STATES
 from services.registers.plans.cases.items import TASKS
-from services.registers.plans.views.progress import reached_of_wanted
+from services.registers.plans.pages.rows import target_meter
+from services.registers.plans.views.progress import progress_of, reached_of_wanted
 from shared.cases import CaseView
 from shared.cases.pages import CasePages
 from shared.pages import t
@@ -28,7 +33,19 @@ class PlanItemPages(CasePages):
     def detail_context(self, case: CaseView) -> dict[str, Any]:
         assignments = list_assignments(case, current(), self._context)
         targets = {each.name: each.target for row in assignments for each in row.progress}
+        progress = progress_of(dict(case), by=current(), context=self._context)
+        can_list = current().reaches("coordinator", case["organisation_path"])
+        direct = {each.name: reached_directly(each, assignments) for each in progress}
         return {
+            "meters": [
+                (
+                    target_meter(each, case["year"]),
+                    figure_page_url(each.lines) if can_list and each.lines and each.reached else "",
+                )
+                for each in progress
+            ],
+            "direct": {name: f"{direct[name]:,}" for name in targets if direct.get(name)},
+            "overall": {each.name: reached_of_wanted(each) for each in progress},
             "assignments": [
                 (row, {each.name: reached_of_wanted(each) for each in row.progress})
                 for row in assignments

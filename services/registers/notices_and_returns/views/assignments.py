@@ -1,12 +1,13 @@
 """The state and progress of each organisation that a plan item was assigned to."""
 
+from collections.abc import Sequence
 from dataclasses import dataclass
 from typing import Literal
 
 from services.registers.context import Context
 from services.registers.notices_and_returns.domain.records import Return
 from services.registers.notices_and_returns.domain.status import is_late
-from services.registers.plans.domain import Progress, last_day
+from services.registers.plans.domain import TARGETS, Progress, last_day
 from services.registers.plans.views.progress import progress_below
 from shared.cases import Record
 from shared.security.auth import Identity
@@ -48,6 +49,18 @@ def list_assignments(item: Record, by: Identity, context: Context) -> list[Assig
             late = state == "completed" and record is not None and is_late(record)
         assignments.append(Assignment(copy, home, successor, record, state, late, progress))
     return assignments
+
+
+def reached_directly(total: Progress, assignments: Sequence[Assignment]) -> float | None:
+    """Return the part of an item's result that no assignee's row shows.
+
+    Returns None if the parts do not add up, as with indicators and distinct volunteers.
+    """
+    if total.indicator or TARGETS[total.name].aggregate.startswith("different"):
+        return None
+    parts = (part for row in assignments for part in row.progress if part.name == total.name)
+    rest = total.reached - sum(part.reached for part in parts)
+    return rest if rest >= 0 else None
 
 
 def _state(item: Document, record: Return | None, office: Document) -> AssignmentState:

@@ -10,7 +10,6 @@ from services.registers.case_forms.cases.options import (
     reopen_transition,
 )
 from services.registers.context import Context
-from services.registers.figures.views.figures import figure_page_url
 from services.registers.plans.domain import (
     TARGETS,
     validate_months,
@@ -18,14 +17,18 @@ from services.registers.plans.domain import (
 from services.registers.plans.domain.document import Span
 from services.registers.plans.domain.targets import indicator_targets
 from services.registers.plans.store import new_position
-from services.registers.plans.views.document import plan_url
-from services.registers.plans.views.progress import progress_of, reached_of_wanted
+from services.registers.plans.views.document import plan_url, schedule_of
+from services.registers.plans.views.progress import item_events
 from shared.cases import (
     CaseChange,
     CaseField,
     CaseRepository,
     CaseType,
+    Cell,
     DetailRow,
+    FormGroup,
+    Layout,
+    ListColumn,
     PageAction,
     Record,
     Transition,
@@ -35,6 +38,7 @@ from shared.pages import t
 from shared.security.auth import Identity
 from shared.storage.mongo import Document
 from shared.web import current
+from shared.web.problems import language
 
 ITEM_LISTENERS: list[Hook] = []
 """Higher features' steps in the transaction that saves a plan item."""
@@ -79,36 +83,20 @@ def _detail_actions(record: Record, context: Context) -> list[PageAction]:
 
 
 def _detail_rows(record: Record, context: Context) -> list[DetailRow]:
-    """Return detail rows for the item's progress and related links."""
-    by = current()
-    results = progress_of(dict(record), by=by, context=context)
-    details = [
-        DetailRow(
-            t(target.zh, target.en[:1].upper() + target.en[1:]),
-            reached_of_wanted(progress),
-            figure_page_url(progress.lines)
-            if progress.lines and by.reaches("coordinator", record["organisation_path"])
-            else "",
-        )
-        for progress in results
-        for target in [progress.target]
-    ]
-    details += [
-        DetailRow(
-            t(f"{target.zh}完成率", f"Completion: {target.en}"),
-            f"{progress.percent:g}%"
-            + (t("，尚差{}", ", {} to go").format(t(*progress.gap)) if progress.remaining else ""),
-        )
-        for progress in results
-        if progress.has_value
-        for target in [progress.target]
-    ]
+    """Return the item's months and the links to its plans."""
     span = Span.of(record)
-    details.append(
-        DetailRow(t("计划", "Plan"), span.label, plan_url(record["organisation_id"], span))
-    )
-    details += _long_term_rows(record, context)
-    return details
+    return [
+        DetailRow(t("时间安排", "Schedule"), schedule_of(dict(record), language())),
+        DetailRow(t("所属计划", "Plan"), span.label, plan_url(record["organisation_id"], span)),
+        *_long_term_rows(record, context),
+    ]
+
+
+def _schedule_cell(item: Record) -> Cell:
+    text = schedule_of(dict(item), language())
+    if not item.get("end_year"):
+        text = t(f"{item['year']}年{text}", f"{text} {item['year']}")
+    return Cell(text, order=item["year"] * 12 + item["first_month"])
 
 
 def _long_term_rows(record: Record, context: Context) -> list[DetailRow]:
@@ -220,6 +208,25 @@ TASKS = CaseType(
         "done": ("已完成", "Completed"),
         "void": ("已取消", "Cancelled"),
     },
+    layout=Layout(
+        columns=(
+            ListColumn("title", note="chapter"),
+            "organisation_id",
+            "owner_id",
+            ListColumn("schedule", ("时间安排", "Schedule"), value=_schedule_cell),
+            "status",
+        ),
+        subtitle=("organisation_id", "chapter"),
+        omitted=("title", "year", "first_month", "last_month", *TARGETS),
+        timeline=item_events,
+        form_groups=(
+            FormGroup(("量化目标", "Targets"), (*TARGETS,)),
+            FormGroup(
+                ("分工和考核", "Responsibility and assessment"),
+                ("chapter", "unit", "owner_id", "weight", "for_children"),
+            ),
+        ),
+    ),
     transitions=(
         Transition("finish", "完成", "Mark as completed", target="done", role="organiser"),
         cancel_transition(),

@@ -36,7 +36,7 @@ class PlanRow(NamedTuple):
 
     @property
     def meters(self) -> list[TargetMeter]:
-        return [_meter(progress, self.item["year"]) for progress in self.progress]
+        return [target_meter(progress, self.item["year"]) for progress in self.progress]
 
     @property
     def result(self) -> str:
@@ -70,7 +70,7 @@ def _quantity(progress: Progress, number: float) -> str:
     return format_exact(number, unit, "zh") if unit == "元" else f"{number}{unit}"
 
 
-def _meter(progress: Progress, year: int) -> TargetMeter:
+def target_meter(progress: Progress, year: int) -> TargetMeter:
     reached, wanted, unit = progress.reached, progress.wanted, progress.target.unit
     name, goal = target_name(progress), _quantity(progress, wanted)
     english_goal = f"{wanted:,}{english_unit(progress)}" if progress.indicator else wanted

@@ -15,6 +15,7 @@ from services.registers.figures.domain.figures import (
 from services.registers.figures.domain.indicators import plain_number
 from services.registers.figures.views.figures import FigureScope, figure_api_url
 from services.registers.figures.views.indicators import read_indicators
+from services.registers.figures.views.timelines import activity_events
 from services.registers.plans.domain import TARGETS, Progress, pro_rata_goal
 from services.registers.plans.domain.document import Span
 from services.registers.plans.domain.rates import RATES
@@ -22,6 +23,7 @@ from services.registers.plans.domain.targets import indicator_targets
 from services.registers.plans.store import copy_id
 from services.registers.plans.views.measures import get_measures, read_rate
 from services.registers.replicas.views import counting_organisation
+from shared.cases import Record, TimelineEvent
 from shared.security.auth import Identity
 from shared.storage.mongo import Document
 
@@ -96,15 +98,25 @@ def reached_of_wanted(progress: Progress) -> str:
     return f"{reached} / {progress.wanted:,}"
 
 
+def item_events(item: Record, by: Identity, context: Context) -> list[TimelineEvent]:
+    """List the activities that count towards an item."""
+    organisation = context.store.copies.known_organisation(item["organisation_id"])
+    return activity_events(item["_id"], _scope(organisation, Span.of(item), by, context))
+
+
+def _scope(organisation: Document, span: Span, by: Identity, context: Context) -> FigureScope:
+    last_year = span.years[-1]
+    period = Period(period_of(span.year).first, period_of(last_year).last)
+    return FigureScope(counting_organisation(organisation, last_year, context), period, by, context)
+
+
 def _progress(
     items: Sequence[Document], organisation: Document, span: Span, by: Identity, context: Context
 ) -> dict[str, list[Progress]]:
     """Return each item's progress by id, separating completed from scheduled activities."""
-    items_by_id, last_year = {item["_id"]: item for item in items}, span.years[-1]
-    period = Period(period_of(span.year).first, period_of(last_year).last)
-    scope = FigureScope(
-        counting_organisation(organisation, last_year, context), period, by, context
-    )
+    items_by_id = {item["_id"]: item for item in items}
+    scope = _scope(organisation, span, by, context)
+    period = scope.period
     until_today = replace(scope, period=period.until(context.today.isoformat()))
     figures = {
         (key, name): target.figure(key)

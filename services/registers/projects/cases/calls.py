@@ -22,17 +22,14 @@ from services.registers.projects.domain.rules import (
     MoreThanGiven,
     NotAsked,
     accepts_applications,
-    grant_of,
     granted_with,
     must_accept_applications,
     own_share,
     resolve_deadlines,
     validate_project_dates,
 )
-from services.registers.projects.store import MAX_LISTED
 from shared.cases import (
     NOT_THE_CREATOR,
-    SYSTEM,
     AccessRules,
     Caller,
     CaseChange,
@@ -40,12 +37,14 @@ from shared.cases import (
     CaseRepository,
     CaseType,
     DetailRow,
+    FormGroup,
+    Layout,
+    ListColumn,
     PageAction,
     Record,
     RolePolicy,
     Transition,
 )
-from shared.cases.display import format_state
 from shared.cases.policy import id_filters
 from shared.conditions import Unmet
 from shared.ids import id_from
@@ -235,6 +234,23 @@ APPLICATIONS = CaseType(
         "signed": ("已签约", "Signed"),
         "void": ("已撤回", "Withdrawn"),
     },
+    layout=Layout(
+        columns=(
+            "title",
+            "organisation_id",
+            "partner",
+            "yuan",
+            ListColumn("at", ("申报日期", "Submitted on")),
+            "status",
+        ),
+        subtitle=("organisation_id",),
+        lead=("purpose", "yuan", "budget"),
+        omitted=("title",),
+        form_groups=(
+            FormGroup(("经费明细", "Budget details"), ("own_yuan", "budget")),
+            FormGroup(("合作单位和中期检查", "Partner and review"), ("partner", "check_on")),
+        ),
+    ),
     transitions=(
         Transition(
             "choose",
@@ -300,26 +316,6 @@ def _call_actions(record: Record, context: Context) -> list[PageAction]:
     return [add] if accepts_applications(record, context.today.isoformat()) else []
 
 
-def _call_details(record: Record, context: Context) -> list[DetailRow]:
-    """Return detail rows for the granted total and each proposal."""
-    key = record["_id"]
-    rows = CaseRepository(APPLICATIONS, context).find({"call_id": key}, by=SYSTEM, limit=MAX_LISTED)
-    granted = f"{record.get('granted', 0):,} / {record['yuan']:,}"
-    details = [DetailRow(t("已签约资助（元）", "Grants signed (yuan)"), granted)]
-    for application in rows:
-        parts = (
-            application["partner"],
-            t(f"申请{grant_of(application):,}元", f"{grant_of(application):,} yuan requested"),
-            describe_own_share(application, record),
-            format_state(APPLICATIONS, application),
-        )
-        text = " · ".join(filter(None, parts))
-        details.append(
-            DetailRow(application["title"], text, f"/desk/applications/{application['_id']}")
-        )
-    return details
-
-
 CALLS = CaseType(
     "call",
     ("项目征集", "Calls for projects"),
@@ -383,13 +379,24 @@ CALLS = CaseType(
         "done": ("已结束", "Ended"),
         "void": ("已取消", "Cancelled"),
     },
+    layout=Layout(
+        columns=("title", "organisation_id", "yuan", "apply_by", "status"),
+        subtitle=("organisation_id",),
+        lead=("purpose",),
+        omitted=("title", "yuan"),
+        form_groups=(
+            FormGroup(("各环节截止日期", "Deadlines"), (*_DEADLINE_LABELS,)),
+            FormGroup(
+                ("资金来源和自筹要求", "Funding source and match funding"), ("fund", "share")
+            ),
+        ),
+    ),
     transitions=(
         Transition("finish", "结束征集", "End call", target="done"),
         Transition("drop", "取消", "Cancel call", target="void"),
         reopen_transition(role="coordinator"),
     ),
     on_save=_fill_deadlines,
-    detail_rows=_call_details,
     detail_actions=_call_actions,
     **OFFICE_RECORD | {"policy": RolePolicy(read_role="organiser")},
     description=(

@@ -1,6 +1,9 @@
 """Projects and campaigns, and their expenses, recorded for statistics rather than accounting."""
 
-from collections.abc import Iterable
+from collections.abc import Iterable, Sequence
+from datetime import date
+
+from shared.cases.tables import link_labels
 
 from services.registers.case_forms.cases.form_settings import load_form
 from services.registers.case_forms.cases.options import (
@@ -14,8 +17,8 @@ from services.registers.case_forms.cases.options import (
 from services.registers.context import Context
 from services.registers.figures.cases import replace_fact_rows
 from services.registers.figures.domain.office_rows import expense_rows, yuan_to_fen
+from services.registers.figures.views.timelines import MAX_EVENTS
 from services.registers.projects.domain.budgets import (
-    budget_error,
     budget_lines,
     budget_total,
     line_labels,
@@ -23,22 +26,26 @@ from services.registers.projects.domain.budgets import (
 )
 from services.registers.projects.domain.rules import validate_expense_date, validate_project_dates
 from services.registers.projects.store import ACTIVE_PROJECTS, MAX_LISTED
-from services.registers.projects.views import budget_usage, project_results
+from services.registers.projects.views import project_activities
 from shared.cases import (
     CaseChange,
     CaseField,
     CaseRepository,
     CaseType,
+    Cell,
     DetailRow,
+    FormGroup,
+    Layout,
+    ListColumn,
     PageAction,
     Record,
+    TimelineEvent,
     Transition,
 )
 from shared.pages import t
 from shared.pages.words import amount
 from shared.security.auth import Identity
 from shared.web import current
-from shared.web.problems import language
 
 
 def _on_save(change: CaseChange) -> None:
@@ -50,34 +57,24 @@ def _on_save(change: CaseChange) -> None:
 
 
 def _detail_rows(record: Record, context: Context) -> list[DetailRow]:
-    """Return detail rows for the project's results, budget usage and related links."""
-    by = current()
-    can_view = by.reaches("coordinator", record["organisation_path"])
-    numbers = project_results(record, by=by, context=context)
-    details = [
-        DetailRow(
-            t(result.target.zh, result.target.en.capitalize()),
-            amount(result.value),
-            result.lines if can_view else "",
+    """Link to the proposal that the project came from."""
+    key, label = record.get("application_id"), t("项目申报", "Project proposal")
+    return [DetailRow(label, t("查看", "View"), f"/desk/applications/{key}")] if key else []
+
+
+def _project_events(project: Record, by: Identity, context: Context) -> list[TimelineEvent]:
+    """List the project's latest expenses and activities."""
+    where = {"project_id": project["_id"], "status": "open"}
+    expenses = [
+        TimelineEvent(
+            date.fromisoformat(expense["day"]),
+            t("支出{}元", "Spent {} yuan").format(amount(expense["yuan"])),
+            expense["reason"],
+            href=f"/desk/expenses/{expense['_id']}",
         )
-        for result in numbers
+        for expense in CaseRepository(EXPENSES, context).find(where, by=by, limit=MAX_EVENTS)
     ]
-    *_, aid, spent = numbers
-    if budget := record["yuan"]:
-        remaining = amount(budget - aid.value - spent.value)
-        details.append(DetailRow(t("预算余额（元）", "Remaining budget (yuan)"), remaining))
-    if error := budget_error(record):
-        details.append(DetailRow(t("请核对预算", "Check the budget"), error.text(language())))
-    for share in budget_usage(record, numbers, context):
-        used = amount(share.used)
-        text = t(
-            f"预算{share.planned:,}元，已用{used}元", f"{share.planned:,} yuan planned, {used} used"
-        )
-        details.append(DetailRow(share.name or t("其他", "Other"), text))
-    if key := record.get("application_id"):
-        href = f"/desk/applications/{key}"
-        details.append(DetailRow(t("项目申报", "Project proposal"), t("查看", "View"), href))
-    return details
+    return expenses + project_activities(project, by, context)
 
 
 def _detail_actions(record: Record, context: Context) -> list[PageAction]:
@@ -152,6 +149,20 @@ PROJECTS: CaseType = CaseType(
         "done": ("已结项", "Closed"),
         "void": ("已取消", "Cancelled"),
     },
+    layout=Layout(
+        columns=("title", "organisation_id", "partner", "yuan", "ends", "status"),
+        subtitle=("organisation_id",),
+        lead=("purpose",),
+        omitted=("title", "yuan", "budget"),
+        timeline=_project_events,
+        form_groups=(
+            FormGroup(("经费明细", "Budget details"), ("own_yuan", "fund", "budget")),
+            FormGroup(
+                ("目标、合作单位和中期检查", "Purpose, partner and review"),
+                ("partner", "check_on", "purpose"),
+            ),
+        ),
+    ),
     transitions=(
         Transition(
             "check", "通过中期检查", "Pass mid-term review", target="midway", role="organiser"
@@ -208,7 +219,20 @@ def _budget_line_choices(by: Identity, context: Context) -> list[tuple[str, str]
     return [*line_labels(names).items()]
 
 
-EXPENSES = CaseType(
+def _project_cells(expenses: Sequence[Record], by: Identity, context: Context) -> dict[str, Cell]:
+    titles = link_labels(PROJECTS, [row["project_id"] for row in expenses], by, context)
+    return {row["_id"]: Cell(titles.get(row["project_id"], "")) for row in expenses}
+
+
+def _project_link(expense: Record, context: Context) -> list[DetailRow]:
+    titles = link_labels(PROJECTS, [expense["project_id"]], current(), context)
+    return [
+        DetailRow(t("项目", "Project"), title, f"/desk/projects/{key}")
+        for key, title in titles.items()
+    ]
+
+
+EXPENSES: CaseType = CaseType(
     "expense",
     ("项目支出", "Project expenses"),
     "expenses",
@@ -236,10 +260,23 @@ EXPENSES = CaseType(
         CaseField(name="paper", zh="票据号", en="receipt number", required=False, maximum=50),
     ),
     states={"open": ("有效", "Valid"), "void": ("已作废", "Voided")},
+    layout=Layout(
+        columns=(
+            "reason",
+            ListColumn("project_id", load=_project_cells),
+            "budget_line",
+            "yuan",
+            ListColumn("day", ("支出日期", "Paid on")),
+            "status",
+        ),
+        heading=("reason",),
+        lead=("yuan",),
+    ),
     transitions=(
         Transition("take_back", "作废", "Void expense", target="void", role="organiser"),
         reopen_transition(sources=("void",)),
     ),
+    detail_rows=_project_link,
     on_create=_validate_new,
     on_save=lambda change: replace_fact_rows(change, expense_rows(change.record)),
     policy=ORGANISERS,

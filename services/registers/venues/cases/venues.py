@@ -8,10 +8,9 @@ from services.registers.case_forms.cases.options import (
 )
 from services.registers.context import Context
 from services.registers.figures.cases import replace_fact_rows
-from services.registers.figures.domain.figures import period_of
 from services.registers.figures.domain.office_rows import place_rows
 from services.registers.venues.domain import parse_coordinates
-from services.registers.venues.views import USAGE_FIGURES, venue_usage
+from services.registers.venues.views import session_cells, venue_events
 from shared.cases import (
     SYSTEM,
     CaseChange,
@@ -19,13 +18,14 @@ from shared.cases import (
     CaseRepository,
     CaseType,
     CaseView,
-    DetailRow,
+    FormGroup,
+    Layout,
+    ListColumn,
     PageAction,
     Record,
     Transition,
 )
 from shared.pages import t
-from shared.pages.words import on_day
 from shared.parsing.coordinates import MAP_DESCRIPTION, MAPS, MapMissing, to_wgs84
 
 STANDARD = {
@@ -71,27 +71,6 @@ def _update_dates(change: CaseChange) -> None:
     if record["level"] != record.get("model_of"):
         record |= {"model_of": record["level"], "model_since": today}
         record.pop("model_since_period", None)
-
-
-def _detail_rows(record: Record, context: Context) -> list[DetailRow]:
-    """Return detail rows for this year's usage and the last activity."""
-    key, year = record["_id"], context.today.year
-    last = context.store.lines.last_days([key]).get(key)
-    usage = venue_usage([key], period_of(year), context=context)[key]
-    return [
-        *(
-            DetailRow(
-                t(f"{year}年{target.zh}", f"{target.en} in {year}".capitalize()), f"{usage[name]:,}"
-            )
-            for name, target in USAGE_FIGURES.items()
-        ),
-        DetailRow(
-            t("已安排到", "Scheduled until")
-            if last and last > context.today.isoformat()
-            else t("最近一次活动", "Last activity"),
-            on_day(last) if last else t("暂无", "None yet"),
-        ),
-    ]
 
 
 def _detail_actions(record: Record, context: Context) -> list[PageAction]:
@@ -198,12 +177,38 @@ PLACES = CaseType(
         ),
     ),
     states={"open": ("使用中", "In use"), "done": ("已停用", "Out of use")},
+    layout=Layout(
+        columns=(
+            ListColumn("title", note="address"),
+            "type",
+            "organisation_id",
+            "keeper_id",
+            ListColumn("level", ("示范级别", "Model level")),
+            ListColumn(
+                "sessions", ("今年场次", "Sessions this year"), load=session_cells, is_number=True
+            ),
+            "status",
+        ),
+        badges=("type",),
+        subtitle=("organisation_id",),
+        omitted=("title", "map", *STANDARD),
+        timeline=venue_events,
+        form_groups=(
+            FormGroup(
+                ("场地、开放时间和负责人", "Premises, hours and contact"),
+                ("rooms", "hours", "keeper_id"),
+            ),
+            FormGroup(("地图位置", "Map position"), ("point", "map", "radius")),
+            FormGroup(
+                ("示范级别和建设标准", "Model level and standard"), ("level", "until", *STANDARD)
+            ),
+        ),
+    ),
     transitions=(
         Transition("leave", "停用", "Mark as out of use", target="done", role="organiser"),
         reopen_transition(sources=("done",)),
     ),
     on_save=_on_save,
-    detail_rows=_detail_rows,
     detail_actions=_detail_actions,
     **OFFICE_RECORD,
     description=(

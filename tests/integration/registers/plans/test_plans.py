@@ -78,8 +78,26 @@ def test_progress_includes_the_activities_of_assigned_items(
         "Sessions held: 2 of 40, 38 to go, 3 including scheduled 11 behind schedule 5% complete",
         "People reached: 250 of 10000, 9750 to go 3095 behind schedule 2.5% complete",
     ]
-    details = page.click("家教巡回报告").html.select("dl")[1].text
-    assert "2 / 40" in details
+    assert "Sessions held: 2 of 40" in page.click("家教巡回报告").html.find(id="progress").text
+
+
+def test_an_items_page_accounts_for_the_results_that_no_assignee_shows(
+    app: Flask, visitor: Any, send: Send, item: str, deliver: Deliver
+) -> None:
+    [assigned] = send(f"/{item}/hand-down", {"organisation_ids": [VILLAGE]}).json["items"]
+    deliver([talk("one", MARCH, item, guests=250), talk("later", LATER, item)])
+    deliver([talk("two", MARCH, assigned["task_id"], guests=30), talk("unlinked", MARCH)])
+    page = visitor(app, USER_ID, COORDINATOR, language="en").get(f"/desk/tasks/{item}").html
+    village, own, overall = (
+        [*row.stripped_strings] for row in page.select("#assignments tbody tr")
+    )
+    assert village[-2:] == ["1 / 40", "30 / 10,000"]
+    assert own == ["Own and other work", "1", "250"]
+    assert overall == ["Overall", "2 / 40", "280 / 10,000"]
+    activities = "#history a[href^='/organise/']"
+    assert len(page.select(activities)) == 2
+    organiser = visitor(app, USER_ID, [("organiser", TOWN_PATH)])
+    assert not organiser.get(f"/desk/tasks/{item}").html.select(activities)
 
 
 def test_an_item_is_not_in_progress_before_its_first_month(

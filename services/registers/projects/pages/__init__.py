@@ -1,0 +1,1 @@
+"""The pages of projects and calls, and the closing report."""

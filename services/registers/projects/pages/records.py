@@ -1,0 +1,72 @@
+"""The pages of a project, which leads with its results and budget, and of a call."""
+
+from typing import Any
+
+from shared.cases.tables import build_table
+
+from services.registers.context import Context
+from services.registers.projects.cases.calls import APPLICATIONS, describe_own_share
+from services.registers.projects.domain.budgets import budget_error
+from services.registers.projects.domain.rules import grant_of
+from services.registers.projects.store import MAX_LISTED
+from services.registers.projects.views import budget_usage, project_results
+from shared.cases import SYSTEM, CaseRepository, CaseView, Cell, DetailRow, ListColumn
+from shared.cases.pages import CasePages
+from shared.pages import t
+from shared.pages.words import amount
+from shared.web import current
+from shared.web.problems import language
+
+
+class ProjectPages(CasePages):
+    context: Context
+    detail_template = "projects/project.html"
+
+    def detail_context(self, case: CaseView) -> dict[str, Any]:
+        results = project_results(case, by=current(), context=self.context)
+        can_list = current().reaches("coordinator", case["organisation_path"])
+        *_, aid, spent = results
+        error = budget_error(case)
+        return {
+            "results": [
+                DetailRow(
+                    t(target.zh, target.en.capitalize()),
+                    amount(value) + t(target.unit, ""),
+                    href if can_list else "",
+                )
+                for target, value, href in results
+                if value
+            ],
+            "used": round(aid.value + spent.value, 2),
+            "budget_lines": budget_usage(case, results, self.context),
+            "budget_error": error.text(language()) if error else "",
+            "amount": amount,
+        }
+
+
+class CallPages(CasePages):
+    detail_template = "projects/call.html"
+
+    def detail_context(self, case: CaseView) -> dict[str, Any]:
+        proposals = CaseRepository(APPLICATIONS, self.context).find(
+            {"call_id": case["_id"]}, by=SYSTEM, limit=MAX_LISTED
+        )
+        columns = (
+            ListColumn("title", note="partner"),
+            ListColumn(
+                "grant",
+                ("申请资助（元）", "Requested (yuan)"),
+                value=lambda row: Cell(amount(grant_of(row))),
+                is_number=True,
+            ),
+            ListColumn(
+                "share",
+                ("自筹比例", "Match funding"),
+                value=lambda row: Cell(describe_own_share(row, case)),
+            ),
+            ListColumn("status"),
+        )
+        table = build_table(
+            APPLICATIONS, proposals, "/desk/applications", current(), self.context, columns=columns
+        )
+        return {"proposals": table, "amount": amount}
