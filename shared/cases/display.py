@@ -131,12 +131,6 @@ class ListRow(NamedTuple):
     href: str
     tone: str
 
-    def by_subject(self) -> "ListRow":
-        """Lead with the subject, such as a name, and move the case number into the summary."""
-        subject, _, rest = self.summary.partition(" · ")
-        summary = " · ".join(filter(None, [self.heading, rest]))
-        return self._replace(heading=subject, summary=summary) if subject else self
-
 
 class AccessRow(NamedTuple):
     actor: str

@@ -7,6 +7,8 @@ from flask import Flask
 from shared.cases.pages import CasePages
 
 MAX_UNGROUPED_FIELDS = 9
+COMPUTED_LEADS = ("/desk/pairings",)
+"""The pages whose ``detail_context`` supplies the lead."""
 
 
 def missing_declarations(app: Flask) -> list[str]:
@@ -22,7 +24,9 @@ def missing_declarations(app: Flask) -> list[str]:
         blocks = app.jinja_env.get_template(pages.detail_template).blocks
         declared = {
             "columns": layout.columns or page_class.list_page is not CasePages.list_page,
-            "lead": layout.lead or (has_own_page and "lead" in blocks),
+            "lead": layout.lead
+            or pages.url in COMPUTED_LEADS
+            or (has_own_page and "lead" in blocks),
             "form groups": layout.form_groups or is_short or has_own_form,
         }
         missing += [f"{pages.url}: {name}" for name, value in declared.items() if not value]

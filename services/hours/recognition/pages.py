@@ -129,6 +129,8 @@ class Preview:
 class RecordPages(CasePages):
     """The pages of one kind of record. Coordinators also get a link to its import."""
 
+    detail_template = "recognition/record.html"
+
     def list_context(self, page: CasePage) -> dict[str, Any]:
         name = self.url.rpartition("/")[2]
         if name not in _IMPORTS or not current().has("coordinator"):

@@ -52,7 +52,7 @@ class VenuePages(CasePages):
             )
             figures.append(DetailRow(label, format_day(last)))
         met = [t(zh, en.capitalize()) for name, (zh, en) in STANDARD.items() if case.get(name)]
-        return {"figures": figures, "criteria_met": met}
+        return {"timeline_title": t("经过", "History"), "figures": figures, "criteria_met": met}
 
 
 def public_pages(context: Context) -> Pages:

@@ -6,7 +6,6 @@ from dataclasses import replace
 from typing import Any
 
 from flask import Response, request
-from shared.cases.tables import build_table
 
 from services.registers.awards.cases import documents
 from services.registers.awards.cases.nomination_fields import GROUP_ONLY, PERSON_ONLY
@@ -37,10 +36,11 @@ from shared.cases import (
     DetailRow,
     PageAction,
 )
+from shared.cases.display import format_day
 from shared.cases.pages import CasePages
 from shared.cases.repository import Permissions
+from shared.cases.tables import build_table
 from shared.pages import Form, Pages, done, show, t
-from shared.pages.words import on_day
 from shared.web import allow, current
 from shared.web.problems import language
 
@@ -190,7 +190,7 @@ class NominationPages(_AwardPages):
         award = context.store.awards.get_round(case["award_id"])
         if case["notice_from"]:
             last = last_notice_day(case, award, context)
-            rows.append(DetailRow(t("公示截止日期", "Last day of notice"), on_day(last)))
+            rows.append(DetailRow(t("公示截止日期", "Last day of notice"), format_day(last)))
         if not case.has_content:
             return {"extra_rows": rows}
         if honours := documents.describe_honours(case, context):

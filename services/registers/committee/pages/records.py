@@ -116,6 +116,7 @@ class MemberPages(CasePages):
             "back": (roster_url(term), t("名册", "Roster")),
             "extra_rows": [row for row in rows if row.text],
             "year": record.year,
+            "timeline_title": t("经过", "History"),
             "years": years,
             "figures": [
                 *(

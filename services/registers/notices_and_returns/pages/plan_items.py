@@ -37,10 +37,11 @@ class PlanItemPages(CasePages):
         can_list = current().reaches("coordinator", case["organisation_path"])
         direct = {each.name: reached_directly(each, assignments) for each in progress}
         return {
+            "timeline_title": t("经过", "History"),
             "meters": [
                 (
                     target_meter(each, case["year"]),
-                    figure_page_url(each.lines) if can_list and each.lines and each.reached else "",
+                    figure_page_url(each.lines) if can_list and each.lines else "",
                 )
                 for each in progress
             ],

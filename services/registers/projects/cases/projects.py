@@ -3,8 +3,6 @@
 from collections.abc import Iterable, Sequence
 from datetime import date
 
-from shared.cases.tables import link_labels
-
 from services.registers.case_forms.cases.form_settings import load_form
 from services.registers.case_forms.cases.options import (
     OFFICE_RECORD,
@@ -42,6 +40,7 @@ from shared.cases import (
     TimelineEvent,
     Transition,
 )
+from shared.cases.tables import link_labels
 from shared.pages import t
 from shared.pages.words import amount
 from shared.security.auth import Identity

@@ -2,8 +2,6 @@
 
 from typing import Any
 
-from shared.cases.tables import build_table
-
 from services.registers.context import Context
 from services.registers.projects.cases.calls import APPLICATIONS, describe_own_share
 from services.registers.projects.domain.budgets import budget_error
@@ -12,6 +10,7 @@ from services.registers.projects.store import MAX_LISTED
 from services.registers.projects.views import budget_usage, project_results
 from shared.cases import SYSTEM, CaseRepository, CaseView, Cell, DetailRow, ListColumn
 from shared.cases.pages import CasePages
+from shared.cases.tables import build_table
 from shared.pages import t
 from shared.pages.words import amount
 from shared.web import current
@@ -37,6 +36,7 @@ class ProjectPages(CasePages):
                 for target, value, href in results
                 if value
             ],
+            "timeline_title": t("经过", "History"),
             "used": round(aid.value + spent.value, 2),
             "budget_lines": budget_usage(case, results, self.context),
             "budget_error": error.text(language()) if error else "",

@@ -68,7 +68,7 @@ def test_training_is_recorded_for_several_volunteers(office_site: OfficeSite) ->
     assert find_form(page, "numbers")["numbers"].value.split() == ["Vaaa", "V999"]
     page = submit(find_form(page, "numbers"), numbers="Vaaa\nV333")
     assert flash_message(page) == "Training recorded."
-    assert len(page.html.select("main .item")) == 2
+    assert len(page.html.select("main tbody tr")) == 2
 
 
 def test_participants_pasted_by_name_are_previewed(office_site: OfficeSite) -> None:
@@ -102,7 +102,7 @@ def test_beneficiarys_evaluation_requires_the_beneficiarys_name(office_site: Off
     assert page.html.select_one("#e-score")
     page = submit(find_form(page, "score"), score="5")
     assert flash_message(page) == "Record saved."
-    facts = page.html.select_one("dl").text
+    facts = page.html.main.text
     assert all(text in facts for text in ("By a beneficiary", "李奶奶", "很耐心", "敬老院陪伴"))
 
 

@@ -184,7 +184,7 @@ def test_organiser_adds_and_edits_a_record_on_its_pages(
     if path == "places":
         form["map"] = "wgs84"  # the form requires the source of new coordinates
     page = form.submit().follow()
-    assert SAMPLES[path][0]["title"] in page.html.select_one("dl").text
+    assert SAMPLES[path][0]["title"] in page.html.h1.text
     page = page.click("Edit")
     assert page.html.h1.text == f"Edit {noun}"
     form = page.forms[0]

@@ -37,7 +37,7 @@ def test_town_cannot_read_a_villages_help_figures_unless_it_entered_them(
     reported_id = created.json["reported_id"]
     assert len(api("GET", "reported", None, IN_VILLAGE).json["items"]) == 1
     town_browser = visitor(app, OTHER_USER_ID, IN_TOWN)
-    assert len(town_browser.get("/desk/reported").html.select("main .item")) == rows_seen_by_town
+    assert len(town_browser.get("/desk/reported").html.select("main tbody tr")) == rows_seen_by_town
     assert town_browser.get(f"/desk/reported/{reported_id}", status="*").status_code == (
         200 if rows_seen_by_town else 404
     )

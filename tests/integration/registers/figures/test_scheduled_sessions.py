@@ -50,8 +50,11 @@ def test_a_scheduled_session_counts_as_held_only_from_its_day(
     [target] = item["targets"]
     assert (target["reached"], target["arranged"]) == (held, 1)
     browser = visitor(app, USER_ID, [("coordinator", VILLAGE_PATH)])
-    for page in (f"/desk/projects/{project}", f"/desk/tasks/{item['task_id']}"):
+    pages = [f"/desk/tasks/{item['task_id']}", f"/desk/projects/{project}"]
+    for page in pages:
+        assert len(browser.get(page).html.select("#history a[href^='/organise/']")) == held, page
+    for page in pages if held else pages[:1]:  # a project omits a figure of zero
         session_list = browser.get(page).click(
             href="what=session.*take=rows|take=rows.*what=session"
         )
-        assert len(session_list.lxml.xpath("//main//li[not(ancestor::nav)]")) == held, page
+        assert len(session_list.html.select("main tbody tr")) == held, page

@@ -14,7 +14,7 @@ def listed(county, key):
     )
     query = urlsplit(next(row["lines"] for row in figures if f"kind={key}" in row["lines"])).query
     page = county.browser("County").get(f"/desk/figures?{query}")
-    lines = [" ".join(row.text.split()) for row in page.html.select("main .item")]
+    lines = [" ".join(row.text.split()) for row in page.html.select("main tbody tr")]
     return county.ok("County", f"figures?{query}")["items"], lines
 
 

@@ -238,9 +238,14 @@ def test_coordinator_adds_judges_and_signs_applications_on_the_pages(
 ) -> None:
     browser = visitor(app, USER_ID, COORDINATOR)
     page = browser.get(f"/desk/calls/{call}")
-    text = page.html.text
-    assert "春风社工中心 · 申请40,000元 · 自筹20%，符合优先条件 · 已申报" in text
-    assert "0 / 100,000" in text
+    [row] = page.html.select("#proposals tbody tr")
+    assert [*row.stripped_strings][1:] == [
+        "春风社工中心",
+        "40,000",
+        "自筹20%，符合优先条件",
+        "已申报",
+    ]
+    assert "资助总额100,000元，已签约0元" in page
     form = page.click("新增项目申报").forms[0]
     assert (form["call_id"].value, form["organisation_id"].value) == (call, TOWN)
     for name, value in {"title": "第二个", "starts": "2026-04-01", "ends": "2026-10-01"}.items():

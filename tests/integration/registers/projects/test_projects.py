@@ -128,8 +128,10 @@ def test_spending_is_broken_down_by_budget_line(
     assert response.json["errors"][0]["field"] == "budget_line"
     browser = visitor(app, USER_ID, [("organiser", VILLAGE_PATH)])
     page = browser.get(f"/desk/projects/{project_id}")
-    assert "预算3,000元，已用350元" in page.text
-    assert "预算1,000元，已用580元" in page.text
+    lines = [" ".join(row.stripped_strings) for row in page.html.select("#budget tbody tr")]
+    assert lines == ["场地 3,000 350", "交通 2,000 0", "其他 1,000 580"]
+    assert "结余5,070元" in page
+    assert page.click("支出300元").click("暖心行动").request.path == page.request.path
     _, budget, _ = Document(io.BytesIO(page.click("Word").body)).tables
     assert [[cell.text for cell in row.cells] for row in budget.rows[1:]] == [
         ["场地", "3,000", "350", "2,650"],
@@ -149,7 +151,7 @@ def test_a_project_stored_without_budget_lines_still_works(
         store.database[name].update_many({}, {"$unset": newer_fields})
     browser = visitor(app, USER_ID, [("organiser", VILLAGE_PATH)])
     page = browser.get(f"/desk/projects/{project}")
-    assert "已用" not in page.text
+    assert not page.html.select("#budget table")
     assert len(Document(io.BytesIO(page.click("Word").body)).tables) == 2
     assert "暖心行动" in browser.get("/desk/registers/projects").text
     assert api("GET", "expenses").json["items"][0]["budget_line"] == ""

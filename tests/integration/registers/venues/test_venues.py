@@ -64,11 +64,13 @@ def test_venue_counts_sessions_held_there_by_any_organisation(
     upcoming = sample_events.activity("next", clock() + 24 * HOUR, place_id=key)
     deliver([by_town, upcoming])
     browser = visitor(app, USER_ID, [("organiser", VILLAGE_PATH)], language="en")
-    figures = [
-        element.text
-        for element in browser.get(f"/desk/places/{key}").html.select("dl")[1].select("dd")
-    ]
-    assert figures[:2] == ["1", "120"]
+    page = browser.get(f"/desk/places/{key}").html
+    assert [figure.text.strip() for figure in page.select(".stat-value")][:2] == ["1", "120"]
+    listed = browser.get("/desk/places").html.select_one("td[data-label='Sessions this year']")
+    assert listed.text.strip() == "1"
+    for path, count in ((TOWN_PATH, 1), (VILLAGE_PATH, 0)):  # only the town may open its activity
+        page = visitor(app, USER_ID, [("coordinator", path)]).get(f"/desk/places/{key}").html
+        assert len(page.select("#history a[href^='/organise/']")) == count
     assert "Scheduled until" in browser.get(f"/desk/places/{key}").text
     [row] = api("GET", "registers/places").json["items"]
     assert (row["sessions"], row["people"]) == (1, 120)
