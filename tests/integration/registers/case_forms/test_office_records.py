@@ -192,7 +192,7 @@ def test_organiser_adds_and_edits_a_record_on_its_pages(
     form["title"] = "新名称"
     page = form.submit().follow()
     assert "Changes saved." in page.text
-    assert "新名称" in page.html.select_one("dl").text
+    assert "新名称" in page.html.h1.text
 
 
 def test_a_plan_item_has_one_primary_action_and_asks_before_it_is_cancelled(

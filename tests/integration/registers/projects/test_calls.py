@@ -265,7 +265,7 @@ def test_coordinator_adds_judges_and_signs_applications_on_the_pages(
     form["verdict"] = "signed"
     page = form.submit().follow().click("暖心行动")
     assert page.request.path.startswith("/desk/projects/")
-    assert "40,000 / 100,000" in browser.get(f"/desk/calls/{call}").text
+    assert "已签约40,000元" in browser.get(f"/desk/calls/{call}").text
     clock.now = datetime(2026, 3, 6, 4, tzinfo=UTC)
     assert "新增项目申报" not in browser.get(f"/desk/calls/{call}").text
 
