@@ -30,7 +30,7 @@ def test_a_list_sorts_across_pages_and_states_its_limit(village, monkeypatch):
     browser = village.browser()
     first = browser.get(FAMILIES).click(href="sort=name")
     assert listed(first) == ["安宁", "闫红"]
-    assert listed(first.click(href="cursor=.")) == ["张兰"]
+    assert listed(first.click(href="cursor=[^&]")) == ["张兰"]
     assert listed(first.click(href="sort=-name")) == ["张兰", "闫红"]
     assert listed(browser.get(f"{FAMILIES}?sort=address")) == listed(browser.get(FAMILIES))
     for cursor in ("x", paging.encode([-1]), paging.encode(["安"])):
