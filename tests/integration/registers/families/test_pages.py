@@ -84,6 +84,8 @@ def test_a_family_leads_with_its_need_and_has_one_timeline(village):
     page.mustcontain("桥**", "在**", "走访1次，慰问1次", no=["桥头", "药快用完", "儿童人数"])
     log = [(row["case_id"], row["action"]) for row in village.database.case_accesses.find()]
     assert log == [(family_id, "view")]
+    [reveal] = [form for form in page.forms.values() if 'value="address"' in form.text]
+    reveal.submit().mustcontain("桥头3号", no="杭州")
     own = village.browser(volunteer).get(url)
     own.mustcontain("帮忙买药", no=["米和油", "见到了", "慰问1次", "在**"])
 
