@@ -70,10 +70,31 @@ class Merges:
 
     def lock(self, origin: str, session: ClientSession) -> Merge:
         """Return the current merge. The write keeps it current until the transaction commits."""
+        return Merge.from_person(self._lock(origin, session))
+
+    def _lock(self, key: str, session: ClientSession) -> Document:
         person = self._people.find_one_and_update(
-            {"_id": origin}, {"$inc": {"merge_locks": 1}}, MERGE_FIELDS, session=session
+            {"_id": key}, {"$inc": {"merge_locks": 1}}, MERGE_FIELDS, session=session
         )
-        return Merge.from_person(person or {"_id": origin})
+        return person or {"_id": key}
+
+    def align(self, merge: Merge, session: ClientSession | None = None) -> Merge:
+        """Return the merge with the chain that the records in it state; a session locks them.
+
+        Each record of a chain has its own event. Aligned, all of them change their holder with the
+        event of the record that was merged or separated, whichever event arrives first.
+        """
+        chain, position = merge.chain, 0
+        while position < len(chain):
+            key = chain[position]
+            position += 1
+            person = self._lock(key, session) if session else self._find([key]).get(key, {})
+            passed, onward = chain[:position], person.get("merge_chain", ())
+            is_cycle = not {merge.origin, *passed}.isdisjoint(onward)  # states of different times
+            if is_cycle or merge.origin not in person.get("merged_ids", ()):
+                break
+            chain = (*passed, *onward)
+        return Merge(merge.origin, chain, tuple(dict.fromkeys((*merge.holders, *chain))))
 
     def follow(self, volunteer_ids: Iterable[str]) -> None:
         """Move the declared rows of the merges that involve these records."""

@@ -105,11 +105,6 @@ def _cover_fault(changes: list[str], rows: list, counted_on: int, places: int) -
 def nobody_is_notified_twice(county):
     """Require the messages that one change sends to one person to differ."""
     query = {"about.activity_id": {"$exists": True}, "merged_from": None}
-    events = county.bus.published
-    if any(len(event["data"].get("merge_chain") or ()) > 1 for event in events):
-        # Each profile of a chain has its own event, and so is separated in a change of its own.
-        moves = [event["id"] for event in events if event["data"].get("profiles_changed")]
-        query["event_id"] = {"$nin": moves}
     sent = Counter(
         (row["volunteer_id"], row["kind"], row["at"], *row["texts"]["en"].values())
         for row in county.db.notifications["messages"].find(query)

@@ -4,9 +4,11 @@ Undoing the merge moves them back. The *origin* is the duplicate, and the *holde
 should have its data now. Each shift is one transaction, and a rerun finishes the rest.
 """
 
+from collections import defaultdict
 from collections.abc import Iterable, Sequence
 from datetime import datetime
 from functools import partial
+from typing import NamedTuple
 
 from pymongo.client_session import ClientSession
 
@@ -31,28 +33,53 @@ from shared.language.stored_texts import MERGED
 from shared.replicas.merges import Merge
 
 
+class _Move(NamedTuple):
+    sign_up_id: str
+    origin: str
+
+
 def follow_merges(volunteer_ids: Iterable[str], *, context: Context) -> set[str]:
     """Move the data of merges that involve these profiles; return the ids that have or had it.
 
     Raises Hold (retry later).
     """
-    involved = context.store.merges.involving(volunteer_ids)
-    for merge in involved:
-        _follow(merge, context)
-    return {key for merge in involved for key in merge.holders}
-
-
-def _follow(merge: Merge, context: Context) -> None:
-    """Move one duplicate's sign-ups, and recompute the results of finished courses."""
     store = context.store
-    rows = store.merged_sign_ups.list_for_people(merge.holders)
-    rows = [row for row in rows if merge.origin in profile_changes_domain.split(row)]
+    involved = store.merges.involving(volunteer_ids)
+    sign_ups = {
+        merge: _list_sign_ups(merge, context) for merge in map(store.merges.align, involved)
+    }
+    moves: dict[tuple[str, str], list[_Move]] = defaultdict(list)
+    for merge, rows in sign_ups.items():
+        for row in _filter_misplaced(rows, merge, context):
+            moves[row["shift_id"], merge.holder].append(_Move(row["_id"], merge.origin))
+    for group in moves.values():
+        store.transaction(partial(_move_together, group, context))
+    for merge, rows in sign_ups.items():
+        _update_activities(rows, merge, context)
+    for merge in involved:
+        store.merges.move_rows(merge)
+    return {key for merge in sign_ups for key in merge.holders}
+
+
+def _list_sign_ups(merge: Merge, context: Context) -> list[SignUp]:
+    rows = context.store.merged_sign_ups.list_for_people(merge.holders)
+    return [row for row in rows if merge.origin in profile_changes_domain.split(row)]
+
+
+def _filter_misplaced(rows: list[SignUp], merge: Merge, context: Context) -> list[SignUp]:
     # The lessons of a revoked pass stay behind: they would earn the holder a new pass.
-    results = store.people.require(merge.origin).get("earned", ()) if merge.chain else ()
+    results = context.store.people.require(merge.origin).get("earned", ()) if merge.chain else ()
     revoked = {result["activity_id"] for result in results if result.get("revoked")}
-    for row in rows:
-        if row["volunteer_id"] != merge.holder and row["activity_id"] not in revoked:
-            store.transaction(partial(_move_sign_up, row["_id"], merge.origin, context))
+    return [
+        row
+        for row in rows
+        if row["volunteer_id"] != merge.holder and row["activity_id"] not in revoked
+    ]
+
+
+def _update_activities(rows: list[SignUp], merge: Merge, context: Context) -> None:
+    """Recompute the results of finished courses, and bring restored sign-ups up to date."""
+    store = context.store
     course_ids = {row["activity_id"] for row in rows if row.get("gives") == TRAINING}
     ended_ids = {row["activity_id"] for row in rows if row["status"] not in rules.ACTIVE_STATUSES}
     for activity in store.activities.get_many(course_ids | ended_ids).values():
@@ -61,22 +88,41 @@ def _follow(merge: Merge, context: Context) -> None:
         if activity["_id"] in ended_ids and required(activity["ends_at"]) > context.clock():
             # A restored sign-up has missed the edits that were made while it was ended.
             reschedule_sign_ups(activity["_id"], context=context)
-    store.merges.move_rows(merge)
 
 
-def _move_sign_up(key: str, origin: str, context: Context, session: ClientSession) -> None:
+def _lock_merge(origin: str, context: Context, session: ClientSession) -> Merge:
+    return context.store.merges.align(context.store.merges.lock(origin, session), session)
+
+
+def _move_together(moves: list[_Move], context: Context, session: ClientSession) -> None:
+    """Move sign-ups of one shift, then announce each resulting status once."""
     store = context.store
     transaction = TransactionContext(store, context.settings, context.clock(), session)
-    holder = store.merges.lock(origin, session).holder
+    statuses = {
+        row["_id"]: row["status"]
+        for move in moves
+        for row in _move_sign_up(move, context, transaction)
+    }
+    for key, status in statuses.items():
+        row = store.sign_ups.get(key, session)
+        if row and row["status"] == status:  # a promotion has its own message
+            activity = store.activities.require(row["activity_id"], session)
+            announce_status(row, activity, transaction, profiles_changed=True)
+
+
+def _move_sign_up(move: _Move, context: Context, transaction: TransactionContext) -> list[SignUp]:
+    """Move the origin's part of a sign-up to its holder; return the sign-ups to announce."""
+    store, session, (key, origin) = context.store, transaction.session, move
+    holder = _lock_merge(origin, context, session).holder
     source = store.sign_ups.get(key, session)
     # If the holder is not replicated yet, its own event resumes the merge.
     if not source or source["volunteer_id"] == holder or not store.people.get(holder, session):
-        return
+        return []
     staying = profile_changes_domain.split(source)
     if origin not in staying:
-        return
+        return []
     # Parts that go to the same profile go together, so that nobody is told of a state in between.
-    merges = [store.merges.lock(other, session) for other in sorted(staying)]
+    merges = [_lock_merge(other, context, session) for other in sorted(staying)]
     moving = {merge: staying.pop(merge.origin) for merge in merges if merge.holder == holder}
     target = store.sign_ups.get(id_from(source["shift_id"], holder), session)
     parts = profile_changes_domain.split(target) if target else {}
@@ -87,7 +133,7 @@ def _move_sign_up(key: str, origin: str, context: Context, session: ClientSessio
             part = profile_changes_domain.join(parts[merge.origin], part)
         parts[merge.origin] = part
     if not profile_changes_domain.can_combine(parts):
-        return
+        return []
     activity = store.activities.require(source["activity_id"], session)
     remaining = _replace(source, staying, source["volunteer_id"], None, activity, transaction)
     moved = required(_replace(target, parts, holder, source, activity, transaction))
@@ -101,17 +147,21 @@ def _move_sign_up(key: str, origin: str, context: Context, session: ClientSessio
     store.places.set_counts(activity["_id"], store.sign_up_sync.counts(activity, session), session)
 
     has_moved_best = originals.best_origin(source) in parts
+    changed: list[SignUp] = []
     if remaining:
         had_place = source["status"] == "accepted" and not has_moved_best
-        _announce(remaining, [], activity, transaction, had_place=had_place)
+        changed += _review_status(remaining, [], activity, transaction, had_place=had_place)
     before = [source, target] if target else [source]
     had_place = any(row["status"] == "accepted" for row in before[not has_moved_best :])
     # A combined sign-up's messages reach only one of its people, so a separation notifies both.
-    _announce(moved, [] if remaining else before, activity, transaction, had_place=had_place)
+    changed += _review_status(
+        moved, [] if remaining else before, activity, transaction, had_place=had_place
+    )
     for child in restored_children:
-        _announce(child, [], activity, transaction, had_place=False)
+        changed += _review_status(child, [], activity, transaction, had_place=False)
     for row in before:
         promote_next(records.counter_id(row["shift_id"], row["role_id"]), transaction)
+    return changed
 
 
 def _check_out_if_both_in(part: SignUp, target: SignUp | None, now: datetime) -> SignUp:
@@ -165,29 +215,29 @@ def _move_children(
     return restored
 
 
-def _announce(
+def _review_status(
     written: SignUp,
     before: Sequence[SignUp],
     activity: Activity,
     transaction: TransactionContext,
     *,
     had_place: bool,
-) -> None:
-    """Notify the volunteer, unless all that was said about the rows ``before`` is still true.
+) -> list[SignUp]:
+    """Return the sign-up to announce, unless the messages about ``before`` are still true.
 
     A place that comes back after it has gone to someone else becomes one on the waitlist.
     """
     store, session, now = transaction.store, transaction.session, transaction.now
     row = required(store.sign_ups.get(written["_id"], session))
     if row["end"] <= now or row["status"] != written["status"] or row.get("voided"):
-        return
+        return []
     if not had_place and _waitlist_if_overfull(row, activity, transaction):
-        return
+        return []
     if before and not any(
         old["status"] != row["status"] or originals.has_changed(old) for old in before
     ):
-        return
-    announce_status(row, activity, transaction, profiles_changed=True)
+        return []
+    return [row]
 
 
 def _waitlist_if_overfull(row: SignUp, activity: Activity, transaction: TransactionContext) -> bool:

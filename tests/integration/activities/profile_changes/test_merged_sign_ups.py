@@ -98,6 +98,53 @@ def test_cancelled_place_stays_cancelled_through_a_chain_and_returns_with_the_un
     assert event_names(events) == ["sign_up_accepted"]
 
 
+@pytest.mark.parametrize("order", [1, -1], ids=["absorbed first", "absorbed last"])
+def test_chain_is_merged_and_separated_in_one_change_each(service, story, order):
+    old, kept, last = service.put_volunteers(3)
+    for person in (last, old, kept):
+        story.join(person)
+    story.merge(old, kept)
+
+    def deliver(*chain):
+        """Deliver the two profiles' events, and return who is notified."""
+        events = []
+        states = [(old, [kept, *chain], [kept, last], []), (kept, [*chain], [last], [old])]
+        for person, into, targets, absorbed in states[::order]:
+            story.change(
+                person,
+                status="left" if into else "active",
+                merged_into=into[-1] if into else None,
+                merge_chain=into,
+                merge_targets=targets,
+                merged_ids=absorbed,
+            )
+            events += service.publish_events()
+        return sorted(event["data"]["volunteer_id"] for event in events)
+
+    deliver()
+    on_merging = deliver(last)
+    assert story.statuses(old, kept, last) == [None, None, "accepted"]
+    assert (on_merging, deliver()) == ([], sorted([kept, last]))
+    assert story.statuses(old, kept, last) == [None, "accepted", "accepted"]
+
+
+def test_two_merges_that_are_applied_together_send_one_message(service, story):
+    old, kept, last, other = service.put_volunteers(4)
+    for person in (last, other, old, kept):
+        story.join(person)
+    service.publish_events()
+    for person, chain in ((old, [kept, last]), (kept, [last])):
+        state = {
+            "status": "left",
+            "merged_into": last,
+            "merge_chain": chain,
+            "merge_targets": chain,
+        }
+        service.store.database["people"].update_one({"_id": person}, {"$set": state})
+    story.change(last, merged_into=None, merge_chain=[], merge_targets=[], merged_ids=[old, kept])
+    assert event_names(service.publish_events()) == ["sign_up_accepted"]
+
+
 def test_a_decision_names_the_places_owner_but_a_suspension_does_not(service, story):
     """The undo moves messages to ``merged_from``, who must not read why another was suspended."""
     old, kept = service.put_volunteers(2)
