@@ -163,12 +163,33 @@ def _note_merge(
         return {}
     if survivor["password_hash"]:
         name = "merge" if has_powers(survivor, context.store, session) else "handover"
+        if closes_powers(duplicate, survivor, context.store, session):
+            name = "handover"
+            context.store.token_revocations.revoke(survivor["_id"], at, session)
         return evidence.add_step(survivor, name, by, at, record_id)
     # Whoever has the survivor's phone could now claim the duplicate's hours.
     is_new_number = duplicates_domain.opens_to_another_phone(duplicate, survivor)
     if is_new_number and not duplicate.get("by_name_only"):
         return evidence.add_step(survivor, "phone", by, at, record_id)
     return {}
+
+
+def closes_powers(
+    duplicate: Volunteer, survivor: Volunteer, store: Store, session: ClientSession | None = None
+) -> bool:
+    """Return whether the merge makes the survivor's own powers wait for a second coordinator.
+
+    One coordinator can give an invented account any power below her own role. Such a power must not
+    let it take the place of someone who used her account, or on whom others rely.
+    """
+    is_office_staff = any(entry["role"] != "organiser" for entry in roles.history(survivor))
+    if is_office_staff or not (survivor["password_hash"] and has_powers(survivor, store, session)):
+        return False
+    absorbed = (store.people.get(key, session) for key in duplicate.get("merged_ids", ()))
+    return any(
+        row["password_hash"] or row.get("phone_proved_at") or has_powers(row, store, session)
+        for row in (duplicate, *absorbed)
+    )
 
 
 def undo_merge(duplicate_id: str, *, reason: str, actor: Identity, context: Context) -> Volunteer:

@@ -10,6 +10,7 @@ from services.volunteers.duplicates.api import MergeInput, NotDuplicateInput, Un
 from services.volunteers.duplicates.domain import SameProfile, has_document, opens_to_another_phone
 from services.volunteers.duplicates.operations import (
     check_merge,
+    closes_powers,
     dismiss_duplicate,
     merge_volunteers,
     undo_merge,
@@ -173,6 +174,7 @@ def _render_comparison(duplicate: Volunteer, into: str, form: Form, context: Con
         rows=_compare(survivor, duplicate, context),
         obstacle=check.trouble,
         documents_differ=has_document(duplicate),
+        closes_powers=closes_powers(duplicate, survivor, context.store),
         phones_differ=opens_to_another_phone(duplicate, survivor),
     )
 

@@ -3,6 +3,7 @@
 Reversible and Not lost are checked around each step, by ``merge_trails``.
 """
 
+from services.volunteers.people.views import has_closed_powers
 from tests.simulation.feature import Feature, NotApplicable
 from tests.simulation.features.merge_trails import following_merge, messages_follow_their_owner
 from tests.simulation.features.picking import people_where, pick_coordinator, pick_subject
@@ -24,6 +25,11 @@ def _merge(county, turn, duplicate, survivor, manner=""):
     body = {"into": survivor.id, "reason": "当面核对过证件", "documents_checked": True}
     with following_merge(county, duplicate, survivor):
         county.call(coordinator, f"POST volunteers/{duplicate.id}/merge", **body)
+    if has_closed_powers(county.profile(survivor), county.system.contexts["volunteers"].store):
+        # A colleague confirms her at once, so that she goes on using her powers.
+        for colleague in county.staff("coordinator", county.profile(survivor)["organisation_id"]):
+            if county.send(colleague, f"POST volunteers/{survivor.id}/vouch").ok:
+                break
     county.expire_tokens()
 
 

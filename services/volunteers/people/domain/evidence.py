@@ -6,7 +6,7 @@ a coordinator who took no part in it confirms the owner in person:
 reset     the password was set with a code sent by SMS or email       no powers
 claim     a listed record was claimed with a code sent by SMS         no powers
 handover  one coordinator accepted a claim or merged a profile in     no powers, no spending
-merge     the same, for an account that holds powers of its own       no spending
+merge     the same, where the account's own powers stay open          no spending
 phone     staff changed the phone number                              its codes are provisional
 identity  staff changed the ID number                                 it proves nothing
 age       staff changed an adult's birth date to a minor's            no guardians

@@ -29,6 +29,7 @@ from tests.integration.volunteers.claimants import (
     enter_with_document,
     file_claim,
 )
+from tests.integration.volunteers.people.test_guardians import link, register_child
 from tests.integration.volunteers.registration.test_registration_pages import filled_form
 from tests.pages import open_browser
 from tests.unit.volunteers.samples import PASSWORD, card
@@ -414,6 +415,37 @@ def test_merge_leaves_the_survivors_own_powers_open(service):
     organiser = service.person("organiser")
     merge(service, add_listed(service), organiser["_id"])
     assert identity_of(service, service.sign_in(organiser["phone"])).has("organiser")
+
+
+@pytest.mark.parametrize("way", ["linked first", "linked afterwards", "through a record"])
+def test_invented_guardian_takes_a_mothers_place_only_after_a_second_confirmation(service, way):
+    mother, child = service.person("volunteer")["_id"], register_child(service)
+    invented, _ = register(service, phone=SPARE)
+    link(service, child, mother)
+    if way == "linked afterwards":
+        give_pairing(service, invented)
+    else:
+        link(service, child, invented)
+    if way == "through a record":
+        record, _ = enter_with_document(service, number=card(sequence=494), phone=HER_PHONE)
+        merge(service, mother, record)
+        mother = record
+    earlier = service.sign_in(SPARE)
+    merge(service, mother, invented)
+    link(service, child, invented)
+    service.clock.advance(seconds=5)
+    assert identity_of(service, service.sign_in(SPARE)).child_ids == ()
+    assert service.call("GET", "/volunteers/me", headers=earlier).status_code == 401
+    assert problem(vouch(service, invented, "coordinator")) == (403, "issuer-vouches")
+    vouch(service, invented, "administrator")
+    assert identity_of(service, service.sign_in(SPARE)).child_ids == (child,)
+
+
+def test_merging_her_second_account_never_locks_a_coordinator_out(service):
+    coordinator, (twin, _) = service.person("coordinator"), register(service, phone=SPARE)
+    body = {"into": coordinator["_id"], "reason": "同一个人", "documents_checked": True}
+    assert service.call("POST", f"/volunteers/{twin}/merge", "root", json=body).status_code == 200
+    assert identity_of(service, service.sign_in(coordinator["phone"])).has("coordinator")
 
 
 def test_merge_into_a_record_with_another_phone_lets_no_code_claim_the_hours(service):
