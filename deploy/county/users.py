@@ -17,11 +17,10 @@ _EXPIRY_MARGIN = timedelta(minutes=2)
 
 @dataclass
 class Api:
-    """An installation's API. ``now`` is its time; ``translate`` is applied to request bodies."""
+    """An installation's API. ``now`` is its time."""
 
     client: Client
     now: Callable[[], datetime] = lambda: datetime.now(UTC)
-    translate: Callable[[Any], Any] = lambda body: body
 
     @property
     def visitor(self) -> "User":
@@ -63,8 +62,6 @@ class User:
 
     def upload(self, path: str, file: tuple[str, bytes, str], **fields: str) -> JsonDict:
         """Upload a file (name, content, media type) with a form's fields."""
-        name, content, media_type = file
-        file, fields = (self.api.translate(name), content, media_type), self.api.translate(fields)
         key = f"{self.phone} {path} {file} {fields}"
         return self.api.client.upload(_ROOT + path, file, token=self.token(), key=key, **fields)
 
@@ -78,7 +75,6 @@ class User:
         headers: Mapping[str, str] | None = None,
     ) -> Response:
         """Send a request and return its response, even if that is a refusal."""
-        body = self.api.translate(body)
         key = f"{self.phone} {method} {path} {body}" if keyed else None
         return self.api.client.send(
             method, _ROOT + path, body, token=self.token(), key=key, headers=headers

@@ -3,22 +3,23 @@
 from collections.abc import Callable, Iterable, Sequence
 from datetime import datetime, timedelta
 from functools import partial
-from itertools import cycle, islice
+from itertools import cycle, groupby, islice
 
 from deploy.county import actions
 from deploy.county.clock import Timeline
 from deploy.county.users import User
 from deploy.county.waiting import wait_for
 from deploy.example import county, programme
-from deploy.example.early_history import early_activities
+from deploy.example.early_history import EarlyActivity, early_activities
+from deploy.example.planning import create_items
 from deploy.example.population import register_residents
 from deploy.example.programme import ExampleActivity
 from deploy.example.state import ExampleCounty
 from shared.ids import id_from
 from shared.json_types import JsonDict
 
-_EARLY_MINUTES, _LESSONS, _CHECKED_IN = 10, 3, 4
-_NOTICE_DAYS, _INTAKE_MONTHS = 10, 3
+_LESSONS, _CHECKED_IN = 3, 4
+_NOTICE_DAYS, _INTAKE_MONTHS = 10, 4
 
 
 class Rota:
@@ -34,46 +35,55 @@ class Rota:
 
 
 def simulate_early_history(example: ExampleCounty, on_progress: Callable[[datetime], None]) -> None:
-    """Hold each month's activity. Newcomers register a quarter at a time, which is quicker."""
-    months = early_activities(example.today.date())
-    for index, (event, names) in enumerate(months):
-        example.clock.move_to(example.at(event.day - _NOTICE_DAYS, event.hour))
-        if index % _INTAKE_MONTHS == 0:
-            quarter = months[index : index + _INTAKE_MONTHS]
-            register_residents(example, {name for month in quarter for name in month.names})
-        timeline, activity = Timeline(), _publish(example, event)
-        [shift] = activity["shifts"]
-        rows = _sign_up(example, shift, names)
-        _schedule_shift(example, timeline, event, shift, rows[event.absent :])
+    """Hold each month's activity, under that year's plan."""
+    history = early_activities(example.today.date())
+    for year, group in groupby(history, lambda month: example.at(month.event.day).year):
+        months = list(group)
+        create_items(example, year)
+        with example.stack.without_workers("registers"):
+            for first in range(0, len(months), _INTAKE_MONTHS):
+                timeline = _open_season(example, months[first : first + _INTAKE_MONTHS])
+                timeline.run(example.clock, on_progress)
+
+
+def _open_season(example: ExampleCounty, months: Sequence[EarlyActivity]) -> Timeline:
+    """Register a few months' newcomers, publish and fill the activities, and schedule them."""
+    timeline, first = Timeline(), months[0].event
+    names = {name for month in months for name in month.names}
+    register_residents(example, names, until=example.at(first.day - _NOTICE_DAYS, first.hour))
+    activities = example.map(lambda month: _publish(example, month.event), months)
+    for month, activity in zip(months, activities, strict=True):
+        event, [shift] = month.event, activity["shifts"]
+        people = _sign_up(example, shift, month.names)
+        _schedule_shift(example, timeline, event, shift, people[event.absent :])
         _schedule_results(example, timeline, event, activity)
-        timeline.run(example.clock, on_progress)
+    return timeline
 
 
 def simulate_history(
-    example: ExampleCounty, rota: Rota, on_progress: Callable[[datetime], None]
+    example: ExampleCounty, timeline: Timeline, rota: Rota, on_progress: Callable[[datetime], None]
 ) -> tuple[JsonDict, str]:
-    """Publish and fill the past activities, then run them in chronological order.
+    """Publish and fill the past activities, add them to the timeline and run it.
 
     Returns the last shift, and the ID of a volunteer who did not check in there and needs a
     back-entry.
     """
-    timeline, event = Timeline(), programme.SATURDAYS
+    event = programme.SATURDAYS
     days = [week.day for week in programme.saturdays(example.today.date())]
     activity = _publish(example, event, days)
     for shift in activity["shifts"]:
         _schedule_shift(example, timeline, event, shift, _sign_up(example, shift, programme.CARERS))
     _schedule_closing(example, timeline, event, activity)
-    for event in programme.past(example.today.date()):
-        activity = _publish(example, event)
+    for event, activity in _publish_all(example, programme.past(example.today.date())):
         [shift] = activity["shifts"]
         extra = ["volunteer"] if event.title in programme.VOLUNTEER_EVENINGS else []
-        rows = _sign_up(example, shift, [*rota.take(event), *extra])
-        _schedule_shift(example, timeline, event, shift, rows[event.absent :])
+        people = _sign_up(example, shift, [*rota.take(event), *extra])
+        _schedule_shift(example, timeline, event, shift, people[event.absent :])
         if event.title in programme.CLOSED:
             _schedule_results(example, timeline, event, activity)
     _schedule_course(example, timeline, rota)
     timeline.run(example.clock, on_progress)
-    return shift, rows[0]["volunteer_id"]
+    return shift, people[0]
 
 
 def _schedule_shift(
@@ -81,15 +91,18 @@ def _schedule_shift(
     timeline: Timeline,
     event: ExampleActivity,
     shift: JsonDict,
-    sign_ups: Sequence[JsonDict],
+    volunteer_ids: Sequence[str],
 ) -> None:
-    """Schedule a shift's roll calls; the last volunteer leaves a little early."""
+    """Schedule a shift's roll calls. The demo volunteer, who is last, leaves her evenings early."""
     roll_call = partial(actions.roll_call, _organiser(example, event), shift)
-    ids, (start, end) = [row["sign_up_id"] for row in sign_ups], actions.times_of(shift)
-    early = timedelta(minutes=programme.VOLUNTEER_EVENINGS.get(event.title, _EARLY_MINUTES))
+    ids = [id_from(shift["shift_id"], key) for key in volunteer_ids]
+    (start, end), staying = actions.times_of(shift), ids
     timeline.at(start, partial(roll_call, "in", ids))
-    timeline.at(end - early, partial(roll_call, "out", ids[-1:]))
-    timeline.at(end, partial(roll_call, "out", ids[:-1]))
+    if event.title in programme.VOLUNTEER_EVENINGS:
+        early = timedelta(minutes=programme.VOLUNTEER_EVENINGS[event.title])
+        timeline.at(end - early, partial(roll_call, "out", ids[-1:]))
+        staying = ids[:-1]
+    timeline.at(end, partial(roll_call, "out", staying))
     timeline.at(end, partial(_wait_for_credits, example, shift, len(ids)))
 
 
@@ -128,11 +141,11 @@ def _schedule_course(example: ExampleCounty, timeline: Timeline, rota: Rota) -> 
     """Schedule the completed course. One learner misses a lesson; another misses two and fails."""
     event = programme.COURSE
     activity = _publish(example, event, _lesson_days(event))
-    rows = _sign_up(example, activity["shifts"][0], ["volunteer", *rota.take(event)])
+    people = _sign_up(example, activity["shifts"][0], ["volunteer", *rota.take(event)])
     for lesson, shift in enumerate(activity["shifts"]):
         roll_call = partial(actions.roll_call, _organiser(example, event), shift)
-        present, (start, end) = rows[: len(rows) - lesson], actions.times_of(shift)
-        ids = [id_from(shift["shift_id"], row["volunteer_id"]) for row in present]
+        present, (start, end) = people[: len(people) - lesson], actions.times_of(shift)
+        ids = [id_from(shift["shift_id"], key) for key in present]
         timeline.at(start, partial(roll_call, "in", ids))
         timeline.at(end - timedelta(minutes=1), partial(roll_call, "out", ids))
     _schedule_closing(example, timeline, event, activity)
@@ -144,10 +157,11 @@ def _lesson_days(course: ExampleActivity) -> list[int]:
 
 def publish_upcoming(example: ExampleCounty, rota: Rota) -> None:
     """Publish the next two weeks, with a course and a shift for those who passed the last one."""
-    for event in programme.UPCOMING:
-        _sign_up(example, _publish(example, event)["shifts"][0], rota.take(event))
-    for shift in _publish(example, programme.MEALS, programme.MEAL_DAYS)["shifts"]:
-        _sign_up(example, shift, rota.take(programme.MEALS))
+    for event, activity in _publish_all(example, programme.UPCOMING):
+        _sign_up(example, activity["shifts"][0], rota.take(event))
+    for event, days in programme.REPEATED:
+        for shift in _publish(example, event, days)["shifts"]:
+            _sign_up(example, shift, rota.take(event))
     saturdays = programme.coming_saturdays(example.today.date())
     for shift in _publish(example, programme.SATURDAYS, saturdays)["shifts"]:
         _sign_up(example, shift, (name for name in programme.CARERS if name != "volunteer"))
@@ -162,8 +176,10 @@ def publish_upcoming(example: ExampleCounty, rota: Rota) -> None:
     _organiser(example, draft).post("activities", _build_draft(example, draft, [draft.day]))
 
 
-def start_current_shift(example: ExampleCounty, rota: Rota, now: datetime) -> JsonDict:
-    """Return a shift that is under way, with some people checked in.
+def start_current_shift(
+    example: ExampleCounty, rota: Rota, now: datetime
+) -> tuple[JsonDict, list[str]]:
+    """Return a shift that is under way, and the names of those who have yet to check in.
 
     The example's volunteer account is left out, to be free for the guided tour.
     """
@@ -174,21 +190,36 @@ def start_current_shift(example: ExampleCounty, rota: Rota, now: datetime) -> Js
     example.clock.move_to(actions.times_of(shift)[0])
     scan = {"token": _organiser(example, duty).get(f"shifts/{shift['shift_id']}/code")["url"]}
     example.map(lambda name: example.users[name].post("check-ins", scan), names[:_CHECKED_IN])
-    return shift
+    return shift, names[_CHECKED_IN:]
 
 
 def _organiser(example: ExampleCounty, event: ExampleActivity) -> User:
     return example.users[county.ORGANISERS[event.unit]]
 
 
-def _sign_up(example: ExampleCounty, shift: JsonDict, names: Iterable[str]) -> list[JsonDict]:
-    return example.map(lambda name: actions.sign_up(example.users[name], shift), names)
+def _sign_up(example: ExampleCounty, shift: JsonDict, names: Iterable[str]) -> list[str]:
+    """Sign volunteers up and return their IDs. Idempotency keys would add two writes each."""
+    path = f"shifts/{shift['shift_id']}/sign-ups"
+
+    def sign_up(user: User) -> str:
+        response = user.send("POST", path, {}, keyed=False)
+        if response.problem != "already-signed-up":  # the answer to a retry
+            response.checked(f"POST {path}")
+        return user.volunteer_id
+
+    return example.map(sign_up, [example.users[name] for name in names])
 
 
 def _publish(example: ExampleCounty, event: ExampleActivity, days: Sequence[int] = ()) -> JsonDict:
     """Publish an activity with a shift on each of ``days``, by default on its own day."""
     body = _build_draft(example, event, days or [event.day])
     return actions.publish(_organiser(example, event), body)
+
+
+def _publish_all(
+    example: ExampleCounty, events: Sequence[ExampleActivity]
+) -> Iterable[tuple[ExampleActivity, JsonDict]]:
+    return zip(events, example.map(partial(_publish, example), events), strict=True)
 
 
 def _build_draft(example: ExampleCounty, event: ExampleActivity, days: Sequence[int]) -> JsonDict:

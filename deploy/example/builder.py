@@ -1,13 +1,17 @@
-"""Create the example through the HTTP API, simulating up to two years in under a minute."""
+"""Create the example through the HTTP API, simulating up to two years in under a minute.
+
+Most of the cost is per batch of events, not per event. So requests are sent in bursts, and workers
+that a step does not need are stopped, to consume its events together afterwards.
+"""
 
 from collections.abc import Callable, Sequence
 from contextlib import closing
 from datetime import datetime, time
 from pathlib import Path
 
-from deploy.county.clock import local_zone, midnight
+from deploy.county.clock import Timeline, local_zone, midnight
 from deploy.demo.rehearsal_clock import RehearsalClock
-from deploy.example import early_history, programme
+from deploy.example import early_history, programme, tour
 from deploy.example.activities import (
     Rota,
     publish_upcoming,
@@ -17,16 +21,17 @@ from deploy.example.activities import (
 )
 from deploy.example.committee import elect_committee
 from deploy.example.duty import create_duty
-from deploy.example.families import create_families, create_timed_visits
-from deploy.example.language import Language
+from deploy.example.families import create_timed_visits, schedule_families
+from deploy.example.language import STORED_IN, Language
 from deploy.example.manifest_file import ExampleManifest
-from deploy.example.office_work import create_office_work, request_archives
-from deploy.example.planning import create_plan, finish_last_year
+from deploy.example.office_work import create_office_work, request_archives, schedule_recognition
+from deploy.example.planning import create_plan, finish_past_items
 from deploy.example.population import add_former_volunteer, form_teams, found_county
 from deploy.example.returns import send_notice
-from deploy.example.rights_desk import create_rights_desk
+from deploy.example.rights_desk import schedule_rights_desk
 from deploy.example.state import ExampleCounty
 from deploy.example.user_records import list_record_ids
+from deploy.example.venues import create_venues, set_up_kiosk
 from deploy.local.banner import SignIn
 from deploy.local.stack import Stack
 
@@ -61,44 +66,47 @@ class ExampleBuilder:
 
         with closing(example):
             before = list_record_ids(example.databases)
-            report("organisations and people", 1)
-            found_county(example)
-            simulate_early_history(example, lambda day: report(f"activities of {day:%B %Y}", 2))
-            self.clock.move_to(example.at(programme.FIRST_DAY, _MORNING))
-            report("teams and the plan", 3)
-            form_teams(example)
-            create_plan(example)
-            elect_committee(example)
-            shift, absent_id = simulate_history(
-                example, rota, lambda day: report(f"shifts of {day:%d %B}", 4)
-            )
-            report("office work", 5)
-            self.clock.move_to(example.at(-1, _EVENING))
-            example.run_concurrently(
-                lambda: create_office_work(example, shift, absent_id),
-                lambda: create_rights_desk(example),
-                lambda: create_families(example),
-            )
-            create_timed_visits(example)
-            send_notice(example)
-            report("the next two weeks", 6)
-            publish_upcoming(example, rota)
-            create_duty(example)
-            current_shift = start_current_shift(example, rota, self.now)
-            finish_last_year(example)
+            with stack.without_workers("notifications"):
+                report("organisations and people", 1)
+                found_county(example)
+                create_venues(example)
+                simulate_early_history(example, lambda day: report(f"activities of {day:%B %Y}", 2))
+                self.clock.move_to(example.at(programme.FIRST_DAY, _MORNING))
+                report("teams and the plan", 3)
+                form_teams(example)
+                create_plan(example)
+                timeline = Timeline()
+                elect_committee(example, timeline)
+                schedule_families(example, timeline)
+                schedule_rights_desk(example, timeline)
+                schedule_recognition(example, timeline)
+                with stack.without_workers("registers", "volunteers"):
+                    shift, absent_id = simulate_history(
+                        example, timeline, rota, lambda day: report(f"shifts of {day:%d %B}", 4)
+                    )
+                report("office work", 5)
+                self.clock.move_to(example.at(-1, _EVENING))
+                create_office_work(example, shift, absent_id)
+                create_timed_visits(example)
+                send_notice(example)
+                report("the next two weeks", 6)
+                publish_upcoming(example, rota)
+                create_duty(example)
+                current_shift, awaited = start_current_shift(example, rota, self.now)
+                tour.offer_kiosk(stack.folder, set_up_kiosk(example, current_shift, awaited))
+                finish_past_items(example)
             report("hours and news", 7)
             self.clock.catch_up()
             example.run_concurrently(
                 lambda: add_former_volunteer(example),
-                lambda: stack.run_module(
-                    "activities", "deploy.example.front_page", EXAMPLE_LANGUAGE=self.language
-                ),
+                lambda: stack.run_module("activities", "deploy.example.front_page"),
             )
             example.wait_until_idle("the example's hours")
+            example.volunteer.post("messages/read-all")
             request_archives(example)
             ids = {
                 name: sorted({*after} - {*before[name]})
                 for name, after in list_record_ids(example.databases).items()
             }
             ids["printed"] = before["people"]
-            return ExampleManifest(True, current_shift["end"], ids, self.language)
+            return ExampleManifest(True, current_shift["end"], ids, STORED_IN)

@@ -1,7 +1,8 @@
 """Create the example district's committee, with contact villages and a few duties."""
 
-from datetime import timedelta
+from functools import partial
 
+from deploy.county.clock import Timeline
 from deploy.example import programme
 from deploy.example.state import ExampleCounty
 
@@ -9,16 +10,22 @@ MEMBERS = (
     ("钱慧敏", "chair", "区妇联主席", ("青禾村妇联", "桥头村妇联")),
     ("郑雅琴", "part_time_vice_chair", "青禾小学校长", ("溪南村妇联",)),
     ("冯雪梅", "member", "区人民医院护士长", ("石桥村妇联", "古井村妇联")),
+    ("卢月华", "member", "长塘村妇联主席", ("长塘村妇联", "南湖村妇联")),
     ("陆彩霞", None, "巧手手工艺协会会长", ()),
 )
-_DUTIES = (
-    ("visit", "走访留守妇女5户，了解就业需求。"),
-    ("proposal", "建议在村文化礼堂开设暑期托管班。"),
+_DUTIES = (  # the member's position above, days ago, kind and text
+    (0, 73, "visit", "走访留守妇女5户，了解就业需求。"),
+    (1, 54, "proposal", "建议在村文化礼堂开设暑期托管班。"),
+    (2, 37, "help", "为石桥村妇女联系了免费体检。"),
+    (3, 16, "visit", "走访独居老人3户，登记送餐需求。"),
+    (0, 6, "meeting", "主持执委会议，研究困难家庭帮扶工作。"),
 )
+_HOUR = 16
 
 
-def elect_committee(example: ExampleCounty) -> None:
-    office, day = example.coordinator, example.at(programme.FIRST_DAY).date() - timedelta(days=1)
+def elect_committee(example: ExampleCounty, timeline: Timeline) -> None:
+    """Create the committee, and schedule its members' duties."""
+    office, day = example.coordinator, example.at(programme.FIRST_DAY)
     term = {"organisation_id": example.county_id, "ordinal": 5}
     term |= {"starts": f"{day.year - 2}-06-18", "ends": f"{day.year + 3}-06-17"}
     term_id = office.post("committee-terms", term)["committee_term_id"]
@@ -27,6 +34,7 @@ def elect_committee(example: ExampleCounty) -> None:
         member = {"name": name, "post": post, "is_delegate": True, "workplace": workplace}
         links = {"term_id": term_id, "village_ids": [example.organisations[v] for v in villages]}
         member_ids.append(office.post("committee-members", member | links)["committee_member_id"])
-    for member_id, (kind, text) in zip(member_ids, _DUTIES, strict=False):
-        duty = {"member_id": member_id, "day": f"{day}", "kind": kind, "text": text}
-        office.post("committee-duties", duty)
+    for index, days_ago, kind, text in _DUTIES:
+        duty = {"member_id": member_ids[index], "day": example.date(-days_ago)}
+        record = partial(office.post, "committee-duties", duty | {"kind": kind, "text": text})
+        timeline.at(example.at(-days_ago, _HOUR), record)

@@ -112,7 +112,13 @@ ONE_TIME_NAMES = tuple(resident.name for resident in _ONE_TIME)
 RESIDENTS = (*REGULARS, *_ONE_TIME)
 FORMER = Resident("陆雅琴", _F, "1969-05-18", "桥头村妇联")
 """A volunteer who last served years ago, and who has two profiles."""
-ORGANISERS = {COUNTY: "coordinator", TOWN: "organiser", STONE: "王佩芬", WILLOW: "叶淑芬"}
+ORGANISERS = {
+    COUNTY: "coordinator",
+    TOWN: "organiser",
+    STONE: "王佩芬",
+    WILLOW: "叶淑芬",
+    HOSPITAL: "coordinator",
+}
 """Each organisation's organiser; initial accounts are named by role."""
 
 
@@ -137,7 +143,18 @@ TEAMS = (
     Team("巾帼医疗服务队", HOSPITAL, "韩洁", ("谢婉清", "曹俊", "顾晓雯")),
 )
 
-HONOURS = {"季度优秀志愿者": ("volunteer", "沈玉兰", "胡美娟"), "最美巾帼志愿者": ("余素琴",)}
+HONOURS = (  # days ago, title and holder
+    (70, "优秀服务队队长", "叶淑芬"),
+    (49, "最美巾帼志愿者", "余素琴"),
+    (30, "助老服务之星", "胡美娟"),
+    (9, "季度优秀志愿者", "volunteer"),
+    (9, "季度优秀志愿者", "沈玉兰"),
+)
+TRAININGS = (  # days ago, title, content, minutes and participants
+    (78, "儿童保护须知", "识别风险，及时报告。", 120, ("许文静", "石慧敏")),
+    (44, "入户走访技巧", "学会倾听，保护隐私。", 90, ("杜月英", "吕巧云", "魏红梅")),
+    (12, "新志愿者岗前培训", "服务礼仪和安全须知。", 60, ("何雨欣", "任佳怡")),
+)
 SIGNATORIES = {"responsible": "周敏", "handler": "何静", "contact": "0575-82012338"}
 """The signatories of the county's certificates."""
 CONTACT = "0575-82012338"

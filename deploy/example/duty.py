@@ -22,6 +22,7 @@ def create_duty(example: ExampleCounty) -> None:
         "title": programme.STANDING_DUTY,
         "kind": "便民服务",
         "address": "青禾镇妇女之家",
+        "place_id": example.places["青禾镇妇女之家"],
         "risks": "注意交通安全和防滑；身体不适请及时告知负责人。",
         "organisation_id": example.organisations[county.TOWN],
         "weekdays": [*_WEEKDAYS],

@@ -1,48 +1,124 @@
 """Create the fictional families that the example's coordinator supports, and visits to them."""
 
 from datetime import timedelta
+from functools import partial
+from typing import NamedTuple
 
+from deploy.county.clock import Timeline
 from deploy.county.users import User
 from deploy.example.state import ExampleCounty
 from shared.json_types import JsonDict
 
-_FAMILIES = (
-    ("林小雨", "left_behind", "父母在外务工，由奶奶照看。", 50),
-    ("高玉珍", "elderly", "独居，行动不便。", 45),
-    ("唐春梅", "single_parent", "想找一份离家近的工作。", 26),
+_ADULT_AGE = 18
+_OFFICE_HOUR, _VISITING_HOUR = 10, 15
+_SCREENED_DAYS_BEFORE = 6
+
+
+class Family(NamedTuple):
+    """A family, named after the woman or child whom the office supports."""
+
+    name: str
+    age: int
+    types: str  # separated by spaces
+    added: int  # days ago
+    helper: str = ""  # the paired volunteer
+
+
+_NEEDS = {
+    Family("林小雨", 9, "left_behind", 84, "volunteer"): "父母在外务工，由奶奶照看。",
+    Family("高玉珍", 83, "elderly", 82, "沈玉兰"): "独居，行动不便。",
+    Family("唐春梅", 38, "single_parent", 79): "想找一份离家近的工作。",
+    Family("孔秀娥", 54, "cancer low_income", 76, "韩洁"): "术后化疗中，就医需要人陪同。",
+    Family("严欣怡", 11, "unsupported", 72, "许文静"): "随外婆生活，功课无人辅导。",
+    Family("华阿香", 87, "elderly destitute", 69, "余素琴"): "听力差，需要每月代配降压药。",
+    Family("陶金花", 47, "disability low_income", 65): "腿部残疾，希望在家做来料加工。",
+    Family("戚小燕", 35, "left_behind_woman", 60, "魏红梅"): "独自照顾公婆，农忙时缺人手。",
+    Family("邹诗涵", 7, "migrant_child", 57): "刚随父母迁来，放学后无人照看。",
+    Family("柏桂英", 79, "elderly", 52, "杜月英"): "子女在外地，家中电线老化。",
+    Family("苏丽娟", 42, "illness", 47): "每周透析三次，医药费负担重。",
+    Family("葛梦琪", 13, "orphan", 43, "石慧敏"): "由姑姑抚养，性格内向，需要陪伴。",
+    Family("彭亚芬", 44, "single_parent low_income", 38): "收入不稳定，想参加家政培训。",
+    Family("韦招娣", 81, "elderly", 33, "吕巧云"): "做饭困难，希望有人送餐。",
+    Family("苗雨桐", 6, "disabled_child", 28): "需要长期康复训练，往返不便。",
+    Family("花惠珍", 58, "cancer", 23, "谢婉清"): "康复期情绪低落，需要心理疏导。",
+    Family("薛佳宁", 10, "left_behind", 18): "想念父母，希望有一张书桌。",
+    Family("雷冬梅", 51, "low_income", 13): "屋顶漏雨，正在申请修缮补助。",
+    Family("贺彩娟", 40, "left_behind_woman", 8): "想学直播，销售自家的笋干。",
+    Family("汤杏花", 76, "elderly illness", 3): "刚出院，需要有人上门照应。",
+}
+FAMILIES = tuple(_NEEDS)
+_ADDRESSES = ("青禾村溪边路", "桥头村樟树弄", "石桥村后街", "长塘村东岸", "南湖村菱塘路")
+_VISITS = (  # the family, days ago, the outcome and the note
+    ("林小雨", 71, "seen", "一起读了绘本，奶奶身体还好。"),
+    ("孔秀娥", 63, "seen", "陪同到医院复查，指标平稳。"),
+    ("高玉珍", 33, "seen", "帮忙打扫了房间，卫生间需要装扶手。"),
+    ("林小雨", 39, "seen", "陪她和妈妈视频通话，心情很好。"),
+    ("陶金花", 57, "seen", "已联系加工点，下月送料上门。"),
+    ("唐春梅", 26, "seen", "推荐了两个岗位，她准备去面试。"),
+    ("华阿香", 28, "seen", "送去一个月的药，血压正常。"),
+    ("戚小燕", 21, "seen", "已约好邻里帮工。"),
+    ("严欣怡", 19, "seen", "辅导了数学作业，成绩有进步。"),
+    ("邹诗涵", 16, "seen", "已安排放学后到儿童之家。"),
+    ("柏桂英", 14, "seen", "电工已更换厨房线路。"),
+    ("高玉珍", 12, "phoned", "在女儿家小住，过几天回来。"),
+    ("苏丽娟", 10, "seen", "协助填写了医疗救助申请。"),
+    ("孔秀娥", 9, "seen", "化疗已结束，胃口好转。"),
+    ("葛梦琪", 6, "seen", "一起去了图书馆，话比以前多了。"),
+    ("韦招娣", 2, "seen", "已开始送餐，饭菜合口味。"),
 )
-"""The name, situation, needs and days since the last visit."""
+_GIFTS: tuple[tuple[str, int, JsonDict], ...] = (  # the family, days ago and the gift
+    ("林小雨", 66, {"cash": 500, "goods": "书包", "goods_value": 120, "occasion": "助学慰问"}),
+    ("孔秀娥", 58, {"cash": 2000, "occasion": "大病慰问"}),
+    ("华阿香", 46, {"goods": "米、油", "goods_value": 180, "occasion": "敬老慰问"}),
+    ("葛梦琪", 32, {"cash": 800, "occasion": "助学慰问"}),
+    ("苏丽娟", 22, {"cash": 1000, "occasion": "大病慰问"}),
+    ("彭亚芬", 17, {"kind": "parcel", "quantity": 1}),
+    ("薛佳宁", 5, {"goods": "书桌", "goods_value": 360, "occasion": "微心愿", "planned": True}),
+    ("唐春梅", 2, {"kind": "parcel", "quantity": 1, "planned": True}),
+)
 
 
-def create_families(example: ExampleCounty) -> None:
-    """Add three families, of which two are due for a visit, and two pairings, visits and gifts."""
-    post, office = example.coordinator.post, example.county_id
+def schedule_families(example: ExampleCounty, timeline: Timeline) -> None:
+    """Schedule the families, pairings, visits and gifts. A few families end up due for a visit."""
+    helpers = {family.name: family.helper or "coordinator" for family in FAMILIES}
 
-    def days_ago(days: int) -> str:
-        return example.at(-days).date().isoformat()
+    def record(by: str, path: str, name: str, values: JsonDict) -> None:
+        example.users[by].post(path, {"family_id": example.families[name], **values})
 
-    links = []
-    for name, situation, needs, days in _FAMILIES:
-        body = {
-            "organisation_id": office,
-            "name": name,
-            "types": [situation],
-            "consent": "guardian" if situation == "left_behind" else "self",
-            "address": "青禾村溪边路",
-            "needs": needs,
-            "seen_before": days_ago(days),
-        }
-        links.append({"family_id": post("families", body)["family_id"]})
-    child, elder, mother = links
-    volunteer = {"volunteer_id": example.volunteer.volunteer_id}
-    check = {"organisation_id": office, "checked_on": days_ago(60), "source": "青禾派出所"}
-    post("screenings", volunteer | check)
-    post("pairings", child | volunteer | {"guardian_consent": True})
-    post("pairings", elder | {"volunteer_id": example.users["沈玉兰"].volunteer_id})
-    post("visits", child | {"outcome": "seen"})
-    post("visits", elder | {"outcome": "phoned"})
-    post("gifts", child | {"kind": "gift", "cash": 500, "goods": "书包", "goods_value": 120})
-    post("gifts", mother | {"kind": "parcel", "quantity": 1, "planned": True})
+    for family in FAMILIES:
+        timeline.at(example.at(-family.added, _OFFICE_HOUR), partial(_add_family, example, family))
+    for name, days, outcome, note in _VISITS:
+        visit = partial(record, helpers[name], "visits", name, {"outcome": outcome, "note": note})
+        timeline.at(example.at(-days, _VISITING_HOUR), visit)
+    for name, days, values in _GIFTS:
+        gift = partial(record, "coordinator", "gifts", name, {"kind": "gift", **values})
+        timeline.at(example.at(-days, _VISITING_HOUR), gift)
+
+
+def _add_family(example: ExampleCounty, family: Family) -> None:
+    """Add a family after a first visit, and pair it. A child's helper is screened first."""
+    post, scope = example.coordinator.post, {"organisation_id": example.county_id}
+    index, is_child = FAMILIES.index(family), family.age < _ADULT_AGE
+    body = {
+        "name": family.name,
+        "sex": "female",
+        "birth_date": f"{example.today.year - family.age}-{index * 5 % 12 + 1:02}-{index + 3:02}",
+        "types": family.types.split(),
+        "consent": "guardian" if is_child else "self",
+        "phone": f"138057502{index + 10}",
+        "address": _ADDRESSES[index % len(_ADDRESSES)],
+        "needs": _NEEDS[family],
+        "every_days": 30 if family.helper else 60,
+        "seen_before": example.date(-family.added - 1),
+    }
+    example.families[family.name] = family_id = post("families", scope | body)["family_id"]
+    if not family.helper:
+        return
+    helper = {"volunteer_id": example.users[family.helper].volunteer_id}
+    if is_child:
+        checked_on = example.date(-family.added - _SCREENED_DAYS_BEFORE)
+        post("screenings", scope | helper | {"checked_on": checked_on, "source": "青禾派出所"})
+    post("pairings", {**helper, "family_id": family_id, "guardian_consent": is_child})
 
 
 def create_timed_visits(example: ExampleCounty) -> None:

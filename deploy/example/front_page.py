@@ -3,10 +3,8 @@
 Run ``python -m deploy.example.front_page`` with the activities service's environment.
 """
 
-import os
 from datetime import timedelta
 
-from deploy.example.language import Language, choose_language, translate
 from services.activities import settings as own_settings
 from services.activities.context import Context
 from services.activities.news.operations import WriteNews, write_news
@@ -41,15 +39,13 @@ NEWS = (
 )
 
 
-def write(context: Context, language: Language) -> str:
+def write(context: Context) -> str:
     """Create the news items and return the ID of the last."""
     root, news_id = context.store.copies.root() or {"path": "/"}, ""
     office = Identity("example", "", (Grant("coordinator", root["path"]),))
     for days, title, text in NEWS:
         at = context.clock() - timedelta(days=days)
-        news = WriteNews(
-            title=translate(title, language), text=translate(text, language), shown_from=at
-        )
+        news = WriteNews(title=title, text=text, shown_from=at)
         news_id = write_news(news, by=office, context=context)
     return news_id
 
@@ -57,4 +53,4 @@ def write(context: Context, language: Language) -> str:
 if __name__ == "__main__":
     general = read("activities")
     context = Context.from_settings(general, Store(connect(general)), own_settings.read())
-    print(write(context, choose_language(os.environ)), end="")
+    print(write(context), end="")

@@ -1,18 +1,18 @@
-"""The language of the example's content, which is written in Chinese and translated on request.
+"""The language of the example's four accounts and of the hints printed at the start.
 
-It is stored in one language, and pages in the other translate it (shared/pages/example_texts.py).
-Names of people and organisations have no translation.
+The content is always stored in Chinese. English pages translate it (shared/pages/example_texts.py).
 """
 
 import tomllib
 from collections.abc import Mapping
 from functools import cache
 from pathlib import Path
-from typing import Any, Literal
+from typing import Literal
 
 import click
 
 Language = Literal["zh", "en"]
+STORED_IN: Language = "zh"
 CATALOGUE = Path(__file__).with_name("english.toml")
 _LOCALE_VARIABLES = ("LC_ALL", "LC_MESSAGES", "LANG")  # in POSIX order of precedence
 
@@ -26,17 +26,10 @@ def choose_language(environment: Mapping[str, str]) -> Language:
     return "zh" if (setting or locale).lower().startswith("zh") else "en"
 
 
-def translate(content: Any, language: Language) -> Any:
-    """Translate a text line by line, or every text in a request body."""
-    if language == "zh":
-        return content
-    if isinstance(content, str):
-        return "\n".join(_english().get(line, line) for line in content.split("\n"))
-    if isinstance(content, dict):
-        return {translate(key, language): translate(content[key], language) for key in content}
-    if isinstance(content, list):
-        return [translate(item, language) for item in content]
-    return content
+def translate(text: str, language: Language) -> str:
+    """Translate a text line by line."""
+    phrases = _english() if language == "en" else {}
+    return "\n".join(phrases.get(line, line) for line in text.split("\n"))
 
 
 @cache

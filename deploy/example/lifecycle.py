@@ -9,7 +9,7 @@ from typing import TYPE_CHECKING
 
 from deploy.demo.rehearsal_clock import RehearsalClock
 from deploy.example import county, manifest_file, saved_records, tour
-from deploy.example.language import CATALOGUE, Language, choose_language, translate
+from deploy.example.language import CATALOGUE, STORED_IN, Language, choose_language, translate
 from deploy.example.manifest_file import ExampleManifest
 from deploy.local.banner import SignIn
 from deploy.local.stack import Stack
@@ -68,7 +68,7 @@ class ExampleLifecycle:
         return {
             "KINDHOURS_CLOCK_FILE": str(clock_file),
             **guarded,
-            **self._settings(self._language),
+            **self._settings(STORED_IN),
         }
 
     def _settings(self, stored_in: str) -> dict[str, str]:
@@ -110,4 +110,5 @@ class ExampleLifecycle:
         is_shift_running = (self._at or datetime.now(UTC)) < datetime.fromisoformat(
             manifest.on_until
         )
-        return translate(county.SUGGESTIONS, self._language) if is_shift_running else {}
+        hints = county.SUGGESTIONS if is_shift_running else {}
+        return {role: translate(hint, self._language) for role, hint in hints.items()}

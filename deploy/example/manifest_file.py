@@ -17,7 +17,7 @@ class ExampleManifest:
     made      whether creation finished; the URL is printed only after that
     on_until  end of the shift that was in progress at creation, ISO 8601
     ids       the example's record IDs by collection; "printed" lists the initial accounts
-    language  the language in which the content is stored; earlier releases did not record it
+    language  of the stored content: "zh", or from an earlier release "en" or unknown
     """
 
     made: bool = False

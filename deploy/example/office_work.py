@@ -4,6 +4,7 @@ from datetime import date, timedelta
 from functools import partial
 
 from deploy.county import actions
+from deploy.county.clock import Timeline
 from deploy.example import county
 from deploy.example.awards import complete_awards
 from deploy.example.state import ExampleCounty
@@ -11,13 +12,35 @@ from deploy.example.talks import annual_events, log_talk
 from services.registers.work_reports.pages import default_period
 from shared.json_types import JsonDict
 
+_HOUR = 16
+
+
+def schedule_recognition(example: ExampleCounty, timeline: Timeline) -> None:
+    """Schedule the entry of honours and training records."""
+
+    def schedule(path: str, days_ago: int, values: JsonDict) -> None:
+        body = {"date": example.date(-days_ago), "unit": county.COUNTY, **values}
+        timeline.at(example.at(-days_ago, _HOUR), partial(example.coordinator.post, path, body))
+
+    for days_ago, title, name in county.HONOURS:
+        holder_id = example.users[name].volunteer_id
+        schedule("honours", days_ago, {"title": title, "volunteer_id": holder_id})
+    for days_ago, title, content, minutes, names in county.TRAININGS:
+        training = {
+            "organisation_id": example.county_id,
+            "title": title,
+            "content": content,
+            "minutes": minutes,
+            "volunteer_ids": [example.users[name].volunteer_id for name in names],
+        }
+        schedule("trainings", days_ago, training)
+
 
 def create_office_work(example: ExampleCounty, shift: JsonDict, absent_id: str) -> None:
     """Create something for each role to act on. The clock must have reached yesterday evening.
 
     ``shift`` was held yesterday, and the volunteer ``absent_id`` did not check in there.
     """
-    example.volunteer.post("messages/read-all")
     back_entry = actions.submit_back_entry(example.organiser, shift, absent_id)
     actions.attach_proof(example.organiser, back_entry)
     _request_corrections(example, shift)
@@ -57,17 +80,8 @@ def _request_corrections(example: ExampleCounty, shift: JsonDict) -> None:
 
 
 def _add_office_records(example: ExampleCounty) -> None:
-    """Add honours, rewards, signatories, an unconfirmed rule change and a transfer request."""
+    """Add rewards, signatories, an unconfirmed rule change and a transfer request."""
     county_id, day = example.county_id, example.today.date()
-    for title, names in county.HONOURS.items():
-        for name in names:
-            body = {
-                "volunteer_id": example.users[name].volunteer_id,
-                "title": title,
-                "date": (day - timedelta(days=9)).isoformat(),
-                "unit": county.COUNTY,
-            }
-            example.coordinator.post("honours", body)
     for offer in county.OFFERS:
         example.coordinator.post("offers", {"organisation_id": county_id, **offer})
     example.coordinator.put(f"certificates/issuers/{county_id}", county.SIGNATORIES)

@@ -1,4 +1,4 @@
-"""Create the example's work plan, projects and venue, to which its activities are linked.
+"""Create the example's work plan and projects, to which its activities are linked.
 
 The plan's months and targets fit the activities on any start date.
 """
@@ -11,18 +11,27 @@ from itertools import groupby
 from deploy.county.waiting import wait_for
 from deploy.example import county, programme
 from deploy.example.awards import publish_first_notice
+from deploy.example.early_history import early_activities, first_day
 from deploy.example.programme import ExampleActivity
 from deploy.example.state import ExampleCounty
-from deploy.example.talks import TALK_KIND, TALKS, log_talk
+from deploy.example.talks import EVENTS_BY_KIND, TALK_KIND, TALKS, log_talk
 from services.registers.figures.domain.classes import is_class
 
 _CARE, _RIGHTS, _FAMILY = "关爱“一老一小”", "妇女权益与发展", "家庭文明建设"
 _ITEMS = {  # title, chapter and weight, by the kind of activity that counts towards the item
-    "关爱儿童": ("困境儿童关爱行动", _CARE, 25),
-    "助老": ("邻里助老服务", _CARE, 20),
-    "法律援助": ("反家暴普法宣传", _RIGHTS, 20),
-    "技能培训": ("妇女技能培训", _RIGHTS, 20),
-    "环境保护": ("美丽庭院创建", _FAMILY, 15),
+    "关爱儿童": ("困境儿童关爱行动", _CARE, 20),
+    "助老": ("邻里助老服务", _CARE, 15),
+    "法律援助": ("反家暴普法宣传", _RIGHTS, 15),
+    "技能培训": ("妇女技能培训", _RIGHTS, 10),
+    "环境保护": ("美丽庭院创建", _FAMILY, 10),
+    "大型活动": ("巾帼志愿服务进村社", _FAMILY, 10),
+}
+_COUNTS_AS = {"文化体育": "大型活动", "便民服务": "大型活动"}
+_ANNUAL_ITEMS = {  # the same, for the events of January and February
+    "困难家庭帮扶": ("新春送温暖行动", _CARE, 5),
+    "妇女创业就业": ("春风送岗行动", _RIGHTS, 5),
+    "妇女健康": ("妇女健康宣教", _RIGHTS, 5),
+    "基层妇联建设": ("村妇联规范化建设", "妇联组织建设", 5),
 }
 _NEXT_YEAR = {
     "关爱儿童": {"sessions": 50, "people": 600},
@@ -30,9 +39,11 @@ _NEXT_YEAR = {
     "法律援助": {"sessions": 12, "people": 1_000},
     "技能培训": {"courses": 6, "learners": 90},
     "环境保护": {"sessions": 12},
+    "大型活动": {"sessions": 20},
 }
+_NEXT_YEARS_WEIGHTS = dict(zip(_NEXT_YEAR, (25, 20, 20, 15, 10, 10), strict=True))
 _NEXT_YEARS_TEXT = {  # each paragraph, and the kind of its item
-    "新的一年，区妇联将把力量用到村和社区，为妇女、儿童和家庭办好五件实事。现制定计划如下。": "",
+    "新的一年，区妇联将把力量用到村和社区，为妇女、儿童和家庭办好六件实事。现制定计划如下。": "",
     "一、关爱“一老一小”": "",
     "为困境儿童开展陪伴阅读、课业辅导等活动50场，服务600人次。寒暑假前逐户了解需求。": "关爱儿童",
     "组织40名志愿者就近结对独居老人，开展助老活动24场，做到每月有人上门。": "助老",
@@ -41,6 +52,7 @@ _NEXT_YEARS_TEXT = {  # each paragraph, and the kind of its item
     "围绕家政、电商和手工制作举办培训班6期，培训妇女90人次，结业后跟进就业情况。": "技能培训",
     "三、家庭文明建设": "",
     "开展庭院整治活动12场，组织邻里互看互评，带动更多家庭参与。": "环境保护",
+    "围绕节庆、文体和便民服务开展志愿活动20场，做到村村有服务。": "大型活动",
     "四、工作要求": "",
     "各镇妇联要结合实际作出安排，活动结束后及时登记。区妇联每季度通报一次进展。": "",
 }
@@ -68,7 +80,6 @@ _APPLICATIONS = (
     },
 )
 """The first is signed; the second awaits review."""
-_PLACE = "青禾村儿童之家"
 
 
 @dataclass(frozen=True, slots=True)
@@ -98,23 +109,33 @@ def plan_items(today: date) -> list[PlanItem]:
     schedule: dict[tuple[int, str], list[ExampleActivity]] = {}
     courses = (programme.COURSE, programme.NEXT_COURSE)
     for event in (
+        *(month.event for month in early_activities(today)),
         *programme.saturdays(today),
         *programme.past(today),
         *programme.UPCOMING,
         *courses,
     ):
-        if event.kind in _ITEMS:
-            year = (today + timedelta(days=event.day)).year
-            schedule.setdefault((year, event.kind), []).append(event)
+        year = (today + timedelta(days=event.day)).year
+        schedule.setdefault((year, _COUNTS_AS.get(event.kind, event.kind)), []).append(event)
     items = [
         _plan_item(year, kind, events, today)
         for (year, kind), events in schedule.items()
         if year <= today.year
     ]
+    for year in range(first_day(today).year, today.year + 1):
+        items += [_annual_item(year, kind, today) for kind in _ANNUAL_ITEMS]
     for kind, goals in _NEXT_YEAR.items():
+        title, chapter, _ = _ITEMS[kind]
         targets = {name: Target(0, goal) for name, goal in goals.items()}
-        items.append(PlanItem(kind, *_ITEMS[kind], today.year + 1, 1, 12, targets))
+        weight = _NEXT_YEARS_WEIGHTS[kind]
+        items.append(PlanItem(kind, title, chapter, weight, today.year + 1, 1, 12, targets))
     return items
+
+
+def _annual_item(year: int, kind: str, today: date) -> PlanItem:
+    days = [date(year, *event.month_and_day) for event in EVENTS_BY_KIND[kind]]
+    targets = {"sessions": Target(sum(day < today for day in days), len(days))}
+    return PlanItem(kind, *_ANNUAL_ITEMS[kind], year, 1, max(days).month, targets)
 
 
 def _plan_item(year: int, kind: str, events: list[ExampleActivity], today: date) -> PlanItem:
@@ -132,15 +153,21 @@ def _plan_item(year: int, kind: str, events: list[ExampleActivity], today: date)
     for name, days in (("sessions", sessions), ("courses", courses)):
         if days:
             targets[name] = target(sum(day < 0 for day in days), len(days))
-    if guests := sum(event.guests for event in events if event.title in programme.CLOSED):
+    if guests := sum(
+        event.guests
+        for event in events
+        if event.title in programme.CLOSED or event.day < programme.FIRST_DAY
+    ):
         targets["people"] = target(guests, 0, step=10)
     return PlanItem(kind, *_ITEMS[kind], year, first.month, last.month, targets)
 
 
-def create_plan(example: ExampleCounty) -> None:
-    """Create the plan items, projects and venue, and wait for the activities service's replicas."""
+def create_items(example: ExampleCounty, year: int) -> None:
+    """Create a year's plan items, unless they exist, and wait for their replicas."""
+    if any(year == planned for planned, _ in example.plan_items):
+        return
     scope = {"organisation_id": example.county_id}
-    for item in plan_items(example.today.date()):
+    for item in (item for item in plan_items(example.today.date()) if item.year == year):
         fields = {
             "title": item.title,
             "chapter": item.chapter,
@@ -152,6 +179,23 @@ def create_plan(example: ExampleCounty) -> None:
         }
         task = example.coordinator.post("tasks", scope | fields)
         example.plan_items[item.year, item.kind] = task["task_id"]
+    for kind, counted_as in _COUNTS_AS.items():
+        example.plan_items[year, kind] = example.plan_items[year, counted_as]
+    _wait_for_links(example)
+
+
+def _wait_for_links(example: ExampleCounty) -> None:
+    """Wait until activities can be linked to the plan items, projects and venues."""
+    ids = [*{*example.plan_items.values(), *example.projects.values(), *example.places.values()}]
+    replicas, query = example.databases.activities["cases"], {"_id": {"$in": ids}}
+    wait_for(lambda: replicas.count_documents(query) == len(ids), "the replicas of the plan")
+
+
+def create_plan(example: ExampleCounty) -> None:
+    """Create the remaining plan items and the projects, and log the talks."""
+    scope = {"organisation_id": example.county_id}
+    for year in (example.today.year, example.today.year + 1):
+        create_items(example, year)
     _plan_talks(example)
     write_next_years_plan(example)
     body = {
@@ -172,21 +216,9 @@ def create_plan(example: ExampleCounty) -> None:
     }
     example.coordinator.post("expenses", expense | {"project_id": project})
     _create_call(example, {name: f"{body[name]}" for name in ("starts", "ends")})
-    place = {
-        "organisation_id": example.organisations["青禾村妇联"],
-        "title": _PLACE,
-        "type": "children",
-        "address": "青禾镇青禾村文化路12号",
-        "point": "29.9971, 120.4763",
-        "radius": 100,
-        "hours": "周二至周日 8:30–17:00",
-        **dict.fromkeys(("sign", "room", "equipped", "posted", "regular"), True),
-    }
-    example.places[_PLACE] = example.organiser.post("places", place)["place_id"]
     publish_first_notice(example)
-    replicas, expected = example.databases.activities["cases"], len(example.plan_items) + 3
-    wait_for(lambda: replicas.count_documents({}) >= expected, "the replicas of the plan")
-    _log_talks(example)
+    _wait_for_links(example)
+    example.map(partial(log_talk, example), TALKS)
 
 
 def write_next_years_plan(example: ExampleCounty) -> None:
@@ -218,18 +250,16 @@ def _plan_talks(example: ExampleCounty) -> None:
         example.plan_items[year, TALK_KIND] = example.coordinator.post("tasks", body)["task_id"]
 
 
-def _log_talks(example: ExampleCounty) -> None:
-    """Log the talks, and finish this year's item so that it is not listed as overdue."""
-    example.map(partial(log_talk, example), TALKS)
-    if task_id := example.plan_items.get((example.today.year, TALK_KIND)):
-        example.coordinator.post(f"tasks/{task_id}/finish", {})
-
-
-def finish_last_year(example: ExampleCounty) -> None:
-    """Mark last year's items as done, so that they are not listed as overdue."""
-    for (year, _), task_id in example.plan_items.items():
-        if year < example.today.year:
-            example.coordinator.post(f"tasks/{task_id}/finish", {})
+def finish_past_items(example: ExampleCounty) -> None:
+    """Mark the items whose months have passed as done, so that they are not listed as overdue."""
+    today = example.today.date()
+    past = [key for key in example.plan_items if key[1] == TALK_KIND] + [
+        (item.year, item.kind)
+        for item in plan_items(today)
+        if (item.year, item.last_month) < (today.year, today.month)
+    ]
+    for key in past:
+        example.coordinator.post(f"tasks/{example.plan_items[key]}/finish", {})
 
 
 def _create_call(example: ExampleCounty, days: dict[str, str]) -> None:

@@ -4,14 +4,13 @@ import secrets
 from collections.abc import Collection
 from dataclasses import replace
 from datetime import date, datetime, timedelta
-from functools import partial
 from random import Random
 
 from deploy.county import actions
 from deploy.county.people import build_profile, identity_number
 from deploy.county.users import User
 from deploy.county.waiting import wait_for
-from deploy.example import county, programme
+from deploy.example import county
 from deploy.example.county import Resident
 from deploy.example.state import ExampleCounty
 from deploy.local.keys import FIRST_ROLES
@@ -19,6 +18,9 @@ from services.volunteers.site.store import SiteSettings
 from shared.security.auth import Identity
 from shared.security.tokens import sign, verify
 from shared.time.dates import year_in_review
+
+HOURS_HEADING = "姓名,手机号,日期,服务时长（小时）"
+_WITH_PASSWORD = (*county.ORGANISERS.values(), "沈玉兰")
 
 
 def found_county(example: ExampleCounty) -> None:
@@ -36,10 +38,15 @@ def found_county(example: ExampleCounty) -> None:
     for unit, name in county.ORGANISERS.items():
         if name not in FIRST_ROLES:
             actions.grant_role(example.coordinator, users[name], "organiser", ids[unit])
-    for user in (users[name] for name in county.ORGANISERS.values()):
-        identity = verify(user.token(), example.public_token_key, example.clock.now())
-        until = example.at(programme.FIRST_DAY)
-        _stay_signed_in(example, user, replace(identity, session_id=""), until)
+    for name in dict.fromkeys((*FIRST_ROLES, *county.ORGANISERS.values())):
+        stay_signed_in(example, users[name])
+    _wait_for_people(example, "registers")
+
+
+def stay_signed_in(example: ExampleCounty, user: User) -> None:
+    """Keep the user's present roles in one token for the rest of the build."""
+    identity = verify(user.token(), example.public_token_key, example.clock.now())
+    _issue_token(example, user, replace(identity, session_id=""))
 
 
 def _set_contact(example: ExampleCounty) -> None:
@@ -49,26 +56,53 @@ def _set_contact(example: ExampleCounty) -> None:
         settings.change(site, {"contact": county.CONTACT}, example.clock.now())
 
 
-def register_residents(example: ExampleCounty, names: Collection[str]) -> None:
-    """Register those who have no account yet, and wait until every service knows them."""
+def register_residents(
+    example: ExampleCounty, names: Collection[str], until: datetime | None = None
+) -> None:
+    """Register those who have no account yet, and wait until they can earn hours.
+
+    They register now, or on days spread between now and ``until``.
+    """
     newcomers = [
         (index, resident)
         for index, resident in enumerate(county.RESIDENTS)
         if resident.name in names and resident.name not in example.users
     ]
-    users = example.map(lambda pair: _register(example, *pair), newcomers)
-    example.users |= zip((resident.name for _, resident in newcomers), users, strict=True)
-    example.wait_for_replicas()
+    days = (until - example.clock.now()).days if until else 0
+    for turn, (index, resident) in enumerate(newcomers):
+        if until:
+            to_come = len(newcomers) - turn - 1
+            example.clock.move_to(until - timedelta(days=days * to_come // len(newcomers)))
+        example.users[resident.name] = _register(example, index, resident)
+    _wait_for_people(example, "activities", "hours")
+
+
+def _wait_for_people(example: ExampleCounty, *services: str) -> None:
+    """Wait until the services know every volunteer and organisation."""
+    expected = {"people": len(example.users), "organisations": len(example.organisations)}
+    wait_for(
+        lambda: all(
+            example.databases.of(service)[name].count_documents({}) >= count
+            for service in services
+            for name, count in expected.items()
+        ),
+        "the replicas of volunteers and organisations",
+    )
 
 
 def form_teams(example: ExampleCounty) -> None:
     """Register the remaining residents and create the teams."""
     users, ids = example.users, example.organisations
     register_residents(example, [resident.name for resident in county.RESIDENTS])
-    for team in county.TEAMS:
+
+    def form(team: county.Team) -> None:
         leader, members = users[team.leader], [users[name] for name in team.members]
         team_id = actions.create_team(example.coordinator, team.name, ids[team.unit], leader)
-        example.map(partial(actions.add_member, leader, team_id), members)
+        for member in members:  # concurrent changes to one team would conflict
+            actions.add_member(leader, team_id, member)
+
+    example.map(form, county.TEAMS)
+    _wait_for_people(example, "registers")
 
 
 def add_former_volunteer(example: ExampleCounty) -> None:
@@ -76,10 +110,10 @@ def add_former_volunteer(example: ExampleCounty) -> None:
     user = _register(example, len(county.RESIDENTS), county.FORMER)
     _register(example, len(county.RESIDENTS) + 1, county.FORMER)
     year = year_in_review(example.today.date()) - 2  # not the year with which the report compares
-    rows = f"Name,Phone,Date,Hours\n{county.FORMER.name},{user.phone},{year},36\n"
+    rows = f"{HOURS_HEADING}\n{county.FORMER.name},{user.phone},{year},36\n"
     job = example.coordinator.upload(
         "imports/hours",
-        ("hours.csv", rows.encode(), "text/csv"),
+        ("往年服务时长.csv", rows.encode(), "text/csv"),
         organisation_id=example.organisations[county.TOWN],
         source="纸质台账",
     )
@@ -90,22 +124,28 @@ def add_former_volunteer(example: ExampleCounty) -> None:
 
 
 def _register(example: ExampleCounty, index: int, resident: Resident) -> User:
-    """Register a resident with fixed data but a random password, so the account is not usable."""
+    """Register a resident with a random password, or through the office with none to hash."""
     rng, birth_date = Random(index), date.fromisoformat(resident.born)
     number = identity_number(county.DISTRICT, birth_date, resident.sex, rng)
     profile = build_profile(resident.name, resident.sex, birth_date, number, county.DISTRICT)
     profile["skills"] = rng.sample(("理发", "摄影", "驾驶", "护理", "手语"), index % 3)
     user = User(example.api, f"138057501{index + 10:02}", secrets.token_urlsafe(12))
-    volunteer = actions.register(user, profile, example.organisations[resident.home])
+    home_id = example.organisations[resident.home]
+    if resident.name in _WITH_PASSWORD or resident == county.FORMER:
+        volunteer = actions.register(user, profile, home_id)
+    else:
+        profile |= {"phone": user.phone, "consent_version": example.api.consent_version}
+        volunteer = example.coordinator.post(
+            "volunteers/enter", profile | {"organisation_id": home_id}
+        )
+        user.volunteer_id = volunteer["volunteer_id"]
     identity = Identity(user.volunteer_id, volunteer["number"], name=volunteer["name"])
-    _stay_signed_in(example, user, identity, example.at(2, 1))
+    _issue_token(example, user, identity)
     return user
 
 
-def _stay_signed_in(
-    example: ExampleCounty, user: User, identity: Identity, until: datetime
-) -> None:
+def _issue_token(example: ExampleCounty, user: User, identity: Identity) -> None:
     """Issue one lasting token: sessions expire as the clock advances, and signing in is slow."""
-    now = example.clock.now()
+    now, until = example.clock.now(), example.at(2, 1)
     minutes = (until - now) // timedelta(minutes=1)
     user.use_token(sign(identity, example.token_key, at=now, minutes=minutes), until)

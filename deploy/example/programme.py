@@ -7,7 +7,7 @@ from calendar import SATURDAY
 from datetime import date
 from typing import NamedTuple
 
-from deploy.example.county import COUNTY, REGULARS, STONE, TOWN, WILLOW
+from deploy.example.county import COUNTY, HOSPITAL, REGULARS, STONE, TOWN, WILLOW
 
 FIRST_DAY = -86
 """The start of the three busy months, which follow ``early_history``."""
@@ -115,6 +115,8 @@ PAST = (
     ExampleActivity("垃圾分类劝导", _GREEN, STONE, "石桥村口", -11, 18, 2, 6, 6),
     ExampleActivity("旧衣捐赠整理", _ELDERLY, WILLOW, "柳岸镇便民服务中心", -7, 14, 3, 8, 6),
     ExampleActivity("困境妇女入户慰问", _ELDERLY, TOWN, "溪南村妇女之家", -4, 14, 2.5, 6, 5),
+    ExampleActivity("用电安全入户排查", _ELDERLY, STONE, "古井村文化礼堂", -3, 9, 2, 4, 4),
+    ExampleActivity("河道巡查护水", _GREEN, WILLOW, "柳岸镇文化广场", -2, 9, 2, 4, 4),
     ExampleActivity(
         "乡村文化长廊讲解", _CULTURE, TOWN, "青禾镇文化长廊", -1, 14, 2.5, 7, 7, absent=1
     ),
@@ -174,7 +176,12 @@ UPCOMING = (
     ExampleActivity("法律援助进乡村", _LAW, COUNTY, "白石镇文化礼堂", 12, 9, 3, 6, 5, minimum=4),
 )
 MEALS = ExampleActivity("老年食堂送餐", _ELDERLY, STONE, "石桥村居家养老站", 1, 16.5, 1.5, 3, 3)
-MEAL_DAYS = (1, 3, 5, 7, 10, 12)
+_HOMEWORK = ExampleActivity(
+    "四点半作业辅导", _CHILDREN, WILLOW, "长塘村儿童之家", 2, 16.5, 1.5, 2, 2
+)
+_GUIDES = ExampleActivity("门诊导医", _SUPPORT, HOSPITAL, "区人民医院门诊广场", 1, 13.5, 2, 2, 2)
+REPEATED = ((_GUIDES, (1, 4, 8)), (MEALS, (1, 3, 5, 7, 10, 12)), (_HOMEWORK, (2, 6, 9, 13)))
+"""The upcoming activities that have a shift on each of several days."""
 STANDING_DUTY = "妇女之家值班"
 DRAFT = ExampleActivity("图书角整理", _CHILDREN, TOWN, "青禾村儿童之家", 13, 9, 2, 8, 0)
 
@@ -216,8 +223,9 @@ This leaves the account just short of 100 hours, so that its next check-out earn
 
 _WEEKS = 12
 
+DROP_IN_CENTRE = "青禾镇暖心驿站"
 _DAY_DUTY = ExampleActivity(
-    "暖心驿站值守", _SUPPORT, TOWN, "青禾镇暖心驿站", 0, 0, 6, 8, 6, "保温杯", minimum=6
+    "暖心驿站值守", _SUPPORT, TOWN, DROP_IN_CENTRE, 0, 0, 6, 8, 6, "保温杯", minimum=6
 )
 _NIGHT_DUTY = _DAY_DUTY._replace(title="暖心驿站夜间值守", hour=22, hours=10)
 LONGEST_DUTY_HOURS = _NIGHT_DUTY.hours

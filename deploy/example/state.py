@@ -2,27 +2,28 @@
 
 from collections.abc import Iterable
 from datetime import datetime
-from functools import partial
 
 from deploy.county.clock import Clock
 from deploy.county.state import County
 from deploy.county.users import User
 from deploy.example.county import COUNTY
-from deploy.example.language import Language, translate
+from deploy.example.language import Language
 from deploy.local.banner import SignIn
 from deploy.local.keys import load_or_generate
 from deploy.local.stack import Stack
 
-_THREADS = 8
+_THREADS = 12  # sign-ups that arrive together share a transaction
 
 
 class ExampleCounty(County):
-    """A county whose requests are translated into ``language``, with its records' IDs.
+    """The example county, with its records' IDs.
 
+    language       of the initial accounts
     organisations  by name
     plan_items     by year and activity kind
     projects       by activity kind
     places         by address
+    families       by name
     """
 
     def __init__(
@@ -34,13 +35,18 @@ class ExampleCounty(County):
         language: Language,
     ) -> None:
         super().__init__(stack, accounts, clock, today, threads=_THREADS)
-        self.language, self.api.translate = language, partial(translate, language=language)
+        self.stack, self.language = stack, language
         keys = load_or_generate(stack.folder)
         self.token_key, self.public_token_key = keys["TOKEN_PRIVATE_KEY"], keys["TOKEN_PUBLIC_KEY"]
         self.organisations: dict[str, str] = {}
         self.plan_items: dict[tuple[int, str], str] = {}
         self.projects: dict[str, str] = {}
+        self.families: dict[str, str] = {}
         self.places: dict[str, str] = {}
+
+    def date(self, day: int) -> str:
+        """Return the date ``day`` days from today, as the API takes it."""
+        return self.at(day).date().isoformat()
 
     @property
     def county_id(self) -> str:

@@ -62,7 +62,7 @@ class AnnualEvent(NamedTuple):
     summary: str
 
 
-_EVENTS_BY_KIND = {
+EVENTS_BY_KIND = {
     "困难家庭帮扶": (
         AnnualEvent(
             "迎新春走访慰问",
@@ -186,7 +186,7 @@ _YEARLY_GROWTH = 7  # in people reached per event
 def annual_events(today: date) -> list[Talk]:
     """Return the events held so far, from the year with which the default report compares."""
     held, first_year = [], year_in_review(today) - 1
-    for kind, events in _EVENTS_BY_KIND.items():
+    for kind, events in EVENTS_BY_KIND.items():
         for title, unit, address, month_and_day, guests, summary in events:
             for years_ago in range(today.year - first_year, -1, -1):
                 day = (date(today.year - years_ago, *month_and_day) - today).days
@@ -205,6 +205,7 @@ def log_talk(example: ExampleCounty, talk: Talk) -> None:
         "kind": talk.kind,
         "organisation_id": example.organisations[talk.unit],
         "address": talk.address,
+        "place_id": example.places.get(talk.address),
         "belongs_to": [task_id] if task_id else [],
         "start": start.isoformat(),
         "end": (start + timedelta(hours=2)).isoformat(),

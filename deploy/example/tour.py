@@ -7,7 +7,13 @@ from pathlib import Path
 from deploy.local.banner import SignIn
 from deploy.local.stack import Stack
 from deploy.verify.readers import open_databases
-from shared.pages.tour_accounts import TourAccount, write_accounts
+from shared.pages.tour_accounts import (
+    TourAccount,
+    TourKiosk,
+    kiosk_path,
+    write_accounts,
+    write_kiosk,
+)
 
 _FILE = "tour.json"
 _SETTINGS_OF_REAL_USE = ("PUBLIC_URL", "TRUSTED_PROXIES", "MONGO_URI")
@@ -31,5 +37,10 @@ def enable(stack: Stack, sign_ins: Sequence[SignIn]) -> None:
     write_accounts(stack.folder / _FILE, accounts)
 
 
+def offer_kiosk(folder: Path, kiosk: TourKiosk) -> None:
+    write_kiosk(folder / _FILE, kiosk)
+
+
 def disable(folder: Path) -> None:
+    kiosk_path(folder / _FILE).unlink(missing_ok=True)
     (folder / _FILE).unlink(missing_ok=True)

@@ -5,6 +5,7 @@ import shutil
 import subprocess
 import sys
 from collections.abc import Callable, Mapping
+from contextlib import AbstractContextManager
 from functools import partial
 from pathlib import Path
 from typing import IO
@@ -103,6 +104,10 @@ class Stack:
     def restarts(self, name: str) -> int:
         """Return how often the process has been restarted."""
         return self._running.restarts(name)
+
+    def without_workers(self, *services: str) -> AbstractContextManager[None]:
+        """Stop the services' workers for a block. Their events wait in the queues."""
+        return self._running.suspended([f"{service}.worker" for service in services])
 
     def run_module(self, service: str, module: str, **environment: str) -> str:
         """Run ``python -m module`` with the service's environment and return its output.

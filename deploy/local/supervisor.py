@@ -2,8 +2,8 @@
 
 import threading
 import time
-from collections.abc import Callable
-from contextlib import suppress
+from collections.abc import Callable, Iterator, Sequence
+from contextlib import contextmanager, suppress
 from dataclasses import dataclass, field
 from typing import TypeVar
 
@@ -24,13 +24,14 @@ class _Supervised:
     started_at: float = 0.0
     failures: int = 0
     starts: int = 0
+    is_suspended: bool = False
     error: OSError | None = None
     first_start: threading.Event = field(default_factory=threading.Event)
 
     @property
     def due(self) -> bool:
         """Whether the process is dead and its back-off has elapsed."""
-        if self.process.alive:
+        if self.is_suspended or self.process.alive:
             return False
         pause = _BACK_OFF_SECONDS[min(self.failures, len(_BACK_OFF_SECONDS) - 1)]
         return self.starts == 0 or time.monotonic() - self.started_at >= pause
@@ -79,6 +80,22 @@ class Supervisor:
 
     def restarts(self, name: str) -> int:
         return max(0, self._entries[name].starts - 1)
+
+    @contextmanager
+    def suspended(self, names: Sequence[str]) -> Iterator[None]:
+        """Stop the processes for the block. Their next start does not count as a restart."""
+        entries = [self._entries[name] for name in names]
+        with self._lock:
+            for entry in entries:
+                entry.is_suspended = True
+                entry.process.request_stop()
+        try:
+            yield
+        finally:
+            for entry in entries:
+                entry.process.end()
+                entry.starts, entry.is_suspended = 0, False
+            self._wake_up.set()
 
     def stop(self, *waves: list[str]) -> None:
         """Stop each group of names in turn, in parallel within a group, then the rest."""

@@ -34,6 +34,7 @@ from shared.cases.views import CasePage, CaseView, HistoryEntry, HistoryPage
 from shared.conditions import Unmet, distinct, is_blocked
 from shared.fields import Words
 from shared.pages import EditForm, Form, Pages, done, show, t
+from shared.pages.example_texts import stored_phrase
 from shared.pages.navigation import locate
 from shared.storage import paging
 from shared.web import allow, current
@@ -538,7 +539,7 @@ class CasePages:
 
     def _search(self, form: Form) -> CasePage:
         query = form.load(schemas.search_schema(self.case_type))
-        where = self.cases.lookup_filter(query["index"], query["text"])
+        where = self.cases.lookup_filter(query["index"], stored_phrase(query["text"]))
         return self.cases.page(by=current(), where=where, cursor=query["cursor"])
 
     def _form_settings(self, case: CaseView) -> FormSettings:

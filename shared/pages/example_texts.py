@@ -1,24 +1,40 @@
 """Show the example's content in the language of the page.
 
-The example is stored in one language. While it is installed, whole phrases of its catalogue are
-replaced in the text of pages in the other language. Form values and files stay as they are stored.
+The example is stored in Chinese, or in English if an earlier release created it. While it is
+installed, whole phrases of its catalogue are replaced on pages in the other language. A form names
+its translated fields, whose unchanged lines are restored when it is posted. Files stay as stored.
 """
 
 import re
 import tomllib
 from collections.abc import Mapping
 from functools import cache
+from html import unescape
 from pathlib import Path
 
 from flask import Response, current_app, has_request_context, request
 from markupsafe import escape
+from werkzeug.datastructures import ImmutableMultiDict, MultiDict
 
 from shared.web.problems import language
 
 _UNTRANSLATED_PAGES = ("/office/guide", "/guide")  # they quote both languages
-_MARKUP = re.compile(r"(<textarea\b.*?</textarea>|<!--.*?-->|<[^>]*>)", re.DOTALL)
+_MARKUP = re.compile(
+    # An option without a value submits its text.
+    r"(<textarea\b.*?</textarea>|<option(?![^>]*\svalue=)[^>]*>[^<]*|<!--.*?-->|<[^>]*>)",
+    re.DOTALL,
+)
+_POST_FORM = re.compile(r'(<form method="post".*?)(?=</form>)', re.DOTALL)
+_TEXT_FIELD = re.compile(
+    r'(<textarea\b[^>]*>)([^<]*)|(<input\b(?![^>]*\stype="(?!text"))[^>]*?\svalue=")([^"]*)([^>]*)'
+)
+_NAME = re.compile(r'\sname="([^"]*)')
+_TRANSLATED_FIELDS = "example_translated"
 _LABEL = re.compile(r'(\s(?:aria-label|alt|title)=")([^"]*)')
 _HAN = "\u3400-\u9fff"
+_MASK = re.compile(rf"([{_HAN}])\*+[{_HAN}]?")
+_NO_LONGER_CHINESE = re.compile(rf' lang="zh-CN"(?=\s*>[A-Za-z][^<{_HAN}]*</)')
+_SOURCE_LETTER = {"en": re.compile(f"[{_HAN}]"), "zh": re.compile("[A-Za-z]")}
 # A phrase is whole unless more of the same language adjoins it, as in a title that a user typed.
 _WHOLE_PHRASE = {
     "en": f"(?<![{_HAN}])(?:{{}})(?![{_HAN}])",
@@ -32,16 +48,45 @@ class Translator:
     def __init__(self, english: Mapping[str, str], target: str) -> None:
         pairs = [(zh, en) if target == "en" else (en, zh) for zh, en in english.items()]
         self.phrases = dict(pairs)
+        self.originals = {text: source for source, text in pairs}
+        self._initials = {source[0]: text[0] if text.istitle() else "*" for source, text in pairs}
+        self._source_letter = _SOURCE_LETTER[target]
         self._escaped = {str(escape(source)): str(escape(text)) for source, text in pairs}
         longest_first = sorted(self._escaped, key=len, reverse=True)
         choices = "|".join(map(re.escape, longest_first))
         self._pattern = re.compile(_WHOLE_PHRASE[target].format(choices))
 
     def translate_page(self, html: str) -> str:
-        parts = _MARKUP.split(html)
+        parts = _MARKUP.split(_POST_FORM.sub(self._translate_form, html))
         parts[::2] = map(self._translate, parts[::2])
         parts[1::2] = map(self._translate_labels, parts[1::2])
-        return "".join(parts)
+        return _NO_LONGER_CHINESE.sub("", "".join(parts))
+
+    def restore_form(self, form: MultiDict[str, str]) -> ImmutableMultiDict[str, str]:
+        """Return a posted form with the stored text in place of each unchanged translation."""
+        names = form.get(_TRANSLATED_FIELDS, "").split()
+        return ImmutableMultiDict(
+            (name, _replace_lines(value, self.originals) if name in names else value)
+            for name, value in form.items(multi=True)
+            if name != _TRANSLATED_FIELDS
+        )
+
+    def _translate_form(self, form: re.Match[str]) -> str:
+        names = []
+
+        def translate_field(field: re.Match[str]) -> str:
+            before, after = field[1] or field[3], field[5] or ""
+            stored, name = unescape(field[2] or field[4] or ""), _NAME.search(before + after)
+            text = _replace_lines(stored, self.phrases)
+            is_reversible = _replace_lines(text, self.originals) == stored
+            if text == stored or not (name and is_reversible) or ' form="' in before + after:
+                return field[0]
+            names.append(name[1])
+            return f"{before}{escape(text)}{after}"
+
+        html = _TEXT_FIELD.sub(translate_field, form[0])
+        marker = f'<input type="hidden" name="{_TRANSLATED_FIELDS}" value="{" ".join(names)}">'
+        return html.replace(">", f">{marker}", 1) if names else html
 
     def _translate_labels(self, markup: str) -> str:
         if markup.startswith(("<textarea", "<!--")):
@@ -49,9 +94,26 @@ class Translator:
         return _LABEL.sub(lambda label: label[1] + self._translate(label[2]), markup)
 
     def _translate(self, text: str) -> str:
-        if not text or text.isspace():
+        if not self._source_letter.search(text):
             return text
+        text = _MASK.sub(self._translate_mask, text)
         return self._pattern.sub(lambda phrase: self._escaped[phrase[0]], text)
+
+    def _translate_mask(self, mask: re.Match[str]) -> str:
+        return f"{self._initials[mask[1]]}**" if mask[1] in self._initials else mask[0]
+
+
+def _replace_lines(text: str, phrases: Mapping[str, str]) -> str:
+    return re.sub(r"[^\r\n]+", lambda line: phrases.get(line[0], line[0]), text)
+
+
+def restore_posted_form() -> None:
+    """Undo the translation of a form's values, even if the language has changed since."""
+    settings = current_app.extensions["kindhours"].settings
+    if settings.example_texts and _TRANSLATED_FIELDS in request.form:
+        shown_in = {"zh": "en", "en": "zh"}.get(settings.example_language) or language()
+        translator = _load_translator(settings.example_texts, shown_in)
+        request.form = translator.restore_form(request.form)
 
 
 def translate_response(response: Response) -> Response:
@@ -66,18 +128,25 @@ def translate_response(response: Response) -> Response:
 def translate_lines(text: str) -> str:
     """Translate an example's text before a page shortens it, after which no phrase would match."""
     translator = _current_translator()
-    phrases = translator.phrases if translator else {}
-    return "\n".join(phrases.get(line, line) for line in text.split("\n"))
+    return unescape(translator.translate_page(str(escape(text)))) if translator else text
+
+
+def stored_phrase(text: str) -> str:
+    """Return the example's phrase that this page shows as ``text``, or else ``text``."""
+    translator = _current_translator()
+    return translator.originals.get(text, text) if translator else text
 
 
 def stored_phrases(word: str) -> list[str]:
     """Return the example's phrases whose translation on this page contains a search word."""
-    translator = _current_translator() if has_request_context() else None
+    translator = _current_translator()
     phrases = translator.phrases if translator and word else {}
     return [stored for stored, shown in phrases.items() if word.casefold() in shown.casefold()]
 
 
 def _current_translator() -> Translator | None:
+    if not has_request_context():
+        return None
     settings = current_app.extensions["kindhours"].settings
     if not settings.example_texts or settings.example_language == language():
         return None

@@ -14,7 +14,7 @@ from werkzeug.exceptions import HTTPException
 from shared.context import command_key
 from shared.ids import id_from
 from shared.pages import cookies, downloads, error_pages
-from shared.pages.example_texts import translate_response
+from shared.pages.example_texts import restore_posted_form, translate_response
 from shared.pages.return_urls import quote_local_url
 from shared.refusal import Forbidden, Refusal
 from shared.security.auth import ALONE_REASON
@@ -71,6 +71,7 @@ def _before_request() -> Any:
         return renewal
     if request.method == "POST":
         _check_csrf()
+        restore_posted_form()
         set_alone_reason(request.form.get(ALONE_REASON))
         _set_command_key(request.form)
         return None
@@ -81,6 +82,7 @@ def _before_anonymous_request() -> None:
     g.identity, g.language_chosen = None, cookies.get_preference(cookies.LANGUAGE)
     if request.method == "POST":
         _check_origin()
+        restore_posted_form()
         _set_command_key(request.form)
 
 

@@ -7,7 +7,7 @@ from urllib.parse import urlsplit
 from flask import abort, current_app, g, request
 
 from shared.pages import cookies
-from shared.pages.tour_accounts import TourAccount, read_accounts
+from shared.pages.tour_accounts import TourAccount, TourKiosk, read_accounts, read_kiosk
 
 STARTED_COOKIE = "tour"
 """Holds the Unix time, in milliseconds, at which this browser started the tour."""
@@ -21,6 +21,7 @@ class Tour:
     accounts: dict[str, TourAccount]
     account: TourAccount | None
     started: int | None
+    kiosk: TourKiosk | None
 
 
 def current_tour() -> Tour | None:
@@ -37,6 +38,7 @@ def current_tour() -> Tour | None:
         accounts={account.role: account for account in by_id.values()},
         account=by_id[identity.volunteer_id] if identity else None,
         started=int(started) if started.isdecimal() and len(started) <= 13 else None,
+        kiosk=read_kiosk(Path(path)),
     )
 
 

@@ -1,11 +1,12 @@
-"""The file that lists the example accounts of the guided tour.
+"""The files that list the example accounts and the kiosk of the guided tour.
 
-Only the local launcher writes it, and only the local launcher passes its path to the services.
+Only the local launcher writes them, and only it passes their path to the services.
 """
 
 import json
 from collections.abc import Iterable
 from dataclasses import asdict, dataclass, field
+from datetime import datetime
 from pathlib import Path
 
 
@@ -19,6 +20,35 @@ class TourAccount:
     password: str = field(repr=False)
 
 
+@dataclass(frozen=True, slots=True)
+class TourKiosk:
+    """The example's kiosk, with the codes, by name, of volunteers who are expected at its venue."""
+
+    token: str = field(repr=False)
+    codes: dict[str, str] = field(repr=False)
+    shift_end: str  # ISO 8601
+
+    @property
+    def until(self) -> datetime:
+        return datetime.fromisoformat(self.shift_end)
+
+
+def kiosk_path(accounts_path: Path) -> Path:
+    return accounts_path.with_suffix(".kiosk.json")
+
+
+def read_kiosk(accounts_path: Path) -> TourKiosk | None:
+    """Return the kiosk. An example from an earlier release has none."""
+    try:
+        return TourKiosk(**json.loads(kiosk_path(accounts_path).read_text()))
+    except (FileNotFoundError, ValueError):
+        return None
+
+
+def write_kiosk(accounts_path: Path, kiosk: TourKiosk) -> None:
+    _write(kiosk_path(accounts_path), asdict(kiosk))
+
+
 def read_accounts(path: Path) -> list[TourAccount]:
     """Return the accounts, or none if the example is unfinished or has been removed."""
     try:
@@ -28,8 +58,12 @@ def read_accounts(path: Path) -> list[TourAccount]:
 
 
 def write_accounts(path: Path, accounts: Iterable[TourAccount]) -> None:
+    _write(path, [asdict(account) for account in accounts])
+
+
+def _write(path: Path, content: object) -> None:
     """Replace the file atomically; only its owner can read it."""
     temporary = path.with_suffix(".new")
     temporary.touch(mode=0o600)
-    temporary.write_text(json.dumps([asdict(account) for account in accounts]))
+    temporary.write_text(json.dumps(content))
     temporary.replace(path)

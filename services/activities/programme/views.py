@@ -27,6 +27,7 @@ from services.activities.programme.domain.records import (
 from services.activities.programme.domain.staffing import Staffing, count_staffing
 from services.activities.programme.store.search import ActivityQuery
 from services.activities.store import Store
+from shared.pages.example_texts import stored_phrases
 from shared.pages.words import on_day, t, when, zone
 from shared.refusal import Invalid
 from shared.security.auth import Identity, OutOfScope
@@ -85,6 +86,7 @@ def _build_query(
         kind=args["kind"],
         place_id=args["place_id"],
         text=args["q"],
+        synonyms=tuple(stored_phrases(args["q"] or "")),
         near=None if args["latitude"] is None else Point(args["latitude"], args["longitude"]),
         radius=args["radius"],
         paths=_scope_paths(args, identity, store),

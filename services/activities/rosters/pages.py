@@ -75,6 +75,7 @@ _LOGGED_ACTIONS = {
     "paper": Bilingual("打印", "Opened for printing"),
     "offline": Bilingual("下载用于离线点名", "Downloaded for an offline roll call"),
     "walk_in": Bilingual("现场登记时查找", "Searched for a walk-in"),
+    "search": Bilingual("排班时查找", "Searched for people for a duty"),
     "emergency": Bilingual("查看紧急联系人", "Viewed emergency contacts"),
     "kiosk_code": Bilingual("查看或打印签到号", "Opened a kiosk code"),
     "new_kiosk_code": Bilingual("生成或更换签到号", "Issued a kiosk code"),

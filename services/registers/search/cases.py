@@ -24,6 +24,7 @@ from shared.cases.display import format_state
 from shared.cases.views import CaseView
 from shared.office.search import LONG_LIMIT, Group, Hit, Query, hit
 from shared.pages import t
+from shared.pages.example_texts import translate_lines
 from shared.security.auth import Identity
 from shared.storage.names import contains_any
 from shared.storage.read_cache import cached_reads
@@ -89,7 +90,7 @@ def _find_plans(query: Query, user: Identity, context: Context) -> list[Hit]:
             t(f"{span.label}年工作计划", f"Work plan {span.label}"),
             f"{plan_url(plan['organisation_id'], span)}#block-{block['id']}",
             homes[plan["organisation_id"]]["name"],
-            short_title(block["text"]),
+            short_title(translate_lines(block["text"])),
         )
         for plan in context.store.plans.search(homes, query.spellings(), query.limit + 1)
         for span, [block] in [(Span.of(plan), plan["blocks"])]

@@ -10,7 +10,6 @@ after which a user adds records and a help request, a refused removal, and a rem
 
 import json
 import os
-import re
 import signal
 import subprocess
 import sys
@@ -31,6 +30,7 @@ from deploy.county.client import Client
 from deploy.county.people import identity_number
 from deploy.example import county, manifest_file, programme, saved_records
 from deploy.example.early_history import early_activities
+from deploy.example.families import FAMILIES
 from deploy.example.lifecycle import ExampleLifecycle
 from deploy.example.talks import TALKS, annual_events
 from deploy.example.user_records import people_with_hours
@@ -40,6 +40,7 @@ from deploy.verify.idle import verify_when_idle
 from deploy.verify.readers import open_databases
 from deploy.verify.verifier import Evidence
 from shared.contracts.catalogue import SERVICES
+from tests.integration.deploy.languages import check_languages
 from tests.integration.deploy.tour import Tourist, offers_tour, take_tour
 from tests.moments import AT_START, START
 
@@ -149,15 +150,15 @@ def test_the_example_is_complete_and_has_no_duplicates_although_workers_are_kill
             activities = [*client.kindhours_activities.activities.find({"duty_id": None})]
             logged = len(TALKS) + len(annual_events(START.date()))
             listed = (*early_activities(START.date()), *programme.PAST, *programme.UPCOMING)
-            others = 8  # two courses, two clubs, two duties, the meals and a draft
+            others = 7 + len(programme.REPEATED)  # two courses, two clubs, two duties and a draft
             assert len(activities) == len(listed) + logged + others
             assert client.kindhours_activities.duties.count_documents({}) == 1
-            for activity in client.kindhours_activities.activities.find():
-                texts = [activity[name] for name in ("title", "kind", "description", "address")]
-                assert not re.search("[一-鿿]", str(texts))
+            assert [row["title"] for row in activities if not row["belongs_to"]] == []
+            assert client.kindhours_registers.families.count_documents({}) == len(FAMILIES)
             people = client.kindhours_volunteers.people.count_documents({})
             assert people == len(county.RESIDENTS) + len(ACCOUNTS) + 2  # county.FORMER
         run_file = json.loads((folder / "run.json").read_text())
+        check_languages(run_file["url"])
         for language in ("en", "zh") * 3:  # each tour needs a free slot for its shift
             take_tour(run_file["url"], folder / "clock.json", language)
         assert offers_tour(run_file["url"])
@@ -203,6 +204,7 @@ def test_removal_deletes_the_example_and_keeps_user_records(folder: Path) -> Non
         visitor.open("/help")
         assert "Nobody will answer" not in visitor.page.main.text
         run.send_signal(signal.SIGINT)
+    assert not [*folder.glob("tour*")]
     assert "this installation has no example data" in output_of(folder, "example", "remove")
 
 
@@ -226,6 +228,15 @@ def test_every_start_of_the_example_is_marked_as_one_even_on_a_public_url(tmp_pa
     (tmp_path / "mongo").mkdir()
     manifest_file.write(tmp_path, manifest_file.ExampleManifest(made=True))
     assert ExampleLifecycle(tmp_path, wanted=False).prepare()["KINDHOURS_IS_EXAMPLE"]
+
+
+@pytest.mark.parametrize("language", ["zh", "en"])
+def test_a_new_example_is_stored_in_chinese_and_an_earlier_one_as_it_was(tmp_path, language):
+    lifecycle = ExampleLifecycle(tmp_path, wanted=True, language=language)
+    assert lifecycle.prepare()["KINDHOURS_EXAMPLE_STORED_IN"] == "zh"
+    (tmp_path / "mongo").mkdir()
+    manifest_file.write(tmp_path, manifest_file.ExampleManifest(made=True, language="en"))
+    assert lifecycle.prepare()["KINDHOURS_EXAMPLE_STORED_IN"] == "en"
 
 
 def test_declining_the_example_after_an_interrupted_start_gives_an_empty_installation(

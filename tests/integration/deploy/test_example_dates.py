@@ -14,7 +14,6 @@ import pytest
 from deploy.example import county
 from tests.integration.deploy.test_example import read_until, run_command
 from tests.integration.deploy.tour import Tourist, take_tour
-from tests.pages import fields_of
 
 pytestmark = pytest.mark.timeout(600)
 
@@ -47,9 +46,10 @@ def test_a_visitor_finds_a_busy_county_and_completes_the_tour(tmp_path, moment, 
         assert len(tourist.page.select("main a[href^='/activities/']")) >= 5
         assert figures(tourist)[:2] > [0, 0]
         assert "Nobody will answer" in text_of(tourist, "/help")
-        tourist.open("/")
-        form = tourist.page.select_one("form.tour-accounts")
-        tourist.open(form["action"], [*fields_of(form), ("role", "coordinator")])
+        tourist.switch_to("kiosk")
+        tourist.submit("form#kiosk", code=tourist.page.select_one(".tour-code").text)
+        assert "checked in at" in tourist.page.main.text
+        tourist.switch_to("coordinator")
         assert "On now" in tourist.page.main.text
         overview = text_of(tourist, "/office/overview")
         assert int(re.search(r"Hours ([\d,]+)", overview)[1].replace(",", "")) > 1000

@@ -20,6 +20,15 @@ class Tourist:
         self.path = response.url.removeprefix(self.url)
         self.page = BeautifulSoup(response.text, "html.parser")
 
+    def switch_to(self, role):
+        self.open("/about")
+        self.submit("form.tour-accounts", role=role)
+
+    def submit(self, selector, **values):
+        form = self.page.select_one(selector)
+        fields = [field for field in fields_of(form) if field[0] not in values]
+        self.open(form.get("action") or self.path, [*fields, *values.items()])
+
     @property
     def state(self):
         return self.page.select_one(".tour-step")["data-state"]
@@ -56,7 +65,7 @@ def take_tour(url, clock_file, language):
     assert title in tourist.page.main.text
     tourist.press()
     [row] = tourist.page.select("main tbody tr")
-    assert "王小梅" in row.text
+    assert {"en": "Wang Xiaomei", "zh": "王小梅"}[language] in row.text
     assert title in row.text
     tourist.press()
     assert tourist.page.html["lang"].startswith(language)

@@ -17,11 +17,11 @@ import pytest
 
 from deploy.county import actions
 from deploy.example import county, programme
-from deploy.example.committee import MEMBERS
 from deploy.example.early_history import early_activities
 from deploy.example.language import choose_language, translate
 from deploy.example.office_work import last_reported_day
 from deploy.example.planning import plan_items
+from deploy.example.population import HOURS_HEADING
 from deploy.example.talks import annual_events
 from services.activities.programme.domain.payloads import summary_excerpt
 from services.registers.figures.domain.figures import period_of
@@ -52,17 +52,14 @@ def test_unknown_language_is_refused():
         choose_language({"EXAMPLE_LANGUAGE": "fr"})
 
 
-def test_everything_but_names_has_a_translation():
-    names = {person.name for person in county.RESIDENTS} | {*county.SIGNATORIES.values()}
-    names |= {person.home for person in county.RESIDENTS} | {*county.ORGANISERS, county.FORMER.name}
-    names |= {name for name, *_ in MEMBERS}
+def test_everything_has_a_translation():
     texts = {
         translate(node.value, "en")
         for source in (*Path(county.__file__).parent.glob("*.py"), Path(actions.__file__))
         for node in ast.walk(ast.parse(source.read_text()))
         if isinstance(node, ast.Constant) and isinstance(node.value, str)
     }
-    assert [text for text in texts - names if re.search("[一-鿿]", text)] == []
+    assert [text for text in texts if re.search("[一-鿿]", text) and text != HOURS_HEADING] == []
 
 
 def test_a_shift_is_under_way_at_every_hour_and_none_starts_in_the_small_hours():
@@ -115,10 +112,20 @@ def test_four_upcoming_shifts_are_short_and_one_has_a_waitlist():
     assert sum(event.sign_ups > event.places for event in programme.UPCOMING) == 1
 
 
+def test_every_town_has_a_shift_this_week_whatever_the_weekday():
+    for today in DAYS[:7]:
+        shifts = [(row.unit, row.day) for row in (*programme.past(today), *programme.UPCOMING)]
+        shifts += [(event.unit, day) for event, days in programme.REPEATED for day in days]
+        busy = {unit for unit, day in shifts if 0 <= today.weekday() + day < 7}
+        assert busy >= {county.TOWN, county.STONE, county.WILLOW}
+
+
 def test_the_plan_is_roughly_on_schedule_on_every_day():
     for today in DAYS:
         items = plan_items(today)
         assert sum(item.weight for item in items if item.year == today.year) == 100
+        for year in {item.year for item in items}:  # other kinds count towards this item
+            assert any((item.year, item.kind) == (year, "大型活动") for item in items)
         for item in items:
             assert item.first_month <= item.last_month
             for target in item.targets.values():

@@ -30,6 +30,7 @@ class ActivityQuery:
     radius: float  # metres around ``near``
     paths: list[str] | None  # organisation subtrees
     shows_duty_once: bool = False
+    synonyms: tuple[str, ...] = ()  # further texts that count as a match
 
     def filter(self) -> Document:
         match: Document = {"status": self.status}
@@ -48,7 +49,7 @@ class ActivityQuery:
         if self.place_id:
             match["place_id"] = self.place_id
         if self.text:
-            match["$and"] = [text_filter(self.text)]
+            match["$and"] = [text_filter(self.text, *self.synonyms)]
         if self.near:
             circle = [[self.near.longitude, self.near.latitude], self.radius / EARTH_RADIUS_METRES]
             match["point"] = {"$geoWithin": {"$centerSphere": circle}}
@@ -57,9 +58,9 @@ class ActivityQuery:
         return match
 
 
-def text_filter(text: str) -> Document:
-    """Build the filter for activities whose title or address matches the text."""
-    return {"$or": text_conditions(text)}
+def text_filter(*texts: str) -> Document:
+    """Build the filter for activities whose title or address matches any of the texts."""
+    return {"$or": [condition for text in texts for condition in text_conditions(text)]}
 
 
 def text_conditions(text: str) -> list[Document]:

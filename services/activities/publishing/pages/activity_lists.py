@@ -12,6 +12,7 @@ from services.activities.programme.views import CountedActivity, add_counts, des
 from services.activities.sign_ups.store.organiser_queries import Stage, StageQuery
 from shared.language.english import agree
 from shared.pages import Bilingual, Form, Pages, show, t
+from shared.pages.example_texts import stored_phrases
 from shared.pages.navigation import Link
 from shared.pages.words import clock, day
 from shared.security.auth import RoleMissing
@@ -122,7 +123,7 @@ def _render(tab: _Tab, context: Context) -> Response:
     chosen = next((stage for stage in tab.choices if stage == args.get("status")), None)
     starts_by = now + timedelta(minutes=context.settings.check_in_opens_minutes)
     text, kind = (args.get(name, "").strip()[:50] for name in ("q", "kind"))
-    query = StageQuery(chosen or tab.stage, now, starts_by, text, kind)
+    query = StageQuery(chosen or tab.stage, now, starts_by, text, kind, tuple(stored_phrases(text)))
     leading = () if chosen or page else tab.leading
     shows_all = bool(paths) and args.get("all") == "1"
     listing = _Listing([], False, []) if shows_all else _load(owner, query, leading, page, context)

@@ -56,6 +56,7 @@ class StageQuery(NamedTuple):
     starts_by: datetime
     text: str = ""
     kind: str = ""
+    synonyms: tuple[str, ...] = ()  # further texts that count as a match
 
     def filter(self) -> Document:
         shift = {"cancelled": None, "start": {"$lte": self.starts_by}, "end": {"$gt": self.now}}
@@ -77,7 +78,7 @@ class StageQuery(NamedTuple):
         elif self.stage != "running":
             conditions.append(_DUTY_ONCE)
         if self.text:
-            conditions.append(text_filter(self.text))
+            conditions.append(text_filter(self.text, *self.synonyms))
         if self.kind:
             conditions.append({"kind": self.kind})
         return {"$and": conditions}

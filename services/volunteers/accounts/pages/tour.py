@@ -4,7 +4,7 @@ from flask import Response, abort, make_response, redirect, request
 
 from services.volunteers.accounts.operations.second_factors import OneTimeCodeNeeded
 from services.volunteers.accounts.operations.sessions import sign_out
-from services.volunteers.accounts.pages.cookies import start_session
+from services.volunteers.accounts.pages.cookies import clear_session, start_session
 from services.volunteers.accounts.pages.sign_in import NotThisPair, sign_in_with_password
 from services.volunteers.context import Context
 from shared.pages import Pages, cookies
@@ -28,6 +28,8 @@ def pages(context: Context) -> Pages:
     @allow("public", secret=True)
     def switch_account() -> Response:
         """Sign in with the printed password; with ``start``, also restart the tour."""
+        if request.form.get("role") == "kiosk":
+            return _become_kiosk(context)
         account = require_tour().accounts.get(request.form.get("role", "")) or abort(404)
         number = context.store.people.get(account.volunteer_id)["number"]
         try:
@@ -52,3 +54,13 @@ def pages(context: Context) -> Pages:
         return response
 
     return routes
+
+
+def _become_kiosk(context: Context) -> Response:
+    """Pair this browser as the example's kiosk, on which nobody may stay signed in."""
+    kiosk = require_tour().kiosk or abort(404)
+    if previous := cookies.get(cookies.RENEWAL):
+        sign_out(previous, context=context)
+    response = clear_session(make_response(redirect("/kiosk", 303)))
+    cookies.put(response, cookies.KIOSK, kiosk.token, path="/kiosk")
+    return response

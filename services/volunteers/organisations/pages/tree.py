@@ -22,6 +22,7 @@ from services.volunteers.records.domain.types import Organisation
 from services.volunteers.records.pages import labels
 from services.volunteers.store import Store
 from shared.pages import EditForm, Form, Pages, done, show, t
+from shared.pages.example_texts import stored_phrase
 from shared.refusal import Refusal
 from shared.web import allow, current
 from shared.web.revisions import lock_for_edit
@@ -81,7 +82,7 @@ def _add_read_routes(routes: Pages, store: Store) -> None:
         query = request.args.get("q", "").strip()[:100]
         paths = current().paths("coordinator")
         rows = (
-            organisations_views.search_organisations(store, query, paths, limit=100)
+            organisations_views.search_organisations(store, stored_phrase(query), paths, limit=100)
             if query
             else _tree_rows(store, paths)
         )

@@ -16,7 +16,6 @@ import pytest
 from docx import Document
 
 from deploy.example import office_work, planning
-from deploy.example.language import translate
 from tests.integration.registers.office_records import TASK, USER_ID, organisation_tree
 from tests.integration.registers.plans.test_plans import COORDINATOR, MARCH, talk
 from tests.unit.registers.sample_events import TOWN, VILLAGE, VILLAGE_PATH
@@ -317,17 +316,16 @@ def test_coordinator_creates_an_indicator_from_a_targets_words_with_one_tick(off
     assert item["indicator_targets"][0]["wanted"] == 100
 
 
-@pytest.mark.parametrize("language", ["zh", "en"])
-def test_the_example_gets_a_written_plan_around_its_items_and_an_indicator(call, clock, language):
+def test_the_example_gets_a_written_plan_around_its_items_and_an_indicator(call, clock):
     """``example`` has what these two steps need of the county, with the town in its place."""
 
     def post(path, body):
-        response = call("POST", path, translate(body, language))
+        response = call("POST", path, body)
         assert response.status_code < 300, response.text
         return response.json
 
     today, items = clock.now, {}
-    for item in planning.plan_items(today.date())[-5:]:
+    for item in planning.plan_items(today.date())[-6:]:
         values = {"title": item.title, "chapter": item.chapter, "year": item.year}
         created = post("tasks", {**TASK, "organisation_id": TOWN, **values})
         items[item.year, item.kind] = created["task_id"]
@@ -338,7 +336,7 @@ def test_the_example_gets_a_written_plan_around_its_items_and_an_indicator(call,
     office_work.enter_figures(example)
     blocks = call("GET", f"plans/{today.year + 1}/text").json["blocks"]
     assert [row["kind"] for row in blocks] == [
-        "introduction", *["heading", "prose", "prose"] * 2, *["heading", "prose"] * 2
+        "introduction", *["heading", "prose", "prose"] * 3, "heading", "prose"
     ]  # fmt: skip
     assert [key for row in blocks for key in row["task_ids"]] == [*items.values()]
     assert len(call("GET", "indicators").json["items"]) == 1

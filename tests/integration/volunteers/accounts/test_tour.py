@@ -15,7 +15,7 @@ from dataclasses import replace
 
 import pytest
 
-from shared.pages.tour_accounts import TourAccount, write_accounts
+from shared.pages.tour_accounts import TourAccount, TourKiosk, write_accounts, write_kiosk
 from tests.pages import open_browser
 from tests.unit.volunteers.samples import PASSWORD
 
@@ -70,6 +70,18 @@ def test_an_example_account_with_a_new_phone_can_still_be_switched_to(service, t
     path = f"/volunteers/{service.person('volunteer')['_id']}"
     assert service.call("PATCH", path, "root", json={"phone": "13700001111"}).status_code == 200
     assert switch(browser_at(service), "volunteer").status_code == 303
+
+
+def test_only_a_local_browser_becomes_the_kiosk_and_is_signed_out(service, tour_file):
+    browser = browser_at(service)
+    switch(browser, "coordinator")
+    assert switch(browser, "kiosk").status_code == 404  # an earlier release's example has none
+    write_kiosk(tour_file, TourKiosk("token", {}, "2026-05-04T12:00:00+08:00"))
+    assert switch(browser_at(service, HTTP_X_DIRECT_LOOPBACK="0"), "kiosk").status_code == 404
+    assert switch(browser, "kiosk").location.endswith("/kiosk")
+    assert browser.cookies["kiosk"] == "token"
+    assert "session" not in browser.cookies
+    assert not service.store.sessions.collection.find_one()
 
 
 def test_a_production_start_has_no_tour(service):

@@ -3,10 +3,12 @@
 import tomllib
 
 import pytest
+from werkzeug.datastructures import MultiDict
 
 from deploy.example.language import CATALOGUE
 from shared.pages import example_texts
 from shared.pages.example_texts import Translator, translate_lines
+from tests.pages import fields_of
 
 ENGLISH = {"儿童绘本共读": "Children's story time", "关爱儿童": "Children"}
 TO_ENGLISH, TO_CHINESE = Translator(ENGLISH, "en"), Translator(ENGLISH, "zh")
@@ -27,6 +29,7 @@ def test_the_longest_english_phrase_wins_on_a_chinese_page():
     "page",
     [
         '<input name="title" value="儿童绘本共读"><input value="Children">',
+        "<option>关爱儿童</option><option selected>Children</option>",
         "<textarea>儿童绘本共读 Children</textarea>",
         '<a href="/?kind=Children&q=关爱儿童"></a>',
         "<p>儿童绘本共读第二期</p><p>Children first</p><p>Our Children</p>",
@@ -34,6 +37,29 @@ def test_the_longest_english_phrase_wins_on_a_chinese_page():
 )
 def test_form_values_addresses_and_longer_titles_stay_as_they_are(page):
     assert TO_ENGLISH.translate_page(page) == TO_CHINESE.translate_page(page) == page
+
+
+def test_a_form_shows_translations_and_posts_what_is_stored_or_was_typed():
+    page = TO_ENGLISH.translate_page(
+        '<form method="post"><input name="title" value="儿童绘本共读">'
+        '<input value="关爱儿童" type="hidden" name="kind"><input name="own" value="Children">'
+        '<textarea name="about">关爱儿童</textarea></form>'
+    )
+    form = MultiDict(fields_of(page))
+    assert (form["title"], form["kind"]) == ("Children's story time", "关爱儿童")
+    form["about"] += "\r\nMy own line"
+    assert TO_ENGLISH.restore_form(form).to_dict() == {
+        "title": "儿童绘本共读",
+        "kind": "关爱儿童",
+        "own": "Children",
+        "about": "关爱儿童\r\nMy own line",
+    }
+
+
+def test_a_name_loses_its_language_tag_and_its_mask_gets_a_latin_initial():
+    page = '<b lang="zh-CN">王小梅</b>王*梅, 张**'
+    translated = Translator({"王小梅": "Wang Xiaomei"}, "en").translate_page(page)
+    assert translated == "<b>Wang Xiaomei</b>W**, 张**"
 
 
 def test_a_text_can_be_translated_line_by_line_before_it_is_shortened(monkeypatch):
