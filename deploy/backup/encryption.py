@@ -9,7 +9,7 @@ moved or removed. The last block is tagged as final.
 import hashlib
 import re
 from collections.abc import Iterator
-from typing import BinaryIO
+from typing import BinaryIO, NamedTuple
 
 from nacl import bindings as sodium
 from nacl.exceptions import CryptoError
@@ -27,6 +27,13 @@ _LAST = sodium.crypto_secretstream_xchacha20poly1305_TAG_FINAL
 
 class Unreadable(Exception):
     """Raised when a backup cannot be read; the message gives the reason in one line."""
+
+
+class Header(NamedTuple):
+    """The key that a backup's first line names."""
+
+    version: int
+    fingerprint: str
 
 
 class EncryptingWriter:
@@ -50,9 +57,14 @@ class EncryptingWriter:
         self._out.write(ciphertext)
 
 
-def decrypt_blocks(source: BinaryIO, keys: Keys) -> Iterator[bytes]:
-    """Yield each block once it is decrypted and authenticated. Raises Unreadable."""
-    key = _find_key(source.readline(_MAX_LINE_BYTES), keys)
+def decrypt_blocks(
+    source: BinaryIO, keys: Keys, first_line: Header | None = None
+) -> Iterator[bytes]:
+    """Yield each block once it is decrypted and authenticated. Raises Unreadable.
+
+    Pass ``first_line`` if it has already been read.
+    """
+    key = _find_key(first_line or read_header(source), keys)
     state = sodium.crypto_secretstream_xchacha20poly1305_state()
     header = _read(source, sodium.crypto_secretstream_xchacha20poly1305_HEADERBYTES)
     sodium.crypto_secretstream_xchacha20poly1305_init_pull(state, header, key)
@@ -73,17 +85,22 @@ def decrypt_blocks(source: BinaryIO, keys: Keys) -> Iterator[bytes]:
 
 
 def key_fingerprint(key: bytes) -> str:
-    """Return a fingerprint that identifies the key without revealing it."""
+    """Return a fingerprint that identifies the key. Never log it: see keys/sealing.py."""
     return hashlib.sha256(b"kindhours backup" + key).hexdigest()[:16]
 
 
-def _find_key(line: bytes, keys: Keys) -> bytes:
-    match = _FIRST_LINE.fullmatch(line)
+def read_header(source: BinaryIO) -> Header:
+    """Read a backup's first line. Raises Unreadable."""
+    match = _FIRST_LINE.fullmatch(source.readline(_MAX_LINE_BYTES))
     if match is None:
         raise Unreadable("this is not a Kindhours backup")
     if int(match[1]) > FORMAT:
         raise Unreadable("a newer release of Kindhours wrote this backup: restore it with that one")
-    version, fingerprint = int(match[2]), match[3].decode()
+    return Header(int(match[2]), match[3].decode())
+
+
+def _find_key(header: Header, keys: Keys) -> bytes:
+    version, fingerprint = header
     if version not in keys:
         raise Unreadable(f"this backup needs version {version} of BACKUP_KEYS, which is missing")
     if key_fingerprint(keys[version]) != fingerprint:

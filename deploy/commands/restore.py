@@ -14,7 +14,7 @@ from deploy.admin.opened_file import InputFile
 from deploy.admin.own_office import mark_own_office
 from deploy.backup import rehearsal, status
 from deploy.backup.contents import Document, DocumentBatch, Manifest, read
-from deploy.backup.encryption import Unreadable, decrypt_blocks
+from deploy.backup.encryption import Header, Unreadable, decrypt_blocks, read_header
 from deploy.backup.failures import BackupFailed
 from deploy.backup.folders import newest_file
 from deploy.backup.loader import NotEmpty, load, require_empty, require_supported_format
@@ -32,7 +32,8 @@ from deploy.backup.settings import backup_folder
 from deploy.commands import migrate
 from deploy.declare import delete_queues
 from deploy.keys import secret_store
-from deploy.keys.secrets_file import parse_secrets
+from deploy.keys.sealing import is_sealed, unseal
+from deploy.keys.secrets_file import MAX_BYTES, parse_secrets
 from deploy.local.discovery import STATE
 from deploy.local.processes import StartFailed
 from deploy.local.run_file import AlreadyRunning
@@ -53,7 +54,6 @@ from shared.time.clock import system_clock
 _TIMEOUT_SECONDS = 600
 _QUICKLY_VERIFIED_BYTES = 200 * 2**20
 """About 40,000 attendances, which take a minute to verify."""
-_MAX_SECRETS_BYTES = 2**20
 _INTERRUPTED = "interrupted: the services cannot start until you run this command again"
 _DEFERRED = (
     "All data is restored. `kindhours watch` checks it in full while the services run, and reports "
@@ -74,7 +74,7 @@ _REHEARSAL_INTERRUPTED = "interrupted: the temporary servers are removed"
     "--secrets",
     "secrets_file",
     type=InputFile(),
-    help="Use the secrets in this file, which `kindhours secrets export` wrote.",
+    help="Use the secrets in this file, an administrator's download or an export.",
 )
 @click.option(
     "--other-secrets", is_flag=True, help=("Continue even if keys that the data needs are missing.")
@@ -114,12 +114,16 @@ def command(
     if sum((check, rehearse, live)) > 1 or not (file or rehearse):
         raise click.UsageError("give FILE, --live FILE, --check FILE or --rehearse [FILE]")
     if secrets_file and is_external:
-        raise click.ClickException("with MONGO_URI, put the secrets in the services' settings")
-    given = parse_secrets(secrets_file.read(_MAX_SECRETS_BYTES)) if secrets_file else None
-    secrets = given or secret_store.load_secrets()
+        raise click.ClickException(
+            "with MONGO_URI, put the secrets in the services' settings; "
+            "`kindhours secrets unseal` prints those of a downloaded file"
+        )
     try:
+        file = file or _open_newest(console)
+        given, header = _read_secrets(secrets_file, file) if secrets_file else (None, None)
+        secrets = given or secret_store.load_secrets()
         keys = secret_store.get_keys("BACKUP_KEYS", secrets)
-        manifest, parts = read(decrypt_blocks(file or _open_newest(console), keys))
+        manifest, parts = read(decrypt_blocks(file, keys, header))
         require_supported_format(manifest)
         if check:
             _check(manifest, parts, console)
@@ -142,6 +146,15 @@ def command(
         raise click.ClickException(str(error)) from None
     if not is_consistent:
         raise SystemExit(1)
+
+
+def _read_secrets(file: BinaryIO, backup: BinaryIO) -> tuple[dict[str, str], Header | None]:
+    """Return the file's secrets, and the backup's first line if it was read to unseal them."""
+    content = file.read(MAX_BYTES)
+    if not is_sealed(content):
+        return parse_secrets(content), None
+    header = read_header(backup)
+    return unseal(content, header), header
 
 
 def _open_newest(console: Console) -> BinaryIO:

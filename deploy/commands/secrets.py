@@ -2,13 +2,15 @@
 
 import os
 from pathlib import Path
+from typing import BinaryIO
 
 import click
 
+from deploy.backup.encryption import Unreadable, read_header
 from deploy.backup.settings import backup_folder
 from deploy.backup.writer import open_atomic
-from deploy.keys import secret_store
-from deploy.keys.secrets_file import format_secrets
+from deploy.keys import sealing, secret_store
+from deploy.keys.secrets_file import MAX_BYTES, format_secrets
 from deploy.local.discovery import database_of
 from shared.health import store, stored_secrets
 from shared.time.clock import system_clock
@@ -39,6 +41,18 @@ def export(file: Path) -> None:
         "status page, or run `kindhours secrets confirm`.",
         err=True,
     )
+
+
+@command.command("unseal")
+@click.argument("file", type=click.File("rb"))
+@click.argument("backup", type=click.File("rb"))
+def unseal(file: BinaryIO, backup: BinaryIO) -> None:
+    """Print an administrator's downloaded FILE as .env lines. It opens only with a BACKUP."""
+    try:
+        secrets = sealing.unseal(file.read(MAX_BYTES), read_header(backup))
+    except Unreadable as error:
+        raise click.ClickException(str(error)) from None
+    click.echo(format_secrets(secrets), nl=False)
 
 
 @command.command("confirm")

@@ -11,8 +11,9 @@ from pymongo.errors import PyMongoError
 from deploy.backup.schedule import Schedule
 from deploy.health.probes import PROBES, Installation, database_fault, run_checks
 from deploy.keys import secret_store
-from deploy.keys.secrets_file import how_to_export
+from deploy.keys.sealing import seal
 from deploy.verify.schedule import CheckSchedule
+from services.volunteers.secrets_file.store import Offer, load_offer, save_offer
 from shared.health import store, stored_secrets
 from shared.health.checks import CONTACT, TIMEOUT_SECONDS, WATCH, Check, export_metrics
 from shared.observability.logs import logger
@@ -21,6 +22,7 @@ from shared.storage import restore_hold
 
 ROUND_SECONDS = 60
 _VALID_FOR = timedelta(minutes=5)
+_DOWNLOAD_GRACE = timedelta(days=1)  # for an administrator who confirmed too early
 _BACKUPS, _DATA_CHECKS = Schedule(), CheckSchedule()
 _RUNNING = Check(
     WATCH, store.WATCH_TITLE, "ok", Bilingual("每分钟一次。", "They run every minute.")
@@ -76,10 +78,23 @@ def check_data(site: Installation) -> None:
 
 
 def remind_of_secrets(site: Installation) -> None:
-    """Ask for the secrets in use to be stored, unless an administrator has confirmed that."""
-    digest = secret_store.digest(secret_store.load_secrets())
+    """Ask for the secrets in use to be stored, and offer their sealed file until that is done."""
+    secrets = secret_store.load_secrets()
+    digest = secret_store.digest(secrets)
     with pymongo.timeout(TIMEOUT_SECONDS):
-        stored_secrets.remind(site.database_of(store.SERVICE), digest, how_to_export(), site.now)
+        health, accounts = site.database_of(store.SERVICE), site.database_of("volunteers")
+        stored_secrets.remind(health, digest, site.now)
+        confirmation, earlier = stored_secrets.load(health), load_offer(accounts)
+    confirmed_at = confirmation["at"]
+    is_closed = confirmation["by"] == stored_secrets.OPERATOR or (
+        confirmed_at is not None and site.now - confirmed_at >= _DOWNLOAD_GRACE
+    )
+    content = None
+    if "BACKUP_KEYS" in secrets and not is_closed:
+        unchanged = earlier["content"] if earlier and earlier["digest"] == digest else None
+        content = unchanged or seal(secrets)
+    with pymongo.timeout(TIMEOUT_SECONDS):
+        save_offer(accounts, Offer(digest=digest, content=content, confirmed_at=confirmed_at))
 
 
 TASKS: list[Callable[[Installation], None]] = [back_up, check_data, remind_of_secrets, check_health]

@@ -2,34 +2,19 @@
 
 import io
 import json
-import os
 from collections.abc import Mapping
 
 import click
 from dotenv import dotenv_values
 
-from deploy import layout
 from deploy.keys import secret_store
-from deploy.local.discovery import STATE
-from deploy.local.service_environment import ROOT
-from shared.pages import Bilingual
 
+MAX_BYTES = 2**20
 _HEADER = """\
 # Kindhours secrets. Keep this file away from the server and the backups, and show it to nobody.
 # 爱心计时密钥。请与服务器和备份分开存放，不要给他人查看。
 # kindhours restore --secrets THIS_FILE BACKUP
 """
-
-
-def how_to_export() -> Bilingual:
-    """Return the instruction that suits this installation."""
-    if os.environ.get("BACKUP_KEYS") or not (STATE / "secrets.json").exists():
-        return Bilingual("请复制部署所用的 .env 文件。", "Copy the .env file of this deployment.")
-    program = "./kindhours" if (ROOT / "kindhours").is_file() else "kindhours"
-    command = f"{program} secrets export kindhours-secrets.env"
-    if STATE == layout.DATA:  # the command runs as a user who cannot write to her folder
-        command = "sudo kindhours secrets export - > kindhours-secrets.env"
-    return Bilingual(f"请在服务器上运行“{command}”。", f"On the server, run “{command}”.")
 
 
 def format_secrets(secrets: Mapping[str, str]) -> str:

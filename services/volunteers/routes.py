@@ -47,6 +47,8 @@ from services.volunteers.registration.pages import forms as registration_pages
 from services.volunteers.roles import api as roles_api
 from services.volunteers.roles import pages as roles_pages
 from services.volunteers.search import views as search_views
+from services.volunteers.secrets_file import api as secrets_file_api
+from services.volunteers.secrets_file import pages as secrets_file_pages
 from services.volunteers.site import pages as site_pages
 from services.volunteers.staff_invitations import api as invitations_api
 from services.volunteers.staff_invitations import pages as invitations_pages
@@ -109,6 +111,7 @@ def api_blueprints(context: Context) -> list[Blueprint]:
         invitations_api.blueprint(context),
         api_keys_api.blueprint(context),
         checklist_api.blueprint(context),
+        secrets_file_api.blueprint(context),
         earlier_hours_api.blueprint(context),
         *moving_api.blueprints(context),
     ]
@@ -121,6 +124,7 @@ def page_blueprints(context: Context) -> list[Pages]:
         sole_decision_routes.pages("volunteers", context.store.database),
         task_pages("volunteers", partial(list_tasks, context=context)),
         checklist_pages.pages(context),
+        secrets_file_pages.pages(context),
         site_pages.setup_pages(context),
         sign_in.sign_in_pages(context),
         sign_in.password_reset_pages(context),

@@ -12,6 +12,7 @@ WATCH, CONTACT = "watch", "contact"
 """The checks that ``kindhours watch`` runs, and that it can reach the administrators."""
 RESTORE = "restore"
 """The check that fails while a restored copy sends nothing."""
+_SERVER_MATTERS = (WATCH, CONTACT, "backup", "certificate", "data", "disk", "holidays", "servers")
 
 Status = Literal["failing", "unknown", "warning", "ok"]
 BADGES: dict[Status, tuple[Bilingual, str]] = {
@@ -36,6 +37,11 @@ class Check:
     def is_fault(self) -> bool:
         """Whether the check failed or could not run."""
         return self.status in ("failing", "unknown")
+
+    @property
+    def is_server_matter(self) -> bool:
+        """Whether staff can work as usual during a fault, so that it needs no banner."""
+        return self.name in _SERVER_MATTERS
 
 
 def worst_first(checks: Iterable[Check]) -> list[Check]:

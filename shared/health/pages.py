@@ -106,15 +106,14 @@ def _add_secrets_reminder(routes: Pages, database: Db) -> None:
     def show_secrets_reminder() -> Response:
         """Render the confirmation button, and afterwards who pressed it and when.
 
-        With ``banner``, render a link to the button until it is pressed.
+        With ``step``, it is part of the download page, and returns to Today.
         """
-        confirmation, is_banner = stored_secrets.load(database), "banner" in request.args
-        is_settled = confirmation["confirmed"] is None or (is_banner and confirmation["confirmed"])
-        if is_settled or not is_root_administrator(current()):
+        confirmation = stored_secrets.load(database)
+        if confirmation["confirmed"] is None or not is_root_administrator(current()):
             return empty_fragment()
         return fragment(
             "watch/secrets_reminder.html",
-            is_banner=is_banner,
+            is_step="step" in request.args,
             confirmed_at=confirmation["at"],
             confirmer=confirmation["by"] and _name_of(confirmation["by"], database),
         )

@@ -31,18 +31,17 @@ _CHANGED = Bilingual(
     "The keys have changed: store them again, and keep the old file for 30 more days.",
 )
 _WHERE = Bilingual(
-    "将该文件存入 U 盘并锁好，与服务器和备份分开存放，然后点击“我已保存密钥”，"
-    "或在服务器上运行 secrets confirm 命令。",
-    "Keep that file on a USB stick in a safe, away from the server and the backups. Then choose "
-    "“I have stored the secrets”, or run the command secrets confirm.",
+    "请系统管理员在“设置 › 初始设置”中下载密钥文件，与服务器和备份分开存放。",
+    "An administrator downloads them under Settings › Getting started, and keeps the file away "
+    "from the server and the backups.",
 )
 
 
 class SecretsNotChecked(Conflict):
     """Raised when ``watch`` has not yet recorded which secrets are in use."""
 
-    zh = "尚未检查密钥，请先在服务器上运行 kindhours watch。"
-    en = "The secrets have not been checked yet. Run kindhours watch on the server first."
+    zh = "尚未检查密钥，请运维人员先开启自动检查。"
+    en = "The secrets are not checked yet. Ask whoever runs the server to start the checks."
 
 
 class Confirmation(TypedDict):
@@ -53,14 +52,13 @@ class Confirmation(TypedDict):
     at: datetime | None
 
 
-def remind(database: Db, digest: str, how_to_export: Bilingual, now: datetime) -> None:
+def remind(database: Db, digest: str, now: datetime) -> None:
     """Record the secrets in use, and the check that asks for them to be stored."""
     database[BUS_STATUS].replace_one({"_id": _NAME}, {"digest": digest}, upsert=True)
     check = Check(_NAME, _TITLE, "ok", _CONFIRMED)
     if not load(database)["confirmed"]:
         reason = _CHANGED if database[COLLECTION].find_one() else _NEVER_STORED
-        texts = (reason, how_to_export, _WHERE)
-        text = Bilingual("".join(part.zh for part in texts), " ".join(part.en for part in texts))
+        text = Bilingual(reason.zh + _WHERE.zh, f"{reason.en} {_WHERE.en}")
         check = Check(_NAME, _TITLE, "warning", text)
     store.record(database, check, now, None)
 

@@ -15,6 +15,7 @@ from shared.pages.rendering import empty_fragment
 from shared.web import allow
 
 URL = "/office/settings/first-day"
+SECRETS_URL = f"{URL}/secrets"
 _SOURCES = ("volunteers", "hours")
 
 
@@ -73,6 +74,15 @@ STEPS = {
         Bilingual("发布第一个活动", "Publish your first activity"),
         Bilingual("志愿者即可报名、签到。", "Volunteers can then sign up and check in."),
         "/organise/new?then=/office",
+        "hours",
+    ),
+    "secrets": Step(
+        Bilingual("保存密钥文件", "Save the secrets file"),
+        Bilingual(
+            "下载后存入 U 盘。没有它，备份无法恢复。",
+            "Download it to a USB stick. No backup can be restored without it.",
+        ),
+        SECRETS_URL,
         "hours",
     ),
 }

@@ -42,6 +42,14 @@ def current_tour() -> Tour | None:
     )
 
 
+def is_example_session() -> bool:
+    """Return whether the site is an example, or the signed-in caller has a tour account."""
+    settings = current_app.extensions["kindhours"].settings
+    accounts = read_accounts(Path(settings.tour_file)) if settings.tour_file else []
+    is_tour_account = any(row.volunteer_id == g.identity.volunteer_id for row in accounts)
+    return is_tour_account or bool(settings.is_example)
+
+
 def require_tour() -> Tour:
     """Return the tour, or respond 404 as an installation without one does."""
     return current_tour() or abort(404)

@@ -201,7 +201,7 @@ def test_an_administrator_sets_up_a_new_installation(
     """From an empty installation to the first activity, by the set-up checklist.
 
     Then ``move_in`` imports an office's existing workbooks and ``move_out`` exports the data again.
-    Neither they nor the first set-up form count towards ``user.sum``.
+    Neither they, the secrets nor the first set-up form count towards ``user.sum``.
     """
     url = setup_link.partition("/setup")[0]
     context = chromium.new_context(base_url=url, viewport={"width": DESKTOP, "height": 900})
@@ -227,6 +227,8 @@ def test_an_administrator_sets_up_a_new_installation(
     user.press(page.get_by_role("button", name="发布", exact=True))
     expect(page.get_by_role("status")).to_contain_text("已发布")
 
+    _save_secrets(page)
+
     def is_checklist_gone() -> bool:  # the hours service learns of the activity later
         return page.goto("/office").ok and page.locator("#first-day").count() == 0
 
@@ -235,6 +237,19 @@ def test_an_administrator_sets_up_a_new_installation(
     move_out(page, url, tmp_path / "exported")
     context.close()
     assert user.sum == (13, 12)
+
+
+def _save_secrets(page: Page) -> None:
+    page.goto("/office")
+    url = page.locator("#first-day a.btn[href$='/secrets']").get_attribute("href")
+    reload_until(page, url, "您的登录密码", seconds=90)  # `watch` prepares the file
+    page.fill("#f-password", PASSWORD)
+    with page.expect_download() as download:
+        page.get_by_role("button", name="下载密钥文件").click()
+    assert b"sealed-1" in download.value.path().read_bytes()
+    page.get_by_text("我已保存密钥").click()
+    page.get_by_role("button", name="确认已保存").click()
+    page.wait_for_url("**/office")
 
 
 def _open_next_step(user: Effort) -> None:

@@ -74,6 +74,11 @@ def publish(page, start):
     return activity["shifts"][0]["shift_id"]
 
 
+def download_secrets(page):
+    token = access_token(page, ADMINISTRATOR)
+    return api(page, "POST", "checklist/secrets-file", {"password": PASSWORD}, token)["content"]
+
+
 def listed_shifts(page):
     activities = api(page, "GET", "activities", token=access_token(page, VOLUNTEER))["items"]
     return {shift["shift_id"] for activity in activities for shift in activity["shifts"]}

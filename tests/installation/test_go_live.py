@@ -263,6 +263,8 @@ def test_a_missing_nightly_backup_is_written_automatically(lab, server, state):
     for file, name in ((backup, "last-night.kindhours"), (server.path(SECRETS), "secrets.env")):
         shutil.copyfile(file, lab.media / name)
         (lab.media / name).chmod(0o600)  # the service's user cannot open it
+    server.sh(f"kindhours restore --check --secrets {SECRETS} /media/last-night.kindhours")
+    (lab.media / "secrets.env").write_text(first_day.download_secrets(state["volunteer"]))
     state["backed up"] = [*state["shifts"]]
 
 

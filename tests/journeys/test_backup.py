@@ -28,6 +28,8 @@ from deploy.commands import restore
 from deploy.county.waiting import wait_for
 from deploy.demo.temporary_stack import DemoStack
 from deploy.keys import secret_store
+from deploy.keys.sealing import seal
+from deploy.keys.secrets_file import parse_secrets
 from deploy.local.keys import load_or_generate
 from deploy.local.processes import Process
 from deploy.verify.verifier import Evidence
@@ -151,6 +153,7 @@ def test_a_nightly_backup_is_rehearsed_silently_and_restored_on_a_new_machine(
         assert not (live_system.stack.folder / "rehearsal").exists()
         assert wecom.asked == 0
 
+        secrets.write_text(seal(parse_secrets(secrets.read_bytes())))  # as she downloads it
         passwords = load_or_generate(new)  # as a new installation does
         use_data_folder(new, monkeypatch)
         monkeypatch.setattr(restore, "_report_hold", confirm_and_wait)

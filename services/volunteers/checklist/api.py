@@ -20,7 +20,7 @@ class ChecklistChange(Input):
 
 
 class ChecklistState(Schema):
-    """The checklist. ``done`` leaves out signatories and activity, which other services hold."""
+    """The checklist. ``done`` leaves out signatories, activity and secrets, held elsewhere."""
 
     is_open = fields.Boolean()
     skipped = fields.List(fields.String())

@@ -14,6 +14,8 @@ from services.volunteers.people.store.search import Search
 from services.volunteers.people.views import list_with_closed_powers
 from services.volunteers.powers.views import list_regrant_tasks
 from services.volunteers.records.domain.types import Volunteer
+from services.volunteers.secrets_file.store import load_offer
+from shared.office.checklist import STEPS
 from shared.office.import_tasks import list_import_tasks
 from shared.office.listed_people import ADULTS_URL, CONFIRM_URL
 from shared.office.tasks import MAX_PER_KIND, Action, Task, TaskKind
@@ -222,6 +224,8 @@ def _setup_tasks(by: Identity, context: Context) -> Iterator[Task]:
             actions=[Action(t("调整上限", "Change the limit"), href)],
             due=context.today,
         )
+    if is_top:
+        yield from _secrets_task(context)
     if is_second_factor_overdue(person, now()):
         yield _advice(
             t("建议开启两步验证", "Your account is protected only by a password"),
@@ -244,6 +248,19 @@ def _setup_tasks(by: Identity, context: Context) -> Iterator[Task]:
             t("您还没有填写证件号码", "Your profile has no ID number yet"),
             "",
             Action(t("补填证件号码", "Add ID number"), href),
+        )
+
+
+def _secrets_task(context: Context) -> Iterator[Task]:
+    """Ask for the secrets to be saved, unless the checklist on the same page does."""
+    offer, step = load_offer(context.store.database), STEPS["secrets"]
+    if not offer or offer["confirmed_at"]:
+        return
+    is_open, skipped = context.store.setup.get_checklist()
+    if not is_open or "secrets" in skipped:
+        actions = [Action(t("去保存", "Save it"), step.href)]
+        yield SETUP.task(
+            "secrets", str(step.title), str(step.detail), href=step.href, actions=actions
         )
 
 

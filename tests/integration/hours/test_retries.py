@@ -17,7 +17,6 @@ from flask.testing import FlaskClient
 
 from shared.contracts.volunteers import OrganisationChanged
 from shared.health import stored_secrets
-from shared.pages import Bilingual
 from tests.integration.hours.access_matrix.callers import COUNTY, PATH
 from tests.integration.hours.certificates.test_retries import COMMANDS as CERTIFICATES
 from tests.integration.hours.retry_cases import anomalies as findings
@@ -49,7 +48,7 @@ def reverse_what_others_share(service: HoursService) -> Call:
 
 
 def confirm_secrets(service: HoursService) -> Call:
-    stored_secrets.remind(service.database, "digest", Bilingual("导出", "Export"), service.clock())
+    stored_secrets.remind(service.database, "digest", service.clock())
     return Call("/health/secrets-confirmation", None, "/", "administrator")
 
 

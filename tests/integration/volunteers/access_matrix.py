@@ -531,6 +531,9 @@ ROUTES: dict[str, Entry] = {
         ANY_COORDINATOR, get("/sole-decisions/volunteers"), hides=True
     ),
     # Only the top organisation's administrators may use the checklist.
+    "POST /checklist/secrets-file": Entry(
+        frozenset(), with_json("/checklist/secrets-file", password="any")
+    ),
     "GET /checklist": Entry(frozenset(), get("/checklist")),
     "POST /checklist": Entry(frozenset(), lambda _: ("/checklist", {"json": {"skip": ["site"]}})),
     "POST /grants": Entry(COORDINATORS, grant),

@@ -5,6 +5,7 @@ from collections.abc import Callable
 from dataclasses import dataclass
 from typing import Any
 
+from services.volunteers.secrets_file.store import Offer, save_offer
 from tests.integration.shared.retries import Send
 from tests.integration.volunteers.access_matrix import (
     Factory,
@@ -363,6 +364,12 @@ def register_by_link(factory: Factory) -> Send:
     return prepare_request(factory, "POST", path, **request)
 
 
+def download_secrets(factory: Factory) -> Send:
+    save_offer(factory.service.store.database, Offer(digest="", content="x", confirmed_at=None))
+    body = {"password": PASSWORD}
+    return prepare_request(factory, "POST", "/checklist/secrets-file", "root", json=body)
+
+
 def skip_step(factory: Factory) -> Send:
     return prepare_request(factory, "POST", "/checklist", "root", json={"skip": ["site"]})
 
@@ -637,6 +644,9 @@ COMMANDS: dict[str, RetryCase] = {
     "DELETE /grants/invitations/<invitation_id>": RetryCase(SAME_VALUES, [revoke_link]),
     "POST /grants/invitations/accept": RetryCase("mark", [accept_link]),
     "POST /grants/invitations/register": RetryCase("id", [register_by_link]),
+    "POST /checklist/secrets-file": RetryCase(
+        SAME_VALUES, [download_secrets], noted=("accesses", "throttles")
+    ),
     "POST /checklist": RetryCase(SAME_VALUES, [skip_step]),
     "POST /grants": RetryCase("mark", [grant]),
     "DELETE /grants/<volunteer_id>/<role>/<organisation_id>": RetryCase(

@@ -7,7 +7,7 @@ from typing import NamedTuple
 from flask import Response, request
 
 from services.hours.store import Store
-from shared.health.checks import BADGES, CONTACT, RESTORE, WATCH
+from shared.health.checks import BADGES, RESTORE, WATCH
 from shared.health.pages import is_root_administrator
 from shared.health.pages import pages as health_pages
 from shared.health.store import Report, load_report
@@ -97,18 +97,18 @@ def routes(store: Store) -> list[Pages]:
     @routes.get("/hours/parts/health-banner")
     @allow("coordinator")
     def show_banner() -> Response:
-        """Warn of a fault. The ``home`` page also says if a fault would go unnoticed."""
+        """Warn of a fault that affects the work. Without ``watch``, ``home`` asks each service."""
         report = load_for_period(time.monotonic() // _BANNER_CACHE_SECONDS)
         return fragment(
             "health/banner.html",
-            report=report,
             # A restored copy has its own banner, which ends as soon as it is confirmed as live.
-            has_fault=any(check.is_fault and check.name != RESTORE for check in report.checks),
-            decides=is_root_administrator(current()),
-            is_home="home" in request.args,
-            is_unnoticed=any(
-                check.name in (CONTACT, WATCH) and check.status != "ok" for check in report.checks
+            has_fault=any(
+                check.is_fault and not check.is_server_matter and check.name != RESTORE
+                for check in report.checks
             ),
+            decides=is_root_administrator(current()),
+            asks_services="home" in request.args
+            and any(check.name == WATCH and check.status != "ok" for check in report.checks),
             services=SERVICES,
         )
 

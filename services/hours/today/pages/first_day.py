@@ -3,6 +3,7 @@
 from flask import Response
 
 from services.hours.context import Context
+from shared.health import stored_secrets
 from shared.pages import Pages
 from shared.pages.gathering import contribute
 from shared.web import allow
@@ -17,6 +18,7 @@ def pages(context: Context) -> Pages:
         steps = {
             "signatories": context.store.certificates.issuers.any(),
             "activity": context.store.copies.has_activities(),
+            "secrets": stored_secrets.load(context.store.database)["confirmed"],
         }
         return contribute([key for key, is_done in steps.items() if is_done])
 

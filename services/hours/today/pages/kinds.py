@@ -30,6 +30,9 @@ CALENDAR = TaskKind(
 IDENTITY_RULE = TaskKind(
     "identity_rule", Bilingual("计时规则", "Hour rules"), "/office/rules", "person-vcard"
 )
+SYSTEM_STATUS = TaskKind(
+    "system_status", Bilingual("系统状态", "System status"), "/office/health", "activity"
+)
 
 QUEUES = (
     *(BACK_ENTRY, CORRECTION, EXTRA_HOURS, OBJECTION, ANOMALY),

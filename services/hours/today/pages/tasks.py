@@ -15,6 +15,9 @@ from services.hours.time_credits.cases import FREEZES
 from services.hours.today.pages import kinds
 from services.hours.today.pages.duties import build_duty_tasks
 from shared.cases import SYSTEM, CaseRepository, CaseType, CaseView
+from shared.health.checks import CONTACT
+from shared.health.pages import is_root_administrator
+from shared.health.store import load_report
 from shared.office import tasks as shared_tasks
 from shared.office.task_lists import is_overdue
 from shared.office.tasks import Action, Task, TaskKind
@@ -24,6 +27,7 @@ from shared.people.namesakes import Namesakes
 from shared.security.auth import Identity
 from shared.sole_decisions.waivers import is_alone
 from shared.storage.read_cache import cached_reads
+from shared.time.clock import system_clock
 from shared.web.problems import language
 
 
@@ -39,13 +43,44 @@ def list_tasks(by: Identity, *, context: Context) -> list[Task]:
     tasks, warning = load_queues(by, context)
     own = [task for task in tasks if task.actions or is_overdue(task)]
     listed = shorten_queues(own, tasks, shared_tasks.MAX_PER_KIND)
-    if warning:
+    if is_root_administrator(by):
+        listed += _server_tasks(context)
+    if warning and is_root_administrator(by):  # nobody else can enter the schedule
         title = t("节假日安排尚未录入", "The holiday schedule is missing")
         calendar = kinds.CALENDAR
         listed.append(calendar.task("", title, warning, href=calendar.href, urgency="advice"))
     if top_id := find_undecided_upgrade(by, context=context):
         listed.append(_identity_rule_task(top_id))
     return listed
+
+
+def _server_tasks(context: Context) -> Iterator[Task]:
+    """Yield the faults that have no banner, and advice if no fault message would reach her."""
+    kind, checks = kinds.SYSTEM_STATUS, load_report(context.store.database, system_clock()).checks
+    if faults := [
+        str(check.title) for check in checks if check.is_fault and check.is_server_matter
+    ]:
+        yield kind.task(
+            "server",
+            t("请联系运维人员检查服务器", "Ask whoever runs the server to check it"),
+            t("有问题的项目：", "Needs attention: ") + t("、", ", ").join(faults),
+            href=kind.href,
+            actions=[Action(t("查看详情", "See details"), kind.href)],
+            due=now().astimezone(context.zone).date(),
+        )
+    if any(check.name == CONTACT and check.status != "ok" for check in checks):
+        href = f"{kind.href}#check-{CONTACT}"
+        yield kind.task(
+            CONTACT,
+            t("设置故障通知", "Set up fault messages"),
+            t(
+                "系统出现故障时，您可能收不到通知",
+                "You may not get a message if the system has a fault",
+            ),
+            href=href,
+            actions=[Action(t("去设置", "Set up"), href)],
+            urgency="advice",
+        )
 
 
 def _identity_rule_task(organisation_id: str) -> Task:

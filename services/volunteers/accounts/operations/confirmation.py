@@ -13,8 +13,8 @@ from shared.sole_decisions.waivers import Waiver, decide_alone, waive
 from shared.storage.repeats import is_retry
 
 _SERVER_RESET = (
-    "无人可以确认的，请运维人员在服务器上运行 kindhours reset-password。",
-    " If there is none, ask whoever runs the server to use kindhours reset-password.",
+    "无人可以确认的，请运维人员在服务器上重设密码。",
+    " If there is none, ask whoever runs the server to reset the password.",
 )
 _COLLEAGUE_FIRST = (
     "该妇联干部自己的账号也待确认的，须先为其办理。",

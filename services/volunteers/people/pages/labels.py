@@ -71,6 +71,7 @@ ACCESS_LOG_ACTIONS = {
     "sign_in_code_used": Bilingual("所开具的登录码被使用", "Their sign-in code was used"),
     "second_factor": Bilingual("关闭了您的两步验证", "Turned off your two-step verification"),
     "invited": Bilingual("所发出的邀请被接受", "Their invitation was accepted"),
+    "secrets_file": Bilingual("下载了密钥文件", "Downloaded the secrets file"),
     "server_reset_password": Bilingual("在服务器上重设密码", "Password reset on the server"),
     "server_reset_second_factor": Bilingual(
         "在服务器上关闭两步验证", "Two-step verification turned off on the server"
@@ -79,6 +80,7 @@ ACCESS_LOG_ACTIONS = {
 }
 
 AUDIT_ACTIONS = {
+    "secrets_file": Bilingual("下载密钥文件", "Downloaded the secrets file"),
     "list_export": Bilingual("导出名单", "Exported a list"),
     "message": Bilingual("群发通知", "Sent a group message"),
     "hours": Bilingual("查看服务时长", "Viewed hours"),

@@ -40,12 +40,12 @@ def test_the_reminder_stays_until_confirmed_and_returns_after_a_rotation(
     administrator = site.open(grants=[("administrator", "/a/")])
     assert run_watch(site).status == run_watch(site).status == "warning"
     assert PART in administrator.get("/office/health").text
-    assert PART in administrator.get("/office").text
-    assert "请另行保存系统密钥" in administrator.get(f"{PART}?banner=1").text
+    assert PART not in administrator.get("/office").text
+    done_before = administrator.get("/hours/parts/first-day").text
 
     administrator.get(PART).form.submit(status=303)
     assert get_check(site).status == run_watch(site).status == "ok"
-    assert administrator.get(f"{PART}?banner=1").text.strip() == ""
+    assert administrator.get("/hours/parts/first-day").text != done_before
     confirmation = administrator.get(PART)
     assert re.search(r"确认人：王秀英，.*\d+月\d+日 周. \d\d:\d\d", confirmation.text)
     assert not confirmation.forms

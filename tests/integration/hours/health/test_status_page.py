@@ -90,18 +90,22 @@ def test_every_office_page_has_the_banner_for_coordinators(site: Any) -> None:
     for path in ("/office", "/office/hours"):
         assert coordinator.get(path).text.count(BANNER) == 1
     assert BANNER not in coordinator.get("/hours").text
-    store_check_results(site, make_check("disk", "failing"))
+    store_check_results(site, make_check("broker", "failing"))
     open_status_page(site)  # refreshes the results that the banner caches
     assert "急事请打电话" in coordinator.get(BANNER).text  # "telephone in urgent cases"
 
 
-def test_administrator_without_contact_details_is_warned_on_the_home_page(site: Any) -> None:
-    store_check_results(site, make_check("contact", "warning"))
+def test_server_matters_are_tasks_of_the_top_administrator_and_no_banner(
+    site: Any, bearer: Any
+) -> None:
+    store_check_results(site, make_check("contact", "warning"), make_check("backup", "failing"))
     open_status_page(site)  # refreshes the results that the banner caches
-    administrator = browse_as(site, "administrator")
-    on_home_page, on_other_pages = administrator.get(f"{BANNER}?home=1"), administrator.get(BANNER)
-    assert "可能收不到通知" in on_home_page.text  # "may not receive notifications"
-    assert on_other_pages.text.strip() == ""
+    for role in ("administrator", "coordinator"):
+        assert browse_as(site, role).get(f"{BANNER}?home=1").text.strip() == ""
+        headers = bearer(VOLUNTEER, [(role, ORGANISATION_PATH)]) | {"Accept-Language": "en"}
+        tasks = site.open(None).get("/api/v1/today/hours", headers=headers).text
+        for text in ("Needs attention: backup", "Set up fault messages"):
+            assert (text in tasks) == (role == "administrator")
 
 
 def test_the_api_lists_the_checks_in_the_callers_language(site: Any, bearer: Any) -> None:

@@ -81,7 +81,7 @@ def test_administrator_cannot_take_over_her_only_colleagues_account(service):
     assert refused.status_code == 403
     person, root = service.person("stranger"), Identity(service.person("root")["_id"], "")
     assert describe_confirmation(person, root, service.store)["confirmers"] == []
-    assert "reset-password" in refused.json["detail"]
+    assert "在服务器上重设密码" in refused.json["detail"]
 
 
 def test_command_replaces_password_and_second_factor_and_ends_sessions(service, monkeypatch):

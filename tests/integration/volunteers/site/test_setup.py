@@ -95,14 +95,14 @@ def press(page, name, value):
 
 def test_checklist_stays_until_each_step_is_done_or_skipped(service, link):
     landing = filled_form(service, link).submit(status=303)
-    browser, in_hours = landing.test_app, ["signatories", "activity"]
+    browser, in_hours = landing.test_app, ["signatories", "activity", "secrets"]
     assert landing.location == "/office"
     assert "/office/grants/invitations" in checklist(browser).text
     for step in ("site", "organisations", "colleagues", "people", "earlier_hours"):
         assert press(checklist(browser, done_in_hours=in_hours), "skip", step).location == "/office"
     assert checklist(browser, done_in_hours=in_hours).text == ""
     press(checklist(browser, "/office/settings/first-day", in_hours), "restore", "colleagues")
-    assert "6 of 7 steps" in checklist(browser, done_in_hours=in_hours).text
+    assert "7 of 8 steps" in checklist(browser, done_in_hours=in_hours).text
     press(checklist(browser), "is_open", "false")
     assert checklist(browser).text == ""
 
@@ -111,7 +111,7 @@ def test_established_office_sees_the_checklist_only_on_request(service):
     browser = browser_as(service, "root", "en")
     assert checklist(browser).text == ""
     press(checklist(browser, "/office/settings/first-day"), "is_open", "true")
-    assert "3 of 7 steps" in checklist(browser).text  # organisations, colleagues and volunteers
+    assert "3 of 8 steps" in checklist(browser).text  # organisations, colleagues and volunteers
 
 
 def test_identity_number_supplies_birth_date_and_sex(service, link):
