@@ -1,11 +1,27 @@
-"""Format the exact and approximate numbers (约数) used in reports."""
+"""Format the titles, and the exact and approximate numbers (约数), used in reports."""
 
+import re
 from math import floor, log10
 
 _WAN = 10_000  # 万, the Chinese counting unit
 _NEARLY = 0.98
 """A value at or above this fraction of a round number is "nearly" that number."""
 _MIN_APPROXIMATE = 100
+_TITLE_LINE = 20  # in characters
+_TITLE_JOINT = re.compile(
+    r"(?<=[一-鿿）])(?=20\d\d\S{0,5}年\S{0,3}工作(?:总结|计划|规划)$)|(?=结项报告$)"
+)
+
+
+def break_title(title: str) -> str:
+    """Break a title that needs two lines between its subject and its kind of paper."""
+    is_too_long = len(title) > _TITLE_LINE and "\n" not in title
+    return _TITLE_JOINT.sub("\n", title, count=1) if is_too_long else title
+
+
+def format_quantity(value: float, unit: str) -> str:
+    """Format a number with its Chinese unit, in 万元 where that loses no digit."""
+    return format_exact(value, unit, "zh") if unit == "元" and not value % 100 else f"{value}{unit}"
 
 
 def format_exact(value: float, unit: str, language: str) -> str:

@@ -170,10 +170,11 @@ def _source_note(definition: Register, heads: list[dict[str, str]]) -> str:
     sources = {column.name: column.source for column in definition.columns if column.source}
     for head in (head for head in heads if head["column"] in sources):
         by_source.setdefault(sources[head["column"]], []).append(head["head"])
-    return t("；", "; ").join(
-        t("：", ": ").join([t("、", ", ").join(names), t(*SOURCES[source])])
+    notes = t("；", "; ").join(
+        t("{}按{}统计", "{}: {}").format(t("、", ", ").join(names), t(*SOURCES[source]))
         for source, names in by_source.items()
     )
+    return notes and t(f"注：{notes}。", notes)
 
 
 def _default_headings(definition: Register) -> list[dict[str, str]]:

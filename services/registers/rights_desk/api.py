@@ -123,7 +123,7 @@ def help_request_blueprints(context: Context) -> list[Blueprint]:
     def post_record(body: JsonDict, key: str) -> Response:
         """Export a request's dated record as a Word file. This is logged."""
         record = exports.export_record(key, body["reason"], current(), context)
-        return download(exports.record_as_docx(record, context), "record", "docx", "求助记录")
+        return download(exports.record_as_docx(record), "record", "docx", "求助记录")
 
     return [requests, routes(DESK_MEMBERS, context, "desk-members")]
 

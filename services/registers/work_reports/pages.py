@@ -8,6 +8,7 @@ from urllib.parse import quote
 from flask import Response, redirect, request
 
 from services.registers.context import Context
+from services.registers.documents.domain import break_title
 from services.registers.documents.views.tables import format_full_date, format_number
 from services.registers.figures.pages.reported import questions_for
 from services.registers.figures.views.figures import figure_page_url
@@ -229,6 +230,7 @@ def render_report_page(report: Report, form: Form, context: Context) -> Response
         merged=_merged_drafts(report, context),
         has_desks=bool(context.store.desks.tree().by_id),
         format_number=format_number,
+        break_title=break_title,
         year=report.year,
         sentence_form=sentence_form,
         submitted=form.submitted.get("name"),

@@ -8,6 +8,7 @@ from collections.abc import Iterable, Sequence
 from datetime import date
 from typing import Any
 
+from services.registers.documents.domain import break_title
 from services.registers.documents.views.tables import (
     Cell,
     Table,
@@ -18,6 +19,7 @@ from services.registers.documents.views.tables import (
 from shared.parsing.text import clean_text
 
 _MARGINS_MM = (37, 35, 28, 26)  # top, bottom, left, right
+_LANDSCAPE_MARGINS_MM = (25, 22, 18, 18)  # wide tables need the room
 _BODY_SIZE, _LINE = 16, 28.9  # in points: 22 lines to a page
 _STYLES = {  # the Chinese font, its size and the line height
     "Normal": ("仿宋", _BODY_SIZE, None),
@@ -31,6 +33,7 @@ _STYLES = {  # the Chinese font, its size and the line height
     "Footer": ("宋体", 14, None),
 }
 _MAX_UNDIVIDED_ROWS = 14  # the months, with headings and a total
+_UNIT = 6  # the width of （元）, which must not break
 _MAX_NAME = 12  # in half-width characters
 _MAX_CENTRED = 16  # in half-width characters; a column with longer text is aligned left
 _MAX_PICTURE_HEIGHT_MM = 88  # two to a page, with their captions
@@ -50,7 +53,7 @@ class OfficialDocument:
         properties.title = clean_text(title).replace("\n", "")[:255]
         _define_styles(self._document)
         self._width = _set_up_pages(self._document, landscape)
-        self._add(title, "Title")
+        self._add(title if landscape else break_title(title), "Title")
 
     def move_title_down(self) -> None:
         """Put the title below what was added so far, such as a letterhead."""
@@ -100,12 +103,13 @@ class OfficialDocument:
             layout = self._add(
                 label + entry if number == 1 else entry, "Body Text"
             ).paragraph_format
-            layout.keep_with_next = True
+            label_width, number_width = display_width(label) / 2, 1 if titles[1:] else 0
+            hanging = number_width + (label_width if number == 1 else 0)
+            layout.left_indent = Pt((2 + label_width + number_width) * _BODY_SIZE)
+            layout.first_line_indent, layout.keep_with_next = Pt(-hanging * _BODY_SIZE), True
             if number == 1:
                 self._document.paragraphs[-2].paragraph_format.keep_with_next = True
                 layout.space_before = Pt(_LINE)
-            else:
-                layout.left_indent = Pt(display_width(label) / 2 * _BODY_SIZE)
 
     def sign(self, organisation: str, day: date, language: str) -> None:
         self.closing([organisation, format_full_date(day, language)])
@@ -213,17 +217,6 @@ class OfficialDocument:
         return paragraph
 
 
-def render_document(title: str, sentences: Iterable[str], tables: Iterable[Table]) -> bytes:
-    """Render a title, paragraphs and titled tables as a .docx file."""
-    document = OfficialDocument(title)
-    for sentence in sentences:
-        document.paragraph(sentence)
-    for table in tables:
-        document.heading(table.title)
-        document.table(table)
-    return document.to_bytes()
-
-
 def _limit_page_breaks(grid: Any, table: Table, *, has_short_cells: bool) -> None:
     """Keep a small table whole, and otherwise its headings and its signatures with some rows."""
     lines = [*grid.rows]
@@ -307,9 +300,9 @@ def _set_up_pages(document: Any, landscape: bool) -> int:
 
     page = document.sections[0]
     width, height, top, bottom, left, right = map(Mm, (210, 297, *_MARGINS_MM))
-    if landscape:  # the same sheet, turned
+    if landscape:
         page.orientation = WD_ORIENT.LANDSCAPE
-        width, height, top, bottom, left, right = height, width, left, right, bottom, top
+        width, height, top, bottom, left, right = map(Mm, (297, 210, *_LANDSCAPE_MARGINS_MM))
     page.page_width, page.page_height = width, height
     page.top_margin, page.bottom_margin = top, bottom
     page.left_margin, page.right_margin = left, right
@@ -347,6 +340,7 @@ def _column_widths(
         unbroken = max((len(text) for text in cells if text[1:].isascii()), default=0)
         unbroken = _UNBROKEN if index == signature_column else unbroken
         least = max(min(unbroken, _UNBROKEN) * 1.25, _MIN_COLUMN)  # substitute fonts are wider
+        least = max(least, _UNIT) if head.endswith("）") else least
         longest = max([display_width(head) // 2, least, *map(display_width, cells)])
         needed.append((least + _CELL_PADDING) * half_width)
         name = min(max(map(display_width, cells), default=0), _MAX_NAME)

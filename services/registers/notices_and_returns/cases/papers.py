@@ -9,10 +9,11 @@ from typing import NamedTuple, cast
 from flask import Response
 
 from services.registers.context import Context
+from services.registers.documents.domain import format_quantity
 from services.registers.documents.views.downloads import download
 from services.registers.documents.views.tables import format_full_date
 from services.registers.documents.views.word import OfficialDocument
-from services.registers.figures.domain.indicators import Indicator
+from services.registers.figures.domain.indicators import Indicator, plain_number
 from services.registers.notices_and_returns.cases.reading import get_notice
 from services.registers.notices_and_returns.cases.types import NOTICES, RETURNS
 from services.registers.notices_and_returns.domain.asks import asked_of, period_asked
@@ -178,9 +179,11 @@ def _shares(
 def _goals(task_id: str, context: Context) -> str:
     item, goals = CaseRepository(TASKS, context).get(task_id, by=SYSTEM), []
     for row in allocations(item, [], get_measures(indicator_targets(item), context)):
-        measure, goal = row.measure, f"{row.goal.normalize():f}"
+        measure, goal = row.measure, plain_number(row.goal)
         unit = measure.suffixes[1] if isinstance(measure, Indicator) else ""
-        goals.append(t(f"{measure.zh}{goal}{measure.unit}", f"{measure.en} {goal}{unit}"))
+        goals.append(
+            t(measure.zh + format_quantity(goal, measure.unit), f"{measure.en} {goal}{unit}")
+        )
     return _list(goals)
 
 

@@ -42,7 +42,11 @@ def parse_text(text: str, title: str) -> TypedText:
     signature: list[str] = []
     if lines[1:] and _DATE.fullmatch(lines[-1]) and _ISSUER.fullmatch(lines[-2]):
         lines, signature = lines[:-2], lines[-2:]
-    ending = [Passage(lines.pop())] if lines and lines[-1].startswith("特此通知") else []
+    ending: list[Passage] = []
+    while lines and lines[-1].startswith(("特此通知", "联系人", "联系电话")):
+        if lines[1:] and _level(lines[-2]):  # it belongs to the heading above
+            break
+        ending.insert(0, Passage(lines.pop()))
     return TypedText(addressee, [Passage(line, _level(line)) for line in lines], ending, signature)
 
 

@@ -5,12 +5,12 @@ from datetime import date, timedelta
 from decimal import Decimal
 from typing import Any, NamedTuple
 
-from services.registers.documents.domain import format_exact
+from services.registers.documents.domain import format_quantity
 from services.registers.figures.domain.figures import Figure
 from services.registers.figures.domain.indicators import Indicator
 from shared.fields import Words
 from shared.language.english import agree
-from shared.parsing.numbers import PERCENT, YUAN
+from shared.parsing.numbers import PERCENT
 from shared.refusal import Conflict, Invalid
 
 POINTS = ("个百分点", " percentage point[s]")
@@ -119,7 +119,7 @@ class Progress(NamedTuple):
         amount, unit = self.remaining, self.target.unit
         if self.is_percentage:
             return f"{amount:g}{POINTS[0]}", f"{amount:g}{agree(POINTS[1], amount)}"
-        return format_exact(amount, unit, "zh") if unit == YUAN else f"{amount}{unit}", str(amount)
+        return format_quantity(amount, unit), str(amount)
 
 
 def chapter_sort_key(chapter: str) -> str:

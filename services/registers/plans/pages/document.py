@@ -6,6 +6,7 @@ from typing import NamedTuple, cast
 from flask import Response, request
 
 from services.registers.context import Context
+from services.registers.documents.domain import break_title
 from services.registers.plans.api import schemas
 from services.registers.plans.api.document import editor_of, word_response
 from services.registers.plans.cases.copying import copy_plan
@@ -264,7 +265,7 @@ def _page(plan: Plan, form: Form, editor: Editor | None) -> Response:
         spans=[(plan_url(home["_id"], other), other.label, other == span) for other in spans],
         units=store.copies.choices(plan.by.paths("organiser")),
         passages=[_passage(group, rows) for group in groups],
-        default_title="" if plan.title_blocks else plan.default_title(language()),
+        default_title="" if plan.title_blocks else break_title(plan.default_title(language())),
         results=_yearly_results(plan),
         editor=editor,
         may_copy=not span.end_year and plan.by.reaches("coordinator", home["path"]),

@@ -6,6 +6,7 @@ from functools import cached_property
 from itertools import groupby
 
 from services.registers.context import Context
+from services.registers.documents.domain import format_quantity
 from services.registers.documents.views.tables import Table
 from services.registers.documents.views.word import OfficialDocument
 from services.registers.plans.domain import Progress, document
@@ -112,7 +113,7 @@ def item_sentence(item: Document, targets: Sequence[Progress], language: str) ->
         details += [f"responsible: {item['unit']}"] if item["unit"] else []
         return f"{title} ({'; '.join(details)})."
     if targets:
-        goals = (f"{row.target.zh}{row.wanted}{row.target.unit}" for row in targets)
+        goals = (row.target.zh + format_quantity(row.wanted, row.target.unit) for row in targets)
         details.append("目标：" + "、".join(goals))
     details += [f"责任单位：{item['unit']}"] if item["unit"] else []
     return f"{title}（{'；'.join(details)}）。"

@@ -9,7 +9,7 @@ from services.registers.documents.cases import cell_of
 from services.registers.documents.domain import format_exact
 from services.registers.documents.views.downloads import download
 from services.registers.documents.views.tables import Cell, Table, format_full_date
-from services.registers.documents.views.word import render_document
+from services.registers.documents.views.word import OfficialDocument
 from services.registers.projects.cases.projects import PROJECTS
 from services.registers.projects.views import (
     BudgetUsage,
@@ -45,40 +45,57 @@ def pages(context: Context) -> Pages:
     @allow("organiser")
     def download_closing_report(key: str) -> Response:
         """Download the project's closing report."""
-        by = current()
-        project = CaseRepository(PROJECTS, context).get(key, by=by)
-        numbers = project_results(project, by=by, context=context)
-        sessions = sessions_of(project, by=by, context=context)
-        organisation = context.store.copies.known_organisation(project["organisation_id"])
-        names = Names(PROJECTS, [project], context)
-        details = [
-            (t(*field.words), cell_of(field, project.get(field.stored_name), names))
-            for field in PROJECTS.fields
-        ]
-        tables = [
-            Table(
-                t("项目情况", "Project details"),
-                [t("事项", "Item"), t("内容", "Details")],
-                [[label, cell] for label, cell in details if cell not in (None, "")],
-            ),
-            *_budget_tables(budget_usage(project, numbers, context)),
-            Table(
-                t("活动一览", "Activities"),
-                [t("日期", "Date"), t("活动", "Activity"), t("受益人次", "People reached")],
-                [
-                    [session["day"], session.get("title", ""), session.get("people", 0)]
-                    for session in sorted(sessions, key=lambda session: session["day"])
-                ],
-            )
-            .with_total([2], language())
-            .with_signatures(organisation["name"], language()),
-        ]
+        project = CaseRepository(PROJECTS, context).get(key, by=current())
         title = t(f"{project['title']}结项报告", f"Closing report: {project['title']}")
-        return download(
-            render_document(title, _sentences(project, numbers), tables), "closing", "docx", title
-        )
+        return download(_write_report(title, project, context), "closing", "docx", title)
 
     return routes
+
+
+def _write_report(title: str, project: Record, context: Context) -> bytes:
+    numbers, document = (
+        project_results(project, by=current(), context=context),
+        OfficialDocument(title),
+    )
+    *results, given, spent = numbers
+    document.heading(t("一、项目概况", "1. The project"))
+    document.paragraph(_period_sentence(project))
+    document.table(_details_table(project, context))
+    document.heading(t("二、实施情况", "2. Work done"))
+    document.paragraph(_results_sentence(results))
+    if (sessions := _sessions_table(project, context)).rows:
+        document.table(sessions)
+    if spending := _spending_sentences(given.value, spent.value, project["yuan"]):
+        document.heading(t("三、经费使用情况", "3. Spending"))
+        document.paragraph(t("", " ").join(spending))
+    for table in _budget_tables(budget_usage(project, numbers, context)):
+        document.table(table)
+    document.paragraph(t("特此报告。", ""))
+    organisation = context.store.copies.known_organisation(project["organisation_id"])
+    document.sign(organisation["name"], context.today, language())
+    return document.to_bytes()
+
+
+def _details_table(project: Record, context: Context) -> Table:
+    names = Names(PROJECTS, [project], context)
+    rows: list[list[Cell]] = [
+        [t(*field.words), cell]
+        for field in PROJECTS.fields
+        if (cell := cell_of(field, project.get(field.stored_name), names)) not in (None, "")
+    ]
+    return Table("", [t("事项", "Item"), t("内容", "Details")], rows, widths=(1, 3))
+
+
+def _sessions_table(project: Record, context: Context) -> Table:
+    sessions = sorted(
+        sessions_of(project, by=current(), context=context), key=lambda row: row["day"]
+    )
+    return Table(
+        "",
+        [t("日期", "Date"), t("活动", "Activity"), t("受益人次", "People reached")],
+        [[row["day"], row.get("title", ""), row.get("people", 0)] for row in sessions],
+        widths=(4, 14, 3),
+    ).with_total([2], language())
 
 
 def _budget_tables(shares: list[BudgetUsage]) -> list[Table]:
@@ -90,33 +107,31 @@ def _budget_tables(shares: list[BudgetUsage]) -> list[Table]:
         [share.name or t("其他", "Other"), share.planned, share.used, share.planned - share.used]
         for share in [*shares, BudgetUsage(t("合计", "Total"), planned, used)]
     ]
-    return [Table(t("预算执行情况", "Budget usage"), heads, rows)] if shares else []
+    return [Table("", heads, rows)] if shares else []
 
 
 def _number(value: float) -> str:
     return format_exact(value, "", language())
 
 
-def _sentences(project: Record, numbers: list[ProjectResult]) -> list[str]:
-    """Write the paragraphs on the project's dates, purpose, results and spending."""
+def _period_sentence(project: Record) -> str:
     first, last = (
         format_full_date(date.fromisoformat(project[name]), language())
         for name in ("starts", "ends")
     )
-    *results, given, spent = numbers
+    runs = "ran" if project["status"] == "done" else "runs"
+    return t(f"项目实施期为{first}至{last}。", f"The project {runs} from {first} to {last}.")
+
+
+def _results_sentence(results: list[ProjectResult]) -> str:
     clauses = [
         t(zh, agree(en, result.value)).format(_number(result.value))
         for result, (zh, en) in zip(results, _RESULT_CLAUSES, strict=True)
         if result.value
     ]
-    runs = "ran" if project["status"] == "done" else "runs"
-    sentences = [
-        t(f"项目自{first}至{last}。", f"The project {runs} from {first} to {last}."),
-        project["purpose"],
-        t("，", ", ").join(clauses) + t("。", ".") if clauses else "",
-        *_spending_sentences(given.value, spent.value, project["yuan"]),
-    ]
-    return [sentence for sentence in sentences if sentence]
+    return (t("，", ", ").join(clauses) or t("暂无活动记录", "No activity is recorded")) + t(
+        "。", "."
+    )
 
 
 def _spending_sentences(given: float, spent: float, budget: int | None) -> list[str]:

@@ -87,7 +87,7 @@ def write_report(
     received, number = _moment(case["at"], context), case["number"]
     document.paragraph(
         t(
-            f"{received}，妇联接报一起{subject}事件（编号{number}）。现将有关情况报告如下。",
+            f"{received}，妇联接报一起{subject}事件（编号：{number}）。现将有关情况报告如下。",
             f"The federation learned of this incident (no. {number}) on {received}. "
             "We report as follows.",
         )
@@ -119,7 +119,8 @@ def _describe_incident(case: Record, context: Context) -> Iterator[str]:
     if case.get("source"):
         source = t(*_SOURCES[case["source"]])
         setting.append(t(f"线索来自{source}。", f"It became known through {source}."))
-    yield _join([*setting, t("据反映，", "The account is as follows: ") + _sentence(case["what"])])
+    hearsay = "" if "反映" in case["what"].partition("，")[0] else "据反映，"
+    yield _join([*setting, t(hearsay, "The account is as follows: ") + _sentence(case["what"])])
     if case.get("persons"):
         details.append(t("事件涉及", "It involves ") + _sentence(case["persons"]))
     if dangers := t("、", "; ").join(t(*DANGERS[key]).lower() for key in case["dangers"]):

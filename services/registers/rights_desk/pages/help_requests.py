@@ -216,7 +216,7 @@ class HelpRequestPages(CasePages):
             return self.show_form(form, title, exports.RECORD_INPUTS, key, export="record")
         record = form.result
         if form.value("format") == "docx":
-            return download(exports.record_as_docx(record, context), "record", "docx", "求助记录")
+            return download(exports.record_as_docx(record), "record", "docx", "求助记录")
         return show(
             "rights_desk/requests/record.html",
             title=record.title,

@@ -151,10 +151,7 @@ class Picture(NamedTuple):
 def as_docx(report: Report, language: str) -> bytes:
     """Render the work report as a .docx file."""
     paper, english = paper_of(report, language), language == "en"
-    title, issuer = paper["title"], report.organisation["name"]
-    if title.startswith(f"{issuer}{report.year}"):  # a title breaks between its parts
-        title = title.replace(issuer, f"{issuer}\n", 1) if title[20:] else title
-    document = OfficialDocument(title)
+    document = OfficialDocument(paper["title"])
     if addressee := paper["addressee"]:
         document.addressee(f"To: {addressee}" if english else f"{addressee}：")
     for section in paper["sections"]:

@@ -102,7 +102,7 @@ def test_organiser_uploads_a_sheet_of_custom_headings(app: Flask, visitor: Any) 
     cells = [cell.text for cell in page.html.select("tbody td")]
     assert cells == ["1", "2026-03-05", "普法讲座", "", "120"]
     assert "已留空：主持人。" in page.text
-    assert "参加人数：清点" in page.text
+    assert "参加人数按清点统计" in page.text
     listed = browser.get("/desk/registers")
     assert "县里的表" in listed.text
     assert "县里的表" not in listed.forms[0].submit().follow().text
@@ -112,7 +112,7 @@ def test_register_notes_which_columns_come_from_check_ins_or_head_counts(
     app: Flask, visitor: Any
 ) -> None:
     page = visitor(app, USER_ID, ORGANISER).get("/desk/registers/activities")
-    note = "志愿者人次：签到；受益人次、发放物资、发放金额（元）：清点"
+    note = "注：志愿者人次按签到统计；受益人次、发放物资、发放金额（元）按清点统计。"
     assert note in page.text
     document = Document(io.BytesIO(page.click("Word").body))
     assert document.tables[0].rows[-1].cells[0].paragraphs[0].text == note

@@ -38,7 +38,7 @@ def test_the_paper_states_what_is_asked_and_a_recipients_copy_names_no_other(cou
 
 
 def test_a_pasted_document_keeps_its_own_addressee_and_signature(county):
-    lines = ["各镇（街道）妇联：", "一、时间", "特此通知。", "县妇联", "2026年9月1日"]
+    lines = ["各镇（街道）妇联：", "请准时参会。", "特此通知。", "县妇联", "2026年9月1日"]
     notice = county.send(title=TITLE, text="\n".join([TITLE, *lines]))
     lines.insert(2, "请于2026年10月9日前阅知。")
     assert paper(county, "County", notice)[1:] == lines

@@ -44,7 +44,7 @@ def test_closing_report_states_sessions_and_money(app: Flask, visitor: Any, proj
     assert "开展活动1场，受益120人次。" in text
     assert "发放款物500元，支出300元，合计800元。预算50000元，结余49200元。" in text
     assert "关爱儿童" in [cell.text for cell in document.tables[1].rows[1].cells]
-    assert "项目自2026年1月1日至2026年12月31日。" in text
+    assert "一、项目概况项目实施期为2026年1月1日至2026年12月31日。" in text
     assert ["开始日期", "2026-01-01"] in [
         [cell.text for cell in row.cells] for row in document.tables[0].rows
     ]

@@ -16,7 +16,7 @@ from services.registers.documents.cases import (
     paper_value,
 )
 from services.registers.documents.views.downloads import sheet_as_docx, sheet_as_xlsx
-from services.registers.documents.views.tables import Cell, Table
+from services.registers.documents.views.tables import Cell, Table, format_full_date
 from services.registers.documents.views.word import OfficialDocument
 from services.registers.figures.domain.figures import PeriodTurned
 from services.registers.rights_desk.cases.help_requests.requests import HELP_REQUESTS
@@ -67,7 +67,7 @@ _COLUMNS = {
     "result": ("结果", "Result"),
     "remarks": ("备注", "Remarks"),
 }
-_WORD_WIDTHS = (9, 9, 5, 6, 18, 9, 9, 7, 20, 9, 13, 10, 7)  # in the order of _COLUMNS
+_WORD_WIDTHS = (16, 16, 9, 10, 31, 21, 16, 12, 52, 16, 30, 20, 12)  # in the order of _COLUMNS
 # The record may be shown to the other party in court. It leaves out how to find the person, the
 # safety plan, exclusions and the desk's notes.
 _RECORD_FIELDS = ("name", "received_on", "channel", "category", "dangers", "story", "wants")
@@ -96,6 +96,7 @@ class DatedRecord(NamedTuple):
     title: str
     sections: list[Section]
     issuer: str
+    day: str
     footer: str
 
 
@@ -120,7 +121,7 @@ def export_register(values: Record, user: Identity, context: Context) -> bytes:
         t("来访登记表", "Register of help requests"),
         [t(*label) for label in _COLUMNS.values()],
         [_register_row(case, names, context, shorten=is_word) for case in requests],
-        note=t(f"{first}至{last}", f"{first} to {last}"),
+        note=t(f"登记期间：{first}至{last}", f"{first} to {last}"),
         footer=export_footer(HELP_REQUESTS, user, context),
         widths=_WORD_WIDTHS,
     ).with_signatures(t("、", ", ").join(desk.name for desk in desks), language())
@@ -132,25 +133,27 @@ def export_record(case_id: str, reason: str, user: Identity, context: Context) -
     cases = CaseRepository(HELP_REQUESTS, context)
     case = export_case(cases, case_id, reason, user)
     names = Names(HELP_REQUESTS, [case], context)
-    fields = [field for field in HELP_REQUESTS.fields if field.name in _RECORD_FIELDS]
+    by_name = {field.name: field for field in HELP_REQUESTS.fields}
+    fields = [by_name[name] for name in _RECORD_FIELDS]
     intake = Section(
         f"{local_time(case['at'], context)} {t('登记', 'Recorded')}",
         field_lines(fields, case, names, context),
     )
     return DatedRecord(
-        title=f"{t('求助记录', 'Record of help request')} {case['number']}",
+        title=t("求助记录（%s）", "Record of help request %s") % case["number"],
         sections=[intake, *_steps(full_history(cases, case_id, user), fields, names, context)],
         issuer=names.organisation(case["organisation_id"]),
+        day=format_full_date(context.today, language()),
         footer=export_footer(HELP_REQUESTS, user, context),
     )
 
 
-def record_as_docx(record: DatedRecord, context: Context) -> bytes:
+def record_as_docx(record: DatedRecord) -> bytes:
     document = OfficialDocument(record.title)
     for section in record.sections:
         document.heading(section.heading, 2)
         document.paragraph("\n".join(section.lines))
-    document.sign(record.issuer, context.today, language())
+    document.closing([record.issuer, record.day])
     document.footer(record.footer)
     return document.to_bytes()
 
