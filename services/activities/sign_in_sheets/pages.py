@@ -17,7 +17,7 @@ from services.activities.sign_in_sheets.operations import (
     print_sheet,
     record_sign_in_sheet,
 )
-from services.activities.sign_in_sheets.views import BLANK_LINES, sheet_pdf
+from services.activities.sign_in_sheets.views import BLANK_LINES, format_shift_times, sheet_pdf
 from services.activities.store import Store
 from shared.json_types import JsonDict
 from shared.pages import Form, Pages, show, t
@@ -58,11 +58,13 @@ def pages(context: Context) -> Pages:
     @allow("volunteer")
     def show_sheet(shift_id: str) -> Response:
         """Show the sign-in sheet as a printable web page."""
+        sheet = print_sheet(shift_id, current(), context=context)
         return show(
             "sign_in_sheets/print.html",
             title=t("签到表", "Sign-in sheet"),
             back=(f"/onsite/{shift_id}", t("现场", "On site")),
-            sheet=print_sheet(shift_id, current(), context=context),
+            sheet=sheet,
+            times=format_shift_times(sheet, context.zone),
             blank=range(BLANK_LINES),
         )
 

@@ -26,7 +26,7 @@ def sheet_pdf(sheet: Mapping[str, Any], language: str, zone: tzinfo) -> bytes:
 
     with _RENDER_LOCK:
         pdf = PdfDocument()
-        pdf.set_title(f"{sheet['title']} · {_format_shift_times(sheet, zone)}")
+        pdf.set_title(f"{sheet['title']} · {format_shift_times(sheet, zone)}")
         pdf.set_lang("zh-CN" if language == "zh" else "en")
         y = _draw_header(pdf, sheet, language, zone)
         for role in sheet["roles"]:
@@ -50,7 +50,7 @@ def _draw_header(pdf: Any, sheet: Mapping[str, Any], language: str, zone: tzinfo
         pdf.write_at(MARGIN, y, line, 17)
         y += 9
     details = " · ".join(
-        part for part in (_format_shift_times(sheet, zone), sheet["address"]) if part
+        part for part in (format_shift_times(sheet, zone), sheet["address"]) if part
     )
     for line in [*pdf.wrap(details, 11, WIDTH), *pdf.wrap(sheet["organisation"], 11, WIDTH)]:
         pdf.write_at(MARGIN, y, line, 11, colour=GREY)
@@ -106,7 +106,7 @@ def _number_pages(pdf: Any) -> None:
         pdf.write_at(MARGIN, 283, f"{page} / {last}", 9, colour=GREY, width=WIDTH, align="C")
 
 
-def _format_shift_times(shift: Mapping[str, Any], zone: tzinfo) -> str:
+def format_shift_times(shift: Mapping[str, Any], zone: tzinfo) -> str:
     start, end = (shift[name].astimezone(zone) for name in ("start", "end"))
     last = f"{end:%H:%M}" if start.date() == end.date() else f"{end:%Y-%m-%d %H:%M}"
     return f"{start:%Y-%m-%d %H:%M}–{last}"

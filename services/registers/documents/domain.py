@@ -9,14 +9,16 @@ _NEARLY = 0.98
 _MIN_APPROXIMATE = 100
 _TITLE_LINE = 20  # in characters
 _TITLE_JOINT = re.compile(
-    r"(?<=[一-鿿）])(?=20\d\d\S{0,5}年\S{0,3}工作(?:总结|计划|规划)$)|(?=结项报告$)"
+    r"(?<=[一-鿿）])(?=20\d\d\S{0,5}年\S{0,3}工作(?:总结|计划|规划)$)|(?=(?:(?:公益|服务)*项目)?结项报告$)"
 )
 
 
 def break_title(title: str) -> str:
     """Break a title that needs two lines between its subject and its kind of paper."""
-    is_too_long = len(title) > _TITLE_LINE and "\n" not in title
-    return _TITLE_JOINT.sub("\n", title, count=1) if is_too_long else title
+    joint = _TITLE_JOINT.search(title)
+    if "\n" in title or not joint or not 0 < joint.start() <= _TITLE_LINE < len(title):
+        return title
+    return f"{title[: joint.start()]}\n{title[joint.start() :]}"
 
 
 def format_quantity(value: float, unit: str) -> str:

@@ -38,6 +38,8 @@ def sheet_cells(table: Table, row: Sequence[Cell], *, is_total: bool = False) ->
             style = "text-nowrap"
         elif text[:1].isdigit() and "人次" in text:
             style = "quantities"
+        elif 0 < len(text) <= 4:  # a name or a state
+            style = "short"
         is_labelled = not is_total or (text and (style == "number" or position))
         cells.append(SheetCell(text, head if is_labelled else "", style))
     return cells

@@ -222,7 +222,7 @@ def _limit_page_breaks(grid: Any, table: Table, *, has_short_cells: bool) -> Non
     lines = [*grid.rows]
     kept = lines[:-1] if has_short_cells and len(lines) <= _MAX_UNDIVIDED_ROWS else lines[:1]
     if table.note or table.signatures:
-        kept += lines[-2:]
+        kept += lines[-2:] if table.total else lines[-1:]
     for line in kept:
         line.cells[0].paragraphs[0].paragraph_format.keep_with_next = True
 

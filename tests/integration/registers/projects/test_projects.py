@@ -132,7 +132,7 @@ def test_spending_is_broken_down_by_budget_line(
     assert lines == ["场地 3,000 350", "交通 2,000 0", "其他 1,000 580"]
     assert "结余5,070元" in page
     assert page.click("支出300元").click("暖心行动").request.path == page.request.path
-    _, budget, _ = Document(io.BytesIO(page.click("Word").body)).tables
+    _, _, budget = Document(io.BytesIO(page.click("Word").body)).tables
     assert [[cell.text for cell in row.cells] for row in budget.rows[1:]] == [
         ["场地", "3,000", "350", "2,650"],
         ["交通", "2,000", "0", "2,000"],

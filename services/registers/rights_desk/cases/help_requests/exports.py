@@ -67,7 +67,10 @@ _COLUMNS = {
     "result": ("结果", "Result"),
     "remarks": ("备注", "Remarks"),
 }
-_WORD_WIDTHS = (16, 16, 9, 10, 31, 21, 16, 12, 52, 16, 30, 20, 12)  # in the order of _COLUMNS
+_WORD_WIDTHS = {  # in the order of _COLUMNS
+    "zh": (16, 16, 9, 10, 31, 21, 16, 12, 52, 16, 30, 20, 12),
+    "en": (19, 16, 18, 12, 27, 19, 15, 20, 34, 20, 22, 19, 20),
+}
 # The record may be shown to the other party in court. It leaves out how to find the person, the
 # safety plan, exclusions and the desk's notes.
 _RECORD_FIELDS = ("name", "received_on", "channel", "category", "dangers", "story", "wants")
@@ -123,7 +126,7 @@ def export_register(values: Record, user: Identity, context: Context) -> bytes:
         [_register_row(case, names, context, shorten=is_word) for case in requests],
         note=t(f"登记期间：{first}至{last}", f"{first} to {last}"),
         footer=export_footer(HELP_REQUESTS, user, context),
-        widths=_WORD_WIDTHS,
+        widths=_WORD_WIDTHS[language()],
     ).with_signatures(t("、", ", ").join(desk.name for desk in desks), language())
     return sheet_as_docx(table) if is_word else sheet_as_xlsx(table)
 
@@ -151,7 +154,7 @@ def export_record(case_id: str, reason: str, user: Identity, context: Context) -
 def record_as_docx(record: DatedRecord) -> bytes:
     document = OfficialDocument(record.title)
     for section in record.sections:
-        document.heading(section.heading, 2)
+        document.heading(section.heading, 3)
         document.paragraph("\n".join(section.lines))
     document.closing([record.issuer, record.day])
     document.footer(record.footer)
