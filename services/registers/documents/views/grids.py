@@ -39,7 +39,7 @@ class GridRow(NamedTuple):
 
     @property
     def min_height_mm(self) -> int:
-        return {"slim": 8, "line": 12, "short": 11, "seal": 36, "long": 28}[self.size]
+        return {"slim": 8, "line": 12, "short": 11, "seal": 42, "long": 28}[self.size]
 
     def placed(self) -> Iterator[tuple[int, Box]]:
         """Yield each box with its first column. A box that spans rows is the last in its row."""
