@@ -44,6 +44,7 @@ PURE = {
     "shared.integer_programs",  # a pure function, though computed in a child process
     "shared.json_types",
     "shared.language.english",
+    "shared.language.numerals",
     "shared.language.stored_texts",
     "shared.parsing.cells",
     "shared.parsing.identity_numbers",
