@@ -67,7 +67,7 @@ def sign_in_options(function: Callable[..., None]) -> Callable[..., None]:
 def command(context: click.Context, /, language: str, **sign_in: str | None) -> None:
     """Import volunteers, activities, earlier hours and other records from a spreadsheet.
 
-    Requires a coordinator's account. See docs/guide/lists.md for mapping files.
+    Requires a coordinator's account. See docs/operate/commands.md for mapping files.
     """
     context.obj = Client(language=language, **sign_in)
 

@@ -3,6 +3,7 @@
 python -m deploy.pictures                 draws the architecture diagram and illustrations
 python -m deploy.pictures --photographs   also captures a certificate and its verification page
 python -m deploy.pictures --pages         also captures the main pages and composes an overview
+python -m deploy.pictures NAME...         also captures these pages of catalogue.py
 """
 
 from pathlib import Path
@@ -10,6 +11,7 @@ from pathlib import Path
 import click
 
 from deploy.pictures.architecture import diagram
+from deploy.pictures.catalogue import HOW_TOS, REFERENCE
 from deploy.pictures.diagram_labels import LABELS
 from deploy.pictures.scenes import scenes
 from deploy.pictures.screenshots import capture_certificate, capture_pages
@@ -28,17 +30,28 @@ def drawings() -> dict[Path, str]:
 @click.command()
 @click.option("--photographs", "with_certificate", is_flag=True, help="Also capture a certificate.")
 @click.option("--pages", "with_pages", is_flag=True, help="Also capture the main pages.")
-def main(with_certificate: bool, with_pages: bool) -> None:
+@click.argument(
+    "names",
+    nargs=-1,
+    type=click.Choice([shot.name for shot in (*HOW_TOS, *REFERENCE)]),
+    metavar="[NAME]...",
+)
+def main(with_certificate: bool, with_pages: bool, names: tuple[str, ...]) -> None:
     """Write the pictures."""
-    files: dict[Path, str | bytes] = {**drawings()}
+    for path, svg in drawings().items():
+        _write(path, svg.encode())
     if with_certificate:
-        files |= {PICTURES / name: png for name, png in capture_certificate().items()}
-    if with_pages:
-        files |= {PICTURES / name: png for name, png in capture_pages().items()}
-    (PICTURES / "pages").mkdir(parents=True, exist_ok=True)
-    for path, content in files.items():
-        path.write_bytes(content.encode() if isinstance(content, str) else content)
-        click.echo(path)
+        for name, png in capture_certificate().items():
+            _write(PICTURES / name, png)
+    if with_pages or names:
+        for name, png in capture_pages(names):
+            _write(PICTURES / name, png)
+
+
+def _write(path: Path, content: bytes) -> None:
+    path.parent.mkdir(parents=True, exist_ok=True)
+    path.write_bytes(content)
+    click.echo(path)
 
 
 if __name__ == "__main__":

@@ -6,19 +6,19 @@ from collections.abc import Mapping
 from PIL import Image, ImageChops, ImageDraw, ImageFilter
 
 _COLOURS = 256
-_CANVAS_SIZE, _BACKGROUND = (1796, 1584), "#f3e9e3"
+_CANVAS_SIZE, _BACKGROUND = (1796, 1566), "#f3e9e3"
 _SCREENS = (  # name, position, height; each keeps its width, so that its text stays sharp
     ("office", (32, 32), 670),
-    ("duty", (32, 744), 790),
+    ("duty", (32, 744), 772),
     ("front", (1360, 360), 844),
 )
 _EDGE, _ROUND, _SHADOW = 7, 16, 14
 
 
-def small_png(image: Image.Image) -> bytes:
+def small_png(image: Image.Image, colours: int = _COLOURS) -> bytes:
     """Encode as a palette PNG, which suits text and is a quarter of the size."""
     out = io.BytesIO()
-    image.convert("RGB").quantize(_COLOURS).save(out, "PNG", optimize=True)
+    image.convert("RGB").quantize(colours).save(out, "PNG", optimize=True)
     return out.getvalue()
 
 

@@ -3,18 +3,19 @@
 import io
 import os
 import tempfile
-from collections.abc import Iterator
+from collections.abc import Collection, Iterator
 from contextlib import closing, contextmanager
 from datetime import datetime, timedelta
 from html import escape
 from pathlib import Path
-from typing import NamedTuple, get_args
+from typing import get_args
 
 import click
 import pylopdf_fonts_zh_cn
 import pypdfium2
 from PIL import Image
-from playwright.sync_api import Browser, sync_playwright
+from playwright.sync_api import Browser, Page, sync_playwright
+from playwright.sync_api import Error as BrowserError
 
 from deploy.county import actions
 from deploy.county.client import Client
@@ -27,68 +28,81 @@ from deploy.example.lifecycle import ExampleLifecycle
 from deploy.local.chromium import find_chromium
 from deploy.local.first_people import ensure_initial_accounts
 from deploy.local.stack import Stack
+from deploy.pictures.catalogue import HOW_TOS, PRODUCT, REFERENCE, Shot
 from deploy.pictures.images import compose_overview, crop_bottom, small_png
 
-_PHONE, _DESKTOP = 390, 1280
-_SCREEN_HEIGHT = {_PHONE: 844, _DESKTOP: 860}
+_PHONE, _DESKTOP = (390, 844), (1280, 860)
+_HOW_TO_PHONE, _HOW_TO_DESKTOP = (390, 620), (1200, 600)
+_HOW_TO_COLOURS = 64
+_ELEMENT_WAIT_MS = 5000
+_MARK = """element => {
+    const start = element.closest("summary")?.parentElement ?? element;
+    for (let above = start.parentElement; above; above = above.parentElement)
+        if (above.localName === "details") above.open = true;
+    Object.assign(element.style, {outline: "3px solid #1668dc", outlineOffset: "3px"});
+    scrollBy(0, Math.max(0, element.getBoundingClientRect().bottom + 100 - innerHeight));
+}"""
 _PRINTED_URL = "https://kindhours.example"
 _CERTIFIED_DAYS_AGO = (85, 55)  # few enough shifts for one page
 _FONT_CONFIG = "<fontconfig><dir>{folder}/fonts</dir><cachedir>{folder}</cachedir></fontconfig>"
 
 
-class PageSpec(NamedTuple):
-    """A page to capture. ``path`` has ``{id}`` placeholders; a visitor's ``role`` is empty.
+def capture_pages(names: Collection[str] = ()) -> Iterator[tuple[str, bytes]]:
+    """Yield the file name and content of the named screenshots, or of all, in both languages.
 
-    A ``width`` of 0 leaves the page out of the manual.
+    Raises ClickException at the end if a page or its marked element was missing.
     """
-
-    name: str
-    role: str
-    path: str
-    width: int = _PHONE
-
-
-PAGES = (
-    PageSpec("front", "volunteer", "/"),
-    PageSpec("activity", "volunteer", "/activities/{coming}"),
-    PageSpec("my-shifts", "volunteer", "/my/shifts", 0),
-    PageSpec("check-in", "volunteer", "/c"),
-    PageSpec("my-hours", "volunteer", "/hours"),
-    PageSpec("public", "", "/public", 0),
-    PageSpec("organise", "organiser", "/organise?all=1"),
-    PageSpec("publish", "organiser", "/organise/new"),
-    PageSpec("screen", "organiser", "/onsite/{shift}/screen"),
-    PageSpec("roll", "organiser", "/onsite/{shift}"),
-    PageSpec("office", "coordinator", "/office", _DESKTOP),
-    PageSpec("schedule", "coordinator", "/office/schedule?shift={short_shift}", _DESKTOP),
-    PageSpec("duty", "coordinator", "/office/schedule/duties/{duty}?month={month}", _DESKTOP),
-    PageSpec("rosters", "coordinator", "/office/rosters?show=1&activity_id={now}", _DESKTOP),
-    PageSpec("overview", "coordinator", "/office/overview", _DESKTOP),
-    PageSpec("people", "coordinator", "/office/people", _DESKTOP),
-    PageSpec("person", "coordinator", "/office/people/{volunteer}", _DESKTOP),
-)
-
-
-def capture_pages() -> dict[str, bytes]:
-    """Return the screenshots and the overview picture in both languages, by file name."""
     with _run_example() as (url, users):
-        return _capture_pages(url, users)
+        _prepare(users)
+        yield from _capture_pages(url, users, names)
 
 
-def _capture_pages(url: str, users: dict[str, User]) -> dict[str, bytes]:
-    pictures, ids = {}, _record_ids(users["volunteer"]) | _duty_ids(users["coordinator"])
+def _prepare(users: dict[str, User]) -> None:
+    """Give the volunteer a shift to check in to, and the coordinator a notice to answer."""
+    volunteer, today = users["volunteer"], datetime.now(local_zone()).date()
+    shift_id = _record_ids(volunteer)["shift"]
+    entry = {"people": [{"volunteer_id": volunteer.volunteer_id}], "word": "当面同意"}
+    users["organiser"].post(f"shifts/{shift_id}/entries", entry)
+    notice = {
+        "title": "关于报送妇女就业帮扶情况的通知",
+        "audience": "county",
+        "due": (today + timedelta(days=14)).isoformat(),
+        "indicators": ["job_posts", "womens_groups"],
+        "first": f"{today.year}-01-01",
+        "last": today.isoformat(),
+    }
+    users["administrator"].post("office-notices", notice)
+
+
+def _capture_pages(
+    url: str, users: dict[str, User], names: Collection[str]
+) -> Iterator[tuple[str, bytes]]:
+    ids = _record_ids(users["volunteer"]) | _office_ids(users["coordinator"])
+    shots = [shot for shot in (*HOW_TOS, *REFERENCE, *PRODUCT) if not names or shot.name in names]
+    failures = []
     with _launch_chromium() as browser:
+        page = _new_page(browser, url)
         for language in get_args(Language):
-            screenshots = {}
-            for name, role, path, width in (page for page in PAGES if page.width):
-                session = {"session": users[role].token()} if role else {}
-                cookies = {"language": language, **session}
-                shot = _screenshot(browser, url, path.format(**ids), width, cookies)
-                # The menu is fixed to the bottom of a phone's first screen.
-                screenshots[name] = shot.crop((0, 0, width, _SCREEN_HEIGHT[width]))
-                pictures[f"pages/{name}.{width}.{language}.png"] = small_png(screenshots[name])
-            pictures[f"product.{language}.png"] = compose_overview(screenshots)
-    return pictures
+            screens = {}
+            for shot in shots:
+                session = {"session": users[shot.role].token()} if shot.role else {}
+                _set_cookies(page, url, {"language": language, **session})
+                try:
+                    image = _take(
+                        page, shot._replace(path=shot.path.format(**ids)), shot in HOW_TOS
+                    )
+                except (BrowserError, click.ClickException) as error:
+                    failures.append(f"{shot.name} ({language}): {error.message}")
+                    continue
+                screens[shot.name] = image
+                if shot in HOW_TOS:
+                    yield f"how-to/{shot.name}.{language}.png", small_png(image, _HOW_TO_COLOURS)
+                elif shot in REFERENCE:
+                    yield f"pages/{shot.name}.{image.width}.{language}.png", small_png(image)
+            if {"office", *(shot.name for shot in PRODUCT)} <= screens.keys():
+                yield f"product.{language}.png", compose_overview(screens)
+    if failures:
+        raise click.ClickException("\n".join(failures))
 
 
 def capture_certificate() -> dict[str, bytes]:
@@ -99,7 +113,10 @@ def capture_certificate() -> dict[str, bytes]:
         [certificate] = actions.issue_certificates(volunteer, first, last, "zh")
         pdf = pypdfium2.PdfDocument(actions.download_certificate(volunteer, certificate))
         path = certificate["check_url"].removeprefix(_PRINTED_URL)
-        check = _screenshot(browser, url, path, _PHONE, {"language": "zh"})
+        page = _new_page(browser, url)
+        _set_cookies(page, url, {"language": "zh"})
+        _open(page, path, _PHONE)
+        check = Image.open(io.BytesIO(page.screenshot(full_page=True)))
     return {
         "certificate.png": small_png(pdf[0].render(scale=110 / 72).to_pil()),  # 110 dpi
         "certificate-check-390.png": small_png(crop_bottom(check)),
@@ -121,22 +138,26 @@ def _run_example(**settings: str) -> Iterator[tuple[str, dict[str, User]]]:
 
 
 def _record_ids(volunteer: User) -> dict[str, str]:
-    """Return the ids that fill the placeholders in ``PAGES``."""
+    """Return the ids that fill the placeholders of the catalogue."""
     activities = volunteer.get("activities?limit=50")["items"]
     now, *later = sorted(activities, key=lambda activity: str(activity["shifts"][0]["start"]))
     by_title = {activity["title"]: activity for activity in later}
+    selective = next(event for event in programme.UPCOMING if event.has_selection)
     return {
         "now": now["activity_id"],
         "shift": now["shifts"][0]["shift_id"],
         "coming": by_title[programme.UPCOMING[0].title]["activity_id"],
         "short_shift": by_title[programme.FESTIVAL.title]["shifts"][0]["shift_id"],
+        "selective": by_title[selective.title]["activity_id"],
         "volunteer": volunteer.volunteer_id,
     }
 
 
-def _duty_ids(coordinator: User) -> dict[str, str]:
-    [duty] = coordinator.get("schedule/duties")["items"]
-    return {"duty": duty["duty_id"], "month": proposed_month(datetime.now(local_zone()).date())}
+def _office_ids(coordinator: User) -> dict[str, str]:
+    return {
+        "duty": coordinator.get("schedule/duties")["items"][0]["duty_id"],
+        "month": proposed_month(datetime.now(local_zone()).date()),
+    }
 
 
 @contextmanager
@@ -163,21 +184,36 @@ def _write_font_config(folder: Path) -> Path:
     return path
 
 
-def _screenshot(
-    browser: Browser, url: str, path: str, width: int, cookies: dict[str, str]
-) -> Image.Image:
-    """Capture a page at its full height."""
-    context = browser.new_context(
-        base_url=url,
-        viewport={"width": width, "height": _SCREEN_HEIGHT[width]},
-        reduced_motion="reduce",
-    )
-    context.add_cookies(
+def _new_page(browser: Browser, url: str) -> Page:
+    return browser.new_page(base_url=url, reduced_motion="reduce")
+
+
+def _set_cookies(page: Page, url: str, cookies: dict[str, str]) -> None:
+    page.context.clear_cookies()
+    page.context.add_cookies(
         [{"name": key, "value": value, "url": url} for key, value in cookies.items()]
     )
-    with context:
-        page = context.new_page()
-        response = page.goto(path, wait_until="networkidle")
-        if response is None or response.status != 200:
-            raise click.ClickException(f"{path} did not return 200, so it cannot be captured")
-        return Image.open(io.BytesIO(page.screenshot(full_page=True)))
+
+
+def _open(page: Page, path: str, size: tuple[int, int]) -> None:
+    page.set_viewport_size({"width": size[0], "height": size[1]})
+    response = page.goto(path)
+    if response is None or response.status != 200:
+        raise click.ClickException(f"{path} did not return 200, so it cannot be captured")
+    page.evaluate("Promise.allSettled([...document.images].map(i => (i.loading = '', i.decode())))")
+
+
+def _take(page: Page, shot: Shot, is_how_to: bool) -> Image.Image:
+    """Capture one screen. A how-to's is smaller, and leaves out the office's menu and top bar."""
+    phone, desktop = (_HOW_TO_PHONE, _HOW_TO_DESKTOP) if is_how_to else (_PHONE, _DESKTOP)
+    size, main = phone if shot.is_phone else desktop, page.locator("main")
+    _open(page, shot.path, size)
+    for selector in shot.follow:
+        link = main.locator(selector).first
+        _open(page, link.evaluate("link => link.href", timeout=_ELEMENT_WAIT_MS), size)
+    if shot.mark:
+        main.locator(shot.mark).first.evaluate(_MARK, timeout=_ELEMENT_WAIT_MS)
+    image = Image.open(io.BytesIO(page.screenshot()))
+    if is_how_to and not shot.is_phone and (box := main.bounding_box()):
+        return crop_bottom(image.crop((box["x"], max(box["y"], 0), *size)))
+    return image

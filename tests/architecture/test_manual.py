@@ -16,7 +16,7 @@ def read(path: Path) -> str:
 
 
 def test_every_guide_page_has_a_translation_with_the_same_sections() -> None:
-    outlines = {page.name: HEADING_LEVEL.findall(read(page)) for page in DOCS.glob("guide/*.md")}
+    outlines = {page.name: HEADING_LEVEL.findall(read(page)) for page in DOCS.glob("guide/**/*.md")}
     english = {name: levels for name, levels in outlines.items() if not name.endswith(".zh.md")}
     chinese = {name.replace(".zh", ""): outlines[name] for name in outlines.keys() - english.keys()}
     assert english

@@ -20,14 +20,39 @@ from rich.table import Table
 from deploy.demo.live_day import LiveDay, create_live_day
 from deploy.demo.season import simulate_season
 from deploy.demo.temporary_stack import DemoStack, open_demo_stack
-from deploy.pictures.screenshots import PAGES, PageSpec
 from shared.ids import id_from
 from tests.moments import START
 
 RATE = 20  # requests a second
 GOAL = 60.0  # milliseconds at p99
 CROWD = 10_000
-_MORE = (
+
+
+class PageSpec(NamedTuple):
+    """A page to measure. ``path`` has ``{id}`` placeholders; a visitor's ``role`` is empty."""
+
+    name: str
+    role: str
+    path: str
+
+
+PAGES = (
+    PageSpec("front", "volunteer", "/"),
+    PageSpec("activity", "volunteer", "/activities/{coming}"),
+    PageSpec("my-shifts", "volunteer", "/my/shifts"),
+    PageSpec("check-in", "volunteer", "/c"),
+    PageSpec("my-hours", "volunteer", "/hours"),
+    PageSpec("public", "", "/public"),
+    PageSpec("organise", "organiser", "/organise?all=1"),
+    PageSpec("publish", "organiser", "/organise/new"),
+    PageSpec("screen", "organiser", "/onsite/{shift}/screen"),
+    PageSpec("roll", "organiser", "/onsite/{shift}"),
+    PageSpec("office", "coordinator", "/office"),
+    PageSpec("schedule", "coordinator", "/office/schedule?shift={short_shift}"),
+    PageSpec("rosters", "coordinator", "/office/rosters?show=1&activity_id={now}"),
+    PageSpec("overview", "coordinator", "/office/overview"),
+    PageSpec("people", "coordinator", "/office/people"),
+    PageSpec("person", "coordinator", "/office/people/{volunteer}"),
     PageSpec("activities", "volunteer", "/activities"),
     PageSpec("search", "volunteer", "/activities?q=huanhu"),
     PageSpec("calendar", "volunteer", "/calendar"),
@@ -59,11 +84,10 @@ def main(volunteers: int, seconds: int) -> None:
     with open_demo_stack(volunteers, console, begins=START) as live_system:
         simulate_season(live_system.county)
         today = create_live_day(live_system.county)
-        pages = [page for page in (*PAGES, *_MORE) if page.name != "duty"]  # the demo has none
-        usual = {page: _measure(live_system, today, page, seconds) for page in pages}
+        usual = {page: _measure(live_system, today, page, seconds) for page in PAGES}
         _show(console, f"{_data(live_system)}; {RATE} requests a second for {seconds} s", usual)
         add_sign_ups(live_system, today)
-        under = [page for page in pages if any(part in page.path for part in _CROWDED)]
+        under = [page for page in PAGES if any(part in page.path for part in _CROWDED)]
         full = {page: _measure(live_system, today, page, seconds) for page in under}
         title = f"{_data(live_system)}, of these {CROWD:,} more on the activity that is on"
         _show(console, title, full)

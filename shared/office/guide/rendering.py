@@ -16,10 +16,10 @@ from markdown_it import MarkdownIt
 from markdown_it.token import Token
 from markupsafe import Markup
 
-from shared.office.guide.sources import DOCS, page_href, read_source, sections_of
+from shared.office.guide.sources import DOCS, page_folders, page_href, read_source, sections_of
 from shared.pages.words import translator_for
 
-_PAGE = re.compile(r"docs/guide/([\w-]+)(?:\.zh)?\.md")
+_PAGE = re.compile(r"docs/guide/(?:how-to/)?([\w-]+)(?:\.zh)?\.md")
 _CHINESE = re.compile(r"[\u3000-\u303f\u4e00-\u9fff\uff00-\uffef]+")
 _TEXT = re.compile(r"(?<=>)[^<]+")
 _MANUALS = {
@@ -36,8 +36,6 @@ class Edition(NamedTuple):
     root: str
     names: Collection[str]
     names_manuals: bool
-    picture_bytes: int
-    """A page's pictures beyond this weight are folded away, and load when opened."""
 
 
 @lru_cache(maxsize=8)
@@ -46,20 +44,21 @@ def render(name: str, language: str, edition: Edition) -> Markup:
     parser = MarkdownIt("commonmark", {"html": False}).enable(["table", "strikethrough"])
     tokens = parser.parse(read_source(name, language))
     anchors = {section.line: section.anchor for section in sections_of(name, language)}
+    folder = page_folders()[name]
     for token in tokens:
         if token.type == "heading_open" and token.map and token.map[0] in anchors:
             token.attrSet("id", anchors[token.map[0]])
         token.attrs.pop("style", None)  # a column's alignment, which the CSP would refuse
-        token.children = token.children and [*_rewrite_links(token.children, edition, language)]
-    t, parts, weight = translator_for(language), [], 0
+        token.children = token.children and [
+            *_rewrite_links(token.children, folder, edition, language)
+        ]
+    for picture in _pictures(tokens):
+        _place_picture(picture, folder)
+    parts = []
     for block in _blocks(tokens):
-        weight += sum(map(_place_picture, _pictures(block)))
         html = parser.renderer.render(block, parser.options, {})
         if block[0].tag == "table":
             html = f'<div class="guide-table" tabindex="0">{html}</div>'
-        if weight > edition.picture_bytes and any(_pictures(block)):
-            summary = t("查看截图", "Show screenshots")
-            html = f"<details><summary>{summary}</summary>{html}</details>"
         if block[0].tag != "h1":
             parts.append(html.replace("<pre>", '<pre tabindex="0">'))
     page = "".join(parts)
@@ -80,17 +79,18 @@ def _pictures(tokens: Sequence[Token]) -> Iterator[Token]:
     return (child for token in tokens for child in token.children or () if child.type == "image")
 
 
-def _place_picture(picture: Token) -> int:
-    """Point a picture at its route and reserve its space. Return its size in bytes."""
-    name = _repository_path(str(picture.attrs["src"])).removeprefix("docs/")
+def _place_picture(picture: Token, folder: str) -> None:
+    """Point a picture at its route and reserve its space."""
+    name = _repository_path(folder, str(picture.attrs["src"])).removeprefix("docs/")
     picture.attrs |= {"src": f"/guide/{name}", "loading": "lazy"}
     content = (DOCS / name).read_bytes()
     if name.endswith(".png"):
         picture.attrs["width"], picture.attrs["height"] = _PNG_SIZE.unpack_from(content)
-    return len(content)
 
 
-def _rewrite_links(tokens: Sequence[Token], edition: Edition, language: str) -> Iterator[Token]:
+def _rewrite_links(
+    tokens: Sequence[Token], folder: str, edition: Edition, language: str
+) -> Iterator[Token]:
     closing = None
     for token in tokens:
         if token.type == "link_close" and closing:
@@ -99,7 +99,7 @@ def _rewrite_links(tokens: Sequence[Token], edition: Edition, language: str) -> 
             continue
         if token.type == "link_open":
             url = urlsplit(str(token.attrs["href"]))
-            path = _repository_path(url.path)
+            path = _repository_path(folder, url.path)
             if url.scheme:
                 token.attrSet("rel", "noreferrer")
             elif (page := _PAGE.fullmatch(path)) and page[1] in edition.names:
@@ -115,8 +115,8 @@ def _name_manual(path: str, language: str) -> str:
     return translator_for(language)(*_MANUALS.get(posixpath.dirname(path), ("", "")))
 
 
-def _repository_path(link: str) -> str:
-    return posixpath.normpath(posixpath.join("docs/guide", unquote(link)))
+def _repository_path(folder: str, link: str) -> str:
+    return posixpath.normpath(posixpath.join("docs", folder, unquote(link)))
 
 
 def _mark_chinese(html: str) -> str:

@@ -10,10 +10,12 @@ DOCS = Path(__file__).parents[3] / "docs"
 CONTENTS = "README"
 """The page that lists the others."""
 
+_HOW_TO_FOLDER = "guide/how-to"
 _HEADING = re.compile(r"(#{1,6}) +(.+)")
 _LANGUAGE_SWITCH = re.compile(r"^(?:[*\[]+(?:English|中文)(?:\*\*|\]\(\S+\))(?: · )?)+$", re.M)
 _PICTURE = re.compile(r"!\[[^\]]*\]\([^)]*\)")
 _LINK = re.compile(r"\[([^\]]*)\]\([^)]*\)")
+_ENTRY = re.compile(r"^- \[(.+?)\]\((?:how-to/)?([\w-]+)[.\w]+\)[:： ]*(.*)", re.M)
 _MARKS = re.compile(r"[*`]|^[-|: ]+$|^ *(?:-|\d+\.) ")
 
 
@@ -27,15 +29,55 @@ class Section(NamedTuple):
     text: str
 
 
+class Entry(NamedTuple):
+    """A page as the contents list it."""
+
+    label: str
+    name: str
+    summary: str
+
+
+class Group(NamedTuple):
+    """A heading of the contents: a role's how-tos, or the reference pages on one subject."""
+
+    heading: str
+    entries: tuple[Entry, ...]
+
+    @property
+    def names(self) -> tuple[str, ...]:
+        return tuple(entry.name for entry in self.entries)
+
+
 @cache
+def page_folders() -> dict[str, str]:
+    """Return each page's folder under docs/, by name, with the how-tos first."""
+    return {
+        path.stem: folder
+        for folder in (_HOW_TO_FOLDER, "guide")
+        for path in sorted((DOCS / folder).glob("*.md"))
+        if not path.stem.endswith(".zh")
+    }
+
+
 def page_names() -> tuple[str, ...]:
-    names = (path.stem for path in (DOCS / "guide").glob("*.md"))
-    return tuple(sorted(name for name in names if not name.endswith(".zh")))
+    return tuple(page_folders())
+
+
+def is_how_to(name: str) -> bool:
+    return page_folders()[name] == _HOW_TO_FOLDER
+
+
+@cache
+def groups_of_contents(language: str) -> tuple[Group, ...]:
+    return tuple(
+        Group(part.partition("\n")[0], tuple(map(Entry._make, _ENTRY.findall(part))))
+        for part in read_source(CONTENTS, language).split("\n## ")[1:]
+    )
 
 
 def read_source(name: str, language: str) -> str:
     """Return a page's Markdown without its language switch, which the frame already has."""
-    path = DOCS / "guide" / f"{name}{'.zh' if language == 'zh' else ''}.md"
+    path = DOCS / page_folders()[name] / f"{name}{'.zh' if language == 'zh' else ''}.md"
     return _LANGUAGE_SWITCH.sub("", path.read_text(encoding="utf-8"))
 
 

@@ -1,5 +1,6 @@
-"""The section of the guide that explains each office page."""
+"""The help for each office page: the how-to of its main job, or else a reference section."""
 
+import re
 from typing import NamedTuple
 
 from shared.office.guide.sources import page_href, sections_of
@@ -14,24 +15,36 @@ class Topic(NamedTuple):
 TOPICS = {
     "/office": Topic("today"),
     "/office/search": Topic("search"),
-    "/office/schedule": Topic("schedule", "Day, week and month"),
+    "/office/schedule": Topic("fill-a-shift"),
     "/office/schedule/sheet": Topic("schedule", "Duty sheet"),
-    "/office/schedule/duties": Topic("duties"),
+    "/office/schedule/duties": Topic("plan-a-month-of-duty"),
     "/office/rosters": Topic("schedule", "Roster"),
-    "/organise": Topic("organisers"),
-    "/organise/new": Topic("organisers", "Publish"),
-    "/organise/to-close": Topic("organisers", "Close the activity"),
+    "/organise": Topic("publish-an-activity"),
+    "/organise/new": Topic("publish-an-activity"),
+    "/organise/shifts": Topic("fill-a-shift"),
+    "/organise/*": Topic("decide-applications"),
+    "/organise/*/close": Topic("end-an-activity"),
+    "/organise/*/edit": Topic("change-an-activity"),
+    "/organise/now": Topic("start-now"),
+    "/organise/to-close": Topic("end-an-activity"),
+    "/organise/*/*": Topic("organisers"),
+    "/organise/*/rota": Topic("plan-a-month-of-duty"),
+    "/organise/unassigned": Topic("settings", "Powers"),
+    "/organise/held": Topic("organisers", "Correct a mistake"),
     "/organise/past": Topic("organisers", "Correct a mistake"),
     "/office/activities/import": Topic("lists", "Activities"),
     "/office/activities/kiosks": Topic("organisers", "Kiosks"),
     "/desk/places": Topic("plans", "Venues"),
     "/desk/places/import": Topic("moving", "Move in"),
     "/office/front": Topic("coordinators", "News"),
-    "/office/people": Topic("directory"),
+    "/office/people": Topic("add-a-volunteer"),
+    "/office/people/*": Topic("directory"),
+    "/office/people/print-certificates": Topic("print-a-certificate"),
+    "/office/people/enter": Topic("add-a-volunteer"),
     "/office/people/confirm-entries": Topic("directory", "Incomplete profiles"),
     "/office/people/adults": Topic("directory", "Incomplete profiles"),
     "/office/people/id-numbers": Topic("directory", "Incomplete profiles"),
-    "/office/people/import": Topic("lists", "Volunteers"),
+    "/office/people/import": Topic("import-a-list"),
     "/office/people/import-qualifications": Topic("moving", "Move in"),
     "/office/people/import-hours": Topic("earlier-hours"),
     "/office/people/duplicates": Topic("duplicates"),
@@ -51,35 +64,35 @@ TOPICS = {
     "/desk/nominations": Topic("awards", "From nomination to certificate"),
     "/desk/award-objections": Topic("awards", "Objections"),
     "/hours/people": Topic("hours"),
-    "/office/hours": Topic("today", "Hours to review"),
+    "/office/hours": Topic("review-hours"),
     "/office/hours/stars": Topic("hours", "What people decide"),
-    "/office/back-entries": Topic("hours", "What people decide"),
-    "/office/corrections": Topic("hours", "What people decide"),
-    "/office/approvals": Topic("hours", "What people decide"),
+    "/office/back-entries": Topic("review-hours"),
+    "/office/back-entries/new": Topic("add-a-back-entry"),
+    "/office/corrections": Topic("review-hours"),
+    "/office/approvals": Topic("review-hours"),
     "/office/transfers": Topic("hours", "What people decide"),
     "/office/findings": Topic("hours", "Anomalies"),
     "/office/hours/freezes": Topic("hours", "Frozen wallets"),
-    "/office/hours/certificates": Topic("hours", "Certificates"),
+    "/office/hours/certificates": Topic("print-a-certificate"),
     "/office/hours/calendar": Topic("hours", "Working days"),
     "/office/objections": Topic("hours", "Public notice"),
     "/office/shop": Topic("hours", "Rewards"),
-    "/office/rules": Topic("hours", "Rules"),
+    "/office/rules": Topic("change-hour-rules"),
     "/office/rules/trials": Topic("hours", "Rule simulations"),
     "/office/reports": Topic("hours", "Totals and export"),
-    "/desk/families": Topic("families"),
+    "/desk/families": Topic("add-a-family"),
     "/desk/families/import": Topic("families", "Add or import families"),
     "/desk/families/export": Topic("families", "Export"),
-    "/desk/visits": Topic("families", "The director's phone"),
+    "/desk/visits": Topic("record-a-visit"),
     "/desk/visits/pending": Topic("families", "Hours for visits"),
-    "/desk/visits/due": Topic("families", "The director's phone"),
     "/desk/pairings": Topic("families", "Pairings"),
     "/desk/screenings": Topic("families", "Pairings"),
     "/desk/visit-pauses": Topic("families", "Pauses"),
     "/desk/gifts": Topic("families", "Gifts and grants"),
-    "/desk/rights": Topic("help-requests"),
-    "/desk/requests": Topic("help-requests", "Handle a request"),
-    "/desk/incidents": Topic("help-requests", "Incidents"),
-    "/desk/members": Topic("help-requests", "Set up a desk"),
+    "/desk/rights": Topic("rights-desk"),
+    "/desk/requests": Topic("rights-desk"),
+    "/desk/incidents": Topic("rights-desk", "When an incident is reported"),
+    "/desk/members": Topic("set-up-a-rights-desk"),
     "/desk/statistics": Topic("case-privacy", "Statistics"),
     "/desk/retention": Topic("case-privacy", "Retention"),
     "/desk/plan": Topic("plans", "Work plan"),
@@ -89,40 +102,46 @@ TOPICS = {
     "/desk/applications": Topic("plans", "Calls and proposals"),
     "/desk/expenses": Topic("plans", "Projects"),
     "/office/overview": Topic("overview"),
-    "/desk/report": Topic("work-report"),
+    "/desk/report": Topic("write-the-work-report"),
     "/desk/reported": Topic("figures", "Entering values"),
     "/desk/indicators": Topic("figures", "Indicators"),
     "/desk/figures": Topic("figures", "Definitions"),
-    "/desk/office-notices": Topic("returns"),
-    "/desk/returns": Topic("returns", "Answer"),
+    "/desk/office-notices": Topic("send-a-notice"),
+    "/desk/returns": Topic("answer-a-notice"),
     "/desk/registers": Topic("work-report", "Registers"),
     "/desk/archives": Topic("archives"),
-    "/office/settings": Topic("settings", "Site settings"),
+    "/office/settings": Topic("name-your-site"),
     "/office/settings/all": Topic("settings"),
-    "/office/settings/sending": Topic("settings", "Email, SMS and WeCom"),
+    "/office/settings/sending": Topic("set-up-sms"),
     "/office/settings/webhooks": Topic("settings", "Webhooks"),
     "/office/settings/looks": Topic("settings", "Style guide"),
-    "/office/organisations": Topic("settings", "Organisations"),
+    "/office/organisations": Topic("add-organisations"),
     "/office/organisations/import": Topic("moving", "Move in"),
-    "/office/grants": Topic("settings", "Roles and permissions"),
-    "/office/grants/invitations": Topic("settings", "Invite colleagues"),
+    "/office/grants": Topic("assign-a-role"),
+    "/office/grants/invitations": Topic("invite-a-colleague"),
     "/office/grants/sole-decisions": Topic("settings", "An office of one"),
     "/office/settings/keys": Topic("settings", "API keys"),
-    "/office/settings/first-day": Topic("settings", "Getting started"),
-    "/office/health": Topic("settings", "System status"),
+    "/office/settings/first-day": Topic("get-started"),
+    "/office/health": Topic("check-the-system"),
     "/office/transfers/successions": Topic("figures", "Merging villages"),
-    "/office/move-in": Topic("moving", "Move in"),
+    "/office/move-in": Topic("import-a-list"),
     "/office/move-out": Topic("moving", "Move out"),
 }
-"""Topics by address. Each also covers the addresses below it, except that of Today."""
+"""Topics by address, where ``*`` is any one segment. Each but Today's covers those below it."""
 
 
 def help_href(path: str, root: str, language: str) -> str | None:
     """Return the address of the section about the office page at ``path``, if there is one."""
-    above = [href for href in TOPICS if href != "/office" and path.startswith(f"{href}/")]
-    topic = TOPICS.get(path) or TOPICS.get(max(above, key=len, default=""))
-    if topic is None:
+    matches = [href for href in TOPICS if _covers(href, path)]
+    if not matches:
         return None
+    # The longest address wins, and a named segment wins over a wildcard.
+    topic = TOPICS[max(matches, key=lambda href: [part != "*" for part in href.split("/")])]
     twins = zip(sections_of(topic.page, "en"), sections_of(topic.page, language), strict=False)
     anchor = next((own.anchor for english, own in twins if english.heading == topic.heading), "")
     return page_href(topic.page, root, anchor)
+
+
+def _covers(href: str, path: str) -> bool:
+    below = "" if href == "/office" else "(/.*)?"
+    return re.fullmatch(href.replace("*", "[^/]+") + below, path) is not None

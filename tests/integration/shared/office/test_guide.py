@@ -6,7 +6,7 @@ from urllib.parse import unquote
 import pytest
 from bs4 import BeautifulSoup
 
-from shared.office.guide.pages import VOLUNTEER_PAGES
+from shared.office.guide.pages import public_names
 from shared.office.guide.rendering import Edition, render
 from shared.office.guide.sources import CONTENTS, DOCS, page_names, sections_of
 from shared.office.guide.topics import TOPICS, help_href
@@ -32,6 +32,29 @@ def test_the_menu_entry_opens_the_section_for_the_page(browser_as, language, anc
     assert page.select_one(f".guide-contents a[href='#{anchor}']")
 
 
+@pytest.mark.parametrize(
+    ("path", "job"),
+    [
+        ("/organise/new", "publish-an-activity"),
+        ("/organise/123", "decide-applications"),
+        ("/organise/123/close", "end-an-activity"),
+        ("/organise/shifts/123/invite", "fill-a-shift"),
+        ("/desk/requests/123", "rights-desk"),
+    ],
+)
+def test_the_menu_entry_opens_the_steps_and_picture_of_the_job(browser_as, path, job):
+    page = browser_as("coordinator", "zh").get("/office/guide", {"page": path}).follow().html
+    assert page.select("article > ol > li")
+    assert page.select_one("article > p > img")["src"] == f"/guide/pictures/how-to/{job}.zh.png"
+
+
+@pytest.mark.parametrize("language", ["en", "zh"])
+def test_the_contents_list_every_page_once(browser_as, language):
+    links = browser_as("organiser", language).get("/office/guide").html.select(".guide-groups a")
+    listed = [link["href"].removeprefix("/office/guide/") for link in links]
+    assert sorted([CONTENTS, *listed]) == sorted(page_names())
+
+
 def test_an_unknown_page_opens_the_contents(browser_as):
     page = browser_as("organiser").get("/office/guide", {"page": "https://example.org/"})
     assert page.html.h1.text == "User guide"
@@ -39,12 +62,13 @@ def test_an_unknown_page_opens_the_contents(browser_as):
 
 @pytest.mark.parametrize("language", ["en", "zh"])
 def test_no_link_or_picture_of_the_guide_is_dead(browser_as, language):
-    edition, browser = Edition("/office/guide", page_names(), True, 0), browser_as(None)
+    edition, browser = Edition("/office/guide", page_names(), True), browser_as(None)
     pages = {
         name: BeautifulSoup(render(name, language, edition), "html.parser") for name in page_names()
     }
     for name, page in pages.items():
         assert not page.select("[style], script"), name
+        assert "**" not in "".join(item.text for item in page.select("ol")), name
         assert "docs/operate" not in page.text, name
         for link in page.select("a:not([href^=http])"):
             path, _, anchor = unquote(link["href"]).partition("#")
@@ -57,12 +81,13 @@ def test_no_link_or_picture_of_the_guide_is_dead(browser_as, language):
 
 def test_a_visitor_reads_only_the_volunteers_pages(browser_as):
     browser = browser_as(None)
-    for name in VOLUNTEER_PAGES:
+    for name in public_names():
         page = browser.get(f"/guide/{name}").html
         assert not page.select(".office-menu")
-        paths = {link["href"].partition("#")[0] for link in page.select(".guide a[href^='/']")}
-        assert paths <= {f"/guide/{other}" for other in VOLUNTEER_PAGES}
+        paths = {link["href"].partition("#")[0] for link in page.select("main > div a[href^='/']")}
+        assert paths <= {f"/guide/{other}" for other in public_names()}
     browser.get("/guide/help-requests", status=404)
+    browser.get("/guide/rights-desk", status=404)
     browser.get("/guide/pictures/..%2Fguide/help-requests.md", status=404)
     assert "/sign-in" in browser.get("/office/guide/help-requests").location
 
