@@ -3,6 +3,7 @@
 import re
 
 from deploy.pictures.catalogue import HOW_TOS
+from shared.office.guide.pages import public_names
 from shared.office.guide.sources import is_how_to, page_names, read_source
 from tests.architecture.sources import ROOT, files
 
@@ -40,6 +41,13 @@ def test_both_languages_of_a_how_to_quote_the_same_labels_of_the_interface() -> 
         )
     ]
     assert [(name, pair) for name, pair in quoted if pair not in pairs] == []
+
+
+def test_the_how_tos_that_volunteer_pages_name_are_public() -> None:
+    templates = "".join(path.read_text("utf-8") for path in ROOT.glob("services/**/*.html"))
+    named = set(re.findall(r'set how_to = "(.*?)"', templates))
+    assert named
+    assert named <= set(public_names())
 
 
 def test_every_how_to_shows_a_picture_that_can_be_retaken() -> None:

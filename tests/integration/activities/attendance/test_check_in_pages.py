@@ -25,6 +25,7 @@ def test_volunteer_scans_in_and_out_and_sees_the_minutes(service: ActivitiesServ
     browser = browser_for(service, scenario.people[0])
     page = scan(scenario, browser)
     assert scenario.row()["open"] is None  # opening the page does not check in
+    assert page.html.select("footer a[href='/guide/check-in']")
     inside = form_posting_to(page, "/in").submit().follow()
     assert scenario.row()["open"]["by"] == "qr"
     assert "签到成功" in main_text(inside)
