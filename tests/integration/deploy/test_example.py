@@ -5,7 +5,7 @@ manifest file records whether it was finished. ``ExampleLifecycle.prepare`` runs
 returns extra settings for the services. ``Tourist`` is an HTTP client for the pages.
 
 The tests that take ``folder`` share one installation and run in order: a killed start, a full start
-after which a user adds records and a help request, a refused removal, and a removal.
+after which a user adds records and a help request, a crawl, a refused removal, and a removal.
 """
 
 import json
@@ -52,6 +52,13 @@ Plain = dict[str, Any]
 @pytest.fixture(scope="module")
 def folder(tmp_path_factory: pytest.TempPathFactory) -> Path:
     return tmp_path_factory.mktemp("example")
+
+
+@pytest.fixture(scope="module")
+def running() -> Iterator[ExitStack]:
+    """Keep the example running from one test to the next."""
+    with ExitStack() as stack:
+        yield stack
 
 
 def run_command(folder: Path, *words: str) -> subprocess.Popen[str]:
@@ -136,49 +143,52 @@ def test_a_killed_start_leaves_no_process_and_no_partial_example(folder: Path) -
 
 
 def test_the_example_is_complete_and_has_no_duplicates_although_workers_are_killed(
-    folder: Path,
+    folder: Path, running: ExitStack
 ) -> None:
-    with run_command(folder, "run", AT_START) as run, ExitStack() as cleanup:
-        cleanup.callback(run.send_signal, signal.SIGINT)
-        read_until(run, "creating example data")
-        with data(folder) as client:
-            until(lambda: client.kindhours_hours.journals.find_one())
-            for item in psutil.Process(run.pid).children():
-                if {"services.hours.worker", "services.activities.worker"} & {*item.cmdline()}:
-                    item.kill()
-            read_until(run, "Start the tour")
-            activities = [*client.kindhours_activities.activities.find({"duty_id": None})]
-            logged = len(TALKS) + len(annual_events(START.date()))
-            listed = (*early_activities(START.date()), *programme.PAST, *programme.UPCOMING)
-            others = 7 + len(programme.REPEATED)  # two courses, two clubs, two duties and a draft
-            assert len(activities) == len(listed) + logged + others
-            assert client.kindhours_activities.duties.count_documents({}) == 1
-            assert [row["title"] for row in activities if not row["belongs_to"]] == []
-            assert client.kindhours_registers.families.count_documents({}) == len(FAMILIES)
-            people = client.kindhours_volunteers.people.count_documents({})
-            assert people == len(county.RESIDENTS) + len(ACCOUNTS) + 2  # county.FORMER
-        run_file = json.loads((folder / "run.json").read_text())
-        check_languages(run_file["url"])
-        for language in ("en", "zh") * 3:  # each tour needs a free slot for its shift
-            take_tour(run_file["url"], folder / "clock.json", language)
-        assert offers_tour(run_file["url"])
-        for header in ("X-Forwarded-For", "X-Real-IP", "X-Forwarded-Proto", "Forwarded", "Via"):
-            assert not offers_tour(
-                run_file["url"], **{header: "127.0.0.1", "X-Direct-Loopback": "1"}
-            )
-        databases = open_databases(run_file["mongo_uri"])
-        with databases.hours.client:
-            verdict, _ = verify_when_idle(databases, run_file["amqp_uri"], Evidence())
-            for database in (databases.activities, databases.registers):
-                until(partial(database.archives.find_one, {"digest": {"$ne": None}}))
-                assert database.archive_numbers.find_one()
-                assert not database.archive_parts.find_one({"files": []})
-        assert verdict.exact, verdict
-        add_user_records(folder)
-        visitor = Tourist(run_file["url"], "en")
-        visitor.open("/help", {"story": "He beats me", "command": "first"})
-        assert "Nobody will answer" in visitor.page.main.text
-        assert "stop it first" in output_of(folder, "example", "remove")
+    run = running.enter_context(run_command(folder, "run", AT_START))
+    running.callback(run.send_signal, signal.SIGINT)
+    read_until(run, "creating example data")
+    with data(folder) as client:
+        until(lambda: client.kindhours_hours.journals.find_one())
+        for item in psutil.Process(run.pid).children():
+            if {"services.hours.worker", "services.activities.worker"} & {*item.cmdline()}:
+                item.kill()
+        read_until(run, "Start the tour")
+        activities = [*client.kindhours_activities.activities.find({"duty_id": None})]
+        logged = len(TALKS) + len(annual_events(START.date()))
+        listed = (*early_activities(START.date()), *programme.PAST, *programme.UPCOMING)
+        others = 7 + len(programme.REPEATED)  # two courses, two clubs, two duties and a draft
+        assert len(activities) == len(listed) + logged + others
+        assert client.kindhours_activities.duties.count_documents({}) == 1
+        assert [row["title"] for row in activities if not row["belongs_to"]] == []
+        assert client.kindhours_registers.families.count_documents({}) == len(FAMILIES)
+        people = client.kindhours_volunteers.people.count_documents({})
+        assert people == len(county.RESIDENTS) + len(ACCOUNTS) + 2  # county.FORMER
+    run_file = json.loads((folder / "run.json").read_text())
+    for language in ("en", "zh") * 3:  # each tour needs a free slot for its shift
+        take_tour(run_file["url"], folder / "clock.json", language)
+    assert offers_tour(run_file["url"])
+    for header in ("X-Forwarded-For", "X-Real-IP", "X-Forwarded-Proto", "Forwarded", "Via"):
+        assert not offers_tour(run_file["url"], **{header: "127.0.0.1", "X-Direct-Loopback": "1"})
+    databases = open_databases(run_file["mongo_uri"])
+    with databases.hours.client:
+        verdict, _ = verify_when_idle(databases, run_file["amqp_uri"], Evidence())
+        for database in (databases.activities, databases.registers):
+            until(partial(database.archives.find_one, {"digest": {"$ne": None}}))
+            assert database.archive_numbers.find_one()
+            assert not database.archive_parts.find_one({"files": []})
+    assert verdict.exact, verdict
+    add_user_records(folder)
+    visitor = Tourist(run_file["url"], "en")
+    visitor.open("/help", {"story": "他打我", "command": "first"})
+    assert "Nobody will answer" in visitor.page.main.text
+    assert "stop it first" in output_of(folder, "example", "remove")
+
+
+def test_pages_and_papers_are_in_one_language(folder: Path, running: ExitStack) -> None:
+    """The example was started without a Chinese locale, which stands for EXAMPLE_LANGUAGE=en."""
+    with running:
+        check_languages(json.loads((folder / "run.json").read_text())["url"])
 
 
 def test_removal_is_refused_because_a_visitor_asked_for_help(folder: Path) -> None:
