@@ -9,6 +9,7 @@ from services.activities.attendance.views import list_due_sign_ups
 from services.activities.context import Context
 from services.activities.tour.views import free_slot, tour_progress
 from shared.pages import Pages, fragment, t
+from shared.pages.example_texts import stored_phrase
 from shared.pages.tour import current_tour, require_tour
 from shared.web import allow, current
 
@@ -53,15 +54,18 @@ def proposed_activity(context: Context) -> dict[str, object]:
     if tour is None or not tour.started:
         return {}
     start, end = free_slot(tour.accounts["volunteer"].volunteer_id, context=context)
-    return {
+    texts = {
         "title": t("帮忙搬运捐赠图书", "Carry in the donated books"),
         "kind": t("社区服务", "Community service"),
         "description": t(
             "一批捐赠图书马上送到，请花几分钟帮忙搬进阅览室。",
             "A delivery of donated books is about to arrive. Help carry it to the reading room.",
         ),
-        "address": t("青禾镇妇女之家", "Qinghe Town Women's Centre"),
+        "address": t("青禾镇妇女之家", "Qinghe women's centre"),
         "risks": t("书箱较重，请量力而行。", "The boxes are heavy. Carry only what you can."),
+    }
+    return {
+        **{name: stored_phrase(text) for name, text in texts.items()},
         "belongs_to": [],
         "shifts.0.start": start,
         "shifts.0.end": end,

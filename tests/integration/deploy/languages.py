@@ -30,16 +30,17 @@ _FIRST_PAGES = {
 }
 
 
-def check_languages(url):
+def check_languages(url, user_texts):
     """The Chinese crawl comes last, so it also finds whatever an English form has stored."""
-    _check_english(Tourist(url, "en"))
+    _check_english(Tourist(url, "en"), user_texts)
     _check_chinese(Tourist(url, "zh"))
 
 
-def _check_english(tourist):
+def _check_english(tourist, user_texts):
     tourist.switch_to("coordinator")
     for path, _, text in islice(crawl(tourist, _ENGLISH_PAGES, set()), len(_ENGLISH_PAGES)):
-        assert re.findall("[一-鿿]+", _NOT_TRANSLATED.sub("", text)) == [], path
+        chinese = re.findall("[一-鿿]+", _NOT_TRANSLATED.sub("", text))
+        assert all(run in " ".join(user_texts) for run in chinese), (path, chinese)
     for path, result in (
         ("/activities?q=river", "River clean-up day"),
         ("/office/people?q=Shen+Yulan", "Shen Yulan"),
@@ -71,5 +72,5 @@ def _check_chinese(tourist):
             words = re.findall("[A-Za-z]+", _NOT_WORDS.sub("", text))
             if words := words + _LATIN_INITIAL.findall(text):
                 english[path] = words
-    assert english == {}
+    assert not english, str(english)
     assert types == {"page", "word", "pdf", "excel"}

@@ -188,7 +188,7 @@ def test_the_example_is_complete_and_has_no_duplicates_although_workers_are_kill
 def test_pages_and_papers_are_in_one_language(folder: Path, running: ExitStack) -> None:
     """The example was started without a Chinese locale, which stands for EXAMPLE_LANGUAGE=en."""
     with running:
-        check_languages(json.loads((folder / "run.json").read_text())["url"])
+        check_languages(json.loads((folder / "run.json").read_text())["url"], OURS)
 
 
 def test_removal_is_refused_because_a_visitor_asked_for_help(folder: Path) -> None:
