@@ -55,6 +55,7 @@ def proposed_activity(context: Context) -> dict[str, object]:
         return {}
     start, end = free_slot(tour.accounts["volunteer"].volunteer_id, context=context)
     texts = {
+        "shifts.0.roles.0.name": t("志愿者", "Volunteer"),
         "title": t("帮忙搬运捐赠图书", "Carry in the donated books"),
         "kind": t("社区服务", "Community service"),
         "description": t(
