@@ -5,6 +5,7 @@ import re
 from markupsafe import Markup, escape
 
 _UNBROKEN = re.compile(r"[\u4e00-\u9fff]\d{4}-\d{4,}|\d\d:\d\d–\d\d:\d\d")
+_SEARCH_FIELD = re.compile(r'<div class="search-field">.*?</div>', re.DOTALL)
 
 
 def attributes(**values: object) -> Markup:
@@ -26,3 +27,10 @@ def unbroken_numbers(text: str) -> Markup:
     """Escape a text and keep each case number (家2026-0002) and time range on one line."""
     html = _UNBROKEN.sub(r'<span class="text-nowrap">\g<0></span>', str(escape(text)))
     return Markup(html)  # noqa: S704 - escaped
+
+
+def split_search_fields(filters: Markup) -> tuple[Markup, Markup]:
+    """Return the search fields of a row of filters, and the rest of it."""
+    html = str(escape(filters))
+    fields, rest = "".join(_SEARCH_FIELD.findall(html)), _SEARCH_FIELD.sub("", html)
+    return Markup(fields), Markup(rest)  # noqa: S704 - escaped

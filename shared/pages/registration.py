@@ -14,7 +14,7 @@ from shared.pages.example_texts import translate_lines
 from shared.pages.figure_definitions import DEFINITIONS
 from shared.pages.gathering import gather
 from shared.pages.icons import icon
-from shared.pages.markup import attributes, unbroken_numbers
+from shared.pages.markup import attributes, split_search_fields, unbroken_numbers
 from shared.pages.routes import Pages, on_unrouted_error
 from shared.pages.template_cache import TemplateCache
 from shared.parsing.phones import readable_phone
@@ -26,6 +26,8 @@ _HERE = Path(__file__).parent
 _TEMPLATE_HELPERS = {
     "as_columns": tables.as_columns,
     "attributes": attributes,
+    "split_search_fields": split_search_fields,
+    "stacked_classes": tables.stacked_classes,
     "unbroken_numbers": unbroken_numbers,
     "readable_phone": readable_phone,
     "cell_attributes": tables.cell_attributes,

@@ -8,6 +8,9 @@ from markupsafe import Markup
 
 from shared.pages.markup import attributes
 
+_STATUS_LABELS = ("状态", "Status")
+_SHORT_LABEL_EMS, _MEDIUM_LABEL_EMS = 4, 6
+
 
 class Column(NamedTuple):
     """A column. ``ascending`` and ``descending`` are the values of ``?sort=`` that order by it."""
@@ -37,11 +40,21 @@ def as_columns(columns: Iterable[object]) -> list[Column]:
     return [item if isinstance(item, Column) else Column(item) for item in columns if item]
 
 
+def stacked_classes(columns: Sequence[Column]) -> str:
+    """Return the classes of a table that a phone stacks, with room for its longest label."""
+    labels = (str(column.label) for column in columns[1:] if not column.is_hidden)
+    ems = max((len(label) / (2 if label.isascii() else 1) for label in labels), default=0)
+    if ems <= _SHORT_LABEL_EMS:
+        return "stacked labels-short"
+    return "stacked labels-medium" if ems <= _MEDIUM_LABEL_EMS else "stacked"
+
+
 def cell_attributes(columns: Sequence[Column], is_stacked: bool = True) -> Callable[[], Markup]:
     """Return a function that gives the attributes of the next cell, row after row."""
     return cycle(
         attributes(
             data_label=is_stacked and not column.is_hidden and column.label,
+            data_status=is_stacked and column.label in _STATUS_LABELS,
             **{"class": column.is_number and "number"},
         )
         for column in columns

@@ -46,10 +46,24 @@
     update();
   });
 
-  /* Bring the current tab into view where the tabs scroll sideways. */
-  all(".tabs [aria-current]").forEach(function (tab) {
-    var row = tab.closest("ul");
-    row.scrollLeft = tab.offsetLeft - (row.clientWidth - tab.offsetWidth) / 2;
+  /* A row that scrolls sideways shows its current entry, and marks the sides that have more. */
+  all(".tabs > ul, .views > ul, .chip-row").forEach(function (row) {
+    var ARROW_WIDTH = 36, SLACK = 6;
+    var current = row.querySelector("[aria-current], .chip.on");
+    function markSides() {
+      row.classList.toggle("scrolls-left", row.scrollLeft > SLACK);
+      row.classList.toggle("scrolls-right", row.scrollWidth - row.clientWidth - row.scrollLeft > SLACK);
+    }
+    function showCurrent() {
+      row.classList.remove("scrolls-left", "scrolls-right");
+      if (current && current.offsetLeft + current.offsetWidth > row.clientWidth - ARROW_WIDTH) {
+        row.scrollLeft = current.offsetLeft - (row.clientWidth - current.offsetWidth) / 2;
+      }
+      markSides();
+    }
+    row.addEventListener("scroll", markSides);
+    if (window.ResizeObserver) { new ResizeObserver(showCurrent).observe(row); }
+    showCurrent();
   });
 
   /* A confirmation's Cancel button closes it. */
