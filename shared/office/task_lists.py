@@ -10,6 +10,7 @@ from shared.pages import now, t, zone
 from shared.pages.return_urls import quote_local_url
 from shared.pages.words import short_date
 
+_DAYS_WITHOUT_YEAR = 90
 _TONES = {"urgent": "danger", "overdue": "danger", "soon": "warning", "normal": "info"}
 
 
@@ -93,4 +94,5 @@ def _due_badge(task: Task) -> Badge | None:
         return Badge(t("明天", "Tomorrow"), "warning")
     if days <= SOON.days:
         return Badge(t(f"还有 {days} 天", f"In {days} days"), "warning")
-    return Badge(short_date(day, today), "secondary")
+    is_near = days <= _DAYS_WITHOUT_YEAR
+    return Badge(short_date(day, day if is_near else today), "secondary")

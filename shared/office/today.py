@@ -73,7 +73,7 @@ class Shortcut(NamedTuple):
 
 _SHORTCUTS = (
     Shortcut("/organise/held", Bilingual("补录活动", "Log an activity"), "flag", "organiser"),
-    Shortcut("/desk/visits/due", Bilingual("走访", "Visit"), "heart", area="families"),
+    Shortcut("/desk/visits/due", Bilingual("登记走访", "Record a visit"), "heart", area="families"),
     Shortcut(
         "/desk/requests/new",
         Bilingual("登记求助", "Help request"),
@@ -85,7 +85,7 @@ _SHORTCUTS = (
         Bilingual("事件上报", "Incident"),
         "exclamation-triangle",
         area="rights_desk",
-        style="danger",
+        style="outline-danger",
     ),
 )
 
@@ -159,7 +159,8 @@ def _build_chips(tasks: list[Task], chosen: str) -> list[Chip]:
     for name, choice in _FILTERS.items():
         count = count_overdue if name == "overdue" else count_tasks
         number = count([task for task in tasks if choice.matches(task)])
-        chips.append(Chip(_url(show=name), str(choice.label), name == chosen, number))
+        if name == chosen or not name or any(map(choice.matches, tasks)):
+            chips.append(Chip(_url(show=name), str(choice.label), name == chosen, number))
     return chips if tasks or chosen else []
 
 

@@ -49,7 +49,7 @@ def test_the_directors_week(browsers, profile):
         tap("导入这 2 行", "Import 2 rows", "button")
         reload_until(page, "/desk/visits/due", second)
 
-        record("走访", "Visit")
+        record("登记走访", "Record a visit")
         tap(f"登记走访: {first}", f"Record visit: {first}")
         tap("见到了", "Seen", "button")
         expect(page.get_by_role("status")).to_contain_text(

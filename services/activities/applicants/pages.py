@@ -168,6 +168,11 @@ def render_page(activity_id: str, form: Form, context: Context) -> Response:
             form = filter_form
     manages = caller.reaches("organiser", record["organisation_path"])
     has_ended = bool(record["ends_at"] and record["ends_at"] <= now)
+    running = [
+        store.on_site.counts(shift["shift_id"])
+        for shift in record["shifts"]
+        if tab == "overview" and not shift["cancelled"] and shift["start"] <= now < shift["end"]
+    ]
     url = f"/organise/{activity_id}"
     return show_activity_tab(
         f"applicants/{tab}.html",
@@ -187,6 +192,7 @@ def render_page(activity_id: str, form: Form, context: Context) -> Response:
         shifts=build_shift_rows(activity, manages=manages, now=now),
         shift_options=[(shift["shift_id"], when(shift["start"])) for shift in activity["shifts"]],
         totals=sum_places(activity),
+        running=running,
         undo_deadline=undo_deadline(record, now) if manages else None,
         can_take_over=activity["needs_somebody"] and manages and not has_ended,
         labels=labels,

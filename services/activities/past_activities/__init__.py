@@ -1,1 +1,1 @@
-"""Log a past activity that was never published (活动补录)."""
+"""Log a past activity that was never published (补录活动)."""

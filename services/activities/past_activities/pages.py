@@ -1,4 +1,4 @@
-"""The page for logging a past activity that was never published (活动补录)."""
+"""The page for logging a past activity that was never published (补录活动)."""
 
 from datetime import timedelta
 from typing import Any
@@ -85,7 +85,7 @@ def _render_page(form: Form, context: Context) -> Response:
     caller, store = current(), context.store
     return show(
         "past_activities/form.html",
-        title=t("活动补录", "Log a past activity"),
+        title=t("补录活动", "Log a past activity"),
         status=form.status,
         form=form,
         field_definitions=FIELDS_BY_NAME,

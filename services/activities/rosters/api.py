@@ -138,6 +138,9 @@ class LooksArgs(CursorArgs):
     """Filters for the access log. A "look" is one viewing or export of a roster."""
 
     by = Id(load_default=None)
+    only_unmasked = fields.Boolean(
+        load_default=False, metadata={"description": "Only looks that showed whole phone numbers."}
+    )
     since = Instant(data_key="from", load_default=None)
 
 

@@ -386,14 +386,34 @@ def _add_access_log_route(routes: Pages, store: Store) -> None:
     @routes.get("/looks")
     @allow("coordinator")
     def show_access_log() -> Response:
-        cursor = request.args.get("cursor")
-        args = LooksArgs().load({"cursor": cursor} if cursor else {})
+        given = {key: request.args.get(key) for key in ("cursor", "only_unmasked")}
+        args = LooksArgs().load({key: value for key, value in given.items() if value})
+        entries = list_access_log(current(), store=store, **args)
         return show(
             "rosters/access_log.html",
             title=t("花名册访问记录", "Roster access log"),
-            entries=list_access_log(current(), store=store, **args),
+            entries=entries,
+            subjects=_name_rosters([entry["filter"] for entry in entries["items"]], store),
+            only_unmasked=args["only_unmasked"],
             actions=_LOGGED_ACTIONS,
         )
+
+
+def _name_rosters(logged: list[dict[str, Any]], store: Store) -> list[str]:
+    """Say which list each of these logged filters opened."""
+    ids = [filters.get("activity_id") or filters.get("shift_id") or "" for filters in logged]
+    titles = store.activities.find_titles(ids, current().paths("coordinator"))
+    return [titles.get(key) or _name_roster(row) for key, row in zip(ids, logged, strict=True)]
+
+
+def _name_roster(filters: dict[str, Any]) -> str:
+    if number := filters.get("code_of"):
+        return t(f"志愿者（编号{number}）", f"Volunteer no. {number}")
+    if month := filters.get("month"):
+        return t(f"{on_day(month)}值班表", f"Duty sheet for {on_day(month)}")
+    if filters.get("list") == "duty_sheet":
+        return t("值班表", "Duty sheet")
+    return t("服务队花名册", "Team roster") if "team_id" in filters else t("花名册", "Roster")
 
 
 def _filter_options(choices: Choices, filters: dict[str, Any]) -> dict[str, Options]:

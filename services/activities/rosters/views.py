@@ -73,10 +73,11 @@ def list_access_log(
     limit: int,
     *,
     store: Store,
+    only_unmasked: bool = False,
 ) -> dict[str, Any]:
     """Return a page of the log as {items, next_cursor}, newest first. Raises CursorInvalid."""
     page, next_cursor = store.access_log.page(
-        identity.paths("coordinator"), by, since, cursor, limit
+        identity.paths("coordinator"), by, since, cursor, limit, only_unmasked=only_unmasked
     )
     names = {
         key: row["name"] for key, row in store.people.get_many(row["by"] for row in page).items()

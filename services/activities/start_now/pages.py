@@ -1,4 +1,4 @@
-"""The short form that starts an activity at once (现在开始)."""
+"""The short form that starts an activity at once (开始活动)."""
 
 from datetime import UTC, datetime, timedelta
 from typing import Any
@@ -36,7 +36,7 @@ def pages(context: Context) -> Pages:
             return done(url, "活动已开始。", "The activity has started.")
         return show(
             "start_now/form.html",
-            title=t("现在开始", "Start now"),
+            title=t("开始活动", "Start now"),
             status=form.status,
             form=form,
             max_hours_ago=MAX_HOURS_AGO,

@@ -99,7 +99,10 @@ def _add_closing_routes(routes: Pages, context: Context) -> None:
         if not save_only:
             return done(f"{url}/archive", "已结项，档案如下。", "Activity closed and archived.")
         closed = form.result["status"] == "closed"
-        url += "/archive" if closed else "/summary#results"
+        has_summary = "summary" in request.form
+        url += "/archive" if closed and not has_summary else "/summary"
+        if has_summary:
+            return done(url, "已保存。", "Saved.")
         return done(url, "成果已保存。", "Results saved.")
 
     @routes.post("/<string:activity_id>/summary")
@@ -118,11 +121,21 @@ def _add_closing_routes(routes: Pages, context: Context) -> None:
         return done(f"/organise/{activity_id}/summary#summary", "总结已保存。", "Summary saved.")
 
 
+def _has_no_results(form: Form, activity_id: str, context: Context) -> bool:
+    """Whether results are neither entered nor stored, so that saving must not record zeros."""
+    is_blank = not any(form.value(name).strip() for name in ("guests", "fen", "goods.0.name"))
+    return is_blank and not context.store.activities.require(activity_id).get("results")
+
+
 def _save_or_close(
     form: Form, activity_id: str, revision: int, save_only: bool, context: Context
 ) -> Any:
     results = parse_results(form) if "guests" in request.form else None
     summary = form.load(SummaryInput(partial=True)).get("summary")
+    if save_only and summary is not None and _has_no_results(form, activity_id, context):
+        return save_activity_summary(
+            SaveSummary(activity_id, summary, current(), revision), context=context
+        )
     if save_only:
         return save_activity_results(
             activity_id, results or {}, current(), revision, summary=summary, context=context

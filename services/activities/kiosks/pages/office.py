@@ -1,6 +1,6 @@
 """The office's list of kiosks, where staff add and revoke them."""
 
-from flask import Response
+from flask import Response, request
 
 from services.activities.context import Context
 from services.activities.kiosks.api import KioskInput
@@ -31,6 +31,7 @@ def pages(context: Context) -> Pages:
             title=t("签到机", "Kiosks"),
             status=form.status,
             form=form,
+            is_adding=form.sent or "add" in request.args,
             kiosks=sorted(kiosks, key=lambda kiosk: kiosk["status"] in ("expired", "revoked")),
             venues=[
                 (row["_id"], f"{row['title']} · {owners[row['organisation_id']]['name']}")

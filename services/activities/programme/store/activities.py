@@ -85,6 +85,16 @@ class Activities(ActivityWriter):
         page = _ORDER.aggregate(self.rows, query.filter(), cursor, limit, stages)
         return cast(paging.Page[Activity], page)
 
+    def find_titles(self, ids: list[str], paths: list[str]) -> dict[str, str]:
+        """Map ids of activities and shifts to the activity's title, within these subtrees."""
+        named = {"$or": [{"_id": {"$in": ids}}, {"shifts.shift_id": {"$in": ids}}]}
+        return {
+            key: row["title"]
+            for row in self.rows.find(named, ["title", "organisation_path", "shifts.shift_id"])
+            if row["organisation_path"].startswith(tuple(paths))
+            for key in (row["_id"], *(shift["shift_id"] for shift in row["shifts"]))
+        }
+
     def get_by_shift(self, shift_id: str, session: ClientSession | None = None) -> Activity | None:
         """Return the activity that contains the shift."""
         return cast(

@@ -188,7 +188,7 @@ def _build_row(activity: CountedActivity, now: datetime, starts_by: datetime) ->
     if stage in ("published", "running"):
         if missing := numbers["missing"]:
             unit = "人次" if numbers["shifts"] > 1 else "人"
-            badges.append((t(f"还差 {missing} {unit}", f"{missing} more needed"), "warning"))
+            badges.append((t(f"缺{missing}{unit}", f"{missing} more needed"), "warning"))
         if waiting := numbers["waiting"]:
             badges.append((t(f"候补 {waiting} 人", f"{waiting} waiting"), "secondary"))
     if activity["needs_somebody"]:
@@ -226,9 +226,7 @@ def _describe_time(activity: CountedActivity) -> tuple[str, str]:
     if dates := describe_held_dates(activity):
         return dates, ""
     hours = f"{clock(start)}–{clock(end)}" if day(start) == day(end) else t("至 ", "to ") + day(end)
-    return day(start), hours + (
-        t(f" · {shifts} 个场次", f" · {shifts} shifts") if shifts > 1 else ""
-    )
+    return day(start), hours + (t(f" · 共{shifts}场", f" · {shifts} shifts") if shifts > 1 else "")
 
 
 def _pending_tasks(activity: CountedActivity) -> list[Action]:

@@ -54,6 +54,8 @@ class AccessLog(AuditLog):
         since: datetime | None,
         cursor: str | None,
         limit: int,
+        *,
+        only_unmasked: bool = False,
     ) -> tuple[list[Document], str | None]:
         """Return the newest entries in the ``scopes`` subtrees, and the next cursor."""
         query = in_subtrees("scope", scopes)
@@ -61,4 +63,6 @@ class AccessLog(AuditLog):
             query["by"] = by
         if since:
             query["at"] = {"$gte": since}
+        if only_unmasked:
+            query["whole_phones"] = {"$gt": 0}
         return self.newest(query, cursor, limit)

@@ -36,6 +36,15 @@ class Card(NamedTuple):
         return _describe_staffing(self.shift, self.t)
 
     @property
+    def status(self) -> str:
+        """The state without the total, for a cell with no room for it."""
+        if not self.shift.is_held:
+            return self.staffing
+        if self.shift.state == "staffed":
+            return self.note or self.t("✓ 人手已齐", "✓ Staffed")
+        return self.note or self.t("已结束", "Ended")
+
+    @property
     def note(self) -> str:
         return _describe_state(self.shift, self.t)
 

@@ -116,7 +116,7 @@ def build_panel(
     pending = Counter(row["role_id"] for row in sent if row["status"] == "pending")
     return Panel(
         shift=shift,
-        status=str(_STATES.get(shift.state) or t(f"还差{missing}人", f"{missing} more needed")),
+        status=str(_STATES.get(shift.state) or t(f"缺{missing}人", f"{missing} more needed")),
         tone=get_tone(shift),
         in_charge=context.store.people.contacts_by_activity([activity])[activity["_id"]]["name"],
         has_roles=len(view["roles"]) > 1,

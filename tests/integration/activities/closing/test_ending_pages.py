@@ -66,9 +66,9 @@ def test_photos_and_the_summary_are_saved_with_the_ending_or_later(day: ShiftSce
     assert (activity["results"]["guests"], activity["summary"]) == (45, "理发四十五人。")
     later = ended.click("照片、总结和成果")
     assert len(later.html.select(".photos img")) == 1
-    form = form_posting_to(later, "/summary")
+    form = form_posting_to(later, "/close")
     form["summary"] = "大家很满意。"
-    assert "总结已保存" in form.submit().follow().text
+    assert "已保存" in form.submit("do", value="count").follow().text
 
 
 def test_typed_times_are_checked_and_previewed(day: ShiftScenario) -> None:
@@ -167,7 +167,7 @@ def test_an_arrival_before_the_start_names_the_way_out(
     notice = end(page, status=status).html.find(id="before-start").text
     assert "开始时间是 10:00" in notice
     assert "补录" in notice
-    assert "现在开始" not in notice
+    assert "开始活动" not in notice
 
 
 def test_an_ending_without_attendance_names_the_cause(service: ActivitiesService) -> None:

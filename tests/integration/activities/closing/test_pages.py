@@ -149,9 +149,10 @@ def test_closed_activity_shows_summary_and_photos_in_its_archive(
     closing: ClosingScenario,
 ) -> None:
     closing.upload(picture(), about="大家在包饺子").follow()
-    form = form_posting_to(closing.page(), "/summary")
+    form = form_posting_to(closing.page(), "/close")
     form["summary"] = "包了三百个饺子。\n老人都很高兴。"
-    assert "总结已保存" in main_text(form.submit().follow())
+    assert "已保存" in main_text(form.submit("do", value="count").follow())
+    assert not closing.service.store.activities.require(closing.scenario.activity_id).get("results")
     archive = form_posting_to(closing.page(), f"{closing.base}/close").submit().follow()
     assert archive.request.path.endswith("/archive")
     text = main_text(archive)
@@ -171,13 +172,11 @@ def test_closed_activity_shows_summary_and_photos_in_its_archive(
 
 
 def test_closing_form_also_saves_the_summary(closing: ClosingScenario) -> None:
-    """The page's script adds an unsaved summary, which is read-only after closing."""
     form = form_posting_to(closing.page(), f"{closing.base}/close")
     load_activity = closing.service.store.activities.require
     for extra, text in (([("do", "count")], "来了很多人"), ([], "来了很多人，都很高兴。")):
-        closing.browser.post(
-            f"{closing.base}/close", [*form.submit_fields(), *extra, ("summary", text)], status=303
-        )
+        form["summary"] = text
+        closing.browser.post(f"{closing.base}/close", [*form.submit_fields(), *extra], status=303)
         assert load_activity(closing.scenario.activity_id)["summary"] == text
         form = form_posting_to(closing.page(), f"{closing.base}/close")
     assert load_activity(closing.scenario.activity_id)["status"] == "closed"
@@ -188,6 +187,6 @@ def test_activity_cannot_be_closed_before_it_ends(service: ActivitiesService) ->
     browser = browser_for(service, OTHER_ORGANISER, [("organiser", PATHS[COUNTY])])
     page = browser.get(f"/organise/{scenario.activity_id}/summary")
     assert page.html.find("button", string="结项") is None
-    csrf = form_posting_to(page, "/summary")["csrf"].value
+    csrf = form_posting_to(page, "/close")["csrf"].value
     wrong = browser.post(f"/organise/{scenario.activity_id}/close", {"csrf": csrf}, status=409)
     assert "尚未结束" in main_text(wrong)

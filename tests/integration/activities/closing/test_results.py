@@ -127,21 +127,15 @@ def test_second_editor_sees_the_conflicting_values(finished: ShiftScenario) -> N
         f"/organise/{finished.activity_id}/summary",
         finished.service.store.activities.require,
     )
-    forms = {
-        editor: (
-            form_posting_to(editor.get(url), "/close"),
-            form_posting_to(editor.get(url), "/summary"),
-        )
-        for editor in (first, other)
-    }
+    forms = {editor: form_posting_to(editor.get(url), "/close") for editor in (first, other)}
     for editor, guests in ((first, "120"), (other, "90")):
-        numbers, text = forms[editor]
-        numbers["guests"], text["summary"] = guests, f"来了{guests}人"
+        numbers = forms[editor]
+        numbers["guests"], numbers["summary"] = guests, f"来了{guests}人"
         status = 303 if editor is first else 412
         refused = numbers.submit("do", value="count", expect_errors=True)
-        assert refused.status_code == text.submit(expect_errors=True).status_code == status
+        assert refused.status_code == status
     assert load_activity(finished.activity_id)["results"]["guests"] == 120
-    assert [cell.text for cell in refused.html.select(".conflict td")][:2] == ["120", "90"]
+    assert {"120", "90", "来了90人"} <= {cell.text for cell in refused.html.select(".conflict td")}
     again = form_posting_to(refused, "/close")
     assert again["guests"].value == "90"
     again.submit("do", value="count").follow()

@@ -186,7 +186,9 @@ def test_kiosk_follows_its_venue_out_of_use_and_to_other_staff(service: Activiti
 def test_staff_set_up_use_and_revoke_a_kiosk_without_javascript(service: ActivitiesService) -> None:
     scenario = KioskScenario(service)
     office, tablet = organiser_browser(service, "en"), browser_for(service, language="en")
-    form = form_posting_to(office.get("/office/activities/kiosks"), "/kiosks")
+    form = form_posting_to(
+        office.get("/office/activities/kiosks").click(href="add=1", index=0), "/kiosks"
+    )
     form["place_id"], form["name"] = VENUE, "Hall"
     pairing_code = form.submit().follow().html.select_one(".kiosk-digits").text
     form = form_posting_to(tablet.get("/kiosk"), "/pair")
@@ -202,7 +204,7 @@ def test_staff_set_up_use_and_revoke_a_kiosk_without_javascript(service: Activit
 
     coordinator = browser_for(service, ORGANISER, [("coordinator", PATHS[COUNTY])], "en")
     card = coordinator.get(f"/office/activities/kiosks/codes/{scenario.people[0]}")
-    logged = f"Opened a kiosk code {scenario.row()['number']}"
+    logged = f"Volunteer no. {scenario.row()['number']}"
     assert logged in main_text(coordinator.get("/office/rosters/looks"))
     form = paired.follow().forms["kiosk"]
     form["code"] = card.html.select_one(".kiosk-digits").text

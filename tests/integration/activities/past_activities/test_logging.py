@@ -50,7 +50,7 @@ def test_invalid_or_unauthorised_request_is_refused(service: ActivitiesService) 
 def test_form_validates_and_saves_the_results(service: ActivitiesService) -> None:
     """The times are prefilled, and an error appears beside its field."""
     service.put_case(TASK, "task")
-    form = organiser_browser(service).get("/organise").click("活动补录").forms[0]
+    form = organiser_browser(service).get("/organise").click("补录活动").forms[0]
     form["title"], form["kind"], form["organisation_id"] = "普法讲座", "宣讲", COUNTY
     form["guests"] = "很多"
     refused = form.submit(status=422)
@@ -85,9 +85,9 @@ def test_reopened_activity_is_closed_again_by_the_job(service: ActivitiesService
         .follow()
     )
     close_overdue_activities(context=service.context)
-    form = form_posting_to(page, "/summary")
+    form = form_posting_to(page, "/close")
     form["summary"] = "补写的总结"
-    form.submit(status=303)
+    form.submit("do", value="count", status=303)
     service.clock.now = service.from_now(days=200)
     close_overdue_activities(context=service.context)
     activity = service.store.activities.require(activity_id)

@@ -22,7 +22,7 @@ def test_organiser_sees_the_shortfall_until_the_minimum_is_reached(
     assert activity["shifts"][0]["roles"][0]["minimum"] == 1
     browser = organiser_browser(service)
     for path in ("/organise", f"/organise/{activity['activity_id']}"):
-        assert "还差 1 人" in main_text(browser.get(path)), path
+        assert "缺1人" in main_text(browser.get(path)), path
     service.sign_up(shift_id_of(activity), service.put_volunteer())
     for path in ("/organise", f"/organise/{activity['activity_id']}"):
         assert "还差" not in main_text(browser.get(path)), path

@@ -248,3 +248,15 @@ def test_saved_view_follows_a_merger_if_its_owner_reaches_the_successor(
     for key in (COUNTY, TOWN):
         browser = browser_for(service, ORGANISER, [("coordinator", PATHS[key])])
         assert browser.get("/office/rosters").click("Ours").request.GET["organisation_id"] == key
+
+
+def test_access_log_names_the_activity_and_filters_for_full_phones(
+    service: ActivitiesService, browser: Any, full_activity: Document
+) -> None:
+    url = f"/office/rosters?shift_id={shift_id_of(full_activity)}&sort=start"
+    assert len(browser.get(url).html.select(".roster-shift")) == 1
+    browser.get(f"{url}&q=nobody")
+    log = browser.get("/office/rosters/looks")
+    assert [cell.text for cell in log.html.select("tbody th")] == [full_activity["title"]] * 2
+    assert len(log.click(href="only_unmasked").html.select("tbody th")) == 1
+    assert not service.store.activities.find_titles([shift_id_of(full_activity)], [PATHS[OTHER]])
