@@ -61,7 +61,7 @@ def test_a_long_list_is_folded_and_its_chips_count_unlisted_tasks(browser_as):
     tasks = NO_TASKS | {"registers": [*late, task("30 more", "overdue", -1, more=30)]}
     browser = browser_as("coordinator")
     html = open_list(browser, tasks)
-    assert texts(html, ".chip") == ["All 40", "Overdue 10+", "Decisions 0"]
+    assert texts(html, ".chip") == ["All 40", "Overdue 10+"]
     phone_link, link = html.select(".box-footer a")
     assert (phone_link.text, link.text) == ("Show 6 more", "Show 3 more")
     assert len(open_list(browser, tasks, link["href"].partition("#")[0]).select(".item")) == 11
