@@ -66,6 +66,8 @@ def load_usage(database: Db, paths: Iterable[str]) -> Usage:
 
 def publish_usage(database: Db, users: Users, contract: type[UsageChanged], at: datetime) -> None:
     """Publish an event for each organisation whose areas differ from the last. Safe to rerun."""
+    if not database["organisations"].find_one({}, ["_id"]):
+        return  # a backup can be restored only into an empty installation
     rows, prefix = database[COLLECTION], contract.type.partition(".")[0] + ":"
     stored = rows.find({"_id": {"$regex": f"^{prefix}"}}, [*_LISTS, "revision"])
     published = {row["_id"].removeprefix(prefix): row for row in stored}
