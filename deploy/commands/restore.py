@@ -2,7 +2,6 @@
 
 import os
 from collections.abc import Iterator, Mapping
-from functools import partial
 from typing import BinaryIO
 
 import click
@@ -54,7 +53,11 @@ from shared.time.clock import system_clock
 _TIMEOUT_SECONDS = 600
 _QUICKLY_VERIFIED_BYTES = 200 * 2**20
 """About 40,000 attendances, which take a minute to verify."""
-_INTERRUPTED = "interrupted: the services cannot start until you run this command again"
+_LOADED = "the backup is loaded"
+_INTERRUPTED = (
+    f'interrupted: if "{_LOADED}" is printed above, start the services and run '
+    "`kindhours verify`. Otherwise run this command again"
+)
 _DEFERRED = (
     "All data is restored. `kindhours watch` checks it in full while the services run, and reports "
     "on the status page. Without `watch`, run `kindhours verify`."
@@ -105,7 +108,7 @@ def command(
 
     FILE may be - for standard input. Without MONGO_URI and AMQP_URI, this restores the local
     installation; stop it first. With them, stop all services and restart them when prompted. If the
-    restore is interrupted, run it again. A rehearsal leaves the installation running and unchanged.
+    loading is interrupted, run it again. A rehearsal leaves the installation running and unchanged.
 
     The restored copy sends no messages until it is confirmed: see --live and `kindhours live`.
     """
@@ -264,14 +267,17 @@ def _load_databases(
     console: Console,
 ) -> None:
     """Load the databases and delete the queues, which ``migrate`` recreates and refills."""
+
+    def finish() -> None:
+        _record_restore(client, manifest, console)
+        delete_queues(amqp_uri)
+
     with MongoClient[Document](mongo_uri, appname="restore") as client:
         require_empty(client)
         with phase(console, "restoring") as on_progress:
-            finish = partial(_record_restore, client, manifest, console)
             load(client, manifest, pause_endpoints(parts), on_progress, finish)
-        for line in describe_senders(client):
+        for line in (_LOADED, *describe_senders(client)):
             console.print(line, soft_wrap=True)
-    delete_queues(amqp_uri)
 
 
 def _record_restore(client: MongoClient[Document], manifest: Manifest, console: Console) -> None:
