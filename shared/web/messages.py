@@ -42,7 +42,7 @@ _CHINESE: tuple[tuple[str, str], ...] = (
     (r"Field may not be null\.", "不能为空，请填写。"),
     (r"Unknown field\.", "不支持该字段，请删除。"),
     (r"Not a valid string\.", "应为文字。"),
-    (r"Not a valid integer\.", "应为整数，例如 800。"),
+    (r"Not a valid integer\.", "应为整数，请用阿拉伯数字填写。"),
     (r"Not a valid number\.", "应为数字。"),
     (r"Not a valid boolean\.", "应为 true 或 false。"),
     (r"Not a valid list\.", "应为列表。"),

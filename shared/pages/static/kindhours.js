@@ -6,6 +6,14 @@
     var form = event.target;
     if (form.getAttribute("data-sent")) { event.preventDefault(); return; }
     form.setAttribute("data-sent", "1");
+    /* A download leaves the page in place, so the errors of the last attempt must go. */
+    if (form.querySelector(".wrong[id]") && !event.defaultPrevented) {
+      Array.prototype.forEach.call(document.querySelectorAll("#trouble, .wrong[id]"), function (error) { error.hidden = true; });
+      Array.prototype.forEach.call(form.querySelectorAll("[aria-invalid]"), function (field) {
+        field.removeAttribute("aria-invalid");
+        field.classList.remove("is-invalid");
+      });
+    }
     window.setTimeout(function () { form.removeAttribute("data-sent"); }, 8000);
   });
   window.addEventListener("pageshow", function () {

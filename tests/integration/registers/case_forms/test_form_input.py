@@ -41,7 +41,7 @@ def test_a_target_that_is_no_integer_is_refused_and_stays_in_the_form(
     for name, value in {**TASK, "people": text}.items():
         form[name] = str(value)
     page = form.submit(status=422)
-    assert "应为整数，例如 800。" in page.text
+    assert "应为整数，请用阿拉伯数字填写。" in page.text
     assert page.forms[0]["people"].value == text
 
 
