@@ -1,11 +1,12 @@
 """Format case views for pages and tables, in the user's language."""
 
+import re
 from collections.abc import Callable, Iterable, Mapping, Sequence
 from datetime import date, datetime, time
 from functools import cached_property
 from typing import Any, NamedTuple
 
-from shared.cases.case_type import CaseType, DetailRow
+from shared.cases.case_type import CaseType
 from shared.cases.context import CaseContext, Record, is_empty, value_at
 from shared.cases.custom_fields import FormSettings
 from shared.cases.fields import CaseField, walk_values
@@ -28,6 +29,9 @@ _BIRTH_DATES = ("birth_date", "child_born_on")  # shown as on a profile, without
 _SIDE_LENGTH = 60  # a longer text follows the lead, where there is room
 _SOON_DAYS = 7
 _MASK = "***"
+_LABEL_WITH_UNIT = re.compile(
+    r"(.+?) ?[（(](%|元|天|岁|小时|分钟|平方米|yuan|days|hours|minutes|m²)[）)]"
+)
 _ACTORS = {"public": ("群众", "Member of the public"), "system": ("系统", "System")}
 _ACTIONS: dict[str, Words] = {
     "transition": ("办理", "Action"),
@@ -120,6 +124,7 @@ class FieldRow(NamedTuple):
     text: str
     href: str = ""
     reveals: str = ""
+    badge: Cell | None = None
 
 
 class ListRow(NamedTuple):
@@ -274,7 +279,7 @@ def list_row(case_type: CaseType, case: CaseView, names: Names, url: str) -> Lis
 def access_rows(
     case_type: CaseType, entries: Sequence[AccessLogEntry], context: CaseContext
 ) -> list[AccessRow]:
-    names = Names(case_type, (), context, (entry["by"] for entry in entries))
+    names = PageNames(case_type, (), context, (entry["by"] for entry in entries))
     labels = {field.name: t(*field.words) for field in case_type.fields}
     return [
         AccessRow(
@@ -304,22 +309,26 @@ def entry_fields(case_type: CaseType, entry: HistoryEntry) -> Sequence[CaseField
 
 def retention_rows(
     case_type: CaseType, status: RetentionStatus, context: CaseContext
-) -> list[DetailRow]:
+) -> list[FieldRow]:
     people = {
         t("保全人", "Hold placed by"): status["held_by"],
         t("提议人", "Proposed by"): status["proposed_by"],
         t("批准人", "Approved by"): status["approved_by"],
     }
-    names, destroy_at = Names(case_type, (), context, people.values()), status["destroy_at"]
+    names, destroy_at = PageNames(case_type, (), context, people.values()), status["destroy_at"]
+    closed_on, keep_until = status["closed_on"], status["keep_until"]
+    not_closed = t(
+        "尚未办结，保管期限自办结后起算", "Not closed yet. The retention period starts then."
+    )
     values = {
         t("编号", "Number"): status["number"],
-        t("状态", "Status"): t(*STAGES[status["stage"]]),
-        t("办结日期", "Closed on"): status["closed_on"] or t("尚未办结", "Not closed yet"),
-        t("至少保管至", "Keep at least until"): status["keep_until"],
+        t("办结日期", "Closed on"): words.full_date(closed_on) if closed_on else not_closed,
+        t("至少保管至", "Keep at least until"): keep_until and words.full_date(keep_until),
         **{label: names.person(person_id) for label, person_id in people.items() if person_id},
         t("销毁时间", "Destruction"): destroy_at and words.when(destroy_at),
     }
-    return [DetailRow(label, str(value)) for label, value in values.items() if value]
+    stage = FieldRow(t("状态", "Status"), "", badge=Cell(t(*STAGES[status["stage"]]), "info"))
+    return [stage, *(FieldRow(label, str(value)) for label, value in values.items() if value)]
 
 
 class CaseDisplay:
@@ -358,7 +367,7 @@ class CaseDisplay:
         if deadlines and self._case.get("next_due"):
             due = due_cell(self._case["next_due"])
             is_named = len(deadlines) == 1 and self._case.has_content
-            label = t(deadlines[0].zh, f"{deadlines[0].en}: ") if is_named else ""
+            label = t(f"{deadlines[0].zh}：", f"{deadlines[0].en}: ") if is_named else ""
             badges += [due._replace(text=label + due.text)] if due.tone else []
         return badges
 
@@ -414,7 +423,7 @@ class CaseDisplay:
                 rows.append(FieldRow(t("处理时间", "Processed"), words.when(summary["at"])))
         return rows
 
-    def deadlines(self) -> list[DetailRow]:
+    def deadlines(self) -> list[FieldRow]:
         rows = []
         for deadline in self._type.deadlines:
             state = self._case.get("deadlines", {}).get(deadline.name)
@@ -424,17 +433,21 @@ class CaseDisplay:
                     note = t("逾期完成", "Met late") if is_late else t("按期完成", "Met")
                 else:
                     note = t("已逾期", "Overdue") if is_late else t("待办", "Pending")
-                text = f"{_format_due(state['due'])} · {note}"
-                rows.append(DetailRow(t(deadline.zh, deadline.en), text))
+                tone = "danger" if is_late else "success" if state["met_at"] else "warning"
+                label = t(deadline.zh, deadline.en)
+                rows.append(FieldRow(label, _format_due(state["due"]), badge=Cell(note, tone)))
         if self._type.deadlines and not rows and (due := self._case.get("next_due")):
-            rows.append(DetailRow(t("办理期限", "Due"), _format_due(due)))
+            rows.append(FieldRow(t("办理期限", "Due"), _format_due(due)))
         return rows
 
     def timeline(
-        self, events: Iterable[TimelineEvent] = (), *, is_last_page: bool = True
+        self, events: Iterable[TimelineEvent] = (), *, is_first_page: bool, is_last_page: bool
     ) -> list[TimelineItem]:
         """Merge events with the history and the case's creation, newest first."""
-        items = [*map(TimelineItem, events), *map(self._history_item, self._history)]
+        # Corrections refer to entries by number, also to those on a later page.
+        is_numbered = not is_first_page or any(entry.corrects for entry in self._history)
+        items = [*map(TimelineItem, events)]
+        items += [self._history_item(entry, is_numbered=is_numbered) for entry in self._history]
         if is_last_page and self._case.has_content:
             creator = self._case.get("by") if self._type.has_timeline else None
             details = [self.names.person(creator)] if creator else []
@@ -442,12 +455,15 @@ class CaseDisplay:
             items.append(TimelineItem(created))
         return sorted(items, key=lambda item: item.moment, reverse=True)
 
-    def _history_item(self, entry: HistoryEntry) -> TimelineItem:
-        label = entry_label(self._type, entry)
+    def _history_item(self, entry: HistoryEntry, *, is_numbered: bool) -> TimelineItem:
+        labels = (
+            item.past_label for item in self._type.transitions if item.name == entry.transition
+        )
+        label = t(*next(labels, _ACTIONS[entry.action]))
         if entry.corrects:
             label = t(f"更正第{entry.corrects}条记录", f"Correction of entry {entry.corrects}")
         details = [self.names.person(entry.by)] if entry.by else []
-        if self._type.has_timeline:  # corrections refer to entries by number
+        if is_numbered:
             details.append(t(f"第{entry.sequence}条", f"entry {entry.sequence}"))
         return TimelineItem(
             TimelineEvent(entry.at, label, details=details),
@@ -466,7 +482,8 @@ class CaseDisplay:
             if field.name in self._case.masked:
                 rows[field.name] = FieldRow(t(*field.words), value or _MASK, reveals=field.name)
             elif value or (is_asked and field.name not in self._settings.hidden):
-                rows[field.name] = self._row(field, value)
+                row = self._row(field, value)
+                rows[field.name] = _move_unit(row) if field.kind in ("number", "measure") else row
         return {name: row for name, row in rows.items() if row.text}
 
     def _pick(self, names: Iterable[str]) -> list[FieldRow]:
@@ -488,7 +505,7 @@ class CaseDisplay:
 
     def _entry_rows(self, entry: HistoryEntry) -> list[FieldRow]:
         if entry.action != "edit":
-            return self._rows(entry_fields(self._type, entry), entry.values)
+            return self._input_rows(entry)
         old, new = self._edited_texts(entry.previous), self._edited_texts(entry.values)
         masked = {t(*field.words) for field in self._type.masked_fields}
         rows = []
@@ -499,6 +516,19 @@ class CaseDisplay:
                     FieldRow(label, f"{old.get(label) or empty} → {new.get(label) or empty}")
                 )
         return rows
+
+    def _input_rows(self, entry: HistoryEntry) -> list[FieldRow]:
+        """Return a step's inputs. Its only text needs no label, and a time that day no date."""
+        fields, rows = entry_fields(self._type, entry), []
+        for field in fields:
+            value = value_at(entry.values, field.stored_name)
+            row = self._row(field, value)
+            if field.kind == "prose" and len(fields) == 1:
+                row = row._replace(label="")
+            elif isinstance(value, datetime) and _local_day(value) == _local_day(entry.at):
+                row = row._replace(text=words.clock(value))
+            rows.append(row)
+        return [row for row in rows if row.text]
 
     def _edited_texts(self, values: Record) -> dict[str, str]:
         fields = (field for field in self._type.fields if field.stored_name in values)
@@ -514,8 +544,9 @@ class CaseDisplay:
         text = format_value(field, value, self.names)
         if text and field.kind == "case":
             text = self._links.get(value, text)
-        elif text and field.kind == "date" and field.name not in _BIRTH_DATES:
-            text = format_day(value)
+        elif text and field.kind == "date":
+            is_birthday = field.name in _BIRTH_DATES and is_day(str(value))
+            text = words.full_date(value) if is_birthday else format_day(value)
         href = self._href(field, value) if text else ""
         return FieldRow(t(*field.words), text.capitalize() if field.kind == "yes" else text, href)
 
@@ -532,6 +563,15 @@ class CaseDisplay:
                 return f"tel:{value}"
             case _:
                 return ""
+
+
+def _move_unit(row: FieldRow) -> FieldRow:
+    """Move the unit from a form's label to the value."""
+    if not (row.text and (match := _LABEL_WITH_UNIT.fullmatch(row.label))):
+        return row
+    label, unit = match.groups()
+    unit = unit.removesuffix("s") if row.text == "1" else unit
+    return row._replace(label=label, text=row.text + (unit if unit == "%" else t(unit, f" {unit}")))
 
 
 def _format_due(due: datetime) -> str:

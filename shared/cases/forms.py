@@ -23,7 +23,7 @@ from shared.security.auth import Identity
 
 _ID = re.compile("[0-9a-f]{24}")
 _MAX_LINK_OPTIONS = 200
-_SHORT_OPTION_BYTES = 24  # eight Chinese characters
+_SHORT_OPTION_BYTES = 28  # nine Chinese characters
 _SHORT_KINDS = (
     *("number", "minutes", "measure", "money", "date", "moment"),
     *("text", "phone", "choice", "organisation", "person"),
@@ -36,6 +36,8 @@ class Control(NamedTuple):
     field: CaseField
     options: Options
     members: Sequence[Any]
+    has_alternative: bool = False
+    """Whether it is optional only because a folded group can replace it."""
 
     @property
     def is_short(self) -> bool:
@@ -67,11 +69,16 @@ def fold_controls(
     optional = {control.field.name: control for control in controls if not control.field.required}
     folds, folded = [], set[str]()
     for group in groups:
+        if group.replaces in optional:
+            optional[group.replaces] = optional[group.replaces]._replace(has_alternative=True)
+        elif group.replaces:
+            continue
         if names := [name for name in group.fields if name in optional]:
             members = [optional[name] for name in names]
             folds.append(Fold(t(*group.label), members, not in_use.isdisjoint(names)))
             folded.update(names)
-    return [control for control in controls if control.field.name not in folded], folds
+    shown = (control for control in controls if control.field.name not in folded)
+    return [optional.get(control.field.name, control) for control in shown], folds
 
 
 class CaseForms:

@@ -11,6 +11,7 @@ _REFUSED = ("rejected", "refused", "declined", "revoked")
 _CANCELLED = ("void", "spam", "withdrawn")
 _GRANTED = ("active", "awarded", "confirmed", "given", "granted", "judged", "signed")
 _WAITING = ("triage", "applied", "asked", "planned", "frozen")
+_SETTLED_LABELS = ("有效", "已完成", "已记录")  # other types use their keys for other meanings
 
 
 class Header(NamedTuple):
@@ -22,11 +23,13 @@ def state_tone(case_type: CaseType, state: str) -> str:
     """Return the tone of a state's badge. The label carries the meaning; colour only adds to it."""
     if state in _REFUSED:
         return "danger"
-    if state in _GRANTED:
+    label = case_type.states[state][0]
+    if state in _GRANTED or label in _SETTLED_LABELS:
         return "success"
     if case_type.is_final(state):
         return "secondary"
-    return "warning" if state in _WAITING or case_type.review_queue else "info"
+    is_pending = state in _WAITING or "待" in label or case_type.review_queue
+    return "warning" if is_pending else "info"
 
 
 def transition_action(transition: Transition, href: str, verdict: str = "") -> PageAction:

@@ -67,6 +67,13 @@ class FormGroup(NamedTuple):
 
     label: Words
     fields: tuple[str, ...]
+    replaces: str = ""
+    """The usual field, if the group is its alternative. A form without it shows the group."""
+
+
+def by_urgency(case: Record) -> float:
+    """Rank cases by their next deadline, and those without one last."""
+    return float(case["next_due"].timestamp() if case.get("next_due") else "inf")
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -75,6 +82,10 @@ class Layout:
 
     columns: tuple[ListColumn | str, ...] = ()
     """The first links to the case. By default the ``list_fields``, a date and the status."""
+    summary: Words | None = None
+    """The list's subtitle, if the type's description is an instruction for its form."""
+    rank: Callable[[Record], Any] | None = None
+    """The sort key of a list that fits on one page. A case may have only its metadata."""
     heading: tuple[str, ...] = ()
     """The first of these with a value heads the page. It never enters the browser's title."""
     badges: tuple[str, ...] = ()

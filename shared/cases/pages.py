@@ -230,6 +230,8 @@ class CasePages:
             )
         elif search.attempt(lambda: self._search(search)):
             page = search.result
+        if (rank := case_type.layout.rank) and not (cursor or page["next_cursor"]):
+            page["items"].sort(key=rank)
         is_filtered = search.sent or bool(organisation_id) or state != next(iter(states))
         is_unused = not (page["items"] or is_filtered or cursor) and (
             state == ALL_STATES or not self.cases.page(by=by)["items"]
@@ -243,6 +245,7 @@ class CasePages:
             "title": t(*self._title),
             "symbol": self._symbol,
             "case_type": case_type,
+            "summary": t(*(case_type.layout.summary or case_type.description)),
             "is_filtered": is_filtered,
             "is_unused": is_unused,
             "all_url": f"{self.url}?state={ALL_STATES}",
@@ -302,7 +305,11 @@ class CasePages:
             "display": display,
             "lead": display.lead(),
             "details": display.details(),
-            "timeline": display.timeline(events, is_last_page=not history["next_cursor"]),
+            "timeline": display.timeline(
+                events,
+                is_first_page=not request.args.get("cursor"),
+                is_last_page=not history["next_cursor"],
+            ),
             "timeline_links": earlier,
             "attachments": display.attachments(self._file_entries(key, case, history)),
             "next_cursor": history["next_cursor"],
@@ -397,7 +404,7 @@ class CasePages:
             raise ActionNotAllowed
         if form.sent and form.attempt(save):
             return self.after_write(form.result)
-        title = t(f"更正第{sequence}条记录", f"Correct entry {sequence}")
+        title = t("更正办理记录", "Correct an entry")
         description = t(
             "原记录保留，更正内容另行追加。", "The original entry stays in the history."
         )
@@ -601,9 +608,6 @@ class CasePages:
 
 def _page_of_sorted(table: Table, cursor: str | None) -> tuple[Table, CasePage]:
     """Cut out one page. The cursor is a position, because a URL must not carry a name."""
-    parse = paging.checked(int, lambda position: position >= 0)
-    start = parse(paging.decode(cursor, 1)[0]) if cursor else 0
-    end = start + PAGE_SIZE
-    rows, next_cursor = table.rows[start:end], paging.encode([end]) if table.rows[end:] else None
+    rows, next_cursor = paging.page_by_position(table.rows, cursor, PAGE_SIZE)
     page = CasePage(items=[row.case for row in rows], next_cursor=next_cursor)
     return table._replace(rows=rows), page

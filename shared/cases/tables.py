@@ -33,6 +33,7 @@ from shared.security.auth import Identity
 
 _NUMBERS = ("number", "minutes", "measure", "money")
 _CELL_LENGTH = 60
+_MIN_REPEATS = 3
 
 
 class TableRow(NamedTuple):
@@ -82,7 +83,7 @@ def build_table(
     columns: Sequence[ListColumn] = (),
     sort: str | None = None,
 ) -> Table:
-    """Tabulate cases, leaving out the columns that are empty in every row.
+    """Tabulate cases, leaving out the columns that say nothing about any row.
 
     ``sort`` is a column's name, after "-" for descending order. "" keeps the order of ``cases``,
     and None also offers no other.
@@ -96,7 +97,7 @@ def build_table(
         cell if cell.text else Cell(format_heading(case_type, case, source.names))
         for cell, case in zip(cells[first], cases, strict=True)
     ]
-    shown = [first, *(column for column in others if any(cell.text for cell in cells[column]))]
+    shown = [first, *(column for column in others if source.is_informative(column, cells[column]))]
     rows = [
         TableRow(case, f"{url}/{case_type.id_of(case)}", [cells[column][row] for column in shown])
         for row, case in enumerate(cases)
@@ -150,6 +151,18 @@ class _Cells:
             pairs = zip(cells, self._named(column.note), strict=True)
             cells = [cell._replace(note=note.text) if cell.text else note for cell, note in pairs]
         return cells
+
+    def is_informative(self, column: ListColumn, cells: Sequence[Cell]) -> bool:
+        """Reject an empty column, or one that repeats the usual state or the reader's office."""
+        if not any(cell.text for cell in cells):
+            return False
+        if len(cells) < _MIN_REPEATS or len({*cells}) > 1:
+            return True
+        if column.name == "status":
+            usual = t(*self._type.states[self._type.initial_state])
+            return cells[0].text != usual or cells[0].tone == "warning"
+        is_own = self._cases[0].get(self._type.organisation.path) in self._by.paths("coordinator")
+        return not (is_own and column.name in ("organisation", "organisation_id"))
 
     def _computed(self, column: ListColumn) -> list[Cell]:
         readable = [case for case in self._cases if case.has_content]

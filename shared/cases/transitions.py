@@ -1,5 +1,6 @@
 """Declare transitions: the named actions on a case, which may or may not change its state."""
 
+import re
 from collections.abc import Callable, Iterable, Mapping, Sequence
 from dataclasses import KW_ONLY, dataclass, replace
 from dataclasses import field as dataclass_field
@@ -19,6 +20,28 @@ from shared.sole_decisions.waivers import Waiver
 
 NOT_THE_CREATOR: Mapping[str, type[Forbidden]] = {"by": OwnCase}
 """A value for ``barred``, for decisions that need a second person."""
+_REGULAR_VERBS = re.compile(
+    r"(^|(?<= and ))(accept|acknowledge|add|allow|approve|award|close|confirm|consent|correct"
+    r"|decline|disable|dismiss|end|endorse|erase|exclude|extend|follow|hand|invite|lift|mark|move"
+    r"|pass|publish|record|reinstate|reject|remove|reopen|require|restore|retire|reverse|revoke"
+    r"|sign|start|state|update|void)\b",
+    re.IGNORECASE,
+)
+_IRREGULAR_VERBS = {
+    "Cancel": "Cancelled",
+    "Freeze": "Froze",
+    "Make": "Made",
+    "Recuse yourself": "Stood aside",
+    "Refer": "Referred",
+    "Reply": "Replied",
+    "Send": "Sent",
+    "Stop": "Stopped",
+    "Take": "Took",
+    "Unfreeze": "Unfroze",
+    "Uphold": "Upheld",
+    "Withdraw": "Withdrew",
+    "and keep": "and kept",
+}
 
 
 @dataclass(frozen=True)
@@ -73,6 +96,16 @@ class Transition:
     @property
     def stored_name(self) -> str:
         return self.stored_as or self.target or self.name
+
+    @property
+    def past_label(self) -> tuple[str, str]:
+        """The label in a timeline, where an English command becomes a statement."""
+        if self.is_internal:
+            return self.zh, self.en
+        english = _REGULAR_VERBS.sub(lambda verb: f"{verb[0].removesuffix('e')}ed", self.en)
+        for present, past in _IRREGULAR_VERBS.items():
+            english = re.sub(rf"\b{present}\b", past, english)
+        return self.zh, english
 
     @property
     def is_internal(self) -> bool:

@@ -163,6 +163,13 @@ def encode(values: list[Any]) -> str:
     return base64.urlsafe_b64encode(json.dumps(payload).encode()).decode().rstrip("=")
 
 
+def page_by_position(items: Sequence[Item], cursor: str | None, limit: int) -> Page[Item]:
+    """Cut a page out of a list that is sorted in memory. Raises CursorInvalid."""
+    start = checked(int, lambda position: position >= 0)(decode(cursor, 1)[0]) if cursor else 0
+    end = start + limit
+    return [*items[start:end]], encode([end]) if end < len(items) else None
+
+
 def decode(cursor: str, length: int | None = None) -> list[Any]:
     """Decode a cursor, allowing only scalars so that it cannot inject a query operator.
 

@@ -76,7 +76,7 @@ def run(uri, count):
         person = {"_id": user.volunteer_id, "status": "active", "organisation_id": office}
         database.people.insert_one(person)
         browser = open_browser(app, sign(user, private_key, at=context.clock(), minutes=60))
-        cursor = families_to_visit(user, context, limit=1)["next_cursor"] or ""
+        cursor = families_to_visit(user, context, limit=1, order="due")["next_cursor"] or ""
         pages = {
             "due list": "/desk/visits/due",
             "later page": f"/desk/visits/due?cursor={cursor}",

@@ -103,3 +103,12 @@ class Pauses:
             for name in SOURCE_COLLECTIONS
             for row in self._database[name].find(query, _EXCLUSION_FIELDS)
         ]
+
+
+def given_since(family_id: str, day: str) -> Document:
+    """Return the filter for the visits or gifts that a family has received since ``day``."""
+    return {
+        "family_id": family_id,
+        "day": {"$gte": day},
+        "status": {"$nin": ["void", "planned", "running"]},
+    }

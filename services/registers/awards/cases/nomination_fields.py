@@ -47,13 +47,7 @@ FIELDS = (
         zh="志愿者",
         en="volunteer",
         kind="person",
-        hint=(
-            "服务时长、星级、培训和荣誉将自动填入。没有账号的，请改填下面的姓名。",
-            (
-                "Hours, stars, training and honours are added for you. For someone without an "
-                "account, enter the name below instead."
-            ),
-        ),
+        hint=("服务时长、培训和荣誉将自动填入。", "Hours, training and honours are added."),
     ),
     CaseField(
         name="name",
@@ -112,7 +106,17 @@ FIELDS = (
     ),
     _for_form(name="education", zh="学历", en="education", kind="text", maximum=20),
     _for_form(name="career", zh="简历", en="career", maximum=600),
-    _optional(name="is_official", zh="领导干部", en="senior official", kind="yes", blank=False),
+    _optional(
+        name="is_official",
+        zh="领导干部",
+        en="senior official",
+        kind="yes",
+        blank=False,
+        hint=(
+            "推荐对象是领导干部的请勾选，用于核算比例。",
+            "Tick this if the nominee is one. A round may limit their share.",
+        ),
+    ),
     CaseField(
         name="nominee_members",
         zh="成员中的志愿者",
@@ -200,6 +204,11 @@ LAYOUT = Layout(
     lead=("deeds", "reviews"),
     omitted=("nominee_type",),
     form_groups=(
+        FormGroup(
+            ("推荐集体或未注册的人员", "A group, or someone without an account"),
+            ("name", "organisation_id", "nominee_members"),
+            "volunteer_id",
+        ),
         FormGroup(
             ("个人情况（用于推荐表）", "Personal details for the form"),
             ("sex", "birth_date", "ethnicity", "political_status", "education", "career"),

@@ -157,7 +157,6 @@ TERMS = CaseType(
             "ends",
             "status",
         ),
-        lead=("ends", "starts"),
         omitted=("ordinal",),
     ),
     transitions=(
@@ -406,8 +405,13 @@ MEMBERS = CaseType(
             ),
             "organisation",
             "workplace",
-            "since",
             "status",
+        ),
+        summary=("各级、各届的执委和代表。", "The members and delegates of every level and term."),
+        rank=lambda member: (
+            member["organisation_path"],
+            bool(member["until"]),
+            domain.roster_order(member),
         ),
         omitted=("term_id", "name", "post", "is_delegate", "workplace", "entry", "joined_on"),
         form_groups=(

@@ -16,7 +16,7 @@ from services.registers.committee.cases.records import (
     ROSTER_URL,
     TERMS,
 )
-from services.registers.committee.cases.rosters import yearly_record
+from services.registers.committee.cases.rosters import list_members, yearly_record
 from services.registers.committee.pages import papers
 from services.registers.committee.views import places_to_cover, village_names
 from services.registers.context import Context
@@ -39,6 +39,7 @@ from shared.pages.form_data import load_query
 from shared.web import current
 
 _MAX_OPTIONS = 500
+_MAX_NAMES = 4
 
 
 def roster_url(term: Record) -> str:
@@ -69,11 +70,27 @@ def _offer(fields: Sequence[CaseField], name: str, options: Options) -> list[Cas
     ]
 
 
+def _name_or_count(members: Sequence[Record]) -> str:
+    if len(members) > _MAX_NAMES:
+        return t(f"{len(members)}人", f"{len(members)} people")
+    return papers.join([member["title"] for member in members])
+
+
 class TermPages(CasePages):
     context: Context
 
     def detail_context(self, case: CaseView) -> dict[str, Any]:
-        return {"title": papers.term_title(case, self.context)}
+        day = self.context.today.isoformat() if case["status"] == "open" else None
+        members = list_members(case["_id"], current(), self.context, day)
+        holders = [
+            *(
+                (label, [row for row in members if row["post"] == post])
+                for post, label in domain.POSTS.items()
+            ),
+            (("妇女代表", "Delegates"), [row for row in members if row["is_delegate"]]),
+        ]
+        lead = [DetailRow(t(*label), _name_or_count(rows)) for label, rows in holders if rows]
+        return {"title": papers.term_title(case, self.context), "lead": lead}
 
     def detail_actions(self, case: CaseView, permissions: Permissions) -> Sequence[PageAction]:
         roster = PageAction(t("查看名册", "View roster"), roster_url(case), is_primary=True)

@@ -3,6 +3,7 @@
 from collections.abc import Iterable, Sequence
 from dataclasses import replace
 from functools import partial
+from typing import Literal
 
 from services.registers.case_forms.cases.options import ORGANISATION_FIELD, reopen_transition
 from services.registers.context import Context
@@ -67,6 +68,7 @@ from shared.cases import (
 from shared.cases.display import format_day
 from shared.cases.fields import Options
 from shared.cases.indexes import WAITING_SINCE
+from shared.cases.layout import by_urgency
 from shared.cases.refusals import UnknownPerson
 from shared.cases.repository import PAGE_SIZE
 from shared.cases.schemas import REASON
@@ -239,7 +241,9 @@ FAMILIES = CaseType(
             _NEXT_VISIT_COLUMN,
             "status",
         ),
+        rank=by_urgency,
         heading=("name",),
+        omitted=("child_count",),
         badges=("types",),
         subtitle=("organisation_id",),
         lead=("needs",),
@@ -425,9 +429,17 @@ PAIRINGS = CaseType(
             _NEXT_VISIT_COLUMN,
             "status",
         ),
+        summary=(
+            "志愿者、服务队与家庭或村（社区）的结对。",
+            "Who supports which family or village.",
+        ),
+        rank=by_urgency,
         heading=("family_id", "village_id"),
         omitted=("volunteer_id", "every_days"),
         form_groups=(
+            FormGroup(
+                ("改由服务队结对", "Pair a team instead"), ("team_id", "visitors"), "volunteer_id"
+            ),
             FormGroup(("与村（社区）结对", "Pair with a village instead"), ("village_id",)),
             FormGroup(("走访安排", "Visiting schedule"), ("every_days",)),
         ),
@@ -508,15 +520,19 @@ def _end_pairings_of(volunteer_ids: Sequence[str], context: Context) -> None:
 
 
 def families_to_visit(
-    by: Identity, context: Context, cursor: str | None = None, limit: int = PAGE_SIZE
+    by: Identity,
+    context: Context,
+    cursor: str | None = None,
+    limit: int = PAGE_SIZE,
+    order: Literal["waiting", "due"] = "waiting",
 ) -> CasePage:
-    """List the coordinator's own families: never visited first, then the longest unvisited."""
+    """List the coordinator's own families, by default the longest unvisited first."""
     local = {"organisation_id": {"$in": local_organisations(by, context)}}
     return CaseRepository(FAMILIES, context).page(
         by=by,
         state="open",
         where={**local, WAITING_SINCE: {"$type": "date"}},
-        order="waiting",
+        order=order,
         cursor=cursor,
         limit=limit,
     )

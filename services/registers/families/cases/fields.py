@@ -122,11 +122,8 @@ FIELDS = (
     replace(
         ORGANISATION_FIELD,
         hint=(
-            "只有该组织的妇联干部和结对志愿者可以查看档案，上级只能看到编号和走访期限。",
-            (
-                "Only this organisation's coordinators and the paired volunteers can read the "
-                "record. Higher levels see its number and when a visit is due."
-            ),
+            "仅本组织妇联干部和结对志愿者可查看。",
+            "Only its coordinators and helpers see this.",
         ),
     ),
     replace(NAME, hint=("主要关爱对象或户主。", "The person you support, or the family's head.")),
@@ -150,8 +147,8 @@ FIELDS = (
             "duty": ("履行法定职责", "Legal duty"),
         },
         hint=(
-            "未填年龄时，选“本人同意”即表示此人已满18周岁。",
-            "If you give no age, “The person consented” states that they are 18 or older.",
+            "选“本人同意”且未在下方填写年龄的，按成年人登记。",
+            "Someone who consented counts as an adult, unless you add an age below.",
         ),
     ),
     IDENTITY,

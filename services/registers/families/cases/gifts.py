@@ -229,13 +229,6 @@ GIFTS = CaseType(
                 "cancer": ("两癌救助（每人一次）", "Cancer grant (once per person)"),
                 "once": ("其他一次性救助", "Other once-only grant"),
             },
-            hint=(
-                "一次性救助请先勾选“尚未发放”，过几天再发放：其他组织发放过的，会通知您停发。",
-                (
-                    "Record a once-only grant as not yet handed over, and wait a few days. If "
-                    "another organisation has given it, you will be told to stop."
-                ),
-            ),
         ),
         _MONEY,
         CaseField(name="goods", zh="物品", en="goods", required=False),
@@ -273,11 +266,18 @@ GIFTS = CaseType(
             minimum=0,
             hint=("不填为档案的主要关爱对象。", "By default the main person in the record."),
         ),
-        DAY,
+        replace(DAY, hint=("", "")),
         CaseField(
             name="planned",
             zh="尚未发放，先列入发放表",
             en="not yet handed over",
+            hint=(
+                "一次性救助请先勾选“尚未发放”，过几天再发放：其他组织发放过的，会通知您停发。",
+                (
+                    "Record a once-only grant as not yet handed over, and wait a few days. If "
+                    "another organisation has given it, you will be told to stop."
+                ),
+            ),
             kind="yes",
             required=False,
             blank=False,
@@ -293,16 +293,14 @@ GIFTS = CaseType(
             "cash",
             "goods",
             "organisation",
-            ListColumn("day", ("发放日期", "Date given")),
+            ListColumn("day", ("发放或计划日期", "Given or planned")),
             "status",
         ),
         heading=("recipient", "family_id"),
         lead=("goods", "cash", "occasion"),
         omitted=("planned",),
         form_groups=(
-            FormGroup(
-                ("物品数量和折款", "Quantity and value of goods"), ("quantity", "goods_value")
-            ),
+            FormGroup(("由其他家庭成员领取", "Another family member receives it"), ("recipient",)),
         ),
     ),
     states={

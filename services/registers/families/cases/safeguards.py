@@ -7,6 +7,7 @@ the person across accounts, and is hidden from everyone whom the allegation's ca
 from collections.abc import Sequence
 from contextlib import suppress
 from dataclasses import replace
+from datetime import date, timedelta
 from functools import cached_property, partial
 
 from pymongo.client_session import ClientSession
@@ -54,11 +55,13 @@ from shared.cases import (
 )
 from shared.cases.context import Filter
 from shared.cases.fields import Options
+from shared.cases.layout import Cell, ListColumn
 from shared.cases.refusals import OwnCase, StepTaken
 from shared.cases.retention import CaseOnHold
 from shared.cases.schemas import REASON
 from shared.contracts.registers import CaseAlert
 from shared.contracts.registers_pauses import PausedVolunteerReturned, PauseMovedUp
+from shared.pages import t, words
 from shared.refusal import Conflict, Invalid
 from shared.security.auth import Identity
 from shared.time.births import age_range
@@ -96,6 +99,27 @@ def _check_date(change: CaseChange) -> None:
         raise CheckTooOld(field="checked_on")
 
 
+def screening_result(check: Record) -> Cell:
+    is_void = check["status"] == "void"
+    return Cell() if is_void else Cell(t("无相关违法犯罪记录", "No relevant offences"))
+
+
+def screening_expiry(check: Record) -> Cell:
+    """State the last day on which a check counts."""
+    if check["status"] == "void":
+        return Cell()
+    day = date.fromisoformat(check["checked_on"])
+    last = date(day.year + _VALID_YEARS, day.month, 1) + timedelta(days=day.day - 2)
+    return Cell(words.full_date(last), order=last.isoformat())
+
+
+def _screening_stage(check: Record, context: Context) -> tuple[str, str] | None:
+    if check["status"] == "void" or not check.get("checked_on"):
+        return None
+    is_current = is_within_years(check["checked_on"], _VALID_YEARS, context.today)
+    return ("有效期内", "In date") if is_current else ("已过期", "Expired")
+
+
 SCREENINGS = CaseType(
     "screening",
     ("违法犯罪记录查询", "Record checks"),
@@ -124,12 +148,23 @@ SCREENINGS = CaseType(
     ),
     list_fields=("volunteer_id", "checked_on", "organisation_id"),
     layout=Layout(
-        columns=("volunteer_id", "organisation_id", "checked_on", "status"),
+        columns=(
+            "volunteer_id",
+            "organisation_id",
+            ListColumn("result", ("查询结果", "Result"), value=screening_result),
+            "checked_on",
+            ListColumn("expiry", ("有效期至", "Valid until"), value=screening_expiry),
+            "status",
+        ),
+        summary=(
+            "走访儿童的志愿者每年须查询一次。",
+            "Volunteers who visit children need a check every year.",
+        ),
         heading=("volunteer_id",),
-        lead=("source",),
     ),
     states={"recorded": ("已登记", "Recorded"), "void": ("已作废", "Void")},
     transitions=(VOID,),
+    stage=_screening_stage,
     on_create=_check_date,
 )
 

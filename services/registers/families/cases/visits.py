@@ -263,6 +263,7 @@ VISITS = CaseType(
         ),
         heading=("family_id",),
         lead=("note", "outcome", "worries"),
+        omitted=("day", "started_at", "ended_at", "minutes"),
         form_groups=(
             FormGroup(
                 ("填写详情（如对方需要帮助、有危险）", "Needs help, in danger, or add notes"),

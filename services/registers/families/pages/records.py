@@ -12,7 +12,13 @@ from services.registers.families.cases.duplicates import DuplicatePair, duplicat
 from services.registers.families.cases.families import FAMILIES, VISITOR_FIELDS, family_helpers
 from services.registers.families.cases.helper_names import helper_cells
 from services.registers.families.cases.policy import local_coordinators, local_organisations
-from services.registers.families.cases.safeguards import Visitor, VisitorsNotNamed, named_visitors
+from services.registers.families.cases.safeguards import (
+    Visitor,
+    VisitorsNotNamed,
+    named_visitors,
+    screening_expiry,
+    screening_result,
+)
 from services.registers.families.cases.team_members import (
     CONFIRM_MEMBER,
     DECLINE_MEMBER,
@@ -21,6 +27,7 @@ from services.registers.families.cases.team_members import (
 )
 from services.registers.families.domain import children_of, is_age_given
 from services.registers.families.pages.timeline import care_events, describe_pairing
+from services.registers.families.store import given_since
 from shared.cases import (
     SYSTEM,
     Access,
@@ -143,7 +150,8 @@ class CarePages(CasePages):
         family = None if key else self._family(request.args.get("family_id"))
         settled = ("family_id", "village_id", "pairing_id") if family else ()
         implied = ("family_id",) if request.args.get("pairing_id") else ()
-        remaining = [field for field in fields if field.name not in (*settled, *implied)]
+        needless = ("guardian_consent",) if family and not family["has_children"] else ()
+        remaining = [field for field in fields if field.name not in (*settled, *implied, *needless)]
         return super().show_form(form, title, remaining, key, family=family, **variables)
 
     def _family(self, family_id: str | None) -> CaseView | None:
@@ -158,6 +166,23 @@ class CarePages(CasePages):
         href = f"/desk/{path}/new?{self.case_type.name}_id={case['_id']}"
         action = PageAction(t(*_ADD_LINKED[path]), href, "plus-lg", is_primary=True)
         return action if case["status"] == "open" else None
+
+
+class GiftPages(CarePages):
+    def initial_values(self) -> dict[str, Any]:
+        values = super().initial_values()
+        return values | {"day": values.get("day") or self.context.today.isoformat()}
+
+
+class ScreeningPages(CarePages):
+    def detail_context(self, case: CaseView) -> dict[str, Any]:
+        if not case.has_content:
+            return {}
+        rows = (
+            DetailRow(t("查询结果", "Result"), screening_result(case).text),
+            DetailRow(t("有效期至", "Valid until"), screening_expiry(case).text),
+        )
+        return {"lead": [row for row in rows if row.text]}
 
 
 class _ExportForm(FamilyExportScope):
@@ -212,11 +237,7 @@ class FamilyPages(CarePages):
         by, year = current(), self.context.today.year
         helpers = family_helpers([case], by, self.context).values()
         rows = [DetailRow(t("结对", "Paired with"), cell.text) for cell in helpers]
-        where = {
-            "family_id": case["_id"],
-            "day": {"$gte": f"{year}-01-01"},
-            "status": {"$nin": ["void", "planned", "running"]},
-        }
+        where = given_since(case["_id"], f"{year}-01-01")
         totals = [
             t(zh.format(count), agree(en.format(count), count))
             for path, (zh, en) in _TOTALS.items()

@@ -1,6 +1,6 @@
 """Pages for visits: those due, recording one in a tap, timing one, and confirming its hours."""
 
-from collections.abc import Sequence
+from collections.abc import Collection, Sequence
 from copy import copy
 from typing import Any, NamedTuple
 
@@ -28,22 +28,24 @@ from services.registers.families.domain import VisitNeverEnded, is_never_ended
 from services.registers.families.pages.records import (
     CarePages,
     FamilyPages,
+    GiftPages,
     PairingPages,
+    ScreeningPages,
     care_rows,
 )
 from services.registers.rights_desk.cases import incidents
-from shared.cases import CaseField, CaseView, Transition
+from shared.cases import CaseField, CasePage, CaseView, DetailRow, Transition
 from shared.cases.tables import build_table
 from shared.conditions import is_blocked
 from shared.language.english import agree
-from shared.pages import Form, Pages, done, show, t
+from shared.pages import Form, Pages, done, show, t, words
 from shared.refusal import Invalid
 from shared.sole_decisions.waivers import is_alone
 from shared.web import allow, current
 from shared.web.problems import language
 
 MY_PAIRINGS, PENDING = "/pairings", "/desk/visits/pending"
-_DUE_COLUMNS = ("name", "types", "helpers", "last_seen", "next_due")
+_DUE_COLUMNS = ("name", "organisation_id", "types", "helpers", "last_seen", "next_due")
 
 
 class NoVisitSelected(Invalid):
@@ -192,7 +194,16 @@ def _without_visitor(cases: list[CaseView]) -> list[CaseView]:
     return copies
 
 
+def _describe_times(visit: CaseView) -> str:
+    clocks = "–".join(
+        words.clock(visit[name]) for name in ("started_at", "ended_at") if visit.get(name)
+    )
+    length = words.minutes(visit["minutes"]) if visit.get("minutes") else ""
+    return " · ".join(filter(None, [words.on_day(visit["day"]), clocks, length]))
+
+
 class VisitPages(CarePages):
+    detail_template = "families/visit_record.html"
     form_template = "families/visit.html"
 
     def blueprint(self) -> Pages:
@@ -201,19 +212,31 @@ class VisitPages(CarePages):
         return blueprint
 
     def due_page(self) -> Response:
-        page = families_to_visit(current(), self.context, request.args.get("cursor") or None)
+        is_by_waiting, cursor = request.args.get("order") == "waiting", request.args.get("cursor")
+        page = families_to_visit(
+            current(), self.context, cursor or None, order="waiting" if is_by_waiting else "due"
+        )
         columns = [column for column in FAMILIES.layout.list_columns if column.name in _DUE_COLUMNS]
         return show(
             "families/due.html",
             title=t("待走访", "Due"),
+            is_by_waiting=is_by_waiting,
             table=build_table(
                 FAMILIES, page["items"], "/desk/families", current(), self.context, columns=columns
             ),
             next_cursor=page["next_cursor"],
         )
 
+    def list_context(self, page: CasePage) -> dict[str, Any]:
+        return super().list_context(page) | {"new_label": t("登记走访", "Record visit")}
+
+    def rare_transitions(self, case: CaseView) -> Collection[str]:
+        return () if is_never_ended(case, self.context.clock()) else (CORRECT.name,)
+
     def detail_context(self, case: CaseView) -> dict[str, Any]:
         variables = super().detail_context(case)
+        if case.has_content:
+            variables["times"] = [DetailRow(t("走访时间", "When"), _describe_times(case))]
         if is_never_ended(case, self.context.clock()):
             variables["obstacle"] = VisitNeverEnded().text(language())
         return variables
@@ -230,6 +253,8 @@ class VisitPages(CarePages):
     ) -> Response:
         if fields is CORRECT.inputs and not form.sent:
             form = Form(self.forms.initial_values(fields, self.cases.get(key, by=current())))
+        if not key:
+            title = t("登记走访", "Record visit")
         variables["form_groups"] = VISITS.layout.form_groups
         variables["one_tap"] = [] if fields is CORRECT.inputs else ["outcome"]
         return super().show_form(form, title, fields, key, **variables)
@@ -265,7 +290,13 @@ class VisitPages(CarePages):
         return done(url, "走访已记录。", "Visit recorded.")
 
 
-_CLASSES = {"families": FamilyPages, "pairings": PairingPages, "visits": VisitPages}
+_CLASSES = {
+    "families": FamilyPages,
+    "pairings": PairingPages,
+    "visits": VisitPages,
+    "gifts": GiftPages,
+    "screenings": ScreeningPages,
+}
 
 
 def blueprints(context: Context) -> list[Pages]:

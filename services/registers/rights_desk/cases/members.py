@@ -185,7 +185,8 @@ DESK_MEMBERS = CaseType(
             "status",
         ),
         heading=("volunteer_id",),
-        lead=("organisation_id",),
+        subtitle=("organisation_id",),
+        summary=("只有权益岗成员能查看求助。", "Only desk members can read help requests."),
     ),
     states={
         "open": ("待确认", "Awaiting confirmation"),

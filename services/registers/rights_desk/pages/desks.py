@@ -36,7 +36,17 @@ class DeskMemberPages(CasePages):
         """Add the nominee's number, so that nobody confirms a namesake by mistake."""
         person = self.context.store.copies.person(case["volunteer_id"]) or {}
         number = DetailRow(t("志愿者编号", "Volunteer number"), person.get("number") or "")
-        return {"extra_rows": [number]}
+        return {"extra_rows": [number], "lead": self._duty_rows(case)}
+
+    def _duty_rows(self, case: CaseView) -> list[DetailRow]:
+        desk = self.context.store.desks.tree().by_id.get(case["organisation_id"])
+        if not desk or case["status"] != "active":
+            return []
+        unset = t("尚未设置", "Not set yet")
+        return [
+            DetailRow(t("值班时间", "Staffed hours"), desk.hours or unset),
+            DetailRow(t("对外公布的电话", "Public phone number"), desk.phone or unset),
+        ]
 
     def rare_transitions(self, case: CaseView) -> Collection[str]:
         return ("make_head", "end")

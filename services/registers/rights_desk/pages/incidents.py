@@ -54,7 +54,10 @@ class IncidentPages(CasePages):
         )
 
     def rare_transitions(self, case: CaseView) -> Collection[str]:
-        return rare_transitions(case)
+        deadlines = case.get("deadlines") or {}
+        steps = {"position": "state_position", "action": "act"}
+        taken = [step for name, step in steps.items() if (deadlines.get(name) or {}).get("met_at")]
+        return [*rare_transitions(case), *(taken if case["status"] != "open" else ())]
 
     def prompted_transitions(self, case: CaseView) -> Collection[str]:
         return ["acknowledge"]

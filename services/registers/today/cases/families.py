@@ -13,11 +13,10 @@ from services.registers.families.store import WHOLE_TEAM
 from services.registers.today.cases.listing import list_case_tasks
 from shared.cases import SYSTEM, CaseRepository, CaseView
 from shared.cases.context import Filter
-from shared.cases.display import format_title
+from shared.cases.display import format_day, format_title
 from shared.language.english import agree
 from shared.office.tasks import SOON, Action, Task, TaskKind
 from shared.pages import Bilingual, t
-from shared.pages.words import on_day
 from shared.security.auth import Identity
 
 VISIT = TaskKind(
@@ -58,9 +57,16 @@ def list_care_tasks(by: Identity, *, context: Context) -> Iterator[Task]:
         local: Filter = {"organisation_id": {"$in": own}}
         families, pairings = CaseRepository(FAMILIES, context), CaseRepository(PAIRINGS, context)
         due = {**local, "next_due": {"$lte": now + SOON}}
-        yield from list_case_tasks(VISIT, families, due, _visit_task, by=by, order="due")
+        overdue_ids: list[str] = []
+
+        def visit_task(family: CaseView) -> Task:
+            if family["next_due"] <= now:
+                overdue_ids.append(family["_id"])
+            return _visit_task(family)
+
+        yield from list_case_tasks(VISIT, families, due, visit_task, by=by, order="due")
         # A pairing is its helper's task, and the coordinator's only once it is overdue.
-        overdue = {**local, "next_due": {"$lte": now}}
+        overdue = {**local, "next_due": {"$lte": now}, "family_id": {"$nin": overdue_ids}}
         yield from list_case_tasks(PAIRING, pairings, overdue, _pairing_task, by=by, order="due")
         yield from MEMBER.shorten(_member_tasks({**local, **WHOLE_TEAM}, by, context))
         gifts, repeated = CaseRepository(GIFTS, context), {**local, "repeat": "pending"}
@@ -79,7 +85,7 @@ def _visit_task(family: CaseView) -> Task:
     key, number = family["_id"], family["number"]
     return VISIT.task(
         key,
-        t(f"走访家庭 {number}", f"Visit family {number}"),
+        t(f"入户走访（{number}）", f"Visit family {number}"),
         _last_seen(family),
         href=f"/desk/families/{key}",
         actions=[Action(t("登记走访", "Record visit"), f"/desk/visits/new?family_id={key}")],
@@ -90,8 +96,8 @@ def _visit_task(family: CaseView) -> Task:
 def _pairing_task(pairing: CaseView) -> Task:
     return PAIRING.task(
         pairing["_id"],
-        format_title(PAIRINGS, pairing),
         t("结对志愿者的走访已逾期", "The helper's visit is overdue"),
+        format_title(PAIRINGS, pairing),
         _last_seen(pairing),
         href=f"/desk/pairings/{pairing['_id']}",
         due=pairing["next_due"],
@@ -137,5 +143,5 @@ def _grant_task(gift: CaseView) -> Task:
 
 
 def _last_seen(case: CaseView) -> str | None:
-    day = case.get("last_seen") and on_day(case["last_seen"])
+    day = case.get("last_seen") and format_day(case["last_seen"])
     return t(f"最近见面：{day}", f"Last seen {day}") if day else None

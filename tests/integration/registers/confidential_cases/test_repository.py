@@ -603,7 +603,7 @@ def test_the_pages_take_a_case_from_intake_to_answer(context, cases, site):
     assert cases.history(url[-24:], by=SYSTEM)["items"][0].values == {"aid": 50}
     late_note, answer = page.click("Add note").forms[0], page.click("Answer").forms[0]
     late_note["text"] = answer["text"] = MARKER
-    form = answer.submit().follow().click("Correct entry").forms[0]
+    form = answer.submit().follow().click("Amend").forms[0]
     assert late_note.submit(status=409).forms[0]["text"].value == MARKER
     form["text"] = MARKER
     assert "Corrected in entry 3" in form.submit().follow().text

@@ -10,6 +10,7 @@ from services.registers.rights_desk.domain.help_requests import (
     OUTCOMES,
 )
 from shared.cases import CaseField, FormGroup, Layout, ListColumn, Sensitivity
+from shared.cases.layout import by_urgency
 
 _text = partial(CaseField, required=False)
 _optional = partial(CaseField, required=False, blank=None)
@@ -115,6 +116,7 @@ LAYOUT = Layout(
     ),
     badges=("category",),
     subtitle=("channel", "organisation_id"),
+    rank=by_urgency,
     lead=("story", "dangers", "wants", "keep_from", "contact_note", "conclusion"),
     # The questions about danger and who must not know are never folded.
     form_groups=(
