@@ -216,6 +216,8 @@ class VisitPages(CarePages):
         page = families_to_visit(
             current(), self.context, cursor or None, order="waiting" if is_by_waiting else "due"
         )
+        if not is_by_waiting:  # of the families due on one day, those never seen come first
+            page["items"].sort(key=lambda row: (row["next_due"], row.get("last_seen") or ""))
         columns = [column for column in FAMILIES.layout.list_columns if column.name in _DUE_COLUMNS]
         return show(
             "families/due.html",
@@ -231,7 +233,7 @@ class VisitPages(CarePages):
         return super().list_context(page) | {"new_label": t("登记走访", "Record visit")}
 
     def rare_transitions(self, case: CaseView) -> Collection[str]:
-        return () if is_never_ended(case, self.context.clock()) else (CORRECT.name,)
+        return (CORRECT.name,) if case["status"] == "confirmed" else ()
 
     def detail_context(self, case: CaseView) -> dict[str, Any]:
         variables = super().detail_context(case)

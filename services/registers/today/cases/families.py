@@ -85,7 +85,7 @@ def _visit_task(family: CaseView) -> Task:
     key, number = family["_id"], family["number"]
     return VISIT.task(
         key,
-        t(f"入户走访（{number}）", f"Visit family {number}"),
+        t(f"入户走访 {number}", f"Visit family {number}"),
         _last_seen(family),
         href=f"/desk/families/{key}",
         actions=[Action(t("登记走访", "Record visit"), f"/desk/visits/new?family_id={key}")],

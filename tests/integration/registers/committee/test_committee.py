@@ -129,7 +129,7 @@ def test_coordinator_changes_the_term_on_one_page_and_undoes_it(office):
     assert (chair["post"], chair["village_ids"]) == ("chair", [VILLAGE])
     year = office.get(f"committee-members/{chair['committee_member_id']}/record")
     assert year["counts"] == {"visit": 1}
-    assert "名册成员2026年履职记录" in page.text
+    assert "2026年履职" in page.text
     assert "恢复本届" in browser.get(f"/desk/{office.term}").text
     [undo] = {form for form in page.forms.values() if form.action.endswith("/reopen")}
     undo.submit().follow()

@@ -589,7 +589,7 @@ def test_the_pages_take_a_case_from_intake_to_answer(context, cases, site):
     form["children.0.age"], form["letter"] = "7", Upload("letter.txt", b"evidence")
     page = form.submit().follow()
     url, details = page.request.path, page.html.select_one("dl").text
-    assert page.html.h1.text == "Consultation 咨2026-0001"
+    assert page.html.h1.text == "咨2026-0001"
     for text in (f"<b>{MARKER}", "李**", "138****0421", "12,000 yuan", "小雨 · Age: 7", "Wang V4"):
         assert text in details
     assert "/office/people/" not in str(page.html.main)

@@ -123,7 +123,7 @@ def test_only_a_visit_in_person_postpones_the_next_due_visit(village):
     village.post("visits", family_id=family_id, outcome="phoned")
     tasks = village.get("today/registers")["items"]
     assert [task["title"] for task in tasks if task["urgency"] == "overdue"] == [
-        "入户走访（家2026-0001）"  # 乙
+        "入户走访 家2026-0001"  # 乙
     ]
     assert due_names(village) == ["丙", "甲", "乙"]
     visit = village.post("visits", family_id=family_id, outcome="seen")

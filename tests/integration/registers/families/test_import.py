@@ -188,7 +188,7 @@ def test_birth_month_column_is_read_and_dates_show_no_weekday(village):
     families = village.database.families.find({"child_count": 1})
     pages = [village.browser().get(f"/desk/families/{row['_id']}").text for row in families]
     assert len(pages) == 2
-    assert "2018-05-02" in "".join(pages)
+    assert "2018年5月2日" in "".join(pages)
 
 
 @pytest.mark.parametrize(

@@ -141,3 +141,20 @@ def test_the_danger_question_is_never_folded(village, path):
     page = village.browser(village.county).get(f"/desk/{path}/new")
     assert not page.html.select_one("[name=dangers]").find_parent("details")
     assert not unfolded(page)
+
+
+def test_the_due_list_starts_with_the_overdue_visit(village):
+    village.add_family("甲", seen_before="2026-06-01", every_days=180)
+    village.add_family("乙", seen_before="2026-09-01", every_days=1)
+    page = village.browser().get("/desk/visits/due")
+    assert listed(page) == ["乙", "甲"]
+    assert listed(page.click("最久未见面")) == ["甲", "乙"]
+
+
+def test_today_lists_an_overdue_visit_once(village):
+    for name, interval in (("甲", 1), ("乙", 180)):
+        family_id = village.add_family(name, every_days=interval)
+        pairing_id = village.pair(family_id, village.add_volunteer(f"{name}姐"), every_days=1)
+        village.post("visits", pairing_id=pairing_id, outcome="seen", day="2026-09-01")
+    tasks = village.get("today/registers")["items"]
+    assert sorted(task["kind"] for task in tasks) == ["pairing_visit", "visit"]
