@@ -98,7 +98,7 @@ HOW_TOS = (
         "set-signatories",
         "administrator",
         "/office/hours/certificates",
-        "form:has(input[name*=contact]) button",
+        "#signatories summary",
     ),
     Shot(
         "set-up-sms",

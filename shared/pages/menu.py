@@ -335,7 +335,7 @@ _HOURS = Section(
             "时长统计",
             "Totals",
             "organiser",
-            _unlisted("/office/reports/export", "导出五类记录", "Export records"),
+            _unlisted("/office/reports/export", "导出服务记录", "Export records"),
         ),
         _tab("/office/objections", "公示与异议", "Public notices"),
         _tab("/office/hours/certificates", "服务证明", "Certificates"),

@@ -144,7 +144,7 @@ TRANSFERS: CaseType = CaseType(
             "status",
         ),
         heading=("volunteer_id",),
-        lead=("to_organisation_id", "from_organisation_id"),
+        lead=("from_organisation_id", "to_organisation_id"),
     ),
     transitions=(
         Transition(

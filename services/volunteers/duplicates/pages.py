@@ -192,6 +192,8 @@ def _compare(survivor: Volunteer, duplicate: Volunteer, context: Context) -> lis
         document_label(survivor["identity"]["kind"]),
         document_label(duplicate["identity"]["kind"]),
     )
+    if has_document(duplicate) and documents[0] == documents[1]:
+        documents = documents[0], documents[1] + t("（号码不同）", " (another number)")
     rows.append(Comparison(t("证件", "ID document"), documents, has_document(duplicate)))
     return rows + [
         Comparison(label, (kept, others[1][label]), False) for label, kept in others[0].items()
@@ -206,7 +208,7 @@ def _describe(person: Volunteer, context: Context) -> tuple[dict[str, str], dict
         t("姓名", "Name"): profile["name"],
         t("性别", "Gender"): sex_label(profile["sex"]),
         t("出生日期", "Date of birth"): describe_birth_date(person),
-        t("电话", "Phone"): profile["phone"] or "",
+        t("电话", "Phone"): (profile["phone"] or "").removeprefix("+86"),
         t("组织", "Organisation"): names["organisation"],
     }
     return identifying, {

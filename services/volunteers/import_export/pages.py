@@ -107,8 +107,8 @@ STEPS = (
         "/office/activities/import",
         Bilingual("历年活动", "Past activities"),
         Bilingual(
-            "含志愿者人数、受益人数和款物。“已结束的活动”请填“归档”。",
-            "With volunteers, people reached, goods and money. Set “Past activities” to “archive”.",
+            "含志愿者人数、受益人数和款物。上传时选择归档已结束的活动。",
+            "With volunteers, people reached, goods and money. Archive them when you upload.",
         ),
     ),
 )
@@ -203,7 +203,7 @@ def pages(context: Context) -> list[Pages]:
         back=imports.MOVE_IN,
         form_schema=earlier_hours_pages.HoursUpload,
         templates=earlier_hours_pages.TEMPLATES,
-        done_label=Bilingual("表格已读取", "File read"),
+        done_label=Bilingual("已上传", "Uploaded"),
     )
     others: list[tuple[Callable[[Context], Importer], str, Bilingual]] = [
         (

@@ -95,6 +95,7 @@ def team_pages(context: Context) -> Pages:
         members = None
         if form.sent or request.args.get("tab") != "activities":
             members = _search(context.store, team_id=team_id)
+            members["items"].sort(key=lambda row: row["volunteer_id"] not in team["leader_ids"])
             ids = [person["volunteer_id"] for person in (*members["items"], *candidates)]
             log_list_access(ids, actor=current(), context=context)
         nodes = organisations_views.get_by_ids(context.store, [team["organisation_id"]])
@@ -269,7 +270,10 @@ def _add_list_route(routes: Pages, store: Store) -> None:
             form=form,
             results=results,
             names=names,
-            sizes=store.people.count_by_team([team["team_id"] for team in results["items"]], paths),
+            leaders=teams_views.load_leader_names(results["items"], paths, store),
+            totals=store.people.totals_by_team(
+                [team["team_id"] for team in results["items"]], paths
+            ),
             dissolved=args["status"] == "dissolved",
             choice=picker.build_filter(store, form, paths),
             next_url="?" + urlencode(next_params) if results["next_cursor"] else "",

@@ -56,6 +56,18 @@ def list_own_teams(volunteer_id: str, store: Store) -> list[OwnTeam]:
     ]
 
 
+def load_leader_names(
+    teams: Sequence[TeamView], paths: Sequence[str], store: Store
+) -> dict[str, str]:
+    """Return the names of the leaders within ``paths``, by id."""
+    ids = [key for team in teams for key in team["leader_ids"]]
+    return {
+        person["_id"]: person["name"]
+        for person in store.people.find_many(ids, "name", "organisation_path")
+        if person["organisation_path"].startswith(tuple(paths))
+    }
+
+
 def list_teams(
     store: Store,
     *,

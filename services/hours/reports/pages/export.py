@@ -50,7 +50,7 @@ def pages(context: OfficeContext) -> Pages:
             return download(*form.result)
         return show(
             "reports/export.html",
-            title=t("导出五类记录", "Export records"),
+            title=t("导出服务记录", "Export records"),
             form=form,
             status=form.status,
             units=units,

@@ -12,9 +12,11 @@ from services.hours.page_components.pages.office import OfficeContext
 from services.hours.statistics.domain import Period
 from services.hours.statistics.views import (
     annual_statistics,
+    totals_by_month,
     totals_by_organisation,
 )
 from services.hours.time_credits.views import organisation_wallets
+from shared.language.english import agree
 from shared.office.overview.api import OverviewArgs
 from shared.office.overview.cache import FigureCache
 from shared.office.overview.display import Stat, measure_label
@@ -30,6 +32,7 @@ Statistics = Mapping[str, Any]
 class Row(NamedTuple):
     label: str
     minutes: int
+    back_minutes: int
     numbers: list[str]
 
 
@@ -45,7 +48,10 @@ class Breakdown(NamedTuple):
 
     @property
     def bars(self) -> list[tuple[str, int, str]]:
-        return [(row.label, row.minutes, minutes(row.minutes)) for row in self.rows]
+        return [
+            (row.label, row.minutes, t("{:,.1f}小时", "{:,.1f} h").format(row.minutes / 60))
+            for row in self.rows
+        ]
 
 
 class Totals(NamedTuple):
@@ -83,19 +89,20 @@ def pages(context: OfficeContext) -> Pages:
 def _load_totals(key: str, year: int, cache: FigureCache, context: OfficeContext) -> Totals:
     by, store = current(), context.store
 
-    def count() -> tuple[Statistics, Statistics, datetime]:
+    def count() -> tuple[Statistics, Statistics, Statistics, datetime]:
         months = Period(f"{year}-01", f"{year}-12")
         return (
             annual_statistics(key, year, by, context=context),
             totals_by_organisation(key, months, by, store=store),
+            totals_by_month(key, Period(f"{year - 1}-01", f"{year - 1}-12"), by, store=store),
             context.clock(),
         )
 
     path = get_authorised_organisation(key, "organiser", by, store=store)["path"]
-    statistics, units, counted_at = cache.get((path, year), count)
+    statistics, units, last_year, counted_at = cache.get((path, year), count)
     breakdowns = []
     if statistics["by_month"] or statistics["by_kind"]:
-        numbers = [t("其中补录", "Back-entries"), t("人次", "Attendances")]
+        numbers = [t("人次", "Attendances")]
         months = [_row(format_month(row["month"]), row) for row in statistics["by_month"]]
         below = [_row(row["name"] or "?", row) for row in units["items"]]
         breakdowns = [
@@ -116,14 +123,16 @@ def _load_totals(key: str, year: int, cache: FigureCache, context: OfficeContext
         details.append((t("本组织的时间币", "This organisation's time credits"), time_credits))
     return Totals(
         f"{statistics['name']} · {year}",
-        _stats(statistics, f"/office/overview?organisation_id={key}&year={year}"),
+        _stats(
+            statistics, last_year["total"], f"/office/overview?organisation_id={key}&year={year}"
+        ),
         [breakdown for breakdown in breakdowns if breakdown.rows],
         details,
     )
 
 
 def _row(label: str, sums: Statistics) -> Row:
-    return Row(label, sums["minutes"], [minutes(sums["back_minutes"]), f"{sums['attendances']:,}"])
+    return Row(label, sums["minutes"], sums["back_minutes"], [f"{sums['attendances']:,}"])
 
 
 def _by_kind(statistics: Statistics, counted_at: datetime, headings: list[str]) -> Breakdown:
@@ -131,13 +140,13 @@ def _by_kind(statistics: Statistics, counted_at: datetime, headings: list[str]) 
         Row(
             row["kind"],
             row["minutes"],
+            row["back_minutes"],
             [
-                minutes(row["back_minutes"]),
                 f"{row['attendances']:,}",
                 f"{row['activities']:,}",
             ],
         )
-        for row in statistics["by_kind"]
+        for row in sorted(statistics["by_kind"], key=lambda row: -row["minutes"])
     ]
     note = t(
         f"本页数字更新于{clock(counted_at)}。", f"This page was counted at {clock(counted_at)}."
@@ -148,17 +157,41 @@ def _by_kind(statistics: Statistics, counted_at: datetime, headings: list[str]) 
     return Breakdown("kinds", title, t("类别", "Type"), numbers, rows, note)
 
 
-def _stats(statistics: Statistics, overview_url: str) -> list[Stat]:
-    back_entered = minutes(statistics["back_minutes"])
-    note = t(f"其中补录{back_entered}", f"Of which back-entries {back_entered}")
-    if "imported_minutes" in statistics:
-        imported = minutes(statistics["imported_minutes"])
-        note += t(f"，导入{imported}", f", imported {imported}")
+def _stats(statistics: Statistics, last_year: Statistics, overview_url: str) -> list[Stat]:
+    year, registered = statistics["year"] - 1, statistics["registered"]
+    hours = attendances = t(f"{year}年无数据", f"No figure for {year}")
+    if last_year["minutes"]:
+        before = minutes(last_year["minutes"])
+        hours = t(f"{year}年全年 {before}", f"{before} in all of {year}")
+    if count := last_year["attendances"]:
+        attendances = t(f"{year}年全年 {count:,}人次", f"{count:,} in all of {year}")
+    parts = {
+        "back_minutes": t("本年含补录{}", "includes {} of back-entries"),
+        "imported_minutes": t("本年含导入{}", "includes {} imported"),
+    }
+    notes = [
+        text.format(minutes(statistics[key])) for key, text in parts.items() if statistics.get(key)
+    ]
+    kinds = sum(bool(row["activities"]) for row in statistics["by_kind"])
     return [
-        Stat(measure_label("hours"), minutes(statistics["minutes"]), note, overview_url),
-        Stat(measure_label("attendances"), f"{statistics['attendances']:,}"),
-        Stat(measure_label("volunteers"), f"{statistics['active']:,}", href=overview_url),
-        Stat(measure_label("activities"), f"{statistics['activities']:,}"),
+        Stat(
+            measure_label("hours"),
+            minutes(statistics["minutes"]),
+            " · ".join([*notes, hours]),
+            overview_url,
+        ),
+        Stat(measure_label("attendances"), f"{statistics['attendances']:,}", attendances),
+        Stat(
+            measure_label("volunteers"),
+            f"{statistics['active']:,}",
+            t(f"注册志愿者共{registered:,}人", f"{registered:,} registered"),
+            overview_url,
+        ),
+        Stat(
+            measure_label("activities"),
+            f"{statistics['activities']:,}",
+            t(f"涵盖{kinds}个类别", agree(f"Of {kinds} type[s]", kinds)) if kinds else "",
+        ),
     ]
 
 
@@ -166,10 +199,16 @@ def _volunteer_details(statistics: Statistics) -> list[tuple[str, str]]:
     evaluations, average = statistics["evaluations"]["count"], statistics["evaluations"]["average"]
     score = t(f" · 平均 {average:.1f}", f" · average {average:.1f}") if average else ""
     return [
-        (measure_label("registered"), f"{statistics['registered']:,}"),
-        (t("本年新注册", "New this year"), f"{statistics['new']:,}"),
-        (t("有记录的培训", "Trainings on record"), f"{statistics['trainings']['count']:,}"),
-        (measure_label("trainings"), f"{statistics['trainings']['participants']:,}"),
-        (t("荣誉", "Honours"), f"{statistics['honours']:,}"),
+        (measure_label("registered"), t("{:,}人", "{:,}").format(statistics["registered"])),
+        (t("本年新注册", "New this year"), t("{:,}人", "{:,}").format(statistics["new"])),
+        (
+            t("培训期数", "Training courses"),
+            t("{:,}期", "{:,}").format(statistics["trainings"]["count"]),
+        ),
+        (
+            measure_label("trainings"),
+            t("{:,}人次", "{:,}").format(statistics["trainings"]["participants"]),
+        ),
+        (t("荣誉", "Honours"), t("{:,}项", "{:,}").format(statistics["honours"])),
         *([(t("服务评价", "Evaluations"), f"{evaluations:,}{score}")] if evaluations else []),
     ]

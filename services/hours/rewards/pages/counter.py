@@ -25,6 +25,7 @@ from shared.web import allow, current
 from shared.web.schemas import CursorArgs, Id
 
 HREF = "/office/shop"
+_WAITING_ROWS = 10
 _STATES = ("reserved", "handed_over", "given_back")
 
 
@@ -109,10 +110,19 @@ def _show_counter(typed_code: str, form: Form, context: OfficeContext) -> Respon
     reservations = (
         find_reservations_by_code(code, by=current(), store=context.store) if code else []
     )
+    by = current()
+    units, key = context.select_organisation(by, "organiser", None)
+    waiting = None
+    if key and not code:
+        waiting = list_organisation_reservations(
+            key, "reserved", by, None, _WAITING_ROWS, store=context.store
+        )
     return show(
         "rewards/counter.html",
         title=t("凭码领取", "Reward collection"),
         code=code,
+        waiting=waiting,
+        organisation=dict(units).get(key, "").strip(),
         can_refund=current().has("coordinator"),
         reservations=with_conditions(reservations, context),
         status=form.status,

@@ -2,7 +2,7 @@
 
 from collections.abc import Iterable, Mapping, Sequence
 from datetime import date
-from typing import Any, NamedTuple
+from typing import Any, NamedTuple, TypeVar
 
 from services.hours.page_components.pages.statuses import BADGES, Badge
 from services.hours.rules.pages import labels
@@ -10,6 +10,7 @@ from services.hours.rules.pages.labels import RULES, RuleLabel, format_rule_valu
 from shared.pages import Bilingual, t
 from shared.pages.words import on_day
 
+_Row = TypeVar("_Row")
 _UNIT_NOTES = {
     labels.MINUTES: Bilingual("（分钟）", " (minutes)"),
     labels.HOURS: Bilingual("（小时）", " (hours)"),
@@ -23,6 +24,15 @@ _UNIT_NOTES = {
         "（每行一类，如 助老 = 150）", " (one per line, such as elderly = 150)"
     ),
 }
+_OFF = {
+    "minimum_share": Bilingual("不要求", "None"),
+    "break_minutes": Bilingual("不扣除", "None"),
+    "travel_minutes": Bilingual("不计入", "None"),
+    "notice_days": Bilingual("不公示", "None"),
+    "cap_minutes": Bilingual("不设上限", "No limit"),
+    "redeem_from": Bilingual("不设门槛", "None"),
+    "expire_months": Bilingual("长期有效", "Never"),
+}
 _OPTIONS = {
     labels.YES: {"yes": Bilingual("是", "Yes"), "no": Bilingual("否", "No")},
     labels.ROUNDING: labels.ROUNDING_LABELS,
@@ -30,7 +40,7 @@ _OPTIONS = {
 
 
 class RuleRow(NamedTuple):
-    """A rule in force. ``period`` is empty for a default."""
+    """A rule in force. ``source`` and ``period`` are empty for a default."""
 
     key: str
     label: RuleLabel
@@ -43,7 +53,8 @@ class RuleInput(NamedTuple):
     key: str
     name: Bilingual
     label: str
-    hint: str
+    meaning: Bilingual
+    current: str
     options: Sequence[tuple[str, Bilingual]]
     is_multiline: bool
     inputmode: str
@@ -100,29 +111,50 @@ def describe_values(values: Mapping[str, Any]) -> str:
     )
 
 
-def rule_row(rule: Mapping[str, Any]) -> RuleRow:
+def _grouped(rows: Mapping[str, _Row]) -> dict[Bilingual, list[_Row]]:
+    groups = {
+        heading: [rows[key] for key in keys if key in rows]
+        for heading, keys in labels.GROUPS.items()
+    }
+    return {heading: members for heading, members in groups.items() if members}
+
+
+def rule_rows(rules: Iterable[Mapping[str, Any]]) -> dict[Bilingual, list[RuleRow]]:
+    return _grouped({rule["key"]: _rule_row(rule) for rule in rules})
+
+
+def _rule_row(rule: Mapping[str, Any]) -> RuleRow:
     key, source = rule["key"], rule["source"]
-    origin, period = t("系统默认", "Default"), ""
+    origin, period = "", ""
     if source:
         parent = source["name"] or "?"
         inherited = t(f"沿用 {parent}", f"Inherited from {parent}")
         origin = inherited if source["inherited"] else t("本组织设定", "Set by this organisation")
         period = _format_period(source["since"], source["until"])
-    return RuleRow(key, RULES[key], format_rule_value(key, rule["value"]), origin, period)
+    is_off = rule["value"] == 0 and key in _OFF
+    value = str(_OFF[key]) if is_off else format_rule_value(key, rule["value"])
+    return RuleRow(key, RULES[key], value, origin, period)
 
 
-def rule_inputs(keys: Iterable[str], current_values: Mapping[str, Any]) -> list[RuleInput]:
-    return [_rule_input(key, current_values) for key in keys]
+def rule_inputs(
+    keys: Iterable[str], current_values: Mapping[str, Any]
+) -> dict[Bilingual, list[RuleInput]]:
+    return _grouped({key: _rule_input(key, current_values) for key in keys})
 
 
 def _rule_input(key: str, current_values: Mapping[str, Any]) -> RuleInput:
     unit, name, meaning = RULES[key]
     value = format_rule_value(key, current_values[key]) if key in current_values else "—"
+    if (number := current_values.get(key)) is not None and unit == labels.MINUTES:
+        value = t(f"{number}分钟", f"{number} min")  # in the unit that the field asks for
+    elif number == 0 and unit == labels.HOURS:
+        value = t("0小时", "0 h")
     return RuleInput(
         key,
         name,
         label=f"{name}{_UNIT_NOTES.get(unit, '')}",
-        hint=f"{meaning} {t('当前：', 'Current value: ')}{value}",
+        meaning=meaning,
+        current=value,
         options=list(_OPTIONS.get(unit, {}).items()),
         is_multiline=unit == labels.WEIGHTS,
         inputmode="" if unit == labels.STARS else "numeric",

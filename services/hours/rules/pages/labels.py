@@ -193,6 +193,30 @@ RULES: dict[str, RuleLabel] = {
         ),
     ),
 }
+GROUPS = {
+    Bilingual("时长计算", "Counting hours"): (
+        "grace_before",
+        "grace_after",
+        "step",
+        "rounding",
+        "minimum_share",
+        "travel_minutes",
+    ),
+    Bilingual("休息与上限", "Breaks and limits"): (
+        "break_after",
+        "break_minutes",
+        "day_limit",
+        "day_limit_parent",
+    ),
+    Bilingual("记录与公示", "Recording and public notice"): (
+        "notice_days",
+        "recording_days",
+        "back_entry_allowed",
+        "identity_required",
+    ),
+    Bilingual("时间币", "Time credits"): ("cap_minutes", "redeem_from", "expire_months", "weights"),
+    Bilingual("星级", "Star ratings"): ("stars", "stars_on_application"),
+}
 
 
 def format_rule_value(key: str, value: Any) -> str:

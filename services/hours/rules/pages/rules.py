@@ -24,7 +24,7 @@ from services.hours.rules.pages.display import (
     describe_period,
     describe_values,
     rule_inputs,
-    rule_row,
+    rule_rows,
 )
 from services.hours.rules.pages.form import parse_rule_form
 from services.hours.rules.pages.labels import RULES, format_rule_value
@@ -80,7 +80,7 @@ def pages(context: OfficeContext) -> Pages:
             is_other_day=day != context.today,
             where=organisation_id,
             change_href=f"{HREF}/change?organisation_id={organisation_id}" if can_change else "",
-            rules=[rule_row(rule) for rule in in_force["items"]],
+            rules=rule_rows(in_force["items"]),
             history=_history(organisation_id, args, by, context),
             describe_period=describe_period,
             describe_values=describe_values,

@@ -87,7 +87,7 @@ def _list_latest(volunteer_id: str, limit: int, context: Context) -> list[EntryR
 def _load_overview(volunteer_id: str, context: Context) -> dict[str, Any]:
     return {
         "rows": _list_latest(volunteer_id, _OVERVIEW_ROWS, context),
-        "year": _compare_years(volunteer_id, context),
+        "year": compare_years(volunteer_id, context),
         "holds": list_hold_notices(volunteer_id, context),
         "can_release": True,
     }
@@ -117,7 +117,7 @@ def _describe_next_star(balance: dict[str, Any]) -> str:
     return t(f"距{stars(star)}还差 {missing}", f"{missing} to a {stars(star)} rating")
 
 
-def _compare_years(volunteer_id: str, context: Context) -> YearComparison:
+def compare_years(volunteer_id: str, context: Context) -> YearComparison:
     today = context.today
     rows = monthly_hours(volunteer_id, Month(today.year, _MONTHS), 2 * _MONTHS, context=context)
     totals = [row["minutes"] for row in rows]

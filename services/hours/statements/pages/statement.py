@@ -22,7 +22,7 @@ from services.hours.page_components.pages.display import (
     next_page_url,
     trim_leading_zeros,
 )
-from services.hours.statements.pages.record import entry_rows
+from services.hours.statements.pages.record import compare_years, entry_rows
 from services.hours.statements.views import get_attendance_history, imported_page, read_statement
 from services.hours.time_credits.views import read_wallet
 from shared.pages import Pages, fragment, show, t
@@ -189,6 +189,8 @@ def coordinator_pages(context: Context) -> Pages:
             title=t(f"时长明细：{name}", f"Statement: {name}"),
             back=(f"/office/people/{volunteer_id}", name or t("志愿者资料", "Volunteer profile")),
             name=name,
+            balance=get_balance(volunteer_id, context.today, store=context.store),
+            year=compare_years(volunteer_id, context),
             holds=list_hold_notices(volunteer_id, context),
             can_release=True,
             print_href=f"{OFFICE_HREF}/print?volunteer_ids={volunteer_id}" if is_active else "",

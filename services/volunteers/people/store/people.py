@@ -176,16 +176,27 @@ class People:
         """Count the matching volunteers on all pages, stopping at ``limit``."""
         return plan_search(self._documents, filters).count(limit)
 
-    def count_by_team(self, team_ids: Sequence[str], paths: Sequence[str]) -> dict[str, int]:
+    def totals_by_team(
+        self, team_ids: Sequence[str], paths: Sequence[str]
+    ) -> dict[str, search.MemberTotals]:
         """Count each team's members within ``paths``. Teams without any are left out."""
         scope = Search(paths=paths)
         query = search.build_query(self._documents, scope) | search.listed(scope)
         stages: list[Document] = [
             {"$match": query | {"team_ids": {"$in": list(team_ids)}}},
             {"$unwind": "$team_ids"},
-            {"$sortByCount": "$team_ids"},
+            {
+                "$group": {
+                    "_id": "$team_ids",
+                    "count": {"$sum": 1},
+                    "minutes": {"$sum": "$service.minutes"},
+                }
+            },
         ]
-        return {row["_id"]: row["count"] for row in self._documents.aggregate(stages)}
+        return {
+            row["_id"]: search.MemberTotals(row["count"], row["minutes"])
+            for row in self._documents.aggregate(stages)
+        }
 
     def qualification_names(self) -> list[str]:
         """Return the name of every qualification that somebody holds or held."""

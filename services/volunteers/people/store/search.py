@@ -69,6 +69,12 @@ SORTS = {
 
 
 @dataclass(frozen=True, slots=True)
+class MemberTotals:
+    members: int
+    minutes: int  # all their service, with the team or not
+
+
+@dataclass(frozen=True, slots=True)
 class QualificationFilter:
     name: str | None  # None matches any
     validity: str  # one of VALIDITIES

@@ -42,10 +42,10 @@ def test_annual_report_shows_totals_and_tables(office_site: OfficeSite) -> None:
         ]
         for name in ("months", "kinds", "units")
     }
-    # Hours, back-entries and attendances.
-    assert rows["months"] == [[month, "2 h 28 min", "0 min", "1"] for month in ("May", "Jun")]
-    assert [row[1:4] for row in rows["kinds"]] == [["4 h 56 min", "0 min", "2"]]
-    assert ["镇", "4 h 56 min", "0 min", "2"] in rows["units"]
+    # Hours and attendances. Back-entries get a column once there are any.
+    assert rows["months"] == [[month, "2 h 28 min", "1"] for month in ("May", "Jun")]
+    assert [row[1:3] for row in rows["kinds"]] == [["4 h 56 min", "2"]]
+    assert ["镇", "4 h 56 min", "2"] in rows["units"]
     assert (
         "No hours or activities for this year yet"
         in office_site.open().get("/office/reports?year=2025").text

@@ -47,6 +47,9 @@ def counter(
 
 def test_goods_are_handed_over_by_their_code(counter: ShopCounter) -> None:
     key, code = counter.code()
+    waiting = counter.open().get("/office/shop")
+    assert waiting.html.select("#waiting")
+    assert code not in waiting.text
     page = counter.open().get("/office/shop", {"code": f" {code.lower()} "})
     assert "洗衣液" in page.text
     assert page.html.select_one("main .person").text.strip() not in ("", "(unknown)")

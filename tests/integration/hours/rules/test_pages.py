@@ -11,6 +11,7 @@ from typing import Any
 
 import pytest
 
+from services.hours.rules.pages.labels import RULES
 from tests.integration.hours.access_matrix.callers import COUNTY, TOWN
 from tests.integration.hours.office_api import FILER
 from tests.integration.hours.office_site import (
@@ -39,7 +40,8 @@ def test_page_explains_each_rule_and_its_source(office_site: OfficeSite) -> None
     page = office_site.open(FILER, ORGANISERS).get("/office/rules")
     assert "Time allowed before a shift" in page.text
     assert "15 min" in page.text
-    assert page.text.count("Default") == 20
+    assert len(page.html.select(".rules .item")) == len(RULES)
+    assert not page.html.select(".rules .badge"), "defaults name no source"
     assert "Change rules" not in page.text
     chinese = office_site.open(language="zh").get("/office/rules")
     assert "提前到场准备的" in chinese.text

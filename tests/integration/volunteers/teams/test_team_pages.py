@@ -2,6 +2,7 @@
 
 from typing import Any
 
+from services.volunteers.teams.views import load_leader_names, serialise_team
 from tests.integration.volunteers.browsing import (
     browser_as,
     field_errors,
@@ -32,6 +33,9 @@ def test_coordinator_creates_a_team_and_manages_its_members(service: VolunteersS
     assert "王小芳" in page.text
     page = form_posting_to(page, f"{url}/leaders").submit().follow()
     assert "取消队长" in page.text
+    assert "王小芳" in browser.get("/office/teams").html.tbody.text
+    listed = [serialise_team(service.store.teams.get(url.rsplit("/", 1)[1]))]
+    assert load_leader_names(listed, ["/elsewhere/"], service.store) == {}
     team = service.store.teams.get(url.rsplit("/", 1)[1])
     assert team["leader_ids"] == [service.person("volunteer")["_id"]]
     page = form_posting_to(page, f"{url}/leaders").submit().follow()
@@ -39,7 +43,7 @@ def test_coordinator_creates_a_team_and_manages_its_members(service: VolunteersS
     assert "还没有成员" in page.text
     assert "王小芳" in page.forms["undo"].submit().follow().text
     cells = browser.get("/office/teams").html.select("tbody th, tbody td")
-    assert [cell.text.strip() for cell in cells] == ["法律援助队", "东一镇", "暂无队长", "1"]
+    assert [cell.text.strip() for cell in cells] == ["法律援助队", "东一镇", "暂无队长", "1人", "–"]
 
 
 def test_namesakes_are_offered_in_a_list(service: VolunteersService) -> None:
