@@ -6,8 +6,9 @@ Each takes the acting user first, and raises RequestFailed if the step is refuse
 import io
 from collections.abc import Iterable, Sequence
 from datetime import datetime, timedelta
+from random import Random
 
-import segno
+from PIL import Image, ImageDraw
 
 from deploy.county.client import RequestFailed
 from deploy.county.users import User
@@ -136,9 +137,22 @@ def submit_back_entry(organiser: User, shift: JsonDict, volunteer_id: str) -> Js
 def attach_proof(organiser: User, back_entry: JsonDict) -> JsonDict:
     """Attach a placeholder picture to a back-entry and return the back-entry's new state."""
     back_entry_id, picture = back_entry["back_entry_id"], io.BytesIO()
-    segno.make(back_entry_id).save(picture, kind="png", scale=8)
+    _draw_sign_in_sheet(Random(back_entry_id)).save(picture, "PNG")
     file = ("现场照片.png", picture.getvalue(), "image/png")
     return organiser.upload(f"back-entries/{back_entry_id}/proof", file)
+
+
+def _draw_sign_in_sheet(random: Random) -> Image.Image:
+    """Draw a ruled sheet with illegible handwriting."""
+    sheet = Image.new("RGB", (840, 440), "#f7f3e8")
+    pen = ImageDraw.Draw(sheet)
+    for top in range(40, 400, 72):
+        for left in range(45, 795, 250):
+            pen.rectangle((left, top, left + 250, top + 72), outline="#8d949c", width=2)
+            strokes = range(left + 30, left + random.randint(120, 220), 7)
+            points = [(x + random.randint(-8, 8), top + random.randint(20, 52)) for x in strokes]
+            pen.line(points, "#27408b", 3)
+    return sheet.reduce(2).quantize(8)
 
 
 def request_correction(volunteer: User, credit: JsonDict) -> str:

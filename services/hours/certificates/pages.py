@@ -41,7 +41,7 @@ from services.hours.page_components.pages.office import OfficeContext
 from shared.language.english import agree
 from shared.language.stored_texts import localise
 from shared.pages import EditForm, Form, Pages, done, show, t
-from shared.pages.words import minutes
+from shared.pages.words import full_date, minutes
 from shared.replicas.site import load_site
 from shared.web import allow, current
 from shared.web.caller import client_network
@@ -174,7 +174,8 @@ def _activity_label(line: dict[str, Any]) -> str:
     if line["day"] is None:
         label = t("导入的历史时长", "Imported hours")
         return f"{label} · {line['title']} · {minutes(line['minutes'])}"
-    text = f"{localise(line['title'], language())} · {line['day']} · {minutes(line['minutes'])}"
+    day = full_date(line["day"])
+    text = f"{localise(line['title'], language())} · {day} · {minutes(line['minutes'])}"
     return text + (t("（补录）", " (back-entry)") if line["back_entry"] else "")
 
 

@@ -30,6 +30,7 @@ from shared.cases import (
     CaseField,
     CaseRepository,
     CaseType,
+    DetailRow,
     Layout,
     ListColumn,
     OrganisationFields,
@@ -41,6 +42,7 @@ from shared.conditions import Unmet, status_conditions
 from shared.contracts.hours_mergers import SuccessorChanged
 from shared.contracts.hours_people import TransferDecided as TransferDecidedEvent
 from shared.contracts.volunteers import LEVELS
+from shared.pages import t
 from shared.replicas.conditions import kept_profile, organisation_conditions
 from shared.security.auth import Identity
 from shared.storage.repeats import is_retry
@@ -93,6 +95,21 @@ def _publish_decision(change: CaseChange) -> None:
         reason=row["decision"]["reason"],
         **origin_field(row),
     )
+
+
+def _describe_transfer(_transfer: Record, _context: Any) -> list[DetailRow]:
+    records = t(
+        "由原组织保管的该志愿者全部服务记录",
+        "All of her service records that the old organisation holds",
+    )
+    effect = t(
+        "由转入组织出具证明，时长不变",
+        "The new organisation certifies them. Her hours do not change.",
+    )
+    return [
+        DetailRow(t("转入内容", "What moves"), records),
+        DetailRow(t("转入后", "Effect"), effect),
+    ]
 
 
 _REASON = CaseField(
@@ -176,6 +193,7 @@ TRANSFERS: CaseType = CaseType(
     ),
     policy=RolePolicy(create_role="volunteer", owner_field="volunteer_id"),
     review_queue=True,
+    detail_rows=_describe_transfer,
     on_create=_prepare_transfer,
     discriminator={"kind": "transfer"},
     organisation=OrganisationFields("to_id", "to_path"),

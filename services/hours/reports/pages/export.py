@@ -11,7 +11,7 @@ from services.hours.reports.operations import log_export, record_export_progress
 from services.hours.reports.views import Export, as_csv, as_xlsx
 from shared.ids import new_id
 from shared.pages import Form, Pages, answer, show, t
-from shared.pages.words import when
+from shared.pages.words import full_date, when
 from shared.people.namesakes import Namesakes
 from shared.security.auth import Identity
 from shared.web import allow, current
@@ -105,7 +105,7 @@ def _export_log(by: Identity, context: OfficeContext) -> list[LoggedExport]:
         name = namesakes.label(person)
         log.append(
             LoggedExport(
-                f"{unit.get('name', '?')} · {row['from']} – {row['to']}",
+                f"{unit.get('name', '?')} · {full_date(row['from'])} – {full_date(row['to'])}",
                 [name or t("（未知）", "(unknown)"), when(row["at"]), row["format"].upper()],
             )
         )

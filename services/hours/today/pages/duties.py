@@ -90,8 +90,8 @@ def _time_left(duty: Duty) -> str:
     if duty.late and not days:
         return t("已超过法定期限", "past the legal deadline")
     if duty.late:
-        return t(f"已超期 {days} 个工作日", agree(f"{days} working day[s] overdue", days))
-    return t(f"还有 {days} 个工作日", agree(f"{days} working day[s] left", days))
+        return t(f"已超期{days}个工作日", agree(f"{days} working day[s] overdue", days))
+    return t(f"还有{days}个工作日", agree(f"{days} working day[s] left", days))
 
 
 def _href(duty: Duty) -> str:

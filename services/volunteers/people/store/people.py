@@ -28,7 +28,7 @@ from services.volunteers.people.domain.volunteers import (
 )
 from services.volunteers.people.store import search
 from services.volunteers.people.store.date_ranges import plan_search
-from services.volunteers.people.store.search import Search
+from services.volunteers.people.store.search import MemberTotals, Search
 from services.volunteers.records.domain.types import (
     EncryptedIdentity,
     SearchFields,
@@ -178,7 +178,7 @@ class People:
 
     def totals_by_team(
         self, team_ids: Sequence[str], paths: Sequence[str]
-    ) -> dict[str, search.MemberTotals]:
+    ) -> dict[str, MemberTotals]:
         """Count each team's members within ``paths``. Teams without any are left out."""
         scope = Search(paths=paths)
         query = search.build_query(self._documents, scope) | search.listed(scope)
@@ -194,7 +194,7 @@ class People:
             },
         ]
         return {
-            row["_id"]: search.MemberTotals(row["count"], row["minutes"])
+            row["_id"]: MemberTotals(row["count"], row["minutes"])
             for row in self._documents.aggregate(stages)
         }
 
