@@ -89,6 +89,7 @@ def record_policy(create_role: str) -> RolePolicy:
 
 def revocation_transitions(
     on_apply: Callable[[CaseChange], None] | None = None,
+    reason: CaseField = REASON,
 ) -> tuple[Transition, ...]:
     """Return the transitions common to these records: revocation only."""
     return (
@@ -98,7 +99,7 @@ def revocation_transitions(
             "Revoke",
             target="revoked",
             barred={"volunteer_id": AboutOneself},
-            inputs=(REASON,),
+            inputs=(reason,),
             on_apply=on_apply,
         ),
     )
@@ -203,6 +204,16 @@ def _publish_decision(change: CaseChange, contract: type[TrainingDecision]) -> N
     change.publish(contract, **data, training_id=record["_id"], reason=change.values["reason"])
 
 
+_TRAINING_REASON = replace(
+    REASON,
+    hint=(
+        "本人会看到；记录和理由会保留。课程授予的资格同时失效，直到人工恢复。",
+        (
+            "The volunteer will see this. The record and the reason are kept. "
+            "A qualification from the course is withdrawn too, until it is reinstated."
+        ),
+    ),
+)
 _REINSTATE = Transition(
     "reinstate",
     "恢复",
@@ -293,14 +304,8 @@ TRAININGS = CaseType(
         heading=("volunteer_id",),
         lead=("title", "content"),
     ),
-    transitions=(*revocation_transitions(_revoke_training), _REINSTATE),
-    description=(
-        "志愿者参加过的培训。撤销课程的培训记录，其授予的资格同时失效，直到人工恢复。",
-        (
-            "The training that volunteers have completed. Revoking a course's training also "
-            "withdraws its qualification, until it is reinstated."
-        ),
-    ),
+    transitions=(*revocation_transitions(_revoke_training, _TRAINING_REASON), _REINSTATE),
+    description=("志愿者参加过的培训。", "The training that volunteers have completed."),
     policy=record_policy("organiser"),
     **RECORD_OPTIONS,
 )

@@ -190,7 +190,9 @@ def _stats(statistics: Statistics, last_year: Statistics, overview_url: str) -> 
         Stat(
             measure_label("activities"),
             f"{statistics['activities']:,}",
-            t(f"涵盖{kinds}个类别", agree(f"Of {kinds} type[s]", kinds)) if kinds else "",
+            t(f"共{kinds}类，不含走访", agree(f"{kinds} type[s], without visits", kinds))
+            if kinds
+            else "",
         ),
     ]
 
@@ -202,7 +204,7 @@ def _volunteer_details(statistics: Statistics) -> list[tuple[str, str]]:
         (measure_label("registered"), t("{:,}人", "{:,}").format(statistics["registered"])),
         (t("本年新注册", "New this year"), t("{:,}人", "{:,}").format(statistics["new"])),
         (
-            t("培训期数", "Training courses"),
+            t("有记录的培训", "Trainings on record"),
             t("{:,}期", "{:,}").format(statistics["trainings"]["count"]),
         ),
         (
