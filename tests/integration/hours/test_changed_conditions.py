@@ -89,7 +89,7 @@ def test_a_back_entry_counts_only_up_to_the_day_of_a_death(office_site):
     change(service, **DIED_EARLIER)
     page = office_site.open().get(f"/office/back-entries/{key}").html
     assert AFTER_DEATH in page.select_one(".alert-danger").text
-    assert "V1" in page.select_one(".panel dd").text.split()
+    assert "王秀英" in page.select_one(".panel dd").text.split()
     assert [control["value"] for control in page.select("[name=form]")] == ["decline"]
     assert office_site.approve(key).json["detail"] == AFTER_DEATH
     other = office_site.file(check_out_at="2026-05-03T10:30:00+08:00")
@@ -135,7 +135,7 @@ def test_a_coordinator_sees_that_a_correction_concerns_hours_reversed_since(offi
     )
     change(office_site.service, **DIED_EARLIER)
     page = office_site.open().get(f"/office/corrections/{key}").html
-    assert "V1" in page.select_one(".panel dd").text.split()
+    assert "王秀英" in page.select_one(".panel dd").text.split()
     assert [control["value"] for control in page.select("[name=decision]")] == ["decline"]
     assert decide(office_site, key).json["detail"] == AFTER_DEATH
     assert decide(office_site, key, "decline").json["status"] == "declined"

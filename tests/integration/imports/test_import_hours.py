@@ -336,7 +336,7 @@ def test_the_approver_is_told_that_rows_after_a_newly_recorded_death_are_left_ou
     [left_out] = page.html.select("main .item:has(a)")
     link = left_out.a
     assert link["href"] == f"/office/people/{services.people[0]['_id']}"
-    assert left_out.text.split()[:2] == [services.people[0]["name"], services.people[0]["number"]]
+    assert left_out.text.split()[:2] == [services.people[0]["name"], "2小时30分"]
     assert (services.balances(), services.faults()) == ([7800, 180], set())
 
 

@@ -72,7 +72,7 @@ def test_export_has_five_record_types_and_is_logged(office_site: OfficeSite) -> 
     noted = browser.get(EXPORT).html.select("#export-log li")
     assert len(noted) == 2
     assert "陈书记" in noted[0].text
-    assert "2026-05-01 – 2026-05-31" in noted[0].text
+    assert "1 May 2026 – 31 May 2026" in noted[0].text
 
 
 def test_export_reports_its_progress_to_the_requester_only(
