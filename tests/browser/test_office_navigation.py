@@ -27,3 +27,10 @@ def test_each_page_heading_matches_its_menu_label(browsers: Browsers, language: 
             if getattr(link, language).casefold() not in heading.casefold():
                 misnamed[link.href] = heading
     assert misnamed == {}
+
+
+def test_the_current_tab_stays_in_view_when_the_window_narrows(browsers: Browsers) -> None:
+    with browsers.open_as("administrator", width=1280, language="en") as page:
+        page.goto("/office/people/duplicates")
+        page.set_viewport_size({"width": 390, "height": 844})
+        expect(page.locator(".tabs [aria-current]")).to_be_in_viewport(ratio=0.9)
