@@ -102,6 +102,9 @@ class Names:
         """Return the name without the number, or an empty string if there is no such person."""
         return str((self._people.get(person_id) or {}).get("name") or "")
 
+    def person_number(self, person_id: str) -> str:
+        return str((self._people.get(person_id) or {}).get("number") or "")
+
     def organisation(self, organisation_id: str) -> str:
         return str((self._organisations.get(organisation_id) or {}).get("name", "?"))
 
@@ -139,6 +142,8 @@ class ListRow(NamedTuple):
 
 class AccessRow(NamedTuple):
     actor: str
+    number: str
+    """Identifies the reader even if a namesake is not in the log."""
     action: str
     at: datetime
     reason: str
@@ -159,7 +164,11 @@ class TimelineItem(NamedTuple):
     @property
     def moment(self) -> datetime:
         at = self.event.at
-        return at if isinstance(at, datetime) else datetime.combine(at, time.max, words.zone())
+        if isinstance(at, datetime):
+            return at
+        if (recorded_at := self.event.recorded_at) and _local_day(recorded_at) == at:
+            return recorded_at
+        return datetime.combine(at, time.max, words.zone())
 
     @property
     def byline(self) -> str:
@@ -228,6 +237,14 @@ def format_state(case_type: CaseType, record: Record, context: CaseContext | Non
     return t(*case_type.states[state])
 
 
+def stage_tone(case_type: CaseType, record: Record, context: CaseContext) -> str:
+    """Return the tone that goes with ``format_state``."""
+    state, first_day = case_type.state_of(record), case_type.first_day
+    if state == case_type.initial_state and first_day and str(context.today) < first_day(record):
+        return "secondary"
+    return state_tone(case_type, state)
+
+
 def format_title(case_type: CaseType, record: Record) -> str:
     """Return a page title. Browsers store titles, so a confidential one is only type and number."""
     if record.get("title") and not case_type.confidential:
@@ -283,7 +300,8 @@ def access_rows(
     labels = {field.name: t(*field.words) for field in case_type.fields}
     return [
         AccessRow(
-            names.person(entry["by"]),
+            names.person_name(entry["by"]) or names.person(entry["by"]),
+            names.person_number(entry["by"]),
             " · ".join(filter(None, [t(*_ACCESSES[entry["action"]]), labels.get(entry["field"])])),
             entry["at"],
             entry["reason"],

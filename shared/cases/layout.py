@@ -60,6 +60,8 @@ class TimelineEvent(NamedTuple):
     details: Sequence[str] = ()
     href: str = ""
     badge: Cell | None = None
+    recorded_at: datetime | None = None
+    """Orders an event that has only a date among the others of that day."""
 
 
 class FormGroup(NamedTuple):

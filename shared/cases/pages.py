@@ -17,10 +17,11 @@ from shared.cases.display import (
     format_state,
     format_title,
     retention_rows,
+    stage_tone,
 )
 from shared.cases.fields import CaseField
 from shared.cases.forms import CaseForms, fold_controls
-from shared.cases.header import Header, arrange, state_tone, transition_action
+from shared.cases.header import Header, arrange, transition_action
 from shared.cases.layout import FormGroup, TimelineEvent
 from shared.cases.policy import Access
 from shared.cases.refusals import ActionNotAllowed
@@ -277,7 +278,8 @@ class CasePages:
             for verdict, transition in allowed.items()
             if not is_blocked(unmet.get(transition.name, ()))
         }
-        form = Form({"verdict": next(iter(allowed), None)})  # none is selected if that is blocked
+        # Only a queue preselects its usual verdict, and not if that is blocked.
+        form = Form({"verdict": next(iter(allowed), None) if case_type.review_queue else None})
         if form.sent and case_type.has_timeline:
             case = self._with_revealed_field(key, case, form.value("field"))
         elif form.sent and form.attempt(lambda: self._decide(key, form)):
@@ -301,7 +303,7 @@ class CasePages:
             "case": case,
             "url": url,
             "state": format_state(case_type, case, self.context),
-            "tone": state_tone(case_type, case_type.state_of(case)),
+            "tone": stage_tone(case_type, case, self.context),
             "display": display,
             "lead": display.lead(),
             "details": display.details(),

@@ -18,10 +18,10 @@ from shared.cases.display import (
     format_heading,
     format_state,
     format_value,
+    stage_tone,
     summary_fields,
 )
 from shared.cases.fields import CaseField
-from shared.cases.header import state_tone
 from shared.cases.layout import STANDARD_COLUMNS, Cell, ListColumn
 from shared.cases.repository import CaseRepository
 from shared.cases.views import CaseView
@@ -201,7 +201,7 @@ class _Cells:
                 state = self._type.state_of(case)
                 label = format_state(self._type, case, self.names.context)
                 order = [*self._type.states].index(state)
-                return Cell(label, state_tone(self._type, state), order=order)
+                return Cell(label, stage_tone(self._type, case, self._context), order=order)
             case "at":
                 return Cell(format_day(case["at"]), order=case["at"].timestamp())
             case "next_due" if case.get("next_due"):

@@ -405,6 +405,7 @@ MEMBERS = CaseType(
             ),
             "organisation",
             "workplace",
+            "since",
             "status",
         ),
         summary=("各级、各届的执委和代表。", "The members and delegates of every level and term."),

@@ -47,7 +47,7 @@ def care_events(path: str, cases: Sequence[CaseView], context: Context) -> list[
         state = Cell(format_state(case_type, case), state_tone(case_type, case["status"]))
         badge = None if case["status"] in _USUAL_STATES else state
         href = f"/desk/{path}/{case['_id']}"
-        events.append(TimelineEvent(_time_of(case), title, text, details, href, badge))
+        events.append(TimelineEvent(_time_of(case), title, text, details, href, badge, case["at"]))
     return events
 
 

@@ -11,7 +11,7 @@ from services.registers.rights_desk.cases.policy import own_desks
 from shared.cases import DetailRow
 from shared.cases.pages import CasePages
 from shared.cases.views import CasePage, CaseView
-from shared.pages import Pages, fragment, t
+from shared.pages import Pages, done, fragment, t
 from shared.pages.menu import RIGHTS_DESK
 from shared.pages.rendering import empty_fragment
 from shared.security.auth import Identity
@@ -36,7 +36,19 @@ class DeskMemberPages(CasePages):
         """Add the nominee's number, so that nobody confirms a namesake by mistake."""
         person = self.context.store.copies.person(case["volunteer_id"]) or {}
         number = DetailRow(t("志愿者编号", "Volunteer number"), person.get("number") or "")
-        return {"extra_rows": [number], "lead": self._duty_rows(case)}
+        variables: dict[str, Any] = {"extra_rows": [number], "lead": self._duty_rows(case)}
+        if case["status"] != "open":  # no decision is pending, so none is being refused
+            variables["obstacle"] = ""
+        return variables
+
+    def after_write(self, case: CaseView) -> Response:
+        if case["status"] != "open":
+            return super().after_write(case)
+        return done(
+            self.case_url(case),
+            "已提名，还须确认上岗才能生效。",
+            "Proposed. The appointment takes effect once it is confirmed.",
+        )
 
     def _duty_rows(self, case: CaseView) -> list[DetailRow]:
         desk = self.context.store.desks.tree().by_id.get(case["organisation_id"])

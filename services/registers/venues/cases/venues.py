@@ -185,7 +185,10 @@ PLACES = CaseType(
             "keeper_id",
             ListColumn("level", ("示范级别", "Model level")),
             ListColumn(
-                "sessions", ("今年场次", "Sessions this year"), load=session_cells, is_number=True
+                "sessions",
+                ("今年已办场次", "Sessions held this year"),
+                load=session_cells,
+                is_number=True,
             ),
             "status",
         ),

@@ -7,6 +7,8 @@ from pymongo.collection import Collection
 
 from shared.cases import pages
 from shared.storage import paging
+from tests.integration.registers import desks
+from tests.integration.registers.desks import COUNTY
 
 FAMILIES = "/desk/families"
 
@@ -158,3 +160,10 @@ def test_today_lists_an_overdue_visit_once(village):
         village.post("visits", pairing_id=pairing_id, outcome="seen", day="2026-09-01")
     tasks = village.get("today/registers")["items"]
     assert sorted(task["kind"] for task in tasks) == ["pairing_visit", "visit"]
+
+
+def test_an_administrator_learns_before_saving_that_she_cannot_read_families(village):
+    administrator = desks.add_person(village.database, "管理", COUNTY, "administrator")
+    for url in (f"{FAMILIES}/new", "/desk/visits/due"):
+        village.browser(administrator).get(url).mustcontain("不能查看")
+        village.browser().get(url).mustcontain(no="不能查看")

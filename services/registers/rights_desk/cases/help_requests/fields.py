@@ -125,7 +125,7 @@ LAYOUT = Layout(
             ("name", "phone", "safe_contact", "contact_note", "address", "sex", "age", "wants"),
         ),
         FormGroup(
-            ("需要回避的人员和组织", "People and organisations to exclude"),
+            ("禁止查看本记录的账号和组织", "Accounts and organisations to exclude"),
             ("excluded_people", "excluded_organisations"),
         ),
         FormGroup(
