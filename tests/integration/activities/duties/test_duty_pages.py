@@ -87,7 +87,7 @@ def test_people_their_leave_and_gaps(service):
 
     assert "点“确认并通知”，才会取消" in text
     assert "周一有空 · 12月14日请假" in text
-    assert "14日补不齐：能来的1人已请假。" in text
+    assert "14日无法补齐：能来的1人已请假。" in text
 
 
 def test_the_edit_form_keeps_what_it_does_not_change(service):
