@@ -181,6 +181,19 @@ class Cases:
         rows = self._database[EXPENSES].aggregate([{"$match": query}, {"$group": group}])
         return {row["_id"]: round(row["yuan"], 2) for row in rows if row["_id"]}
 
+    def spending_by_project(self, periods: dict[str, tuple[str, str]]) -> dict[str, float]:
+        """Total each project's expenses between its first and last day, in yuan."""
+        if not periods:
+            return {}
+        within = [
+            {"project_id": key, "day": {"$gte": first, "$lte": last}}
+            for key, (first, last) in periods.items()
+        ]
+        query = {"project_id": {"$in": [*periods]}, "status": "open", "$or": within}
+        group = {"_id": "$project_id", "yuan": {"$sum": "$yuan"}}
+        rows = self._database[EXPENSES].aggregate([{"$match": query}, {"$group": group}])
+        return {row["_id"]: round(row["yuan"], 2) for row in rows}
+
     def direct_assignments(self, key: str) -> list[Document]:
         """List the items assigned directly from this one."""
         rows = self._tasks.find({"above": key, "status": {"$ne": "void"}}, {"outbox": 0})

@@ -10,6 +10,7 @@ from services.registers.documents.views.tables import Cell, Table
 from shared.pages import show, t
 
 _WRITERS: dict[str, Callable[[Table], bytes]] = {"docx": sheet_as_docx, "xlsx": sheet_as_xlsx}
+_ROW_NUMBER_HEADS = ("序号", "No.")
 
 
 class BackLink(NamedTuple):
@@ -27,8 +28,10 @@ class SheetCell(NamedTuple):
     style: str
 
 
-def sheet_cells(table: Table, row: Sequence[Cell], *, is_total: bool = False) -> list[SheetCell]:
-    """Format a row. A total row labels only its sums."""
+def sheet_cells(
+    table: Table, row: Sequence[Cell], *, is_total: bool = False, title_column: int = 1
+) -> list[SheetCell]:
+    """Format a row. A total row labels only its sums. ``title_column`` heads it on a phone."""
     cells = []
     for position, (head, value) in enumerate(zip(table.heads, row, strict=False)):
         text, style = "" if value is None else str(value), ""
@@ -41,6 +44,12 @@ def sheet_cells(table: Table, row: Sequence[Cell], *, is_total: bool = False) ->
         elif 0 < len(text) <= 4:  # a name or a state
             style = "short"
         is_labelled = not is_total or (text and (style == "number" or position))
+        if position == title_column and style != "number":
+            style, is_labelled = f"{style} sheet-title", False
+        elif not is_total and head in _ROW_NUMBER_HEADS:
+            style += " row-number"
+        elif not is_total and value == 0:
+            style += " zero"
         cells.append(SheetCell(text, head if is_labelled else "", style))
     return cells
 

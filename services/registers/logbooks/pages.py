@@ -35,6 +35,22 @@ from shared.web.problems import language
 from shared.web.schemas import Input, QueryNumber, Text
 
 HREF = "/desk/registers"
+_TITLE_COLUMNS = ("title", "name", "family", "recipient")
+_CONTENTS = {
+    "activities": ("场次、受益人次和发放款物", "Sessions, people reached and aid given"),
+    "courses": ("各期培训及参训人次", "Each course and its number of learners"),
+    "teams": ("各队负责人和成立日期", "Leaders and founding dates"),
+    "places": ("地址、示范级别和使用情况", "Addresses, model levels and use"),
+    "projects": ("起止日期、预算和合作单位", "Dates, budgets and partners"),
+    "honours": ("获奖人、级别和授予单位", "Recipients, levels and awarding bodies"),
+    "committee": ("任职情况和履职次数", "Posts held and duties performed"),
+    "families": ("困难类型、需求和救助情况", "Hardships, needs and aid received"),
+    "children": ("监护、就学和身体情况", "Guardians, schooling and health"),
+    "pairings": ("结对双方和最近见面日期", "Who visits whom, and when they last met"),
+    "visits": ("走访日期、走访人和结果", "Dates, visitors and outcomes"),
+    "gifts": ("慰问金、物品和领取人", "Cash, goods and recipients"),
+    "distribution": ("发放时供领取人签字", "For recipients to sign at the handover"),
+}
 
 
 class RegisterArgs(Input):
@@ -88,9 +104,9 @@ def pages(context: Context) -> Pages:
     return routes
 
 
-def _titles(*, confidential: bool) -> list[tuple[str, str]]:
+def _titles(*, confidential: bool) -> list[tuple[str, str, str]]:
     return [
-        (name, t(*definition.title))
+        (name, t(*definition.title), t(*_CONTENTS.get(name, ("", ""))))
         for name, definition in REGISTERS.items()
         if bool(definition.unmasked_rows) == confidential
     ]
@@ -146,6 +162,9 @@ def _register_page(context: Context, name: str) -> Response:
         BackLink(HREF, t("台账", "Registers")),
         "logbooks/register.html",
         register=name,
+        title_column=next(
+            (index for index, head in enumerate(heads) if head["column"] in _TITLE_COLUMNS), -1
+        ),
         ended_year=year - 1
         if year_in_review(context.today) == year - 1 != context.today.year
         else None,

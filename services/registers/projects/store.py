@@ -13,6 +13,10 @@ def valid_calls(organisation_ids: Iterable[str]) -> Document:
     return {"organisation_id": {"$in": [*organisation_ids]}, "status": {"$ne": "void"}}
 
 
+def proposals_to(call_id: str) -> Document:
+    return {"call_id": call_id}
+
+
 def awaiting_review(call_ids: Iterable[str], reviewer_id: str) -> Document:
     """Match the unreviewed applications to these calls, except the reviewer's own."""
     return {"call_id": {"$in": [*call_ids]}, "status": "applied", "by": {"$ne": reviewer_id}}

@@ -9,11 +9,14 @@ from flask import Response
 from services.registers.context import Context
 from services.registers.figures.api import IndicatorValuesArgs, read_usable_indicators
 from services.registers.figures.cases.indicators import INDICATOR, label_indicators
+from services.registers.figures.domain.figures import period_of
 from services.registers.figures.domain.indicators import INSTRUCTIONS, KINDS, Indicator
 from services.registers.figures.pages.reported import URL as REPORTED_URL
+from services.registers.figures.pages.rows import list_rows
 from services.registers.figures.views.entries import format_value
 from services.registers.figures.views.figures import FigureScope, figure_api_url, figure_page_url
 from services.registers.figures.views.indicators import Reading
+from services.registers.replicas.views import resolve_organisation
 from shared.cases import CaseField, CaseView, PageAction
 from shared.cases.display import CaseDisplay, FieldRow
 from shared.cases.pages import CasePages
@@ -24,6 +27,7 @@ from shared.web import current
 
 URL = "/desk/indicators"
 _YEARS = 8
+_LATEST_ENTRIES = 5
 
 
 class IndicatorRow(NamedTuple):
@@ -31,12 +35,15 @@ class IndicatorRow(NamedTuple):
     href: str
     details: list[str]
     value: str
+    earlier: str
     entries_href: str
     enter_href: str
 
 
 class IndicatorPages(CasePages):
     """The case pages, with a list that also has the presets and the values."""
+
+    detail_template = "figures/indicator.html"
 
     def __init__(self, context: Context) -> None:
         super().__init__(INDICATOR, context, URL)
@@ -47,7 +54,11 @@ class IndicatorPages(CasePages):
         scope, readings = read_usable_indicators(args, by, context)
         year = int(scope.period.first[:4])
         years = sorted({year, *range(context.today.year, context.today.year - _YEARS, -1)})
-        rows = [(row, _indicator_row(row, reading, scope)) for row, reading in readings]
+        earlier = _year_before(scope, args["half"]).readings(scope.indicators)
+        rows = [
+            (row, _indicator_row(row, reading, earlier[row.key], scope))
+            for row, reading in readings
+        ]
         selected = {"organisation_id": scope.organisation["_id"], "year": year}
         return show(
             "figures/indicators.html",
@@ -80,6 +91,29 @@ class IndicatorPages(CasePages):
             "lead": [*display.lead(), instruction],
             "details": display.details(),
             "obstacle": "",  # reading a parent's definition is no failed decision
+            **self._this_year(indicator, case),
+        }
+
+    def _this_year(self, indicator: Indicator, case: CaseView) -> dict[str, Any]:
+        """Read the value where the indicator is defined or, if that is above, for the reader."""
+        by, context, key = current(), self._context, indicator.key
+        is_reached = by.reaches("coordinator", context.store.copies.path_of(case))
+        home = resolve_organisation(
+            case["organisation_id"] if is_reached else None, by, context=context
+        )
+        year = context.today.year
+        scope = FigureScope(home, period_of(year, None), by, context)
+        if key not in scope.indicators:
+            return {"reading": None}
+        now, earlier = (each.readings([key])[key] for each in (scope, _year_before(scope, None)))
+        row = _indicator_row(indicator, now, earlier, scope)
+        entries = (
+            scope.page(indicator.figure, None, _LATEST_ENTRIES)["items"] if row.entries_href else []
+        )
+        return {
+            "reading": row,
+            "reading_label": t(f"{home['name']} · {year}年", f"{home['name']} · {year}"),
+            "reported": list_rows(entries, scope),
         }
 
     def detail_actions(self, case: CaseView, permissions: Permissions) -> Sequence[PageAction]:
@@ -108,7 +142,14 @@ def _with_options(field: CaseField, extra: Sequence[tuple[str, str]]) -> CaseFie
     return replace(field, options=lambda by, context: [*options(by, context), *extra])
 
 
-def _indicator_row(indicator: Indicator, reading: Reading, scope: FigureScope) -> IndicatorRow:
+def _year_before(scope: FigureScope, half: int | None) -> FigureScope:
+    period = period_of(int(scope.period.first[:4]) - 1, half)
+    return FigureScope(scope.organisation, period, scope.by, scope.context)
+
+
+def _indicator_row(
+    indicator: Indicator, reading: Reading, earlier: Reading, scope: FigureScope
+) -> IndicatorRow:
     is_listable = reading.value is not None and scope.can_list(indicator.figure)
     takes_values = indicator.kind != "ratio" and not indicator.is_retired
     query = f"organisation_id={scope.organisation['_id']}&fact={indicator.key}"
@@ -118,10 +159,12 @@ def _indicator_row(indicator: Indicator, reading: Reading, scope: FigureScope) -
         href=f"{URL}/{indicator.key}" if indicator.organisation_id else "",
         details=[
             t(*KINDS[indicator.kind]),
+            t("按记录自动统计", "Counted from records") if reading.recorded else "",
             t("保密", "Confidential") if indicator.confidential else "",
             t("已停用", "Retired") if indicator.is_retired else "",
         ],
         value=_describe(reading, indicator),
+        earlier="" if earlier.value is None else format_value(earlier.value, indicator),
         entries_href=entries_href if is_listable else "",
         enter_href=f"{REPORTED_URL}/new?{query}" if takes_values else "",
     )

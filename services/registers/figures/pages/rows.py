@@ -20,6 +20,7 @@ from services.registers.figures.domain.indicators import (
 from services.registers.figures.domain.service_rows import IMPORTED
 from services.registers.figures.views.entries import format_value
 from services.registers.figures.views.figures import FigureScope
+from shared.cases.display import format_day
 from shared.language.english import agree
 from shared.pages import Bilingual, Pages, show, t
 from shared.pages.figure_definitions import DEFINITIONS, Definition
@@ -93,6 +94,8 @@ _WITHHELD = {
 class ListedRow(NamedTuple):
     title: str
     href: str
+    day: str
+    amount: str
     details: list[str]
 
 
@@ -124,7 +127,7 @@ def pages(context: Context) -> Pages:
             first=args["first"],
             last=args["last"],
             organisation=scope.organisation["name"],
-            rows=_list_rows(page["items"], scope),
+            rows=list_rows(page["items"], scope),
             notes=_privacy_notes(page),
             next_cursor=page["next_cursor"],
             back=("/desk/report", t("工作总结", "Work report")),
@@ -154,14 +157,14 @@ def _privacy_notes(page: dict[str, Any]) -> list[str]:
     return notes
 
 
-def _list_rows(rows: list[dict[str, Any]], scope: FigureScope) -> list[ListedRow]:
+def list_rows(rows: list[dict[str, Any]], scope: FigureScope) -> list[ListedRow]:
     """List the rows that count, and then those that another figure includes."""
     has_entries = any("value" in row or "is_replaced" in row for row in rows)
     members = scope.members if has_entries else []
     names = {member["_id"]: member["name"] for member in members}
     parents = {member.get("parent_id") for member in members}
     listed = []
-    for row in sorted(rows, key=lambda row: "is_replaced" in row):
+    for row in sorted(_merge_attendances(rows), key=lambda row: "is_replaced" in row):
         if "value" in row and (indicator := scope.indicators.get(row["kind"])):
             line = _entry_row(row, indicator, has_lower=row["organisation_id"] in parents)
         else:
@@ -169,6 +172,25 @@ def _list_rows(rows: list[dict[str, Any]], scope: FigureScope) -> list[ListedRow
         note = [_replacement(row, names)] if "is_replaced" in row else []
         listed.append(line._replace(details=[*line.details, *note]))
     return listed
+
+
+def _merge_attendances(rows: list[dict[str, Any]]) -> list[dict[str, Any]]:
+    """Add up an activity's attendances of one day, which look alike because they name nobody."""
+    merged: dict[object, dict[str, Any]] = {}
+    for row in rows:
+        key = row["id"]
+        if (
+            row["what"] in ("presence", "learner")
+            and "activity_id" in row
+            and "is_replaced" not in row
+        ):
+            key = (row["what"], row["activity_id"], row["organisation_id"], row["day"])
+        if key in merged:
+            for name in ("people", "minutes"):
+                merged[key][name] = merged[key].get(name, 0) + row.get(name, 0)
+        else:
+            merged[key] = dict(row)
+    return [*merged.values()]
 
 
 def _replacement(row: dict[str, Any], names: Mapping[str, str]) -> str:
@@ -185,27 +207,42 @@ def _entry_row(row: dict[str, Any], indicator: Indicator, *, has_lower: bool) ->
     if "is_replaced" in row:
         value = t(f"（{value}）", f"({value})")
     meaning = indicator.kind if "url" in row else row.get("meaning")
+    days = " – ".join(format_day(row[name]) for name in ("first", "day") if name in row)
     details = [
-        f"{row['first']} – {row['day']}" if "first" in row else row["day"],
-        f"{t(*indicator.words)} {value}",
         t(*MEANINGS[meaning]) if meaning else "",
         t("含下级", "includes lower organisations") if row["is_total"] and has_lower else "",
     ]
-    return ListedRow(row["organisation"], row.get("url") or _href(row), details)
+    return ListedRow(
+        row["organisation"],
+        row.get("url") or _href(row),
+        days,
+        f"{t(*indicator.words)} {value}",
+        details,
+    )
 
 
 def _record_row(row: dict[str, Any]) -> ListedRow:
-    details = [row["day"] or t("日期不详", "Date unknown"), row["organisation"]]
+    amounts = []
     if people := row.get("people"):
-        details.append(t(f"{people} 人次", agree(f"{people} [person|people]", people)))
-    elif row.get("kind") == IMPORTED:
-        details.append(t("导入的时长", "Imported hours"))
+        amounts.append(t(f"{people}人次", agree(f"{people} [person|people]", people)))
     if row.get("minutes"):
-        details.append(minutes(row["minutes"]))
+        amounts.append(minutes(row["minutes"]))
     if row.get("fen"):
-        details.append(t("{:,.2f} 元", "{:,.2f} yuan").format(row["fen"] / 100))
-    details += [f"{name} {quantity}" for name, quantity in row.get("goods", {}).items()]
-    return ListedRow(row.get("title") or row["organisation"], _href(row), details)
+        amounts.append(t("{:,.2f}元", "{:,.2f} yuan").format(row["fen"] / 100))
+    goods = [f"{name} {quantity}" for name, quantity in row.get("goods", {}).items()]
+    untitled = (
+        t("导入的时长", "Imported hours")
+        if row.get("kind") == IMPORTED
+        else str(ROW_TYPE_LABELS[row["what"]])
+    )
+    day = format_day(row["day"]) if row["day"] else t("日期不详", "Date unknown")
+    return ListedRow(
+        row.get("title") or untitled,
+        _href(row),
+        day,
+        " · ".join(amounts),
+        [row["organisation"], *goods],
+    )
 
 
 def _href(line: dict[str, Any]) -> str:

@@ -112,7 +112,7 @@ COURSES = Register(
         DAY,
         _TITLE._replace(zh="培训名称", en="Course", synonyms=("名称", "培训内容", "培训主题")),
         UNIT,
-        Column("learners", "参训人次", "Learners", ("参训人数", "培训人数", "人数"), "checked_in"),
+        Column("learners", "参训人次", "Learners", ("参训人数", "培训人数", "人数"), "attended"),
     ),
     _course_rows,
     summed=("learners",),

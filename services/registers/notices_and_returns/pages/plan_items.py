@@ -15,6 +15,7 @@ from services.registers.plans.pages.rows import target_meter
 from services.registers.plans.views.progress import progress_of, reached_of_wanted
 from shared.cases import CaseView
 from shared.cases.pages import CasePages
+from shared.fields import Words
 from shared.pages import t
 from shared.pages.tables import Column
 from shared.web import current
@@ -29,6 +30,10 @@ class PlanItemPages(CasePages):
     def __init__(self, context: Context) -> None:
         super().__init__(TASKS, context, _URL, related={f"{_URL}/asked": (TITLE.zh, TITLE.en)})
         self._context = context
+
+    def _state_options(self) -> dict[str, Words]:
+        """The open state also covers the items that have not started."""
+        return super()._state_options() | {"open": ("未完成", "Not completed")}
 
     def detail_context(self, case: CaseView) -> dict[str, Any]:
         assignments = list_assignments(case, current(), self._context)

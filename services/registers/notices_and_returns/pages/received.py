@@ -276,7 +276,7 @@ def _return_page(opened: OpenReturn, form: Form, rejection: Form, context: Conte
         badges=labels.badges_of(standing),
         asks_label=labels.asks_label(asks, is_assignment=bool(record["task_id"])),
         targets=_targets(record["task_id"], context),
-        period=labels.period_label(asks),
+        period=labels.period_in_words(asks),
         readers=[(names.get(row["by"], ""), row["at"]) for row in record["readers"]],
         is_outdated=status.is_outdated(record),
         is_late=standing.is_missing and record["due"] < context.today.isoformat(),

@@ -215,7 +215,7 @@ def _notice_page(notice: Notice, form: Form, context: Context) -> Response:
             for line in tally.lines
         ),
         asks=labels.asks_label(asks, is_assignment=bool(notice["task_id"])),
-        period=labels.period_label(asks),
+        period=labels.period_in_words(asks),
         tally=tally,
         grid=grid,
         only_missing=only_missing,

@@ -8,6 +8,7 @@ from services.registers.notices_and_returns.domain import status
 from services.registers.notices_and_returns.domain.records import Answer, Asks, ReportPeriod
 from services.registers.notices_and_returns.views.tally import Standing
 from shared.pages import t
+from shared.pages.words import full_date
 
 STATES = {
     "unread": ("未读", "Unread", "warning"),
@@ -73,7 +74,15 @@ def report_label(period: ReportPeriod) -> str:
     return t(f"{year}年{zh}工作总结", f"Work report for {en}{year}")
 
 
+def period_in_words(asks: Asks) -> str:
+    first, last = asks["first"], asks["last"]
+    return (
+        t("{}至{}", "{} to {}").format(full_date(first), full_date(last)) if first and last else ""
+    )
+
+
 def period_label(asks: Asks) -> str:
+    """Format the period for downloads."""
     first, last = asks["first"], asks["last"]
     return t(f"{first} 至 {last}", f"{first} to {last}") if first else ""
 

@@ -17,7 +17,7 @@ from services.registers.plans.domain import (
 from services.registers.plans.domain.document import Span
 from services.registers.plans.domain.targets import indicator_targets
 from services.registers.plans.store import new_position
-from services.registers.plans.views.document import plan_url, schedule_of
+from services.registers.plans.views.document import month_options, plan_url, schedule_of
 from services.registers.plans.views.progress import item_events
 from shared.cases import (
     CaseChange,
@@ -137,6 +137,7 @@ TASKS = CaseType(
             minimum=1,
             maximum=12,
             unit="月|月份",
+            options=lambda by, context: month_options(),
         ),
         CaseField(
             name="last_month",
@@ -146,6 +147,7 @@ TASKS = CaseType(
             minimum=1,
             maximum=12,
             unit="月|月份",
+            options=lambda by, context: month_options(),
         ),
         *(
             CaseField(

@@ -11,6 +11,7 @@ from services.registers.plans.api import schemas
 from services.registers.plans.api.document import editor_of, word_response
 from services.registers.plans.cases.copying import copy_plan
 from services.registers.plans.cases.document import BlockChange, ItemChoice
+from services.registers.plans.cases.items import TASKS
 from services.registers.plans.domain import document
 from services.registers.plans.domain.document import ITEM, NoSuchBlock, Span, TextBlock
 from services.registers.plans.domain.item_text import text_of_item
@@ -22,13 +23,13 @@ from services.registers.plans.pages.rows import (
     english_unit,
     format_targets,
     grid_of,
-    month_options,
     plan_rows,
     style_options,
     target_name,
 )
-from services.registers.plans.views.document import Plan, item_sentence, plan_url
+from services.registers.plans.views.document import Plan, item_sentence, month_options, plan_url
 from services.registers.replicas.pages import selected_organisation
+from shared.cases.display import format_state
 from shared.language.english import agree
 from shared.pages import EditForm, Form, Pages, done, show, t
 from shared.pages.form_data import form_to_json, load_query
@@ -256,6 +257,7 @@ def _page(plan: Plan, form: Form, editor: Editor | None) -> Response:
     spans += sorted({*store.plans.long_spans(home["_id"]), span} - {*spans})
     return show(
         "plans/plan.html",
+        state_of=lambda item: format_state(TASKS, item, context),
         title=t("工作计划", "Work plan"),
         plan=plan,
         form=form,

@@ -21,10 +21,9 @@ from services.registers.plans.pages.document import HREF
 from services.registers.plans.pages.rows import (
     Line,
     grid_of,
-    month_options,
     style_options,
 )
-from services.registers.plans.views.document import plan_url
+from services.registers.plans.views.document import month_options, plan_url
 from services.registers.plans.views.measures import usable_measures
 from services.registers.replicas.pages import selected_organisation
 from services.registers.replicas.views import resolve_organisation

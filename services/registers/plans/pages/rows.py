@@ -1,9 +1,10 @@
 """View models of plan items and of the blocks of a plan's text."""
 
-from collections.abc import Sequence
+from collections.abc import Iterable, Sequence
 from typing import NamedTuple
 
 from services.registers.documents.domain import format_exact
+from services.registers.documents.pages import is_download
 from services.registers.plans.domain import Progress
 from services.registers.plans.domain.document import (
     STYLES,
@@ -12,18 +13,29 @@ from services.registers.plans.domain.document import (
     full_text,
     style_of,
 )
-from services.registers.plans.views.document import MONTH_NAMES, Plan, schedule_of
+from services.registers.plans.views.document import Plan, schedule_of
+from shared.language.english import agree
 from shared.pages import t
 from shared.storage.mongo import Document
 from shared.web.problems import language
+
+_COUNTED_NOUNS = {
+    "sessions": "session[s]",
+    "people": "[person|people]",
+    "courses": "course[s]",
+    "learners": "learner[s]",
+    "volunteers": "volunteer[s]",
+}
 
 
 class TargetMeter(NamedTuple):
     """One target of a plan item: its figures as text, and the badge of a shortfall."""
 
     progress: Progress
-    text: str
-    behind: str
+    name: str
+    figures: str
+    notes: Sequence[str] = ()
+    behind: str = ""
 
 
 class PlanRow(NamedTuple):
@@ -73,21 +85,25 @@ def _quantity(progress: Progress, number: float) -> str:
 def target_meter(progress: Progress, year: int) -> TargetMeter:
     reached, wanted, unit = progress.reached, progress.wanted, progress.target.unit
     name, goal = target_name(progress), _quantity(progress, wanted)
-    english_goal = f"{wanted:,}{english_unit(progress)}" if progress.indicator else wanted
+    english_goal = f"{wanted:,}{english_unit(progress)}"
     if not progress.has_value:
-        text = t(f"{name} 目标{goal}，暂无数据", f"{name}: target {english_goal}, no figure yet")
-        return TargetMeter(progress, text, "")
+        figures = t(f"目标{goal}，暂无数据", f"target {english_goal}, no figure yet")
+        return TargetMeter(progress, name, figures)
     so_far = _quantity(progress, reached) if unit == "元" else reached
-    parts = [t(f"{name} {so_far} / {goal}", f"{name}: {reached} of {english_goal}")]
+    figures, notes = t(f"{so_far} / {goal}", f"{reached:,} of {english_goal}"), []
     if progress.remaining:
-        parts.append(t("尚差{}", "{} to go").format(t(*progress.gap)))
-    if (arranged := progress.arranged) > reached:
-        parts.append(t(f"含已安排共{arranged}{unit}", f"{arranged} including scheduled"))
-    text = t("，", ", ").join(parts)
+        notes.append(t("尚差{}", "{} to go").format(t(*progress.gap)))
+    if (ahead := progress.arranged - reached) > 0:
+        notes.append(t(f"另已安排{ahead:g}{unit}", f"{ahead:g} scheduled"))
     if (earlier := progress.last_year) is not None:
-        text += t(f" · {year - 1}年完成{earlier}{unit}", f" · Achieved in {year - 1}: {earlier}")
+        notes.append(t(f"上年{earlier}{unit}", f"{earlier:,} in {year - 1}"))
     behind = t(f"落后序时进度{progress.behind}{unit}", f"{progress.behind} behind schedule")
-    return TargetMeter(progress, text, behind if progress.behind else "")
+    return TargetMeter(progress, name, figures, notes, behind if progress.behind else "")
+
+
+def join_targets(parts: Iterable[str]) -> str:
+    """Give each target a line on the page. Programs read a download's cell as a single line."""
+    return (t("，", ", ") if is_download() else "\n").join(parts)
 
 
 def format_targets(targets: Sequence[Progress], attribute: str) -> str:
@@ -102,8 +118,10 @@ def format_targets(targets: Sequence[Progress], attribute: str) -> str:
             parts.append(t(name, f"{target.en}: ") + t(*progress.gap))
         else:
             en = f"{target.en}: {number}{english_unit(progress)}"
+            if not (progress.indicator or is_download()):
+                en = agree(f"{number:,} {_COUNTED_NOUNS[progress.name]}", number)
             parts.append(t(name + _quantity(progress, number), en))
-    return t("，", ", ").join(parts)
+    return join_targets(parts)
 
 
 class Line(NamedTuple):
@@ -145,7 +163,3 @@ def grid_of(block: TextBlock) -> list[list[GridCell]]:
 
 def style_options() -> list[tuple[str, str]]:
     return [(style, t(*label)) for style, label in STYLES.items()]
-
-
-def month_options() -> list[tuple[str, str]]:
-    return [(str(number), t(f"{number}月", name)) for number, name in enumerate(MONTH_NAMES, 1)]

@@ -14,7 +14,7 @@ from services.registers.plans.cases.items import TASKS
 from services.registers.plans.domain import TARGETS, Progress, suggested_points
 from services.registers.plans.domain.document import Span, visible
 from services.registers.plans.pages.document import HREF
-from services.registers.plans.pages.rows import PlanRow, format_targets, plan_rows
+from services.registers.plans.pages.rows import PlanRow, format_targets, join_targets, plan_rows
 from services.registers.plans.views.document import Plan, plan_url
 from services.registers.replicas.pages import selected_organisation
 from shared.cases.display import Names
@@ -35,24 +35,24 @@ def pages(context: Context) -> Pages:
         home, lines = selected_organisation(context), _table_rows(context, year)
         plan_table = _with_custom_columns(_table(lines, year, home["name"]), lines, home, context)
         plan_table = _with_completion(plan_table, lines).with_signatures(home["name"], language())
-        return table_response(plan_table, f"plan-{year}", _back(year))
+        return table_response(plan_table, f"plan-{year}", _back(year), sheet_class="targets")
 
     @routes.get("/<int(min=2000, max=2100):year>/assessment")
     @allow("organiser")
     def show_assessment(year: int) -> Response:
         """Show or download the table that scores each item against its targets."""
-        scores = _assessment(
-            _table_rows(context, year), year, selected_organisation(context)["name"]
+        lines = _table_rows(context, year)
+        scores = _assessment(lines, year, selected_organisation(context)["name"])
+        weight, proposed = _total_points(lines)
+        return table_response(
+            scores,
+            f"assessment-{year}",
+            _back(year),
+            "plans/assessment.html",
+            sheet_class="targets assessment",
+            weight=weight,
+            proposed=proposed,
         )
-        about = t(
-            "“建议得分”按完成比例计算，仅供评定参考。无量化目标的工作，完成后计满分，完成前不计分。"
-            "打印件和下载的文件另有自评得分、考核得分和备注栏。",
-            "Proposed points are based on completion rates and are for guidance only. "
-            "An item without targets earns its full points once completed. "
-            "Printouts and downloads add columns for your own points and remarks.",
-        )
-        name = f"assessment-{year}"
-        return table_response(scores, name, _back(year), about=about, sheet_class="assessment")
 
     return routes
 
@@ -144,16 +144,23 @@ def _total_progress(lines: list[PlanRow], *, only_unmet: bool = False) -> list[P
 
 
 def _completion_cells(targets: Sequence[Progress]) -> list[str]:
-    """Return the rates, each with its target's name if there are several, and what remains."""
+    """Return the rates, each with its target's name if that is unclear, and what remains."""
+    is_named = len(targets) > 1 and (is_download() or any(row.indicator for row in targets))
     rates = (
-        (t(row.target.zh, f"{row.target.en}: ") if targets[1:] else "")
+        (t(row.target.zh, f"{row.target.en}: ") if is_named else "")
         + (f"{row.percent:g}%" if row.has_value else "–")
         for row in targets
     )
     return [
-        t("，", ", ").join(rates),
+        join_targets(rates),
         format_targets([target for target in targets if target.remaining], "remaining"),
     ]
+
+
+def _total_points(lines: list[PlanRow]) -> tuple[float, float]:
+    """Return the points available and those proposed."""
+    proposed = sum(suggested_points(line.item, line.progress) or 0 for line in lines)
+    return sum(line.item["weight"] or 0 for line in lines), round(proposed, 1)
 
 
 def _assessment(lines: list[PlanRow], year: int, name: str) -> Table:
@@ -185,7 +192,7 @@ def _assessment(lines: list[PlanRow], year: int, name: str) -> Table:
         ]
         for number, line in enumerate(lines, 1)
     ]
-    weight, proposed = (round(sum(row[at] or 0 for row in rows), 1) for at in (2, 5))
+    weight, proposed = _total_points(lines)
     total = ["", table_label("合计", "Total", exported="Together"), weight, "", "", proposed]
     total += [""] * (len(heads) - len(total))
     title = table_label(

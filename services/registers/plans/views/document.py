@@ -13,6 +13,7 @@ from services.registers.plans.domain import Progress, document
 from services.registers.plans.domain.document import CLOSING_KINDS, ITEM, Span, TextBlock
 from services.registers.plans.store import StoredPlan, plan_id
 from services.registers.plans.views.progress import long_term_plan_of, plan_of
+from shared.pages import t
 from shared.security.auth import Identity
 from shared.storage.mongo import Document
 
@@ -172,3 +173,7 @@ def _runs(blocks: Sequence[TextBlock], texts: Mapping[str, str]) -> Iterator[tup
             yield text.removeprefix(block["marker"]), 0
         else:
             yield text, 0
+
+
+def month_options() -> list[tuple[str, str]]:
+    return [(str(number), t(f"{number}月", name)) for number, name in enumerate(MONTH_NAMES, 1)]

@@ -197,14 +197,11 @@ def describe_own_share(record: Record, call: Mapping[str, Any]) -> str:
 
 
 def _application_details(record: Record, context: Context) -> list[DetailRow]:
-    """Return detail rows for the call, the own funding share and the resulting project."""
+    """Return detail rows for the call and the resulting project."""
     call, by = context.store.cases.get_call(record["call_id"]), current()
     can_view = by.reaches("organiser", context.store.copies.path_of(call))
     href = f"/desk/calls/{call['_id']}" if can_view else ""
-    details = [
-        DetailRow(t("项目征集", "Call"), call["title"], href),
-        DetailRow(t("自筹比例", "Match funding share"), describe_own_share(record, call)),
-    ]
+    details = [DetailRow(t("项目征集", "Call"), call["title"], href)]
     if key := record.get("project_id"):
         details.append(DetailRow(t("项目", "Project"), record["title"], f"/desk/projects/{key}"))
     return details
@@ -244,8 +241,8 @@ APPLICATIONS = CaseType(
             "status",
         ),
         subtitle=("organisation_id",),
-        lead=("purpose", "yuan", "budget"),
-        omitted=("title",),
+        lead=("purpose",),
+        omitted=("title", "yuan", "own_yuan", "budget"),
         form_groups=(
             FormGroup(("经费明细", "Budget details"), ("own_yuan", "budget")),
             FormGroup(("合作单位和中期检查", "Partner and review"), ("partner", "check_on")),

@@ -61,6 +61,13 @@ def _detail_rows(record: Record, context: Context) -> list[DetailRow]:
     return [DetailRow(label, t("查看", "View"), f"/desk/applications/{key}")] if key else []
 
 
+def _spending_cells(projects: Sequence[Record], by: Identity, context: Context) -> dict[str, Cell]:
+    today = context.today.isoformat()
+    periods = {row["_id"]: (row["starts"], min(row["ends"], today)) for row in projects}
+    spent = dict.fromkeys(periods, 0.0) | context.store.cases.spending_by_project(periods)
+    return {key: Cell(amount(yuan), order=yuan) for key, yuan in spent.items()}
+
+
 def _project_events(project: Record, by: Identity, context: Context) -> list[TimelineEvent]:
     """List the project's latest expenses and activities."""
     where = {"project_id": project["_id"], "status": "open"}
@@ -149,7 +156,16 @@ PROJECTS: CaseType = CaseType(
         "void": ("已取消", "Cancelled"),
     },
     layout=Layout(
-        columns=("title", "organisation_id", "partner", "yuan", "ends", "status"),
+        columns=(
+            ListColumn("title", note="partner"),
+            "organisation_id",
+            "yuan",
+            ListColumn(
+                "spent", ("项目支出（元）", "Expenses (yuan)"), load=_spending_cells, is_number=True
+            ),
+            "ends",
+            "status",
+        ),
         subtitle=("organisation_id",),
         lead=("purpose",),
         omitted=("title", "yuan", "budget"),

@@ -1,12 +1,12 @@
-"""The pages of a project, which leads with its results and budget, and of a call."""
+"""The pages of a project, which leads with its results and budget, a call and a proposal."""
 
 from typing import Any
 
 from services.registers.context import Context
 from services.registers.projects.cases.calls import APPLICATIONS, describe_own_share
-from services.registers.projects.domain.budgets import budget_error
+from services.registers.projects.domain.budgets import budget_error, budget_lines, line_labels
 from services.registers.projects.domain.rules import grant_of
-from services.registers.projects.store import MAX_LISTED
+from services.registers.projects.store import MAX_LISTED, proposals_to
 from services.registers.projects.views import budget_usage, project_results
 from shared.cases import SYSTEM, CaseRepository, CaseView, Cell, DetailRow, ListColumn
 from shared.cases.pages import CasePages
@@ -49,7 +49,7 @@ class CallPages(CasePages):
 
     def detail_context(self, case: CaseView) -> dict[str, Any]:
         proposals = CaseRepository(APPLICATIONS, self.context).find(
-            {"call_id": case["_id"]}, by=SYSTEM, limit=MAX_LISTED
+            proposals_to(case["_id"]), by=SYSTEM, limit=MAX_LISTED
         )
         columns = (
             ListColumn("title", note="partner"),
@@ -70,3 +70,18 @@ class CallPages(CasePages):
             APPLICATIONS, proposals, "/desk/applications", current(), self.context, columns=columns
         )
         return {"proposals": table, "amount": amount}
+
+
+class ProposalPages(CasePages):
+    context: Context
+    detail_template = "projects/proposal.html"
+
+    def detail_context(self, case: CaseView) -> dict[str, Any]:
+        lines = {} if budget_error(case) else budget_lines(case)
+        call = self.context.store.cases.get_call(case["call_id"])
+        return {
+            "grant": grant_of(case),
+            "own_share": describe_own_share(case, call),
+            "budget_lines": [(label, lines[name]) for name, label in line_labels(lines).items()],
+            "amount": amount,
+        }
