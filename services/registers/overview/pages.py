@@ -10,7 +10,7 @@ from services.registers.overview.views import MonthFigure, OverviewFigures, Plan
 from services.registers.replicas.views import resolve_organisation
 from shared.language.english import agree
 from shared.office.overview.api import OverviewArgs
-from shared.office.overview.display import Stat, compare, format_reading, month_label
+from shared.office.overview.display import Stat, compare, format_headline, month_label
 from shared.office.overview.measures import MEASURES, Overview, YearNotBegun
 from shared.office.overview.pages import GAPS, HREF
 from shared.office.overview.workbook import download_overview
@@ -104,7 +104,7 @@ def _describe_period(year: int, today: date) -> str:
 
 def _month_stat(name: str, label: str, figure: MonthFigure, href: str) -> Stat:
     note, change = compare(name, figure.comparison, t("上年同期", "last year"))
-    value = format_reading(figure.comparison["current"])
+    value = format_headline(name, figure.comparison["current"])
     return Stat(label, value, note, f"{href}#{name}", change, figure.trend)
 
 

@@ -42,6 +42,12 @@ def format_reading(reading: Reading, *, with_counts: bool = False) -> str:
     return f"{format_number(reading['value'])}%{counts if with_counts else ''}"
 
 
+def format_headline(name: str, reading: Reading) -> str:
+    """Format a reading with its Chinese unit. The English labels imply theirs."""
+    unit = "" if reading["value"] is None else {"hours": "小时", "volunteers": "人"}.get(name, "")
+    return format_reading(reading) + t(unit, "")
+
+
 def compare(name: str, comparison: Comparison, period: str) -> tuple[str, float]:
     """Return a note such as 同比增加19人, and the change. ``period`` names the earlier year."""
     current, previous = comparison["current"]["value"], comparison["previous"]["value"]

@@ -10,6 +10,7 @@ from flask import Response
 from shared.office.overview.display import (
     Stat,
     compare,
+    format_headline,
     format_reading,
     measure_label,
     month_label,
@@ -110,8 +111,8 @@ def _stat(measure: Measure, query: Mapping[str, str]) -> Stat:
         if measure["total"]["current"]["value"] is None:
             note = t(f"截至{month}没有新人", f"No newcomers up to {month}")
         else:
-            note += t(f"；截至{month}", f", up to {month}")
-    value = format_reading(measure["total"]["current"])
+            note = t(f"截至{month}，{note}", f"{note}, up to {month}")
+    value = format_headline(name, measure["total"]["current"])
     return Stat(measure_label(name), value, note, _records_url(measure, query), change)
 
 

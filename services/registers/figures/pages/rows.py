@@ -121,7 +121,8 @@ def pages(context: Context) -> Pages:
         return show(
             "figures/figure.html",
             title=_title(definition, indicator),
-            value=format_number(page["value"] if page["has_value"] else None),
+            value=format_number(page["value"] if page["has_value"] else None)
+            + (t("小时", "") if args["take"] == "sum:minutes" else ""),
             label=t(*label),
             meaning=t(*meaning),
             first=args["first"],

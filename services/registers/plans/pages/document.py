@@ -257,7 +257,7 @@ def _page(plan: Plan, form: Form, editor: Editor | None) -> Response:
     spans += sorted({*store.plans.long_spans(home["_id"]), span} - {*spans})
     return show(
         "plans/plan.html",
-        state_of=lambda item: format_state(TASKS, item, context),
+        state_of=lambda item: format_state(TASKS, item, plan.context),
         title=t("工作计划", "Work plan"),
         plan=plan,
         form=form,

@@ -54,7 +54,7 @@ class PlanRow(NamedTuple):
     def result(self) -> str:
         """Return the values reached or, without targets, whether the work is done."""
         if self.progress:
-            return format_targets(self.progress, "reached")
+            return targets_cell(self.progress, "reached")
         is_done = self.item["status"] == "done"
         return t("已完成", "Completed") if is_done else t("尚未完成", "Not yet completed")
 
@@ -108,6 +108,14 @@ def join_targets(parts: Iterable[str]) -> str:
 
 def format_targets(targets: Sequence[Progress], attribute: str) -> str:
     """Format an item's goals or reached values, like 40场，10000人次."""
+    return t("，", ", ").join(_target_texts(targets, attribute, is_brief=False))
+
+
+def targets_cell(targets: Sequence[Progress], attribute: str) -> str:
+    return join_targets(_target_texts(targets, attribute, is_brief=not is_download()))
+
+
+def _target_texts(targets: Sequence[Progress], attribute: str, *, is_brief: bool) -> list[str]:
     parts = []
     for progress in targets:
         target, number = progress.target, getattr(progress, attribute)
@@ -118,10 +126,10 @@ def format_targets(targets: Sequence[Progress], attribute: str) -> str:
             parts.append(t(name, f"{target.en}: ") + t(*progress.gap))
         else:
             en = f"{target.en}: {number}{english_unit(progress)}"
-            if not (progress.indicator or is_download()):
+            if is_brief and not progress.indicator:
                 en = agree(f"{number:,} {_COUNTED_NOUNS[progress.name]}", number)
             parts.append(t(name + _quantity(progress, number), en))
-    return join_targets(parts)
+    return parts
 
 
 class Line(NamedTuple):

@@ -14,7 +14,7 @@ from services.registers.plans.cases.items import TASKS
 from services.registers.plans.domain import TARGETS, Progress, suggested_points
 from services.registers.plans.domain.document import Span, visible
 from services.registers.plans.pages.document import HREF
-from services.registers.plans.pages.rows import PlanRow, format_targets, join_targets, plan_rows
+from services.registers.plans.pages.rows import PlanRow, join_targets, plan_rows, targets_cell
 from services.registers.plans.views.document import Plan, plan_url
 from services.registers.replicas.pages import selected_organisation
 from shared.cases.display import Names
@@ -85,7 +85,7 @@ def _table(lines: list[PlanRow], year: int, name: str) -> Table:
         [
             number,
             line.item["title"],
-            format_targets(line.progress, "wanted"),
+            targets_cell(line.progress, "wanted"),
             line.unit,
             t(f"{line.item['last_month']}月底", f"{date(year, line.item['last_month'], 1):%B}"),
             line.result,
@@ -114,8 +114,8 @@ def _with_custom_columns(
 def _with_completion(table: Table, lines: list[PlanRow]) -> Table:
     """Append the completion columns, after those that programs rely on, and the total row."""
     totals = _total_progress(lines)
-    total = ["", t("合计", "Total"), format_targets(totals, "wanted"), "", ""]
-    total.append(format_targets(totals, "reached"))
+    total = ["", t("合计", "Total"), targets_cell(totals, "wanted"), "", ""]
+    total.append(targets_cell(totals, "reached"))
     total += [""] * (len(table.heads) - len(total))
     rates, _ = _completion_cells(totals)
     # One item's surplus does not make up for another's shortfall.
@@ -153,7 +153,7 @@ def _completion_cells(targets: Sequence[Progress]) -> list[str]:
     )
     return [
         join_targets(rates),
-        format_targets([target for target in targets if target.remaining], "remaining"),
+        targets_cell([target for target in targets if target.remaining], "remaining"),
     ]
 
 
@@ -182,7 +182,7 @@ def _assessment(lines: list[PlanRow], year: int, name: str) -> Table:
             number,
             line.item["title"],
             line.item["weight"],
-            format_targets(line.progress, "wanted"),
+            targets_cell(line.progress, "wanted"),
             line.result,
             suggested_points(line.item, line.progress),
             "",

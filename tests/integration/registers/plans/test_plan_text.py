@@ -101,7 +101,7 @@ def test_coordinator_pastes_reviews_and_saves_a_plan_with_targets(office, call, 
     [target] = courtyards["indicator_targets"]
     figure = {"organisation_id": TOWN, "fact": target["indicator"], "paper": "挂牌名单"}
     call("POST", "reported", figure | {"number": 40, "day": "2026-03-31"})
-    assert "40 of 100 households, 60 to go" in office.get(PLAN_PAGE).text
+    office.get(PLAN_PAGE).mustcontain("40 of 100 households", "60 to go")
     call("POST", f"tasks/{courtyards['task_id']}/hand-down", {"organisation_ids": [VILLAGE]})
     [share] = call("GET", f"plans/2026?organisation_id={VILLAGE}").json["items"]
     assert share["indicator_targets"][0].items() >= {"wanted": 100, "reached": None}.items()

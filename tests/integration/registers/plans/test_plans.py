@@ -75,8 +75,8 @@ def test_progress_includes_the_activities_of_assigned_items(
     )
     rows = [" ".join(row.text.split()) for row in page.html.select(".plan-target")]
     assert rows[:2] == [
-        "Sessions held: 2 of 40, 38 to go, 3 including scheduled 11 behind schedule 5% complete",
-        "People reached: 250 of 10000, 9750 to go 3095 behind schedule 2.5% complete",
+        "Sessions held 2 of 40 5% 38 to go 1 scheduled 11 behind schedule",
+        "People reached 250 of 10,000 2.5% 9750 to go 3095 behind schedule",
     ]
     assert "Sessions held: 2 of 40" in page.click("家教巡回报告").html.find(id="progress").text
 
