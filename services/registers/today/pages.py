@@ -6,7 +6,9 @@ from functools import partial
 from flask import Response
 
 from services.registers.context import Context
+from services.registers.figures.domain.figures import period_of
 from services.registers.figures.pages.reported import list_figure_tasks
+from services.registers.figures.pages.rows import ROW_TYPE_LABELS
 from services.registers.replicas.domain import NoOrganisation
 from services.registers.replicas.views import resolve_organisation
 from services.registers.today.cases.committee import list_committee_tasks
@@ -25,6 +27,7 @@ from shared.storage.read_cache import cached_reads
 from shared.web import allow
 
 REPORT = TaskKind("work_report", Bilingual("工作总结", "Work report"), "/desk/report", "file-text")
+_WORK_TYPES = ROW_TYPE_LABELS.keys() - {"organisation"}  # setting up is nothing to report
 
 
 def list_tasks(by: Identity, *, context: Context) -> list[Task]:
@@ -62,6 +65,8 @@ def _list_report_tasks(by: Identity, *, context: Context) -> Iterator[Task]:
     try:
         home = resolve_organisation(None, by, context=context)
     except NoOrganisation:  # not replicated yet, which must not hide the other tasks
+        return
+    if not context.store.lines.has_any(_WORK_TYPES, home["path"], period_of(due.year, due.half)):
         return
     if not context.store.reports.get(home, due.year, due.half)["sent"]:
         zh, en = ("上半年", "the first half of ") if due.half else ("", "")

@@ -159,7 +159,7 @@ def _indicator_row(
         href=f"{URL}/{indicator.key}" if indicator.organisation_id else "",
         details=[
             t(*KINDS[indicator.kind]),
-            t("按记录自动统计", "Counted from records") if reading.recorded else "",
+            t("按记录自动统计", "Counted from records") if is_listable and reading.recorded else "",
             t("保密", "Confidential") if indicator.confidential else "",
             t("已停用", "Retired") if indicator.is_retired else "",
         ],

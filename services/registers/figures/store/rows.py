@@ -257,6 +257,12 @@ class Lines:
     def _aggregate(self, name: str, pipeline: list[Document]) -> list[Document]:
         return aggregate_in_memory(self._collections[name], pipeline)
 
+    def has_any(self, types: Iterable[str], path: str, period: Period) -> bool:
+        """Check whether a subtree has a row of these types in the period."""
+        rows = {"what": {"$in": [*types]}, "day": days_within(*period)}
+        query = {"$and": [rows, self._moves.subtree_filter(path, period)]}
+        return self._collections[COLLECTION].find_one(query, {"_id": 1}) is not None
+
     def last_days(self, keys: Iterable[str]) -> dict[str, str]:
         """Return the latest session or course date for each linked id that has one."""
         id_filter = {"ids": {"$in": [*keys]}}

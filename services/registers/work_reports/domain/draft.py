@@ -184,7 +184,9 @@ class Draft:
         """State the classes among the sessions, since the paragraph on training has them too."""
         if self._value("classes.courses") and self._is_all_training("classes"):
             return [self._t("以上均含培训班", "including classes")]
-        courses = self._clause("classes.courses", "其中培训{}期", "including {} [class|classes]")
+        courses = self._clause(
+            "classes.courses", "其中群众培训班{}期", "including {} [class|classes]"
+        )
         return courses + self._clause("classes.learners", "、{}人次", " for {} learner[s]")
 
     def _period(self) -> str:
@@ -252,6 +254,13 @@ class Draft:
             has_own_target = any(row.name in ("sessions", "people") for row in item.targets)
             if classes == self._value(f"{item.id}.sessions") and not has_own_target:
                 del clauses["sessions"], clauses["guests"]
+            elif (self._value(f"{item.id}.courses") or 0) > classes:
+                note = [
+                    self._t(
+                        "以上场次和受益人次含群众培训班，不含志愿者培训课程。",
+                        "The sessions and people reached exclude volunteers' courses. ",
+                    )
+                ]
             else:
                 note = [
                     self._t(

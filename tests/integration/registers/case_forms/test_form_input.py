@@ -26,8 +26,9 @@ def test_a_target_accepts_chinese_units_and_full_width_digits(
     browser = visitor(app, USER_ID, [("organiser", VILLAGE_PATH)])
     form = browser.get("/desk/tasks/new").forms[0]
     assert not browser.get("/desk/tasks/new").html.select("input[type=number]")
-    for name, value in {**TASK, "first_month": "3月", "people": text}.items():
+    for name, value in {**TASK, "people": text}.items():
         form[name] = str(value)
+    form["first_month"].force_value("3月")  # as typed into the form of earlier releases
     edit_form = form.submit().follow().click("修改").forms[0]
     assert (edit_form["people"].value, edit_form["first_month"].value) == (str(people), "3")
 

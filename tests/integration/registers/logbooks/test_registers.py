@@ -116,6 +116,7 @@ def test_register_notes_which_columns_come_from_check_ins_or_head_counts(
     assert note in page.text
     document = Document(io.BytesIO(page.click("Word").body))
     assert document.tables[0].rows[-1].cells[0].paragraphs[0].text == note
+    assert "参训人次按签到或补录人数统计" in page.goto("/desk/registers/courses").text
 
 
 def test_organiser_selects_the_columns_of_a_layout(app: Flask, visitor: Any) -> None:

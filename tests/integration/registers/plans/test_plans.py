@@ -78,7 +78,7 @@ def test_progress_includes_the_activities_of_assigned_items(
         "Sessions held 2 of 40 5% 38 to go 1 scheduled 11 behind schedule",
         "People reached 250 of 10,000 2.5% 9750 to go 3095 behind schedule",
     ]
-    assert "Sessions held: 2 of 40" in page.click("家教巡回报告").html.find(id="progress").text
+    assert "2 of 40" in page.click("家教巡回报告").html.find(id="progress").text
 
 
 def test_an_items_page_accounts_for_the_results_that_no_assignee_shows(

@@ -60,6 +60,13 @@ def test_start_page_lists_the_report_until_it_is_submitted(
     assert not browser.get(PART).text
 
 
+def test_no_report_is_asked_for_a_period_without_records(
+    app: Flask, visitor: Any, clock: SettableClock
+) -> None:
+    clock.now = datetime(2025, 7, 1, 4, tzinfo=UTC)
+    assert not visitor(app, "0" * 24, [("coordinator", TOWN_PATH)]).get(PART).text
+
+
 def test_report_days_setting_needs_two_valid_dates(monkeypatch: pytest.MonkeyPatch) -> None:
     for wrong in ("07-10", "07-32,01-10", "July,January"):
         monkeypatch.setenv("REPORT_DAYS", wrong)
