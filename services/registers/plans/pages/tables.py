@@ -144,10 +144,16 @@ def _total_progress(lines: list[PlanRow], *, only_unmet: bool = False) -> list[P
 
 
 def _completion_cells(targets: Sequence[Progress]) -> list[str]:
-    """Return the rates, each with its target's name if that is unclear, and what remains."""
-    is_named = len(targets) > 1 and (is_download() or any(row.indicator for row in targets))
+    """Return the rates, each with its target's name if there are several, and what remains."""
     rates = (
-        (t(row.target.zh, f"{row.target.en}: ") if is_named else "")
+        (
+            t(
+                row.target.zh,
+                f"{row.target.en}: " if row.indicator or is_download() else f"{row.name} ",
+            )
+            if targets[1:]
+            else ""
+        )
         + (f"{row.percent:g}%" if row.has_value else "–")
         for row in targets
     )
