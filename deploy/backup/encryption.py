@@ -85,7 +85,7 @@ def decrypt_blocks(
 
 
 def key_fingerprint(key: bytes) -> str:
-    """Return a fingerprint that identifies the key. Never log it: see keys/sealing.py."""
+    """Return a fingerprint that identifies the key. Never log it: see backup/sealing.py."""
     return hashlib.sha256(b"kindhours backup" + key).hexdigest()[:16]
 
 

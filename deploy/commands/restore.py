@@ -27,11 +27,11 @@ from deploy.backup.post_restore import (
 from deploy.backup.progress_bar import phase
 from deploy.backup.restored_keys import revoke_restored_keys
 from deploy.backup.restored_senders import HELD, describe_senders, hold_messages, pause_endpoints
+from deploy.backup.sealing import is_sealed, unseal
 from deploy.backup.settings import backup_folder
 from deploy.commands import migrate
 from deploy.declare import delete_queues
 from deploy.keys import secret_store
-from deploy.keys.sealing import is_sealed, unseal
 from deploy.keys.secrets_file import MAX_BYTES, parse_secrets
 from deploy.local.discovery import STATE
 from deploy.local.processes import StartFailed

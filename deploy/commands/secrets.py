@@ -6,10 +6,11 @@ from typing import BinaryIO
 
 import click
 
+from deploy.backup import sealing
 from deploy.backup.encryption import Unreadable, read_header
 from deploy.backup.settings import backup_folder
 from deploy.backup.writer import open_atomic
-from deploy.keys import sealing, secret_store
+from deploy.keys import secret_store
 from deploy.keys.secrets_file import MAX_BYTES, format_secrets
 from deploy.local.discovery import database_of
 from shared.health import store, stored_secrets

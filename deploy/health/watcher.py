@@ -9,9 +9,9 @@ import pymongo
 from pymongo.errors import PyMongoError
 
 from deploy.backup.schedule import Schedule
+from deploy.backup.sealing import seal
 from deploy.health.probes import PROBES, Installation, database_fault, run_checks
 from deploy.keys import secret_store
-from deploy.keys.sealing import seal
 from deploy.verify.schedule import CheckSchedule
 from services.volunteers.secrets_file.store import Offer, load_offer, save_offer
 from shared.health import store, stored_secrets

@@ -23,12 +23,12 @@ from click.testing import CliRunner
 
 from deploy.admin.own_office import is_own_office
 from deploy.backup.schedule import Schedule
+from deploy.backup.sealing import seal
 from deploy.cli import main
 from deploy.commands import restore
 from deploy.county.waiting import wait_for
 from deploy.demo.temporary_stack import DemoStack
 from deploy.keys import secret_store
-from deploy.keys.sealing import seal
 from deploy.keys.secrets_file import parse_secrets
 from deploy.local.keys import load_or_generate
 from deploy.local.processes import Process

@@ -1,1 +1,1 @@
-"""The download of the sealed secrets (deploy/keys/sealing.py), which this service cannot open."""
+"""The download of the sealed secrets (deploy/backup/sealing.py), which this service cannot open."""

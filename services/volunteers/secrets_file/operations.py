@@ -1,6 +1,5 @@
 """Give the sealed file to an administrator of the top organisation, who authenticates again."""
 
-
 from services.volunteers.accounts.operations.passwords import confirm_password
 from services.volunteers.accounts.operations.second_factors import check_one_time_code
 from services.volunteers.accounts.operations.sessions import build_identity

@@ -199,7 +199,8 @@ def _assessment(lines: list[PlanRow], year: int, name: str) -> Table:
         for number, line in enumerate(lines, 1)
     ]
     weight, proposed = _total_points(lines)
-    total = ["", table_label("合计", "Total", exported="Together"), weight, "", "", proposed]
+    label = table_label("合计", "Total", exported="Together")
+    total: list[str | float | None] = ["", label, weight, "", "", proposed]
     total += [""] * (len(heads) - len(total))
     title = table_label(
         f"{name}{year}年目标管理考核表",
