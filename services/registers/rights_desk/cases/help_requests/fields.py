@@ -116,7 +116,8 @@ LAYOUT = Layout(
     ),
     badges=("category",),
     subtitle=("channel", "organisation_id"),
-    rank=by_urgency,
+    # A new request has the latest deadline, but nobody has judged its danger yet.
+    rank=lambda case: 0 if case["status"] == "open" else by_urgency(case),
     lead=("story", "dangers", "wants", "keep_from", "contact_note", "conclusion"),
     # The questions about danger and who must not know are never folded.
     form_groups=(
