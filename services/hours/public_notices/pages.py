@@ -39,7 +39,7 @@ class ObjectionPages(CasePages):
         summarised = [row["path"] for row in chosen] or paths
         return {
             "title": t("公示与异议", "Public notices"),
-            "summary": summarise_notice(summarised, context=self._service),
+            "public_notice": summarise_notice(summarised, context=self._service),
             "notice_href": f"{HREF}?organisation_id={first['_id']}" if first else "",
         }
 
