@@ -79,9 +79,7 @@ def pages(context: Context) -> Pages:
             organisation=home,
             is_whole_scope=is_whole_scope,
             stats=[
-                _month_stat(
-                    "hours", t("本月时长（小时）", "Hours this month"), numbers.hours, href
-                ),
+                _month_stat("hours", t("本月时长", "Hours this month"), numbers.hours, href),
                 _month_stat(
                     "volunteers", t("本月参与志愿者", "Active volunteers"), numbers.volunteers, href
                 ),

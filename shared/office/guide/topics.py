@@ -3,7 +3,7 @@
 import re
 from typing import NamedTuple
 
-from shared.office.guide.sources import page_href, sections_of
+from shared.office.guide.sources import CONTENTS, page_href, sections_of
 
 
 class Topic(NamedTuple):
@@ -13,7 +13,7 @@ class Topic(NamedTuple):
 
 
 TOPICS = {
-    "/office": Topic("today"),
+    "/office": Topic(CONTENTS),
     "/office/search": Topic("search"),
     "/office/schedule": Topic("fill-a-shift"),
     "/office/schedule/sheet": Topic("schedule", "Duty sheet"),
