@@ -66,6 +66,13 @@
     showCurrent();
   });
 
+  /* A confirmation may open below the screen's edge, or behind the bottom menu. */
+  all(".ask-once > summary").forEach(function (summary) {
+    summary.addEventListener("click", function () {
+      window.setTimeout(function () { summary.parentNode.scrollIntoView({ block: "nearest" }); }, 0);
+    });
+  });
+
   /* A confirmation's Cancel button closes it. */
   all(".ask-once [data-cancel]").forEach(function (button) { button.hidden = false; });
   document.addEventListener("click", function (event) {
