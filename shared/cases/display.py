@@ -448,7 +448,7 @@ class CaseDisplay:
             if state and (state["met_at"] or self._case.get("next_due")):
                 is_late = (state["met_at"] or words.now()) > state["due"]
                 if state["met_at"]:
-                    note = t("逾期完成", "Met late") if is_late else t("按期完成", "Met")
+                    note = t("逾期处理", "Handled late") if is_late else t("按期处理", "Handled")
                 else:
                     note = t("已逾期", "Overdue") if is_late else t("待办", "Pending")
                 tone = "danger" if is_late else "success" if state["met_at"] else "warning"

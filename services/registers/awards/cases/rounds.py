@@ -19,11 +19,19 @@ from shared.cases import (
     Layout,
     Transition,
 )
+from shared.cases.context import Record
 from shared.cases.refusals import FieldMissing
 
 _ON_CERTIFICATE = ("title", "level", "awarded_by", "approval", "until")
 _IN_NOTICE = ("title", "level", "awarded_by", "approval", "notice_days")
 MIN_NOTICE_DAYS = 5
+
+
+def _stage(award_round: Record, context: Context) -> tuple[str, str] | None:
+    last_day = award_round.get("nominate_by")
+    if ROUNDS.state_of(award_round) == "open" and last_day and str(last_day) < str(context.today):
+        return "推荐已截止", "Nominations closed"
+    return None
 
 
 def _validate(change: CaseChange) -> None:
@@ -87,11 +95,8 @@ ROUNDS = CaseType(
     "awards",
     noun=("评选项目", "award round"),
     description=(
-        "推荐、逐级审核、资格审查、公示、授予。评选项目的名称和条件对外公开。",
-        (
-            "Nominations are reviewed at each level, vetted and published before the award. "
-            "A round's title and rules are public."
-        ),
+        "评选项目的名称和条件对外公开。",
+        "A round's title and rules are public.",
     ),
     policy=RoundPolicy(create_role="coordinator", read_role="organiser"),
     editable=True,
@@ -193,6 +198,7 @@ ROUNDS = CaseType(
     ),
     list_fields=("title", "level", "places", "nominate_by"),
     states={"open": ("进行中", "Open"), "done": ("已结束", "Closed")},
+    stage=_stage,
     layout=Layout(
         columns=(
             "title",

@@ -91,7 +91,7 @@ def asks_label(asks: Asks, *, is_assignment: bool) -> str:
     """Say briefly what a notice asks for."""
     parts = (
         (is_assignment, t("工作事项", "Plan item")),
-        (asks["indicators"], t("指标", "Indicators")),
+        (asks["indicators"], t("统计数据", "Indicators")),
         (asks["columns"], t("表格", "Table")),
         (asks["needs_file"], t("文件", "File")),
         (asks["report"], report_label(asks["report"]) if asks["report"] else ""),

@@ -161,7 +161,7 @@ PROJECTS: CaseType = CaseType(
             "organisation_id",
             "yuan",
             ListColumn(
-                "spent", ("项目支出（元）", "Expenses (yuan)"), load=_spending_cells, is_number=True
+                "spent", ("支出（元）", "Expenses (yuan)"), load=_spending_cells, is_number=True
             ),
             "ends",
             "status",
