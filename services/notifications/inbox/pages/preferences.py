@@ -90,7 +90,6 @@ def pages(store: Store) -> Pages:
             "inbox/alerts.html",
             is_held=restore_hold.is_held(store.database),
             sms_enabled=SMS in store.sending.channels(),
-            is_staff=current().has("coordinator"),
             has_failed=has_failed_sms(store.alerts.get(current().volunteer_id)),
             has_phone=bool(store.phones.get_number(current().volunteer_id)),
         )

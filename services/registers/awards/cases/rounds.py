@@ -89,7 +89,7 @@ def _close(change: CaseChange) -> None:
 _text = partial(CaseField, required=False, maximum=100)
 _number = partial(CaseField, kind="number", required=False, blank=None, minimum=1)
 _flag = partial(CaseField, kind="yes", required=False, blank=False)
-ROUNDS = CaseType(
+ROUNDS: CaseType = CaseType(
     "award",
     ("评选表彰", "Awards"),
     "awards",
