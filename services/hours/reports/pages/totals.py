@@ -16,7 +16,6 @@ from services.hours.statistics.views import (
     totals_by_organisation,
 )
 from services.hours.time_credits.views import organisation_wallets
-from shared.language.english import agree
 from shared.office.overview.api import OverviewArgs
 from shared.office.overview.cache import FigureCache
 from shared.office.overview.display import Stat, measure_label
@@ -48,10 +47,7 @@ class Breakdown(NamedTuple):
 
     @property
     def bars(self) -> list[tuple[str, int, str]]:
-        return [
-            (row.label, row.minutes, t("{:,.1f}小时", "{:,.1f} h").format(row.minutes / 60))
-            for row in self.rows
-        ]
+        return [(row.label, row.minutes, _format_hours(row.minutes)) for row in self.rows]
 
 
 class Totals(NamedTuple):
@@ -78,6 +74,7 @@ def pages(context: OfficeContext) -> Pages:
             title=t("时长统计", "Totals"),
             totals=key and _load_totals(key, year, cache, context),
             can_export=by.has("coordinator"),
+            format_hours=_format_hours,
             units=units,
             form=Form({"organisation_id": key, "year": year}),
             years=[(choice, str(choice)) for choice in years_to_review(context.today, year)],
@@ -131,6 +128,10 @@ def _load_totals(key: str, year: int, cache: FigureCache, context: OfficeContext
     )
 
 
+def _format_hours(total_minutes: int) -> str:
+    return t("{:,.1f}小时", "{:,.1f} h").format(total_minutes / 60)
+
+
 def _row(label: str, sums: Statistics) -> Row:
     return Row(label, sums["minutes"], sums["back_minutes"], [f"{sums['attendances']:,}"])
 
@@ -161,7 +162,7 @@ def _stats(statistics: Statistics, last_year: Statistics, overview_url: str) -> 
     year, registered = statistics["year"] - 1, statistics["registered"]
     hours = attendances = t(f"{year}年无数据", f"No figure for {year}")
     if last_year["minutes"]:
-        before = minutes(last_year["minutes"])
+        before = _format_hours(last_year["minutes"])
         hours = t(f"{year}年全年 {before}", f"{before} in all of {year}")
     if count := last_year["attendances"]:
         attendances = t(f"{year}年全年 {count:,}人次", f"{count:,} in all of {year}")
@@ -170,13 +171,14 @@ def _stats(statistics: Statistics, last_year: Statistics, overview_url: str) -> 
         "imported_minutes": t("本年含导入{}", "includes {} imported"),
     }
     notes = [
-        text.format(minutes(statistics[key])) for key, text in parts.items() if statistics.get(key)
+        text.format(_format_hours(statistics[key]))
+        for key, text in parts.items()
+        if statistics.get(key)
     ]
-    kinds = sum(bool(row["activities"]) for row in statistics["by_kind"])
     return [
         Stat(
             measure_label("hours"),
-            minutes(statistics["minutes"]),
+            _format_hours(statistics["minutes"]),
             " · ".join([*notes, hours]),
             overview_url,
         ),
@@ -190,9 +192,7 @@ def _stats(statistics: Statistics, last_year: Statistics, overview_url: str) -> 
         Stat(
             measure_label("activities"),
             f"{statistics['activities']:,}",
-            t(f"共{kinds}类，不含走访", agree(f"{kinds} type[s], without visits", kinds))
-            if kinds
-            else "",
+            t("不含走访", "Without visits"),
         ),
     ]
 

@@ -47,7 +47,7 @@ def build_duty_tasks(duties: Sequence[Duty], by: Identity, context: Context) -> 
             actions = [Action(t("核查", "Check"), href)] if duty.kind == CHECK else None
         else:
             details, actions = [t("等待其他同事办理", "Waiting for a colleague")], ()
-        details += [unit, _time_left(duty)]
+        details += [unit, _overdue_note(duty) if duty.late else None]
         yield kind.task(duty.about, title, *details, href=href, actions=actions, due=duty.due)
 
 
@@ -85,13 +85,11 @@ def _subject(duty: Duty, name: str) -> str:
     return t(f"{name}申请更正时长", f"{name} asks for a correction")
 
 
-def _time_left(duty: Duty) -> str:
+def _overdue_note(duty: Duty) -> str:
     days = abs(duty.left)
-    if duty.late and not days:
+    if not days:
         return t("已超过法定期限", "past the legal deadline")
-    if duty.late:
-        return t(f"已超期{days}个工作日", agree(f"{days} working day[s] overdue", days))
-    return t(f"还有{days}个工作日", agree(f"{days} working day[s] left", days))
+    return t(f"已超期{days}个工作日", agree(f"{days} working day[s] overdue", days))
 
 
 def _href(duty: Duty) -> str:

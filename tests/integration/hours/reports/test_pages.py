@@ -33,7 +33,7 @@ def test_annual_report_shows_totals_and_tables(office_site: OfficeSite) -> None:
         for stat in page.html.select(".stat")
     }
     figures |= {row.dt.text: row.dd.text.strip() for row in page.html.select(".panel dl > div")}
-    assert (figures["Hours"], figures["Attendances"]) == ("4 h 56 min", "2")
+    assert (figures["Hours"], figures["Attendances"]) == ("4.9 h", "2")
     assert (figures["Active volunteers"], figures["Registered volunteers"]) == ("1", "4")
     rows = {
         name: [
@@ -43,9 +43,9 @@ def test_annual_report_shows_totals_and_tables(office_site: OfficeSite) -> None:
         for name in ("months", "kinds", "units")
     }
     # Hours and attendances. Back-entries get a column once there are any.
-    assert rows["months"] == [[month, "2 h 28 min", "1"] for month in ("May", "Jun")]
-    assert [row[1:3] for row in rows["kinds"]] == [["4 h 56 min", "2"]]
-    assert ["镇", "4 h 56 min", "2"] in rows["units"]
+    assert rows["months"] == [[month, "2.5 h", "1"] for month in ("May", "Jun")]
+    assert [row[1:3] for row in rows["kinds"]] == [["4.9 h", "2"]]
+    assert ["镇", "4.9 h", "2"] in rows["units"]
     assert (
         "No hours or activities for this year yet"
         in office_site.open().get("/office/reports?year=2025").text
