@@ -9,6 +9,8 @@ from shared.cases.pages import CasePages
 MAX_UNGROUPED_FIELDS = 9
 COMPUTED_LEADS = ("/desk/pairings",)
 """The pages whose ``detail_context`` supplies the lead."""
+FACTS_ONLY = ("/desk/committee-terms", "/desk/members", "/desk/screenings")
+"""The records of a few facts, which have no need, problem or progress to lead with."""
 
 
 def missing_declarations(app: Flask) -> list[str]:
@@ -25,7 +27,7 @@ def missing_declarations(app: Flask) -> list[str]:
         declared = {
             "columns": layout.columns or page_class.list_page is not CasePages.list_page,
             "lead": layout.lead
-            or pages.url in COMPUTED_LEADS
+            or pages.url in COMPUTED_LEADS + FACTS_ONLY
             or (has_own_page and "lead" in blocks),
             "form groups": layout.form_groups or is_short or has_own_form,
         }
