@@ -151,8 +151,11 @@ class ConfirmationMissing(Invalid):
 class PublicationNotConsented(Conflict):
     """Raised when publishing without the nominee's separate consent."""
 
-    zh = "被推荐对象尚未单独同意公开，不能公示。"
-    en = "The nominee has not consented to publication."
+    zh = "被推荐对象尚未单独同意公开，不能公示。请其本人点“同意公开”，或在“更多”中登记书面同意。"
+    en = (
+        "The nominee has not consented to publication. "
+        "Ask them to consent online, or record written consent under More."
+    )
 
 
 class TitleAlreadyHeld(Conflict):

@@ -13,7 +13,7 @@ _PATH = "/office/activities/kiosks"
 _BADGES = {
     "waiting": (Bilingual("待配对", "Waiting to be paired"), "warning"),
     "expired": (Bilingual("配对码已过期", "Pairing code expired"), "secondary"),
-    "active": (Bilingual("使用中", "In use"), "success"),
+    "active": (Bilingual("已配对", "Paired"), "success"),
     "paused": (Bilingual("阵地已停用", "Venue out of use"), "warning"),
     "revoked": (Bilingual("已停用", "Revoked"), "secondary"),
 }

@@ -143,7 +143,7 @@ def rule_inputs(
 
 
 def _rule_input(key: str, current_values: Mapping[str, Any]) -> RuleInput:
-    unit, name, meaning = RULES[key]
+    unit, name, meaning, hint = RULES[key]
     value = format_rule_value(key, current_values[key]) if key in current_values else "—"
     if (number := current_values.get(key)) is not None and unit == labels.MINUTES:
         value = t(f"{number}分钟", f"{number} min")  # in the unit that the field asks for
@@ -153,7 +153,7 @@ def _rule_input(key: str, current_values: Mapping[str, Any]) -> RuleInput:
         key,
         name,
         label=f"{name}{_UNIT_NOTES.get(unit, '')}",
-        meaning=meaning,
+        meaning=Bilingual(meaning.zh + hint.zh, f"{meaning.en} {hint.en}") if hint else meaning,
         current=value,
         options=list(_OPTIONS.get(unit, {}).items()),
         is_multiline=unit == labels.WEIGHTS,

@@ -34,6 +34,7 @@ class RuleLabel(NamedTuple):
     unit: str
     name: Bilingual
     meaning: Bilingual
+    input_hint: Bilingual | None = None
 
 
 RULES: dict[str, RuleLabel] = {
@@ -57,46 +58,47 @@ RULES: dict[str, RuleLabel] = {
         MINUTES,
         Bilingual("计时单位", "Rounding interval"),
         Bilingual(
-            "每次服务的时长取这个分钟数的整数倍；1 表示不取整。",
-            "Time is credited in multiples of this many minutes. 1 means no rounding.",
+            "每次服务的时长取这个分钟数的整数倍。",
+            "Time is credited in multiples of this many minutes.",
         ),
+        Bilingual("1 表示不取整。", "1 means no rounding."),
     ),
     "rounding": RuleLabel(
         ROUNDING,
         Bilingual("取整方式", "Rounding"),
         Bilingual(
-            "不足一个计时单位时，向下取整还是就近取整。",
-            "Whether time is rounded down or to the nearest interval.",
+            "仅在计时单位大于1分钟时适用。",
+            "Applies only if the interval is longer than a minute.",
         ),
     ),
     "minimum_share": RuleLabel(
         PERCENT,
         Bilingual("最低到场比例", "Minimum attendance"),
         Bilingual(
-            "在场时间低于场次时长的该比例时不计时；0 表示不要求。",
-            "The share of a shift a volunteer must attend to earn hours. 0 means no minimum.",
+            "在场时间低于场次时长的该比例时不计时。",
+            "The share of a shift a volunteer must attend to earn hours.",
         ),
+        Bilingual("0 表示不要求。", "0 means no minimum."),
     ),
     "break_after": RuleLabel(
         MINUTES,
         Bilingual("连续服务时限", "Deduct a break after"),
         Bilingual(
-            "连续服务超过这个时长，扣除一次休息。",
-            "One break is deducted from continuous service longer than this.",
+            "设有休息时长的，连续服务超过此时限扣除一次。",
+            "If a break length is set, it is deducted once from service longer than this.",
         ),
     ),
     "break_minutes": RuleLabel(
         MINUTES,
         Bilingual("休息时长", "Break length"),
-        Bilingual("扣除的休息时长；0 表示不扣。", "The time deducted. 0 means none."),
+        Bilingual("扣除的休息时长。", "The time deducted."),
+        Bilingual("0 表示不扣。", "0 means none."),
     ),
     "travel_minutes": RuleLabel(
         MINUTES,
         Bilingual("路途时间", "Travel time"),
-        Bilingual(
-            "每次服务另加的路途分钟数；0 表示路途不计时。",
-            "Minutes added to each attendance for travel. 0 means none.",
-        ),
+        Bilingual("每次服务另加的路途分钟数。", "Minutes added to each attendance for travel."),
+        Bilingual("0 表示路途不计时。", "0 means none."),
     ),
     "day_limit": RuleLabel(
         MINUTES,
@@ -118,9 +120,10 @@ RULES: dict[str, RuleLabel] = {
         DAYS,
         Bilingual("公示期", "Public notice period"),
         Bilingual(
-            "时长公示的工作日数，期满无异议后计入时间币；0 表示不公示。",
-            "How long hours are on public notice before earning time credits. 0 means no notice.",
+            "时长公示的工作日数，期满无异议后计入时间币。",
+            "How long hours are on public notice before earning time credits.",
         ),
+        Bilingual("0 表示不公示。", "0 means no notice."),
     ),
     "recording_days": RuleLabel(
         DAYS,
@@ -159,9 +162,10 @@ RULES: dict[str, RuleLabel] = {
         HOURS,
         Bilingual("时间币上限", "Maximum wallet balance"),
         Bilingual(
-            "个人时间币余额上限，超出部分捐入组织公益池；0 表示不设上限。",
-            "Credits above this balance go to the organisation's pool. 0 means no limit.",
+            "个人时间币余额上限，超出部分捐入组织公益池。",
+            "Credits above this balance go to the organisation's pool.",
         ),
+        Bilingual("0 表示不设上限。", "0 means no limit."),
     ),
     "redeem_from": RuleLabel(
         HOURS,
@@ -171,10 +175,8 @@ RULES: dict[str, RuleLabel] = {
     "expire_months": RuleLabel(
         MONTHS,
         Bilingual("时间币有效期", "Time credit expiry"),
-        Bilingual(
-            "时间币自入账起的有效月数；0 表示长期有效。",
-            "Months until time credits expire. 0 means they never expire.",
-        ),
+        Bilingual("时间币自入账起的有效月数。", "Months until time credits expire."),
+        Bilingual("0 表示长期有效。", "0 means they never expire."),
     ),
     "stars": RuleLabel(
         STARS,

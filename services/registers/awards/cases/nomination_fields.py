@@ -201,7 +201,7 @@ LAYOUT = Layout(
     ),
     heading=("name",),
     subtitle=("honour", "organisation_id"),
-    lead=("deeds", "reviews"),
+    lead=("deeds", "minutes", "reviews"),
     omitted=("nominee_type",),
     form_groups=(
         FormGroup(

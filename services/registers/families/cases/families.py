@@ -425,8 +425,10 @@ PAIRINGS = CaseType(
                 load=lambda pairings, _, context: helper_cells(pairings, context),
             ),
             "organisation",
-            _LAST_SEEN_COLUMN,
-            _NEXT_VISIT_COLUMN,
+            ListColumn(
+                "last_seen", ("本结对上次走访", "Pairing's last visit"), value=_last_seen_cell
+            ),
+            ListColumn("next_due", ("本结对下次走访", "Pairing's next visit")),
             "status",
         ),
         summary=(

@@ -279,9 +279,11 @@ class PairingPages(CarePages):
             for visitor in (Visitor(key, self.context) for key in ids):
                 error = visitor.obstacle(case)
                 text = error().text(language()) if error else t("可以走访", "Cleared to visit")
-                # The number shows which of two namesakes can read the family's address.
-                label = " ".join(visitor.person.get(key) or "" for key in ("name", "number"))
-                rows.append(DetailRow(label, text))
+                # The number shows which of two namesakes is about to be cleared.
+                name = visitor.person.get("name") or ""
+                if error and (number := visitor.person.get("number")):
+                    name += t(f"（志愿者编号 {number}）", f" (volunteer number {number})")
+                rows.append(DetailRow(t("志愿者", "Volunteer"), name + t("：", ": ") + text))
             if case["has_children"] and not ids:
                 rows.append(DetailRow(t("队员", "Members"), VisitorsNotNamed().text(language())))
         extra = {"lead": lead, "extra_rows": rows, "extra_title": t("走访人员", "Visitors")}

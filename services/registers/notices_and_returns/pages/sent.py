@@ -37,6 +37,7 @@ class RecipientRow:
     badges: list[labels.Badge]
     details: str
     cells: list[str]
+    needs_call: bool
 
 
 def recipient_rows(tally: Tally, grid: sheets.Grid, *, only_missing: bool) -> list[RecipientRow]:
@@ -47,6 +48,7 @@ def recipient_rows(tally: Tally, grid: sheets.Grid, *, only_missing: bool) -> li
             labels.badges_of(standing),
             " · ".join(_details(line)),
             [sheets.format_cell(value, is_included=bool(standing.included_in)) for value in values],
+            standing.is_missing and not line.has_coordinator,
         )
         for line, values in zip(tally.lines, grid.rows, strict=True)
         if (standing := line.standing).is_missing or not only_missing
