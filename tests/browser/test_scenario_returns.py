@@ -22,7 +22,7 @@ def test_a_coordinator_asks_for_a_table_and_sees_the_sum(
 
         rows = page.locator("#recipients tbody tr")
         rows.filter(has_text=words("没有妇联干部账号", "No coordinator")).first.get_by_role(
-            "link"
+            "link", name=words("代录报送", "Record their answer")
         ).click()
         page.get_by_label("Books").fill("1.2万")
         assert page_checks.layout(page) == []
