@@ -269,7 +269,7 @@ class PairingPages(CarePages):
 
     def detail_context(self, case: CaseView) -> dict[str, Any]:
         """Lead with the helper, and state who may visit. Volunteers see only their own line."""
-        rows, lead = [], []
+        rows, lead, helper = [], [], ""
         if case.has_content:
             helper = helper_cells([case], self.context)[case["_id"]].text
             lead.append(DetailRow(t("结对安排", "Arrangement"), describe_pairing(case, helper)))
@@ -287,7 +287,11 @@ class PairingPages(CarePages):
             if case["has_children"] and not ids:
                 rows.append(DetailRow(t("队员", "Members"), VisitorsNotNamed().text(language())))
         extra = {"lead": lead, "extra_rows": rows, "extra_title": t("走访人员", "Visitors")}
-        return super().detail_context(case) | extra | {"members": self._members(case)}
+        return (
+            super().detail_context(case)
+            | extra
+            | {"members": self._members(case), "helper": helper}
+        )
 
     def _members(self, case: CaseView) -> list[TeamMember] | None:
         """List a whole team's members for those who decide on them, the waiting ones first."""
