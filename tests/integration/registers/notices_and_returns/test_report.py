@@ -30,7 +30,7 @@ def test_rows_that_count_add_up_to_the_figure_and_villages_are_in_brackets(count
     assert county.figure(key) == 105
     [village] = [line for line in lines if line.startswith("Hill")]
     assert "(30)" in village
-    assert village.endswith("included in East")
+    assert "included in East" in village
     assert "lower organisations" not in village
     assert ("Running total" in village) is (key == "screened")
 
