@@ -122,8 +122,8 @@ LAYOUT = Layout(
     # The questions about danger and who must not know are never folded.
     form_groups=(
         FormGroup(
-            ("诉求、住址和联系注意事项", "Help wanted, address and precautions"),
-            ("wants", "contact_note", "address", "sex", "age"),
+            ("求助人和联系方式", "Person and contact details"),
+            ("name", "phone", "safe_contact", "contact_note", "address", "sex", "age", "wants"),
         ),
         FormGroup(
             ("禁止查看本记录的账号和组织", "Accounts and organisations to exclude"),
