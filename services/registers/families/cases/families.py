@@ -425,9 +425,7 @@ PAIRINGS = CaseType(
                 load=lambda pairings, _, context: helper_cells(pairings, context),
             ),
             "organisation",
-            ListColumn(
-                "last_seen", ("本结对上次走访", "Pairing's last visit"), value=_last_seen_cell
-            ),
+            ListColumn("last_seen", ("本结对最近见面", "Pair last met"), value=_last_seen_cell),
             ListColumn("next_due", ("本结对下次走访", "Pairing's next visit")),
             "status",
         ),
