@@ -68,7 +68,7 @@ def test_archive_holds_plans_reports_registers_projects_and_awards(
     root = unpack(first, tmp_path)
     texts = {item["title"]: item_text(root, item) for item in catalogue(root)}
     for title, expected in (
-        ("工作计划", "计划40，完成0"),
+        ("工作计划", "计划40场，完成0场"),
         ("上半年工作总结", "2026-10-13"),
         ("未报送稿", "选树先进个人1人次"),
         ("项目台账", "春蕾课堂"),
