@@ -183,7 +183,8 @@ def test_office_to_do_list_shows_pending_work(service: ActivitiesService, browse
     for person in service.put_volunteers(2):
         service.sign_up(activity["shifts"][0]["shift_id"], person)
     result_page = browser.get(part)
-    assert "李000" in result_page.click("2人申请参加").text
+    result_page.mustcontain("2人申请参加")
+    result_page.click("查看全部申请").mustcontain("李000", "李001")
     form_posting_to(browser.get(page.request.path), "/decide").submit()
     service.clock.advance(hours=100)
     later = browser_for(service, ORGANISER, [("coordinator", PATHS[COUNTY])]).get(part).text
