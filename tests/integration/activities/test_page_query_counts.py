@@ -6,6 +6,7 @@ from typing import Any
 
 import pytest
 
+from services.activities.sign_ups.store.count_cache import CountCache
 from services.activities.sign_ups.store.roster_query import RosterQuery
 from services.activities.store import Store
 from shared.ids import id_from
@@ -110,18 +111,22 @@ def test_volunteer_pages_read_few_documents(crowd: ShiftScenario, take_reads: An
         assert sum(operation.get("docsExamined", 0) for operation in done) <= _MAX_DOCUMENTS, path
 
 
-def test_organiser_pages_read_few_documents(crowd: ShiftScenario, take_reads: Any) -> None:
-    """The first request fills the count cache, which may expire before one of the next two."""
+def test_organiser_pages_read_few_documents(
+    crowd: ShiftScenario, take_reads: Any, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    """The first request fills the count cache, and the second is measured."""
+    # These caches expire by the real clock, which would add reads on a slow machine.
+    monkeypatch.setattr(
+        CountCache, "_clock", property(lambda _: crowd.service.clock), raising=False
+    )
+    monkeypatch.setattr("shared.web.format_guard.CHECK_SECONDS", 3600)
     browser = organiser_browser(crowd.service)
     for path in ORGANISER_PAGES:
         url = path.format(activity=crowd.activity_id, shift=crowd.shift_id)
         browser.get(url)
         take_reads()
-        attempts = []
-        for _ in range(2):
-            browser.get(url)
-            attempts.append(take_reads())
-        done = min(attempts, key=len)
+        browser.get(url)
+        done = take_reads()
         assert 0 < len(done) <= _MAX_COMMANDS, (path, [operation["command"] for operation in done])
         if "q=" not in url:
             assert sum(operation.get("docsExamined", 0) for operation in done) <= _MAX_KEYS, path

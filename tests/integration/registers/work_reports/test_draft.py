@@ -254,7 +254,7 @@ def test_a_running_item_is_behind_and_a_completed_one_has_missed(call, clock, it
     assert "尚差1场" in rows["missed"]["text"]
     assert "2场（去年全年1场）" in rows["held"]["text"]
     page = visitor(app, "0" * 24, [("coordinator", VILLAGE_PATH)]).get(f"/desk/tasks/{item}")
-    page.mustcontain("66.6%", "尚差1场")
+    page.mustcontain("<span>66.6%</span>", "尚差1场")
 
 
 @pytest.mark.system
