@@ -24,6 +24,6 @@ def text_of_item(blocks: Sequence[TextBlock], item: Mapping[str, Any]) -> str:
 
 def _belongs_to(head: TextBlock, block: TextBlock) -> bool:
     if block["level"]:
-        return 0 < head["level"] < block["level"]
+        return (block["is_run_in"] or head["level"] > 0) and head["level"] < block["level"]
     is_text = block["kind"] == "prose" or bool(block["rows"])
     return is_text and (head["kind"] == "heading" or not block["item_ids"])

@@ -5,6 +5,7 @@ from collections.abc import Iterable
 from typing import NamedTuple
 
 from services.registers.plans.domain.outline import TargetProposal
+from services.registers.plans.domain.outline_text import has_chinese, mask_quotes
 
 _TRAINING = re.compile("培训|轮训|学员|course|train", re.IGNORECASE)
 _VOLUNTEERS = re.compile("志愿者|volunteer", re.IGNORECASE)
@@ -13,7 +14,19 @@ _ABOUT = re.compile("宣传|宣讲|讲座|培训|志愿者")  # 两癌筛查宣�
 _LEVEL = re.compile("达到|保持|稳定在|(?:提[高升]|发展|增加|扩大)[到至]")
 _NOISE = re.compile(r"[“”\"'‘’\s]")
 _NAME_ENDING = re.compile("[(（].*|(?<=..)(?:[人户场次个总]?数量?|金额|总额)$")
-_BEFORE_NAME = re.compile("^(?:.*(?:建成|新建|创建|期间|前夕|[月底]前|半年|季度)|其中)(?=..)|[“”]")
+_BEFORE_NAME = re.compile(
+    "^(?:.*(?:期间|前夕|之际|[月底]前|半年|季度|[0-9今明全]年(?!级)[度内底末]?前?|[0-9]月[份底初]?前?"
+    "|打算|准备|预计|力求|努力|我[们会镇乡村县区市]|妇联(?=[将要拟还]|计划|联合|帮扶|[资救]助|慰问))"
+    "(?:[将要拟还]|计划(?!生育)|再(?![就创]))*|其中)"
+)
+_FOUNDING = re.compile(
+    "^.*(?:建成|建立|建好|建设(?!施|示范|项目|试点)|[新创]建(?![立成好]|设(?!施))|成立|设立|打造|举办|开展)"
+    "(?!率|工作|活动$)(?=..)"
+)
+_LAST_ACTION = re.compile(".*(?=(?:发放|培[训育养]|评选|表彰|选树|慰问|帮扶|[资救]助|招募|提供)..)")
+_FRAGMENT = re.compile("^(?:[的了等]|以[上下内]|左右)|[的了在把将]$|^[省市县区镇乡]妇联$")
+_SERVING = "(?:(?<![成作针结面])[为对向给]|帮助|带动|动员|扶持)"
+_MAX_NAME = 16
 _SYNONYMS = {
     "legal_aid": "法律(?:援助|救助|帮助)",
     "mediated": "调[解处]|化解.{0,8}(?:纠纷|矛盾)",
@@ -38,7 +51,7 @@ _ALSO_COUNTS = {
     "个": ("家", "所", "支", "处"),
     "家": ("个",),
     "所": ("个",),
-    "件": ("起", "宗", "例", "条", "份"),
+    "件": ("件次", "起", "宗", "例", "条", "份"),
     "场": ("场次", "次"),
     "场次": ("场", "次"),
     "次": ("场", "场次"),
@@ -78,8 +91,21 @@ def match_measure(
 
 
 def new_name(target: TargetProposal) -> str:
-    """Propose an indicator's name: the thing counted, without the time or place before it."""
-    return _BEFORE_NAME.sub("", target.subject)
+    """Propose an indicator's name: the thing counted, without who plans it, when or where.
+
+    Returns "" if the words hold no such name. They are never cut to a length.
+    """
+    if not has_chinese(name := target.subject):
+        return name
+    for lead in (_BEFORE_NAME, _FOUNDING, _LAST_ACTION):
+        is_needed = lead is not _LAST_ACTION or len(name) > _MAX_NAME
+        if is_needed and (match := lead.match(mask_quotes(name))):
+            name = name[match.end() :]
+    served = f"{_SERVING}(?=(?:{re.escape(target.quantity)})?{re.escape(name)})"
+    if len(name) > 4 and (preposition := re.search(served, target.source.words)):
+        name = preposition[0] + name  # 为200名妇女提供体检
+    name = re.sub('[“”"]', "", name).removesuffix("等")
+    return name if 2 <= len(name) <= _MAX_NAME + 4 and not _FRAGMENT.search(name) else ""
 
 
 def new_kind(target: TargetProposal) -> str:

@@ -3,33 +3,31 @@
 import re
 from collections.abc import Iterator, Sequence
 from itertools import pairwise
-from typing import NamedTuple
 
 from services.registers.plans.domain.outline import Block, Paragraph
 from services.registers.plans.domain.outline_dates import is_schedule
 from services.registers.plans.domain.outline_frame import mark_closing, split_cover, split_opening
+from services.registers.plans.domain.outline_levels import (
+    ANNOUNCES,
+    END,
+    MAX_HEADING,
+    STOCK_HEADING,
+    UNNUMBERED,
+    Piece,
+    assign_levels,
+)
 from services.registers.plans.domain.outline_markers import (
     OUTERMOST,
     SECTION_STYLES,
     Marker,
     find_markers,
-    is_contents_line,
 )
 from services.registers.plans.domain.outline_text import (
     has_chinese,
-    is_page_number,
     mask_quotes,
     width_of,
 )
 
-_BARE = "bare"
-_MAX_HEADING, _MAX_BARE_HEADING = 90, 50  # printed widths
-STOCK_HEADING = re.compile(
-    "指导思想|(?:总体|工作)(?:要求|思路|目标)|基本原则|主要(?:目标|任务|工作|措施)|目标任务"
-    "|重点(?:工作|任务)|工作重点|(?:保障|工作|具体)措施"
-    "|(?:具体|时间|活动|工作|月[度份]|[每各逐]月|进度)安排"
-    "|(?i:schedule|timetable|calendar)"
-)
 _HEAD_END = re.compile(
     r"[。!]|(?<!第.阶段)(?<!第.步):|\.(?= )|(?<=[^\x00-\x7f]) (?=[^\x00-\x7f]|20)"
 )
@@ -37,79 +35,29 @@ _SCHEDULE_LEAD = re.compile(
     r"(?:^|(?<=[。; ]))([^。;:,]{2,24}?)(?::|(?<=[月份度年初底末旬日前后)]) )"
 )
 _AFTER_SENTENCE = re.compile("(?<=。)(?![”’）)])")
-_ANNOUNCES = re.compile("如下|以下|下列|(?i:as follows)")
-_ENDS_INTRODUCTION = re.compile("如下|以下(?![。，])|下列|制[定订]本|(?i:as follows)")
 _PREAMBLE = re.compile("^(?:为|根据|按照|[0-9]{4}年|新的一年)|制[定订]|如下")
-
-
-class _Piece(NamedTuple):
-    """A block before its kind and level are known."""
-
-    block: Block
-    style: str = ""  # the style of its marker
-    styled_level: int = 0  # the level of its Word heading style
-
-
-_END = _Piece(Block("date", ""))  # stands for "nothing below"
-
-
-class _Levels:
-    """The styles of the headings above the current block. Their order of use gives the levels."""
-
-    def __init__(self) -> None:
-        self._open: list[_Piece] = []
-
-    def is_open(self, style: str) -> bool:
-        """Return whether a marker of this style would continue a list, not begin one."""
-        return bool(style) and any(above.style == style for above in self._open)
-
-    def enter(self, piece: _Piece) -> int:
-        """Close the headings that the piece ends, and return its level."""
-        styles = [above.style for above in self._open]
-        if piece.styled_level:
-            kept = [above for above in self._open if 0 < above.styled_level < piece.styled_level]
-        elif piece.style in styles:
-            kept = self._open[: styles.index(piece.style)]
-        elif piece.style in OUTERMOST or piece.style == _BARE:
-            outer = SECTION_STYLES if piece.style == _BARE else OUTERMOST[:2]
-            kept = [above for above in self._open if above.styled_level or above.style in outer]
-        else:
-            is_inside = piece.block.is_run_in
-            kept = [above for above in self._open if is_inside or not above.block.is_run_in]
-        self._open = [*kept, piece]
-        return len(self._open)
 
 
 def divide(paragraphs: Sequence[Paragraph]) -> list[Block]:
     """Return blocks that hold all the text of the paragraphs, in order."""
     cover, rest = split_cover(paragraphs)
     opening, rest = split_opening(rest)
-    pieces = list(_cut(mark_closing(rest)))
-    levels, body = _Levels(), []
-    is_scheduled = False
-    for piece, following in pairwise([*pieces, _END]):
-        if _is_bare_heading(piece, following, is_scheduled=is_scheduled):
-            piece = piece._replace(style=_BARE)  # noqa: PLW2901
-        if not (piece.style or piece.styled_level):
-            body.append(piece.block)
-        else:
-            level = levels.enter(piece)
-            is_next_heading = following.styled_level or _is_stock_heading(following)
-            is_outside = levels.is_open(following.style) or is_next_heading
-            body += _split_heading(piece, _END if is_outside else following, level)
-        if body[-1].kind in ("schedule", "heading"):
-            is_scheduled = is_schedule(body[-1].text)
+    pieces = assign_levels([*_cut(mark_closing(rest))])
+    body: list[Block] = []
+    for piece, following in pairwise([*pieces, END]):
+        is_outside = 0 < following.block.level <= piece.block.level
+        body += _split_heading(piece, END if is_outside else following)
     return cover + opening + _mark_introduction(body)
 
 
-def _cut(parts: Sequence[Paragraph | Block]) -> Iterator[_Piece]:
+def _cut(parts: Sequence[Paragraph | Block]) -> Iterator[Piece]:
     """Cut the paragraphs before each marker and around each schedule line."""
     texts = [part.text if isinstance(part, Paragraph) else "" for part in parts]
     for part, markers in zip(parts, find_markers(texts), strict=True):
         if isinstance(part, Block):
-            yield _Piece(part)
+            yield Piece(part)
         elif part.rows:
-            yield _Piece(Block("table", "", rows=part.rows))
+            yield Piece(Block("table", "", rows=part.rows))
         else:
             first, *others = _cut_at_markers(part.text, markers)
             is_heading = part.level and first.block.kind == "prose"
@@ -117,18 +65,18 @@ def _cut(parts: Sequence[Paragraph | Block]) -> Iterator[_Piece]:
             yield from others
 
 
-def _cut_at_markers(text: str, markers: Sequence[Marker]) -> Iterator[_Piece]:
+def _cut_at_markers(text: str, markers: Sequence[Marker]) -> Iterator[Piece]:
     # Sections inside one paragraph show that its line breaks were lost.
     has_lost_breaks = any(marker.start and marker.style in SECTION_STYLES for marker in markers)
     starts = [*(marker.start for marker in markers), len(text)]
-    yield from map(_Piece, _cut_at_schedules(text[: starts[0]]))
+    yield from map(Piece, _cut_at_schedules(text[: starts[0]]))
     for marker, end in zip(markers, starts[1:], strict=True):
         is_run_in = marker.start > 0 and (marker.style == "point" or not has_lost_breaks)
         own = text[marker.end : end].strip()
         first, *others = [*_cut_at_schedules(own, is_numbered=True)] or [Block("prose", "")]
         typed = text[marker.start : marker.end].strip()
-        yield _Piece(first._replace(marker=typed, is_run_in=is_run_in), marker.style)
-        yield from map(_Piece, others)
+        yield Piece(first._replace(marker=typed, is_run_in=is_run_in), marker.style, marker.number)
+        yield from map(Piece, others)
 
 
 def _cut_at_schedules(text: str, *, is_numbered: bool = False) -> Iterator[Block]:
@@ -150,38 +98,13 @@ def _cut_at_schedules(text: str, *, is_numbered: bool = False) -> Iterator[Block
         yield Block("prose", rest, is_run_in=start > 0)
 
 
-def _is_bare_heading(piece: _Piece, following: _Piece, *, is_scheduled: bool) -> bool:
-    block, below = piece.block, following.block
-    if piece.style or piece.styled_level or block.kind != "prose" or block.is_run_in:
-        return False
-    is_too_long = width_of(block.text) > _MAX_BARE_HEADING
-    if is_too_long or is_page_number(block.text) or below.kind in ("date", "signature"):
-        return False
-    text = mask_quotes(block.text).removesuffix(":")
-    if re.search("[。;:!?]|[.,]$", text) or _ANNOUNCES.search(text) or is_contents_line(text):
-        return False
-    if len(text) <= 12 and STOCK_HEADING.search(text):
-        return True
-    if is_scheduled or below.kind == "schedule":
-        return False
-    if following.style:
-        return following.style not in OUTERMOST and below.marker.strip("(（")[:1] in "1１一①•·●-*"
-    is_sentence = below.text.endswith(("。", ".", "；", ";")) or width_of(below.text) > _MAX_HEADING
-    return below.kind == "table" or is_sentence
-
-
-def _is_stock_heading(piece: _Piece) -> bool:
-    """Return whether a line without a number is one of the usual headings."""
-    return not piece.style and bool(STOCK_HEADING.fullmatch(piece.block.text.rstrip("：:")))
-
-
-def _split_heading(piece: _Piece, following: _Piece, level: int) -> list[Block]:
-    """Return a numbered or styled piece as a heading, as prose, or as a heading and its prose."""
-    block = piece.block._replace(level=level)
+def _split_heading(piece: Piece, following: Piece) -> list[Block]:
+    """Return a piece as a heading, as prose, or as a heading and its prose."""
+    block = piece.block
     heading, text = block._replace(kind="heading"), block.text
-    if piece.style == _BARE or (piece.styled_level and width_of(text) <= _MAX_HEADING):
+    if piece.style in UNNUMBERED or (piece.styled_level and width_of(text) <= MAX_HEADING):
         return [heading]
-    if piece.style in ("point", "bullet"):
+    if not block.level or piece.style in ("point", "bullet"):
         return [block]
     end = _heading_length(text)
     if 0 < end < len(text):
@@ -199,7 +122,9 @@ def _split_heading(piece: _Piece, following: _Piece, level: int) -> list[Block]:
         is_heading = is_open or has_text_below
     else:
         is_heading = (is_section and is_open) or (is_parent and (is_lead or below.is_run_in))
-    return [heading if is_heading and width_of(text) <= _MAX_HEADING else block]
+    is_long_lead = is_section and has_text_below and "。" not in text[:-1]
+    limit = 2 * MAX_HEADING if is_long_lead else MAX_HEADING
+    return [heading if is_heading and width_of(text) <= limit else block]
 
 
 def _heading_length(text: str) -> int:
@@ -225,7 +150,7 @@ def _mark_introduction(body: list[Block]) -> list[Block]:
     count = next(
         (at for at, block in enumerate(body) if block.kind != "prose" or block.level), len(body)
     )
-    ends = (at + 1 for at in range(count) if _ENDS_INTRODUCTION.search(body[at].text[-24:]))
+    ends = (at + 1 for at in range(count) if ANNOUNCES.search(body[at].text[-24:]))
     if announced := next(ends, 0):
         count = announced
     elif count == len(body) or body[count].kind in ("signature", "date", "schedule"):

@@ -2,6 +2,7 @@
 
 import re
 from collections.abc import Iterator, Sequence
+from itertools import pairwise
 from typing import NamedTuple
 
 from services.registers.plans.domain.outline import Block, Source, Years
@@ -41,12 +42,17 @@ _AROUND_PERIODS = re.compile(
 )
 _ANY_YEAR = rf"(?<![0-9〔\[])({_YEAR})(?: ?年?{_TO}({_YEAR}))?(?![0-9〕\]])"
 _TITLE_YEARS = re.compile(_ANY_YEAR)
+_DONE = "(?<![为除])了(?!解)|以来|过去|回顾|已经?[结完接]|即将结束|圆满完成|成[绩效]显著"
 _PLANNED_YEARS = (
     re.compile(rf"规划期限?[为是:]?{_ANY_YEAR}"),
     re.compile(rf"{_ANY_YEAR}年度?[^,。;0-9]{{0,12}}(?:计划|要点|安排|打算|总体要求|思路)"),
-    re.compile(rf"^{_ANY_YEAR}年(?:是|,[^。]{{0,60}}[将要])"),
+    re.compile(
+        rf"(?:^|(?<=。)|[做抓]好){_ANY_YEAR} ?年(?![0-9 ]|[底末初]|[^。]{{0,200}}(?:{_DONE}))"
+    ),
+    re.compile(rf"^{_ANY_YEAR}年[是,][^。]{{0,60}}(?:(?<!即)将|(?<![重主])要)"),
     re.compile(rf"\b(?:[Pp]lan for|^In) {_ANY_YEAR}(?=[.:]|,? we will)"),
 )
+_AIMS = re.compile("指导思想|(?:总体|工作)(?:要求|思路|目标)")
 _HAN_YEAR = re.compile("二[〇○零O0][〇○零O0一二三四五六七八九]{2}(?=年)")
 _HAN_DIGITS = str.maketrans("〇○零O一二三四五六七八九", "0000123456789")
 
@@ -102,11 +108,14 @@ def is_schedule(text: str) -> bool:
 
 
 def find_years(blocks: Sequence[Block]) -> Years | None:
-    """Return the years that the title states, or else those that the introduction plans for."""
+    """Return the years that the title states, or else those that the opening plans for."""
     for kind, patterns in (("title", (_TITLE_YEARS,)), ("introduction", _PLANNED_YEARS)):
         for at, block in enumerate(blocks):
             if block.kind == kind and (years := _years_in(block, at, patterns)):
                 return years
+    for at, (heading, block) in enumerate(pairwise(blocks[:12]), 1):
+        if heading.kind == "heading" and _AIMS.match(heading.text):
+            return _years_in(block, at, _PLANNED_YEARS)
     return None
 
 

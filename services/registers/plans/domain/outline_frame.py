@@ -11,7 +11,9 @@ from services.registers.plans.domain.outline_text import fold, is_page_number, w
 _PLAN_WORD = re.compile(
     r"计划|計劃|规划|規劃|要点|方案|安排|思路|纲要|通知|(?i:\bplan\b|programme)"
 )
-_LETTERHEAD = re.compile(r"^附件? ?[0-9一二三四五]{0,2}:?$|文件$|[〕\])] ?第?[0-9]{1,4} ?号$")
+_LETTERHEAD = re.compile(
+    r"^附件? ?[0-9一二三四五]{0,2}:?$|文件$|[〕\])] ?第?[0-9]{1,4} ?号$|首页 ?[>＞/]"
+)
 _SUBTITLE = re.compile(r"\([^()]{2,30}\)|--.{2,40}")
 _RUN_IN_TITLE = re.compile(
     r"[^,。;:]{2,40}?(?:工作(?:计划|要点|打算)|规划|实施方案)"
@@ -20,6 +22,16 @@ _RUN_IN_TITLE = re.compile(
 _ADDRESSEE = re.compile(
     r"(?:各[^。:]{1,80}|[^。:,]{1,20}(?:妇联|联合会|党委|政府|单位)):|(?:To:?|Dear) [^.]{1,60}[:,]$"
 )
+_GREETING = re.compile(
+    r"(?:(?:各位|尊敬的|亲爱的)[^。:!]{1,40}|[^。:!]{0,30}们)[:!]|(?:各位.{2,3}|..们),?$|大家.{0,2}好[!。]"
+)
+_BYLINE = re.compile(  # what a web page or a speech puts below its title
+    r"(?:发[布表文]|更新|成文)(?:时间|日期|单位|机构) ?:"
+    r"|(?:来源|作者|编辑|字[体号]|[汇报发][报告言]人) ?:"
+    r"|(?:浏览|点击|阅读|访问).{0,2}:|^(?:时间|日期) ?: ?20[0-9]{2}[-/.]|^\(.*\)$|^--"
+    r"|(?:主席|主任|书记)[ :]+[一-鿿 xX×]{2,4}$"
+)
+_MAX_BYLINES = 6
 _ANNOUNCES = re.compile("如下|以下|下列")
 _DATE = (
     r"(?:(?:[12][0-9xX_×]{3}|二[〇○零O0一二三四五六七八九]{3}) ?年"
@@ -77,13 +89,42 @@ def split_opening(paragraphs: Sequence[Paragraph]) -> tuple[list[Block], list[Pa
             blocks.append(Block("title", _take(rest, title.end())))
     if blocks and rest[1:] and rest[0].text.endswith("日") and _is_date(rest[0]):
         blocks.append(Block("date", rest.pop(0).text))
-    count = _count_contents_lines(rest)
+    count = _count_bylines(rest[:_MAX_BYLINES], blocks)
+    count += _count_contents_lines(rest[count:])
     blocks += [Block("introduction", line.text) for line in rest[:count]]
     del rest[:count]
-    addressee = _ADDRESSEE.match(fold(rest[0].text[:100])) if rest else None
-    if addressee and not _ANNOUNCES.search(addressee[0]) and not leading_marker(addressee[0]):
-        blocks.append(Block("addressee", _take(rest, addressee.end())))
+    if rest and (length := _addressee_length(rest[0])):
+        blocks.append(Block("addressee", _take(rest, length)))
     return blocks, rest
+
+
+def is_greeting(text: str) -> bool:
+    """Return whether a line only addresses the audience: 各位委员、姐妹们：."""
+    return bool(_GREETING.fullmatch(fold(text[:60])))
+
+
+def _addressee_length(line: Paragraph) -> int:
+    text = fold(line.text[:100])
+    match = _ADDRESSEE.match(text) or _GREETING.match(text)
+    is_other = not match or _ANNOUNCES.search(match[0]) or _BYLINE.search(match[0])
+    return match.end() if match and not (is_other or leading_marker(match[0])) else 0
+
+
+def _count_bylines(lines: Sequence[Paragraph], above: Sequence[Block]) -> int:
+    """Count the lines that say who wrote a plan and when. Any line before its greeting does."""
+    count = 0
+    for at, line in enumerate(lines):
+        text = fold(line.text)
+        if _addressee_length(line):
+            return at
+        is_day = text.rstrip(")").endswith("日") and _DATE_LINE.search(text)
+        if line.rows or "。" in text or leading_marker(text) or (is_schedule(text) and not is_day):
+            break
+        is_repeated = any(line.text in block.text for block in above) and _PLAN_WORD.search(text)
+        is_byline = _BYLINE.search(text) or _LETTERHEAD.search(text) or _is_office(line)
+        if at == count and (is_repeated or is_byline or _is_date(line)):
+            count += 1
+    return count
 
 
 def mark_closing(paragraphs: Sequence[Paragraph]) -> list[Paragraph | Block]:

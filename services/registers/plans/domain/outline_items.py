@@ -1,26 +1,27 @@
 """Propose the items of a plan: its innermost numbered parts, paragraphs and table rows."""
 
 import re
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import dataclass, field
+from itertools import pairwise
 
 from services.registers.plans.domain.outline import (
-    MAX_TITLE_LENGTH,
     Block,
     ItemProposal,
     Months,
     Source,
 )
-from services.registers.plans.domain.outline_blocks import STOCK_HEADING
 from services.registers.plans.domain.outline_dates import find_periods, is_schedule
-from services.registers.plans.domain.outline_markers import is_contents_line
+from services.registers.plans.domain.outline_frame import is_greeting
+from services.registers.plans.domain.outline_levels import STOCK_HEADING
+from services.registers.plans.domain.outline_markers import is_contents_line, leading_marker
 from services.registers.plans.domain.outline_targets import find_targets
 from services.registers.plans.domain.outline_text import (
     fold,
-    has_chinese,
     is_page_number,
     mask_quotes,
 )
+from services.registers.plans.domain.outline_titles import cut_title, explains, skip_explanation
 
 _REVIEW = re.compile(
     "回顾|工作总结$|(?:主要|取得的?)(?:成[绩效就])|存在的?(?:问题|不足)|发展(?:基础|现状)|基本情况|背景"
@@ -41,16 +42,11 @@ _CLOSING = re.compile(
     "|未尽事宜|[此请]?[予以]?遵照执行|This plan (?:takes effect|comes into)"
 )
 _DETAIL = re.compile(r"\(?(?:责任|牵头|配合|负责|承办|地点|对象|内容|目标)[^:。,]{0,4}:")
-_LEAD_IN = re.compile(
-    r"(?:为了?|结合|围绕|按照|根据|依托|通过|利用|针对|在|以|到20|今年|In |By )"
-    r"[^,]{0,40}, ?|要(?!求)"
+_WISH = re.compile(
+    "^(?:展望|各位|同志们|姐妹们|谢谢|在?新的一年|在?今后)|让我们|相信|一定[会能]|而.{0,4}奋斗|!$"
 )
-_TASK_AFTER_LEAD = re.compile(  # 在社区新建妇女之家 is the work itself
-    "(?:在|结合|围绕|依托|利用|针对).+(?:开展|举办|召开|新建|建立|成立|设立|组建|创建|发放)"
-    "[^,的]{2,}(?<![中上下时后]),"
-)
-_TITLE_END = re.compile(r"[。;!?\n]|\.(?= |$)|\((?=责任|牵头|完成|时间)|:$")
-_SHORT_TITLE = 30
+_COUNTS_POINTS = re.compile("[两三四五六七八九十几0-9][项件个点方大]|如下|以下|下列")
+_MAX_TOPIC = 30
 
 
 @dataclass
@@ -63,40 +59,7 @@ class _Part:
     schedule: int | None = None
     paragraphs: list["_Part"] = field(default_factory=list)
     is_parent: bool = False  # whether numbered parts, a schedule or a table lie below it
-    has_numbered_parts: bool = False
-
-
-def cut_title(text: str) -> str:
-    """Return the first words that name the work, ending where a sentence or clause does."""
-    masked = mask_quotes(text[:400])
-    periods = find_periods(text[:40])
-    start = 0
-    if periods and not periods[0].start and masked[periods[0].end :].strip(" :,。"):
-        start = len(masked) - len(masked[periods[0].end :].lstrip(" :,"))
-    while (lead := _LEAD_IN.match(masked, start)) and not _TITLE_END.search(lead[0]):
-        if len(masked) - lead.end() < 5 or not _only_leads_in(lead[0]):
-            break
-        start = lead.end()
-    stop = _TITLE_END.search(masked, start + 1)
-    end = stop.start() if stop else len(masked)
-    limit = _SHORT_TITLE if has_chinese(text) else MAX_TITLE_LENGTH
-    for separators, length in ((",:", limit), (",:", MAX_TITLE_LENGTH), ("、( ", MAX_TITLE_LENGTH)):
-        cuts = [at for at in range(start + 6, min(end, start + length)) if masked[at] in separators]
-        if end - start > length and cuts:
-            end = cuts[-1] if length == limit else cuts[0 if "," in separators else -1]
-    while masked[end : end + 1] == "," and (comma := masked.rfind(",", start, end)) > start:
-        if not _only_leads_in(masked[comma + 1 : end + 1].lstrip()):
-            break
-        end = comma  # the clause leads into words that were cut off
-    return (
-        text[start : min(end, start + MAX_TITLE_LENGTH)].strip(" ,，、") or text[:MAX_TITLE_LENGTH]
-    )
-
-
-def _only_leads_in(clause: str) -> bool:
-    """Return whether a clause gives a purpose, a means or a place, but no work."""
-    is_work = _TASK_AFTER_LEAD.match(clause) or any(find_targets(Source(0, 0, clause)))
-    return bool(_LEAD_IN.fullmatch(clause)) and not is_work
+    last_numbered: int = -1  # the block of its last numbered part
 
 
 def find_months(sources: Sequence[Source]) -> Months | None:
@@ -129,7 +92,7 @@ def find_reviews(blocks: Sequence[Block], first_year: int | None) -> set[int]:
 
 
 def find_items(blocks: Sequence[Block]) -> Iterator[ItemProposal]:
-    """Yield the items outside tables, in order."""
+    """Yield the items outside tables."""
     for part in _gather_parts(blocks):
         headings = [
             blocks[at] for at in (*part.parents, part.first) if blocks[at].kind == "heading"
@@ -137,17 +100,20 @@ def find_items(blocks: Sequence[Block]) -> Iterator[ItemProposal]:
         if any(len(block.text) <= 16 and _PRINCIPLES.search(block.text) for block in headings):
             continue
         block = blocks[part.first]
-        is_section = block.level == 1 and block.kind == "heading"
         if part.is_parent or is_schedule(block.text):
             # The text above numbered parts only introduces them, unless it has its own targets.
             chosen = [part] if _has_targets(blocks, part) else []
             chosen += [
                 below
                 for below in part.paragraphs
-                if not part.has_numbered_parts or _has_targets(blocks, below)
+                if _has_targets(blocks, below) or _stands_alone(blocks, below, part)
             ]
-        elif is_section and _only_groups(block, part.paragraphs):
-            chosen = part.paragraphs
+        elif block.kind == "heading" and _only_groups(blocks, part):
+            chosen = [
+                below
+                for below in part.paragraphs
+                if skip_explanation(blocks[below.first].text) or _has_targets(blocks, below)
+            ]
         else:
             part.last = max(below.last for below in (part, *part.paragraphs))
             chosen = [part]
@@ -156,11 +122,87 @@ def find_items(blocks: Sequence[Block]) -> Iterator[ItemProposal]:
                 yield _propose(blocks, item)
 
 
-def _only_groups(heading: Block, paragraphs: Sequence[_Part]) -> bool:
+def _only_groups(blocks: Sequence[Block], section: _Part) -> bool:
     """Return whether a section's work is named by its paragraphs rather than its heading."""
+    heading, paragraphs = blocks[section.first], section.paragraphs
+    if heading.level > 1 and not re.fullmatch("[一二三四五六七八九十]+、", heading.marker):
+        is_list = section.last == section.first and not heading.marker[:1].isdigit()
+        named = [_names_own_work(blocks, below.first) for below in paragraphs]
+        return is_list and len(named) > 1 and all(named)
     if paragraphs and STOCK_HEADING.fullmatch(heading.text.rstrip("：:")):
         return True
-    return len(paragraphs) > 1 and not heading.marker[:1].isdigit()
+    naming = sum(not explains(blocks[below.first].text) for below in paragraphs)
+    return naming >= max(2, len(paragraphs) / 2) and not heading.marker[:1].isdigit()
+
+
+def _stands_alone(blocks: Sequence[Block], paragraph: _Part, parent: _Part) -> bool:
+    """Return whether a paragraph beside numbered parts is work, and not their introduction."""
+    text = blocks[paragraph.first].text
+    if paragraph.first > parent.last_numbered:
+        return bool(skip_explanation(text))
+    return blocks[parent.last_numbered].is_run_in and _names_own_work(blocks, paragraph.first)
+
+
+def _names_own_work(blocks: Sequence[Block], at: int) -> bool:
+    """Return whether a paragraph has a topic sentence and more text."""
+    runs_on = any(block.is_run_in for block in blocks[at + 1 : at + 2])
+    return (runs_on or "。" in blocks[at].text[:-1]) and _has_topic(blocks[at].text)
+
+
+def _has_topic(text: str) -> bool:
+    """Return whether a paragraph opens with a short sentence that names one piece of work."""
+    topic = re.split("[。:]", mask_quotes(text[:80]))[0]
+    return len(topic) <= _MAX_TOPIC and not (explains(text) or _COUNTS_POINTS.search(topic))
+
+
+def _is_paragraph(block: Block) -> bool:
+    return block.kind == "prose" and not (block.level or block.is_run_in)
+
+
+def _find_steps(blocks: Sequence[Block], end: int) -> set[int]:
+    """Return the points inside those paragraphs that name their work, as their neighbours do."""
+    starts = [at for at in range(end) if not blocks[at].is_run_in]
+    steps: set[int] = set()
+    for index, (start, stop) in enumerate(pairwise([*starts, end])):
+        around = [blocks[at] for at in starts[max(index - 1, 0) : index + 2] if at != start]
+        is_topic = _is_paragraph(blocks[start]) and _has_topic(blocks[start].text)
+        if is_topic and any(map(_is_paragraph, around)) and _number(blocks[start + 1 : stop]) == 1:
+            steps.update(range(start + 1, stop))
+    return steps
+
+
+def _number(blocks: Iterable[Block]) -> int:
+    """Return the number of the first numbered block, or 0."""
+    marker = next((leading_marker(block.marker) for block in blocks if block.marker), None)
+    return marker.number if marker else 0
+
+
+def _ends_list(blocks: Sequence[Block], entry: _Part, at: int) -> bool:
+    """Return whether the block at ``at`` is a new paragraph after a list that ``entry`` ends."""
+    block = blocks[entry.first]
+    if entry.paragraphs or not _is_paragraph(blocks[at]) or is_page_number(blocks[at - 1].text):
+        return False
+    # In a list whose entries each have a paragraph below them, the last one has too.
+    is_close = entry.parents and blocks[entry.first - 1].level and block.kind == "prose"
+    if not (block.is_run_in or (is_close and _names_own_work(blocks, at))):
+        return False
+    later = (blocks[below] for below in range(at, len(blocks)))
+    following = next((below for below in later if 0 < below.level <= block.level), block)
+    return following.level < block.level or _number([following]) <= _number([block])
+
+
+def _find_end(blocks: Sequence[Block]) -> int:
+    """Return where the closing wishes begin, or else the number of blocks."""
+    end = len(blocks)
+    for at in range(len(blocks) - 1, 0, -1):
+        block, text = blocks[at], mask_quotes(blocks[at].text)
+        if block.kind in ("signature", "date") or (_is_paragraph(block) and _REMARK.match(text)):
+            continue
+        is_wish = _is_paragraph(block) and blocks[at - 1].kind == "prose" and _WISH.search(text)
+        if not is_wish or any(find_targets(Source(at, 0, block.text))):
+            break
+        end = at
+    return end
 
 
 def _has_targets(blocks: Sequence[Block], part: _Part) -> bool:
@@ -173,8 +215,9 @@ def _gather_parts(blocks: Sequence[Block]) -> list[_Part]:
     above: list[_Part] = []
     latest: _Part | None = None  # the part that the next block may continue
     schedule, schedule_depth = None, 0
-    trailing = _find_trailing_schedules(blocks)
-    for at, block in enumerate(blocks):
+    end = _find_end(blocks)
+    trailing = _find_trailing_schedules(blocks) | (steps := _find_steps(blocks, end))
+    for at, block in enumerate(blocks[:end]):
         if is_page_number(block.text) and not block.marker:
             continue
         if latest and (at in trailing or _continues(block, blocks[latest.first], len(above))):
@@ -183,7 +226,7 @@ def _gather_parts(blocks: Sequence[Block]) -> list[_Part]:
             above = [part for part in above if blocks[part.first].level < block.level]
             schedule = schedule if len(above) >= schedule_depth else None
             if above and schedule is None:
-                above[-1].has_numbered_parts = True
+                above[-1].last_numbered = at
             latest = _Part(at, at, _start_below(above), schedule)
             parts.append(latest)
             above.append(latest)
@@ -193,9 +236,8 @@ def _gather_parts(blocks: Sequence[Block]) -> list[_Part]:
             above = [part for part in above if blocks[part.first].kind == "heading"]
             _start_below(above)
             schedule, schedule_depth, latest = at, len(above), None
-        elif block.kind == "prose" and _is_work(
-            block, is_framed=not parts and _has_title(blocks, at)
-        ):
+        elif at + 1 in steps or _is_work(block, is_framed=not parts and _has_title(blocks, at)):
+            above = [part for part in above if not _ends_list(blocks, part, at)]
             latest = _Part(at, at, tuple(part.first for part in above), schedule)
             is_scheduled = schedule is not None and len(above) == schedule_depth
             (above[-1].paragraphs if above and not is_scheduled else parts).append(latest)
@@ -220,7 +262,9 @@ def _has_title(blocks: Sequence[Block], at: int) -> bool:
 
 def _is_work(block: Block, *, is_framed: bool) -> bool:
     text = fold(block.text)
-    is_remark = _REMARK.match(text) or _CLOSING.match(text)
+    is_remark = _REMARK.match(text) or _CLOSING.match(text) or is_greeting(text)
+    if block.kind != "prose":
+        return False
     return not (is_framed or is_remark or is_contents_line(text) or text.endswith(":"))
 
 

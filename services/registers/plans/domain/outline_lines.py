@@ -1,12 +1,17 @@
 """Restore a plan's paragraphs: join wrapped lines, and find the tables in pasted text."""
 
 import re
+from collections import Counter
 from collections.abc import Iterator, Sequence
 from itertools import groupby, pairwise
 
 from services.registers.plans.domain.outline import Cell, Paragraph
 from services.registers.plans.domain.outline_dates import is_schedule
-from services.registers.plans.domain.outline_markers import is_contents_line, leading_marker
+from services.registers.plans.domain.outline_markers import (
+    SECTION_STYLES,
+    is_contents_line,
+    leading_marker,
+)
 from services.registers.plans.domain.outline_text import fold, is_page_number, width_of
 
 _MIN_WRAP, _MAX_WRAP = 36, 160
@@ -60,13 +65,23 @@ def _wrap_width(lines: Sequence[Paragraph]) -> float | None:
     if not _MIN_WRAP <= width <= _MAX_WRAP:
         return None
     full = [pair for pair in pairwise(texts) if width_of(pair[0]) >= 0.8 * width]
+    beginnings = Counter(text.lstrip()[:2] for text in texts if "。" not in text)
     broken = [
         text + following
         for text, following in full
-        if not _ENDED.search(fold(text[-2:])) and not _starts_paragraph(following)
+        if not _ENDED.search(fold(text[-2:]))
+        and not _starts_paragraph(following)
+        and not (following.endswith("。") and _is_heading(text.lstrip(), beginnings))
     ]
     sentences = sum(bool(_PUNCTUATED.search(fold(text)) or "." in text) for text in broken)
     return 0.8 * width if sentences >= max(2, len(full) / 3) else None
+
+
+def _is_heading(text: str, beginnings: Counter[str]) -> bool:
+    """Return whether a line is numbered as a section, or begins as other open lines do."""
+    marker = leading_marker(text)
+    is_parallel = marker.style in SECTION_STYLES if marker else beginnings[text[:2]] > 1
+    return is_parallel and "。" not in text and not text.endswith(("，", "、"))
 
 
 def _starts_paragraph(text: str) -> bool:

@@ -11,10 +11,11 @@ from services.registers.plans.domain.outline import (
     TargetProposal,
 )
 from services.registers.plans.domain.outline_dates import is_schedule, read_digit_period
-from services.registers.plans.domain.outline_items import cut_title, find_months
+from services.registers.plans.domain.outline_items import find_months
 from services.registers.plans.domain.outline_markers import find_markers
 from services.registers.plans.domain.outline_targets import find_targets
 from services.registers.plans.domain.outline_text import fold
+from services.registers.plans.domain.outline_titles import cut_title
 from shared.parsing.numbers import number_in
 
 _TIME = re.compile("时间|时限|期限|月份|季度|进度|日期|(?i:when|month|date|deadline|time)")

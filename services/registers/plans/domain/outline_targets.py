@@ -13,7 +13,7 @@ _DIGITS = r"[0-9]{1,9}(?:,[0-9]{3}){0,3}(?:\.[0-9]{1,4})?"
 _NUMBER = f"{_DIGITS}|[{_HAN}]{{1,10}}"
 # A unit is no unit where it begins another word: 家庭, 期间, 项目.
 _UNIT = (
-    "%|人次|场次|户次|期次|个百分点|[学课]时|个?小时|节课|人(?![民大才员工口])|名(?!额)|位(?!一体)"
+    "%|人次|场次|户次|期次|件次|个百分点|[学课]时|个?小时|节课|人(?![民大才员工口])|名(?!额)|位(?!一体)"
     "|户(?!籍)|家(?![庭长政风教])|个(?![案人体月]|工作日|季度)|场(?![所地])|期(?!间)|次|支(?![部持])"
     "|所(?!有)|项(?!目)|条(?!例)|件|份|册|篇|处|座|套|批|对|例|宗|堂|亩|间|元"
     "|棵|株|本(?![村镇乡县区市级年着])|张|台(?!账)|起(?![草来到点步])|幅(?!度)|平方米"
@@ -39,12 +39,12 @@ _BOUNDS: dict[Bound, str] = {
     "at_least": "不少于|不低于|至少|最少|(?<!不)超过|(?<![岁级及])及?以上|≥"
     "|at least|more than|no fewer than|over",
     "at_most": "不超过|不高于|不多于|最多|以内|(?<![岁级及])及?以下|≤|at most|no more than|up to",
-    "about": "大约|(?<![预节公签])约|左右|about|around",
+    "about": "大约|(?<![预节公签合条相邀])约(?![谈定])|左右|about|around",
 }
 _EACH = "每(?:个?(?:乡镇|街道|社区|季度|[村镇乡县区校月])|半年|[年周人名户期场次])|年均"
 _QUALIFIER = re.compile(
     rf"(?:到|至|by )(?P<year>20[0-9]{{2}})(?:年[底末]?)?|(?P<deadline>20[0-9]{{2}})年[底末]?前"
-    rf"|力争|争取|确保|累计|新增|增长|(?:提高|下降|降低)(?![到至])|{_EACH}|各$"
+    rf"|力争|争取|确保|累计|新增[加设]?|增长(?!率)|(?:提高|下降|降低)(?![到至班])|{_EACH}|各$"
     rf"|\b(?:each|every|per|a) (?:year|quarter|month|village|town)\b|\bannually|"
     + "|".join(f"(?<![a-z])(?P<{bound}>{words})(?![a-z])" for bound, words in _BOUNDS.items()),
     re.IGNORECASE,
@@ -57,15 +57,18 @@ _COUNTING = re.compile(
     f"{_ACTION}|培[训育养树]|评选|表彰|选树|推[荐出]|慰问|走访"
     "|帮扶|[资救]助|发放|招募|新[增建]|结对|办好|[为达]"
 )
+# A single character is dropped only where it is no part of a word: 和谐, 再就业, 行为.
 _FILLER = re.compile(
-    rf"^(?:[\s、的并和及与共将要再各拟在为使对]|今年|全年|年内|计划|继续|重点"
-    rf"|全[省市县区镇乡]|{_ACTION})+"
+    r"^(?:[\s、的并与将拟]|和(?![谐美睦])|及(?![时格])|共计|共同|共(?![享建富青读])|要(?![求素])"
+    r"|再(?![就创婚生])|各(?![类级种项界村镇乡社街])|在(?![校职线岗园册])|为(?![民老])|使(?!用)"
+    r"|对(?![口接象外])|今年|全年(?!龄)|年内|计划(?!生育)|继续(?!教育)|重点(?![人户对家项群])"
+    rf"|全[省市县区镇乡](?:范围内?|性)?|(?:{_ACTION})(?![率数]|生活|覆盖)[好起]?)+"
 )
 _LINK = re.compile(
-    r"(?:[\s的共达为各由从均]|分别|达到|总数|数量|[比较][去上]年"
-    r"|(?:提高|提升|增加|发展|扩大|下降|保持|稳定|控制)[到至在])+$"
+    r"(?:[\s的共各从]|(?<![送传表])达|(?<![行作成])为|(?<![自理])由|(?<![人户平])均|分别|达到|总数|数量"
+    r"|[比较][去上]年|(?:提高|提升|增加|发展|扩大|下降|保持|稳定|控制)[到至在])+$"
 )
-_SUBJECT_END = re.compile(f"[、 ]|并|以及|(?<!{MASK})[和及与](?![谐美])")
+_SUBJECT_END = re.compile(f"[、 ]|(?<!合)并|以及|(?<![{MASK}参普惠涉祥])[和及与](?![谐美睦时])")
 _NOT_AFTER = re.compile(
     r"(?:[第每这那同另唯统进届由从星期周的分]|以下|下列|上述|如下|现有)$"
     r"|(?:[坚持绕]{2}|围绕)$"
@@ -92,7 +95,7 @@ _FREQUENCY = re.compile("每个?(?:月|季度?|半年)")
 _EACH_PERSON = re.compile(" ?每[名位]")  # the subject of the rest of its sentence
 _ENGLISH_NAME = re.compile(r"(?:[A-Z][a-z]+day|Article|No\.|Phase|Step|aged|the) $")
 _ENGLISH_EACH = re.compile(r"\b(?:each|every|per|a) [a-z]+|annually")
-_MAX_SUBJECT = 24
+_MAX_SUBJECT = 60
 
 
 def looks_back(heading: str) -> bool:
@@ -145,7 +148,7 @@ def _read_clause(
 ) -> Iterator[TargetProposal]:
     is_english = masked.replace(MASK, "").replace("’", "").isascii()
     matches = list((_ENGLISH if is_english else _CHINESE).finditer(masked))
-    subject = _trim(previous[-_MAX_SUBJECT:])
+    subject = _trim(previous)
     is_area = False
     for at, match in enumerate(matches):
         start = max(matches[at - 1].end() if at else 0, match.start() - 80)

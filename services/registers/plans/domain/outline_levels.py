@@ -1,0 +1,222 @@
+"""Decide which lines of a plan are headings, and their levels, by comparing each with its like."""
+
+import re
+from collections import Counter
+from collections.abc import Iterator, Sequence
+from itertools import pairwise
+from typing import NamedTuple
+
+from services.registers.plans.domain.outline import Block
+from services.registers.plans.domain.outline_dates import is_schedule
+from services.registers.plans.domain.outline_frame import is_greeting
+from services.registers.plans.domain.outline_markers import (
+    OUTERMOST,
+    SECTION_STYLES,
+    is_contents_line,
+)
+from services.registers.plans.domain.outline_text import is_page_number, mask_quotes, width_of
+
+# The styles of headings without a number: above 一、, above other such headings, and the rest.
+UNNUMBERED = _PART, _GROUP, _BARE = "part", "group", "bare"
+MAX_HEADING, _MAX_LONE_HEADING = 90, 50  # printed widths
+STOCK_HEADING = re.compile(
+    "指导思想|(?:总体|工作)(?:要求|思路|目标)|基本原则|主要(?:目标|任务|工作|措施)|目标任务"
+    "|重点(?:工作|任务)|工作重点|(?:保障|工作|具体)措施"
+    "|(?:具体|时间|活动|工作|月[度份]|[每各逐]月|进度)安排"
+    "|(?i:schedule|timetable|calendar)"
+)
+ANNOUNCES = re.compile("如下|以下(?![。，])|下列|制[定订]本|(?i:as follows)")
+
+
+class Piece(NamedTuple):
+    """A block before its kind and level are known."""
+
+    block: Block
+    style: str = ""  # the style of its marker
+    number: int = 0  # the value of its marker
+    styled_level: int = 0  # the level of its Word heading style
+    next_number: int = 0  # the value of the next marker of its style
+
+    @property
+    def is_continued(self) -> bool:
+        return self.next_number > self.number
+
+
+END = Piece(Block("date", ""))  # stands for "nothing below"
+
+
+def assign_levels(pieces: Sequence[Piece]) -> list[Piece]:
+    """Return the pieces with a style for each unnumbered heading, and their blocks with levels."""
+    marked = _mark_unnumbered(_separate_digits(pieces))
+    levels = _Levels()
+    return [levels.enter(piece) for piece in _link(marked)]
+
+
+def _separate_digits(pieces: Sequence[Piece]) -> list[Piece]:
+    """Treat 1、 and 1. as two styles if one begins a list directly below the other."""
+    is_nested = any(
+        above.style == below.style == "digit"
+        and below.number == 1
+        and ("、" in above.block.marker) != ("、" in below.block.marker)
+        for above, below in pairwise(pieces)
+    )
+    return [
+        piece._replace(style="digit、")
+        if is_nested and piece.style == "digit" and "、" in piece.block.marker
+        else piece
+        for piece in pieces
+    ]
+
+
+def _link(pieces: Sequence[Piece]) -> list[Piece]:
+    following: dict[str, int] = {}
+    linked = []
+    for piece in reversed(pieces):
+        linked.append(piece._replace(next_number=following.get(piece.style, 0)))
+        following[piece.style] = piece.number
+    return linked[::-1]
+
+
+def _mark_unnumbered(pieces: Sequence[Piece]) -> list[Piece]:
+    """Give a style to the lines that head something, and to doubtful lines that resemble them."""
+    lines, below = dict(_open_lines(pieces)), [*pieces[1:], END]
+    stock = {at for at, text in lines.items() if len(text) <= 12 and STOCK_HEADING.search(text)}
+    leading = {at for at in lines if _begins_text(below[at])}
+    shapes = Counter(shape for at in leading - stock for shape in _shapes(lines[at]))
+    has_parts = sum((piece.style, piece.number) == ("han", 1) for piece in pieces) > 1
+    styles: dict[int, str] = {}
+    for at, text in reversed(lines.items()):
+        is_short = width_of(text) <= _MAX_LONE_HEADING
+        has_like = any(shapes[shape] > (at in leading) for shape in _shapes(text))
+        is_above_list = below[at].style not in ("", *OUTERMOST)
+        if has_parts and is_short and (below[at].style, below[at].number) == ("han", 1):
+            styles[at] = _PART
+        elif at in stock:
+            styles[at] = _GROUP if styles.get(at + 1) == _BARE and at + 1 not in stock else _BARE
+        elif (is_short or has_like) if at in leading else (has_like and is_above_list):
+            styles[at] = _BARE
+    if _GROUP in styles.values():
+        styles |= {at: _GROUP for at in stock if styles[at] == _BARE}
+    first = next((at for at, piece in enumerate(pieces) if piece.style or at in styles), 0)
+    plain = [at for at, style in styles.items() if style == _BARE and at not in stock]
+    if first in plain and _is_motto(pieces[first:], lines[first], shapes):
+        del styles[first]
+    elif len(plain) == 1 and first in stock and _lacks_full_stop(pieces, plain[0]):
+        del styles[plain[0]]
+    return [piece._replace(style=styles.get(at, piece.style)) for at, piece in enumerate(pieces)]
+
+
+def _open_lines(pieces: Sequence[Piece]) -> Iterator[tuple[int, str]]:
+    """Yield the plain lines that are no sentences, except the work listed under a month."""
+    is_scheduled = False
+    for at, (piece, following) in enumerate(pairwise([*pieces, END])):
+        block, below = piece.block, following.block
+        if block.kind == "schedule" or piece.style in SECTION_STYLES or piece.styled_level:
+            is_scheduled = is_schedule(block.text)
+        elif piece.style:
+            is_scheduled = is_scheduled or is_schedule(block.text)
+        elif block.kind == "prose" and not block.is_run_in and _is_open(block.text):
+            text = mask_quotes(block.text).removesuffix(":")
+            is_stock = len(text) <= 12 and STOCK_HEADING.search(text)
+            is_scheduled = is_scheduled and not is_stock
+            is_lead = below.is_run_in and not (is_stock or text == "附件")
+            if not (is_scheduled or is_lead or below.kind in ("date", "signature")):
+                yield at, text
+
+
+def _is_open(line: str) -> bool:
+    if width_of(line) > MAX_HEADING or is_page_number(line) or is_greeting(line):
+        return False
+    text = mask_quotes(line).removesuffix(":")
+    is_sentence = re.search("[。;:!?]|[.,]$", text) or ANNOUNCES.search(text)
+    return not (is_sentence or is_contents_line(text))
+
+
+def _begins_text(piece: Piece) -> bool:
+    """Return whether a piece is what follows a heading: a sentence, a table or a new list."""
+    if piece.style:
+        return piece.style not in OUTERMOST and piece.number == 1
+    text = piece.block.text
+    is_sentence = text.endswith(("。", ".", "；", ";")) or width_of(text) > MAX_HEADING
+    return piece.block.kind == "table" or (is_sentence and piece.block.kind != "schedule")
+
+
+def _shapes(text: str) -> set[str]:
+    """Return what parallel headings may share: their first or last word, or their clauses."""
+    clauses = len(re.split("[, ]+", text))
+    is_plain_and_long = clauses == 1 and width_of(text) > _MAX_LONE_HEADING
+    return {f"{text[:2]}…", f"…{text[-2:]}", *([] if is_plain_and_long else [str(clauses)])}
+
+
+def _lacks_full_stop(pieces: Sequence[Piece], at: int) -> bool:
+    """Return whether a line stands between plain sentences."""
+    around = pieces[at - 1], pieces[at + 1]
+    return all(not piece.style and piece.block.text.endswith("。") for piece in around)
+
+
+def _is_motto(pieces: Sequence[Piece], text: str, shapes: Counter[str]) -> bool:
+    """Return whether the first line is a subtitle or a speaker, above the introduction."""
+    if pieces[1].style:
+        return False
+    is_alone = all(shapes[shape] < 2 for shape in _shapes(text))
+    has_sections = any(piece.style in SECTION_STYLES for piece in pieces)
+    is_announced = re.search(
+        "(?:如下|制[定订]本).{0,4}(?:计划|要点|方案)", pieces[1].block.text[-24:]
+    )
+    return bool(is_announced) or (is_alone and has_sections)
+
+
+class _Levels:
+    """The headings and list entries above the current block, outermost first."""
+
+    def __init__(self) -> None:
+        self._open: list[Piece] = []
+        self._nested: set[tuple[str, str]] = set()  # outer and inner styles seen together
+        self._numbers: dict[str, int] = {}  # the latest number of each style
+
+    def enter(self, piece: Piece) -> Piece:
+        """Close what the piece ends, and return it with its level."""
+        if not (piece.style or piece.styled_level):
+            if not piece.block.is_run_in:  # a list inside a paragraph ends with it
+                self._open = [
+                    above for above in self._open if above.is_continued or not above.block.is_run_in
+                ]
+            return piece
+        piece = self._fill_gap(piece)
+        kept = self._parents(piece)
+        self._nested.update((above.style, piece.style) for above in kept)
+        self._open, self._numbers[piece.style] = [*kept, piece], piece.number
+        return piece._replace(block=piece.block._replace(level=len(self._open)))
+
+    def _fill_gap(self, piece: Piece) -> Piece:
+        """Give （二） between 一、 and 三、 the style of its neighbours."""
+        if piece.number > 1 and self._numbers.get(piece.style) != piece.number - 1:
+            for above in self._open:
+                if (above.number, above.next_number) == (piece.number - 1, piece.number + 1):
+                    return piece._replace(style=above.style, next_number=above.next_number)
+        return piece
+
+    def _parents(self, piece: Piece) -> list[Piece]:
+        styles = [above.style for above in self._open]
+        if piece.style in styles and (piece.style in SECTION_STYLES or not piece.styled_level):
+            return self._open[: styles.index(piece.style)]
+        return [above for above in self._open if self._holds(above, piece)]
+
+    def _holds(self, above: Piece, piece: Piece) -> bool:
+        """Return whether an open heading or entry holds the first piece of another style."""
+        if above.style in OUTERMOST and piece.number and piece.style not in OUTERMOST:
+            return True
+        if piece.styled_level:
+            return 0 < above.styled_level < piece.styled_level
+        if above.styled_level and not (above.number and piece.style in (_PART, *OUTERMOST)):
+            return True
+        if piece.style in (_PART, *OUTERMOST):
+            return above.style in (_PART, *OUTERMOST[:2])
+        if piece.style in UNNUMBERED:
+            return above.style in (_PART, _GROUP, *SECTION_STYLES) or above.is_continued
+        is_inverted = piece.style in SECTION_STYLES and above.number > 1
+        if is_inverted or (above.block.is_run_in and not piece.block.is_run_in):
+            return above.is_continued or (
+                is_inverted and (above.style, piece.style) in self._nested
+            )
+        return True
