@@ -42,9 +42,11 @@ def check_file(
         reason for item in table.layouts if not item.problem for reason in item.skipped.values()
     )
     skipped_by_choice = sum(reason == BY_CHOICE for reason in reasons)
+    skipped_by_choice += sum(len(layout.uncounted) for layout in table.layouts)
     del upload
     table.layouts.clear()  # so that each row's cells are freed once it is checked
     validation = ImportValidation(importer, job, recorder)
+    validation.questions.add(table.proposals)
     if table.problem:
         validation.questions.add(table.problem.questions)
     else:
@@ -54,19 +56,27 @@ def check_file(
         )
     outcome = validation.outcome() | {"unmapped": True if table.problem else None}
     outcome["skipped_by_choice"] = skipped_by_choice
+    outcome["unconfirmed"] = True if table.proposals and jobs.is_strict(job) else None
     if not is_confidential(importer):
         outcome["edits"] = _list_edits(overview)
     questions = validation.questions.to_json()
-    if recorder or (questions and not job.get("preview")):  # none once a preview is confirmed
+    if job.get("preview") and not recorder:  # once confirmed, it can no longer be answered
+        questions = [item for item in questions if item["is_proposal"] and not item["count"]]
+    if recorder or questions:
         outcome["review"], until = new_id(), clock() + jobs.PREVIEW_LIFETIME
         parts = _list_parts(validation, overview, questions)
         store.save(database, importer, job["_id"], outcome["review"], parts, until)
-    is_imported = not job["dry_run"] and (job["accept_valid"] or not validation.refused)
+    is_imported = not (job["dry_run"] or is_refused(job, outcome))
     if is_imported and validation.entries:
         outcome |= sealed
     if is_imported and job.get("layout"):
         remembered.remember(database, importer, job["layout"], choices, clock())
     return validation.entries, outcome
+
+
+def is_refused(job: Document, outcome: Document) -> bool:
+    has_errors = outcome["refused"] and not job["accept_valid"]
+    return bool(outcome["unmapped"] or outcome["unconfirmed"] or has_errors)
 
 
 def _list_parts(

@@ -12,8 +12,11 @@ They are sent as a mapping file, in TOML or JSON, in which every part is optiona
     rows = { 9 = "skip" }                         # or "keep", "section", "header"; "2019年!9"
     sheets = { "汇总" = "skip" }                   # "skip" or "keep"; one table is "汇总!A3"
     answers = { "new teams" = "create" }          # as the options of a question give them
+    confirmed = { "护河" = "amounts" }             # likewise, but remembered for the layout
+    counted = { "状态" = { "已驳回" = "skip" } }     # "skip" or "keep" the rows with a value
 """
 
+import hashlib
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass, field, fields
 from typing import Any
@@ -28,7 +31,9 @@ _ALLOWED = {
     "blanks": (ABOVE, EMPTY),
     "rows": (SKIP, KEEP, SECTION, HEADER),
     "sheets": (SKIP, KEEP),
+    "counted": (SKIP, KEEP),
 }
+NESTED = ("values", "counted")
 
 
 class BadMapping(Invalid):
@@ -47,12 +52,14 @@ class Choices:
     rows: Mapping[str, str] = field(default_factory=dict)
     sheets: Mapping[str, str] = field(default_factory=dict)
     answers: Mapping[str, str] = field(default_factory=dict)
+    confirmed: Mapping[str, str] = field(default_factory=dict)
+    counted: Mapping[str, Mapping[str, str]] = field(default_factory=dict)
 
     @classmethod
     def from_json(cls, parts: Mapping[str, Any]) -> "Choices":
         """Read the parts of a mapping file that are listed in PARTS. Raises BadMapping."""
         for name, part in parts.items():
-            is_nested = name == "values" and isinstance(part, dict)
+            is_nested = name in NESTED and isinstance(part, dict)
             for table in part.values() if is_nested else [part]:
                 _check_part(name, table)
         return cls(**parts)
@@ -69,7 +76,7 @@ class Choices:
         """Yield each choice's path and value."""
         for name in PARTS:
             for key, value in getattr(self, name).items():
-                if name == "values":
+                if name in NESTED:
                     yield from (((name, key, old), new) for old, new in value.items())
                 else:
                     yield (name, key), value
@@ -80,14 +87,18 @@ class Choices:
     def __or__(self, later: "Choices") -> "Choices":
         """Combine two sets of choices. Where they differ, the later one counts."""
         parts = {name: {**getattr(self, name), **getattr(later, name)} for name in PARTS}
-        parts["values"] = {
-            name: {**self.values.get(name, {}), **later.values.get(name, {})}
-            for name in parts["values"]
-        }
+        for name in NESTED:
+            earlier = getattr(self, name)
+            parts[name] = {key: {**earlier.get(key, {}), **new} for key, new in parts[name].items()}
         return Choices(**parts)
 
 
 PARTS = tuple(part.name for part in fields(Choices))
+
+
+def digest(*texts: str) -> str:
+    """Stand in for texts that a later file must match, but that are not to be stored."""
+    return "#" + hashlib.sha256("\n".join(texts).encode(errors="replace")).hexdigest()[:6]
 
 
 def _check_part(name: str, part: Any) -> None:

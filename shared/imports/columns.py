@@ -7,6 +7,7 @@ from dataclasses import dataclass, field
 from typing import Any
 
 from shared.imports.choices import Choices
+from shared.imports.layout import Heading
 from shared.imports.questions import Option, Question, unknown_value
 from shared.imports.quoting import unquote, unquote_list
 from shared.imports.surveys import option_text
@@ -163,6 +164,10 @@ class Column:
     Under ``headings``, such a name becomes the answer "<field> of <heading>". Under ``fields``, it
     becomes the heading of a part.
     """
+    known_as: Callable[[Heading], bool] | None = None
+    """Declares whole headings that ``also`` cannot list, such as every year."""
+    fits: Callable[[str], bool] | None = None
+    """Whether a text looks like this field. If most do not, the meaning must be confirmed."""
 
     def options(self, language: str) -> list[tuple[str, str]]:
         """List the (value, label) pairs of a choice or yes/no column."""

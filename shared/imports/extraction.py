@@ -17,9 +17,11 @@ from shared.imports.parsing import RowParser
 from shared.imports.questions import FileAmbiguous, Question
 from shared.imports.reading import meanings
 from shared.imports.reading.cells import edit_cells, remove_merged_copies
+from shared.imports.reading.facets import keep_counted, list_facets
 from shared.imports.reading.filling import RowBuilder
 from shared.imports.reading.lines import ABOVE_HEADER, BY_CHOICE, HIDDEN_SHEET, LineSorter
 from shared.imports.reading.name_lists import split_rows
+from shared.imports.reading.proposals import list_proposals
 from shared.imports.reading.tables import find_tables
 from shared.imports.rows import Row, format_ranges, mask_long_numbers
 from shared.imports.units import size_of
@@ -54,6 +56,7 @@ class ExtractedTable:
     """The former texts of edited cells, by address."""
     problem: Invalid | None = None
     """Why nothing can be imported yet. Its ``questions`` lead out of that."""
+    proposals: list[Question] = field(default_factory=list)
 
     def record_skipped(
         self, sheet: str, reason: Reason, numbers: Sequence[int] = (), text: str = ""
@@ -95,10 +98,13 @@ def extract_table(
     drop_report_places(wanted, columns)
     if interpret and not rules:
         interpret(wanted)
-    for layout in wanted:
-        table.rows += _read_rows(layout, columns, index, rules)
+    read = [(layout, list(_read_rows(layout, columns, index, rules))) for layout in wanted]
+    table.rows = [row for _, rows in read for row in rows]
     if len(table.rows) > max_rows:
         raise too_long(max_rows)
+    inferred = [(item, rows) for item, rows in read if rows and not (rules or item.is_verbatim)]
+    table.proposals = list_proposals([layout for layout, _ in inferred], columns)
+    table.proposals += list_facets(inferred)
     tables = Counter(layout.sheet for layout in layouts)
     for layout in layouts:
         _report_unused(table, layout, is_alone=tables[layout.sheet] == 1)
@@ -114,7 +120,7 @@ def extract_table(
 
 def read_on_trial(layout: Layout, columns: Sequence[Column]) -> Iterator[ParsedRow]:
     """Yield the valid rows that a table has with its present meanings, without changing it."""
-    changing = ("fields", "units", "merged_amounts", "skipped", "questions")
+    changing = ("fields", "units", "merged_amounts", "skipped", "questions", "uncounted")
     trial = replace(layout, stated=deepcopy(layout.stated))
     for name in changing:
         setattr(trial, name, getattr(layout, name).copy())
@@ -216,7 +222,7 @@ def _read_rows(
     if not layout.problem:
         meanings.settle_units(layout, columns)
         rows = RowBuilder(layout, columns, _build_field_map(layout, columns, rules)).rows()
-        yield from split_rows(rows, layout, columns)
+        yield from split_rows(keep_counted(rows, layout), layout, columns)
 
 
 def _apply_mapping(layout: Layout, rules: FieldMap, variants: dict[str, str]) -> None:

@@ -7,6 +7,7 @@ from functools import lru_cache
 from typing import NamedTuple
 
 from shared.imports.columns import Column
+from shared.imports.layout import Heading
 from shared.imports.surveys import question_subject
 from shared.imports.units import split_unit
 
@@ -14,6 +15,7 @@ _REMARK = re.compile(
     r"\((?:必填|选填|可不填|必填项|可选|required|optional|\d+位.*|如.*|例.*|格式.*|单位(?!.*分).*|"
     r"e\.?g\.?.*|[yYmMdD年月日/.\-]+|[^()]{1,4}/[^()]{1,4}|小时|人|hours)\)"
 )
+_RATE = re.compile(r"[(（].+[/／].+[)）]")
 _MAX_HEADING_LENGTH = 500
 _SERIAL_HEADINGS = ("序号", "序", "编号", "no", "no.", "#", "序列", "序次")
 
@@ -33,6 +35,14 @@ def normalise_heading(title: str) -> str:
 
 def is_serial_heading(title: str) -> bool:
     return normalise_heading(title) in _SERIAL_HEADINGS
+
+
+def is_declared(heading: Heading, column: Column) -> bool:
+    """Check the whole heading, with its upper lines. 时长（小时/次） is not 时长."""
+    if column.known_as and column.known_as(heading):
+        return True
+    whole = "".join(heading.parts)
+    return bool(HeadingIndex([column]).find(whole)) and not (column.unit and _RATE.search(whole))
 
 
 class HeadingIndex:

@@ -68,6 +68,9 @@ class List(Input):
         load_default=False,
         metadata={"description": "Apply and update the choices remembered for this layout."},
     )
+    strict = fields.Boolean(
+        load_default=False, metadata={"description": "Write nothing while there are proposals."}
+    )
 
 
 class Decision(Input):
@@ -115,6 +118,10 @@ class Job(Input):
         fields.Nested(ImportQuestion()),
         metadata={"description": "the open questions; only when getting a job, and for a day"},
     )
+    proposals = fields.List(
+        fields.Nested(ImportQuestion()),
+        metadata={"description": "unconfirmed readings, each its first option; kept as questions"},
+    )
     edits = fields.List(fields.Dict(), metadata={"description": "the choices made, as {zh, en}"})
     remembered = fields.Boolean(metadata={"description": "remembered choices were applied"})
     replaced_by = fields.String(metadata={"description": "the preview with further choices"})
@@ -157,7 +164,7 @@ def blueprint(
     def one(job_id: str) -> Document:
         """Get the progress and result of an import."""
         review = open_review(job_id)
-        return review.job | {"questions": review.questions}
+        return review.job | _list_questions(review)
 
     @routes.get("/<job_id>/review")
     @allow("coordinator")
@@ -230,6 +237,15 @@ def blueprint(
     return routes
 
 
+def _list_questions(review: Review) -> Document:
+    """List the proposals, and as questions whatever holds up the file or some of its rows."""
+    asked, is_strict = review.questions, jobs.is_strict(review.job)
+    return {
+        "questions": [q for q in asked if is_strict or q["count"] or not q.get("is_proposal")],
+        "proposals": [question for question in asked if question.get("is_proposal")],
+    }
+
+
 def _describe_review(review: Review, table: int, page: int, only_problems: bool) -> Document:
     overview = review.require_overview()
     if table >= len(overview["tables"]):
@@ -242,7 +258,7 @@ def _describe_review(review: Review, table: int, page: int, only_problems: bool)
         "tables": tables,
         "problem": overview["problem"],
         "choices": [{**c, "path": [*map(mask_ids, c["path"])]} for c in overview["choices"]],
-        "questions": review.questions,
+        **_list_questions(review),
         "pages": count_pages(overview["tables"][table], only_problems),
         "rows": review.rows(table, page, only_problems),
     }

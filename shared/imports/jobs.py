@@ -20,6 +20,7 @@ A job's document:
     preview            True for a dry run that awaits confirmation
     kept_until         when the file of an unconfirmed preview is deleted
     unmapped           True for a preview whose file cannot be read until questions are answered
+    strict, unconfirmed   whether proposals must be answered first; True while some are not
     earlier_by         who uploaded or repaired the previews that this one replaces
     summary            the totals and warnings of a SummarisingImporter
     replaced_by        the preview of the same file with other choices
@@ -73,7 +74,7 @@ STAGED = "imports_staged"
 _RETENTION_SECONDS = 90 * 24 * 3600
 PREVIEW_LIFETIME = timedelta(days=1)
 _WITHOUT_FILES = {"file": 0, "mapping": 0, "labels": 0}
-_OPEN_WORK = ("accepted", "refused", "unmapped")
+_OPEN_WORK = ("accepted", "refused", "unmapped", "unconfirmed")
 INDEXES: Indexes = {
     COLLECTION: [
         IndexModel([("name", ASCENDING), ("state", ASCENDING), ("_id", ASCENDING)]),
@@ -219,6 +220,10 @@ def find_sequel(database: Db, name: str, job: Document, now: datetime) -> Docume
 def is_from_page(job: Mapping[str, Any]) -> bool:
     """Return whether the file was uploaded on a page, which asks more than the API does."""
     return bool(job.get("confirms_names"))
+
+
+def is_strict(job: Mapping[str, Any]) -> bool:
+    return is_from_page(job) or bool(job.get("strict"))
 
 
 def _find_same_file(
@@ -420,7 +425,7 @@ def confirm_preview(
     """
     previewed = database[COLLECTION].find_one_and_update(
         {"_id": job_id, "name": name, "dry_run": True, "kept_until": {"$gt": now}}
-        | {"unmapped": None},
+        | {"unmapped": None, "unconfirmed": None},
         {
             "$set": {"state": "waiting", "dry_run": False, "accept_valid": accept_valid}
             | {"decided_by": by, "request_id": request_id.get(), "finished_at": None}
@@ -433,7 +438,7 @@ def confirm_preview(
     if previewed and previewed.get("review"):
         reviews.delete(database, job_id, previewed["review"])
     job = get(database, name, job_id)
-    if job.get("unmapped") or job.get("replaced_by"):
+    if job.get("unmapped") or job.get("unconfirmed") or job.get("replaced_by"):
         raise ColumnsNotChosen
     if job["dry_run"]:
         raise StillExamined if job["state"] == "waiting" else PreviewGone

@@ -1,11 +1,12 @@
 """One table of an uploaded file, and what each of its columns and lines is taken to mean."""
 
-from collections.abc import Callable, Iterator, Mapping, Sequence
+from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field
 from typing import Any, NamedTuple
 
 from shared.imports.choices import Choices
 from shared.imports.questions import Question
+from shared.imports.review.masking import mask_ids
 from shared.refusal import Invalid
 from shared.spreadsheets import Line, Merge
 from shared.spreadsheets.columns import column_name
@@ -26,6 +27,11 @@ class Heading(NamedTuple):
     @property
     def letter(self) -> str:
         return column_name(self.position)
+
+    @property
+    def label(self) -> str:
+        """The whole heading, for messages."""
+        return mask_ids(" / ".join(self.parts) or self.name)[:100]
 
     def text_in(self, line: Line) -> str:
         return line.cells[self.position] if self.position < len(line.cells) else ""
@@ -93,6 +99,13 @@ class Layout:
     """True if the ``fields`` of a mapping file decide the meanings, and not the headings."""
     findings: Any = None
     """Anything that ``interpret`` wants the table's rows to carry, as ``ParsedRow.findings``."""
+    proposals: list[Question] = field(default_factory=list)
+    covered: set[str] = field(default_factory=set)
+    """The headings and fields that ``proposals`` are about, and that need no other."""
+    readings: dict[str, Reason] = field(default_factory=dict)
+    """By heading name, how a proposal words the result of the column's ``sample``."""
+    uncounted: list[tuple[str, str]] = field(default_factory=list)
+    """The heading and value of each line that is left out because the value does not count."""
 
     @property
     def key(self) -> str:
@@ -144,6 +157,15 @@ class Layout:
 
     def ask(self, question: Question) -> None:
         self.questions.append(question)
+
+    def propose(self, question: Question, covers: Iterable[str] = ()) -> None:
+        """Have a reading confirmed that is already applied, and is the question's first option."""
+        self.proposals.append(question)
+        self.covered.update(covers)
+
+    def sample(self, heading: Heading) -> Line | None:
+        """Return the first record in which a column is filled."""
+        return next(filter(heading.text_in, self.data), None)
 
     def address(self, number: int, position: int) -> str:
         """Return a cell's address, as in the ``cells`` of a mapping."""

@@ -204,7 +204,8 @@ def _confirm(config: ImportPageConfig, job: Document) -> Response:
         zh = "这份预览刚被修改过，尚未导入。请核对最新的结果。"
         en = "This preview has just been changed, so it was not imported. Check the new results."
         return done(config.url_of(config.latest(job)), zh, en, is_refusal=True)
-    if config.sequel and config.is_undecided(job) and not job.get("unmapped"):
+    is_answered = not (job.get("unmapped") or job.get("unconfirmed"))
+    if config.sequel and config.is_undecided(job) and is_answered:
         _keep_for_sequel(config, config.sequel, job)
     jobs.confirm_preview(
         job["_id"],

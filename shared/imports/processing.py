@@ -17,7 +17,7 @@ from pymongo.errors import PyMongoError
 
 from shared.context import request_id
 from shared.ids import new_id
-from shared.imports.checking import check_file
+from shared.imports.checking import check_file, is_refused
 from shared.imports.importer import Entry, Importer
 from shared.imports.jobs import COLLECTION, PREVIEW_LIFETIME, STAGED, expire_previews
 from shared.imports.review import store as reviews
@@ -69,10 +69,10 @@ def _validate_and_stage(importer: Importer, job: Document, database: Db, clock: 
         return _finish_job(job, {"state": "failed"}, database, clock)
     try:
         entries, outcome = check_file(importer, job, database, clock)
-        is_refused = outcome["unmapped"] or (outcome["refused"] and not job["accept_valid"])
-        if job.get("seen") is not None and (is_refused or outcome["accepted"] > job["seen"]):
+        is_held = is_refused(job, outcome)
+        if job.get("seen") is not None and (is_held or outcome["accepted"] > job["seen"]):
             return _reopen_preview(job, database)
-        if is_refused:
+        if is_held:
             return _finish_job(job, {"state": "refused", **outcome}, database, clock)
         if job["dry_run"] or not entries:
             return _finish_job(job, {"state": "done", **outcome}, database, clock)

@@ -3,19 +3,36 @@
 A question about a table's layout holds up the file: ``Layout.ask``. One about some of its rows
 holds up those rows: ``raise SomeRefusal(...).asking(question)``. Rows that raise questions with one
 key are answered together. Each option is a set of choices, which the next check receives.
+
+A proposal is a question whose first option is already applied: ``Layout.propose``. It holds up only
+a strict import, as every import on a page is.
 """
 
 from collections.abc import Iterable, Sequence
+from functools import reduce
+from operator import or_
 from typing import Any, NamedTuple
 
 from shared.imports.choices import Choices
 from shared.refusal import Invalid
+
+_MAX_LISTED_TICKS = 12
 
 
 class Option(NamedTuple):
     zh: str
     en: str
     choices: Choices
+
+
+class Tick(NamedTuple):
+    """A part of a question that is accepted or declined by itself."""
+
+    zh: str
+    en: str
+    on: Choices
+    off: Choices
+    is_on: bool = True
 
 
 class Question(NamedTuple):
@@ -27,10 +44,14 @@ class Question(NamedTuple):
     """Where a typed answer belongs, such as ("constants", "year"). Empty if none is accepted."""
     group: tuple[str, str] | None = None
     """A Chinese and English label under which a page offers the first option of many at once."""
+    ticks: Sequence[Tick] = ()
+    """What a page offers in place of the options."""
+    is_proposal: bool = False
 
     def to_json(self) -> dict[str, Any]:
         options = [{"zh": zh, "en": en, "choices": part.to_json()} for zh, en, part in self.options]
-        return self._asdict() | {"options": options, "typed": list(self.typed)}
+        ticks = [t._asdict() | {"on": t.on.to_json(), "off": t.off.to_json()} for t in self.ticks]
+        return self._asdict() | {"options": options, "typed": list(self.typed), "ticks": ticks}
 
 
 class FileAmbiguous(Invalid):
@@ -43,6 +64,26 @@ class FileAmbiguous(Invalid):
 def answer(key: str, value: str, zh: str, en: str) -> Option:
     """Build an option that an importer finds as ``answers[key] == value``."""
     return Option(zh, en, Choices(answers={key: value}))
+
+
+def confirm(key: str, value: str, zh: str, en: str) -> Option:
+    """Like ``answer``, for ``choices.confirmed``. It is remembered, so it must name nobody."""
+    return Option(zh, en, Choices(confirmed={key: value}))
+
+
+def ask_with_ticks(key: str, zh: str, en: str, ticks: Sequence[Tick]) -> Question:
+    """Build a proposal. Its options accept the ticks as they stand, or with one of them changed."""
+    proposed = reduce(or_, (tick.on if tick.is_on else tick.off for tick in ticks))
+    ticked = [tick for tick in ticks if tick.is_on]
+    all_zh, all_en = "；".join(tick.zh for tick in ticked), "; ".join(tick.en for tick in ticked)
+    options = [Option(all_zh or "都不要", all_en or "None", proposed)]
+    options += [
+        Option(f"不要：{tick.zh}", f"Not: {tick.en}", proposed | tick.off)
+        if tick.is_on
+        else Option(f"也要：{tick.zh}", f"Also: {tick.en}", proposed | tick.on)
+        for tick in ticks[:_MAX_LISTED_TICKS]
+    ]
+    return Question(key, zh, en, options, ticks=ticks, is_proposal=True)
 
 
 def unknown_value(

@@ -81,6 +81,11 @@ class ImportQuestion(Schema):
         allow_none=True,
         metadata={"description": "[zh, en] shared by questions whose first options are alike"},
     )
+    ticks = fields.List(
+        fields.Dict(),
+        metadata={"description": "parts to decide singly: {zh, en, is_on}, choices on and off"},
+    )
+    is_proposal = fields.Boolean(metadata={"description": "the first option is proposed"})
     count = fields.Integer(metadata={"description": "rows held up; 0 or absent for the whole file"})
     rows = fields.String(metadata={"description": "the first of those rows, such as 2, 5–7"})
 

@@ -15,7 +15,6 @@ from shared.imports.columns import Column, has_text
 from shared.imports.headings import HeadingIndex, is_serial_heading
 from shared.imports.layout import Heading, Layout, Statement
 from shared.imports.questions import Option, Question, answer
-from shared.imports.rows import mask_long_numbers
 from shared.imports.surveys import WENJUANXING_CHANNEL, WENJUANXING_MARK, AnswersAreNumbers
 from shared.imports.units import size_of, split_unit, stated_units, unit_captions, unit_options
 from shared.refusal import Invalid
@@ -67,6 +66,21 @@ def propose_statements(layout: Layout, columns: Sequence[Column]) -> None:
         ]
         if statements:
             layout.stated[column.name] = statements
+    _drop_declined(layout)
+
+
+def caption_texts(layout: Layout) -> dict[str, list[str]]:
+    sections = list(layout.sections.values())
+    return {SHEET_NAME: [layout.sheet_name], TITLE: layout.titles, SECTION_TITLE: sections}
+
+
+def _drop_declined(layout: Layout) -> None:
+    """Remove the statements whose proposals the user declined."""
+    declined = {key for key, value in layout.choices.confirmed.items() if not value}
+    layout.section_fields -= {key.removeprefix(f"{SECTION_TITLE} ") for key in declined}
+    for name in list(layout.stated) if declined else ():
+        if kept := [s for s in layout.stated.pop(name) if f"{s.caption} {name}" not in declined]:
+            layout.stated[name] = kept
 
 
 def _find_bare_months(layout: Layout) -> dict[str, str]:
@@ -85,6 +99,7 @@ def read_caption(column: Column, text: str, is_chosen: bool) -> str:
 
 def settle_fields(layout: Layout, columns: Sequence[Column], index: HeadingIndex) -> None:
     """Leave each field one column and one statement, or ask. Sets ``problem`` if any is missing."""
+    _drop_declined(layout)
     for column in columns:
         if column.is_hint:
             for heading in layout.headings_of(column.name)[1:]:
@@ -137,10 +152,6 @@ def _title(heading: Heading) -> str:
     return title if is_numbered else heading.name
 
 
-def _label(heading: Heading) -> str:
-    return mask_long_numbers(" / ".join(heading.parts) or heading.name)[:60]
-
-
 def _choose_column(
     layout: Layout, column: Column, rivals: list[Heading], index: HeadingIndex
 ) -> None:
@@ -166,7 +177,7 @@ def _adds_nothing(texts: Sequence[str], other: Sequence[str]) -> bool:
 
 
 def _ask_for_column(column: Column, rivals: Sequence[Heading]) -> Question:
-    labels = [f"“{_label(heading)}” ({heading.letter})" for heading in rivals]
+    labels = [f"“{heading.label}” ({heading.letter})" for heading in rivals]
     count = "Two" if len(rivals) == 2 else "Several"
     options = [
         Option(label, label, Choices({item.name: column.name * (item == used) for item in rivals}))
@@ -227,8 +238,8 @@ def _ask_for_missing(layout: Layout, column: Column) -> Question:
     ]
     options += [
         Option(
-            f"{heading.letter} 列“{_label(heading)}”",
-            f"Column {heading.letter}, “{_label(heading)}”",
+            f"{heading.letter} 列“{heading.label}”",
+            f"Column {heading.letter}, “{heading.label}”",
             Choices({heading.name: column.name}),
         )
         for heading in layout.headings_of("")
@@ -284,8 +295,8 @@ def _check_chosen_unit(unit: str, heading: Heading, column: Column) -> str:
         return word
     raise BadMapping(
         field="mapping",
-        zh=f"“{_label(heading)}”列的单位只能是{'、'.join(words.values())}",
-        en=f"the unit of “{_label(heading)}” must be one of: {', '.join(words)}",
+        zh=f"“{heading.label}”列的单位只能是{'、'.join(words.values())}",
+        en=f"the unit of “{heading.label}” must be one of: {', '.join(words)}",
     )
 
 
@@ -295,8 +306,8 @@ def _ask_for_unit(heading: Heading, column: Column, stated: Sequence[str]) -> Qu
     ]
     return Question(
         f"unit of {heading.name}",
-        f"“{_label(heading)}”列的单位写作“{'、'.join(stated)}”，无法确定或换算。其中的数字按什么计？",
-        f"The unit of “{_label(heading)}” is given as “{', '.join(stated)}”, which is unclear or "
+        f"“{heading.label}”列的单位写作“{'、'.join(stated)}”，无法确定或换算。其中的数字按什么计？",
+        f"The unit of “{heading.label}” is given as “{', '.join(stated)}”, which is unclear or "
         "cannot be converted. What do its numbers count?",
         [*options, Option("不导入此列", "Leave this column out", Choices({heading.name: ""}))],
     )

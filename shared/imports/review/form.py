@@ -37,14 +37,14 @@ def read_changes(sent: Mapping[str, str], review: Review, position: Position) ->
         for index, choice in enumerate(overview["choices"])
         if f"undo_{index}" in sent
     ]
+    for choices in _read_answers(sent, review.questions):
+        for path, value in Choices(**choices).items():
+            reader.put(path, value)
     reader.read_columns([table, *overview["tables"]])
     reader.read_table(table)
     reader.read_constants(review.importer.columns, overview["constants"], table)
     rows = review.rows(position.table, position.page, position.only_problems)
     changed = [row["number"] for row in (*table["head"], *rows) if reader.read_row(table, row)]
-    for choices in _read_answers(sent, review.questions):
-        for path, value in Choices(**choices).items():
-            reader.put(path, value)
     return Changes(Choices.from_json(reader.parts), reader.removed, min(changed, default=None))
 
 
@@ -65,6 +65,14 @@ def _read_answers(
             yield Choices.of(question["typed"], text).to_json()
         elif picked in options:
             yield options[picked]["choices"]
+        elif f"ticks_{index}" in sent:
+            ticks = [
+                (t, f"tick_{index}_{n}" in sent) for n, t in enumerate(question.get("ticks", ()))
+            ]
+            if "confirm" in sent or any(is_on != tick["is_on"] for tick, is_on in ticks):
+                yield from (tick["on"] if is_on else tick["off"] for tick, is_on in ticks)
+        elif question.get("is_proposal") and "confirm" in sent:
+            yield options["0"]["choices"]
 
 
 class _Reader:

@@ -7,6 +7,8 @@ from shared.imports.captions import CAPTIONS
 from shared.imports.choices import ABOVE, EACH, EMPTY, HEADER, KEEP, ONCE, SECTION, SKIP, Choices
 from shared.imports.columns import Column
 from shared.imports.extraction import ExtractedTable
+from shared.imports.reading.facets import label_value
+from shared.imports.reading.proposals import UNUSUAL
 from shared.imports.review.masking import mask_secret
 from shared.imports.review.model import ListedChoice
 from shared.imports.review.open_questions import OpenQuestion
@@ -39,6 +41,7 @@ def label_answers(questions: Sequence[OpenQuestion], added: Choices) -> Labels:
         key: [f"{question[language]} → {option[language]}" for language in ("zh", "en")]
         for question in questions
         for option in question["options"]
+        if not question.get("ticks")
         if (keys := [label_key(*item) for item in Choices(**option["choices"]).items()])
         and chosen.issuperset(keys)
         for key in keys
@@ -65,16 +68,29 @@ def list_choices(
 ) -> Iterator[ListedChoice]:
     by_name, secret = {column.name: column for column in columns}, secret_cells(table, columns)
     for path, value in choices.items():
+        if path[0] == "counted":
+            continue
         if path[0] == "cells":
             texts = [table.replaced.get(path[1], ""), value]
             old, new = map(mask_secret, texts) if path[1] in secret else texts
             zh, en = (f"{path[1]}: {old or blank} → {new or blank}" for blank in _BLANK)
-        elif path[0] in ("answers", "values") and (label := labels.get(label_key(path, value))):
+        elif path[0] in ("answers", "values", "confirmed") and (
+            label := labels.get(label_key(path, value))
+        ):
             zh, en = label
         else:
             zh, en = (_word(path, value, by_name, index) for index in (0, 1))
         text = masked_text(zh, en)
         yield {"path": list(path), "zh": text["zh"][:300], "en": text["en"][:400]}
+    for name, values in choices.counted.items():
+        text = masked_text(f"“{name}”：各行都导入", f"“{name}”: all rows count")
+        if SKIP in values.values():
+            found = {
+                value for item in table.layouts for own, value in item.uncounted if own == name
+            }
+            zh, en = (", ".join(label_value(v)[at] for v in sorted(found)) or "…" for at in (0, 1))
+            text = masked_text(f"“{name}”：不导入 {zh}", f"“{name}”: left out {en}")
+        yield {"path": ["counted", name], **text}
 
 
 def _word(path: Sequence[str], value: str, columns: Mapping[str, Column], language: int) -> str:
@@ -88,6 +104,12 @@ def _word(path: Sequence[str], value: str, columns: Mapping[str, Column], langua
         return f"{(column.zh, column.en)[language]}: {source} → {new or _BLANK[language]}"
     if part == "rows":
         return (f"第 {key} 行：", f"Row {key}: ")[language] + _WORDS[value][language]
+    if part == "confirmed":
+        caption, _, stated = key.rpartition(" ")
+        key, name = (caption, stated) if caption in CAPTIONS else (key.removeprefix(UNUSUAL), value)
+        verdict = ("已确认：", "Confirmed: ") if value else ("不采用：", "Declined: ")
+        like = "headings" if name in columns else "answers"
+        return verdict[language] + _word((like, key), name, columns, language)
     subject = CAPTIONS[key][language] if key in CAPTIONS else f"“{key}”"
     if part == "headings":
         names = (columns[value].zh, columns[value].en) if value else ("不使用", "not used")

@@ -20,6 +20,14 @@ class OpenOption(TypedDict):
     choices: Document
 
 
+class OpenTick(TypedDict):
+    zh: str
+    en: str
+    on: Document
+    off: Document
+    is_on: bool
+
+
 class OpenQuestion(TypedDict):
     """A question as the API gives it. ``count`` is 0 if it holds up the whole file."""
 
@@ -29,6 +37,8 @@ class OpenQuestion(TypedDict):
     options: list[OpenOption]
     typed: list[str]
     group: NotRequired[list[str] | None]
+    ticks: NotRequired[list[OpenTick]]
+    is_proposal: NotRequired[bool]
     count: int
     rows: str
 
@@ -44,7 +54,7 @@ class _Asked:
         ranges = (f"{sheet} {format_ranges(rows)}".strip() for sheet, rows in self.numbers.items())
         rows = "; ".join(ranges) + " …" * (self.count > _MAX_LISTED_ROWS)
         question = self.question.to_json() | {"count": self.count, "rows": rows}
-        for texts in (question, *question["options"]):
+        for texts in (question, *question["options"], *question["ticks"]):
             texts |= {language: mask_ids(texts[language]) for language in ("zh", "en")}
         return cast(OpenQuestion, question)
 

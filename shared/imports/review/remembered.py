@@ -2,19 +2,21 @@
 
     imports_layouts: {_id: hash of the importer, organisation and headings, choices, saved_at}
 
-Only choices about the layout are kept: no cell, row, person, constant or answer. Those of a
-confidential importer are encrypted, and belong to their uploader.
+Only choices about the layout are kept: no cell, row, person, constant or answer, and only digests
+of the values that count. Those of a confidential importer are encrypted, and are their uploader's.
 """
 
+import re
 from collections.abc import Mapping, Sequence
 from datetime import datetime
 from typing import Any
 
 from shared.ids import id_from
-from shared.imports.choices import Choices
+from shared.imports.choices import Choices, digest
 from shared.imports.columns import Column
 from shared.imports.importer import Importer, is_confidential
 from shared.imports.layout import Layout
+from shared.imports.reading.proposals import UNUSUAL
 from shared.imports.review.masking import mask_ids
 from shared.imports.review.store import pack, unpack
 from shared.imports.units import stated_units, unit_captions
@@ -23,6 +25,7 @@ from shared.storage.mongo import Db
 
 COLLECTION = "imports_layouts"
 INDEXES = [ExpiryIndex("saved_at", 3 * 365 * 24 * 3600)]
+_DIGEST = re.compile("#[0-9a-f]{6}")
 _NAMES_OF_GROUPS = ("organisation", "parent", "team", "teams")
 
 
@@ -50,7 +53,14 @@ def remember(database: Db, importer: Importer, key: str, choices: Choices, now: 
         for column in filter(_names_no_person, importer.columns)
         if (kept := _without_ids(choices.values.get(column.name, {})))
     }
+    counted = {
+        name: {text if _DIGEST.fullmatch(text) else digest(text): use for text, use in part.items()}
+        for name, part in choices.counted.items()
+        if mask_ids(name) == name
+    }
+    confirmed = {key: v for key, v in choices.confirmed.items() if not key.startswith(UNUSUAL)}
     kept_choices = Choices(_without_ids(choices.headings), units=choices.units, values=values)
+    kept_choices |= Choices(confirmed=_without_ids(confirmed), counted=counted)
     if not (parts := kept_choices.to_json()):
         return forget(database, key)
     data = importer.seal(pack(parts), key) if is_confidential(importer) else pack(parts)

@@ -8,7 +8,7 @@ from functools import cached_property
 from typing import cast
 
 from shared.imports import jobs
-from shared.imports.choices import PARTS, Choices
+from shared.imports.choices import NESTED, PARTS, Choices
 from shared.imports.importer import Importer
 from shared.imports.mapping import add_choices
 from shared.imports.review import remembered, store
@@ -110,5 +110,6 @@ def _remove_choices(mapping: bytes | None, paths: Sequence[Path]) -> bytes:
             part = part.get(name) if isinstance(part, dict) else None
         if isinstance(part, dict):
             part.pop(key, None)
-    config["values"] = {name: pairs for name, pairs in config.get("values", {}).items() if pairs}
+    for nested in NESTED:
+        config[nested] = {name: pairs for name, pairs in config.get(nested, {}).items() if pairs}
     return json.dumps({name: part for name, part in config.items() if part}).encode()

@@ -126,6 +126,7 @@ class ReviewView:
     rows: list[RowView]
     pages: int
     questions: list[tuple[int, OpenQuestion]]
+    proposals: list[tuple[int, OpenQuestion]]
     groups: list[QuestionGroup]
     question_count: int
     further_questions: int
@@ -143,6 +144,8 @@ def build_view(review: Review, position: Position) -> ReviewView:
     table, questions = overview["tables"][position.table], review.questions
     groups = group_questions(questions)
     grouped = {index for members in groups.values() for index in members}
+    proposals = {index: item for index, item in enumerate(questions) if item.get("is_proposal")}
+    grouped.update(proposals)
     single = [(index, item) for index, item in enumerate(questions) if index not in grouped]
     fields = {column["field"] for column in table["columns"]}
     rows = review.rows(position.table, position.page, position.only_problems)
@@ -164,6 +167,7 @@ def build_view(review: Review, position: Position) -> ReviewView:
         rows=[_row_view(table, row, position) for row in rows],
         pages=count_pages(table, position.only_problems),
         questions=single[:_MAX_QUESTIONS],
+        proposals=list(proposals.items()),
         groups=[
             QuestionGroup(
                 t(*label), len(members), [(i, questions[i]) for i in members[:_MAX_GROUP_MEMBERS]]
@@ -186,7 +190,11 @@ def group_questions(questions: Sequence[OpenQuestion]) -> dict[tuple[str, str], 
     """Return the indexes of the questions in each group of two or more."""
     groups: dict[tuple[str, str], list[int]] = {}
     for index, question in enumerate(questions):
-        if (label := question.get("group")) and question["options"]:
+        if (
+            (label := question.get("group"))
+            and question["options"]
+            and not question.get("is_proposal")
+        ):
             groups.setdefault((label[0], label[1]), []).append(index)
     return {label: members for label, members in groups.items() if len(members) > 1}
 

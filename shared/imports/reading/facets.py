@@ -1,0 +1,107 @@
+"""Ask which values of an unused column count, since any of them may contradict its row."""
+
+import re
+from collections import Counter, defaultdict
+from collections.abc import Iterable, Iterator, Mapping, Sequence
+
+from shared.imports.choices import KEEP, SKIP, Choices, digest
+from shared.imports.columns import has_text
+from shared.imports.headings import is_serial_heading
+from shared.imports.layout import Layout
+from shared.imports.questions import Question, Tick, ask_with_ticks
+from shared.imports.review.masking import mask_ids
+from shared.imports.rows import Row
+from shared.refusal import Invalid
+
+_MAX_VALUES, _MAX_FILTER_VALUES, _MAX_UNREPEATED, _MAX_CODES, _MAX_QUOTED = 12, 100, 5, 4, 40
+_NUMBER = "(number)"
+_NUMERIC = re.compile(r"[¥￥]?\d[\d\s.,:：/*xX~年月日元岁分%-]+")
+_LABELS = {"": ("（空白）", "(blank)"), _NUMBER: ("（数字或日期）", "(a number or date)")}
+# These words never decide what is asked. They hold a row back where nobody is there to ask.
+_VOID = re.compile(
+    r"(?:审[核批])?(?:[已被]?(?:驳回|拒绝|退回|作废|取消|撤销|无效|落选|缺席|缺勤)"
+    r"|[未不](?:通过|当选|参加|到场?|予认定)|待审[核批]?)|rejected|declined|cancell?ed|void|absent",
+    re.I,
+)
+_VERDICT = re.compile(
+    r"(?:审[核批])?(?:是否)?(?:审[核批])?(?:当选|通过|有效|参加|出席|到场|approved|elected)", re.I
+)
+
+
+class RowContradicted(Invalid):
+    zh = "“{name}”列表明此行可能不应导入，请确认。"
+    en = "Column “{name}” suggests that this row does not count. Confirm whether it does."
+
+
+def keep_counted(rows: Iterable[Row], layout: Layout) -> Iterator[Row]:
+    """Leave out the rows with a value that does not count, and record why."""
+    filters = {name: part for name, part in layout.choices.counted.items() if SKIP in part.values()}
+    for row in rows:
+        values = ((name, _value_of(row.cells[name])) for name in filters if name in row.cells)
+        if name := next((n for n, value in values if _choice(filters[n], value) == SKIP), ""):
+            label = mask_ids(name)
+            layout.skipped[row.number] = f"按“{label}”列不导入", f"left out by column “{label}”"
+            layout.uncounted.append((name, _value_of(row.cells[name])))
+        else:
+            yield row
+
+
+def list_facets(tables: Sequence[tuple[Layout, Sequence[Row]]]) -> Iterator[Question]:
+    """Ask about each unused column that has few values, once for all tables of the file."""
+    columns: dict[str, list[Row]] = defaultdict(list)
+    for layout, rows in tables:
+        for heading in layout.headings_of(""):
+            if not is_serial_heading(heading.name):
+                columns[heading.name] += (row for row in rows if not row.share.position)
+    for name, rows in columns.items():
+        chosen, counts = tables[0][0].choices.counted.get(name, {}), Counter[str]()
+        for text, count in Counter(row.cells[name] for row in rows).items():
+            counts[_value_of(text)] += count
+            if len(counts) > _MAX_FILTER_VALUES:
+                break
+        new = [value for value in counts if not _choice(chosen, value)]
+        void = {value for value in new if _is_void(name, value)}
+        is_filter = (void or SKIP in chosen.values()) and len(counts) <= _MAX_FILTER_VALUES
+        if new and (is_filter or _has_few_values(counts, is_answered=bool(chosen))):
+            question = _ask(name, counts, void)
+            error = RowContradicted(name=name).asking(question)
+            for row in (row for _, own in tables if void for row in own):
+                if row.cells.get(name) in void:
+                    row.doubt(error, (name,))
+            yield question
+
+
+def label_value(value: str) -> tuple[str, str]:
+    return _LABELS.get(value, (value[:_MAX_QUOTED], value[:_MAX_QUOTED]))
+
+
+def _value_of(text: str) -> str:
+    """Treat all numbers and dates as one value, except single digits, which may be codes."""
+    return _NUMBER if _NUMERIC.fullmatch(text) else mask_ids(text) if has_text(text) else ""
+
+
+def _choice(chosen: Mapping[str, str], value: str) -> str | None:
+    return chosen.get(value) or chosen.get(digest(value))
+
+
+def _is_void(name: str, value: str) -> bool:
+    is_denied = value.casefold() in ("否", "×", "no") and _VERDICT.fullmatch(name)
+    return bool(is_denied or _VOID.fullmatch(value))
+
+
+def _has_few_values(counts: Counter[str], *, is_answered: bool) -> bool:
+    is_numeric = all(value == _NUMBER or value.isdecimal() for value in counts)
+    if is_numeric and (_NUMBER in counts or len(counts) > _MAX_CODES):
+        return False
+    limit = _MAX_VALUES if counts.total() > len(counts) else _MAX_UNREPEATED
+    return (is_answered or len(counts) > 1) and len(counts) <= limit
+
+
+def _ask(name: str, counts: Counter[str], void: set[str]) -> Question:
+    ticks = []
+    for value, count in counts.most_common():
+        zh, en = label_value(value)
+        on, off = (Choices(counted={name: {value: choice}}) for choice in (KEEP, SKIP))
+        ticks.append(Tick(f"{zh}（{count} 行）", f"{en} ({count})", on, off, value not in void))
+    zh, en = f"按“{name}”列，哪些行要导入？", f"By “{name}”, which rows count?"
+    return ask_with_ticks(f"counted in {name}", zh, en, ticks)

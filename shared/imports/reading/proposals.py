@@ -1,0 +1,123 @@
+"""Turn every meaning that is not known into a proposal, whichever rule assigned it.
+
+A meaning is known if its whole heading is declared, chosen or confirmed, and its values fit.
+"""
+
+import re
+from collections.abc import Iterator, Sequence
+from itertools import islice
+
+from shared.imports.captions import CAPTIONS, SECTION_TITLE
+from shared.imports.choices import Choices, digest
+from shared.imports.columns import Column, has_text
+from shared.imports.headings import is_declared
+from shared.imports.layout import Heading, Layout
+from shared.imports.questions import Option, Question, Tick, ask_with_ticks
+from shared.imports.reading.meanings import caption_texts, read_caption
+from shared.imports.review.masking import mask_ids, mask_secret
+from shared.imports.units import unit_options, with_unit
+
+UNUSUAL = "values of "
+"""Starts the key that confirms values which do not fit. It holds for one file only."""
+_SAMPLE_SIZE, _MAX_QUOTED, _MAX_EXAMPLES = 200, 40, 3
+
+
+def list_proposals(layouts: Sequence[Layout], columns: Sequence[Column]) -> list[Question]:
+    """List the proposals of a file. A guess that its values contradict is asked in its table."""
+    proposals = {item.key: item for layout in layouts for item in layout.proposals}
+    for column in columns:
+        ticks: dict[str, Tick] = {}
+        for layout in layouts:
+            for heading in layout.headings_of(column.name):
+                if tick := _check_column(layout, heading, column):
+                    ticks.setdefault(heading.name, tick)
+        for caption in CAPTIONS:
+            if tick := _check_caption(layouts, caption, column):
+                ticks[caption] = tick
+        if ticks:
+            question = _ask(f"proposed {column.name}", column, list(ticks.values()))
+            proposals[question.key] = question
+    return [question._replace(is_proposal=True) for question in proposals.values()]
+
+
+def _ask(key: str, column: Column, ticks: Sequence[Tick]) -> Question:
+    return ask_with_ticks(key, f"是“{column.zh}”吗？", f"Is this “{column.en}”?", ticks)
+
+
+def _check_column(layout: Layout, heading: Heading, column: Column) -> Tick | None:
+    name, confirmed = heading.name, layout.choices.confirmed
+    texts = list(islice(filter(has_text, map(heading.text_in, layout.data)), _SAMPLE_SIZE))
+    if not texts or not layout.covered.isdisjoint((name, column.name)):
+        return None
+    is_named = (
+        layout.is_chosen(heading)
+        or confirmed.get(heading.label) == column.name
+        or is_declared(heading, column)
+    )
+    unfit = [text for text in texts if not column.fits(text)] if column.fits else []
+    is_unusual = 2 * len(unfit) > len(texts) and confirmed.get(UNUSUAL + name) != column.name
+    if is_named and not is_unusual:
+        return None
+    zh, en = _word_cell(layout, heading, column, unfit[0] if is_unusual else texts[0])
+    keys = [heading.label, *[UNUSUAL + name] * is_unusual]
+    tick = Tick(zh, en, Choices(confirmed=dict.fromkeys(keys, column.name)), Choices({name: ""}))
+    if is_named or not is_unusual:
+        return tick
+    layout.ask(
+        Question(
+            UNUSUAL + name,
+            f"{zh}？这一列的内容不像“{column.zh}”。",
+            f"{en}? The values of this column do not look like “{column.en}”.",
+            [Option("不使用此列", "Leave it out", tick.off), Option("是的", "Yes", tick.on)],
+        )
+    )
+    return None
+
+
+def _word_cell(layout: Layout, heading: Heading, column: Column, text: str) -> tuple[str, str]:
+    """Word the reading of one cell, as in 奖励金 100 → 100小时（E3）."""
+    number = next(line.number for line in layout.data if heading.text_in(line) == text)
+    text = (mask_secret(text) if column.secret else mask_ids(text))[:_MAX_QUOTED]
+    zh, en = column.zh, column.en
+    unit = layout.units.get(heading.name, column.unit)
+    if unit and with_unit(text, unit) != text:
+        zh, en = f"{text} {unit}", f"{text} {dict(unit_options(column.unit)).get(unit, unit)}"
+    zh, en = layout.readings.get(heading.name, (zh, en))
+    source, address = f"{heading.label} {text}", layout.address(number, heading.position)
+    return f"{source} → {zh}（{address}）", f"{source} → {en} ({address})"
+
+
+def _check_caption(layouts: Sequence[Layout], caption: str, column: Column) -> Tick | None:
+    """Propose what a caption states. Its confirmation also holds if only numbers change."""
+    stated = dict(pair for layout in layouts for pair in _statements(layout, caption, column))
+    if not stated:
+        return None
+    key, choices = f"{caption} {column.name}", layouts[0].choices
+    wording = digest(*sorted({re.sub(r"\d+", "0", text) for text in stated}))
+    if choices.confirmed.get(key) == wording or choices.headings.get(caption) == column.name:
+        return None
+    zh, en = (
+        f"{name} "
+        + "; ".join(
+            f"“{mask_ids(text)[:_MAX_QUOTED]}” → {dict(column.options(language)).get(value, value)}"
+            for text, value in islice(stated.items(), _MAX_EXAMPLES)
+        )
+        + " …" * (len(stated) > _MAX_EXAMPLES)
+        for name, language in zip(CAPTIONS[caption], ("zh", "en"), strict=True)
+    )
+    return Tick(zh, en, Choices(confirmed={key: wording}), Choices(confirmed={key: ""}))
+
+
+def _statements(layout: Layout, caption: str, column: Column) -> Iterator[tuple[str, str]]:
+    """Yield each text of a caption with the value that is taken from it."""
+    if column.name in layout.covered or column.is_hint:
+        return
+    texts = caption_texts(layout)[caption]
+    read = {text: value for text in texts if (value := read_caption(column, text, False))}
+    if caption == SECTION_TITLE and column.name in layout.section_fields:
+        yield from read.items()
+    for statement in layout.stated.get(column.name, ()):
+        value = statement.text
+        if statement.caption == caption and value not in layout.answers.values():
+            sources = (text for text in texts if read.get(text) == value or value in text)
+            yield next(sources, " ".join(texts)), value
