@@ -1,12 +1,11 @@
 """Detect the format of an uploaded table and read it, explaining unsupported formats."""
 
-import io
 import re
-import zipfile
 from collections.abc import Iterable, Iterator
 
 from shared.spreadsheets.csv_text import decode_text, read_csv
 from shared.spreadsheets.html_table import read_html
+from shared.spreadsheets.package import Package
 from shared.spreadsheets.sheets import (
     MAX_BYTES,
     MAX_ROWS,
@@ -17,20 +16,35 @@ from shared.spreadsheets.sheets import (
     too_large,
 )
 from shared.spreadsheets.workbook import read_workbook
-from shared.spreadsheets.xls import read_xls
+from shared.spreadsheets.xls import DOCUMENT, read_xls
 from shared.spreadsheets.xml_spreadsheet import read_xml_spreadsheet
 
 _ZIP, _OLE = b"PK\x03\x04", b"\xd0\xcf\x11\xe0"
 _XML_WORKBOOK = re.compile(r"<(?:\w+:)?Workbook\s")
-_AS_XLSX = ("请打开后另存为 .xlsx", "open it and save it as .xlsx")
-# Signatures of files often uploaded by mistake, each with an explanation.
-_UNSUPPORTED_FORMATS = (
-    (b"%PDF", "这是 PDF", "it is a PDF"),
-    (b"\x89PNG", "这是图片", "it is an image"),
-    (b"\xff\xd8\xff", "这是图片", "it is an image"),
-    (b"Rar!", "这是压缩包", "it is an archive"),
-    (b"7z\xbc\xaf", "这是压缩包", "it is an archive"),
-    (b"MIME-Version", "这是网页格式的表格，{}", "it is a table saved as a web page; {}"),
+_AS_XLSX = (
+    "不支持 {} 格式，请打开后另存为 .xlsx",
+    "it has the unsupported spreadsheet format {}; open it and save it as .xlsx",
+)
+_WEB_PAGE = ("这是网页格式的表格，请另存为 .xlsx", "it was saved as a web page; save it as .xlsx")
+_ARCHIVE = ("这是压缩包，请先解压", "it is an archive; extract it first")
+_IMAGE = ("这是图片", "it is an image")
+_SHORTCUT = ("这是快捷方式，请选择文件本身", "it is a shortcut; choose the file itself")
+# Files uploaded by mistake: how each begins, or which part it has if it is a ZIP file.
+_BY_BEGINNING = (
+    (rb"%PDF", DOCUMENT, "PDF"),
+    (rb"\{\\rtf", DOCUMENT, "Word (RTF)"),
+    (rb"\x89PNG|\xff\xd8\xff|GIF8[79]a|II\*\0|BM.{4}\0{4}|RIFF.{4}WEBP|.{4}ftyphei", _IMAGE, ""),
+    (rb"Rar!|7z\xbc\xaf|\x1f\x8b", _ARCHIVE, ""),
+    (rb"L\0\0\0\x01\x14\x02|\[InternetShortcut]", _SHORTCUT, ""),
+    (rb"MIME-Version", _WEB_PAGE, ""),
+)
+_BY_PART = (
+    ("xl/workbook.bin", _AS_XLSX, ".xlsb"),
+    ("content.xml", _AS_XLSX, ".ods"),
+    ("index/", _AS_XLSX, ".numbers"),
+    ("word/", DOCUMENT, "Word"),
+    ("ppt/", DOCUMENT, "PowerPoint"),
+    ("ofd.xml", DOCUMENT, ".ofd"),
 )
 
 
@@ -62,15 +76,14 @@ def _read_by_content(data: bytes, make_error: ErrorFactory, max_rows: int) -> It
     if len(data) > MAX_BYTES:
         raise too_large(zh="超过 10 MB", en="it is larger than 10 MB")
     if data.startswith(_ZIP):
-        if (reason := _explain_other_zip(data)) is not None:
-            raise make_error(*reason)
+        _refuse_other_zip(Package(data, "xl").paths, make_error)
         return read_workbook(data, max_rows)
     if data.startswith(_OLE):
         return read_xls(data, make_error, max_rows)
     beginning = data[:100].lstrip(b"\xef\xbb\xbf \t\r\n")
-    for signature, zh, en in _UNSUPPORTED_FORMATS:
-        if beginning.startswith(signature):
-            raise make_error(zh.format(_AS_XLSX[0]), en.format(_AS_XLSX[1]))
+    for pattern, (zh, en), name in _BY_BEGINNING:
+        if re.match(pattern, beginning, re.S):
+            raise make_error(zh.format(name), en.format(name))
     text = decode_text(data, make_error)
     if not text.lstrip().startswith("<"):
         return read_csv(text, make_error, max_rows)
@@ -79,23 +92,9 @@ def _read_by_content(data: bytes, make_error: ErrorFactory, max_rows: int) -> It
     return read_html(text, make_error, max_rows)
 
 
-def _explain_other_zip(data: bytes) -> tuple[str, str] | None:
-    """Explain a ZIP file that is not XLSX. Return None if it is XLSX or is corrupt."""
-    try:
-        with zipfile.ZipFile(io.BytesIO(data)) as archive:
-            names = archive.namelist()
-    except (zipfile.BadZipFile, ValueError, OSError):
-        return None
-    if any(name.startswith("xl/") and name.endswith(".xml") for name in names):
-        return None
-    if "content.xml" in names or any(name.startswith(("xl/", "Index/")) for name in names):
-        return (
-            f"这是其他表格软件的格式，{_AS_XLSX[0]}",
-            f"it is an unsupported spreadsheet format; {_AS_XLSX[1]}",
-        )
-    if any(name.startswith("word/") for name in names):
-        return (
-            "这是 Word 文档，请把表格复制到 Excel",
-            "it is a Word document; copy its table into Excel",
-        )
-    return "这是压缩包，请先解压", "it is an archive; extract it first"
+def _refuse_other_zip(paths: list[str], make_error: ErrorFactory) -> None:
+    for part, (zh, en), name in () if "xl/workbook.xml" in paths else _BY_PART:
+        if any(path.startswith(part) for path in paths):
+            raise make_error(zh.format(name), en.format(name))
+    if not any(path.startswith("xl/") for path in paths):
+        raise make_error(*_ARCHIVE)

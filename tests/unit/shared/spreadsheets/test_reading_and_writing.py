@@ -99,6 +99,12 @@ def test_duplicate_headings_stay_apart_and_an_unnamed_column_gets_its_letter() -
         (archive("content.xml", "mimetype"), "unsupported spreadsheet format"),
         (archive("word/document.xml"), "a Word document"),
         (archive("list.csv"), "extract it"),
+        (archive("xl/theme/theme1.xml", "xl/workbook.bin"), ".xlsb; open it and save it as .xlsx"),
+        (archive("ppt/presentation.xml"), "a PowerPoint document"),
+        (archive("OFD.xml"), ".ofd document"),
+        (b"{\\rtf1\\ansi a,b\n1,2}", "RTF"),
+        (b"\0\0\0\x18ftypheic", "an image"),
+        (b"L\0\0\0\x01\x14\x02\0", "a shortcut"),
         ("José,Andr\xe9a\n1,2\n".encode("cp1252"), "encoding"),  # GB18030 would take it
         ('姓名,电话\n"李小,1\n王芳,2\n'.encode(), "from line 2"),
         (b"a,b\x00\n1,2\n", "binary data"),
