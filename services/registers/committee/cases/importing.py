@@ -15,11 +15,11 @@ from services.registers.committee.cases.handover import blank_member
 from services.registers.committee.cases.records import MEMBERS, NOT_VOID, TERMS
 from services.registers.committee.cases.rosters import list_members
 from services.registers.context import Context
+from services.registers.import_export.cases.importer import RegisterImporter
 from shared.cases import SYSTEM, CaseRepository, CaseView, Record
-from shared.cases.refusals import EncryptionNotConfigured
 from shared.contracts.volunteer_fields import ERASED_NAME
 from shared.ids import id_from
-from shared.imports.base import BaseImporter, uploader_of
+from shared.imports.base import uploader_of
 from shared.imports.births import parse_birth
 from shared.imports.columns import (
     CellMissing,
@@ -34,22 +34,18 @@ from shared.imports.dates import numeral_to_digits
 from shared.imports.headings import normalise_heading
 from shared.imports.importer import Entry, ParsedRow, failures
 from shared.imports.layout import Layout
-from shared.imports.organisations import ORGANISATION, OrganisationNames
-from shared.imports.people import find_named
+from shared.imports.organisations import ORGANISATION
 from shared.imports.periods import parse_last_period
 from shared.imports.questions import Question, answer, unknown_value
 from shared.imports.rows import Place
 from shared.parsing.cells import split_list
 from shared.parsing.phones import parse_phone
 from shared.people.details import HAN
-from shared.people.directory import Directory
 from shared.refusal import Conflict, Invalid, Refusal
-from shared.security import keyring
 from shared.storage.mongo import Document
 from shared.time.periods import is_day
 
 _FIELDS = {field.name: field for field in MEMBERS.fields}
-_KEY_NAME = "imports/committee"
 _NUMERAL = r"(\d{1,2}|[一二三四五六七八九十]{1,3})"
 _SEATS = [(zh, zh, en) for zh, en in (*domain.POSTS.values(), domain.DELEGATE)]
 _POST_HEADINGS = ("妇联职务", "执委会职务", "妇联任职", "担任职务", "当选职务", "妇联内职务")
@@ -159,27 +155,18 @@ COLUMNS = (
 )
 
 
-class CommitteeImporter(BaseImporter):
+class CommitteeImporter(RegisterImporter):
     """The importer for one job."""
 
     name = "committee"
+    key_name = "imports/committee"
     columns = COLUMNS
     batch_size = 25
 
     def __init__(self, context: Context) -> None:
-        super().__init__(keys=None)
-        self._context = context
-        self._names: dict[str, OrganisationNames[Document]] = {}
+        super().__init__(context)
         self._terms: dict[tuple[str, int | None], CaseView | None] = {}
         self._stored: dict[str, list[CaseView]] = {}
-        self._already_imported: set[str] = set()
-
-    def seal(self, data: bytes, job_id: str) -> bytes:
-        """Encrypt the file, since such lists often hold ID numbers."""
-        return keyring.encrypt(self._encryption_key(), data, job_id)
-
-    def unseal(self, data: bytes, job_id: str) -> bytes:
-        return keyring.decrypt(self._encryption_key(), data, job_id)
 
     def interpret(self, layouts: Sequence[Layout]) -> None:
         """Read 职务 as her job where another column has her post."""
@@ -200,11 +187,8 @@ class CommitteeImporter(BaseImporter):
         member["title"] = re.sub(rf"(?<=[{HAN}])\s+(?=[{HAN}])", "", values["name"])
         member["workplace"] = "".join(filter(None, (values["workplace"], values["job"])))
         member["village_ids"] = self._find_villages(row, term)
-        if member["volunteer_id"]:
-            people = self._context.store.copies.kept["people"].rows
-            directory = Directory(people, [job["organisation_path"]], self._context.today)
-            person = find_named(member["volunteer_id"], "volunteer_id", directory)
-            member["volunteer_id"] = person["_id"]
+        if number := member["volunteer_id"]:
+            member["volunteer_id"] = self._find_volunteer_id(number, "volunteer_id", job)
         _check_values(member, term, today)
         details = (member[name] or "" for name in ("title", "workplace", "birth_date"))
         member["import_key"] = id_from(term["_id"], *details, member["phone"] or "")
@@ -232,9 +216,6 @@ class CommitteeImporter(BaseImporter):
         )
         return zh, en
 
-    def known(self, keys: Sequence[str]) -> set[str]:
-        return self._already_imported.intersection(keys)
-
     def write(self, records: Sequence[Document], job: Document, session: ClientSession) -> None:
         members, by = CaseRepository(MEMBERS, self._context, session), uploader_of(job)
         for record in records:
@@ -250,23 +231,8 @@ class CommitteeImporter(BaseImporter):
                 key = id_from(job["_id"], member["import_key"])
                 members.create(member, by=by, case_id=key, check_people=False)
 
-    def _encryption_key(self) -> bytes:
-        keys = self._context.store.data_keys
-        if not keys.available:
-            raise EncryptionNotConfigured
-        return keys.get_many([_KEY_NAME]).get(_KEY_NAME) or keys.get_or_create(_KEY_NAME)
-
-    def _names_within(self, organisation_id: str) -> OrganisationNames[Document]:
-        if organisation_id not in self._names:
-            copies = self._context.store.copies
-            tree = copies.within([copies.known_organisation(organisation_id)["path"]])
-            self._names[organisation_id] = OrganisationNames(tree, organisation_id)
-        return self._names[organisation_id]
-
     def _find_term(self, row: ParsedRow, job: Document) -> CaseView:
-        names, text = self._names_within(job["organisation_id"]), row.values["organisation"]
-        is_other_place = "organisation" in row.captioned and not names.matches(text)
-        office, ordinal = names.find(None if is_other_place else text), row.values["ordinal"]
+        office, ordinal = self._find_organisation(row, job), row.values["ordinal"]
         if (key := (office["_id"], ordinal)) not in self._terms:
             where: Document = {"ordinal": ordinal, **NOT_VOID} if ordinal else {"status": "open"}
             where["organisation_id"] = office["_id"]

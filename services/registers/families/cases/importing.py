@@ -47,23 +47,21 @@ from services.registers.families.domain import (
     is_duplicate,
     people_of,
 )
+from services.registers.import_export.cases.importer import RegisterImporter
 from shared.cases import SYSTEM, CaseChange, CaseRepository
-from shared.cases.refusals import EncryptionNotConfigured
 from shared.ids import id_from
-from shared.imports.base import BaseImporter, uploader_of
+from shared.imports.base import uploader_of
 from shared.imports.choices import SKIP, Choices
 from shared.imports.columns import CellTooLong
 from shared.imports.importer import Entry, ParsedRow, failures
 from shared.imports.jobs import is_from_page, record_outdated
 from shared.imports.layout import Layout
-from shared.imports.organisations import OrganisationNames, name_key
+from shared.imports.organisations import name_key
 from shared.imports.questions import Option, Question, answer
 from shared.imports.rows import Place
 from shared.refusal import Conflict, Invalid, Refusal
-from shared.security import keyring
 from shared.storage.mongo import Document
 
-_KEY_NAME = "imports/families"
 _SIZES = "household sizes"
 _EARLIER: Document = {FROM_EARLIER_RELEASE: True}
 
@@ -85,32 +83,23 @@ class FamilyListedTwice(Conflict):
     )
 
 
-class FamilyImporter(BaseImporter):
+class FamilyImporter(RegisterImporter):
     """Validates and creates the families of one uploaded file. It never edits an existing one."""
 
     name = "families"
+    key_name = "imports/families"
     columns = COLUMNS
     confidential = True
     batch_size = 25
     """Small, because a batch locks the record-number counter and so blocks other new families."""
 
     def __init__(self, context: Context) -> None:
-        super().__init__(keys=None)
-        self._context, self._families = context, CaseRepository(FAMILIES, context)
-        self._organisations: OrganisationNames[Document] | None = None
+        super().__init__(context)
+        self._families = CaseRepository(FAMILIES, context)
         self._households = Households()
         self._filing: Filing | None = None
         self._earlier_families: dict[tuple[str, str], list[tuple[Place, Document]]] = {}
-        self._already_imported: set[str] = set()
         self._description = ("", "")
-
-    def seal(self, data: bytes, job_id: str) -> bytes:
-        """Encrypt data that the import job stores between its steps."""
-        return keyring.encrypt(self._encryption_key(), data, job_id)
-
-    def unseal(self, data: bytes, job_id: str) -> bytes:
-        """Decrypt the result of ``seal``."""
-        return keyring.decrypt(self._encryption_key(), data, job_id)
 
     def interpret(self, layouts: Sequence[Layout]) -> None:
         headings.interpret(layouts, self._context.today)
@@ -126,8 +115,9 @@ class FamilyImporter(BaseImporter):
         self._households.check(rows[0])
         family, today = build_family(rows, self._context.today), self._context.today
         self._check_size(rows, 1 + len(family["members"]))
-        is_captioned = "organisation" in rows[0].captioned
-        organisation = self._find_organisation(family.pop("organisation", ""), is_captioned, job)
+        place = family.pop("organisation", None)
+        placed = next((row for row in rows if row.values["organisation"] == place), rows[0])
+        organisation = self._find_organisation(placed, job)
         family["organisation_id"] = organisation["_id"]
         is_closed = family.pop("record_status", "") == "closed"
         complete_people(family, today)
@@ -153,16 +143,10 @@ class FamilyImporter(BaseImporter):
 
     def check(self, row: ParsedRow, job: Document) -> Iterator[Refusal]:
         """Look for the organisation of a row that has other errors."""
-        if name := row.values["organisation"]:
-            is_captioned = "organisation" in row.captioned
-            yield from failures(lambda: self._find_organisation(name, is_captioned, job))
+        return failures(lambda: self._find_organisation(row, job))
 
     def describe(self, entry: Entry, rows: Sequence[ParsedRow]) -> tuple[str, str]:
         return self._description
-
-    def known(self, keys: Sequence[str]) -> set[str]:
-        """Return the keys of the entries to skip because their families already exist."""
-        return self._already_imported.intersection(keys)
 
     def write(self, records: Sequence[Document], job: Document, session: ClientSession) -> None:
         """Create a batch of validated families, and report those that someone added meanwhile."""
@@ -175,13 +159,6 @@ class FamilyImporter(BaseImporter):
             except DuplicateFamily:  # added since the file was checked
                 subject = f"#{record['row']}"
                 record_outdated(self._context.store.database, job["_id"], subject, session)
-
-    def _find_organisation(self, text: str, is_captioned: bool, job: Document) -> Document:
-        """A sheet or section may be named after a hamlet, which has no organisation."""
-        self._organisations = names = self._organisations or OrganisationNames(
-            self._context.store.copies.within([job["organisation_path"]]), job["organisation_id"]
-        )
-        return names.find(None if is_captioned and not names.matches(text) else text)
 
     def _file(
         self, family: Document, listed: Document, row: ParsedRow, job: Document
@@ -277,12 +254,6 @@ class FamilyImporter(BaseImporter):
                     raise error.asking(_ask_about_repeat(rows, place))
         for key in keys:
             self._earlier_families.setdefault(key, []).append((place_of_row(rows[0]), family))
-
-    def _encryption_key(self) -> bytes:
-        data_keys = self._context.store.data_keys
-        if not data_keys.available:
-            raise EncryptionNotConfigured
-        return data_keys.get_many([_KEY_NAME]).get(_KEY_NAME) or data_keys.get_or_create(_KEY_NAME)
 
 
 def _names_and_id_numbers(family: Mapping[str, Any]) -> Iterator[str]:

@@ -11,12 +11,13 @@ from typing import Any
 from pymongo.client_session import ClientSession
 
 from services.registers.context import Context
+from services.registers.import_export.cases.importer import RegisterImporter
 from services.registers.venues.cases.venues import PLACES, STANDARD, position_of
 from shared.cases import SYSTEM, CaseChange, CaseRepository
 from shared.exports.archive import Cells, ExportTable, format_person
 from shared.exports.exporter import ExportScope
 from shared.ids import id_from
-from shared.imports.base import BaseImporter, uploader_of
+from shared.imports.base import uploader_of
 from shared.imports.choices import SKIP, Choices
 from shared.imports.columns import (
     CellMissing,
@@ -35,15 +36,12 @@ from shared.imports.organisations import (
     ORGANISATION,
     VILLAGE_HEADINGS,
     OrganisationNames,
-    drop_report_places,
     name_key,
 )
-from shared.imports.people import find_named
 from shared.imports.periods import parse_last_period
 from shared.imports.questions import Option, Question, answer, unknown_value
 from shared.imports.rows import Place
 from shared.parsing.coordinates import MapMissing
-from shared.people.directory import Directory
 from shared.people.matching import PersonNotFound
 from shared.refusal import Conflict, Refusal
 from shared.storage.mongo import Document
@@ -164,21 +162,17 @@ def _key_of(venue: Mapping[str, Any]) -> str:
     )
 
 
-class PlaceImporter(BaseImporter):
+class PlaceImporter(RegisterImporter):
     """The importer for one job. It files each venue as the form does."""
 
     name = "places"
     columns = (*COLUMNS, _AREA_COLUMN)
 
     def __init__(self, context: Context) -> None:
-        super().__init__(keys=None)  # venue lists are public
-        self._context = context
-        self._names: OrganisationNames[Document] | None = None
+        super().__init__(context)
         self._stored: dict[str, list[Document]] = {}
-        self._already_imported: set[str] = set()
 
     def interpret(self, layouts: Sequence[Layout]) -> None:
-        drop_report_places(layouts, self.columns)
         for layout in layouts:
             for heading in layout.headings_of(""):
                 if _AREA.fullmatch(normalise_heading(heading.name)):
@@ -227,9 +221,6 @@ class PlaceImporter(BaseImporter):
         )
         return zh, en
 
-    def known(self, keys: Sequence[str]) -> set[str]:
-        return self._already_imported.intersection(keys)
-
     def write(self, records: Sequence[Document], job: Document, session: ClientSession) -> None:
         for venue in records:
             values = {name: venue[name] for name in _FIELDS}
@@ -242,21 +233,9 @@ class PlaceImporter(BaseImporter):
                 check_people=False,
             )
 
-    def _find_organisation(self, row: ParsedRow, job: Document) -> Document:
-        """A sheet or section may be named after a place that has no organisation."""
-        self._names = names = self._names or OrganisationNames(
-            self._context.store.copies.within([job["organisation_path"]]), job["organisation_id"]
-        )
-        text = row.values["organisation"]
-        return names.find(
-            None if "organisation" in row.captioned and not names.matches(text) else text
-        )
-
     def _find_keeper(self, text: str, job: Document) -> str:
-        people = self._context.store.copies.kept["people"].rows
-        directory = Directory(people, [job["organisation_path"]], self._context.today)
         try:
-            return str(find_named(text, "keeper_id", directory)["_id"])
+            return self._find_volunteer_id(text, "keeper_id", job)
         except PersonNotFound as error:
             empty = [("", "不是志愿者，不填", "Not a volunteer: leave empty")]
             raise error.asking(unknown_value("keeper_id", text, empty, typed=True)) from None

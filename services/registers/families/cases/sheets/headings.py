@@ -24,7 +24,6 @@ from shared.imports.columns import has_text, parse_yes_no
 from shared.imports.dates import numeral_to_digits
 from shared.imports.headings import is_serial_heading, normalise_heading
 from shared.imports.layout import Heading, Layout
-from shared.imports.organisations import drop_report_places
 from shared.imports.questions import Option, Question
 from shared.imports.reading.lines import LineSorter
 from shared.refusal import Invalid
@@ -75,7 +74,6 @@ class _Meaning(NamedTuple):
 
 def interpret(layouts: Sequence[Layout], today: date) -> None:
     """Correct the proposed meanings of all tables. See ``Importer``."""
-    drop_report_places(layouts, COLUMNS)
     for layout in layouts:
         if layout.headings_of("record"):
             continue

@@ -1,0 +1,57 @@
+"""The part that the importers of all registers share."""
+
+from collections.abc import Sequence
+
+from services.registers.context import Context
+from shared.cases.refusals import EncryptionNotConfigured
+from shared.imports.base import BaseImporter
+from shared.imports.importer import ParsedRow
+from shared.imports.organisations import OrganisationNames
+from shared.imports.people import find_named
+from shared.people.directory import Directory
+from shared.security import keyring
+from shared.storage.mongo import Document
+
+
+class RegisterImporter(BaseImporter):
+    """The importer for one job. The data key ``key_name`` encrypts a file that is not public."""
+
+    key_name = ""
+
+    def __init__(self, context: Context) -> None:
+        super().__init__(keys=None)
+        self._context, self._copies = context, context.store.copies
+        self._names: dict[str, OrganisationNames[Document]] = {}
+        self._already_imported: set[str] = set()
+
+    def seal(self, data: bytes, job_id: str) -> bytes:
+        return keyring.encrypt(self._encryption_key(), data, job_id) if self.key_name else data
+
+    def unseal(self, data: bytes, job_id: str) -> bytes:
+        return keyring.decrypt(self._encryption_key(), data, job_id) if self.key_name else data
+
+    def known(self, keys: Sequence[str]) -> set[str]:
+        return self._already_imported.intersection(keys)
+
+    def _encryption_key(self) -> bytes:
+        keys, name = self._context.store.data_keys, self.key_name
+        if not keys.available:
+            raise EncryptionNotConfigured
+        return keys.get_many([name]).get(name) or keys.get_or_create(name)
+
+    def _names_within(self, organisation_id: str) -> OrganisationNames[Document]:
+        if organisation_id not in self._names:
+            tree = self._copies.within([self._copies.known_organisation(organisation_id)["path"]])
+            self._names[organisation_id] = OrganisationNames(tree, organisation_id)
+        return self._names[organisation_id]
+
+    def _find_organisation(self, row: ParsedRow, job: Document) -> Document:
+        """A sheet or section may be named after a hamlet, which has no organisation."""
+        names, text = self._names_within(job["organisation_id"]), row.values["organisation"]
+        is_other_place = "organisation" in row.captioned and not names.matches(text or "")
+        return names.find(None if is_other_place else text)
+
+    def _find_volunteer_id(self, text: str, field: str, job: Document) -> str:
+        people = self._copies.kept["people"].rows
+        directory = Directory(people, [job["organisation_path"]], self._context.today)
+        return str(find_named(text, field, directory)["_id"])
