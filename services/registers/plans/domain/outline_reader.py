@@ -53,6 +53,16 @@ def read_paragraphs(paragraphs: Sequence[Paragraph], field: str) -> Outline:
     blocks = divide(restore_paragraphs(paragraphs))
     if len(blocks) > MAX_BLOCKS:
         raise too_long(field)
+    outline = read_blocks(blocks)
+    if lines == 1 or len(blocks) > _BLOCKS_PER_LINE * lines:
+        outline = outline._replace(items=tuple(_without_doubtful_months(outline.items, blocks)))
+    if max(len(outline.items), len(outline.targets)) > MAX_BLOCKS:
+        raise too_long(field)
+    return outline
+
+
+def read_blocks(blocks: Sequence[Block]) -> Outline:
+    """Propose the years, items and targets of a whole text, or of one part of it."""
     years = find_years(blocks)
     items: list[ItemProposal] = []
     targets: list[TargetProposal] = []
@@ -60,10 +70,6 @@ def read_paragraphs(paragraphs: Sequence[Paragraph], field: str) -> Outline:
         targets += [target._replace(item=len(items) if item else None) for target in own]
         if item:
             items.append(_without_past_months(item, years))
-    if lines == 1 or len(blocks) > _BLOCKS_PER_LINE * lines:
-        items = [*_without_doubtful_months(items, blocks)]
-    if max(len(items), len(targets)) > MAX_BLOCKS:
-        raise too_long(field)
     return Outline(tuple(blocks), years, tuple(items), tuple(targets))
 
 
