@@ -107,6 +107,7 @@ def _build_import_command(kind: str) -> click.Command:
         type=click.Path(dir_okay=False, path_type=Path),
         help="Where to save the error report (.xlsx or .csv).  [default: beside FILE]",
     )
+    @click.option("--strict", is_flag=True, help="Import nothing until proposals are answered.")
     @click.option("--remembered", is_flag=True, help="Use the choices remembered for this layout.")
     @click.option(
         "--save-mapping",
@@ -120,20 +121,13 @@ def _build_import_command(kind: str) -> click.Command:
         file: Path,
         mapping: Path | None,
         organisation: str | None,
-        dry_run: bool,
-        accept_valid: bool,
         problems: Path | None,
-        remembered: bool,
         save_mapping: Path | None,
-        **extra: str,
+        **options: str | bool,
     ) -> None:
         client.sign_in()
-        form = {
-            **extra,
-            "organisation_id": organisation or client.organisation(),
-            "dry_run": str(dry_run).lower(),
-            "accept_valid": str(accept_valid).lower(),
-        } | ({"remembered": "true"} if remembered else {})
+        form = {name: "true" if v is True else v for name, v in options.items() if v is not False}
+        form["organisation_id"] = organisation or client.organisation()
         rules = mapping.read_bytes() if mapping else None
         job = _import_with_answers(client, kind, file, rules, form, save_mapping)
         _report(client, kind, job, problems or file.with_name(f"{file.stem}-problems.xlsx"))
@@ -236,6 +230,9 @@ def _report(client: "Client", kind: str, job: dict[str, Any], problems: Path) ->
         _report_hours(job, client.language)
     if job["ignored"]:
         click.echo(f"ignored columns: {', '.join(job['ignored'])}")
+    for proposal in (item for item in job.get("proposals", ()) if item not in job["questions"]):
+        reading = proposal["options"][0][client.language]
+        click.echo(f"assumed: {proposal[client.language]} {reading}")
     for problem in job["left_out"]:
         click.echo(f"not read: {problem[client.language]}")
     for problem in job["mistakes"][:_MAX_ERRORS_SHOWN]:
@@ -245,6 +242,7 @@ def _report(client: "Client", kind: str, job: dict[str, Any], problems: Path) ->
         click.echo(f"error report: {problems}")
     if job["state"] != "done":
         reason = "fix the rows, or use --accept-valid" if job["state"] == "refused" else "it failed"
+        reason = "answer the questions" if job.get("unconfirmed") else reason
         raise click.ClickException(f"nothing was written: {reason}")
 
 

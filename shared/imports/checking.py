@@ -19,6 +19,7 @@ from shared.storage.mongo import Db, Document
 from shared.time.clock import Clock
 
 _MAX_EDITS = 500
+_ANSWERS = ("answers", "confirmed")
 
 
 def check_file(
@@ -93,7 +94,7 @@ def _list_edits(overview: Overview) -> list[Document]:
 
     The list is stored in clear, so answers, which describe candidates, are only counted.
     """
-    choices = [choice for choice in overview["choices"] if choice["path"][0] != "answers"]
+    choices = [choice for choice in overview["choices"] if choice["path"][0] not in _ANSWERS]
     listed = sorted(choices, key=lambda choice: choice["path"][0] != "cells")
     edits: list[Document] = [{"zh": item["zh"], "en": item["en"]} for item in listed[:_MAX_EDITS]]
     if more := len(listed) - len(edits):

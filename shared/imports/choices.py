@@ -17,7 +17,7 @@ They are sent as a mapping file, in TOML or JSON, in which every part is optiona
 """
 
 import hashlib
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field, fields
 from typing import Any
 
@@ -72,6 +72,17 @@ class Choices:
             part = {key: part}
         return cls.from_json(part)
 
+    @classmethod
+    def combine(cls, sets: Iterable["Choices"]) -> "Choices":
+        """Combine sets of choices. Where they differ, the later one counts."""
+        parts: dict[str, Any] = {}
+        for (*parents, key), value in (item for choices in sets for item in choices.items()):
+            part = parts
+            for name in parents:
+                part = part.setdefault(name, {})
+            part[key] = value
+        return cls(**parts)
+
     def items(self) -> Iterator[tuple[tuple[str, ...], str]]:
         """Yield each choice's path and value."""
         for name in PARTS:
@@ -85,12 +96,7 @@ class Choices:
         return {name: dict(part) for name in PARTS if (part := getattr(self, name))}
 
     def __or__(self, later: "Choices") -> "Choices":
-        """Combine two sets of choices. Where they differ, the later one counts."""
-        parts = {name: {**getattr(self, name), **getattr(later, name)} for name in PARTS}
-        for name in NESTED:
-            earlier = getattr(self, name)
-            parts[name] = {key: {**earlier.get(key, {}), **new} for key, new in parts[name].items()}
-        return Choices(**parts)
+        return Choices.combine((self, later))
 
 
 PARTS = tuple(part.name for part in fields(Choices))

@@ -120,7 +120,15 @@ def extract_table(
 
 def read_on_trial(layout: Layout, columns: Sequence[Column]) -> Iterator[ParsedRow]:
     """Yield the valid rows that a table has with its present meanings, without changing it."""
-    changing = ("fields", "units", "merged_amounts", "skipped", "questions", "uncounted")
+    changing = (
+        "fields",
+        "units",
+        "merged_amounts",
+        "skipped",
+        "questions",
+        "proposals",
+        "uncounted",
+    )
     trial = replace(layout, stated=deepcopy(layout.stated))
     for name in changing:
         setattr(trial, name, getattr(layout, name).copy())

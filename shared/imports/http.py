@@ -122,6 +122,10 @@ class Job(Input):
         fields.Nested(ImportQuestion()),
         metadata={"description": "unconfirmed readings, each its first option; kept as questions"},
     )
+    unconfirmed = fields.Function(
+        lambda job: bool(job.get("unconfirmed")),
+        metadata={"type": "boolean", "description": "a strict import has open proposals"},
+    )
     edits = fields.List(fields.Dict(), metadata={"description": "the choices made, as {zh, en}"})
     remembered = fields.Boolean(metadata={"description": "remembered choices were applied"})
     replaced_by = fields.String(metadata={"description": "the preview with further choices"})

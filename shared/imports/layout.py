@@ -1,6 +1,6 @@
 """One table of an uploaded file, and what each of its columns and lines is taken to mean."""
 
-from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
+from collections.abc import Callable, Iterable, Mapping, Sequence
 from dataclasses import dataclass, field
 from typing import Any, NamedTuple
 
@@ -13,8 +13,6 @@ from shared.spreadsheets.columns import column_name
 
 Reason = tuple[str, str]
 """The reason for skipping rows, in Chinese and English."""
-
-HEADING, UNUSED = "(heading)", "(unused)"
 
 
 class Heading(NamedTuple):
@@ -174,16 +172,6 @@ class Layout:
     def reference(self, number: int) -> str:
         """Return a row's name in the ``rows`` of a mapping."""
         return f"{self.label}!" * bool(self.label) + str(number)
-
-    def account(self) -> Iterator[tuple[str, str]]:
-        """Yield each non-empty cell's address with its field, HEADING or UNUSED."""
-        fields = {item.position: self.fields.get(item.name, UNUSED) for item in self.headings}
-        header = {line.number for line in self.header}
-        data = set() if self.problem else {line.number for line in self.data}
-        for line in (*self.above, *self.header, *self.below):
-            for position in (position for position, text in enumerate(line.cells) if text):
-                use = fields.get(position, UNUSED) if line.number in data else UNUSED
-                yield self.address(line.number, position), HEADING if line.number in header else use
 
 
 Interpret = Callable[[Sequence[Layout]], None]

@@ -158,9 +158,8 @@ def variant_fields(columns: Sequence[Column]) -> dict[str, str]:
 def add_choices(data: bytes | None, choices: Choices) -> bytes:
     """Return a valid mapping file with further choices, as JSON."""
     config = _load(data) if data else {}
-    values = config.pop("values", {})
     earlier = {name: config.pop(name) for name in PARTS if name in config}
-    combined = Choices(**earlier, values=values) | choices
+    combined = Choices(**earlier) | choices
     return json.dumps(config | combined.to_json(), default=str).encode()
 
 

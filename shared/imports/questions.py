@@ -9,8 +9,6 @@ a strict import, as every import on a page is.
 """
 
 from collections.abc import Iterable, Sequence
-from functools import reduce
-from operator import or_
 from typing import Any, NamedTuple
 
 from shared.imports.choices import Choices
@@ -73,16 +71,16 @@ def confirm(key: str, value: str, zh: str, en: str) -> Option:
 
 def ask_with_ticks(key: str, zh: str, en: str, ticks: Sequence[Tick]) -> Question:
     """Build a proposal. Its options accept the ticks as they stand, or with one of them changed."""
-    proposed = reduce(or_, (tick.on if tick.is_on else tick.off for tick in ticks))
+
+    def choose(changed: Tick | None = None) -> Choices:
+        return Choices.combine(t.on if t.is_on != (t is changed) else t.off for t in ticks)
+
     ticked = [tick for tick in ticks if tick.is_on]
     all_zh, all_en = "；".join(tick.zh for tick in ticked), "; ".join(tick.en for tick in ticked)
-    options = [Option(all_zh or "都不要", all_en or "None", proposed)]
-    options += [
-        Option(f"不要：{tick.zh}", f"Not: {tick.en}", proposed | tick.off)
-        if tick.is_on
-        else Option(f"也要：{tick.zh}", f"Also: {tick.en}", proposed | tick.on)
-        for tick in ticks[:_MAX_LISTED_TICKS]
-    ]
+    options = [Option(all_zh or "都不要", all_en or "None", choose())]
+    for tick in ticks[:_MAX_LISTED_TICKS]:
+        start = ("不要：", "Not: ") if tick.is_on else ("也要：", "Also: ")
+        options.append(Option(start[0] + tick.zh, start[1] + tick.en, choose(tick)))
     return Question(key, zh, en, options, ticks=ticks, is_proposal=True)
 
 

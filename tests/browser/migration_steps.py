@@ -161,6 +161,9 @@ def _upload(page, step, sheets, **fields):
 
 def _confirm(page, outcome):
     reload_until(page, page.url, "尚未导入")
+    if page.get_by_text("系统的推测").count():
+        with page.expect_navigation():
+            page.get_by_role("button", name="保存回答").click()
     expect(page.get_by_role("heading", name="错误")).to_have_count(0)
     page.locator("form[action$='/decide'] button").click()
     reload_until(page, page.url, outcome)

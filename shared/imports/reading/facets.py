@@ -13,7 +13,8 @@ from shared.imports.review.masking import mask_ids
 from shared.imports.rows import Row
 from shared.refusal import Invalid
 
-_MAX_VALUES, _MAX_FILTER_VALUES, _MAX_UNREPEATED, _MAX_CODES, _MAX_QUOTED = 12, 100, 5, 4, 40
+_MAX_VALUES, _MAX_FILTER_VALUES, _MAX_UNREPEATED, _MAX_QUOTED = 12, 100, 5, 40
+_CODES = frozenset("0123")
 _NUMBER = "(number)"
 _NUMERIC = re.compile(r"[¥￥]?\d[\d\s.,:：/*xX~年月日元岁分%-]+")
 _LABELS = {"": ("（空白）", "(blank)"), _NUMBER: ("（数字或日期）", "(a number or date)")}
@@ -51,7 +52,7 @@ def list_facets(tables: Sequence[tuple[Layout, Sequence[Row]]]) -> Iterator[Ques
     columns: dict[str, list[Row]] = defaultdict(list)
     for layout, rows in tables:
         for heading in layout.headings_of(""):
-            if not is_serial_heading(heading.name):
+            if mask_ids(heading.name) == heading.name and not is_serial_heading(heading.name):
                 columns[heading.name] += (row for row in rows if not row.share.position)
     for name, rows in columns.items():
         chosen, counts = tables[0][0].choices.counted.get(name, {}), Counter[str]()
@@ -63,7 +64,7 @@ def list_facets(tables: Sequence[tuple[Layout, Sequence[Row]]]) -> Iterator[Ques
         void = {value for value in new if _is_void(name, value)}
         is_filter = (void or SKIP in chosen.values()) and len(counts) <= _MAX_FILTER_VALUES
         if new and (is_filter or _has_few_values(counts, is_answered=bool(chosen))):
-            question = _ask(name, counts, void)
+            question = _ask(name, counts, void, new if chosen else [])
             error = RowContradicted(name=name).asking(question)
             for row in (row for _, own in tables if void for row in own):
                 if row.cells.get(name) in void:
@@ -91,16 +92,17 @@ def _is_void(name: str, value: str) -> bool:
 
 def _has_few_values(counts: Counter[str], *, is_answered: bool) -> bool:
     is_numeric = all(value == _NUMBER or value.isdecimal() for value in counts)
-    if is_numeric and (_NUMBER in counts or len(counts) > _MAX_CODES):
+    if is_numeric and not _CODES.issuperset(counts):
         return False
     limit = _MAX_VALUES if counts.total() > len(counts) else _MAX_UNREPEATED
     return (is_answered or len(counts) > 1) and len(counts) <= limit
 
 
-def _ask(name: str, counts: Counter[str], void: set[str]) -> Question:
+def _ask(name: str, counts: Counter[str], void: set[str], new: Sequence[str]) -> Question:
     ticks = []
     for value, count in counts.most_common():
         zh, en = label_value(value)
+        zh, en = (f"新出现：{zh}", f"New: {en}") if value in new else (zh, en)
         on, off = (Choices(counted={name: {value: choice}}) for choice in (KEEP, SKIP))
         ticks.append(Tick(f"{zh}（{count} 行）", f"{en} ({count})", on, off, value not in void))
     zh, en = f"按“{name}”列，哪些行要导入？", f"By “{name}”, which rows count?"

@@ -109,9 +109,9 @@ class RowBuilder:
         if self._identity and previous:
             self._continue_person(row, previous)
         if line.number in layout.doubtful:
-            row.doubt(MayBeTitle().asking(_ask_about_line(layout, row)), ())
+            row.doubt(MayBeTitle().asking(_ask_about_line(row)), ())
         elif line.number in layout.possible_totals:
-            row.doubt(MayBeTotal().asking(_ask_about_total(layout, row)), ())
+            row.doubt(MayBeTotal().asking(_ask_about_total(row)), ())
         return row
 
     def _repeat_cells_above(self, row: Row, previous: Row | None) -> None:
@@ -232,8 +232,8 @@ def _open_section(sections: Mapping[int, str], title: str) -> dict[int, str]:
     return {key: sections[key] for key in kept} | {style: title}
 
 
-def _ask_about_line(layout: Layout, row: Row) -> Question:
-    reference, text = layout.reference(row.number), row.beginning()[:30]
+def _ask_about_line(row: Row) -> Question:
+    reference, text = row.reference, row.beginning()[:30]
     return Question(
         f"row {reference}",
         f"{row.place:zh}只有“{text}”。这是什么？",
@@ -246,11 +246,11 @@ def _ask_about_line(layout: Layout, row: Row) -> Question:
     )
 
 
-def _ask_about_total(layout: Layout, row: Row) -> Question:
-    reference = layout.reference(row.number)
+def _ask_about_total(row: Row) -> Question:
+    reference = row.reference
     return Question(
         f"row {reference}",
-        f"第 {row.place} 行是合计，还是一条记录？",
+        f"{row.place:zh}是合计，还是一条记录？",
         f"Is row {row.place} a total or a record?",
         [
             Option("合计，跳过", "A total to skip", Choices(rows={reference: SKIP})),

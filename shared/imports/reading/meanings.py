@@ -77,6 +77,7 @@ def caption_texts(layout: Layout) -> dict[str, list[str]]:
 def _drop_declined(layout: Layout) -> None:
     """Remove the statements whose proposals the user declined."""
     declined = {key for key, value in layout.choices.confirmed.items() if not value}
+    declined -= {f"{caption} {name}" for caption, name in layout.choices.headings.items()}
     layout.section_fields -= {key.removeprefix(f"{SECTION_TITLE} ") for key in declined}
     for name in list(layout.stated) if declined else ():
         if kept := [s for s in layout.stated.pop(name) if f"{s.caption} {name}" not in declined]:
@@ -155,7 +156,7 @@ def _title(heading: Heading) -> str:
 def _choose_column(
     layout: Layout, column: Column, rivals: list[Heading], index: HeadingIndex
 ) -> None:
-    """Drop columns that add nothing, and for a text the synonyms of the template's heading."""
+    """Drop columns that add nothing, and for a text propose the template's heading."""
     remaining = [heading for heading in rivals if layout.is_chosen(heading)] or list(rivals)
     texts = {heading: layout.texts(heading) for heading in remaining}
     for heading in reversed(list(remaining)):
@@ -164,6 +165,8 @@ def _choose_column(
             remaining.remove(heading)
     own = [item for item in remaining if (match := index.find(_title(item))) and match.is_own_name]
     if own and not column.unit and not layout.is_chosen(remaining[0]):
+        if len(own) == 1 < len(remaining):
+            layout.propose(_ask_for_column(column, list(dict.fromkeys(own + remaining))))
         remaining = own
     for heading in rivals:
         if heading not in remaining:

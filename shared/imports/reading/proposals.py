@@ -116,8 +116,9 @@ def _statements(layout: Layout, caption: str, column: Column) -> Iterator[tuple[
     read = {text: value for text in texts if (value := read_caption(column, text, False))}
     if caption == SECTION_TITLE and column.name in layout.section_fields:
         yield from read.items()
-    for statement in layout.stated.get(column.name, ()):
-        value = statement.text
-        if statement.caption == caption and value not in layout.answers.values():
+    statements = {item.text: item for item in reversed(layout.stated.get(column.name, []))}
+    for value, statement in statements.items():
+        is_asked = statement.unconfirmed or len(statements) > 1 or value in layout.answers.values()
+        if statement.caption == caption and not is_asked:
             sources = (text for text in texts if read.get(text) == value or value in text)
             yield next(sources, " ".join(texts)), value

@@ -37,15 +37,14 @@ def read_changes(sent: Mapping[str, str], review: Review, position: Position) ->
         for index, choice in enumerate(overview["choices"])
         if f"undo_{index}" in sent
     ]
-    for choices in _read_answers(sent, review.questions):
-        for path, value in Choices(**choices).items():
-            reader.put(path, value)
     reader.read_columns([table, *overview["tables"]])
     reader.read_table(table)
     reader.read_constants(review.importer.columns, overview["constants"], table)
     rows = review.rows(position.table, position.page, position.only_problems)
     changed = [row["number"] for row in (*table["head"], *rows) if reader.read_row(table, row)]
-    return Changes(Choices.from_json(reader.parts), reader.removed, min(changed, default=None))
+    answers = (Choices(**choices) for choices in _read_answers(sent, review.questions))
+    added = Choices.combine((*answers, *reader.added))
+    return Changes(added, reader.removed, min(changed, default=None))
 
 
 def _read_answers(
@@ -78,14 +77,8 @@ def _read_answers(
 class _Reader:
     def __init__(self, sent: Mapping[str, str]) -> None:
         self._sent = sent
-        self.parts: dict[str, Any] = {}
+        self.added: list[Choices] = []
         self.removed: list[Path] = []
-
-    def put(self, path: Path, value: str) -> None:
-        part = self.parts
-        for name in path[:-1]:
-            part = part.setdefault(name, {})
-        part[path[-1]] = value
 
     def _read(self, name: str, shown: str, path: Path, *, blank_removes: bool = True) -> bool:
         """Record a field's value if it has changed, and return whether it has."""
@@ -93,7 +86,7 @@ class _Reader:
         if value.split() == shown.split():
             return False
         if value or not blank_removes:
-            self.put(path, value)
+            self.added.append(Choices.of(path, value))
         else:
             self.removed.append(path)
         return True
@@ -123,7 +116,7 @@ class _Reader:
     def read_constants(
         self, columns: Sequence[Column], shown: Mapping[str, str], table: SheetTable
     ) -> None:
-        chosen = self.parts.get("headings", {})
+        chosen = Choices.combine(self.added).headings
         fields = {chosen.get(column["name"], column["field"]) for column in table["columns"]}
         for column in (column for column in columns if column.same_for_all):
             name, path = f"all_{column.name}", ("constants", column.name)

@@ -33,6 +33,7 @@ def layout_id(importer: Importer, layouts: Sequence[Layout], facts: Mapping[str,
     """Identify a file's layout. A title that states another unit makes it another layout."""
     natives = {column.unit for column in importer.columns if column.unit}
     headers = {"\t".join(heading.name for heading in layout.headings) for layout in layouts}
+    headers |= {item.label for layout in layouts for item in layout.headings if item.parts[1:]}
     captions = [text for item in layouts for text in (item.sheet_name, *item.titles, *item.notes)]
     units = {unit for native in natives for unit in stated_units(unit_captions(captions), native)}
     owner = facts["by"] if is_confidential(importer) else ""
@@ -58,7 +59,9 @@ def remember(database: Db, importer: Importer, key: str, choices: Choices, now: 
         for name, part in choices.counted.items()
         if mask_ids(name) == name
     }
-    confirmed = {key: v for key, v in choices.confirmed.items() if not key.startswith(UNUSUAL)}
+    confirmed = {
+        key: v for key, v in choices.confirmed.items() if v and not key.startswith(UNUSUAL)
+    }
     kept_choices = Choices(_without_ids(choices.headings), units=choices.units, values=values)
     kept_choices |= Choices(confirmed=_without_ids(confirmed), counted=counted)
     if not (parts := kept_choices.to_json()):

@@ -2,6 +2,8 @@
 
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
+from heapq import nlargest
+from itertools import pairwise
 from typing import NamedTuple
 from urllib.parse import urlencode
 
@@ -25,6 +27,7 @@ from shared.pages.words import Bilingual, t
 from shared.web.problems import language
 
 _MAX_QUESTIONS, _MAX_GROUP_MEMBERS, _MAX_CHOICES = 30, 200, 300
+_MAX_LIKELY, _MIN_SCORE = 4, 0.2
 _RESULTS = {
     "new": (Bilingual("新增", "New"), "success"),
     "repeated": (Bilingual("系统中已有", "Already in the system"), "info"),
@@ -100,6 +103,8 @@ class Select(NamedTuple):
     label: str
     options: Options
     value: str
+    others: Sequence[tuple[str, str]] = ()
+    """Less likely options, listed apart."""
 
 
 class ColumnView(NamedTuple):
@@ -158,7 +163,7 @@ def build_view(review: Review, position: Position) -> ReviewView:
             (f"?table={index}#sheet", _tab_label(item), item is table, item["refused"])
             for index, item in enumerate(overview["tables"])
         ],
-        columns=[_column_view(column, table, columns) for column in table["columns"]],
+        columns=[_column_view(column, table, columns, rows) for column in table["columns"]],
         captions=[
             (caption, _caption_select(index, caption, columns))
             for index, caption in enumerate(() if table["is_mapped"] else table["captions"])
@@ -281,7 +286,29 @@ def _caption_select(index: int, caption: Caption, columns: Sequence[Column]) -> 
     return Select(f"caption_{index}", t(*CAPTIONS[caption["name"]]), _meanings(statable), value)
 
 
-def _column_view(column: SheetColumn, table: SheetTable, columns: Sequence[Column]) -> ColumnView:
+def _find_likely(
+    column: SheetColumn, table: SheetTable, columns: Sequence[Column], rows: Sequence[SheetRow]
+) -> list[Column]:
+    """Rank the meanings: the present one, then by options, likeness of headings, and need."""
+    at, pairs = (
+        table["columns"].index(column),
+        {*map("".join, pairwise(column["name"][:20].lower()))},
+    )
+    texts, used = {row["cells"][at] for row in rows}, {item["field"] for item in table["columns"]}
+
+    def score(item: Column) -> float:
+        words = (word.casefold() for word in (item.zh, item.en, *item.also))
+        likeness = max(sum(pair in word for pair in pairs) / len(word) for word in words)
+        has_option = any(map(texts.intersection, item.choices.values()))
+        is_missing = item.required and used.isdisjoint((item.name, *item.unless))
+        return 3 * (item.name == column["field"]) + has_option + likeness + is_missing / 2
+
+    return [item for item in nlargest(_MAX_LIKELY, columns, score) if score(item) > _MIN_SCORE]
+
+
+def _column_view(
+    column: SheetColumn, table: SheetTable, columns: Sequence[Column], rows: Sequence[SheetRow]
+) -> ColumnView:
     index, subject = column["index"], f"{column['letter']} {mask_ids(column['name'])}"
     target = next((item for item in columns if item.name == column["field"]), None)
     selects: list[Select] = []
@@ -290,7 +317,9 @@ def _column_view(column: SheetColumn, table: SheetTable, columns: Sequence[Colum
         selects.append(Select(f"{name}_{index}", f"{subject}: {label}", options, value))
 
     if column["name"] and not table["is_mapped"]:
-        add("column", t("含义", "meaning"), _meanings(columns), column["field"])
+        likely = _meanings(_find_likely(column, table, columns, rows))
+        add("column", t("含义", "meaning"), likely, column["field"])
+        selects[0] = selects[0]._replace(others=[m for m in _meanings(columns) if m not in likely])
     if target and target.unit:
         add("unit", t("单位", "unit"), _unit_options(target.unit, column["unit"]), column["unit"])
     if column["merged"]:

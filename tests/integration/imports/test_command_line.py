@@ -151,3 +151,12 @@ def test_an_expired_access_token_is_renewed(run, tmp_path, clock, monkeypatch):
     monkeypatch.setattr(Client, "sign_in", sign_in_an_hour_ago)
     result = run("template", "volunteers", tmp_path / "empty.xlsx")
     assert result.exit_code == 0, result.output
+
+
+def test_proposals_are_printed_and_stop_a_strict_import(run: Run, tmp_path: Path) -> None:
+    file = tmp_path / "people.csv"
+    file.write_bytes("姓名,同意,标记\n王芳,是,甲\n李梅,是,乙\n".encode())
+    held, result = run("volunteers", file, "--strict"), run("volunteers", file)
+    assert "nothing was written: answer the questions" in held.output
+    assert "2 rows imported" in result.output
+    assert "assumed: By “标记”, which rows count? 甲 (1); 乙 (1)" in result.output

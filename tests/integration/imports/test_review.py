@@ -143,3 +143,28 @@ def test_row_with_an_unreadable_cell_also_reports_its_other_problems(
 ) -> None:
     job = preview(volunteers, "姓名,出生日期,手机号,所属组织,同意\n王芳,某天,139,桃源村,是\n")
     assert sorted(problem["cell"] for problem in job["problems"]) == ["B2", "C2", "D2"]
+
+
+MARKED = "姓名,手机号,同意,标记\n王芳,13800138001,是,甲类\n李梅,13800138002,是,乙类\n"
+
+
+def test_proposals_are_listed_and_hold_up_only_a_strict_import(volunteers: ImportClient) -> None:
+    held = volunteers.run_import(MARKED, strict="true", accept_valid="true")
+    assert (held["state"], held["written"], len(held["questions"])) == ("refused", 0, 1)
+    previewed = preview(volunteers, MARKED, strict="true")
+    assert post(volunteers, previewed, "decision", accept_valid=True).status_code == 409
+    job = volunteers.run_import(MARKED)
+    assert (job["written"], job["questions"], job["proposals"]) == (2, [], held["questions"])
+
+
+def test_counted_values_are_remembered_and_a_new_one_asks_again(volunteers: ImportClient) -> None:
+    choices = {"counted": {"标记": {"甲类": "keep", "乙类": "skip"}}}
+    first = preview(volunteers, MARKED, remembered="true")
+    confirm(volunteers, choose(volunteers, first, choices=choices))
+    [stored] = volunteers.store.database["imports_layouts"].find()
+    assert "乙类" not in zlib.decompress(stored["choices"]).decode()
+    again = preview(volunteers, MARKED, remembered="true")
+    assert (again["total"], again["proposals"]) == (1, [])
+    assert again["edits"][0]["en"] == "“标记”: left out 乙类"
+    later = preview(volunteers, MARKED.replace("甲类", "丙类"), remembered="true")
+    assert later["proposals"][0]["ticks"][0]["en"] == "New: 丙类 (1)"

@@ -156,3 +156,19 @@ def test_coordinator_chooses_the_header_row_that_was_misjudged(service: Voluntee
     page = browser.get(url.partition("#")[0])
     rows = page.html.select("table.sheet tbody tr")
     assert [line["class"] for line in rows] == [["title"], ["header"], ["new"]]
+
+
+def test_page_imports_nothing_until_proposals_are_answered(service: VolunteersService) -> None:
+    form = form_with(browser_as(service, "coordinator").get(IMPORT_PAGE), "file")
+    form["file"] = Upload("a.csv", "姓名,同意,标记\n钱春花,是,男\n钱秋月,是,乙\n".encode())
+    page = form.submit().follow().forms["review"].submit().follow()  # saving confirms nothing
+    assert "decide" not in page.forms
+    likely = page.html.select("#f-column_2 > option")
+    assert [option["value"] for option in likely] == ["", "sex"]
+    page.forms["review"]["tick_0_1"] = False
+    page = page.forms["review"].submit("confirm").follow()
+    assert "导入这 1 行" in page.text
+    assert "按“标记”列不导入" in page.html.select_one("#row-3").text
+    page.forms["review"]["undo_0"] = True
+    page = page.forms["review"].submit().follow()
+    assert "导入这 2 行" in page.forms["review"].submit("confirm").follow().text

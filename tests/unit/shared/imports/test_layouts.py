@@ -16,7 +16,6 @@ from shared.imports.captions import stated_month, stated_year
 from shared.imports.choices import BadMapping, Choices
 from shared.imports.columns import Column, parse_hours, parse_list
 from shared.imports.extraction import extract_table
-from shared.imports.layout import UNUSED
 from shared.imports.mapping import add_choices
 from shared.imports.parsing import RowParser
 from shared.imports.questions import FileAmbiguous
@@ -35,6 +34,7 @@ COLUMNS = (
     Column("sex", "性别", "Gender", "", "", choices={"female": ("女", "Female")}),
 )
 HEAD = ["姓名", "活动", "时长"]
+HEADING, UNUSED = "(heading)", "(unused)"
 
 
 def book(*sheets):
@@ -284,6 +284,16 @@ CELLS = st.sampled_from(
 )
 
 
+def account(layout):
+    """Yield each non-empty cell's address with its field, HEADING or UNUSED."""
+    fields = {item.position: layout.fields.get(item.name, UNUSED) for item in layout.headings}
+    data = [] if layout.problem else layout.data
+    for line in (*layout.above, *layout.header, *layout.below):
+        for position in (position for position, text in enumerate(line.cells) if text):
+            use = fields.get(position, UNUSED) if line in data else UNUSED
+            yield layout.address(line.number, position), HEADING if line in layout.header else use
+
+
 @settings(max_examples=150, deadline=None, derandomize=True)
 @given(
     st.lists(st.lists(CELLS, min_size=1, max_size=5), min_size=1, max_size=7),
@@ -304,7 +314,7 @@ def test_every_cell_is_used_once_or_shown_as_unused(rows, merges):
         table = extract_table(COLUMNS, None, ("a", data), for_review=True)
     except Invalid:
         return
-    uses = [use for layout in table.layouts for use in layout.account()]
+    uses = [use for layout in table.layouts for use in account(layout)]
     filled = {
         f"{'ABCDE'[position]}{number}"
         for number, row in enumerate([HEAD, *rows], 1)

@@ -1,0 +1,111 @@
+"""Meanings that are not known are proposed, and unused columns ask which rows count."""
+
+from dataclasses import replace
+
+import pytest
+
+from shared.imports.choices import Choices
+from shared.imports.extraction import extract_table
+from shared.imports.mapping import add_choices
+from tests.unit.shared.imports.test_layouts import COLUMNS, book
+
+CHECKED = [replace(c, fits=str.isdecimal) if c.unit else c for c in COLUMNS]
+
+
+def guess_hours(layouts):
+    """Stand for an importer that guesses without saying so."""
+    for heading in layouts[0].headings_of(""):
+        layouts[0].assign(heading, "monthly")
+
+
+def read(rows, *choices, merged=(), interpret=None):
+    mapping, file = add_choices(None, Choices.combine(choices)), ("a", book(("a", rows, *merged)))
+    return extract_table(CHECKED, mapping, file, interpret=interpret, for_review=True)
+
+
+def with_column(heading, values):
+    return [["姓名", "时长", heading], *(["王芳", "2", value] for value in values)]
+
+
+def test_declared_headings_need_no_answer():
+    rows = [["序号", "姓 名*", "工时（分钟）"], ["1", "王芳", "90"], ["2", "李梅", "30"]]
+    assert read(rows).proposals == []
+
+
+def test_any_guess_is_proposed_with_a_real_cell_and_decided_by_column():
+    rows = [["姓名", "护河", "奖励金"], ["王芳", "3", "100"]]
+    [proposal] = read(rows, interpret=guess_hours).proposals
+    river, bonus = proposal.ticks
+    assert bonus.zh == "奖励金 100 → 100 小时（C2）"
+    table = read(rows, river.on, bonus.off, interpret=guess_hours)
+    assert (table.proposals, table.ignored) == ([], ["奖励金"])
+
+
+def test_confirmation_holds_only_under_the_same_upper_line():
+    def under(group, *choices):
+        rows = [[group, "", "时长"], ["姓名", "电话"], ["王芳", "13800138000", "2"]]
+        return read(rows, *choices, merged=["A1:B1", "C1:C2"]).proposals
+
+    answers = [proposal.options[0].choices for proposal in under("甲方")]
+    assert (len(answers), under("甲方", *answers), len(under("乙方", *answers))) == (2, [], 2)
+
+
+def test_unfit_values_make_a_known_heading_a_proposal_and_a_guess_a_question():
+    declared = read([["姓名", "时长"], ["王芳", "08:30"]])
+    assert (len(declared.proposals), declared.problem) == (1, None)
+    rows = [["姓名", "打卡"], ["王芳", "08:30"]]
+    [question] = read(rows, interpret=guess_hours).problem.questions
+    for option in question.options:
+        table = read(rows, option.choices, interpret=guess_hours)
+        assert (table.proposals, table.problem) == ([], None)
+
+
+def test_title_is_proposed_until_its_wording_is_confirmed():
+    def titled(title, *choices):
+        return read([[title], ["姓名", "时长"], ["王芳", "2"]], *choices)
+
+    [tick] = titled("2023年台账").proposals[0].ticks
+    assert titled("2024年台账", tick.on).proposals == []
+    assert titled("2024年入队人员", tick.on).proposals
+    assert titled("2023年台账", tick.off).rows[0].stated == {}
+
+
+def test_rows_are_left_out_by_value_also_in_merged_cells():
+    rows = with_column("标记", ["甲", "乙", "", ""])
+    ticks = {tick.en: tick for tick in read(rows, merged=["C3:C4"]).proposals[0].ticks}
+    assert list(ticks) == ["乙 (2)", "甲 (1)", "(blank) (1)"]
+    table = read(rows, *(t.on for t in ticks.values()), ticks["乙 (2)"].off, merged=["C3:C4"])
+    assert ([row.number for row in table.rows], table.proposals) == ([2, 5], [])
+    assert "left out by column “标记”" in table.left_out[0]["en"]
+
+
+@pytest.mark.parametrize(
+    ("values", "is_asked"),
+    [
+        (["甲", "乙"], True),
+        (["0", "1"], True),
+        (["2023-05-06", "2023-06-07", ""], True),
+        (["甲"] * 300 + ["乙"], True),
+        (["甲", "甲"], False),
+        (["60", "12"], False),
+        (["08:30", "09:00"], False),
+        ("甲乙丙丁戊己", False),
+    ],
+)
+def test_only_columns_that_divide_the_rows_are_asked_about(values, is_asked):
+    assert bool(read(with_column("标记", values)).proposals) == is_asked
+
+
+@pytest.mark.parametrize(
+    ("heading", "value", "is_held"),
+    [("状态", "已驳回", True), ("是否当选", "否", True), ("是否党员", "否", False)],
+)
+def test_plainly_void_row_waits_for_an_answer(heading, value, is_held):
+    table = read(with_column(heading, ["是", value]))
+    assert [bool(row.doubts) for row in table.rows] == [False, is_held]
+
+
+def test_proposals_quote_no_id_number():
+    rows = with_column("其他", ["旧证330603197105011428", "330603197105011428", ""])
+    assert "33060319" not in str(read(rows).proposals[0])
+    assert "33060319" not in str(read(rows, interpret=guess_hours).problem.questions)
