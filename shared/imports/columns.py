@@ -167,7 +167,7 @@ class Column:
     known_as: Callable[[Heading], bool] | None = None
     """Declares whole headings that ``also`` cannot list, such as every year."""
     fits: Callable[[str], bool] | None = None
-    """Whether a text looks like this field. If most do not, the meaning must be confirmed."""
+    """Whether a text looks like this field. If half do not, the meaning must be confirmed."""
 
     def options(self, language: str) -> list[tuple[str, str]]:
         """List the (value, label) pairs of a choice or yes/no column."""

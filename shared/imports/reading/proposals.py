@@ -55,7 +55,7 @@ def _check_column(layout: Layout, heading: Heading, column: Column) -> Tick | No
         or is_declared(heading, column)
     )
     unfit = [text for text in texts if not column.fits(text)] if column.fits else []
-    is_unusual = 2 * len(unfit) > len(texts) and confirmed.get(UNUSUAL + name) != column.name
+    is_unusual = 2 * len(unfit) >= len(texts) and confirmed.get(UNUSUAL + name) != column.name
     if is_named and not is_unusual:
         return None
     zh, en = _word_cell(layout, heading, column, unfit[0] if is_unusual else texts[0])
