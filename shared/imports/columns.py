@@ -63,8 +63,8 @@ class CellShortened(Invalid):
         "号码若真以000结尾，请在网页上单独登记。"
     )
     en = (
-        "Spreadsheets keep only the first 15 digits of a number. Format the column as "
-        "text and enter it again. If it really ends in 000, add this record on the "
+        "The spreadsheet rounded this number to 15 digits or to a form like 1.38E+10. Format the "
+        "column as text and enter it again. If it really ends in 000, add this record on the "
         "website."
     )
 
@@ -145,6 +145,10 @@ class Column:
     """
     identifies: bool = False
     """Whether it names the person of whom a table has many rows, perhaps only in the first."""
+    names_person: bool = False
+    """Whether each cell is checked to be one real person's name."""
+    keeps_distinctions: bool = False
+    """Whether such a name may end in a remark that tells namesakes apart, as in 王芳（大）."""
     lists_people: bool = False
     """Whether a cell may hold several names, each of which then has a row of its own."""
     repeats: bool = False

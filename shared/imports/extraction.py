@@ -21,6 +21,7 @@ from shared.imports.reading.facets import keep_counted, list_facets
 from shared.imports.reading.filling import RowBuilder
 from shared.imports.reading.lines import ABOVE_HEADER, BY_CHOICE, HIDDEN_SHEET, LineSorter
 from shared.imports.reading.name_lists import split_rows
+from shared.imports.reading.other_people import ask_about_other_people
 from shared.imports.reading.proposals import list_proposals
 from shared.imports.reading.tables import find_tables
 from shared.imports.rows import Row, format_ranges, mask_long_numbers
@@ -98,6 +99,8 @@ def extract_table(
     drop_report_places(wanted, columns)
     if interpret and not rules:
         interpret(wanted)
+    for layout in () if rules else wanted:
+        ask_about_other_people(layout, columns)
     read = [(layout, list(_read_rows(layout, columns, index, rules))) for layout in wanted]
     table.rows = [row for _, rows in read for row in rows]
     if len(table.rows) > max_rows:

@@ -8,10 +8,12 @@ from shared.contracts.volunteer_fields import ERASED_NAME
 from shared.ids import id_from
 from shared.imports.importer import ParsedRow
 from shared.imports.organisations import OrganisationNames
+from shared.imports.parsing import NumberMasked, is_masked
 from shared.imports.place_names import name_key
 from shared.imports.questions import Option, Question, answer
 from shared.imports.rows import Place
 from shared.parsing.identity_numbers import redact
+from shared.parsing.phones import mask_phone
 from shared.people.directory import Directory
 from shared.people.matching import MAX_CANDIDATES
 from shared.refusal import Invalid
@@ -40,7 +42,7 @@ class NumberNotInScope(Invalid):
 
 
 def is_name_only(row: ParsedRow) -> bool:
-    return not any(map(row.values.get, _DETAILS[:3]))
+    return all(not text or is_masked(text) for text in map(row.values.get, _DETAILS[:3]))
 
 
 def with_place_above(row: ParsedRow, previous: ParsedRow | None) -> ParsedRow:
@@ -69,7 +71,8 @@ class Namesakes:
         people, values = self.named(row), row.values
         if len(people) != 1 or values["identity_number"] or values["number"]:
             return False
-        has_other_phone = values["phone"] and people[0].get("phone")
+        phone = mask_phone(people[0].get("phone")) if values["phone"] else None
+        has_other_phone = phone and phone != values["phone"]
         return not has_other_phone and self._is_placed(people[0], row, may_be_above=True)
 
     def is_answered(self, row: ParsedRow) -> bool:
@@ -88,6 +91,9 @@ class Namesakes:
             return person
         if key not in self._questions:
             self._questions[key] = self._ask(key, row)
+        masked = [name for name in _DETAILS[:3] if is_masked(row.values.get(name))]
+        if masked and isinstance(error, NameUnconfirmed):
+            error = NumberMasked(field=masked[0])
         raise (NumberNotInScope(field="name") if chosen else error).asking(self._questions[key])
 
     def _key(self, row: ParsedRow) -> str:

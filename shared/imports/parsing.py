@@ -1,14 +1,24 @@
 """Parse the cells of rows into the values of an import's fields."""
 
+import re
 from collections.abc import Sequence
 from typing import Any
 
-from shared.imports.columns import Column
+from shared.imports.columns import Column, normalise_code
 from shared.imports.importer import ParsedRow, Part
 from shared.imports.layout import Heading
 from shared.imports.mapping import FieldMap
+from shared.imports.questions import Question, answer
 from shared.imports.rows import CellProblem, Row
-from shared.refusal import Conflict, Refusal
+from shared.refusal import Conflict, Invalid, Refusal
+
+_MASKED = re.compile(r"(?:\+?\d[\d -]*[*×x#•●]{2,}|\*{3,})[\dx* -]*", re.I)
+_LEAVE_OUT = "leave out"
+
+
+class NumberMasked(Invalid):
+    zh = "号码有一部分被隐去（如 138****8000），无法使用。请填写完整号码，或者不填。"
+    en = "This number is masked, as in 138****8000. Enter it in full or leave it out."
 
 
 class MoreCells(Conflict):
@@ -39,7 +49,7 @@ class RowParser:
                 if not text and (text := row.stated.get(column.name, "")):
                     text = field_map.replace(column.name, text)
                     captioned.append(column.name)
-                values[column.name] = column.value(text, field_map.dates)
+                values[column.name] = _parse_cell(text, column, field_map)
             except Refusal as error:
                 problems.append(CellProblem(error, tuple(field_map.names(column.name))))
         inherited = {
@@ -76,12 +86,28 @@ class RowParser:
         return self._active
 
 
+def is_masked(text: str | None) -> bool:
+    return bool(text and _MASKED.fullmatch(normalise_code(text)))
+
+
+def _parse_cell(text: str, column: Column, field_map: FieldMap) -> Any:
+    """Parse a cell. A masked number that ``identifies`` is kept, as it tells namesakes apart."""
+    is_stored = not (column.identifies or column.is_hint)
+    if not (is_stored and column.name.endswith(("phone", "identity_number")) and is_masked(text)):
+        return column.value(text, field_map.dates)
+    if field_map.answers.get(key := "masked numbers") == _LEAVE_OUT:
+        return None
+    zh, en = "有的号码被隐去了几位。是否不填这些号码？", "Some numbers are masked. Leave them out?"
+    option = answer(key, _LEAVE_OUT, "不填，其余照常导入", "Import the rows without them")
+    raise NumberMasked(field=column.name).asking(Question(key, zh, en, [option]))
+
+
 def _parse_parts(row: Row, column: Column, problems: list[CellProblem]) -> list[Part]:
     field_map, parts = row.field_map, []
     for name in field_map.names(column.name):
         try:
             text = field_map.replace(column.name, row.cells[name])
-            value = column.value(field_map.add_unit(name, text), field_map.dates) if text else None
+            value = _parse_cell(field_map.add_unit(name, text), column, field_map) if text else None
         except Refusal as error:
             problems.append(CellProblem(error, (name,)))
             continue

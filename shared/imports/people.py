@@ -9,6 +9,8 @@ from shared.contracts.volunteer_fields import ERASED_NAME
 from shared.imports.columns import CellMissing, CellUnreadable, Column, parse_code
 from shared.imports.importer import ParsedRow
 from shared.imports.namesakes import Namesakes, NameUnconfirmed, is_name_only, with_place_above
+from shared.imports.organisations import VILLAGE_HEADINGS
+from shared.imports.parsing import is_masked
 from shared.imports.place_names import place_in_title
 from shared.imports.reading.name_lists import LIST_HEADINGS
 from shared.parsing.identity_numbers import redact
@@ -26,20 +28,7 @@ PLACE_COLUMNS = (
         "Village",
         *_NAMESAKES,
         listed=False,
-        also=(
-            *(
-                "村",
-                "村名",
-                "所在村",
-                "所属村",
-                "行政村",
-                "社区",
-                "所在社区",
-                "所属社区",
-                "村(社区)",
-            ),
-            *("村/社区", "村社区", "所在村社区", "村居", "所属组织", "所属妇联", "Organisation"),
-        ),
+        also=(*VILLAGE_HEADINGS, "村/社区", "所在村社区", "所属组织", "所属妇联", "Organisation"),
         stated_in=place_in_title,
         is_hint=True,
     ),
@@ -63,6 +52,8 @@ PERSON_COLUMNS = (
         required=True,
         unless=("number",),
         identifies=True,
+        names_person=True,
+        keeps_distinctions=True,
         lists_people=True,
         example="王小芳",
         also=(
@@ -106,7 +97,7 @@ def read_person(values: Mapping[str, Any], today: date) -> PersonDetails:
     for column, parts in zip(
         PERSON_COLUMNS[1:4], (["number"], ["phone"], ["born", "sex"]), strict=True
     ):
-        if text := values[column.name]:
+        if (text := values[column.name]) and not is_masked(text):
             unreadable = CellUnreadable(
                 field=column.name, zh=f"有效的{column.zh}", en=f"a valid “{column.en}”"
             )
@@ -142,7 +133,8 @@ class PeopleOfImport:
         person, text = match.person, redact(values["name"] or values["number"])
         error: Invalid = PersonNotFound(field="name", text=text)
         if person and directory.is_in_scope(person) and person["name"] != ERASED_NAME:
-            is_doubtful = self._confirms_names and is_name_only(row)
+            has_mask = is_masked(values["phone"]) or is_masked(values["identity_number"])
+            is_doubtful = (self._confirms_names or has_mask) and is_name_only(row)
             if not (is_doubtful or self._namesakes.is_answered(row)):
                 return person
             error = NameUnconfirmed(field="name")

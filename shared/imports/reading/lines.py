@@ -12,6 +12,8 @@ from shared.imports.captions import numbering_style, stated_year, without_number
 from shared.imports.choices import HEADER, KEEP, SECTION, SKIP
 from shared.imports.columns import Column, has_text
 from shared.imports.layout import Layout, Reason
+from shared.imports.reading.name_lists import names_nobody
+from shared.people.names import is_full_name
 from shared.spreadsheets import Line
 
 HIDDEN_SHEET = ("整张表被隐藏", "the sheet is hidden")
@@ -94,6 +96,8 @@ class LineSorter:
         self._keys = {position for position, field in fields.items() if field in keys}
         amounts = {column.name for column in columns if column.unit or column.repeats}
         self._subjects = {position for position in self._keys if fields[position] not in amounts}
+        people = {column.name for column in columns if column.names_person}
+        self._names = {position for position, field in fields.items() if field in people}
         self._titles = {item.position: set(item.parts) for item in layout.headings}
         self._width = sum(bool(item.parts) for item in layout.headings)
         self._across = {
@@ -149,11 +153,23 @@ class LineSorter:
             return _EXAMPLE
         if len(texts) == 1 and line.number not in self._joined:
             return self._lone(line, filled)
+        if len(texts) == 2 and self._is_labelled_note(line, filled):
+            return _NOTE
         is_note = len(texts) <= 6 and line.number not in self._joined and is_form_line(texts)
         is_subject_first = min(filled) in self._subjects and not (
             is_form_line(texts[:1]) or _ISSUER.search(texts[0])
         )
         return _NOTE if is_note and not is_subject_first else None
+
+    def _is_labelled_note(self, line: Line, filled: dict[int, str]) -> bool:
+        """Check for a label and its text where a name belongs. A doubtful line is recorded."""
+        (first, label), (second, text) = filled.items()
+        is_prose = line.number in self._across or text.endswith("。")
+        if not is_prose or label.isdecimal() or line.number in self._joined:
+            return False
+        if first in self._names and line.number in self._across and not is_full_name(label):
+            self._layout.doubtful.add(line.number)
+        return first not in self._keys and second in self._names and names_nobody(text)
 
     def _is_total_row(self, line: Line, filled: dict[int, str]) -> bool:
         """Tell a total from a record with such a word. An unclear line is recorded as such."""
@@ -203,8 +219,9 @@ class LineSorter:
     def _lone(self, line: Line, filled: dict[int, str]) -> Reason | None:
         """Classify a line with one cell. A doubtful one is recorded as such."""
         [(position, text)] = filled.items()
-        if is_signature(text):
-            return _NOTE
+        if is_signature(text):  # but 主席： may head the chairs
+            is_label = text.endswith((":", "：")) and any(read(text) for read in self._readers)
+            return _SECTION if is_label else _NOTE
         if line.number in self._across or numbering_style(text):
             return _SECTION
         if self._width > 1 and len(text) <= 10 and stated_year(text):

@@ -1,64 +1,179 @@
-"""Read a row that names several people in one cell as one row for each."""
+"""Check that a name cell holds one real person's name, and give each of several names a row."""
 
 import re
+from collections import defaultdict
 from collections.abc import Iterable, Iterator, Sequence
 from copy import copy
 
+from shared.imports.choices import SKIP, Choices
 from shared.imports.columns import Column, has_text
 from shared.imports.layout import Layout
+from shared.imports.questions import Option, Question
+from shared.imports.quoting import OPENING, quote
+from shared.imports.review.masking import mask_ids
 from shared.imports.rows import Row, Share
 from shared.parsing.cells import split_list
+from shared.people.details import HAN
+from shared.people.names import DOUBLE_SURNAMES, is_full_name
+from shared.refusal import Invalid
 
 LIST_HEADINGS = ("参加人员", "参与人员", "志愿者名单", "服务人员")
-_CHINESE = re.compile("[\u4e00-\u9fff]")
-_SPACED_NAMES = re.compile(r"[\u4e00-\u9fff]{2,3}(?:\s+[\u4e00-\u9fff]{2,3})+")
-_COMPOUND_SURNAMES = (
-    "欧阳",
-    "司马",
-    "上官",
-    "诸葛",
-    "司徒",
-    "皇甫",
-    "夏侯",
-    "慕容",
-    "东方",
-    "令狐",
+_CHINESE = re.compile(f"[{HAN}、;；]")
+_SHORT = re.compile(f"[{HAN}]{{1,3}}")
+_SPACED = re.compile(rf"(?!(?:{DOUBLE_SURNAMES})\s)[{HAN}]{{2,3}}(?:\s+[{HAN}]{{2,3}})+")
+_JOINER = re.compile(r" ?[/／&＆+＋] ?|(?<=\S\S)[和及与](?=\S\S)|\s+")
+_PADDED = re.compile(r"(?<!\S)(\S)\s+(\S)(?!\S)")
+_TRANSCRIBED = re.compile("[玛嘎措姆尔提]|古丽")
+_NOBODY = re.compile(
+    r"(?!暂无$)[暂待拟].+|.*(?:缺|待[定补]|[。；：:*＊]).*|空[位岗额白]|未[定知配设选].*|不详|无人|姓名|若干.?"
+    r"|.*[\d两二三四五六七八九十][人名户]|.{2,}等人?|全体.*|(?:[专兼挂]职)?副?(?:主席|[执常]委|队长)"
+    r"|.*(?:妇联|委员?会|服务队|社区|公司|学校)|[\W\d_年月日至x]+|vacan(?:t|cy)|tb[adc]|unknown",
+    re.I | re.S,
 )
+_ROLE = re.compile(
+    r"[男女兼挂]|(?:女[，,、 ]?)?.{1,4}族|副?(?:[队组站]长|主席)|[队党]员|[专兼挂]职|户主"
+)
+_REMARK = re.compile(
+    rf"([^(（]+?)(?:\s*[(（](?=.+[)）]$)|(?<=\S\S)[\s，,/-]+(?=(?:{_ROLE.pattern})$)|\s*(?=\d{{7}}))"
+    r"([^()（）]+)[)）]?"
+)
+_MAX_NAME_LENGTH = 200
+_DISTINCTION = re.compile(r"[大小老甲乙A-Z]|\d{1,4}|.+[村组区]")
+_PERSONAL = ("number", "identity_number", "phone", "birth_date", "workplace", "volunteer_id")
+
+
+class NotAName(Invalid):
+    zh = "这不像一个人的完整姓名。请改正，或跳过该行。"
+    en = "This does not look like a person's full name. Correct it or skip the row."
+
+
+class SeveralNames(Invalid):
+    zh = "一个单元格里写了几个人，无法确定该行的其他内容是谁的。请每人一行。"
+    en = "This cell names several people, so the row's details are unclear. Give each a row."
+
+
+class NameWithRemark(Invalid):
+    zh, en = "姓名后面带有备注，请确认。", "A remark follows this name. Confirm the name."
 
 
 def split_names(text: str) -> list[str]:
-    """Split 王秀英、李桂兰 or 王秀英 李桂兰, but not 王 芳, 欧阳 娜娜 or "Smith, Jo"."""
-    items = split_list(text) if _CHINESE.search(text) or re.search("[、;；]", text) else [text]
-    if any(len(item) < 2 for item in items):
+    """Split 王秀英、李桂兰 or 王秀英 李桂兰, but not 王 芳, 欧阳 娜娜, 扎西 卓玛 or "Smith, Jo"."""
+    items = split_list(re.sub(r"\s?·\s?", "·", text)) if _CHINESE.search(text) else [text]
+    if any(len(item) < 2 or _ROLE.fullmatch(item) for item in items):
         return [text]
     names: list[str] = []
     for item in items:
-        words = item.split()
-        is_list = _SPACED_NAMES.fullmatch(item) and set(words).isdisjoint(_COMPOUND_SURNAMES)
-        names += words if is_list else [item]
+        joiner = _JOINER if _CHINESE.search(item) else r" ?[&/,] ?| and "
+        words = re.split(joiner, _PADDED.sub(r"\1\2", item))
+        is_name = [is_full_name(w) and not re.fullmatch(DOUBLE_SURNAMES, w) for w in words]
+        is_list = all(is_name)
+        if _SPACED.fullmatch(item) and not _ROLE.fullmatch(words[-1]):
+            is_pair = is_list or (any(is_name) and len("".join(words)) > 4)
+            is_list = len(words) > 2 or (is_pair and not _TRANSCRIBED.search(item))
+        names += words if is_list and len(words) > 1 else [item]
     return names
 
 
+def _find_remark(text: str) -> re.Match[str] | None:
+    return _REMARK.fullmatch(text) if 3 < len(text) <= _MAX_NAME_LENGTH else None
+
+
+def names_nobody(text: str) -> bool:
+    """Check for a vacancy, a count, an office, a masked name or a sentence."""
+    if any(map(is_full_name, split_names(text))):
+        return False
+    remark = _find_remark(text)
+    return bool(_NOBODY.fullmatch("".join((remark[1] if remark else text).split()).strip("()（）")))
+
+
 def split_rows(rows: Iterable[Row], layout: Layout, columns: Sequence[Column]) -> Iterator[Row]:
-    """Yield a row per name. A row with a number or a phone is about one person."""
-    lists = [item.name for c in columns if c.lists_people for item in layout.headings_of(c.name)]
-    if len(lists) != 1 or layout.is_verbatim or layout.is_mapped:
-        yield from rows
-        return
-    heading = lists[0]
-    proofs = [
-        item.name
-        for column in columns
-        if column.identifies and not column.lists_people
-        for item in layout.headings_of(column.name)
-    ]
-    for row in rows:
-        has_proof = any(has_text(row.cells[name]) for name in proofs)
-        names = [] if has_proof else split_names(row.cells[heading])
-        if len(names) < 2:
-            yield row
-            continue
-        for position, name in enumerate(names):
-            own = copy(row)
-            own.cells, own.share = row.cells | {heading: name}, Share(position, len(names))
-            yield own
+    """Yield the rows, each with one name in each name column or else with a question."""
+    for column in () if layout.is_verbatim else columns:
+        if column.names_person and len(layout.headings_of(column.name)) == 1:
+            rows = _NameColumn(layout, column).read(rows)
+    return iter(rows)
+
+
+class _NameColumn:
+    def __init__(self, layout: Layout, column: Column) -> None:
+        self._layout, self._column = layout, column
+        [heading] = layout.headings_of(column.name)
+        self._heading = heading.name
+        self._personal = [name for name, field in layout.fields.items() if field in _PERSONAL]
+        self._trimmed: dict[str, str] = {}
+        self._spellings: dict[str, set[str]] = defaultdict(set)
+        for text in set(layout.texts(heading)):
+            self._spellings[match[1] if (match := _find_remark(text)) else text].add(text)
+
+    def read(self, rows: Iterable[Row]) -> Iterator[Row]:
+        can_split = self._column.lists_people and not self._layout.is_mapped
+        for row in rows:
+            text = row.field_map.replace(self._column.name, row.cells[self._heading])
+            if (_SHORT.fullmatch(text) and not _NOBODY.fullmatch(text)) or text.startswith(OPENING):
+                yield row
+            elif len(names := split_names(text)) < 2 or names_nobody(text):
+                yield self._check(row)
+            elif can_split and not any(has_text(row.cells[name]) for name in self._personal):
+                for position, name in enumerate(names):
+                    own = copy(row)
+                    own.cells = row.cells | {self._heading: name.rstrip("。")}
+                    own.share = Share(position, len(names))
+                    yield self._check(own)
+            else:
+                yield self._ask(row, SeveralNames)
+        if self._trimmed:
+            self._propose_trimming()
+
+    def _check(self, row: Row) -> Row:
+        column = self._column
+        text = row.field_map.replace(column.name, row.cells[self._heading])
+        if not has_text(text) or text.startswith(OPENING):
+            return row
+        if names_nobody(text):  # of several who are looked up, each can be skipped by herself
+            return row if column.identifies and row.share.people > 1 else self._ask(row, NotAName)
+        if not (match := _find_remark(text)):
+            return row
+        name, remark = match.groups()
+        is_shared = len(self._spellings[name]) > 1
+        if column.keeps_distinctions and (is_shared or _DISTINCTION.fullmatch(remark)):
+            return row
+        if _ROLE.fullmatch(remark) and not is_shared:
+            self._trimmed[text] = name
+            row.cells = row.cells | {self._heading: name}
+            return row
+        return self._ask(row, NameWithRemark, name)
+
+    def _ask(self, row: Row, error: type[Invalid], name: str = "") -> Row:
+        text, field = row.cells[self._heading], self._column.name
+        options = [Option(name, name, self._replacing({text: name}))] * bool(name)
+        options += [
+            Option("跳过该行", "Skip the row", Choices(rows={row.reference: SKIP})),
+            Option(
+                "是一个人的姓名", "It is one person's name", self._replacing({text: quote(text)})
+            ),
+        ]
+        if name and not self._column.keeps_distinctions:
+            options.pop()
+        question = Question(
+            f"{field} in {row.reference} ({row.share.position + 1})",
+            f"{row.place:zh}的“{text[:40]}”应如何导入？",
+            f"How should “{text[:40]}” in row {row.place} be imported?",
+            options,
+            group=("都去掉备注", "Drop every remark") if name else ("都跳过", "Skip them all"),
+        )
+        row.doubt(
+            error(field=field).asking(*[question] * (mask_ids(text) == text)), (self._heading,)
+        )
+        return row
+
+    def _propose_trimming(self) -> None:
+        pairs = [f"{text} → {name}" for text, name in self._trimmed.items()]
+        shown = "; ".join(pairs[:3]) + " …" * (len(pairs) > 3)
+        kept = self._replacing({text: quote(text) for text in self._trimmed})
+        options = [Option("去掉备注", "Drop the remarks", self._replacing(self._trimmed))]
+        options += [Option("保留原样", "Keep them", kept)] * self._column.keeps_distinctions
+        key = f"remarks in {self._column.name} of {self._layout.key}"
+        self._layout.propose(Question(key, f"{shown}？", f"{shown}?", options))
+
+    def _replacing(self, texts: dict[str, str]) -> Choices:
+        return Choices(values={self._column.name: texts})

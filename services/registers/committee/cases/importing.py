@@ -21,6 +21,8 @@ from shared.contracts.volunteer_fields import ERASED_NAME
 from shared.ids import id_from
 from shared.imports.base import uploader_of
 from shared.imports.births import parse_birth
+from shared.imports.captions import without_numbering
+from shared.imports.choices import Choices
 from shared.imports.columns import (
     CellMissing,
     CellTooLong,
@@ -33,10 +35,12 @@ from shared.imports.columns import (
 from shared.imports.dates import numeral_to_digits
 from shared.imports.headings import normalise_heading
 from shared.imports.importer import Entry, ParsedRow, failures
-from shared.imports.layout import Layout
-from shared.imports.organisations import ORGANISATION
+from shared.imports.layout import Heading, Layout
+from shared.imports.organisations import ORGANISATION, VILLAGE_HEADINGS
 from shared.imports.periods import parse_last_period
-from shared.imports.questions import Question, answer, unknown_value
+from shared.imports.place_names import level_of, name_key
+from shared.imports.questions import Option, Question, answer, unknown_value
+from shared.imports.reading.other_people import quote_column
 from shared.imports.rows import Place
 from shared.parsing.cells import split_list
 from shared.parsing.phones import parse_phone
@@ -49,6 +53,9 @@ _FIELDS = {field.name: field for field in MEMBERS.fields}
 _NUMERAL = r"(\d{1,2}|[一二三四五六七八九十]{1,3})"
 _SEATS = [(zh, zh, en) for zh, en in (*domain.POSTS.values(), domain.DELEGATE)]
 _POST_HEADINGS = ("妇联职务", "执委会职务", "妇联任职", "担任职务", "当选职务", "妇联内职务")
+_HEAD_COUNT = re.compile(r"^妇联|(?:名单)?:?\(?(?:共?[\d一二两三四五六七八九十]+[人名])?\)?:?$")
+_OTHER_SEATS = "主席|常委|列席|候[选补]|特邀|顾问|[离卸]任"
+_POST_IN_JOB = re.compile(r"(\w*?)妇联(?:党组\w+、)?((?:[专兼挂]职)?副?主席)")
 _COPIED = (*domain.PERSONAL_DETAILS, "entry", "joined_on", "entry_reason")
 
 
@@ -62,14 +69,21 @@ class MemberMayExist(Conflict):
     en = "This term has someone of this name with other details."
 
 
+class RowAgainstTitle(Invalid):
+    zh = "该行与表格标题、所选组织或其他行不一致，请确认。"
+    en = "This row disagrees with the title, the selected organisation or another row. Confirm it."
+
+
 def _term_in(title: str) -> str | None:
     match = re.search(rf"第{_NUMERAL}届", title)
     return match[0] if match else None
 
 
 def _seat_in(title: str) -> str | None:
-    """Return the seat of everyone in a list of this title, unless it names both kinds."""
-    patterns = {"执委": "执委|执行委员", "代表": "代表(?!大会)"}
+    """Return the seat of everyone under a title such as 副主席（2人）, unless it names several."""
+    if domain.is_post(label := _HEAD_COUNT.sub("", name_key(title))):
+        return label
+    patterns = {"执委": "执委|执行委员", "代表": "代表(?!大会)", None: _OTHER_SEATS}
     seats = [seat for seat, pattern in patterns.items() if re.search(pattern, title)]
     return seats[0] if len(seats) == 1 else None
 
@@ -104,7 +118,14 @@ def _column(name: str, *also: str, **options: Any) -> Column:
 
 
 COLUMNS = (
-    _column("name", "执委姓名", "代表姓名", required=True, example="王小芳"),
+    _column(
+        *("name", "执委姓名", "代表姓名"),
+        required=True,
+        example="王小芳",
+        names_person=True,
+        keeps_distinctions=True,
+        lists_people=True,
+    ),
     _column(
         "post",
         *("职务", *_POST_HEADINGS[1:]),
@@ -149,6 +170,7 @@ COLUMNS = (
         "不保存。",
         "It is not stored.",
         secret=True,
+        is_hint=True,
         listed=False,
         also=("身份证号码", "证件号码", "公民身份号码"),
     ),
@@ -166,9 +188,11 @@ class CommitteeImporter(RegisterImporter):
     def __init__(self, context: Context) -> None:
         super().__init__(context)
         self._terms: dict[tuple[str, int | None], CaseView | None] = {}
+        self._chairs: dict[str, str] = {}
         self._stored: dict[str, list[CaseView]] = {}
 
-    def interpret(self, layouts: Sequence[Layout]) -> None:
+    @staticmethod
+    def interpret(layouts: Sequence[Layout]) -> None:
         """Read 职务 as her job where another column has her post."""
         for layout in layouts:
             headings = {normalise_heading(row.name): row for row in layout.headings}
@@ -177,12 +201,14 @@ class CommitteeImporter(RegisterImporter):
             ):
                 layout.assign(headings["职务"], "job")
                 layout.assign(headings[others[0]], "post")
+            layout.findings = " ".join(layout.titles[:2])
+            _ask_about_unused(layout)
 
     def entry(self, rows: Sequence[ParsedRow], job: Document) -> Entry:
         """Check everything that saving would refuse, and return the form's values."""
         row, today = rows[0], self._context.today.isoformat()
         values, term = row.values, self._find_term(row, job)
-        member = blank_member(term["_id"]) | _seat_of(row)._asdict()
+        member = blank_member(term["_id"]) | _seat_of(row, self._post_of(row, term))._asdict()
         member |= {name: values[name] for name in _COPIED if values[name]}
         member["title"] = re.sub(rf"(?<=[{HAN}])\s+(?=[{HAN}])", "", values["name"])
         member["workplace"] = "".join(filter(None, (values["workplace"], values["job"])))
@@ -201,7 +227,8 @@ class CommitteeImporter(RegisterImporter):
 
     def check(self, row: ParsedRow, job: Document) -> Iterator[Refusal]:
         return failures(
-            lambda: _seat_of(row), lambda: self._find_villages(row, self._find_term(row, job))
+            lambda: _seat_of(row, row.values["post"]),
+            lambda: self._find_villages(row, self._find_term(row, job)),
         )
 
     def describe(self, entry: Entry, rows: Sequence[ParsedRow]) -> tuple[str, str]:
@@ -233,6 +260,17 @@ class CommitteeImporter(RegisterImporter):
 
     def _find_term(self, row: ParsedRow, job: Document) -> CaseView:
         office, ordinal = self._find_organisation(row, job), row.values["ordinal"]
+        if not row.values["organisation"] and (title := re.search(r"\w+?妇联", str(row.findings))):
+            place = re.sub(r"^\d+年度?", "", title[0])
+            named = self._names_within(office["_id"]).matches(place)
+            if named and office not in named:
+                options = [(node["_id"], node["name"], node["name"]) for node in (*named, office)]
+                zh, en = (
+                    f"标题写的是“{place}”。导入哪个妇联？",
+                    f"The title says “{place}”. Import where?",
+                )
+                chosen = _choose(row, "organisation", place, (zh, en), options)
+                office = self._copies.known_organisation(chosen)
         if (key := (office["_id"], ordinal)) not in self._terms:
             where: Document = {"ordinal": ordinal, **NOT_VOID} if ordinal else {"status": "open"}
             where["organisation_id"] = office["_id"]
@@ -240,6 +278,30 @@ class CommitteeImporter(RegisterImporter):
         if term := self._terms[key]:
             return term
         raise TermMissing(field="ordinal", name=office["name"])
+
+    def _post_of(self, row: ParsedRow, term: Record) -> str | None:
+        """Return her post. Ask if her section or job says more than the title, or it is taken."""
+        post: str | None = row.values["post"]
+        name, section = row.values["name"], row.section.rpartition(" / ")[2]
+        job = _POST_IN_JOB.search(f"{row.values['workplace'] or ''}{row.values['job'] or ''}")
+        level = self._copies.known_organisation(term["organisation_id"])["level"]
+        zh, en = f"{name}担任什么？", f"What is the post of {name}?"
+        if "post" in row.captioned and not _seat_in(without_numbering(section)):
+            if re.search(_OTHER_SEATS, section):
+                texts = f"“{section}”中的{zh}", f"{en} She is under “{section}”."
+                return _choose(row, "post", name, texts, _SEATS)
+            if job and post == "执委" and (not job[1] or level_of(f"本{job[1]}") == level):
+                options = [(text, text, text) for text in (job[2], "执委")]
+                texts = f"“{job[0]}”{zh}", f"{en} Her job is “{job[0]}”."
+                return _choose(row, "post", name, texts, options)
+        is_elected_chair = _seat_of(row, post).post == "chair" and not row.values["entry"]
+        if is_elected_chair and (chair := self._chairs.setdefault(term["_id"], name)) != name:
+            texts = (
+                f"{chair}已是这一届的主席。{zh}如属于别的妇联，请指定“所属组织”列。",
+                f"{chair} chairs this term. {en} Several committees need an Organisation column.",
+            )
+            return _choose(row, "post", name, texts, _SEATS)
+        return post
 
     def _find_villages(self, row: ParsedRow, term: Record) -> list[str]:
         names = self._names_within(term["organisation_id"])
@@ -260,6 +322,7 @@ class CommitteeImporter(RegisterImporter):
         if len(same) == 1 or not namesakes:
             return next(iter(same), None)
         key, name = f"member in {row.reference}", member["title"]
+        key += f" ({row.share.position + 1})" * (row.share.people > 1)
         choices = {other["_id"]: other for other in namesakes}
         if row.answers.get(key) in (*choices, *(() if same else ("new",))):
             return choices.get(row.answers[key])
@@ -273,6 +336,49 @@ class CommitteeImporter(RegisterImporter):
         place = Place.of(row.reference)
         zh, en = f"{place:zh}的“{name}”是哪一位？", f"Who is “{name}” in row {place}?"
         raise MemberMayExist(field="name").asking(Question(key, zh, en, options))
+
+
+def _choose(
+    row: ParsedRow,
+    field: str,
+    subject: str,
+    texts: tuple[str, str],
+    options: Sequence[tuple[str, str, str]],
+) -> str:
+    """Return the answer about a person's post or a title's place. Raises RowAgainstTitle to ask."""
+    key = f"{field} of {subject}" + f" in {row.reference}" * (field == "post")
+    if row.answers.get(key) in (value for value, _, _ in options):
+        return row.answers[key]
+    question = Question(key, *texts, [answer(key, *option) for option in options])
+    raise RowAgainstTitle(field=field).asking(question)
+
+
+def _ask_about_unused(layout: Layout) -> None:
+    """Ask about a column that states each row's post or committee, against one for the table."""
+    posts = [text for heading in layout.headings_of("post") for text in layout.texts(heading)]
+    has_chairs = sum(bool(re.search("(?<!副)主席", text)) for text in posts) > 1
+    is_of_several = has_chairs or re.search("[村各]|社区", str(layout.findings))
+    places = []
+    for heading in layout.headings_of("") + layout.headings_of("workplace") * has_chairs:
+        texts = set() if layout.is_chosen(heading) else set(layout.texts(heading)) - {""}
+        if not posts and any(domain.is_post(name_key(t).removeprefix("妇联")) for t in texts):
+            layout.ask(_ask_about_column(layout, heading, "post", "妇联职务", "post"))
+        elif len(texts) > 1 and (heading.name in VILLAGE_HEADINGS or all(map(level_of, texts))):
+            places.append((len(texts), heading))
+    if places and is_of_several and not layout.headings_of("organisation"):
+        heading = max(places, key=lambda place: place[0])[1]
+        layout.ask(_ask_about_column(layout, heading, "organisation", "任职妇联", "committee"))
+
+
+def _ask_about_column(layout: Layout, heading: Heading, field: str, zh: str, en: str) -> Question:
+    name, label = heading.name, quote_column(layout, heading)
+    options = [
+        Option("是，以此列为准", "Yes, follow this column", Choices({name: field})),
+        Option("不是", "No", Choices({name: layout.fields.get(name, "")})),
+    ]
+    return Question(
+        f"{field} in {name}", f"{label}是各人的{zh}吗？", f"Is {label} her {en}?", options
+    )
 
 
 def _is_same(stored: Record, member: Record) -> bool:
@@ -290,8 +396,8 @@ def _added_seat(stored: Record, member: Record) -> Document:
     return {name: member[name] for name in names if member[name] and not stored[name]}
 
 
-def _seat_of(row: ParsedRow) -> domain.Seat:
-    text, is_delegate = row.values["post"], bool(row.values["is_delegate"])
+def _seat_of(row: ParsedRow, text: str | None) -> domain.Seat:
+    is_delegate = bool(row.values["is_delegate"])
     if not (text or is_delegate):
         key = "members without post"
         if (text := row.answers.get(key)) is None:

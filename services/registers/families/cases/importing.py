@@ -39,6 +39,7 @@ from services.registers.families.cases.sheets.columns import COLUMNS
 from services.registers.families.cases.sheets.households import Households, place_of_row
 from services.registers.families.cases.sheets.people import build_family, relatives_in
 from services.registers.families.domain import (
+    CHILD_TYPES,
     FAMILY_TYPES,
     check_past,
     children_of,
@@ -62,6 +63,7 @@ from shared.imports.rows import Place
 from shared.refusal import Conflict, Invalid, Refusal
 from shared.storage.mongo import Document
 
+_OLDEST_STUDENT = 25
 _SIZES = "household sizes"
 _EARLIER: Document = {FROM_EARLIER_RELEASE: True}
 
@@ -69,6 +71,10 @@ _EARLIER: Document = {FROM_EARLIER_RELEASE: True}
 class HouseholdSizeDiffers(Invalid):
     zh = "家庭人口与表中列出的本户人数（{count}人）不一致，请核对是否漏人或串户。"
     en = "The household size differs from the number of people listed for it, which is {count}."
+
+
+class AdultAmongChildren(Invalid):
+    zh, en = "标题说的是儿童，该行却是成年人。", "The title lists children, but this is an adult."
 
 
 class FamilyListedTwice(Conflict):
@@ -121,6 +127,7 @@ class FamilyImporter(RegisterImporter):
         family["organisation_id"] = organisation["_id"]
         is_closed = family.pop("record_status", "") == "closed"
         complete_people(family, today)
+        _check_has_child(family, rows[0], today)
         check_past(family["seen_before"], today, "seen_before")
         family, organisation, was_entered = self._file(family, organisation, rows[0], job)
         if not is_closed:
@@ -254,6 +261,20 @@ class FamilyImporter(RegisterImporter):
                     raise error.asking(_ask_about_repeat(rows, place))
         for key in keys:
             self._earlier_families.setdefault(key, []).append((place_of_row(rows[0]), family))
+
+
+def _check_has_child(family: Document, row: ParsedRow, today: date) -> None:
+    """Ask about a lone adult under a title about children, unless the table lists households."""
+    key, born = "adults among children", family["birth_date"]
+    is_adult = born and today.year - int(born[:4]) > _OLDEST_STUDENT and not family["members"]
+    is_stated = "types" in row.captioned and CHILD_TYPES.issuperset(family["types"])
+    if is_adult and is_stated and "户主" not in str(row.findings) and key not in row.answers:
+        zh = "儿童名单中有成年人。如是帮扶人，请改选“姓名”列或跳过。是否照此导入？"
+        en = "Import the adults in this list? For helpers, change the Name column or skip them."
+        option = answer(
+            key, "yes", "是儿童的家长，导入", "They are the children's carers: import them"
+        )
+        raise AdultAmongChildren(field="birth_date").asking(Question(key, zh, en, [option]))
 
 
 def _names_and_id_numbers(family: Mapping[str, Any]) -> Iterator[str]:

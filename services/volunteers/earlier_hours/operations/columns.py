@@ -52,6 +52,8 @@ COLUMNS = (
         unless=("number",),
         example="王小芳",
         also=("学生姓名", *_PEOPLE_HEADINGS["name"], *LIST_HEADINGS),
+        names_person=True,
+        keeps_distinctions=True,
         lists_people=True,
         identifies=True,
     ),

@@ -19,6 +19,7 @@ from services.volunteers.registration.operations.newcomers import ADD, UNKNOWN_P
 from shared.imports.columns import CellMissing
 from shared.imports.importer import ParsedRow
 from shared.imports.namesakes import Namesakes, NameUnconfirmed, with_place_above
+from shared.imports.parsing import NumberMasked, is_masked
 from shared.parsing.identity_numbers import check_character
 from shared.parsing.phones import PhoneUnreadable, parse_phone
 from shared.refusal import Invalid
@@ -56,7 +57,7 @@ class NamedPerson(NamedTuple):
 
     @classmethod
     def from_values(cls, values: Mapping[str, Any]) -> "NamedPerson":
-        return cls(*(values.get(name) for name in cls._fields))
+        return cls(*(None if is_masked(text) else text for text in map(values.get, cls._fields)))
 
 
 class MatchedPerson(NamedTuple):
@@ -149,7 +150,12 @@ class PersonFinder:
 
     def _add(self, row: ParsedRow, *, is_unknown: bool) -> MatchedPerson | None:
         """Return whom such a row added before or, if nobody has the name, a new person."""
-        number = row.values["identity_number"]
+        if is_unknown and is_masked(row.values["phone"]):  # namesakes would become one person
+            raise NumberMasked(field="phone")
+        if is_masked(number := row.values["identity_number"]):
+            if is_unknown and not row.values["phone"]:
+                raise NumberMasked(field="identity_number")
+            number = None
         readings = _read_document(number) if number else []
         stored = self._unknown.find_stored(row, readings)
         if stored and (people := self._find({NamedPerson(stored["number"], None, None, None)})):

@@ -17,6 +17,7 @@ from services.volunteers.registration.operations.newcomers import (
 )
 from shared.imports.importer import ParsedRow
 from shared.imports.questions import Question, answer
+from shared.imports.reading.name_lists import NotAName, names_nobody
 from shared.parsing.identity_numbers import redact
 from shared.parsing.phones import mask_phone
 from shared.people.details import PersonDetails, parse_person
@@ -61,6 +62,8 @@ class Members:
         details = parse_person(text, self._context.today)
         if match.person or details.number or not details.has_clean_name:
             raise PersonNotFound(field=field, text=redact(text))
+        if names_nobody(details.name):
+            raise NotAName(field=field)
         phones = [details.phone] if details.phone else []
         listed = ListedPerson(details.name, home, phones, details.born or "", details.sex or "")
         if stored := self._newcomers.find_stored(listed):

@@ -72,7 +72,8 @@ FOUNDED_ON = Column(
 _MOVED = ("由“数据迁出”填写。", "Filled in by Move out.")
 COLUMNS = (
     Column("name", "姓名", "Name", "证件上的真实姓名。", "As on the ID document.", required=True,
-           example="王小芳", also=("志愿者姓名", "真实姓名", "名字", "Full name")),
+           example="王小芳", also=("志愿者姓名", "真实姓名", "名字", "Full name"),
+           names_person=True),
     Column("sex", "性别", "Sex", "与证件一致；居民身份证可不填。",
            "As on the ID document. Optional with a resident identity card.",
            choices={"female": ("女", "Female", "女性", "F"), "male": ("男", "Male", "男性", "M")},

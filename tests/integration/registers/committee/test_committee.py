@@ -345,3 +345,27 @@ def test_only_coordinators_of_the_organisation_reach_its_committee(office):
     }
     for path, body in writes.items():
         assert village.refusal(path, village.neighbour, **body) == "out-of-scope"
+
+
+def test_sections_state_posts_and_a_cell_may_name_several_members(office):
+    table = (
+        "第五届执委名单\n序号,姓名\n主席（1人）\n1,王芳\n副主席：\n2,李梅、赵兰\n三、执委\n3,孙英\n"
+    )
+    assert office.import_list(table)["accepted"] == 4
+    posts = [row["post"] for row in office.get("committee")["items"]]
+    assert posts == ["chair", "vice_chair", "vice_chair", "member"]
+
+
+def test_a_row_against_its_title_is_asked_about(office):
+    tables = {
+        "执委名单\n姓名,单位及职务\n王芳,县妇联主席\n李梅,青禾村妇联主席\n": "主席",
+        "执委名单\n序号,姓名\n一、主席、副主席\n1,王芳\n": "主席",
+        "主席、副主席、执委名单\n姓名,民族\n王芳,汉族\n": "主席",
+        "青禾村妇联执委名单\n姓名,职务\n王芳,主席\n": "青禾村妇联",
+        "姓名,职务\n王芳,主席\n李梅,主席\n": "主席",
+    }
+    for table, proposed in tables.items():
+        job = office.import_list(table)
+        [question] = [item for item in job["questions"] if item["count"]]
+        assert (job["refused"], question["options"][0]["zh"]) == (1, proposed), table
+    assert office.in_office() == []

@@ -23,6 +23,11 @@ from shared.parsing.phones import parse_phone
 
 _NOBODY = re.compile("不详|未知|不清楚?|已故|已?去世|已?死亡|失联|失踪|离异|离家出走")
 _INFANT = re.compile(r"\d{1,2} ?(?:个月|月龄|天)")
+_NAME: dict[str, Any] = {
+    "parse": text_up_to(BY_NAME["name"].maximum),
+    "names_person": True,
+    "keeps_distinctions": True,
+}
 _MAX_AGE = 120
 _NOMINAL_EXCESS = 2
 """The most years by which a 虚岁 exceeds the age."""
@@ -93,7 +98,10 @@ def _for_relatives(column: Column) -> Column:
 
 FAMILY_COLUMNS = (
     _column_for_field(
-        *("name", "儿童姓名", "关爱对象", "帮扶对象"), unless=("head", "member"), example="李秀兰"
+        *("name", "儿童姓名", "关爱对象", "帮扶对象"),
+        unless=("head", "member"),
+        example="李秀兰",
+        **_NAME,
     ),
     _column_for_field(
         *("types", "类型", "类别", "家庭类型", "困难类别", "对象类别", "对象类型", "儿童类别"),
@@ -161,14 +169,13 @@ PERSON_FIELDS = (
     *("ethnicity", "health", "schooling", "phone", "age"),
 )
 _AGE = _unlisted("age", "年龄", "Age", "周岁", "岁数", parse=parse_age_group)
-_NAME = text_up_to(BY_NAME["name"].maximum)
 COLUMNS = (
     *FAMILY_COLUMNS,
     RECORD,
     *EXPORTED_COLUMNS,
     _AGE,
-    _unlisted("head", "户主姓名", "Head of household", parse=_NAME),
-    _unlisted("member", "家庭成员姓名", "Member's name", "成员姓名", parse=_NAME),
+    _unlisted("head", "户主姓名", "Head of household", **_NAME),
+    _unlisted("member", "家庭成员姓名", "Member's name", "成员姓名", **_NAME),
     _unlisted(
         *("size", "家庭人口（仅核对）", "Household size (only checked)"),
         parse=lambda text, _: parse_count(re.sub("口人?$", "", text)),

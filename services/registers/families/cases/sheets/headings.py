@@ -26,12 +26,13 @@ from shared.imports.headings import is_serial_heading, normalise_heading
 from shared.imports.layout import Heading, Layout
 from shared.imports.questions import Option, Question
 from shared.imports.reading.lines import LineSorter
+from shared.imports.reading.other_people import ask_who, quote_column
 from shared.refusal import Invalid
 
 _SUBJECT, _MEMBER, _RELATIVE = "对象", "成员", "relative_"
 _OWNERS = {
-    _SUBJECT: "(?:农村)?(?:留守|困境|残疾|流动)?儿童|孤儿|孩子|学生|未成年人"
-    "|(?:关爱|帮扶|救助)?对象|本人|申请人|患者|妇女|老人|child(?:'s)?",
+    _SUBJECT: "(?:结对|受助|被?帮扶|关爱)?(?:(?:农村)?(?:留守|困境|残疾|流动)?儿童|孤儿|孩子"
+    "|学生|未成年人|(?:救助)?对象|本人|申请人|患者|妇女|老人)|child(?:'s)?",
     HEAD: "户主|head(?:ofhousehold)?(?:'s)?",
     _MEMBER: "(?:其他|共同生活|主要)?(?:家庭)?(?:主要)?成员|家属|家人|member(?:'s)?",
     "监护人": f"{GUARDIAN}|guardian(?:'s)?",
@@ -78,6 +79,7 @@ def interpret(layouts: Sequence[Layout], today: date) -> None:
         if layout.headings_of("record"):
             continue
         proposed = dict(layout.fields)
+        layout.findings = " ".join([*layout.titles, *(item.name for item in layout.headings)])
         _People(layout, today).assign()
         _assign_ticks(layout)
         if layout.fields != proposed:  # a line with only a newly known column is a record
@@ -242,6 +244,13 @@ class _People:
                 texts = [text for text in layout.texts(heading) if has_text(text) and text != "无"]
                 is_bare = not field and not re.search("名|name", heading.name, re.I)
                 if meaning.detail != "name" or not is_bare or self._holds_names(texts):
+                    is_whole = len(heading.parts) == 1 and not (
+                        is_bare and meaning.detail == "name"
+                    )
+                    if (
+                        meaning.owner and is_whole
+                    ):  # such as 父亲电话, which leaves nothing to infer
+                        layout.covered.add(heading.name)
                     yield heading, meaning
 
     @staticmethod
@@ -343,13 +352,15 @@ class _People:
         is_carer = not re.match(f"{_MEMBER}|{_SUBJECT}|{DESCENDANT}", person)
         is_about_children = re.search("儿|孩|学生|child", "".join(self._own_name.parts), re.I)
         ages = self._ages_beside(heading, name)
-        if is_carer and any(age < _YOUNGEST_CARER for age in ages):
-            return ""
-        if is_carer and ages and is_about_children:
+        is_young = any(age < _YOUNGEST_CARER for age in ages)
+        if is_carer and ages and is_about_children and not is_young:
             return person
-        if is_carer and detail != "age" and self._differs_for_one_name(heading, name):
-            return ""
-        self._ask_whose(heading, detail, name)
+        if is_carer and (
+            is_young or (detail != "age" and self._differs_for_one_name(heading, name))
+        ):
+            layout.propose(self._whose(heading, detail, name), covers=[heading.name])
+        else:
+            self._ask_whose(heading, detail, name)
         return ""
 
     @property
@@ -360,15 +371,19 @@ class _People:
         if detail == "age":
             self._doubtful_ages.add(heading)
             return
-        zh, en = (
-            f"{heading.letter} 列“{heading.name}”是谁的？",
-            f"Whose is “{heading.name}” in column {heading.letter}?",
-        )
+        self._layout.ask(self._whose(heading, detail, name))
+
+    def _whose(self, heading: Heading, detail: str, name: Heading) -> Question:
         options = [
-            Option(f"“{who.name}”的", f"That of “{who.name}”", Choices({heading.name: field}))
+            Option(f"{label}的", f"That of {label}", Choices({heading.name: field}))
             for who, field in ((self._own_name, detail), (name, _RELATIVE + detail))
+            for label in [quote_column(self._layout, who)]
         ]
-        self._layout.ask(Question(f"person in {heading.name}", zh, en, options))
+        options.append(Option("别人的，不导入", "Someone else's", Choices({heading.name: ""})))
+        label = f"“{heading.label}” ({heading.letter})"
+        return Question(
+            f"person in {heading.name}", f"{label}是谁的？", f"Whose is {label}?", options
+        )
 
     def _ages_beside(self, heading: Heading, name: Heading) -> set[int]:
         """Return the rough ages in a column; for a gender, in the unlabelled ones near it."""
@@ -394,21 +409,20 @@ class _People:
         return any(a[0] == b[0] and a[1] != b[1] and all(a + b) for a, b in pairwise(cells))
 
     def _ask_for_own_person(self, rivals: Sequence[Heading]) -> None:
+        """Propose the most specific heading. The others may be helpers, or else relatives."""
+        rivals = sorted(rivals, key=lambda heading: not self._meanings[heading].owner)
+        question = ask_who(self._layout, "name", rivals)
         options = [
-            Option(label, label, Choices({heading.name: "name"}))
-            for heading in rivals
-            for label in [f"“{heading.name}” ({heading.letter})"]
+            Option(
+                f"{zh}，其余是家人", f"{en}, with the others as family", Choices({h.name: "name"})
+            )
+            for h, (zh, en, _) in zip(rivals, question.options, strict=True)
         ]
-        question = Question(
-            "main person: " + ", ".join(heading.name for heading in rivals),
-            "每行有几个姓名。哪一列是主要关爱对象？其余的记为家庭成员。",
-            "Which name in each row is the person you support? The others become members.",
-            options,
-        )
-        self._layout.ask(question)
+        self._layout.ask(question._replace(options=[*question.options, *options]))
 
     def _give(self, heading: Heading, person: str, detail: str) -> None:
         self._layout.assign(heading, _RELATIVE + detail)
+        self._layout.readings[heading.name] = f"属于{person}", f"belongs to {person}"
         self._tag(heading, person)
 
     def _tag(self, heading: Heading, person: str) -> None:

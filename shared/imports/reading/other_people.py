@@ -1,0 +1,142 @@
+"""Ask whom a row is about, and whose its details are, where it names a second person."""
+
+import re
+from collections.abc import Sequence
+
+from shared.imports.choices import Choices
+from shared.imports.columns import Column, has_text
+from shared.imports.headings import normalise_heading
+from shared.imports.layout import Heading, Layout
+from shared.imports.questions import Option, Question, confirm
+from shared.imports.review.masking import mask_ids
+from shared.people.names import is_form_of_address, is_full_name
+
+_OWN, _OTHER = "own", "other"
+_SAMPLE_SIZE = 50
+_DETAIL = re.compile(
+    "(?:联系|移动|[居公]民)?(?:电话|手机|方式|身份[证号]|证件)|性别|出生|生日|年龄|.*关系|phone|mobile"
+)
+_BACKGROUND = re.compile("(?:家庭|现|居住)?[住地]址|(?:工作)?单位|民族|政治面貌|学历|文化程度|健康")
+_PERSON = re.compile(
+    ".*(?:姓名|[人员者童师妈亲]|(?<!特)长|干部|领导|主任|对象|配偶|家属|执委|name)"
+)
+_NO_SECOND_PERSON = re.compile("曾用名|别名|昵称|拼音|签[名字]|特长|籍贯")
+
+
+def quote_column(layout: Layout, heading: Heading) -> str:
+    """Name a column with its first cell, as in “结对儿童” 林小雨 (F)."""
+    line = layout.sample(heading)
+    text = mask_ids(heading.text_in(line))[:20] if line else ""
+    return f"“{heading.label}” {text} ({heading.letter})"
+
+
+def ask_about_other_people(layout: Layout, columns: Sequence[Column]) -> None:
+    """Run after the importer's ``interpret``, whose questions and relatives stay as they are."""
+    column = next((c for c in columns if c.names_person and layout.headings_of(c.name)), None)
+    if not column or layout.is_verbatim or layout.questions:
+        return
+    named = layout.headings_of(column.name)
+    own = next(filter(layout.is_chosen, named), max(named, key=lambda h: bool(layout.sample(h))))
+    people = [h for h in layout.headings if h == own or _names_another(layout, h, own)]
+    ends = [*(heading.position for heading in people[1:]), layout.headings[-1].position + 1]
+    blocks = {
+        name: [heading for heading in layout.headings if name.position < heading.position < end]
+        for name, end in zip(people, ends, strict=True)
+    }
+    others = [
+        h for h in people if layout.fields.get(h.name) in (None, column.name, "guardian_name")
+    ]
+    others.remove(own)
+    subjects = tuple(word.removesuffix("姓名") for word in column.also if word.endswith("姓名"))
+    specific = [h for h in (own, *others) if _whole(h).removesuffix("姓名").endswith(subjects)]
+    is_open = not (layout.is_chosen(own) or (column.identifies and own.name in layout.covered))
+    rivals = [h for h in others if h in named or (h in specific and own not in specific)]
+    if is_open and (rivals := [h for h in rivals if not layout.is_chosen(h)]):
+        rivals = sorted((own, *rivals), key=lambda heading: heading not in specific)
+        layout.ask(ask_who(layout, column.name, rivals))
+        return
+    for name in others:
+        _ask_whose(layout, own, name, blocks[name], is_looked_up=column.identifies)
+
+
+def _whole(heading: Heading) -> str:
+    return normalise_heading("".join(heading.parts))
+
+
+def _starts_with(pattern: re.Pattern[str], heading: Heading) -> bool:
+    return bool(pattern.match(normalise_heading("".join(heading.parts[-1:]))))
+
+
+def _names_another(layout: Layout, heading: Heading, own: Heading) -> bool:
+    title, lines = _whole(heading), layout.data[:_SAMPLE_SIZE]
+    if _NO_SECOND_PERSON.search(title) or _starts_with(_DETAIL, heading):
+        return False
+    if heading.name in layout.fields and not _PERSON.fullmatch(title):
+        return False
+    texts = [heading.text_in(line) for line in lines if heading.text_in(line) != own.text_in(line)]
+    words = [
+        re.sub(r"\s|[、，(（].*", "", text) for text in texts if has_text(text) and text != "无"
+    ]
+    names = sum(is_full_name(word) or is_form_of_address(word) for word in words)
+    return bool(words) and (title.endswith(("姓名", "联系人")) or 2 * names >= len(words))
+
+
+def ask_who(layout: Layout, field: str, rivals: Sequence[Heading]) -> Question:
+    """Ask which name is the row's. The details before it then belong to the others."""
+    options = []
+    for chosen in rivals:
+        fields = {heading.name: field * (heading == chosen) for heading in rivals}
+        before = (heading for heading in rivals if heading.position < chosen.position)
+        details = {f"details after {heading.name}": _OTHER for heading in before}
+        label = quote_column(layout, chosen)
+        options.append(Option(label, label, Choices(fields, confirmed=details)))
+    zh, en = (
+        "每行写了不止一个人。要导入的是哪一位？",
+        "Each row names several people. Whom is it about?",
+    )
+    return Question("person of " + ", ".join(item.name for item in rivals), zh, en, options)
+
+
+def _ask_whose(
+    layout: Layout, own: Heading, name: Heading, block: Sequence[Heading], *, is_looked_up: bool
+) -> None:
+    """Settle the details after another's name whose headings do not say whose they are."""
+    fields, is_first = layout.fields, name.position < own.position
+    elsewhere = {fields.get(h.name) for h in layout.headings if h not in block and layout.sample(h)}
+    details = [
+        heading
+        for heading in block
+        if heading.name in fields and layout.sample(heading) and not layout.is_chosen(heading)
+        if not fields[heading.name].startswith("guardian_")
+        if _starts_with(_DETAIL, heading)
+        or (_starts_with(_BACKGROUND, heading) and (is_first or fields[heading.name] in elsewhere))
+    ]
+    if not details:
+        return
+    repeated = [heading for heading in details if fields[heading.name] in elsewhere]
+    is_adjacent = _starts_with(_DETAIL, block[0]) or _starts_with(_BACKGROUND, block[0])
+    is_others = repeated or (is_adjacent and _PERSON.fullmatch(_whole(name)) and not is_looked_up)
+    choice = layout.choices.confirmed.get(key := f"details after {name.name}")
+    shares = {_OTHER: details, _OWN: []} | {str(n): details[:n] for n in range(1, len(details))}
+    proposed = _OTHER if is_others else _OWN
+    for heading in shares.get(choice or "", shares[proposed]):
+        pair = fields.get(name.name), fields[heading.name]
+        layout.assign(heading, "guardian_phone" * (pair == ("guardian_name", "phone")))
+        layout.covered.add(heading.name)
+    if choice in shares:
+        return
+    options = []
+    for value in sorted(shares, key=lambda value: value != proposed):
+        label = quote_column(layout, own if value == _OWN else name)
+        zh, en = f"是{label}的", f"That of {label}"
+        if value.isdecimal():
+            letters = ", ".join(heading.letter for heading in shares[value])
+            zh, en = f"只有 {letters} 列{zh}", f"{en}, but only {letters}"
+        options.append(confirm(key, value, zh, en))
+    listed = ", ".join(f"“{heading.label}” ({heading.letter})" for heading in details)
+    zh, en = f"{listed}是谁的？", f"Whose is {listed}?"
+    question = Question(key, zh, en, options)
+    if is_others and repeated != details:
+        layout.ask(question)
+    else:
+        layout.propose(question, covers=[name.name, *(heading.name for heading in details)])
