@@ -14,13 +14,13 @@ from shared.people.names import is_form_of_address, is_full_name
 _OWN, _OTHER = "own", "other"
 _SAMPLE_SIZE = 50
 _DETAIL = re.compile(
-    "(?:联系|移动|[居公]民)?(?:电话|手机|方式|身份[证号]|证件)|性别|出生|生日|年龄|.*关系|phone|mobile"
+    "(?:联系|移动|[居公]民)?(?:电话|手机|方式|身份[证号]|证件)|性别|出生|生日|年龄|phone|mobile"
 )
-_BACKGROUND = re.compile("(?:家庭|现|居住)?[住地]址|(?:工作)?单位|民族|政治面貌|学历|文化程度|健康")
-_PERSON = re.compile(
-    ".*(?:姓名|[人员者童师妈亲]|(?<!特)长|干部|领导|主任|对象|配偶|家属|执委|name)"
+_BACKGROUND = re.compile(
+    "(?:家庭|现|居住)?[住地]址|(?:工作)?单位|民族|政治面貌|学历|文化程度|健康|.*关系"
 )
-_NO_SECOND_PERSON = re.compile("曾用名|别名|昵称|拼音|签[名字]|特长|籍贯")
+_PERSON = re.compile(".*(?:姓名|[人员者童师妈亲长]|干部|领导|主任|对象|配偶|家属|执委|name)")
+_NO_SECOND_PERSON = re.compile("曾用名|别名|昵称|拼音|签[名字]|特长|籍贯|是否|[党团]员$")
 
 
 def quote_column(layout: Layout, heading: Heading) -> str:
@@ -78,6 +78,10 @@ def _names_another(layout: Layout, heading: Heading, own: Heading) -> bool:
         re.sub(r"\s|[、，(（].*", "", text) for text in texts if has_text(text) and text != "无"
     ]
     names = sum(is_full_name(word) or is_form_of_address(word) for word in words)
+    if _PERSON.fullmatch(
+        title
+    ):  # a name need not have a surname, but unlike 群众 it rarely repeats
+        names += len({word for word in words if 1 < len(word) < 8 and word.isalpha()})
     return bool(words) and (title.endswith(("姓名", "联系人")) or 2 * names >= len(words))
 
 
@@ -114,7 +118,11 @@ def _ask_whose(
     if not details:
         return
     repeated = [heading for heading in details if fields[heading.name] in elsewhere]
-    is_adjacent = _starts_with(_DETAIL, block[0]) or _starts_with(_BACKGROUND, block[0])
+    between = block[: block.index(details[0])]
+    is_adjacent = not any(
+        (h.name in fields or _DETAIL.search(h.name)) and not _starts_with(_BACKGROUND, h)
+        for h in between
+    )
     is_others = repeated or (is_adjacent and _PERSON.fullmatch(_whole(name)) and not is_looked_up)
     choice = layout.choices.confirmed.get(key := f"details after {name.name}")
     shares = {_OTHER: details, _OWN: []} | {str(n): details[:n] for n in range(1, len(details))}
