@@ -43,7 +43,7 @@ _PERSONAL = ("number", "identity_number", "phone", "birth_date", "workplace", "v
 
 
 class NotAName(Invalid):
-    zh = "这不像一个人的完整姓名。请改正，或跳过该行。"
+    zh = "这不像一个人的真实姓名。请改正，或跳过该行。"
     en = "This does not look like a person's full name. Correct it or skip the row."
 
 

@@ -74,15 +74,13 @@ def _names_another(layout: Layout, heading: Heading, own: Heading) -> bool:
     if heading.name in layout.fields and not _PERSON.fullmatch(title):
         return False
     texts = [heading.text_in(line) for line in lines if heading.text_in(line) != own.text_in(line)]
-    words = [
-        re.sub(r"\s|[、，(（].*", "", text) for text in texts if has_text(text) and text != "无"
-    ]
-    names = sum(is_full_name(word) or is_form_of_address(word) for word in words)
-    if _PERSON.fullmatch(
-        title
-    ):  # a name need not have a surname, but unlike 群众 it rarely repeats
-        names += len({word for word in words if 1 < len(word) < 8 and word.isalpha()})
-    return bool(words) and (title.endswith(("姓名", "联系人")) or 2 * names >= len(words))
+    words = [re.sub(r"\s|[、，(（].*", "", text) for text in texts if has_text(text)]
+    words = [word for word in words if 1 < len(word) < 30 and word[0].isalpha()]
+    distinct = set(words)
+    names = sum(is_full_name(word) or is_form_of_address(word) for word in distinct)
+    # A name need not have a surname, but it repeats less than a category does.
+    is_varied = _PERSON.fullmatch(title) and 2 * len(distinct) > len(words)
+    return bool(is_varied or 2 * names > len(distinct) or (words and title.endswith("姓名")))
 
 
 def ask_who(layout: Layout, field: str, rivals: Sequence[Heading]) -> Question:
@@ -144,7 +142,7 @@ def _ask_whose(
     listed = ", ".join(f"“{heading.label}” ({heading.letter})" for heading in details)
     zh, en = f"{listed}是谁的？", f"Whose is {listed}?"
     question = Question(key, zh, en, options)
-    if is_others and repeated != details:
+    if is_others and (repeated != details or not _PERSON.fullmatch(_whole(name))):
         layout.ask(question)
     else:
         layout.propose(question, covers=[name.name, *(heading.name for heading in details)])
