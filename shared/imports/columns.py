@@ -153,6 +153,8 @@ class Column:
     """Whether a cell may hold several names, each of which then has a row of its own."""
     repeats: bool = False
     """Whether many columns may have this field. Their values are the row's ``parts``."""
+    is_usually_single: bool = False
+    """Whether a field that ``repeats`` is an ordinary value where it has only one source."""
     is_list: bool = False
     """Whether a ``parse`` other than parse_list reads a list, whose items can be replaced."""
     stated_in: Callable[[str], str | None] | None = None
@@ -243,9 +245,9 @@ def parse_number(text: str, _formats: Sequence[str] = ()) -> float:
 
 
 def parse_hours(text: str, _formats: Sequence[str] = ()) -> float:
-    """Parse 2.5, 2:30, 2小时30分 or 90 min into hours. Raises CellUnreadable."""
-    if clock := re.fullmatch(r"(\d{1,3})[:：]([0-5]\d)(?::00)?", text):
-        return int(clock[1]) + int(clock[2]) / 60
+    """Parse 2.5, 2:30, 1:33:10, 2小时30分 or 90 min into hours. Raises CellUnreadable."""
+    if clock := re.fullmatch(r"(\d{1,3})[:：]([0-5]\d)(?:[:：]([0-5]\d))?", text):
+        return int(clock[1]) + (int(clock[2]) + (int(clock[3] or 0) >= 30)) / 60
     if "," not in text and (hours := number_in(text, HOURS)) is not None:
         return float(hours)
     try:

@@ -82,6 +82,10 @@ class FieldMap:
         """Return the source columns of the import column ``name``."""
         return self._names.get(name, [])
 
+    def is_repeated(self, column: Column) -> bool:
+        """Check for several columns. Those that a mapping's ``fields`` list are alternatives."""
+        return not self.checks_twins and len(self.names(column.name)) > 1
+
     @cached_property
     def _names(self) -> dict[str, list[str]]:
         return {

@@ -41,7 +41,7 @@ class RowParser:
         parts: list[Part] = []
         captioned: list[str] = []
         for column in self._columns_in(field_map):
-            if column.repeats:
+            if column.repeats and (not column.is_usually_single or field_map.is_repeated(column)):
                 parts += _parse_parts(row, column, problems)
                 continue
             try:

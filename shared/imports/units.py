@@ -7,6 +7,7 @@ from decimal import Decimal
 from itertools import pairwise
 
 from shared.parsing.numbers import HOURS, MINUTES, YUAN, number_in
+from shared.spreadsheets.number_formats import Money
 
 PEOPLE = "人"
 """The unit of a column that counts people or things."""
@@ -36,6 +37,7 @@ _ANY_AMOUNT = re.compile(
 )
 _ONLY_UNIT = re.compile(rf"\(?{_LABEL}?({_UNIT})\)?")
 _PLAIN_NUMBER = re.compile(r"[\d,]*\.?\d+|[零一二两三四五六七八九十百]+")
+_TIME_OF_DAY = re.compile(r"(?:0?[6-9]|1\d|2[0-3])(?:[:：][0-5]\d){1,2}")
 _LABELS = {
     HOURS: ((HOURS, "hours"), (MINUTES, "minutes")),
     YUAN: ((YUAN, "yuan"), ("千元", "1,000 yuan"), ("万元", "10,000 yuan")),
@@ -55,6 +57,11 @@ def unit_options(native: str) -> tuple[tuple[str, str], ...]:
 def is_unit(text: str) -> bool:
     """Check for a cell in a line of units under a header."""
     return bool(_ONLY_UNIT.fullmatch(_compact(text)))
+
+
+def looks_like_duration(text: str) -> bool:
+    """Check that a cell is not shown as money, nor as a time at which people arrive or leave."""
+    return not (isinstance(text, Money) or _TIME_OF_DAY.fullmatch(text))
 
 
 def split_unit(heading: str) -> tuple[str, str]:

@@ -2,16 +2,17 @@
 
 import re
 from collections.abc import Sequence
+from itertools import islice
 from typing import NamedTuple
 
 from shared.imports.captions import stated_year
-from shared.imports.choices import Choices
+from shared.imports.choices import KEEP, SKIP, Choices
 from shared.imports.columns import Column, normalise_code
 from shared.imports.dates import DayUnclear
 from shared.imports.importer import ParsedRow
-from shared.imports.layout import Layout
+from shared.imports.layout import Heading, Layout
 from shared.imports.periods import YearMissing, lacks_year
-from shared.imports.questions import Option, Question
+from shared.imports.questions import Option, Question, answer
 
 YEAR = Column(
     "year",
@@ -25,6 +26,7 @@ YEAR = Column(
     stated_in=stated_year,
 )
 _YEARS_OFFERED = 3
+_DATE = re.compile(r"(?:19|20)\d\d[-/.年\d月日]{0,7}")
 
 
 class Yearless(NamedTuple):
@@ -58,8 +60,27 @@ def forget_unneeded_years(
         headings = [heading for name in fields for heading in layout.headings_of(name)]
         is_needed = any(any(map(lacks_year, layout.texts(heading))) for heading in headings)
         if not is_needed and (headings or not may_stand_alone):
+            propose_own_years(layout, headings)
             layout.stated.pop("year", None)
             layout.section_fields.discard("year")
+
+
+def propose_own_years(layout: Layout, headings: Sequence[Heading]) -> None:
+    """Propose to keep the dates that are not in the year of their table's title."""
+    key = f"dates against the title of {layout.key}"
+    years = tuple(statement.text for statement in layout.stated.get("year", ()))
+    others = {
+        layout.reference(line.number): day[0]
+        for heading in (headings[:1] if years and key not in layout.answers else ())
+        for line in layout.data
+        if (day := _DATE.match(heading.text_in(line))) and not day[0].startswith(years)
+    }
+    for row, text in islice(others.items(), 1):
+        zh = f"标题是 {years[0]} 年，但有 {len(others)} 行不是，如第 {row} 行的 {text}。"
+        en = f"The title says {years[0]}, but not every row does: row {row} has {text}."
+        skip = Option("跳过这些行", "Skip those rows", Choices(rows=dict.fromkeys(others, SKIP)))
+        keep = answer(key, KEEP, "以各行的日期为准", "Use each row's own date")
+        layout.propose(Question(key, zh, en, [keep, skip]))
 
 
 def _ask_for_year(this_year: int) -> Question:

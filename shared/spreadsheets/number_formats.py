@@ -16,7 +16,8 @@ from typing import NamedTuple
 BUILT_IN_FORMATS = {
     number: code
     for code, numbers in {
-        "0.00": (2, 4, 39, 40, 43, 44),
+        "0.00": (2, 4, 39, 40, 43),
+        "¥0.00": (5, 6, 7, 8, 42, 44),
         "0%": (9, 10),
         "yyyy-m-d": (14, 15, 16, 22, 28, 29, 30, 31, 51, 53, 54, 58),
         "yyyy-m": (17, 27, 36, 50, 52, 57),
@@ -40,11 +41,18 @@ _COMPARISONS = {"<": operator.lt, "<=": operator.le, "=": operator.eq}
 _COMPARISONS |= {">": operator.gt, ">=": operator.ge, "<>": operator.ne}
 _MULTIPLIERS = {3: "千", 4: "万", 8: "亿"}  # by power of ten
 _MULTIPLIER = re.compile(r"^(?:[十百千万萬亿億]+|[kwm]$)", re.IGNORECASE)
+_CURRENCY = re.compile(r" ?[¥￥$](?!-)")  # [$-804] only names a locale
 _LABELS = ("岁", "周岁", "工时", "学时", "课时", "时")  # repeat the heading; never converted
 _EPOCH = datetime(1899, 12, 30)  # noqa: DTZ001  a workbook has no time zone
 _DAYS_TO_1904, _FALSE_LEAP_DAY, _LAST_DAY = 1462, 60, 2_957_000
 
 Renderer = Callable[[float], str]
+
+
+class Money(str):
+    """The text of a number that its cell shows with a currency sign."""
+
+    __slots__ = ()
 
 
 class _Token(NamedTuple):
@@ -126,7 +134,8 @@ def _choose_renderer(tokens: list[_Token], brackets: list[str], is_1904: bool) -
         return _minutes if elapsed[0] == "m" else _duration
     codes = re.sub(r"s\.0+", "s", "".join(token.code for token in tokens))
     if any(mark in codes for mark in (*_DIGITS, *_GENERAL)):
-        return _number_renderer(tokens)
+        render, marks = _number_renderer(tokens), (*(token.text for token in tokens), *brackets)
+        return (lambda value: Money(render(value))) if any(map(_CURRENCY.match, marks)) else render
     if re.search("[ymdhs]|aaa", codes):
         shown = "ymd" if re.search("[dhs]|aaa", codes) else "ym" if "m" in codes else "y"
         return partial(_date, shown, is_1904)

@@ -117,7 +117,7 @@ def settle_fields(layout: Layout, columns: Sequence[Column], index: HeadingIndex
     present = {*layout.fields.values(), *layout.stated, *layout.section_fields}
     present |= layout.choices.constants.keys()
     missing = [c for c in columns if c.required and present.isdisjoint({c.name, *c.unless})]
-    if missing:
+    if missing and not layout.problem:
         zh, en = "、".join(c.zh for c in missing), ", ".join(c.en for c in missing)
         questions = (_ask_for_missing(layout, column) for column in missing)
         layout.problem = ColumnsMissing(field="file", zh=zh, en=en).asking(*questions)

@@ -19,7 +19,7 @@ from shared.imports.columns import (
 )
 from shared.imports.dates import MIDNIGHT, fits_format
 from shared.imports.periods import DAY_PARTS, lacks_year, parse_span
-from shared.imports.units import PEOPLE
+from shared.imports.units import PEOPLE, looks_like_duration
 from shared.imports.years import YEAR, Yearless
 from shared.parsing.numbers import HOURS, YUAN
 
@@ -120,7 +120,7 @@ COLUMNS = (
            "Start and end time. If you give only the start, fill in Hours.", parse=parse_time_cell,
            example="09:00-12:00", also=("活动时间", "时间", "服务时间", "Time")),
     Column("hours", "时长", "Hours", "小时数，可带小数。", "Decimals allowed.", parse=parse_hours,
-           example="2.5", unit=HOURS,
+           example="2.5", unit=HOURS, fits=looks_like_duration,
            also=("服务时长", "活动时长", "时长（小时）", "Duration")),
     Column("starts", "开始时间", "Start", "代替“日期”和“起止时间”。", "Replaces Date and Times.",
            parse=parse_time_cell, listed=False, also=("Start time",)),

@@ -13,6 +13,7 @@ from shared.imports.columns import (
 from shared.imports.dates import fits_format
 from shared.imports.people import PERSON_COLUMNS
 from shared.imports.periods import lacks_year, parse_last_period
+from shared.imports.units import looks_like_duration
 from shared.imports.years import YEAR, Yearless
 from shared.parsing.numbers import HOURS
 
@@ -97,7 +98,7 @@ TRAINING_COLUMNS = (
     Column("minutes", "培训时长", "Hours", "小时数，或写作 90分钟。",
            "Hours, or minutes as in 90 min.", required=True, unless=("lessons",),
            parse=_parse_minutes, unit=HOURS, same_for_all=True, example="2.5",
-           also=("时长", "培训时数", "学习时长", "Duration")),
+           also=("时长", "培训时数", "学习时长", "Duration"), fits=looks_like_duration),
     Column("unit", "举办单位", "Provider", "", "", required=True, parse=text_up_to(100),
            same_for_all=True, example="县红十字会", suggestions=_UNKNOWN_BODY,
            also=("培训单位", "主办单位", "组织单位", "培训机构", "主办方", "授课单位")),

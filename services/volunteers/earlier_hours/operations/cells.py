@@ -7,11 +7,14 @@ from functools import lru_cache
 from typing import NamedTuple
 
 from shared.imports.captions import stated_month
-from shared.imports.columns import CellUnreadable, Parse, normalise_code
+from shared.imports.columns import CellUnreadable, Parse, normalise_code, parse_count
 from shared.imports.dates import DayUnreadable, numeral_to_digits, parse_date_prefix, resolve_date
 from shared.imports.periods import parse_span
+from shared.imports.units import looks_like_duration
 from shared.parsing.numbers import HOURS, number_in
+from shared.refusal import Invalid
 
+DAY_MINUTES = 24 * 60
 TICK = "tick"
 TICKS = frozenset(("√", "✓", "✔", "☑", "✅", "是", "参加", "到", "○", "●", "y", "yes", "v"))
 BALANCE = re.compile(
@@ -20,6 +23,7 @@ BALANCE = re.compile(
     r"|(?:brought|carried) ?(?:forward|over)|previous ?years?",
     re.I,
 )
+LABELLED_DAY = re.compile(r"(?:活动|服务)(?:日期|时间) ?: *(.+?)(?=[\s,;]+\D+:|$)")
 _ABSENT = frozenset(("×", "✗", "x", "否", "请假", "缺", "缺勤", "缺席", "未参加"))
 _YEAR = re.compile(r"([0-9]{4})(?:\.0)? ?(?:年度?|年?全年)?")
 _CLOCK = re.compile(
@@ -31,6 +35,9 @@ _TO = " ?[-–—~至到]+ ?"
 _TIME_OF_DAY = re.compile(
     rf"(?:[上中下]午|晚上?|全天)? ?(?:{_CLOCK.pattern}(?:{_TO}{_CLOCK.pattern})?)?"
 )
+_CLOCK_MARK = re.compile(r"\d(?:[:：]\d|点| ?[ap]m)", re.I)
+_NEXT_DAY = re.compile("^(?:次日|第二天|next day) ?")
+_BETWEEN_RANGES = re.compile(r"\s*[,;、/和及\n]\s*|(?<=[\d点半分m]) +(?=[\d上中下晚])")
 _NUMERAL = re.compile(r"[〇零一二三四五六七八九十]+(?=[年月日号])")
 _MONTH_NAMES = (
     *("jan(?:uary)?", "feb(?:ruary)?", "mar(?:ch)?", "apr(?:il)?", "may", "june?", "july?"),
@@ -102,6 +109,9 @@ class Moment(NamedTuple):
 
     when: When
     minute: int
+
+    def __str__(self) -> str:
+        return f"{self.minute // 60}:{self.minute % 60:02}"
 
 
 def duration_in(unit: str) -> Parse:
@@ -253,26 +263,56 @@ def numeral_or_digits(text: str) -> str:
     return numeral_to_digits(text) if is_numeral else normalise_code(text)
 
 
-def parse_moment(text: str, formats: Sequence[str] = ()) -> Moment:
-    """Read 9:00, 下午2点半 or 2019-03-05 14:30."""
-    when, clock = UNKNOWN, _CLOCK.fullmatch(normalise_code(text).casefold())
+def parse_moment(text: str, formats: Sequence[str] = (), day_part: str = "") -> Moment:
+    """Read 9:00, 下午2点半, 次日6:00 or 2019-03-05 14:30."""
+    time, days = _NEXT_DAY.subn("", normalise_code(text).casefold())
+    when, clock = UNKNOWN, _CLOCK.fullmatch(time)
     if not clock:
         when = parse_when(text, formats)
         clock = _CLOCK.fullmatch(when.clock)
     if not clock:
         raise CellUnreadable(zh="时刻，如 14:30", en="a time such as 14:30")
-    return Moment(when, _minute_of_day(clock))
+    return Moment(when, _minute_of_day(clock, "" if days else day_part) + days * DAY_MINUTES)
 
 
-def parse_time_range(text: str, _formats: Sequence[str] = ()) -> int:
-    """Return the minutes of 9:00-11:30 or 下午2点至4点."""
-    text = normalise_code(text).casefold()
-    clocks = [_CLOCK.fullmatch(part) for part in re.split(_TO, text)]
-    if len(clocks) == 2 and clocks[0] and clocks[1]:
-        start, end = _minute_of_day(clocks[0]), _minute_of_day(clocks[1], clocks[0][1] or "")
-        if start <= end:
-            return end - start
-    raise CellUnreadable(zh="起止时刻，如 9:00-14:30", en="two times such as 9:00-14:30")
+def parse_time_ranges(text: str, _formats: Sequence[str] = ()) -> list[tuple[Moment, Moment]]:
+    """Read the starts and ends in 下午2点至4点 or 8:30-11:30，14:00-16:30."""
+    ranges = []
+    for part in _BETWEEN_RANGES.split(normalise_code(text).casefold()):
+        first, *others = re.split(_TO, part)
+        if len(others) != 1 or not (clock := _CLOCK.fullmatch(first)):
+            raise CellUnreadable(zh="起止时刻，如 9:00-14:30", en="two times such as 9:00-14:30")
+        start, end = parse_moment(first), parse_moment(others[0], (), clock[1] or "")
+        ranges.append((start, end if end.minute >= start.minute else parse_moment(others[0])))
+    return ranges
+
+
+def parse_service_count(text: str, _formats: Sequence[str] = ()) -> int:
+    return 1 if is_tick(text) else 0 if is_absence(text) else parse_count(text.removesuffix("天"))
+
+
+def can_read(parse: Parse, text: str) -> bool:
+    try:
+        return parse(text, ()) is not None
+    except Invalid:
+        return False
+
+
+def is_clock_time(text: str) -> bool:
+    return bool(_CLOCK_MARK.search(text)) and can_read(parse_moment, text)
+
+
+def is_time_range(text: str) -> bool:
+    return bool(_CLOCK_MARK.search(text)) and can_read(parse_time_ranges, text)
+
+
+def is_amount(text: str) -> bool:
+    is_code = text.isdecimal() and len(text) > 5
+    return not is_code and looks_like_duration(text) and read_minutes(text) is not None
+
+
+def is_count(text: str) -> bool:
+    return len(text) < 5 and looks_like_duration(text) and can_read(parse_service_count, text)
 
 
 def _minute_of_day(clock: re.Match[str], day_part: str = "") -> int:
@@ -287,8 +327,8 @@ def _minute_of_day(clock: re.Match[str], day_part: str = "") -> int:
 
 def stated_day(text: str) -> str | None:
     """Return the day that a caption starts with, as in 3月5日河道清理 or 活动日期：2019-03-05."""
-    text = re.sub("^(?:活动|服务)(?:日期|时间) ?: ?", "", normalise_code(text))
-    when, rest = split_when(text)
+    labelled = LABELLED_DAY.search(text := normalise_code(text))
+    when, rest = split_when(text := labelled[1] if labelled else text)
     if not (when.month and when.day and text[0].isdecimal()) or re.search(
         r"^[-–—~至到止前]|导出|打印|更新|[填制]表|统计|汇总|累计", rest
     ):

@@ -4,11 +4,13 @@ from dataclasses import replace
 
 from services.volunteers.earlier_hours.domain import YEARS
 from services.volunteers.earlier_hours.operations import cells
+from services.volunteers.earlier_hours.operations.reading.headings import is_plain_duration
 from services.volunteers.registration.operations.columns import COLUMNS as PEOPLE_COLUMNS
 from shared.imports.captions import stated_year
 from shared.imports.columns import Column, Parse, parse_code, text_up_to
 from shared.imports.people import PLACE_COLUMNS
 from shared.imports.reading.name_lists import LIST_HEADINGS
+from shared.imports.units import looks_like_duration
 from shared.parsing.numbers import HOURS, MINUTES
 
 MAX_SOURCE_LENGTH = 100
@@ -29,7 +31,12 @@ def _unlisted(name: str, zh: str, en: str, parse: Parse, *also: str) -> Column:
 
 
 def _amount_column(name: str, zh: str, en: str, *also: str, unit: str = HOURS) -> Column:
-    return replace(_unlisted(name, zh, en, cells.duration_in(unit), *also), unit=unit)
+    column = _unlisted(name, zh, en, cells.duration_in(unit), *also)
+    return replace(column, unit=unit, fits=looks_like_duration, known_as=is_plain_duration)
+
+
+def _span_column(name: str, zh: str, en: str, parse: Parse, *also: str) -> Column:
+    return replace(_unlisted(name, zh, en, parse, *also), repeats=True, is_usually_single=True)
 
 
 COLUMNS = (
@@ -121,7 +128,12 @@ COLUMNS = (
         parse=cells.duration_in(HOURS),
         unit=HOURS,
         required=True,
-        unless=("recognised", "minutes", "total", "credit", "honorary", "amounts", "end", "times"),
+        fits=looks_like_duration,
+        known_as=is_plain_duration,
+        unless=(
+            *("recognised", "minutes", "total", "credit", "honorary", "amounts", "end", "times"),
+            *("service_counts", "service_length"),
+        ),
         example="2.5",
         also=(
             "志愿服务时长",
@@ -171,21 +183,28 @@ COLUMNS = (
     ),
     _unlisted("quarter", "季度", "Quarter", cells.parse_quarter),
     _unlisted("day", "日", "Day", cells.parse_day),
-    _unlisted(
+    _span_column(
         "start",
         "开始时间",
         "Start",
         cells.parse_moment,
         *("签到时间", "服务开始时间", "起始时间", "到岗时间", "开始", "签到", "Start time"),
     ),
-    _unlisted(
+    _span_column(
         "end",
         "结束时间",
         "End",
         cells.parse_moment,
         *("签退时间", "服务结束时间", "终止时间", "离岗时间", "结束", "签退", "End time"),
     ),
-    _unlisted("times", "起止时刻", "From and to", cells.parse_time_range),
+    _span_column("times", "起止时刻", "From and to", cells.parse_time_ranges),
+    replace(
+        _unlisted(
+            "service_counts", "次数（乘以每次时长）", "Count (× length)", cells.parse_service_count
+        ),
+        repeats=True,
+    ),
+    _amount_column("service_length", "每次时长（乘以次数）", "Length (× count)"),
     _unlisted("unit", "时长单位", "Unit of the hours", text_up_to(200)),
     _amount_column("running", "累计数（只核对）", "Running total (only checked)"),
     replace(

@@ -15,6 +15,7 @@ from services.volunteers.earlier_hours.operations.reading.plan import plan_of
 from shared.imports.extraction import extract_table
 from shared.imports.mapping import add_choices
 from shared.imports.parsing import RowParser
+from shared.imports.questions import FileAmbiguous
 from shared.refusal import Invalid
 
 
@@ -41,17 +42,26 @@ def workbook(*sheets):
                 sheet.merge_range(merge, "")
             for number, row in enumerate(rows):
                 for position, value in enumerate(row):
-                    if value != "":
+                    if isinstance(value, tuple):  # a number with its format
+                        shown = book.add_format({"num_format": value[1]})
+                        sheet.write(number, position, value[0], shown)
+                    elif value != "":
                         sheet.write(number, position, value)
     return out.getvalue()
 
 
-def read(data: bytes, choose: Callable | None = None, mapping: dict | None = None) -> Reading:
+def read(
+    data: bytes,
+    choose: Callable | None = None,
+    mapping: dict | None = None,
+    *,
+    strict: bool = False,
+) -> Reading:
     """Read a file. ``choose`` returns the choices that answer a question. Raises Invalid."""
     rules = json.dumps(mapping).encode() if mapping else None
     for asked in range(6):
         try:
-            return Reading(*_read_once(data, rules), asked)
+            return Reading(*_read_once(data, rules, strict), asked)
         except Invalid as error:
             if not (choose and error.questions):
                 raise
@@ -68,9 +78,12 @@ def option(question, *labels):
     return chosen.choices
 
 
-def _read_once(data, rules):
+def _read_once(data, rules, strict):
     amounts, warnings, parser = [], set(), RowParser(COLUMNS)
-    for row in extract_table(COLUMNS, rules, ("a", data), interpret=interpret).rows:
+    table = extract_table(COLUMNS, rules, ("a", data), interpret=interpret)
+    if strict and table.proposals:
+        raise FileAmbiguous(zh="", en=table.proposals[0].en).asking(*table.proposals)
+    for row in table.rows:
         parsed, problems = parser.parse(row)
         if problems:
             raise problems[0].error

@@ -1,5 +1,6 @@
 """Read the dated amounts of one row."""
 
+from collections import defaultdict
 from collections.abc import Sequence
 from datetime import date
 
@@ -13,13 +14,13 @@ from services.volunteers.earlier_hours.operations.cells import (
     BALANCE,
     TICK,
     UNKNOWN,
-    Moment,
     When,
     common_period,
-    parse_time_range,
+    parse_time_ranges,
 )
 from services.volunteers.earlier_hours.operations.reading.headings import read_heading
 from services.volunteers.earlier_hours.operations.reading.plan import Plan, Slot, plan_of
+from services.volunteers.earlier_hours.operations.reading.spans import Span, sum_spans
 from shared.imports.columns import CellMissing
 from shared.imports.dates import DayUnreadable
 from shared.imports.importer import ParsedRow, Part
@@ -36,11 +37,6 @@ _EACH, _TOTAL = "each", "total"
 
 class TickIsNoDuration(Invalid):
     zh, en = "打勾不是时长，请填小时数。", "A tick is not a duration. Enter the hours."
-
-
-class EndBeforeStart(Invalid):
-    zh = "结束时间早于开始时间。请用 24 小时制；跨夜的请写上日期。"
-    en = "The end is before the start. Use the 24-hour clock, with dates for an overnight shift."
 
 
 class TotalOfSeveralPeople(Invalid):
@@ -121,6 +117,8 @@ def _read_cells(row: ParsedRow) -> list[Amount]:
     ]
     column, minutes = _read_total(row, plan)
     total = [] if minutes is None else [_amount(column, when, minutes, row)]
+    if not total and column not in row.present:
+        total = _build_amounts(row, when, plan)
     statements = [amounts for amounts in (served, kinds, total) if amounts]
     if not statements:
         if balances or plan.slots:
@@ -205,40 +203,47 @@ def _read_total(row: ParsedRow, plan: Plan) -> tuple[str, int | None]:
             return column, hours + minutes
         if not is_same and (plan.compares_minutes or row.findings is None):
             raise TotalDiffers(field="minutes", hours=round(hours / 60, 2))
-    if column in row.present or hours is not None:
-        return column, hours
-    if values["times"] is not None:
-        return "times", values["times"]
-    if values["start"] or values["end"]:
-        return "end", _minutes_between(values["start"], values["end"])
-    clock = values["date"].clock if values["date"] else ""
-    if clock and not ({"amounts", "credit", "honorary"} & {*row.present}):
-        return "date", parse_time_range(clock)
-    return column, None
+    return column, hours
 
 
-def _minutes_between(start: Moment | None, end: Moment | None) -> int:
-    if start is None or end is None:
-        raise CellMissing(field="end" if start else "start")
-    days = 0
-    if start.when.day and end.when.day:
-        first, last = (date(m.when.year or 2000, m.when.month, m.when.day) for m in (start, end))
-        days = (last - first).days
-    if (minutes := days * 24 * 60 + end.minute - start.minute) < 0:
-        raise EndBeforeStart(field="end")
-    return minutes
+def _build_amounts(row: ParsedRow, when: When, plan: Plan) -> list[Amount]:
+    """Return the amounts of a row that states no duration, one for each day of its times."""
+    values, days = row.values, defaultdict[When, list[Span]](list)
+    if values["service_length"] is not None and "service_counts" not in row.present:
+        return [_amount("service_length", when, values["service_length"], row)]
+    cells = {part.heading.name: part.value for part in row.parts}
+    for start, end in plan.pairs:
+        if start in cells or end in cells:
+            own = cells[start].when if start in cells else UNKNOWN
+            day = own._replace(clock="").over(plan.slots.get(start, Slot()).when)
+            days[day].append((cells.get(start), cells.get(end)))
+    for part in (part for part in row.parts if part.field == "times"):
+        days[plan.slots.get(part.heading.name, Slot()).when] += part.value
+    if values["times"]:
+        days[UNKNOWN] += values["times"]
+    if (values["start"] or values["end"]) and not (values["times"] and row.findings is None):
+        span = values["start"], values["end"]
+        days[UNKNOWN] += [span] * (span not in days[UNKNOWN])  # a range may restate it
+    column = next((name for name in ("times", "end") if name in row.present), "date")
+    has_others = {"amounts", "service_counts", "credit", "honorary"} & {*row.present}
+    if not (days or has_others) and values["date"] and values["date"].clock:
+        days[UNKNOWN] += parse_time_ranges(values["date"].clock)
+    return [
+        _amount(column, _within(own, when), sum_spans(spans, row, column), row)
+        for own, spans in days.items()
+    ]
 
 
 def _read_grid(row: ParsedRow, when: When, plan: Plan) -> list[Amount]:
     """Read the columns per period or activity, and check their subtotals."""
     cells = {part.heading.name: part.value for part in row.parts}
     amounts: dict[str, Amount] = {}
-    for part in (part for part in row.parts if part.field == "amounts"):
+    for part in (part for part in row.parts if part.field in ("amounts", "service_counts")):
         name = part.heading.name
         slot = plan.slots.get(name) or Slot(read_heading(part.heading.parts).when)
         own = _within(cells.get(slot.date_heading, slot.when), when)
         title = cells.get(slot.title_heading, slot.title)
-        amount = _amount("amounts", own, _minutes_in(part, slot), row, title)
+        amount = _amount(part.field, own, _minutes_in(part, slot, row), row, title)
         if others := [plan.slots[other] for other in plan.spans.get((row.number, name), ())]:
             periods = [amount.period, *(_within(other.when, when).period for other in others)]
             amount = amount._replace(period=common_period(periods), title="")
@@ -266,7 +271,11 @@ def _within(own: When, row: When) -> When:
     return own.over(When(row.year) if own.month or own.months else row)
 
 
-def _minutes_in(part: Part, slot: Slot) -> int:
+def _minutes_in(part: Part, slot: Slot, row: ParsedRow) -> int:
+    if part.field == "service_counts" and part.value:
+        if row.values["service_length"] is None:
+            raise CellMissing(field="service_length")
+        return int(part.value * row.values["service_length"])
     if part.value == TICK or (slot.counts_ticks and part.value):
         if not slot.tick_minutes:
             raise TickIsNoDuration(field="amounts")

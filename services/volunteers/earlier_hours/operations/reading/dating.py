@@ -1,21 +1,31 @@
-"""Decide which columns and captions say whose hours a table holds, and from when."""
+"""Decide which columns and captions date a table's hours."""
 
 import re
 from collections.abc import Sequence
+from functools import partial
 from itertools import pairwise
 
 from services.volunteers.earlier_hours.operations import cells
 from services.volunteers.earlier_hours.operations.cells import When, split_when
 from services.volunteers.earlier_hours.operations.columns import FIRST_DATE_HEADINGS
+from services.volunteers.earlier_hours.operations.reading.headings import OTHER_MEASURE
 from services.volunteers.earlier_hours.operations.reading.plan import Note, Plan
-from services.volunteers.earlier_hours.operations.reading.table import DURATION_FIELDS, filled
+from services.volunteers.earlier_hours.operations.reading.table import (
+    DURATION_FIELDS,
+    SAMPLE_SIZE,
+    SPAN_FIELDS,
+    choose,
+    filled,
+    headings_of,
+    holds,
+)
 from shared.imports.captions import SHEET_NAME, TITLE
 from shared.imports.choices import ABOVE, EMPTY, Choices
-from shared.imports.columns import Parse, has_text, normalise_code
+from shared.imports.columns import Parse, has_text
 from shared.imports.headings import normalise_heading
 from shared.imports.layout import Heading, Layout, Statement
 from shared.imports.questions import Option, Question, answer
-from shared.refusal import Invalid
+from shared.imports.years import propose_own_years
 
 UNDATED = "undated"
 _PARSERS: dict[str, Parse] = {
@@ -25,80 +35,28 @@ _PARSERS: dict[str, Parse] = {
 }
 _DATE_PARTS = {"年": "year", "月": "month", "日": "day"}
 _TIME_HEADING = re.compile(r"(?:志愿)?(?:服务|活动|参加|参与)?(?:起止)?(?:时间段?|时段)|time")
-_NAME = "[\u4e00-\u9fff·]{2,4}"
-_NOT_A_NAME = re.compile(
-    r"表|汇总|明细|[合总统累]计|时[长数]|志愿|服务|活动|记录|名[单册]|台账|数据|说明|目录|封面|模板|个人"
-    r"|[年月村镇乡队组]$|社区|街道|季度"
-)
-_LABELLED = {
-    "name": re.compile(
-        rf"(?:姓 *名|志愿者|name) ?: ?({_NAME}|[a-z]+(?: [a-z]+)*(?! ?:))(?!\w)", re.I
-    ),
-    "phone": re.compile(r"(?:手机|电话)(?:号码?)? ?: ?(1\d{10})"),
-    "number": re.compile(r"志愿者编号 ?: ?([a-z\d-]+)", re.I),
-    "identity_number": re.compile(r"身份证(?:号码?)? ?: ?(\d{17}[\dx])", re.I),
-}
 _OCCASION = re.compile("星级|表彰|优秀|申报|评选|推荐|花名册|注册")
-_SAMPLE = 200
 
 
-def name_people(layouts: Sequence[Layout]) -> None:
-    """Take the person of a sheet per person from its form lines, its title or its name."""
-    listed = {
-        text
-        for layout in layouts
-        for item in layout.headings_of("name")
-        for text in layout.texts(item)
-    }
-    for layout in layouts:
-        if not layout.fields or has_person(layout):
-            continue
-        text = normalise_code(" ".join(layout.titles))
-        text = re.sub(r"(姓名|手机号|身份证号|志愿者编号) (?!:)", r"\1:", text)
-        for field, pattern in _LABELLED.items():
-            if (match := pattern.search(text)) and not layout.headings_of(field):
-                layout.stated[field] = [Statement(TITLE, match[1])]
-        name = layout.sheet_name.strip("0123456789.、 ")
-        is_name = re.fullmatch(_NAME, name) and not _NOT_A_NAME.search(name)
-        if name in listed or (is_name and not listed):
-            layout.stated.setdefault("name", [Statement(SHEET_NAME, name)])
-        elif (match := re.match(rf"({_NAME}?)(?:同志)?的?(?:个人)?志愿服务", text)) and (
-            match[1] in listed or not (listed or _NOT_A_NAME.search(match[1]))
-        ):
-            layout.stated.setdefault("name", [Statement(TITLE, match[1])])
+def _mostly(layout: Layout, heading: Heading, parse: Parse) -> bool:
+    return holds(layout, heading, partial(cells.can_read, parse))
 
 
-def has_person(layout: Layout) -> bool:
-    given = {*layout.fields.values(), *layout.stated, *layout.section_fields}
-    return not given.isdisjoint(("name", "number"))
-
-
-def share_read(parse: Parse, texts: Sequence[str]) -> float:
-    """Return the share of a column's first texts that a parser accepts."""
-    sample = [text for text in texts[:_SAMPLE] if text not in ("同上", "〃")]
-    return sum(_try(parse, text) is not None for text in sample) / (len(sample) or 1)
-
-
-def _try(parse: Parse, text: str) -> object:
-    try:
-        return parse(text, ())
-    except Invalid:
-        return None
+def _always(layout: Layout, heading: Heading, parse: Parse) -> bool:
+    texts = set(filled(layout, heading)[:SAMPLE_SIZE]) - {"同上", "〃"}
+    return bool(texts) and all(cells.can_read(parse, text) for text in texts)
 
 
 def assign_date_columns(layout: Layout, plan: Plan) -> None:
     """Tell dates, their parts and times of day by their contents."""
     for heading in (heading for heading in layout.headings if heading.parts):
         _assign_by_contents(layout, heading)
-    if any(map(layout.headings_of, DURATION_FIELDS)):
+    if headings_of(layout, *DURATION_FIELDS, "service_counts"):
         _drop_times(layout)
-    has_days = any(
-        share_read(_parse_full_date, filled(layout, item)) > 0.5
-        for item in layout.headings_of("date")
-    )
+    has_days = any(_mostly(layout, item, _parse_full_date) for item in layout.headings_of("date"))
     for field, parse in _PARSERS.items():
         for heading in layout.headings_of(field):
-            if has_days or share_read(parse, filled(layout, heading)) < 0.5:
+            if has_days or not _mostly(layout, heading, parse):
                 layout.assign(heading, "")
     dates = (item for name in ("date", "year") for item in layout.headings_of(name))
     plan.has_new_dates = any(
@@ -110,23 +68,21 @@ def _assign_by_contents(layout: Layout, heading: Heading) -> None:
     field, last = layout.fields.get(heading.name, ""), normalise_heading(heading.parts[-1])
     if field in ("", "date") and last in _DATE_PARTS:
         layout.assign(heading, _DATE_PARTS[last])
-    elif field == "date" and share_read(cells.parse_day, filled(layout, heading)) == 1:
+    elif field == "date" and _always(layout, heading, cells.parse_day):
         layout.assign(heading, "day")
     elif not field and _TIME_HEADING.fullmatch(last):
-        texts = filled(layout, heading)
-        if share_read(cells.parse_time_range, texts) > 0.5:
+        if _mostly(layout, heading, _parse_forward_range):
             layout.assign(heading, "times")
-        elif not layout.headings_of("date") and share_read(_parse_plain_date, texts) > 0.5:
+        elif not layout.headings_of("date") and _mostly(layout, heading, _parse_plain_date):
             layout.assign(heading, "date")
 
 
 def _drop_times(layout: Layout) -> None:
     """Leave out the times beside a duration, except a start that gives the only date."""
     starts = layout.headings_of("start")[:1]
-    for name in ("start", "end", "times"):
-        for heading in layout.headings_of(name):
-            layout.assign(heading, "")
-    is_dated = starts and share_read(cells.parse_when, filled(layout, starts[0])) == 1
+    for heading in headings_of(layout, *SPAN_FIELDS):
+        layout.assign(heading, "")
+    is_dated = starts and _always(layout, starts[0], cells.parse_when)
     has_dates = any(map(layout.headings_of, ("date", "year", "month", "total")))
     if is_dated and not has_dates and _fits(layout, 24):  # otherwise it starts a long period
         layout.assign(starts[0], "date")
@@ -136,6 +92,12 @@ def _parse_plain_date(text: str, formats: Sequence[str]) -> When | None:
     """Parse a date unless it could be a number of hours, as 3.5 could."""
     is_amount = re.fullmatch(r"\d{1,3}(?:\.\d+)?", text)
     return None if is_amount else cells.parse_when(text, formats)
+
+
+def _parse_forward_range(text: str, formats: Sequence[str]) -> bool | None:
+    """Parse a time range unless it is more likely a date, as 12-5 is."""
+    start, end = cells.parse_time_ranges(text, formats)[0]
+    return start.minute <= end.minute or cells.is_time_range(text) or None
 
 
 def _parse_full_date(text: str, formats: Sequence[str]) -> When | None:
@@ -176,6 +138,7 @@ def settle_captions(layout: Layout, plan: Plan, *, is_alone: bool) -> None:
     if plan.slots and all(s.when.year or s.when.is_undated for s in plan.slots.values()):
         has_own_years = has_own_years or not any(map(layout.headings_of, ("hours", "minutes")))
     if has_own_years and "year" not in chosen:
+        propose_own_years(layout, layout.headings_of("date"))
         layout.stated.pop("year", None)
     has_own_months = texts or any(slot.when.month for slot in plan.slots.values())
     is_daily = layout.headings_of("day") or any(slot.when.day for slot in plan.slots.values())
@@ -194,6 +157,40 @@ def _is_day_of_service(layout: Layout, statement: Statement, *, is_alone: bool) 
         return not is_alone
     titles = (text for text in layout.titles if cells.stated_day(text) == statement.text)
     return any(split_when(text)[1] for text in titles)
+
+
+def offer_dates(layout: Layout, plan: Plan) -> None:
+    """Offer the dates in unused columns and titles to a table whose rows have none."""
+    if headings_of(layout, "date", "year", "month", "day", "amount_dates") or (
+        "date" in layout.stated
+        or any(slot.when != cells.UNKNOWN for slot in plan.slots.values())
+        or any(_mostly(layout, item, _parse_full_date) for item in layout.headings_of("start"))
+    ):
+        return
+    key = f"date of {layout.key}"
+    whens = {text: split_when(text)[0] for text in layout.titles if "year" not in layout.stated}
+    periods = {when.period: text for text, when in whens.items() if when.year and when.day}
+    if (period := layout.answers.get(key)) in periods:
+        layout.stated["date"] = [Statement(TITLE, period)]
+    offers = {
+        f"“{text[:40]}” → {day}": Choices(answers={key: day}) for day, text in periods.items()
+    }
+    unused = [
+        item
+        for item in layout.headings_of("")
+        if not (layout.is_chosen(item) or OTHER_MEASURE.search(item.label))
+        and _mostly(layout, item, _parse_plain_date)
+    ]
+    offers |= {f"{h.label} {filled(layout, h)[0][:20]}": choose([h], "date") for h in unused}
+    if offers and not period:
+        declined = choose(unused, "") | Choices(answers={key: UNDATED})
+        options = [Option("不是，不采用", "No, do not use it", declined)]
+        options += [Option(f"是：{text}", f"Yes: {text}", part) for text, part in offers.items()]
+        zh, en = (
+            "表中另有日期。它是服务日期吗？",
+            "The table has an unused date. Is it that of the service?",
+        )
+        layout.propose(Question(key if periods else f"date in {unused[0].name}", zh, en, options))
 
 
 def settle_year(layout: Layout, plan: Plan) -> None:

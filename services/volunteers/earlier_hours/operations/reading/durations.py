@@ -1,22 +1,27 @@
 """Sort out the columns that give one row's duration: hours, minutes and running totals."""
 
 import re
-from collections.abc import Mapping, Sequence
+from collections.abc import Sequence
 from itertools import product
 
+from services.volunteers.earlier_hours.operations import cells
 from services.volunteers.earlier_hours.operations.reading.amounts import ROUNDING_MINUTES
-from services.volunteers.earlier_hours.operations.reading.headings import CUMULATIVE, Meaning
-from services.volunteers.earlier_hours.operations.reading.plan import Note, Plan
+from services.volunteers.earlier_hours.operations.reading.headings import CUMULATIVE
+from services.volunteers.earlier_hours.operations.reading.plan import Plan, Slot
 from services.volunteers.earlier_hours.operations.reading.table import (
     DURATION_FIELDS,
+    SPAN_FIELDS,
+    Meanings,
     choose,
     column_minutes,
     filled,
+    headings_of,
+    holds,
     holds_amounts,
     is_in_minutes,
     label,
 )
-from shared.imports.layout import Heading, Layout
+from shared.imports.layout import Layout
 from shared.imports.questions import Option, Question, answer
 from shared.imports.units import is_unit, size_of, with_unit
 from shared.parsing.numbers import HOURS
@@ -25,8 +30,9 @@ _ADD, _SAME = "add", "same"
 _THIS_PERIOD = re.compile("[本今当][年月]|年度|全年")
 
 
-def settle_durations(layout: Layout, plan: Plan, meanings: Mapping[Heading, Meaning]) -> None:
+def settle_durations(layout: Layout, plan: Plan, meanings: Meanings) -> None:
     _apply_unit_column(layout)
+    _pair_times(layout, plan, meanings)
     _drop_length_of_each(layout, meanings)
     hours = layout.headings_of("hours")
     if not (layout.headings_of("minutes") or all(map(is_in_minutes, hours))):
@@ -34,7 +40,8 @@ def settle_durations(layout: Layout, plan: Plan, meanings: Mapping[Heading, Mean
             layout.assign(heading, "minutes")
     _find_running_total(layout, meanings)
     has_amounts = any(not slot.when.is_undated for slot in plan.slots.values())
-    if not (has_amounts or any(map(layout.headings_of, DURATION_FIELDS[:3]))):
+    is_built = any(map(layout.is_chosen, headings_of(layout, *SPAN_FIELDS, "service_length")))
+    if not (has_amounts or is_built or headings_of(layout, *DURATION_FIELDS[:3])):
         _find_own_amount(layout, meanings)
     if any(map(layout.headings_of, DURATION_FIELDS[:3])):
         for heading in layout.headings_of("total"):
@@ -47,6 +54,18 @@ def settle_durations(layout: Layout, plan: Plan, meanings: Mapping[Heading, Mean
     if own and not (has_amounts or layout.headings_of("running")):
         text = " ".join([*own.parts, *layout.titles])
         plan.is_cumulative = bool(CUMULATIVE.search(text)) and not _THIS_PERIOD.search(own.name)
+
+
+def _pair_times(layout: Layout, plan: Plan, meanings: Meanings) -> None:
+    """Pair the starts and ends from left to right. Their headings may date them."""
+    starts, ends, ranges = map(layout.headings_of, SPAN_FIELDS)
+    plan.pairs = [(start.name, end.name) for start, end in zip(starts, ends, strict=False)]
+    for first, *others in filter(None, (starts, ends, ranges)):
+        dated = [item for item in (first, *others) if others and meanings[item].is_dated]
+        plan.slots |= {item.name: Slot(meanings[item].when) for item in dated}
+        copies = (not layout.sample(h) or layout.texts(h) == layout.texts(first) for h in others)
+        for heading in others if not dated and all(copies) else ():
+            layout.assign(heading, "")
 
 
 def _apply_unit_column(layout: Layout) -> None:
@@ -62,7 +81,7 @@ def _apply_unit_column(layout: Layout) -> None:
                 line.cells[heading.position] = with_unit(text, units.text_in(line))
 
 
-def _drop_length_of_each(layout: Layout, meanings: Mapping[Heading, Meaning]) -> None:
+def _drop_length_of_each(layout: Layout, meanings: Meanings) -> None:
     """Use the total where it is the hours of one service times their number."""
     counts = [
         item for item in layout.headings_of("") if meanings[item].is_other and "次" in item.name
@@ -74,26 +93,7 @@ def _drop_length_of_each(layout: Layout, meanings: Mapping[Heading, Meaning]) ->
             layout.assign(columns[0], "")
 
 
-def note_unused_hours(layout: Layout, plan: Plan, meanings: Mapping[Heading, Meaning]) -> None:
-    if unused := [item for item in _unused_hours(layout, meanings) if not layout.is_chosen(item)]:
-        plan.notes.append(Note("unused_hours", layout.header[-1].number, label(unused)))
-
-
-def _unused_hours(layout: Layout, meanings: Mapping[Heading, Meaning]) -> list[Heading]:
-    """List the unused numeric columns whose headings speak of time."""
-    return [
-        heading
-        for heading in layout.headings_of("")
-        if (meaning := meanings.get(heading))
-        and (meaning.is_time or ((meaning.is_balance or meaning.is_total) and not meaning.is_other))
-        and any(
-            not re.search("[:：]", text) or "长" in heading.name for text in filled(layout, heading)
-        )
-        and holds_amounts(layout, heading)
-    ]
-
-
-def _find_running_total(layout: Layout, meanings: Mapping[Heading, Meaning]) -> None:
+def _find_running_total(layout: Layout, meanings: Meanings) -> None:
     """Recognise a running total by its numbers, whatever it is called."""
     known = [item for name in ("hours", "minutes", "total") for item in layout.headings_of(name)]
     unused = [
@@ -139,41 +139,34 @@ def _is_running(
     return 2 * sum(steps) > len(steps)
 
 
-def _find_own_amount(layout: Layout, meanings: Mapping[Heading, Meaning]) -> None:
+def _find_own_amount(layout: Layout, meanings: Meanings) -> None:
     """Prefer the hours of the period to a cumulative total: 本年累计 or 合计 to 累计时长."""
-    totals, unused = layout.headings_of("total"), _unused_hours(layout, meanings)
-    unused = [item for item in unused if not (layout.is_chosen(item) or meanings[item].is_balance)]
+    totals = layout.headings_of("total")
+    unused = [
+        item
+        for item in layout.headings_of("")
+        if meanings[item].may_be_hours
+        and not (layout.is_chosen(item) or meanings[item].is_balance)
+        and holds(layout, item, cells.read_minutes if "长" in item.name else cells.is_amount)
+    ]
     cumulative = [item for item in totals if meanings[item].is_cumulative]
     plain = [
         item
         for item in (*totals, *unused)
         if not meanings[item].title and (_THIS_PERIOD.search(item.name) or item not in cumulative)
     ]
-    others = [item for item in unused if re.search("次|实际|服务", item.name)]
     if len(plain) == 1 and (cumulative or not totals):
         layout.assign(plain[0], "hours" if cumulative or layout.headings_of("amounts") else "total")
     elif not totals and len(plain) == 2 and sum(meanings[o].is_cumulative for o in plain) == 1:
         for heading in plain:
             layout.assign(heading, "running" if meanings[heading].is_cumulative else "hours")
-    elif len(totals) == 1 and cumulative and others and not layout.is_chosen(totals[0]):
-        layout.ask(_ask_for_amount(others, totals[0]))
-
-
-def _ask_for_amount(others: Sequence[Heading], total: Heading) -> Question:
-    names = label([*others, total])
-    options = [Option(label([item]), label([item]), choose([item], "hours")) for item in others]
-    return Question(
-        f"hours in {names}",
-        f"“{names}”中，哪一列是要导入的时长？",
-        f"Which of “{names}” holds the hours to import?",
-        [*options, Option(label([total]), label([total]), choose([total], "total"))],
-    )
 
 
 def _relate_minutes(layout: Layout, plan: Plan) -> None:
     """Decide whether minutes add to the hours or restate them, or ask."""
     hours, minutes = (layout.headings_of(name)[0] for name in ("hours", "minutes"))
-    texts = zip(column_minutes(layout, hours), _plain_minutes(layout, minutes), strict=True)
+    rests = column_minutes(layout, minutes._replace(parts=("分钟",)))
+    texts = zip(column_minutes(layout, hours), rests, strict=True)
     pairs = [(whole, rest) for whole, rest in texts if whole is not None and rest is not None]
     key = f"{minutes.name} beside {hours.name}"
     is_same = all(abs(whole - rest) <= ROUNDING_MINUTES for whole, rest in pairs)
@@ -192,7 +185,3 @@ def _relate_minutes(layout: Layout, plan: Plan) -> None:
         ]
         zh, en = f"“{first}”和“{second}”是什么关系？", f"How do “{first}” and “{second}” relate?"
         layout.ask(Question(key, zh, en, options))
-
-
-def _plain_minutes(layout: Layout, heading: Heading) -> list[int | None]:
-    return column_minutes(layout, heading._replace(parts=("分钟",)))

@@ -26,6 +26,8 @@ from services.volunteers.earlier_hours.operations.reading.table import (
     choose,
     column_minutes,
     filled,
+    headings_of,
+    holds,
     holds_amounts,
     is_in_minutes,
     label,
@@ -34,10 +36,11 @@ from services.volunteers.earlier_hours.operations.reading.table import (
 from shared.imports.choices import Choices
 from shared.imports.headings import is_serial_heading
 from shared.imports.layout import Heading, Layout
-from shared.imports.questions import Option, Question
+from shared.imports.questions import Option, Question, Tick
 from shared.imports.units import split_unit
 
 _KINDS = ("信用", "荣誉")
+_MONEY = re.compile("[金费款]$")  # never decides: it turns a proposal into a question
 
 
 class GridFinder:
@@ -59,7 +62,7 @@ class GridFinder:
         date_numbers(layout, self.meanings, candidates)
         continue_years(layout, self.meanings, candidates)
         pairs = self._find_pairs()
-        chosen = layout.headings_of("amounts")
+        chosen = headings_of(layout, "amounts", "service_counts")
         balances = [item for item in candidates if self.meanings[item].is_balance]
         open_ = [item for item in candidates if item not in (*balances, *chosen, *pairs)]
         periods, activities, subtotals = self._sort(open_, [*chosen, *pairs])
@@ -74,6 +77,15 @@ class GridFinder:
             assign_subtotals(layout, self._plan, self.meanings, subtotals)
             self._drop_restated([item for item in served if item not in balances])
         self._find_spans(served)
+        layout.covered |= {item.name for item in served if self._is_known(item)}
+
+    def _is_known(self, heading: Heading) -> bool:
+        """Check for a heading that is wholly a period, under no title about something else."""
+        meaning, layout = self.meanings[heading], self._layout
+        is_hours = meaning.is_time or (self._says_hours and not self._says_other)
+        is_period = self._is_period(heading) and not meaning.number
+        is_usual = holds(layout, heading, cells.is_amount)
+        return is_period and is_usual and (is_hours or not (layout.titles or layout.sheet))
 
     def _is_earlier(self, balance: Heading) -> bool:
         """Ask about 历年累计, which may or may not include the table's own hours."""
@@ -94,7 +106,7 @@ class GridFinder:
     def _read(self, heading: Heading) -> Meaning:
         """Read a heading, unless a mapping gives its column a year, as in ``in_2019``."""
         year = self._layout.answers.get(f"amounts of {heading.name}")
-        return read_heading([year] if year else heading.parts)
+        return read_heading((year,) if year else heading.parts)
 
     def _field(self, heading: Heading) -> str:
         return self._layout.fields.get(heading.name, "")
@@ -102,7 +114,7 @@ class GridFinder:
     def _is_candidate(self, heading: Heading) -> bool:
         layout, meaning, field = self._layout, self.meanings[heading], self._field(heading)
         if layout.is_chosen(heading):
-            return field in ("amounts", "subtotals")
+            return field in ("amounts", "service_counts", "subtotals")
         if field:  # such as 时长 under 1月 or under an activity
             is_grouped = len(heading.parts) > 1 and (meaning.is_dated or meaning.is_balance)
             rivals = len(layout.headings_of(field)) > 1 and len(heading.parts) > 1
@@ -113,6 +125,13 @@ class GridFinder:
         if meaning.is_other or is_serial_heading(heading.name) or NOT_SERVED.search(heading.name):
             return False
         if any(map(OTHER_MEASURE.search, heading.parts[-1:])):
+            return False
+        built = headings_of(layout, "end", "times", "service_counts", "service_length")
+        says_hours = TIME_WORD.search(heading.label)
+        if any(map(layout.is_chosen, built)) or (built and not (says_hours or meaning.is_balance)):
+            return False
+        is_period = meaning.is_dated and not meaning.when.day
+        if not (says_hours or is_period) and holds(layout, heading, _is_time_of_day):
             return False
         is_year = meaning.when.year and meaning.when == When(meaning.when.year)
         return bool(is_year and not meaning.title) or holds_amounts(layout, heading)
@@ -177,6 +196,7 @@ class GridFinder:
         for columns in (both, periods):
             if (len(columns) > 1 or periods) and add_up(layout, columns, balances, totals):
                 is_said = any(self.meanings[item].is_time for item in (*columns, *totals))
+                is_counted |= any(_MONEY.search(item.name) for item in columns)
                 if is_said or (not is_counted and (known or periods or self._says_hours)):
                     return columns
                 self._ask_if_hours(columns, totals)
@@ -192,6 +212,7 @@ class GridFinder:
             return []
         sure = periods if not is_counted else []
         is_sure = self._says_hours and not self._says_other and not periods
+        is_sure &= not any(_MONEY.search(item.name) for item in both)
         sure += [
             item for item in both if item not in sure and (self.meanings[item].is_time or is_sure)
         ]
@@ -243,17 +264,32 @@ class GridFinder:
         typed = self._layout.answers.get(f"length of {heading.name}", "")
         return cells.read_minutes(typed) or self.meanings[heading].tick_minutes
 
+    def _is_period(self, heading: Heading) -> bool:
+        return self.meanings[heading].is_dated and not self.meanings[heading].title
+
+    def _is_likely(self, heading: Heading) -> bool:
+        """Doubt money, and an undated column among periods."""
+        has_periods = any(map(self._is_period, self.meanings))
+        return not (has_periods or _MONEY.search(heading.name))
+
     def _ask_if_hours(self, columns: Sequence[Heading], totals: Sequence[Heading]) -> None:
-        names = label(columns)
+        names, counts = label(columns), choose(totals, "") | choose(columns, "service_counts")
         options = [
             Option("是服务时长", "Yes, they are hours", choose(columns, "amounts")),
             Option("不是，不导入", "No, leave them out", choose([*columns, *totals], "")),
+            Option("是次数，要乘以每次时长", "They count services", counts),
         ]
         zh, en = (
             f"“{names}”各列的数字是服务时长吗？",
             f"Are the numbers under “{names}” hours served?",
         )
-        self._layout.ask(Question(f"hours in {names}", zh, en, options))
+        ticks = [
+            Tick(text, text, choose([item], "amounts"), choose([item], ""), self._is_likely(item))
+            for item in columns
+            if not (totals or (len(columns) > 1 and all(map(self._is_period, columns))))
+            if (text := f"{item.label} {''.join(filled(self._layout, item)[:1])[:10]}")
+        ]
+        self._layout.ask(Question(f"hours in {names}", zh, en, options, ticks=ticks))
 
     def _ask_about_measures(self, columns: Sequence[Heading]) -> bool:
         """Ask about 申报时长 beside 审核时长, which may be two accounts of the same service."""
@@ -313,6 +349,10 @@ class GridFinder:
             if left in by_position and right > left:
                 names = [by_position[at] for at in range(left + 1, right + 1) if at in by_position]
                 self._plan.spans[top, by_position[left]] = names
+
+
+def _is_time_of_day(text: str) -> bool:
+    return cells.is_clock_time(text) and not cells.is_amount(text)
 
 
 def _ask_for_length(heading: Heading, ticked: Sequence[Heading]) -> Question:

@@ -1,7 +1,7 @@
 """Read what the header lines of one column say about its numbers."""
 
 import re
-from collections.abc import Sequence
+from functools import lru_cache
 from typing import NamedTuple
 
 from services.volunteers.earlier_hours.operations.cells import (
@@ -12,6 +12,7 @@ from services.volunteers.earlier_hours.operations.cells import (
     split_when,
 )
 from shared.imports.columns import normalise_code
+from shared.imports.layout import Heading
 
 _UNIT = r"个?小时|分钟|\b(?:hours?|hrs?|minutes?|mins?|h)\b"
 TIME_WORD = re.compile(rf"时长|时数|工时|学时|课时|用时|duration|{_UNIT}", re.I)
@@ -58,10 +59,22 @@ class Meaning(NamedTuple):
     def is_dated(self) -> bool:
         return self.when != UNKNOWN
 
+    @property
+    def may_be_hours(self) -> bool:
+        return self.is_time or ((self.is_balance or self.is_total) and not self.is_other)
 
-def read_heading(parts: Sequence[str]) -> Meaning:
+
+def is_plain_duration(heading: Heading) -> bool:
+    """Check for a heading of nothing but words for hours and totals, such as 本年累计时长."""
+    meaning, text = read_heading(heading.parts), "".join(heading.parts)
+    is_qualified = meaning.title or OTHER_MEASURE.search(text)
+    return not is_qualified and bool(meaning.is_total or TIME_WORD.search(text))
+
+
+@lru_cache(maxsize=1024)
+def read_heading(lines: tuple[str, ...]) -> Meaning:
     """Combine the lines of a heading, of which a lower one is more specific."""
-    parts = [re.sub(r"\s+(?=[^\x00-\x7f])|^in_", "", normalise_code(part)) for part in parts]
+    parts = [re.sub(r"\s+(?=[^\x00-\x7f])|^in_", "", normalise_code(part)) for part in lines]
     when, number, length, words, measure = UNKNOWN, 0, 0, [], ""
     for part in parts:
         if re.fullmatch(r"\d\d?", part):

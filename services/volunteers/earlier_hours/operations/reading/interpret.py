@@ -4,17 +4,15 @@ import re
 from collections.abc import Sequence
 
 from services.volunteers.earlier_hours.operations.cells import BALANCE
-from services.volunteers.earlier_hours.operations.reading import balances, dating, summaries
-from services.volunteers.earlier_hours.operations.reading.durations import (
-    note_unused_hours,
-    settle_durations,
-)
+from services.volunteers.earlier_hours.operations.reading import balances, dating, naming, summaries
+from services.volunteers.earlier_hours.operations.reading.durations import settle_durations
 from services.volunteers.earlier_hours.operations.reading.grid import GridFinder
 from services.volunteers.earlier_hours.operations.reading.newer_headings import (
     settle_newer_headings,
 )
 from services.volunteers.earlier_hours.operations.reading.plan import Plan
-from services.volunteers.earlier_hours.operations.reading.table import DURATION_FIELDS
+from services.volunteers.earlier_hours.operations.reading.sources import SourceFinder
+from services.volunteers.earlier_hours.operations.reading.table import DURATION_FIELDS, headings_of
 from services.volunteers.earlier_hours.operations.reading.workbook import Workbook
 from shared.ids import id_from
 from shared.imports.layout import Layout, Statement
@@ -26,8 +24,8 @@ _TIME_RANGE = re.compile(r"\d[:：]\d\d ?[-–—~～至] ?\d\d?[:：]\d")
 
 
 def interpret(layouts: Sequence[Layout]) -> None:
-    dating.name_people(layouts)
-    tables = [layout for layout in layouts if dating.has_person(layout)]
+    naming.name_people(layouts)
+    tables = [layout for layout in layouts if naming.has_person(layout)]
     workbook = Workbook(tables)
     for layout in tables:
         layout.findings = plan = Plan(caption=_hash_captions(layout), workbook=workbook)
@@ -43,25 +41,26 @@ def _interpret_table(layout: Layout, plan: Plan, *, is_alone: bool) -> None:
     grid = GridFinder(layout, plan)
     grid.run()
     settle_durations(layout, plan, grid.meanings)
-    if not (layout.questions or has_durations(layout)):
+    if _has_times_in_dates(layout):
+        layout.stated["times"] = [Statement("", "")]  # so that no column of hours is required
+    elif layout.data and not layout.questions:
+        SourceFinder(layout, plan, grid.meanings).run()
+    if layout.problem:
         return
+    naming.choose_volunteer(layout)
     dating.settle_captions(layout, plan, is_alone=is_alone)
     if not layout.questions:
         dating.settle_year(layout, plan)
     dating.ask_about_blanks(layout)
-    note_unused_hours(layout, plan, grid.meanings)
+    dating.offer_dates(layout, plan)
     summaries.check_total_rows(layout, plan)
 
 
-def has_durations(layout: Layout) -> bool:
-    """Check for any source of hours, which may be the times in 2019-03-05 9:00-11:30."""
-    if any(map(layout.headings_of, (*DURATION_FIELDS, "amounts", "end", "times"))):
-        return True
+def _has_times_in_dates(layout: Layout) -> bool:
+    """Check whether the only source of hours is the times in 2019-03-05 9:00-11:30."""
     texts = (text for heading in layout.headings_of("date") for text in layout.texts(heading))
-    if any(map(_TIME_RANGE.search, texts)):
-        layout.stated["times"] = [Statement("", "")]  # so that no column of hours is required
-        return True
-    return False
+    has_others = headings_of(layout, *DURATION_FIELDS, "amounts", "service_counts", "end", "times")
+    return not has_others and any(map(_TIME_RANGE.search, texts))
 
 
 def _relate_rows(workbook: Workbook) -> None:

@@ -60,6 +60,8 @@ class Plan:
     subtotals: dict[str, Subtotal] = field(default_factory=dict)
     spans: dict[tuple[int, str], list[str]] = field(default_factory=dict)
     """The other columns that a cell is merged across."""
+    pairs: list[tuple[str, str]] = field(default_factory=list)
+    """The columns of each start and end, if there are several."""
     adds_minutes: bool = False
     """True if the column of minutes is a part of the duration, and not the same in other units."""
     compares_minutes: bool = False

@@ -17,7 +17,8 @@ def assign_subtotals(
 ) -> None:
     """Make every total but one a column that is only checked."""
     served = layout.headings_of("amounts")
-    parts = [one for one in served if not meanings[one].is_balance]
+    if not (parts := [one for one in served if not meanings[one].is_balance]):
+        return
     balances = [one for one in served if one not in parts]
     plan.is_cumulative = len(parts) > 1 and all(
         meanings[one].is_cumulative and meanings[one].is_dated for one in parts

@@ -1,21 +1,22 @@
 """Read and compare whole columns of a table, before its rows are built."""
 
 import re
-from collections.abc import Sequence
+from collections.abc import Callable, Sequence
+from itertools import islice
 
 from services.volunteers.earlier_hours.operations import cells
-from services.volunteers.earlier_hours.operations.reading.headings import (
-    Meaning,
-)
+from services.volunteers.earlier_hours.operations.reading.headings import Meaning
 from shared.imports.choices import Choices
 from shared.imports.columns import has_text
 from shared.imports.layout import Heading, Layout
 from shared.imports.rows import mask_long_numbers
 from shared.imports.units import split_unit
 from shared.parsing.numbers import HOURS, MINUTES
+from shared.spreadsheets.number_formats import Money
 
 DURATION_FIELDS = ("recognised", "hours", "minutes", "total", "credit", "honorary")
-_MAX_SAMPLE = 200
+SPAN_FIELDS = ("start", "end", "times")
+SAMPLE_SIZE = 200
 
 Meanings = dict[Heading, Meaning]
 
@@ -45,15 +46,25 @@ def column_minutes(layout: Layout, heading: Heading) -> list[int | None]:
     return [cells.read_minutes(text, unit) if text else None for text in layout.texts(heading)]
 
 
+def headings_of(layout: Layout, *fields: str) -> list[Heading]:
+    return [item for item in layout.headings if layout.fields.get(item.name, "") in fields]
+
+
+def holds(layout: Layout, heading: Heading, is_kind: Callable[[str], object]) -> bool:
+    """Check that a column has texts, and that at least half of the first are of a kind."""
+    texts = filter(has_text, map(heading.text_in, layout.data))
+    sample = [text for text in islice(texts, SAMPLE_SIZE) if text not in ("同上", "〃")]
+    return 2 * sum(map(bool, map(is_kind, sample))) >= len(sample) > 0
+
+
 def holds_amounts(layout: Layout, heading: Heading) -> bool:
-    """Check that at least half of a column's first texts are durations or ticks."""
-    texts = filled(layout, heading)[:_MAX_SAMPLE]
-    amounts = sum(
-        cells.is_tick(text) or cells.is_absence(text) or (cells.read_minutes(text) or 0) > 0
-        for text in texts
-        if not re.fullmatch(r"\d{6,}", text)
-    )
-    return 2 * (amounts + texts.count("0")) >= len(texts)
+    """Check for durations or ticks, or an empty column."""
+
+    def is_entry(text: str) -> bool:
+        is_other = isinstance(text, Money) or re.fullmatch(r"\d{6,}", text)
+        return not is_other and cells.can_read(cells.parse_grid_cell, text)
+
+    return holds(layout, heading, is_entry) or not filled(layout, heading)
 
 
 def add_up(

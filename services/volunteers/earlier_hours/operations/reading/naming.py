@@ -1,0 +1,106 @@
+"""Decide which column or caption says whose hours a table holds."""
+
+import re
+from collections.abc import Sequence
+
+from services.volunteers.earlier_hours.operations.reading.table import (
+    choose,
+    filled,
+    headings_of,
+    holds,
+    label,
+)
+from shared.imports.captions import SHEET_NAME, TITLE
+from shared.imports.columns import normalise_code
+from shared.imports.layout import Heading, Layout, Statement
+from shared.imports.questions import Option, Question
+
+_NAME = "[\u4e00-\u9fff·]{2,4}"
+_NOT_A_NAME = re.compile(
+    r"表|汇总|明细|[合总统累]计|时[长数]|志愿|服务|活动|记录|名[单册]|台账|数据|说明|目录|封面|模板|个人"
+    r"|[年月村镇乡队组]$|社区|街道|季度"
+)
+_LABELLED = {
+    "name": re.compile(
+        rf"(?:姓 *名|志愿者|name) ?: ?({_NAME}|[a-z]+(?: [a-z]+)*(?! ?:))(?!\w)", re.I
+    ),
+    "phone": re.compile(r"(?:手机|电话)(?:号码?)? ?: ?(1\d{10})"),
+    "number": re.compile(r"志愿者编号 ?: ?([a-z\d-]+)", re.I),
+    "identity_number": re.compile(r"身份证(?:号码?)? ?: ?(\d{17}[\dx])", re.I),
+}
+_VOLUNTEER = re.compile(
+    "(?:结对|帮扶|服务|巾帼)?(?:志愿者|义工|爱心妈妈|(?:服务|帮扶|走访)人)(?:信息)?(?:姓名)?"
+)
+_PERSON = re.compile("(?:[人者员名长]|妈妈|对象|义工|干部|执委|儿童|户主)$")
+_NAMES = re.compile(rf"{_NAME}(?:[、，,\s]+{_NAME})*")
+
+
+def name_people(layouts: Sequence[Layout]) -> None:
+    """Take the person of a sheet per person from its form lines, its title or its name."""
+    listed = {
+        text
+        for layout in layouts
+        for item in layout.headings_of("name")
+        for text in layout.texts(item)
+    }
+    for layout in layouts:
+        if not layout.fields or has_person(layout):
+            continue
+        text = normalise_code(" ".join(layout.titles))
+        text = re.sub(r"(姓名|手机号|身份证号|志愿者编号) (?!:)", r"\1:", text)
+        for field, pattern in _LABELLED.items():
+            if (match := pattern.search(text)) and not layout.headings_of(field):
+                layout.stated[field] = [Statement(TITLE, match[1])]
+        name = layout.sheet_name.strip("0123456789.、 ")
+        is_name = re.fullmatch(_NAME, name) and not _NOT_A_NAME.search(name)
+        if name in listed or (is_name and not listed):
+            layout.stated.setdefault("name", [Statement(SHEET_NAME, name)])
+        elif (match := re.match(rf"({_NAME}?)(?:同志)?的?(?:个人)?志愿服务", text)) and (
+            match[1] in listed or not (listed or _NOT_A_NAME.search(match[1]))
+        ):
+            layout.stated.setdefault("name", [Statement(TITLE, match[1])])
+
+
+def has_person(layout: Layout) -> bool:
+    given = {*layout.fields.values(), *layout.stated, *layout.section_fields}
+    return not given.isdisjoint(("name", "number"))
+
+
+def choose_volunteer(layout: Layout) -> None:
+    """Ask who gets the hours where a row names two people, and its headings leave a doubt."""
+    named = layout.headings_of("name")
+    if not named or any(map(layout.is_chosen, named)) or all(map(_says_volunteer, named)):
+        return
+    used = next((item for item in named if item.name == "姓名"), named[0])
+    rivals = [
+        item
+        for item in headings_of(layout, "name", "")
+        if _PERSON.search(item.label) and not layout.is_chosen(item)
+        if holds(layout, item, _NAMES.fullmatch)
+        and any(item.text_in(line) not in ("", used.text_in(line)) for line in layout.data)
+    ]
+    if not rivals:
+        return
+    people = sorted([used, *rivals], key=lambda item: not _says_volunteer(item))
+    zh, en = "一行中有不止一个人。时长记给谁？", "A row names several people. Who gets the hours?"
+    options = [_credit(layout, item, people) for item in people]
+    question = Question(f"volunteer in {label(people)}", zh, en, options)
+    for heading in (item for item in named if item != used):
+        layout.assign(heading, "")
+    if people[0] != used or (len(named) > 1 and [h.parts[-1] for h in named].count("姓名") != 1):
+        layout.ask(question)
+    else:
+        layout.propose(question, covers=[used.name])
+
+
+def _says_volunteer(heading: Heading) -> bool:
+    return bool(_VOLUNTEER.fullmatch("".join(heading.parts)))
+
+
+def _credit(layout: Layout, person: Heading, people: Sequence[Heading]) -> Option:
+    """Use one person's name, without the phones and ID numbers that follow an earlier name."""
+    first = min(item.position for item in people)
+    details = headings_of(layout, "phone", "identity_number")
+    foreign = [item for item in details if first < item.position < person.position]
+    text = f"{person.label} {''.join(filled(layout, person)[:1])[:20]}"
+    return Option(text, text, choose([*people, *foreign], "") | choose([person], "name"))

@@ -1,0 +1,203 @@
+"""Offer the ways in which a table's columns could give its hours, each with a real row."""
+
+import re
+from collections.abc import Iterator, Sequence
+from contextlib import suppress
+from dataclasses import replace
+from itertools import islice, pairwise, product
+
+from services.volunteers.earlier_hours.operations import cells
+from services.volunteers.earlier_hours.operations.columns import COLUMNS
+from services.volunteers.earlier_hours.operations.reading.amounts import read_own_amounts
+from services.volunteers.earlier_hours.operations.reading.headings import TIME_WORD
+from services.volunteers.earlier_hours.operations.reading.plan import Note, Plan
+from services.volunteers.earlier_hours.operations.reading.table import (
+    DURATION_FIELDS,
+    SAMPLE_SIZE,
+    SPAN_FIELDS,
+    Meanings,
+    choose,
+    headings_of,
+    holds,
+    label,
+)
+from shared.imports.choices import SKIP, Choices
+from shared.imports.extraction import read_on_trial
+from shared.imports.headings import is_serial_heading
+from shared.imports.layout import Heading, Layout, Statement
+from shared.imports.questions import Option, Question
+from shared.imports.reading.meanings import ColumnsMissing
+from shared.imports.review.masking import mask_ids
+from shared.refusal import Invalid
+
+Way = dict[Heading, str]
+"""The columns that give the hours, with their fields."""
+_FIELDS = (*DURATION_FIELDS, *SPAN_FIELDS, "amounts", "service_counts", "service_length")
+_LENGTH = "length of one service"
+_PER_SERVICE = re.compile(r"[每单/／][次场班天]|[次场]均|\b(?:per|each)\b", re.I)
+_COUNT = re.compile(r"[次场班天]数|[场班]次|[(（][次场天]|\b(?:count|times|sessions)\b", re.I)
+_SIGNS = {"end": "–", "service_length": "×", "total": "="}
+_MAX_WAYS, _MAX_QUOTED = 12, 6
+
+
+class SourceFinder:
+    """Asks where a table's hours come from, if it has no source for them or more than one."""
+
+    def __init__(self, layout: Layout, plan: Plan, meanings: Meanings) -> None:
+        self._layout, self._plan, self._meanings = layout, plan, meanings
+        self._used = {item: layout.fields[item.name] for item in headings_of(layout, *_FIELDS)}
+        free = [h for h in headings_of(layout, "", *_FIELDS) if not is_serial_heading(h.name)]
+        self._ranges = [item for item in free if holds(layout, item, cells.is_time_range)]
+        clocks = (item for item in free if not TIME_WORD.search(item.label))
+        self._clocks = [item for item in clocks if holds(layout, item, cells.is_clock_time)]
+        self._numbers = [item for item in free if holds(layout, item, cells.is_amount)]
+        self._counts = [item for item in free if holds(layout, item, cells.is_count)]
+        self._counts.sort(key=lambda item: not _COUNT.search(item.label))
+        self._length_key = _LENGTH + f" in {layout.key}" * bool(layout.label)
+
+    def run(self) -> None:
+        layout, fields = self._layout, set(self._used.values())
+        is_counted = "service_counts" in fields and "service_length" not in fields
+        is_missing = fields <= {"start"} or fields == {"end"}
+        is_blank = not any(map(layout.sample, self._used)) and any(self._span_ways())
+        length = layout.answers.get(self._length_key, "")
+        if (is_missing or is_counted) and cells.read_minutes(length):
+            layout.stated["service_length"] = [Statement("", length)]
+        elif is_counted:
+            self._ask_for_length()
+        elif is_missing:
+            self._report_missing()
+        elif is_blank or self._is_contradicted():
+            is_usable = not is_blank and fields.isdisjoint(SPAN_FIELDS)
+            layout.ask(self._ask([*self._built_ways(), *[self._used] * is_usable]))
+        else:
+            self._propose_over_rivals()
+
+    def _report_missing(self) -> None:
+        """Leave the table out, which stops a file that has no other."""
+        layout = self._layout
+        question = self._ask([*self._built_ways(), *self._plain_ways(self._numbers)])
+        question = question._replace(
+            key="missing hours" + self._length_key.removeprefix(_LENGTH),
+            zh=f"没有找到“服务时长”。{question.zh}每行时长都相同的，请直接填写小时数。",
+            en=f"“Hours” was not found. {question.en} If every row has the same hours, type them.",
+            typed=("answers", self._length_key),
+        )
+        if layout.label and any(key.startswith(_LENGTH) for key in layout.answers):
+            skip = Option("不导入此表", "Leave this table out", Choices(sheets={layout.key: SKIP}))
+            layout.ask(question._replace(options=[*question.options, skip]))
+        layout.problem = ColumnsMissing(field="file", zh="服务时长", en="Hours").asking(question)
+
+    def _ask_for_length(self) -> None:
+        key, names = self._length_key, label(self._layout.headings_of("service_counts"))
+        zh, en = f"“{names}”是次数。每次几小时？", f"“{names}” counts services. How long is each?"
+        options = [Option(f"{n} 小时", f"{n} h", Choices(answers={key: n})) for n in "1234"]
+        self._layout.ask(Question(key, zh, en, options, ("answers", key)))
+
+    def _is_contradicted(self) -> bool:
+        """Check for the length of one service beside their number, or for several spans."""
+        layout = self._layout
+        open_ = [item for item in self._used if not layout.is_chosen(item)]
+        starts, ends, ranges = (len(layout.headings_of(name)) for name in SPAN_FIELDS)
+        if max(starts, ends, ranges) > 1:
+            return bool(open_) or starts != ends
+        counts = (item for item in self._counts if _COUNT.search(item.label))
+        return any(
+            _PER_SERVICE.search(item.label) and not self._meanings[item].tick_minutes
+            for item in open_
+        ) and any(set(layout.texts(item)) - {"", "1"} for item in counts)
+
+    def _propose_over_rivals(self) -> None:
+        """Have the present source confirmed if unused columns could give other hours."""
+        layout, meanings, used = self._layout, self._meanings, self._used
+        unused = [item for item in layout.headings_of("") if not layout.is_chosen(item)]
+        rivals = [item for item in unused if item in self._numbers and meanings[item].may_be_hours]
+        if rivals:
+            self._plan.notes.append(Note("unused_hours", layout.header[-1].number, label(rivals)))
+        ways = [*self._plain_ways(rivals)]
+        if rivals and set(used.values()) <= {"hours", "amounts"}:
+            ways.append(dict.fromkeys([*used, *rivals], "amounts"))
+        if any(slot.title for slot in self._plan.slots.values()) and "total" not in used.values():
+            passed = [item for item in unused if item in self._numbers]  # 电话回访 is an activity
+            ways += (used | {item: "amounts"} for item in passed[:_MAX_WAYS])
+        if not (self._plan.slots or any(TIME_WORD.search(item.label) for item in used)):
+            is_total = "total" in used.values()  # a bare 合计 may be the total of anything
+            others = self._built_ways() if is_total else self._span_ways()
+            ways += (way for way in others if not way.keys().isdisjoint(unused))
+        if not ways or all(map(layout.is_chosen, used)):
+            return
+        is_running = all(used[item] == "total" and meanings[item].is_cumulative for item in used)
+        if is_running and any(re.search("次|实际|服务", item.name) for item in rivals):
+            layout.ask(self._ask([*ways, used]))
+        else:
+            question = self._ask([used, *ways])
+            declined = choose([item for item in unused if any(item in way for way in ways)], "")
+            kept = question.options[0]._replace(choices=declined)
+            layout.propose(question._replace(options=[kept, *question.options[1:]]))
+
+    def _span_ways(self) -> Iterator[Way]:
+        clocks, ranges = self._clocks, dict.fromkeys(self._ranges, "times")
+        named = {item: field for item, field in self._used.items() if field in SPAN_FIELDS}
+        if [*named.values()].count("start") == [*named.values()].count("end") > 1:
+            yield named
+        if (clocks or ranges) and len(clocks) % 2 == 0:
+            yield {item: SPAN_FIELDS[at % 2] for at, item in enumerate(clocks)} | ranges
+        yield from ({item: "times"} for item in ranges)
+        pairs = [*pairwise(clocks)]
+        yield from ({start: "start", end: "end"} for start, end in (*pairs[::2], *pairs[1::2]))
+
+    def _built_ways(self) -> Iterator[Way]:
+        yield from islice(self._span_ways(), _MAX_WAYS)
+        dated = [item for item in self._counts if self._meanings[item].is_dated]
+        lengths = [item for item in self._numbers if not self._meanings[item].is_other]
+        single = [[item] for item in self._counts if item not in dated]
+        counts = [
+            dict.fromkeys(group, "service_counts")
+            for group in (dated, *single[:2])
+            if group and not self._meanings[group[0]].is_time
+        ]
+        for way, length in islice(product(counts, reversed(lengths)), _MAX_WAYS):
+            if length not in (*way, *dated):
+                yield way | {length: "service_length"}
+        yield from counts
+
+    def _plain_ways(self, headings: Sequence[Heading]) -> Iterator[Way]:
+        return ({item: "hours"} for item in headings[:_MAX_WAYS])
+
+    def _ask(self, ways: Sequence[Way]) -> Question:
+        layout = self._layout
+        cleared = choose([*self._used, *layout.headings_of("subtotals")], "")
+        options = [
+            Option(
+                *_describe(layout, way, self._plan),
+                cleared | Choices({h.name: way[h] for h in way}),
+            )
+            for index, way in enumerate(ways)
+            if way not in ways[:index]
+        ]
+        name = f"“{layout.label}”" * bool(layout.label)
+        zh, en = f"{name}时长怎样计算？", f"What gives the hours{f' in {name}' * bool(name)}?"
+        return Question(f"hours in {label([*self._used])}", zh, en, options)
+
+
+def _describe(layout: Layout, way: Way, plan: Plan) -> tuple[str, str]:
+    """Word a way with its fullest row, as in 服务次数 12 × 每次时长 2 → 24 小时."""
+    line = max(layout.data[:SAMPLE_SIZE], key=lambda row: sum(bool(h.text_in(row)) for h in way))
+    terms = [
+        f"{_SIGNS.get(field, '+')} {heading.label} {mask_ids(text)[:40]}"
+        for heading, field in way.items()
+        if (text := heading.text_in(line))
+    ]
+    formula = " ".join(terms[:_MAX_QUOTED])[2:] + " …" * (len(terms) > _MAX_QUOTED)
+    if set(way.values()) == {"service_counts"}:
+        return f"{formula} × 每次时长（下一步填写）", f"{formula} × a length that you type next"
+    zh, en = (f"相加：{formula}", f"Add: {formula}") if " + " in formula else (formula, formula)
+    fields = {item.name: "name" for item in layout.headings_of("name")[:1]}
+    fields |= {heading.name: field for heading, field in way.items()}
+    below = [row for row in layout.below if row is line or row.number in layout.skipped]
+    trial = replace(layout, fields=fields, data=[line], below=below, merges=(), findings=plan)
+    with suppress(Invalid):
+        for row in read_on_trial(trial, COLUMNS):
+            hours = round(sum(amount.minutes for amount in read_own_amounts(row)) / 60, 2)
+            return f"{zh} → {hours:g} 小时", f"{en} → {hours:g} h"
+    return zh, en

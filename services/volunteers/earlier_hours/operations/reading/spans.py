@@ -1,0 +1,86 @@
+"""Add up the time between a row's starts and ends, and ask where that is not clear."""
+
+from collections.abc import Sequence
+from datetime import date
+
+from services.volunteers.earlier_hours.operations.cells import DAY_MINUTES, Moment
+from shared.imports.dates import DayUnreadable
+from shared.imports.importer import ParsedRow
+from shared.imports.questions import Question, answer
+from shared.refusal import Invalid
+
+Span = tuple[Moment | None, Moment | None]
+_NEXT_DAY, _AFTERNOON, _ONCE, _ADD = "next day", "afternoon", "once", "add"
+
+
+class HalfSpan(Invalid):
+    zh = "{time} 缺少对应的开始或结束时间。请补填，或清空这一段。"
+    en = "{time} lacks its start or its end. Fill that in, or clear this time."
+
+
+class EndBeforeStart(Invalid):
+    zh = "结束时间早于开始时间。请用 24 小时制；跨夜的请写上日期或“次日”。"
+    en = "The end is before the start. Use the 24-hour clock, with dates for an overnight shift."
+
+
+class SpansOverlap(Invalid):
+    zh, en = "这一行的几个时段有重叠。", "The times in this row overlap."
+
+
+def sum_spans(spans: Sequence[Span], row: ParsedRow, field: str) -> int:
+    """Return the minutes of one day's spans. Raises the errors above."""
+    added = covered = reached = 0
+    for start, end in sorted(_locate(span, row, field) for span in spans):
+        added += end - start
+        covered += max(end - max(start, reached), 0)
+        reached = max(reached, end)
+    key = "overlapping times" + f" in {row.sheet}" * bool(row.sheet)
+    if added == covered or row.answers.get(key) == _ADD:
+        return added
+    if row.answers.get(key) == _ONCE:
+        return covered
+    options = [
+        answer(key, _ONCE, "重叠的时间只计一次", "Count the shared time once"),
+        answer(key, _ADD, "是不同的日子或早晚，全部相加", "Different days or am and pm: add them"),
+    ]
+    zh, en = "这些行的时段有重叠，如何计算？", "The times in these rows overlap. What counts?"
+    raise SpansOverlap(field=field).asking(Question(key, zh, en, options))
+
+
+def _locate(span: Span, row: ParsedRow, field: str) -> tuple[int, int]:
+    """Return a span's start and end in minutes, on one scale for all days."""
+    start, end = span
+    if start is None or end is None:
+        raise HalfSpan(field="end" if start else "start", time=str(start or end))
+    if not (start.when.day and end.when.day):
+        delay = _delay_end(start, end, row, field) if end.minute < start.minute else 0
+        return start.minute, end.minute + delay
+    year = start.when.year or end.when.year or 2000
+    try:
+        first, last = (
+            date(when.year or year, when.month, when.day).toordinal() * DAY_MINUTES + minute
+            for when, minute in (start, end)
+        )
+    except ValueError:
+        raise DayUnreadable(field=field) from None
+    if last < first:
+        raise EndBeforeStart(field=field)
+    return first, last
+
+
+def _delay_end(start: Moment, end: Moment, row: ParsedRow, field: str) -> int:
+    """Return how much later an end that precedes its start is meant, or ask."""
+    key, options = f"end of {start}-{end}", []
+    for value, delay, zh, en in (
+        (_AFTERNOON, DAY_MINUTES // 2, "当天下午或晚上", "Later that day"),
+        (_NEXT_DAY, DAY_MINUTES, "次日", "The next day"),
+    ):
+        hours = round((end.minute + delay - start.minute) / 60, 2)
+        if hours > 0 and end.minute <= delay:
+            if row.answers.get(key) == value:
+                return delay
+            options.append(answer(key, value, f"{zh} → {hours:g} 小时", f"{en} → {hours:g} h"))
+    zh, en = f"{start}–{end} 是什么时候结束的？", f"When does {start}–{end} end?"
+    is_night = len(options) == 1 and end.minute < DAY_MINUTES // 2
+    group = ("都是跨夜的，次日结束", "All of these end the next day") if is_night else None
+    raise EndBeforeStart(field=field).asking(Question(key, zh, en, options, group=group))
