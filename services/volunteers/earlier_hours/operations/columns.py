@@ -10,7 +10,6 @@ from shared.imports.captions import stated_year
 from shared.imports.columns import Column, Parse, parse_code, text_up_to
 from shared.imports.people import PLACE_COLUMNS
 from shared.imports.reading.name_lists import LIST_HEADINGS
-from shared.imports.units import looks_like_duration
 from shared.parsing.numbers import HOURS, MINUTES
 
 MAX_SOURCE_LENGTH = 100
@@ -32,7 +31,7 @@ def _unlisted(name: str, zh: str, en: str, parse: Parse, *also: str) -> Column:
 
 def _amount_column(name: str, zh: str, en: str, *also: str, unit: str = HOURS) -> Column:
     column = _unlisted(name, zh, en, cells.duration_in(unit), *also)
-    return replace(column, unit=unit, fits=looks_like_duration, known_as=is_plain_duration)
+    return replace(column, unit=unit, fits=cells.is_amount, known_as=is_plain_duration)
 
 
 def _span_column(name: str, zh: str, en: str, parse: Parse, *also: str) -> Column:
@@ -128,7 +127,7 @@ COLUMNS = (
         parse=cells.duration_in(HOURS),
         unit=HOURS,
         required=True,
-        fits=looks_like_duration,
+        fits=cells.is_amount,
         known_as=is_plain_duration,
         unless=(
             *("recognised", "minutes", "total", "credit", "honorary", "amounts", "end", "times"),

@@ -1,7 +1,7 @@
 """Unrelated columns never change anybody's hours.
 
 A seed adds money, scores, clock times, statuses and second people to a known sheet. Every question
-is answered as by a clerk who knows what each column is, using only the answers that are offered.
+is answered as by a clerk who knows what each column is. If no option is true, she uses the menus.
 """
 
 import random
@@ -13,6 +13,7 @@ from typing import NamedTuple
 import pytest
 from xlsxwriter.utility import xl_range
 
+from shared.imports.choices import Choices
 from tests.unit.volunteers.earlier_hours.files import read, workbook
 
 NAMES = ("王小兰", "李梅", "周桂香", "陈秀英")
@@ -82,7 +83,7 @@ def unrelated_column(rng, kind):
         "status": rng.sample(["属实", "属实", "属实", rng.choice(REJECTED)], 4),
         "person": [*NAMES[1:], "赵春花"],
     }[kind]
-    return Column(rng.choice(UNRELATED[kind]), cells, {"", "running"})
+    return Column(rng.choice(UNRELATED[kind]), cells, {""})
 
 
 def build(rng, columns):
@@ -101,6 +102,8 @@ def clerk(columns):
         fields[column.name + " (2)" * (seen[column.name] > 1)] = column.fields
     labels = {column.heading.replace("/", " / "): column.fields for column in columns}
 
+    menus = Choices({name: min(own) for name, own in fields.items()})
+
     def is_true(path, value):
         if path[0] == "counted":
             return (value == "skip") == (path[2] in REJECTED)
@@ -109,11 +112,10 @@ def clerk(columns):
 
     def best(offers):
         right = [offer for offer in offers if all(is_true(*item) for item in offer.items())]
-        assert right, offers
-        return max(right, key=lambda offer: sum(map(bool, offer.headings.values())))
+        return max(right, key=lambda offer: sum(map(bool, offer.headings.values())), default=menus)
 
     def choose(question):
-        if ticks := getattr(question, "ticks", ()):
+        if ticks := question.ticks:
             return reduce(or_, (best([tick.on, tick.off]) for tick in ticks))
         return best([option.choices for option in question.options])
 
@@ -127,7 +129,6 @@ def check(kind, seed):
     columns += known_columns(rng, kind, first, second)
     for extra in rng.sample(sorted(UNRELATED), rng.randint(1, 3)):
         columns.insert(rng.randint(0, len(columns)), unrelated_column(rng, extra))
-    print(seed, [column.heading for column in columns])
     totals = Counter()
     for name, amount in read(build(rng, columns), clerk(columns), strict=True).amounts:
         totals[name] += amount.minutes / 60
@@ -135,7 +136,7 @@ def check(kind, seed):
         name: first[row] + second[row]
         for row, name in enumerate(NAMES)
         if not any(column.cells[row] in REJECTED for column in columns)
-    }
+    }, seed
 
 
 KINDS = ("list", "months", "activities", "in and out", "two pairs", "range", "product")

@@ -21,11 +21,12 @@ from services.volunteers.earlier_hours.operations.cells import (
 from services.volunteers.earlier_hours.operations.reading.headings import read_heading
 from services.volunteers.earlier_hours.operations.reading.plan import Plan, Slot, plan_of
 from services.volunteers.earlier_hours.operations.reading.spans import Span, sum_spans
+from shared.imports.choices import Choices
 from shared.imports.columns import CellMissing
 from shared.imports.dates import DayUnreadable
 from shared.imports.importer import ParsedRow, Part
 from shared.imports.periods import YearMissing
-from shared.imports.questions import Question, answer
+from shared.imports.questions import Option, Question, answer
 from shared.refusal import Invalid
 
 TOTAL_COLUMNS = ("recognised", "hours", "minutes", "total")
@@ -132,10 +133,22 @@ def _read_cells(row: ParsedRow) -> list[Amount]:
         parts = [total[0]._replace(minutes=own - balance)]
     for other in others:  # each part may have been rounded
         if all(abs(_sum(other) - sum_) > len(parts) for sum_ in (own, own + balance)):
-            raise TotalDiffers(field=other[0].column, hours=round(own / 60, 2))
+            raise _refuse_total(other[0].column, plan.headings.get(other[0].column, ""), own)
     if parts is served and total and _are_months_of_unknown_year(served, plan):
         parts = [total[0]._replace(minutes=own)]
     return balances + parts
+
+
+def _refuse_total(field: str, heading: str, minutes: int) -> Invalid:
+    """Refuse a total that differs, and offer to leave out a column that may count other things."""
+    question = Question(
+        f"total in {heading}",
+        f"“{heading}”与各列之和不符。它是时长的合计吗？如果是，请更正这些行。",
+        f"“{heading}” is not the sum of the hours. Should it be? If so, correct these rows.",
+        [Option("不是，不使用此列", "No, leave the column out", Choices({heading: ""}))],
+    )
+    error = TotalDiffers(field=field, hours=round(minutes / 60, 2))
+    return error.asking(question) if heading else error
 
 
 def _are_months_of_unknown_year(amounts: Sequence[Amount], plan: Plan) -> bool:
@@ -221,9 +234,8 @@ def _build_amounts(row: ParsedRow, when: When, plan: Plan) -> list[Amount]:
         days[plan.slots.get(part.heading.name, Slot()).when] += part.value
     if values["times"]:
         days[UNKNOWN] += values["times"]
-    if (values["start"] or values["end"]) and not (values["times"] and row.findings is None):
-        span = values["start"], values["end"]
-        days[UNKNOWN] += [span] * (span not in days[UNKNOWN])  # a range may restate it
+    if (values["start"] or values["end"]) and (plan.adds_pair or not days):
+        days[UNKNOWN].append((values["start"], values["end"]))
     column = next((name for name in ("times", "end") if name in row.present), "date")
     has_others = {"amounts", "service_counts", "credit", "honorary"} & {*row.present}
     if not (days or has_others) and values["date"] and values["date"].clock:
@@ -255,7 +267,7 @@ def _read_grid(row: ParsedRow, when: When, plan: Plan) -> list[Amount]:
         if own != UNKNOWN and not sums[0]:
             amounts[name] = _amount("subtotals", _within(own, when), minutes, row)
         elif all(abs(minutes - sum_) > len(covers[0]) for sum_ in sums):
-            raise TotalDiffers(field="subtotals", hours=round(sums[0] / 60, 2))
+            raise _refuse_total("subtotals", name, sums[0])
     return list(amounts.values())
 
 

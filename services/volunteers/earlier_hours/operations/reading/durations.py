@@ -32,7 +32,8 @@ _THIS_PERIOD = re.compile("[本今当][年月]|年度|全年")
 
 def settle_durations(layout: Layout, plan: Plan, meanings: Meanings) -> None:
     _apply_unit_column(layout)
-    _pair_times(layout, plan, meanings)
+    _drop_restated_times(layout, meanings)
+    pair_times(layout, plan, meanings)
     _drop_length_of_each(layout, meanings)
     hours = layout.headings_of("hours")
     if not (layout.headings_of("minutes") or all(map(is_in_minutes, hours))):
@@ -56,16 +57,24 @@ def settle_durations(layout: Layout, plan: Plan, meanings: Meanings) -> None:
         plan.is_cumulative = bool(CUMULATIVE.search(text)) and not _THIS_PERIOD.search(own.name)
 
 
-def _pair_times(layout: Layout, plan: Plan, meanings: Meanings) -> None:
-    """Pair the starts and ends from left to right. Their headings may date them."""
+def _drop_restated_times(layout: Layout, meanings: Meanings) -> None:
+    """Prefer 开始时间 to its synonyms, and leave out later columns that add nothing."""
+    for headings in map(layout.headings_of, SPAN_FIELDS):
+        own = [item for item in headings if item.label in ("开始时间", "结束时间", "Start", "End")]
+        texts = {tuple(layout.texts(item)) for item in headings if layout.sample(item)}
+        is_same = len(texts) < 2 and not any(meanings[item].is_dated for item in headings)
+        kept = [*filter(layout.sample, headings)][:1] if is_same else own
+        for heading in (item for item in headings if kept and item not in kept):
+            layout.assign(heading, "")
+
+
+def pair_times(layout: Layout, plan: Plan, meanings: Meanings) -> None:
+    """Pair the starts and ends from left to right. The headings of several may date them."""
     starts, ends, ranges = map(layout.headings_of, SPAN_FIELDS)
     plan.pairs = [(start.name, end.name) for start, end in zip(starts, ends, strict=False)]
-    for first, *others in filter(None, (starts, ends, ranges)):
-        dated = [item for item in (first, *others) if others and meanings[item].is_dated]
-        plan.slots |= {item.name: Slot(meanings[item].when) for item in dated}
-        copies = (not layout.sample(h) or layout.texts(h) == layout.texts(first) for h in others)
-        for heading in others if not dated and all(copies) else ():
-            layout.assign(heading, "")
+    plan.adds_pair = bool(ends) and all(map(layout.is_chosen, (*starts, *ends, *ranges)))
+    several = (item for group in (starts, ranges) if len(group) > 1 for item in group)
+    plan.slots |= {h.name: Slot(meanings[h].when) for h in several if meanings[h].is_dated}
 
 
 def _apply_unit_column(layout: Layout) -> None:

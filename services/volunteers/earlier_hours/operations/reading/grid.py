@@ -127,11 +127,10 @@ class GridFinder:
         if any(map(OTHER_MEASURE.search, heading.parts[-1:])):
             return False
         built = headings_of(layout, "end", "times", "service_counts", "service_length")
-        says_hours = TIME_WORD.search(heading.label)
-        if any(map(layout.is_chosen, built)) or (built and not (says_hours or meaning.is_balance)):
+        if any(map(layout.is_chosen, built)) and not meaning.is_balance:
             return False
-        is_period = meaning.is_dated and not meaning.when.day
-        if not (says_hours or is_period) and holds(layout, heading, _is_time_of_day):
+        says_hours = TIME_WORD.search(heading.label) or (meaning.is_dated and not meaning.when.day)
+        if not says_hours and holds(layout, heading, _is_time_of_day):
             return False
         is_year = meaning.when.year and meaning.when == When(meaning.when.year)
         return bool(is_year and not meaning.title) or holds_amounts(layout, heading)

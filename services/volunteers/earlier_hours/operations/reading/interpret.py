@@ -47,6 +47,7 @@ def _interpret_table(layout: Layout, plan: Plan, *, is_alone: bool) -> None:
         SourceFinder(layout, plan, grid.meanings).run()
     if layout.problem:
         return
+    plan.headings = {field: name for name, field in layout.fields.items()}
     naming.choose_volunteer(layout)
     dating.settle_captions(layout, plan, is_alone=is_alone)
     if not layout.questions:

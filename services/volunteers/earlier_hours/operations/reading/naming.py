@@ -36,7 +36,10 @@ _NAMES = re.compile(rf"{_NAME}(?:[、，,\s]+{_NAME})*")
 
 
 def name_people(layouts: Sequence[Layout]) -> None:
-    """Take the person of a sheet per person from its form lines, its title or its name."""
+    """Find the person of a table without 姓名: in a column, form lines, the title or the name."""
+    for layout in () if any(map(has_person, layouts)) else layouts:
+        for heading in filter(_says_volunteer, layout.headings_of("")):
+            layout.assign(heading, "name" * holds(layout, heading, _NAMES.fullmatch))
     listed = {
         text
         for layout in layouts

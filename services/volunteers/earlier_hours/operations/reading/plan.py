@@ -62,6 +62,10 @@ class Plan:
     """The other columns that a cell is merged across."""
     pairs: list[tuple[str, str]] = field(default_factory=list)
     """The columns of each start and end, if there are several."""
+    adds_pair: bool = False
+    """True if a start and end add to the time ranges beside them, and do not restate them."""
+    headings: dict[str, str] = field(default_factory=dict)
+    """A column of each field."""
     adds_minutes: bool = False
     """True if the column of minutes is a part of the duration, and not the same in other units."""
     compares_minutes: bool = False

@@ -4,12 +4,16 @@ import re
 from collections.abc import Iterator, Sequence
 from contextlib import suppress
 from dataclasses import replace
-from itertools import islice, pairwise, product
+from itertools import combinations, islice, pairwise, product
 
 from services.volunteers.earlier_hours.operations import cells
 from services.volunteers.earlier_hours.operations.columns import COLUMNS
 from services.volunteers.earlier_hours.operations.reading.amounts import read_own_amounts
-from services.volunteers.earlier_hours.operations.reading.headings import TIME_WORD
+from services.volunteers.earlier_hours.operations.reading.durations import pair_times
+from services.volunteers.earlier_hours.operations.reading.headings import (
+    TIME_WORD,
+    is_plain_duration,
+)
 from services.volunteers.earlier_hours.operations.reading.plan import Note, Plan
 from services.volunteers.earlier_hours.operations.reading.table import (
     DURATION_FIELDS,
@@ -57,9 +61,12 @@ class SourceFinder:
 
     def run(self) -> None:
         layout, fields = self._layout, set(self._used.values())
+        fields |= {*layout.choices.constants, *layout.stated}.intersection(_FIELDS)
         is_counted = "service_counts" in fields and "service_length" not in fields
         is_missing = fields <= {"start"} or fields == {"end"}
-        is_blank = not any(map(layout.sample, self._used)) and any(self._span_ways())
+        is_blank = {*map(bool, map(layout.sample, self._used))} == {False} and any(
+            self._span_ways()
+        )
         length = layout.answers.get(self._length_key, "")
         if (is_missing or is_counted) and cells.read_minutes(length):
             layout.stated["service_length"] = [Statement("", length)]
@@ -120,9 +127,9 @@ class SourceFinder:
         if any(slot.title for slot in self._plan.slots.values()) and "total" not in used.values():
             passed = [item for item in unused if item in self._numbers]  # 电话回访 is an activity
             ways += (used | {item: "amounts"} for item in passed[:_MAX_WAYS])
-        if not (self._plan.slots or any(TIME_WORD.search(item.label) for item in used)):
-            is_total = "total" in used.values()  # a bare 合计 may be the total of anything
-            others = self._built_ways() if is_total else self._span_ways()
+        if not any(TIME_WORD.search(item.label) and is_plain_duration(item) for item in used):
+            is_total = {*used.values()} == {"total"}  # a bare 合计 may be the total of anything
+            others = self._built_ways() if is_total else islice(self._span_ways(), _MAX_WAYS)
             ways += (way for way in others if not way.keys().isdisjoint(unused))
         if not ways or all(map(layout.is_chosen, used)):
             return
@@ -140,8 +147,9 @@ class SourceFinder:
         named = {item: field for item, field in self._used.items() if field in SPAN_FIELDS}
         if [*named.values()].count("start") == [*named.values()].count("end") > 1:
             yield named
-        if (clocks or ranges) and len(clocks) % 2 == 0:
-            yield {item: SPAN_FIELDS[at % 2] for at, item in enumerate(clocks)} | ranges
+        for paired in combinations(clocks, len(clocks) // 2 * 2):  # an odd one is something else
+            if way := {item: SPAN_FIELDS[at % 2] for at, item in enumerate(paired)} | ranges:
+                yield way
         yield from ({item: "times"} for item in ranges)
         pairs = [*pairwise(clocks)]
         yield from ({start: "start", end: "end"} for start, end in (*pairs[::2], *pairs[1::2]))
@@ -169,7 +177,7 @@ class SourceFinder:
         cleared = choose([*self._used, *layout.headings_of("subtotals")], "")
         options = [
             Option(
-                *_describe(layout, way, self._plan),
+                *_describe(layout, way, self._meanings),
                 cleared | Choices({h.name: way[h] for h in way}),
             )
             for index, way in enumerate(ways)
@@ -180,7 +188,7 @@ class SourceFinder:
         return Question(f"hours in {label([*self._used])}", zh, en, options)
 
 
-def _describe(layout: Layout, way: Way, plan: Plan) -> tuple[str, str]:
+def _describe(layout: Layout, way: Way, meanings: Meanings) -> tuple[str, str]:
     """Word a way with its fullest row, as in 服务次数 12 × 每次时长 2 → 24 小时."""
     line = max(layout.data[:SAMPLE_SIZE], key=lambda row: sum(bool(h.text_in(row)) for h in way))
     terms = [
@@ -195,7 +203,9 @@ def _describe(layout: Layout, way: Way, plan: Plan) -> tuple[str, str]:
     fields = {item.name: "name" for item in layout.headings_of("name")[:1]}
     fields |= {heading.name: field for heading, field in way.items()}
     below = [row for row in layout.below if row is line or row.number in layout.skipped]
-    trial = replace(layout, fields=fields, data=[line], below=below, merges=(), findings=plan)
+    trial = replace(layout, fields=fields, data=[line], below=below, merges=(), findings=Plan())
+    trial.choices |= Choices(fields)
+    pair_times(trial, trial.findings, meanings)
     with suppress(Invalid):
         for row in read_on_trial(trial, COLUMNS):
             hours = round(sum(amount.minutes for amount in read_own_amounts(row)) / 60, 2)
