@@ -17,7 +17,7 @@ from dataclasses import asdict
 from datetime import datetime
 from typing import Literal
 
-from pymongo import ASCENDING, DESCENDING, ReturnDocument
+from pymongo import ASCENDING, DESCENDING, InsertOne, ReturnDocument, UpdateOne
 from pymongo.client_session import ClientSession
 
 from shared.cases import indexes
@@ -143,6 +143,23 @@ class CaseStorage:
             session=self._session,
         )
         return saved or document
+
+    def load_with_events(self, ids: Sequence[str]) -> dict[str, Document]:
+        """Return documents by id, with their unpublished events."""
+        rows = self._cases.find({"_id": {"$in": [*ids]}}, session=self._session)
+        return {row["_id"]: row for row in rows}
+
+    def stored_history(self, ids: Sequence[str]) -> list[Document]:
+        query = {"$or": [*map(self._entries_of, ids)]}
+        return [*self._history.find(query, session=self._session)]
+
+    def write_in_bulk(
+        self, operations: Sequence[InsertOne[Document] | UpdateOne], history: Sequence[Document]
+    ) -> None:
+        if operations:
+            self._cases.bulk_write(operations, ordered=False, session=self._session)
+        if history:
+            self._history.insert_many(history, session=self._session)
 
     def clear_values(self, record: Record) -> Document:
         """Return the part of a record that is stored unencrypted."""

@@ -81,6 +81,47 @@ def test_a_coordinator_pastes_reviews_and_edits_a_plan(
         expect(page.locator(".plan-row:target")).to_contain_text("在各村举办")
 
 
+_SELECT = """(paragraph, words) => {
+    const text = paragraph.firstChild, start = text.data.lastIndexOf(words);
+    getSelection().setBaseAndExtent(text, start, text, start + words.length);
+}"""
+
+
+@pytest.mark.needs_script
+def test_selected_words_become_an_item_and_a_target_in_place(
+    browsers: Browsers, profile: BrowserProfile
+) -> None:
+    """The review is long enough to scroll, and to fill its menus only when they are used."""
+    lines = [f"{number}、走访困难家庭。" for number in range(1, 71)]
+    lines[30] = "31、宣传绿化村道。绿化村道12公里。"
+    with browsers.open_in_profile(profile, "coordinator") as page:
+        page.goto("/desk/plan/import")
+        page.locator("#f-text").fill("\n".join(["镇妇联2050年工作计划", *lines]))
+        page.get_by_role("button", name=profile.translate("读取并核对", "Read and review")).click()
+        month = page.locator("[name='items.0.first_month']")
+        month.focus()
+        month.select_option("4")
+        paragraph = page.locator(".plan-text", has_text="12公里")
+        paragraph.evaluate("text => text.scrollIntoView({block: 'start', behavior: 'instant'})")
+        top = paragraph.bounding_box()["y"]
+        paragraph.evaluate(_SELECT, "绿化村道")
+        page.get_by_role("button", name=profile.translate("设为工作事项", "Make an item")).click()
+        item = page.locator(".plan-item", has=page.locator("[name$=title][value='绿化村道']"))
+        expect(item.locator("#result")).to_be_focused()
+        assert paragraph.bounding_box()["y"] == pytest.approx(top, abs=2)
+        paragraph.evaluate(_SELECT, "12公里")
+        expect(page.locator("#selection")).to_be_visible()
+        for key in ("Tab", "Tab", "Enter"):
+            page.keyboard.press(key)
+        expect(item.locator("[name$='.amount']")).to_have_value("12")
+        item.locator(".proposed-target .plan-open").click()
+        expect(page.locator("#tools")).to_be_focused()
+        assert page_checks.layout(page) == []
+        page.locator("#tools").get_by_role("button", name="宣传绿化村道").click()
+        expect(page.locator("#item-30 [name$='.amount']")).to_have_value("12")
+        expect(month).to_have_value("4")
+
+
 @pytest.mark.needs_script
 def test_the_single_save_keeps_the_edits_of_two_sentences(
     browsers: Browsers, profile: BrowserProfile

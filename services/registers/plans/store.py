@@ -16,7 +16,8 @@ from pymongo.client_session import ClientSession
 
 from services.registers.case_forms.store.collections import TASKS
 from services.registers.plans.domain.document import Span, TextBlock, visible
-from services.registers.plans.domain.review import Draft, NoSuchDraft
+from services.registers.plans.domain.draft_text import add_positions
+from services.registers.plans.domain.review import Draft, NoSuchDraft, unrepaired
 from shared.context import command_key
 from shared.ids import id_from
 from shared.storage.expiry import ExpiryIndex
@@ -112,9 +113,13 @@ class Plans:
         self._plans.replace_one({"_id": plan["_id"]}, plan, upsert=True, session=session)
         keys = (key for block in visible(plan["blocks"]) for key in block["item_ids"])
         own = {name: plan.get(name) for name in ("organisation_id", "year", "end_year")}
+        stored = {
+            row["_id"]: row.get("line") for row in self._tasks.find(own, ["line"], session=session)
+        }
         if lines := [
-            UpdateOne({"_id": key, **own}, {"$set": {"line": line}})
+            UpdateOne({"_id": key}, {"$set": {"line": line}})
             for line, key in enumerate(keys)
+            if stored.get(key, line) != line
         ]:
             self._tasks.bulk_write(lines, session=session)
 
@@ -136,7 +141,9 @@ class Plans:
         query = {"organisation_id": organisation_id, **span._asdict(), "status": {"$ne": "void"}}
         return in_plan_order(self._tasks.find(query, {FIELD: 0}, session=session))
 
-    def count_items(self, organisation_id: str, year: int, session: ClientSession) -> int:
+    def count_items(
+        self, organisation_id: str, year: int, session: ClientSession | None = None
+    ) -> int:
         query = {"organisation_id": organisation_id, "year": year}
         return self._tasks.count_documents(query, session=session)
 
@@ -189,9 +196,20 @@ class Plans:
 
     def draft(self, key: str, session: ClientSession | None = None) -> Draft:
         """Return a draft. Raises NoSuchDraft."""
-        if stored := self._drafts.find_one({"_id": key}, session=session):
-            return cast(Draft, stored)
-        raise NoSuchDraft
+        if not (stored := self._drafts.find_one({"_id": key}, session=session)):
+            raise NoSuchDraft
+        draft = cast(Draft, {**unrepaired(len(stored["blocks"])), **stored})
+        if "revision" not in stored:
+            add_positions(draft)
+        return draft
+
+    def update_draft(self, draft: Draft) -> bool:
+        """Store a draft's next revision with the current command, unless another came first."""
+        if command := command_key.get():
+            draft["commands"] = [*draft["commands"], command][-_REMEMBERED_COMMANDS:]
+        previous = {"$in": [draft["revision"] - 1, None]}
+        query = {"_id": draft["_id"], "revision": previous, "is_saved": False}
+        return bool(self._drafts.replace_one(query, draft).matched_count)
 
     def add_draft(self, draft: Draft) -> None:
         """Store a draft, unless an earlier attempt of the same command has."""

@@ -27,6 +27,20 @@ def _characters(texts):
     return sorted("".join("".join(texts).split()))
 
 
+def _repair(county, coordinator, draft):
+    """Join two items and undo that, then split one."""
+    request = f"POST plans/drafts/{draft['draft_id']}/repairs"
+    first, second, *_ = draft["items"]
+    county.call(coordinator, request, action="join_items", item=second, to_item=first)
+    undone = county.call(coordinator, request, action="undo")
+    if any(undone[name] != draft[name] for name in ("blocks", "items", "targets")):
+        county.report(Violation("Not lost", "undoing a repair did not restore the review"))
+    block_id = next(row["block_id"] for row in draft["blocks"] if "挂牌" in row["text"])
+    return county.call(
+        coordinator, request, action="split_item", block_id=block_id, words="为100户"
+    )
+
+
 @feature.action(weight=3)
 def import_plan(county, turn):
     coordinator, organisation = pick_office(county, turn)
@@ -46,6 +60,8 @@ def import_plan(county, turn):
     years = {"year": year, "end_year": end_year}
     body = {"organisation_id": organisation.id, "text": "\n".join(lines), **years}
     draft = county.call(coordinator, "POST plans/drafts", **body)
+    if turn.chance("repaired", 0.5):
+        draft = _repair(county, coordinator, draft)
     decisions = {"replace": True, "whole_year": True, **years}
     if is_confirmed:
         decisions["items"] = {key: {"title": row["title"]} for key, row in draft["items"].items()}

@@ -1,7 +1,10 @@
 """The case type of the indicators that an office defines for itself and those below it."""
 
 import unicodedata
+from collections.abc import Mapping
 from dataclasses import dataclass, replace
+
+from pymongo.client_session import ClientSession
 
 from services.registers.case_forms.cases.options import ORGANISATION_FIELD, reopen_transition
 from services.registers.context import Context
@@ -116,17 +119,34 @@ def _check_name(change: CaseChange) -> None:
         for field in ("title", "english")
         if record.get(field) and (change.transition or record[field] != change.before.get(field))
     }
-    store.indicators.lock("names", change.session)
-    ids = _organisations_in_view([store.copies.path_of(record)], change.context)
-    taken = {
-        _comparable(name)
-        for other in (*INDICATORS.values(), *store.indicators.defined_by(ids, change.session))
-        if other.key != record["_id"] and not other.is_retired
-        for name in (other.zh, other.en)
-    }
+    taken = _lock_names(store.copies.path_of(record), change.context, change.session, record["_id"])
     for field, name in names.items():
         if _comparable(name) in taken:
             raise IndicatorNameTaken(field=field, name=name)
+
+
+def check_new_names(
+    names: Mapping[str, str], path: str, context: Context, session: ClientSession
+) -> None:
+    """Check the names, by field, of indicators defined together. Raises IndicatorNameTaken."""
+    taken = _lock_names(path, context, session)
+    for field, name in names.items():
+        if _comparable(name) in taken:
+            raise IndicatorNameTaken(field=field, name=name)
+        taken.add(_comparable(name))
+
+
+def _lock_names(path: str, context: Context, session: ClientSession, own_id: str = "") -> set[str]:
+    """Return the names that other indicators have, which then hold until the transaction ends."""
+    indicators = context.store.indicators
+    indicators.lock("names", session)
+    ids = _organisations_in_view([path], context)
+    return {
+        _comparable(name)
+        for other in (*INDICATORS.values(), *indicators.defined_by(ids, session))
+        if other.key != own_id and not other.is_retired
+        for name in (other.zh, other.en)
+    }
 
 
 def _check_parts(change: CaseChange) -> None:

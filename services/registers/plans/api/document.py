@@ -10,9 +10,11 @@ from services.registers.documents.views.downloads import MIME_TYPES, download
 from services.registers.plans.api import schemas
 from services.registers.plans.api.schemas import PlanArgs, PlanDraft, PlanText
 from services.registers.plans.cases.document import BlockChange, ItemChoice, PlanEditor
-from services.registers.plans.cases.review import load_draft, read_plan, save_review
+from services.registers.plans.cases.review import load_draft, read_plan, repair_draft
+from services.registers.plans.cases.saving import save_review
 from services.registers.plans.domain.document import Span, visible
-from services.registers.plans.domain.review import Decisions, Draft
+from services.registers.plans.domain.repairs import Repair
+from services.registers.plans.domain.review import Decisions, Draft, chosen
 from services.registers.plans.views.document import Plan, plan_as_docx
 from services.registers.replicas.views import resolve_organisation
 from shared.json_types import JsonDict
@@ -54,7 +56,12 @@ def _text(plan: Plan) -> JsonDict:
 
 
 def _draft(draft: Draft) -> JsonDict:
-    return {**draft, "notes": [en if language() == "en" else zh for zh, en in draft["notes"]]}
+    return {
+        **chosen(draft),
+        "similar_block_ids": [*draft["similar"]],
+        "can_undo": bool(draft["undo"]),
+        "notes": [en if language() == "en" else zh for zh, en in draft["notes"]],
+    }
 
 
 def drafts_blueprint(context: Context) -> Blueprint:
@@ -83,6 +90,14 @@ def drafts_blueprint(context: Context) -> Blueprint:
     def get_draft(draft_id: str) -> JsonDict:
         """Get a plan that awaits its review."""
         return _draft(load_draft(draft_id, by=current(), context=context)[0])
+
+    @routes.post("/<string:draft_id>/repairs")
+    @allow("organiser")
+    @routes.arguments(schemas.PlanRepair())
+    @routes.response(200, PlanDraft())
+    def post_repair(body: Repair, draft_id: str) -> JsonDict:
+        """Correct what was read: add, move, join or split proposals, or choose the plan's part."""
+        return _draft(repair_draft(draft_id, body, by=current(), context=context)[0])
 
     @routes.post("/<string:draft_id>/save")
     @allow("organiser")

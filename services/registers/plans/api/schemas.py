@@ -2,11 +2,12 @@
 
 from typing import Any
 
-from marshmallow import Schema, fields, validate
+from marshmallow import Schema, ValidationError, fields, validate, validates_schema
 
 from services.registers.figures.domain.indicators import MAX_VALUE
 from services.registers.plans.domain.document import STYLES
 from services.registers.plans.domain.outline import MAX_BLOCKS, MAX_CHARACTERS
+from services.registers.plans.domain.repairs import ARGUMENTS
 from services.registers.plans.domain.review import MAX_PROPOSALS
 from services.registers.plans.domain.targets import MAX_INDICATOR_TARGETS
 from shared.cases.schemas import CaseUpload
@@ -15,6 +16,7 @@ from shared.web.schemas import Id, Input, PastedText, Prose, QueryNumber, Text, 
 
 NEW_INDICATOR_KINDS = ("amount", "running", "stock")
 _END_YEAR = {"description": "The last year of a plan of several years."}
+_REVISION = {"description": "The draft's revision. If it has changed, the request is refused."}
 
 
 def _year(**options: Any) -> WholeNumber:
@@ -90,9 +92,47 @@ class PlanDecisions(Input):
         load_default=False,
         metadata={"description": "Items without months start in January and end in December."},
     )
+    only_part = YesNo(
+        load_default=False,
+        metadata={"description": "Leave out the text before the plan's start and after its end."},
+    )
+    revision = WholeNumber(min=0, max=10**9, load_default=None, metadata=_REVISION)
     styles = _by_key(_style(), MAX_BLOCKS, "Corrected styles by block id.")
     items = _by_key(fields.Nested(ConfirmedPlanItem()), MAX_PROPOSALS, "By proposal key.")
     targets = _by_key(fields.Nested(ConfirmedPlanTarget()), MAX_PROPOSALS, "By proposal key.")
+
+
+class PlanRepair(Input):
+    """A change to a draft's proposals or styles. It never changes the text.
+
+    - ``add_item``, ``add_target``, ``split_item``: at the ``words`` that begin in ``block_id``
+    - ``join_items``: ``item`` becomes part of ``to_item``
+    - ``move_target``: ``target`` goes to ``to_item``; ``detach_target``: it goes to a new item
+    - ``restyle``: ``block_id`` gets ``style``; ``restyle_similar``: so do ``similar_block_ids``
+    - ``start_here``, ``end_here``: the plan's first or last block is ``block_id``
+    - ``choose_part``: the plan is ``part``, an index into ``parts``; ``choose_all``: the whole text
+    - ``undo``: take back the latest repair
+    """
+
+    action = fields.String(required=True, validate=validate.OneOf(ARGUMENTS))
+    revision = WholeNumber(min=0, max=10**9, metadata=_REVISION)
+    block_id = Id()
+    words = PastedText(min=1, max=2 * MAX_CHARACTERS)
+    occurrence = WholeNumber(
+        min=1,
+        max=MAX_CHARACTERS,
+        metadata={"description": "Counted from 1. Needed if the block repeats the words."},
+    )
+    item = Text(max=24)
+    to_item = Text(max=24)
+    target = Text(max=24)
+    style = _style()
+    part = WholeNumber(min=0, max=MAX_BLOCKS)
+
+    @validates_schema
+    def require_arguments(self, repair: dict[str, Any], **_: Any) -> None:
+        if missing := [name for name in ARGUMENTS[repair["action"]] if name not in repair]:
+            raise ValidationError({name: ["Missing data for required field."] for name in missing})
 
 
 class NewPlanBlock(Input):
@@ -196,6 +236,15 @@ class ProposedPlanTarget(Schema):
     measure = fields.String(required=True)
 
 
+class PlanPart(Schema):
+    """A part of a text that holds more than one plan, or a "review" or "notice" beside its plan."""
+
+    kind = fields.String(required=True)
+    title = fields.String(required=True)
+    first = fields.Integer(required=True, metadata={"description": "An index into the blocks."})
+    last = fields.Integer(required=True)
+
+
 class PlanDraft(PlanText):
     """A plan as it was understood. It is kept for a week."""
 
@@ -208,3 +257,16 @@ class PlanDraft(PlanText):
     targets = fields.Dict(fields.String(), fields.Nested(ProposedPlanTarget()), required=True)
     notes = fields.List(fields.String(), required=True)
     is_saved = fields.Boolean(required=True)
+    revision = fields.Integer(required=True)
+    parts = fields.List(fields.Nested(PlanPart()), required=True)
+    first = fields.Integer(
+        required=True,
+        metadata={"description": "Proposals come from the blocks at the indexes first to last."},
+    )
+    last = fields.Integer(required=True)
+    similar_block_ids = fields.List(
+        fields.String(),
+        required=True,
+        metadata={"description": "The blocks like the one that was just restyled."},
+    )
+    can_undo = fields.Boolean(required=True)

@@ -1,5 +1,7 @@
 """Copy last year's plan."""
 
+from functools import partial
+
 from pymongo.client_session import ClientSession
 
 from services.registers.context import Context
@@ -14,8 +16,9 @@ from shared.cases import (
     CaseView,
     Record,
 )
+from shared.cases.batches import BatchOutdatedError, CaseBatch, retry_outdated
 from shared.security.auth import Identity
-from shared.storage.mongo import Document
+from shared.storage.mongo import Document, one_snapshot
 from shared.storage.repeats import is_retry
 
 
@@ -30,53 +33,62 @@ def copy_plan(organisation_id: str, year: int, *, by: Identity, context: Context
     home = context.store.copies.known_organisation(organisation_id)
     by.must_reach("coordinator", home["path"])
 
-    def write(session: ClientSession) -> list[CaseView]:
-        tasks = CaseRepository(TASKS, context, session)
-        items = context.store.cases.plan(organisation_id, year - 1, session)
-        keys = {copy_id(item["_id"]): item for item in items}
-        existing = {row["_id"]: row for row in tasks.find_by_ids([*keys], by=by)}
-        plan = context.store.plans.get(home, Span(year), session)
-        replayed = [row for row in existing.values() if is_retry(row)]
-        if replayed or is_retry(plan):
-            return replayed
-        long_term = context.store.plans.long_term_items(organisation_id, year, session)
-        planned = context.store.cases.plan(organisation_id, year, session)
-        assigned = {item["above"][0] for item in planned if item.get("above")}
-        entered = {item["title"] for item in planned if item["_id"] not in keys}
-        new = {}
-        for key, item in keys.items():
-            if item["title"] in entered and not _is_linked(item, context):
-                continue
-            links = context.store.cases.links_within(item.get("above", ()), home["path"])
-            above = [*map(copy_id, links)]
-            if key not in existing and assigned.isdisjoint(above[:1]):
-                kept = {"above": above, "position": position_of(item)}
-                if any(row["_id"] == item.get("part_of") for row in long_term):
-                    kept["part_of"] = item["part_of"]
-                new[key] = {**field_values(item, context), **kept, "year": year}
-        text = context.store.plans.get(home, Span(year - 1), session)["blocks"]
-        copies_text = has_text(text) and not has_text(plan["blocks"])
-        if not (new or copies_text):
-            raise NothingToCopy(year=year - 1)
-        copies = [
-            tasks.create(
-                values,
-                by=by,
-                case_id=key,
-                check_people=False,
-            )
-            for key, values in new.items()
-        ]
-        if copies_text:
-            successors = _successors(
-                items, context.store.cases.plan(organisation_id, year, session)
-            )
-            plan["blocks"] = copied_text(text, year, successors)
-            context.store.plans.save(plan, session)
-        return copies
+    return retry_outdated(lambda: _copy(home, year, by, context))
 
-    created: list[CaseView] = context.store.transaction(write)
-    return created
+
+def _copy(home: Document, year: int, by: Identity, context: Context) -> list[CaseView]:
+    store, tasks = context.store, CaseRepository(TASKS, context)
+    with one_snapshot(store.database):
+        items, planned = (store.cases.plan(home["_id"], at) for at in (year - 1, year))
+        earlier, plan = (store.plans.get(home, Span(at)) for at in (year - 1, year))
+        existing = tasks.find_by_ids([copy_id(item["_id"]) for item in items], by=by)
+    if (replayed := [*filter(is_retry, existing)]) or is_retry(plan):
+        return replayed
+    new = _copies(items, planned, home, year, context)
+    for copy in existing:
+        new.pop(copy["_id"], None)
+    copies_text = has_text(earlier["blocks"]) and not has_text(plan["blocks"])
+    if not (new or copies_text):
+        raise NothingToCopy(year=year - 1)
+    create = partial(CaseRepository.create, by=by, check_people=False)
+    writes = {key: partial(create, values=values, case_id=key) for key, values in new.items()}
+    batch = CaseBatch(TASKS, context, writes)
+
+    def commit(session: ClientSession) -> None:
+        latest = store.plans.get(home, Span(year), session)
+        is_moved = store.copies.known_organisation(home["_id"])["path"] != home["path"]
+        if is_moved or latest != plan or store.cases.plan(home["_id"], year, session) != planned:
+            raise BatchOutdatedError
+        batch.commit(session)
+        if copies_text:
+            successors = _successors(items, store.cases.plan(home["_id"], year, session))
+            latest["blocks"] = copied_text(earlier["blocks"], year, successors)
+            store.plans.save(latest, session)
+
+    store.transaction(commit)
+    return tasks.find_by_ids([*new], by=by)
+
+
+def _copies(
+    items: list[Document], planned: list[Document], home: Document, year: int, context: Context
+) -> dict[str, Document]:
+    """Return the values of the items' copies by id, without those that the year has otherwise."""
+    keys = {copy_id(item["_id"]): item for item in items}
+    long_term = context.store.plans.long_term_items(home["_id"], year)
+    assigned = {item["above"][0] for item in planned if item.get("above")}
+    entered = {item["title"] for item in planned if item["_id"] not in keys}
+    copies = {}
+    for key, item in keys.items():
+        if item["title"] in entered and not _is_linked(item, context):
+            continue
+        links = context.store.cases.links_within(item.get("above", ()), home["path"])
+        above = [*map(copy_id, links)]
+        if assigned.isdisjoint(above[:1]):
+            kept = {"above": above, "position": position_of(item)}
+            if any(row["_id"] == item.get("part_of") for row in long_term):
+                kept["part_of"] = item["part_of"]
+            copies[key] = {**field_values(item, context), **kept, "year": year}
+    return copies
 
 
 def _successors(originals: list[Document], planned: list[Document]) -> dict[str, str]:

@@ -1,14 +1,13 @@
 """Edit a plan's text. Each command changes single blocks of the latest version."""
 
-from collections.abc import Callable, Iterator
+from collections.abc import Callable
 from dataclasses import dataclass
-from itertools import count
 from typing import TypedDict
 
 from pymongo.client_session import ClientSession
 
 from services.registers.context import Context
-from services.registers.plans.cases.items import create_item
+from services.registers.plans.cases.items import TASKS, new_item_values
 from services.registers.plans.domain import document
 from services.registers.plans.domain.document import (
     ITEM,
@@ -16,12 +15,14 @@ from services.registers.plans.domain.document import (
     Span,
     TableShapeWrong,
     TextBlock,
+    block_ids,
     index_of,
 )
 from services.registers.plans.domain.targets import ItemNotInPlan
 from services.registers.plans.store import StoredPlan
+from shared.cases import CaseRepository
 from shared.cases.refusals import FieldMissing
-from shared.ids import command_id, id_from
+from shared.ids import command_id
 from shared.security.auth import Identity
 from shared.storage.mongo import Document
 from shared.storage.repeats import is_retry
@@ -137,7 +138,9 @@ class PlanEditor:
                 raise FieldMissing(field="text")
             if not choice.get("task_id"):
                 values = {**self._new_item(choice), "chapter": document.chapter_at(blocks, index)}
-                create_item(item_id, values, self.home, self.span, self.by, self.context, session)
+                CaseRepository(TASKS, self.context, session).create(
+                    new_item_values(values, self.home, self.span), by=self.by, case_id=item_id
+                )
             elif item_id not in {item["_id"] for item in self._items(session)}:
                 raise ItemNotInPlan(field="task_id")
             for block in blocks:
@@ -180,11 +183,6 @@ class PlanEditor:
                 plans.save(plan, session)
 
         self.context.store.transaction(write)
-
-
-def block_ids(command: str) -> Iterator[str]:
-    """Yield the ids of the blocks that a command creates."""
-    return (id_from("block", command, str(number)) for number in count())
 
 
 def _apply(block: TextBlock, values: BlockChange) -> None:

@@ -1,7 +1,5 @@
 """The case type of plan items (工作事项)."""
 
-from pymongo.client_session import ClientSession
-
 from services.registers.case_forms.cases.options import (
     OFFICE_RECORD,
     ORGANISATION_FIELD,
@@ -22,7 +20,6 @@ from services.registers.plans.views.progress import item_events
 from shared.cases import (
     CaseChange,
     CaseField,
-    CaseRepository,
     CaseType,
     Cell,
     DetailRow,
@@ -35,13 +32,16 @@ from shared.cases import (
 )
 from shared.cases.changes import Hook
 from shared.pages import t
-from shared.security.auth import Identity
 from shared.storage.mongo import Document
 from shared.web import current
 from shared.web.problems import language
 
 ITEM_LISTENERS: list[Hook] = []
-"""Higher features' steps in the transaction that saves a plan item."""
+"""Higher features' steps in the transaction that saves a plan item.
+
+Importing or copying a plan only rehearses them (shared/cases/batches.py), so they may write only
+when an item's status changes.
+"""
 
 
 def _on_save(change: CaseChange) -> None:
@@ -243,21 +243,13 @@ TASKS = CaseType(
 )
 
 
-def create_item(
-    key: str,
-    values: Document,
-    home: Document,
-    span: Span,
-    by: Identity,
-    context: Context,
-    session: ClientSession,
-) -> None:
-    """Add an item to a plan. A long-term item lasts for the whole of the plan's years."""
+def new_item_values(values: Document, home: Document, span: Span) -> Document:
+    """Complete a new item's values. A long-term item lasts for the whole of the plan's years."""
     blanks = {field.stored_name: field.blank for field in TASKS.input_fields}
     values = blanks | values | {"organisation_id": home["_id"], "year": span.year}
     if span.end_year:
         values |= {"end_year": span.end_year, "first_month": 1, "last_month": 12}
-    CaseRepository(TASKS, context, session).create(values, by=by, case_id=key)
+    return values
 
 
 def field_values(item: Record, context: Context) -> Document:

@@ -1,11 +1,13 @@
 """The text of a plan: its blocks in order, the items beside them, and the rules for editing it."""
 
+import itertools
 import re
-from collections.abc import Callable, Iterable, Mapping, Sequence
+from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from typing import Any, NamedTuple, TypedDict
 
 from services.registers.plans.domain import chapter_sort_key
 from services.registers.plans.domain.outline import MAX_BLOCKS, MAX_CHARACTERS
+from shared.ids import id_from
 from shared.refusal import Conflict, Invalid, NotFound
 
 MAX_YEARS = 10
@@ -133,6 +135,11 @@ class TextBlock(TypedDict):
     is_removed: bool
 
 
+def block_ids(command: str) -> Iterator[str]:
+    """Yield the ids of the blocks that a command creates."""
+    return (id_from("block", command, str(number)) for number in itertools.count())
+
+
 def new_block(key: str, kind: str, text: str = "", item_ids: Iterable[str] = ()) -> TextBlock:
     return TextBlock(
         id=key,
@@ -153,6 +160,11 @@ def full_text(block: TextBlock) -> str:
         return "\n".join("\t".join(cell["text"] for cell in row) for row in block["rows"])
     marker, text = block["marker"], block["text"]
     return (f"{marker} " if text and _OPEN_MARKER.search(marker) else spaced(marker, text)) + text
+
+
+def compact(text: str) -> str:
+    """Return a text without its white space."""
+    return "".join(text.split())
 
 
 def spaced(before: str, after: str) -> str:

@@ -1,39 +1,31 @@
 """A plan under review: the proposals read from its text, and a coordinator's decisions on them."""
 
 import re
-from collections import Counter
 from collections.abc import Iterable, Mapping, Sequence
 from datetime import datetime
-from typing import Any, NotRequired, TypedDict
+from typing import Any, NotRequired, TypedDict, cast
 
 from services.registers.plans.domain.document import (
     Span,
     TableCell,
     TextBlock,
+    compact,
     full_text,
     new_block,
     visible,
 )
-from services.registers.plans.domain.measures import (
-    Measure,
-    Wording,
-    match_measure,
-    new_kind,
-    new_name,
-)
 from services.registers.plans.domain.outline import (
     MAX_TITLE_LENGTH,
     Block,
-    ItemProposal,
-    Outline,
-    TargetProposal,
+    BlockKind,
+    Cell,
+    Months,
 )
+from services.registers.plans.domain.parts import Part
 from shared.refusal import Conflict, Invalid, NotFound
 
 MAX_PROPOSALS = 500
 """The most items, and the most targets, of one review. Its form must fit into one request."""
-_PER_UNIT = re.compile("每(?!年)|各")
-_CHANGES = {"增长", "提高", "下降", "降低"}
 _CLAUSE_END = re.compile(r"[，。；：！？\n]|[,.;:] ")
 
 
@@ -49,6 +41,20 @@ class DraftSaved(Conflict):
 
     zh = "这份计划已经保存，请在计划页面上修改。"
     en = "This plan has already been saved. Edit it on its page."
+
+
+class DraftChanged(Conflict):
+    """Raised when a review was repaired after the caller last saw it."""
+
+    zh = "这份计划刚被同事或在另一个窗口调整过，请核对后再操作一次。"
+    en = "This review was just changed by a colleague or in another window. Check it and try again."
+
+
+class PartNotChosen(Invalid):
+    """Raised when the page's question about several plans is unanswered."""
+
+    zh = "文中有几份计划，请先选定一份，或选“全文”。"
+    en = "The text holds several plans. Choose one, or the whole text."
 
 
 class PlanHasText(Conflict):
@@ -89,6 +95,8 @@ class ProposedItem(TypedDict):
     title: str
     first_month: int | None
     last_month: int | None
+    position: int  # where its words begin; see draft_text.py
+    is_added: bool  # by a repair
 
 
 class ProposedTarget(TypedDict):
@@ -107,9 +115,42 @@ class ProposedTarget(TypedDict):
     measure: str
     new_kind: str
     yearly_amount: float | None
+    position: int  # of its quantity, which has ``length`` characters
+    length: int
 
 
-class Draft(TypedDict):
+class EntryChange(TypedDict):
+    """A field of the page that a repair filled in. None stands for its proposed value."""
+
+    name: str
+    before: str | None
+    after: str | None
+
+
+class UndoStep(TypedDict):
+    """The place of a repair, and the values that it replaced: None for a proposal that it added."""
+
+    block_id: str
+    earlier: dict[str, dict[str, Any]]
+    entries: list[EntryChange]
+
+
+class RepairState(TypedDict):
+    """The progress of a review. Proposals outside the blocks ``first`` to ``last`` lie dormant."""
+
+    parts: list[Part]
+    first: int
+    last: int
+    is_part_chosen: bool  # False while the text holds several plans and nobody has picked one
+    read: list[int]  # the blocks that have had proposals, and are not read again
+    next_key: int
+    revision: int
+    undo: list[UndoStep]
+    similar: dict[str, str]  # the style on offer for the blocks like the one just changed
+    entries: list[list[str]]  # names and values that were typed into the page before a repair
+
+
+class Draft(RepairState):
     """A plan that was read and awaits its review."""
 
     _id: str
@@ -153,6 +194,8 @@ class Decisions(TypedDict):
     end_year: int | None
     replace: bool
     whole_year: bool
+    only_part: bool
+    revision: int | None
     styles: dict[str, str]
     items: dict[str, ConfirmedItem]
     targets: dict[str, ConfirmedTarget]
@@ -169,90 +212,65 @@ def stored_block(key: str, block: Block) -> TextBlock:
     return stored
 
 
+def outline_block(block: TextBlock) -> Block:
+    rows = tuple(tuple(Cell(**cell) for cell in row) for row in block["rows"])
+    kind = cast(BlockKind, block["kind"])
+    return Block(kind, block["text"], block["marker"], block["level"], block["is_run_in"], rows)
+
+
 def short_title(text: str) -> str:
     """Return the first clause of a text, as the starting point for an item's title."""
     return _CLAUSE_END.split(text.strip(), maxsplit=1)[0][:MAX_TITLE_LENGTH] or text[:1]
 
 
-def proposals(
-    outline: Outline, block_ids: Sequence[str], span: Span | None, indicators: Sequence[Measure]
-) -> tuple[dict[str, ProposedItem], dict[str, ProposedTarget]]:
-    """Return an outline's items and targets by key. A target outside any item brings its own.
+def stated_months(months: Months | None, span: Span | None) -> tuple[int | None, int | None]:
+    """Return the first and last month, as far as they lie in the plan's first year."""
+    if not months or months.year not in (None, span and span.year):
+        return None, None
+    return months.first, None if months.ends_next_year else months.last
 
-    ``span`` is None if the plan states no years.
-    """
-    items = {
-        str(index): _proposed_item(item, block_ids, span)
-        for index, item in enumerate(outline.items[:MAX_PROPOSALS])
+
+def unrepaired(block_count: int) -> RepairState:
+    return RepairState(
+        parts=[],
+        first=0,
+        last=block_count - 1,
+        is_part_chosen=True,
+        read=[],
+        next_key=0,
+        revision=0,
+        undo=[],
+        similar={},
+        entries=[],
+    )
+
+
+def check_open(draft: Draft, revision: int | None) -> None:
+    """Require an unsaved draft, at the given revision if any. Raises DraftSaved, DraftChanged."""
+    if draft["is_saved"]:
+        raise DraftSaved
+    if revision not in (None, draft["revision"]):
+        raise DraftChanged
+
+
+def chosen_blocks(draft: Draft) -> list[TextBlock]:
+    return draft["blocks"][draft["first"] : draft["last"] + 1]
+
+
+def chosen(draft: Draft) -> Draft:
+    """Return the draft with only the proposals of its chosen range, in the order of the text."""
+    lengths = [len(compact(full_text(block))) for block in draft["blocks"]]
+    inside = range(sum(lengths[: draft["first"]]), sum(lengths[: draft["last"] + 1]))
+    items = sorted(draft["items"].items(), key=lambda row: (row[1]["position"], int(row[0])))
+    targets = sorted(draft["targets"].items(), key=lambda row: (row[1]["position"], int(row[0])))
+    view = draft.copy()
+    view["items"] = {key: item for key, item in items if item["position"] in inside}
+    view["targets"] = {
+        key: target
+        for key, target in targets
+        if target["position"] in inside and target["item"] in view["items"]
     }
-    targets: dict[str, ProposedTarget] = {}
-    taken, clauses = set(), Counter(target.source for target in outline.targets)
-    for index, target in enumerate(outline.targets[:MAX_PROPOSALS]):
-        item_key = str(target.item)
-        if target.item is None and len(items) < MAX_PROPOSALS:
-            item_key = str(len(outline.items) + index)
-            own = ItemProposal(short_title(target.source.words), target.source, target.source.block)
-            items[item_key] = _proposed_item(own, block_ids, span)
-        if item_key in items:
-            at, start, words, _ = target.source
-            sentence = outline.blocks[at].text[max(start - 80, 0) : start].rpartition("。")[2]
-            is_named = clauses[target.source] == 1 and target.subject in words
-            own_words = words if is_named else target.subject
-            measure = match_measure(target, Wording(own_words, sentence + words), indicators)
-            proposed = _proposed_target(target, item_key, span, measure)
-            if not is_named:
-                proposed["words"] = _own_words(target)
-            if (item_key, proposed["measure"]) in taken:  # it may be a part of the first
-                proposed["measure"] = ""
-            taken.add((item_key, proposed["measure"]))
-            targets[str(index)] = proposed
-    return items, targets
-
-
-def _own_words(target: TargetProposal) -> str:
-    """Name a target whose clause states other targets too, or does not say what is counted."""
-    if not target.unit:  # an English quantity includes its noun
-        return target.quantity
-    qualifiers = "".join(word for word in target.qualifiers if word not in target.quantity)
-    return f"{target.subject} {qualifiers}{target.quantity}".strip()
-
-
-def _proposed_item(item: ItemProposal, block_ids: Sequence[str], span: Span | None) -> ProposedItem:
-    years = (None, span and span.year)
-    months = item.months if item.months and item.months.year in years else None
-    return ProposedItem(
-        block=block_ids[item.source.block],
-        title=item.title,
-        first_month=months.first if months else None,
-        last_month=months.last if months and not months.ends_next_year else None,
-    )
-
-
-def _proposed_target(
-    target: TargetProposal, item_key: str, span: Span | None, measure: Measure | None
-) -> ProposedTarget:
-    amount, unit = target.amount, target.unit
-    kind = "" if measure else new_kind(target)
-    is_other_period = target.by_year not in (None, span and span.years[-1])
-    is_share = any(map(_PER_UNIT.match, target.qualifiers))
-    is_growth = unit in ("%", "个百分点") and not _CHANGES.isdisjoint(target.qualifiers)
-    is_partial = is_share or is_other_period or (target.is_yearly and not span)
-    if target.bound == "at_most" or is_growth or is_partial:
-        measure, kind = None, ""
-    if measure and (measure.unit, unit) == ("万元", "元"):
-        amount, unit = amount / 10_000, measure.unit
-    adds_up = measure.adds_up if measure else kind == "amount"
-    years = len(span.years) if span and target.is_yearly and adds_up else 1
-    return ProposedTarget(
-        item=item_key,
-        words=target.source.words,
-        subject=new_name(target),
-        unit=unit,
-        amount=float(amount * years),
-        measure=measure.key if measure else "",
-        new_kind=kind,
-        yearly_amount=float(amount) if years > 1 else None,
-    )
+    return view
 
 
 def match_existing(

@@ -1,22 +1,26 @@
 """The pages that take a plan's text or Word file, and review what was understood."""
 
 from collections import defaultdict
-from collections.abc import Mapping
-from typing import Any, NamedTuple
+from collections.abc import Mapping, Sequence
+from functools import partial
+from typing import NamedTuple
+from urllib.parse import parse_qsl
 
 from flask import Response, make_response, redirect, request
-from marshmallow import Schema, ValidationError
-from werkzeug.datastructures import MultiDict
+from marshmallow import ValidationError
+from werkzeug.datastructures import ImmutableMultiDict, MultiDict
 
 from services.registers.context import Context
 from services.registers.figures.cases.indicators import label_indicators
-from services.registers.figures.domain.indicators import KINDS, Indicator, parse_value
+from services.registers.figures.domain.indicators import KINDS
 from services.registers.plans.api import schemas
-from services.registers.plans.cases.review import load_draft, read_plan, save_review
+from services.registers.plans.cases.review import load_draft, read_plan, repair_draft
+from services.registers.plans.cases.saving import save_review
 from services.registers.plans.domain import TARGETS, document, review
-from services.registers.plans.domain.document import Span
+from services.registers.plans.domain.document import Span, TextBlock
 from services.registers.plans.domain.outline import MAX_CHARACTERS
-from services.registers.plans.domain.review import Decisions, Draft, ProposedItem, ProposedTarget
+from services.registers.plans.domain.review import Draft, ProposedItem, ProposedTarget
+from services.registers.plans.pages import review_form, review_tools
 from services.registers.plans.pages.document import HREF
 from services.registers.plans.pages.rows import (
     Line,
@@ -27,16 +31,22 @@ from services.registers.plans.views.document import month_options, plan_url
 from services.registers.plans.views.measures import usable_measures
 from services.registers.replicas.pages import selected_organisation
 from services.registers.replicas.views import resolve_organisation
-from shared.pages import Form, Pages, done, show, t
+from shared.pages import Form, Pages, done, fragment, show, t
 from shared.pages.form_data import form_to_json
 from shared.pages.notices import Undo
-from shared.refusal import Invalid
 from shared.storage.mongo import Document
 from shared.web import allow, current
-from shared.web.problems import language
 
-_NEW = "new"
-"""The choice of measure that defines an indicator."""
+_MAX_FULL_MENUS = 60
+"""With more proposals, each menu holds only its chosen option until it is used."""
+
+
+class Message(NamedTuple):
+    """The result of a repair. It stands at ``subject``, such as "item-3", or with the questions."""
+
+    text: str
+    subject: str = ""
+    is_problem: bool = False
 
 
 class ReviewItem(NamedTuple):
@@ -54,9 +64,9 @@ class ReviewItem(NamedTuple):
 
 
 class ReviewPassage(NamedTuple):
-    """Lines, each with its position in the draft, and the proposals beside them."""
+    """Lines and the proposals beside them."""
 
-    lines: list[tuple[int, Line]]
+    lines: list[Line]
     proposals: list[ReviewItem]
 
 
@@ -105,138 +115,84 @@ def _import_page(context: Context) -> Response:
 
 
 def _review_page(context: Context, key: str) -> Response:
-    by = current()
-    draft, home = load_draft(key, by=by, context=context)
-    form = Form(_proposed_values(draft))
-
-    def save() -> Response:
-        decisions = _decisions(form, draft, usable_measures(home, context))
-        url = plan_url(home["_id"], Span.of(decisions))
-        if not save_review(key, decisions, by=by, context=context):
-            return done(url, "计划已保存。", "Plan saved.")
-        zh, en = (
-            "已替换正文，原有工作事项和进展不变。",
-            "Text replaced. Items and progress were kept.",
-        )
-        return done(url, zh, en, undo=Undo(url, {"earlier": "1"}))
-
-    if form.sent and "tick_all" in request.form:
-        form.submitted = request.form.copy()
-        for name in _tick_names(draft):
-            form.submitted[name] = "on"
-    elif form.sent and form.attempt(save):
+    draft, home = load_draft(key, by=current(), context=context)
+    form, data, message = Form(), request.form, None
+    is_saving = form.sent and not data.keys() & {"tick_all", "open"}
+    if "repair" in data:
+        message = _repair(form, draft, context)
+        data = data if message.is_problem else ImmutableMultiDict()  # now stored in the draft
+    elif is_saving and form.attempt(lambda: _save(form, draft, home, context)):
         response: Response = form.result
         return response
+    if message or form.status != 200:
+        draft = context.store.plans.draft(key)
     if draft["is_saved"]:
         url = plan_url(home["_id"], Span.of(draft))
         return done(url, review.DraftSaved.zh, review.DraftSaved.en, is_refusal=True)
-    return _show_review(form, draft, home, context)
+    draft = review.chosen(draft)
+    proposed = review_form.proposed_values(draft)
+    form.first, form.sent = proposed | review_form.read_entries(draft, data), False
+    form.first |= {f"proposed.{name}": proposed[name] for name in Span._fields}
+    if "tick_all" in data:
+        form.first |= dict.fromkeys(review_form.tick_names(draft), "on")
+    titles = {key: form.value(f"items.{key}.title") or "…" for key in draft["items"]}
+    tools = review_tools.tools_for(data.get("opened" if message else "open", ""), draft, titles)
+    if tools and "only_panel" in data and data.get("revision") == str(draft["revision"]):
+        return fragment("plans/review_tools.html", only_panel=tools)
+    return _show_review(form, draft, home, context, tools, message)
 
 
-def _tick_names(draft: Draft) -> list[str]:
-    """Name the checkboxes. A target that matches no measure has none, and needs a choice."""
-    return [f"items.{key}.tick" for key in draft["items"]] + [
-        f"targets.{key}.tick" for key, target in draft["targets"].items() if target["measure"]
-    ]
+def _save(form: Form, draft: Draft, home: Document, context: Context) -> Response:
+    if not (draft["is_part_chosen"] or draft["is_saved"]):
+        raise review.PartNotChosen(field="part")
+    measures = usable_measures(home, context)
+    decisions = review_form.read_decisions(form, review.chosen(draft), measures)
+    url = plan_url(home["_id"], Span.of(decisions))
+    if not save_review(draft["_id"], decisions, by=current(), context=context):
+        return done(url, "计划已保存。", "Plan saved.")
+    zh, en = "已替换正文，原有工作事项和进展不变。", "Text replaced. Items and progress were kept."
+    return done(url, zh, en, undo=Undo(url, {"earlier": "1"}))
 
 
-def _proposed_values(draft: Draft) -> dict[str, Any]:
-    targets = {
-        key: {
-            "amount": f"{target['amount']:f}".rstrip("0").rstrip("."),
-            "measure": target["measure"],
-            "new_indicator": {
-                "name": target["subject"],
-                "unit": target["unit"],
-                "kind": target["new_kind"],
-            },
-        }
-        for key, target in draft["targets"].items()
-    }
-    styles = {str(index): document.style_of(block) for index, block in enumerate(draft["blocks"])}
-    return {
-        **(Span.of(draft)._asdict() if draft["is_year_stated"] else {}),
-        "items": draft["items"],
-        "targets": targets,
-        "styles": styles,
-    }
+def _repair(form: Form, draft: Draft, context: Context) -> Message:
+    """Apply the pressed button's repair. A refusal is shown in its place, not above the page."""
 
+    def apply() -> Message:
+        repair = review_form.read_repair(request.form)
+        entries = review_form.read_entries(draft, request.form)
+        keep = partial(review_form.store_entries, entries, draft, repair)
+        _, outcome = repair_draft(
+            draft["_id"], repair, by=current(), context=context, before_storing=keep
+        )
+        subject = f"item-{outcome.item}" if outcome.item else f"block-{outcome.block_id}"
+        return Message(t(*review_tools.CONFIRMATIONS[repair["action"]]), subject)
 
-def _decisions(form: Form, draft: Draft, indicators: Mapping[str, Indicator]) -> Decisions:
-    """Load the ticked rows. Raises ValidationError, with the names of the form's fields."""
-    data, errors = form.submitted, dict[str, Any]()
-
-    def load(schema: Schema, body: dict[str, Any], prefix: str = "") -> Any:
-        try:
-            return schema.load(body)
-        except ValidationError as error:
-            errors.update({prefix + name: text for name, text in error.messages_dict.items()})
-            return {}
-
-    item_schema, target_schema = schemas.ConfirmedPlanItem(), schemas.ConfirmedPlanTarget()
-    body = form_to_json(
-        schemas.PlanDecisions(only=("year", "end_year", "replace", "whole_year")), data
-    )
-    body["styles"] = {
-        block["id"]: style
-        for index, block in enumerate(draft["blocks"])
-        if (style := data.get(f"styles.{index}"))
-    }
-    decisions: Decisions = load(schemas.PlanDecisions(), body)
-    rows = _rows_by_prefix(data)
-    decisions["items"] = {
-        key: load(item_schema, form_to_json(item_schema, row), f"items.{key}.")
-        for key in draft["items"]
-        if "tick" in (row := rows["items", key]) and "title" in row
-    }
-    decisions["targets"] = {}
-    for key, target in draft["targets"].items():
-        row = rows["targets", key]
-        if "define" in row and not row.get("measure"):
-            row["measure"] = _NEW
-        if "tick" in row if target["measure"] else row.get("measure"):
-            try:
-                row["amount"] = _read_amount(row, indicators)
-            except Invalid as mistake:
-                errors[f"targets.{key}.amount"] = [mistake.text(language())]
-                continue
-            values = form_to_json(target_schema, row)
-            values.pop("measure" if row.get("measure") == _NEW else "new_indicator", None)
-            decisions["targets"][key] = load(target_schema, values, f"targets.{key}.")
-    if errors:
-        raise ValidationError(errors)
-    return decisions
-
-
-def _read_amount(row: Mapping[str, str], indicators: Mapping[str, Indicator]) -> str:
-    """Convert a target's amount to its indicator's unit. Raises the errors of parse_value."""
-    measure, text = row.get("measure", ""), row.get("amount", "")
-    indicator = indicators.get(measure)
-    if measure == _NEW and (unit := row.get("new_indicator.unit", "").strip()):
-        indicator = Indicator("", row.get("new_indicator.name", ""), "", unit)
-    return str(parse_value(indicator, text, "amount")) if indicator and text.strip() else text
-
-
-def _rows_by_prefix(data: MultiDict[str, str]) -> defaultdict[tuple[str, str], MultiDict[str, str]]:
-    """Group fields such as items.3.title by their list and key."""
-    rows: defaultdict[tuple[str, str], MultiDict[str, str]] = defaultdict(MultiDict)
-    for name, value in data.items():
-        if name.count(".") > 1:
-            group, key, field = name.split(".", 2)
-            rows[group, key][field] = value
-    return rows
+    if form.attempt(apply):
+        message: Message = form.result
+        return message
+    problem = form.trouble or " ".join(text for texts in form.errors.values() for text in texts)
+    form.trouble, form.errors = None, {}
+    block_id = dict(parse_qsl(request.form["repair"])).get("block_id")
+    return Message(problem, f"block-{block_id}", is_problem=True)
 
 
 def _entered_span(form: Form, draft: Draft) -> Span:
     """Return the years in the form, or the draft's while those are invalid."""
     schema = schemas.PlanDecisions(only=Span._fields)
     try:
-        return Span.of(form.load(schema) if form.sent else draft)
+        return Span.of(schema.load(form_to_json(schema, MultiDict(form.first))))
     except ValidationError:
         return Span.of(draft)
 
 
-def _show_review(form: Form, draft: Draft, home: Document, context: Context) -> Response:
+def _show_review(
+    form: Form,
+    draft: Draft,
+    home: Document,
+    context: Context,
+    tools: review_tools.Tools | None,
+    message: Message | None,
+) -> Response:
     span, plans = _entered_span(form, draft), context.store.plans
     has_year = bool(form.value("year"))
     current_blocks = plans.get(home, span)["blocks"] if has_year else []
@@ -251,6 +207,10 @@ def _show_review(form: Form, draft: Draft, home: Document, context: Context) -> 
         title = existing.get(key, {}).get("title", "")
         beside[proposal["block"]].append(ReviewItem(key, proposal, targets[key], title))
     items = [item for group in beside.values() for item in group]
+    blocks = draft["blocks"]
+    subjects = [f"block-{row['id']}" for row in blocks] + [f"item-{item.key}" for item in items]
+    if message and message.subject not in subjects:
+        message = message._replace(subject="")
     return show(
         "plans/review.html",
         title=t("核对工作计划", "Review the plan"),
@@ -260,14 +220,22 @@ def _show_review(form: Form, draft: Draft, home: Document, context: Context) -> 
         span=span,
         is_year_stated=draft["is_year_stated"],
         notes=[t(zh, en) for zh, en in draft["notes"]],
-        passages=_passages(draft, beside),
+        draft=draft,
+        text_before=[*map(Line.of, blocks[: draft["first"]])],
+        passages=_passages(review.chosen_blocks(draft), beside),
+        text_after=[*map(Line.of, blocks[draft["last"] + 1 :])],
+        tools=tools,
+        message=message,
+        parts=review_tools.part_choices(draft),
+        selection_choices=[*review_tools.selection_choices(), *review_tools.range_choices()],
+        is_long=len(draft["items"]) + len(draft["targets"]) > _MAX_FULL_MENUS,
         item_count=len(items),
         target_count=sum(len(item.targets) for item in items),
         without_months=0 if span.end_year else sum(item.lacks_months for item in items),
         unmatched=[row for item in items for row in item.targets if not row[1]["measure"]],
         is_replacing=document.has_text(current_blocks),
-        styles=style_options(),
-        months=month_options(),
+        styles=dict(style_options()),
+        months=[(str(month), label) for month, label in month_options()],
         measures=_measure_options(home, context),
         kinds=[(kind, t(*KINDS[kind])) for kind in schemas.NEW_INDICATOR_KINDS],
         grid_of=grid_of,
@@ -275,12 +243,13 @@ def _show_review(form: Form, draft: Draft, home: Document, context: Context) -> 
     )
 
 
-def _passages(draft: Draft, beside: Mapping[str, list[ReviewItem]]) -> list[ReviewPassage]:
-    positions = {block["id"]: index for index, block in enumerate(draft["blocks"])}
-    groups = document.passages(draft["blocks"], lambda block: block["id"] in beside)
+def _passages(
+    blocks: Sequence[TextBlock], beside: Mapping[str, list[ReviewItem]]
+) -> list[ReviewPassage]:
+    groups = document.passages(blocks, lambda block: block["id"] in beside)
     return [
         ReviewPassage(
-            [(positions[block["id"]], Line.of(block)) for blocks in group for block in blocks],
+            [Line.of(block) for paragraph in group for block in paragraph],
             [item for block in group[0] for item in beside.get(block["id"], ())],
         )
         for group in groups
@@ -289,7 +258,7 @@ def _passages(draft: Draft, beside: Mapping[str, list[ReviewItem]]) -> list[Revi
 
 def _measure_options(home: Document, context: Context) -> list[tuple[str, str]]:
     may_define = current().reaches("coordinator", home["path"])
-    options = [(_NEW, t("新建指标…", "New indicator…"))] if may_define else []
+    options = [(review_form.NEW_INDICATOR, t("新建指标…", "New indicator…"))] if may_define else []
     options += [
         (key, t(f"{target.zh}（{target.unit}）", target.en.capitalize()))
         for key, target in TARGETS.items()

@@ -1,22 +1,175 @@
-/* Tick all proposals without a request, and count the ticked items beside the Save button. */
+/* The review of a plan: repair it from selected text, and in place. Plain forms do the same. */
 (function () {
   "use strict";
-  var form = document.getElementById("review");
-  var status = form.querySelector(".save-bar [role=status]"), all = form.querySelector("[name=tick_all]");
-  if (!all) { return; }
+  var form = document.getElementById("review"), selected = null, isBusy = false;
+  function find(selector) { return form.querySelector(selector); }
+  function compact(text) { return text.replace(/\s/g, ""); }
+
   function count() {
-    var ticked = form.querySelectorAll("[name^='items.'][name$='.tick']:checked").length;
-    status.textContent = status.getAttribute("data-text").replace("{n}", ticked);
+    var status = find("#ticked"), ticked = form.querySelectorAll("[name^='items.'][name$='.tick']:checked");
+    status.textContent = status.dataset.text.replace("{n}", ticked.length);
   }
-  all.type = "button";
-  all.addEventListener("click", function () {
-    form.querySelectorAll("[name$='.tick']").forEach(function (box) { box.checked = true; });
-    count();
+
+  /* Describe selected words by their text, and by how often the paragraph has had them so far. */
+  function describe(before, words) {
+    var wanted = compact(words), text = compact(before) + wanted, occurrence = 0;
+    if (!wanted) { return null; }
+    for (var at = text.indexOf(wanted); at >= 0; at = text.indexOf(wanted, at + 1)) { occurrence += 1; }
+    return { words: wanted, occurrence: occurrence };
+  }
+
+  function readSelection() {
+    var selection = window.getSelection(), rows = [], before = "", words = "";
+    if (!selection.rangeCount || selection.isCollapsed) { return null; }
+    var range = selection.getRangeAt(0);
+    form.querySelectorAll(".plan-words").forEach(function (text) {
+      if (!range.intersectsNode(text)) { return; }
+      var part = document.createRange();
+      part.selectNodeContents(text);
+      if (text.contains(range.endContainer)) { part.setEnd(range.endContainer, range.endOffset); }
+      var upToEnd = part.toString();
+      if (text.contains(range.startContainer)) { part.setStart(range.startContainer, range.startOffset); }
+      var own = part.toString();
+      if (!compact(own)) { return; }
+      if (!rows.length) { before = upToEnd.slice(0, -own.length); }
+      words += own;
+      rows.push(text.parentNode);
+    });
+    return rows.length ? { rows: rows, place: describe(before, words) } : null;
+  }
+
+  /* A tap on a button may clear the selection before its click arrives, so the bar lingers. */
+  var selectionTimer;
+  function showSelection(selection) { selected = selection; find("#selection").hidden = !selection; }
+  document.addEventListener("selectionchange", function () {
+    var selection = readSelection();
+    window.clearTimeout(selectionTimer);
+    if (selection) { showSelection(selection); return; }
+    selectionTimer = window.setTimeout(function () {
+      if (!find("#selection:focus-within")) { showSelection(null); }
+    }, 400);
   });
-  /* Enter in a field would save a half-finished review. */
-  form.addEventListener("keydown", function (event) {
-    if (event.key === "Enter" && !event.isComposing && event.target.tagName === "INPUT") { event.preventDefault(); }
+
+  /* Post the form and pass on the response's element with that id. Nothing can be typed meanwhile. */
+  function post(fields, id, use) {
+    var body = new URLSearchParams(new FormData(form));
+    Object.keys(fields).forEach(function (name) { body.set(name, fields[name]); });
+    function setBusy(busy) { isBusy = busy; document.body.classList.toggle("plan-busy", busy); }
+    setBusy(true);
+    find("#offline").hidden = true;
+    fetch(window.location.pathname, { method: "POST", body: body }).then(function (response) {
+      return response.text().then(function (html) {
+        var page = new DOMParser().parseFromString(html, "text/html");
+        setBusy(false);
+        if (page.getElementById(id)) { use(page.getElementById(id)); }
+        else if (page.getElementById("review")) { replaceForm(page.getElementById("review")); }
+        else if (response.redirected && /^\/desk\/plan/.test(new URL(response.url).pathname)) { window.location.reload(); }
+        else { throw new Error(response.status); }
+      });
+    }).catch(function () { setBusy(false); find("#offline").hidden = false; });
+  }
+
+  function closeTools() {
+    var opener = find("[name=open][aria-expanded=true]");
+    if (opener) { opener.setAttribute("aria-expanded", "false"); }
+    if (find("#tools")) { find("#tools").remove(); }
+    return opener;
+  }
+
+  function prepareTools() {
+    var label = find("#tools label[data-text]");
+    if (label) { label.textContent = label.dataset.text; }
+  }
+
+  function toggleTools(button) {
+    if (closeTools() === button) { return; }
+    post({ open: button.value, only_panel: "1" }, "tools", function (panel) {
+      var subject = document.getElementById(button.value);
+      subject.insertBefore(panel, subject.querySelector(".proposed-target"));
+      button.setAttribute("aria-expanded", "true");
+      prepareTools();
+      panel.focus({ preventScroll: true });
+      panel.scrollIntoView({ block: "nearest", behavior: "instant" });
+    });
+  }
+
+  /* Show the repaired review, with the paragraph that the user was at in the same place. */
+  function replaceForm(latest, anchor) {
+    var top = anchor && anchor.getBoundingClientRect().top, scrolled = window.scrollY;
+    var trouble = document.getElementById("trouble");
+    if (trouble) { trouble.remove(); }
+    form.innerHTML = latest.innerHTML;
+    selected = null;
+    var same = anchor && document.getElementById(anchor.id), message = find("[autofocus]");
+    var shift = same && same.offsetParent && same.getBoundingClientRect().top - top;
+    window.scrollTo({ top: typeof shift === "number" ? window.scrollY + shift : scrolled, behavior: "instant" });
+    if (message) {
+      message.focus({ preventScroll: true });
+      message.scrollIntoView({ block: "nearest", behavior: "instant" });
+    }
+    prepareTools();
+    count();
+  }
+
+  function repair(button) {
+    var request = new URLSearchParams(button.value), area = find("#f-words"), place = null;
+    var passage = button.closest(".plan-passage");
+    var anchor = button.closest(".plan-row") || (passage && passage.querySelector(".plan-row"));
+    if (button.closest("#selection")) {
+      anchor = selected.rows[request.get("action") === "end_here" ? selected.rows.length - 1 : 0];
+      request.set("block_id", anchor.id.replace("block-", ""));
+      place = selected.place;
+      closeTools();
+    } else if (area && button.closest("#tools")) {
+      place = describe(area.value.slice(0, area.selectionStart), area.value.slice(area.selectionStart, area.selectionEnd));
+      if (place && compact(area.value) !== compact(anchor.querySelector(".plan-words").textContent)) { delete place.occurrence; }
+    }
+    post(Object.assign({ repair: request.toString() }, place), "review", function (latest) { replaceForm(latest, anchor); });
+  }
+
+  /* A long review sends each list of options once. A menu gets its copy when it is first used. */
+  function fillOptions(event) {
+    var menu = event.target, value = menu.value;
+    if (!menu.dataset || !menu.dataset.options) { return; }
+    menu.querySelectorAll("option:not([value=''])").forEach(function (option) { option.remove(); });
+    menu.appendChild(document.getElementById(menu.dataset.options).content.cloneNode(true));
+    menu.value = value;
+    delete menu.dataset.options;
+  }
+  ["focusin", "mousedown", "touchstart"].forEach(function (name) { form.addEventListener(name, fillOptions, { passive: true }); });
+
+  form.addEventListener("mousedown", function (event) {
+    if (isBusy || event.target.closest("#selection")) { event.preventDefault(); }
+  });
+  form.addEventListener("click", function (event) {
+    var button = event.target.closest("button[name]");
+    if (isBusy || button) { event.preventDefault(); }
+    if (isBusy || !button) { return; }
+    if (button.name === "repair") { repair(button); }
+    if (button.name === "open" && button.value) { toggleTools(button); }
+    if (button.name === "tick_all") {
+      form.querySelectorAll("[name$='.tick']").forEach(function (box) { box.checked = true; });
+      count();
+    }
+  });
+  document.addEventListener("keydown", function (event) {
+    if (isBusy && event.target.form === form && event.key !== "Tab") { event.preventDefault(); }
+    if (event.isComposing) { return; }
+    if (event.key === "Tab" && !event.shiftKey && selected && !find("#selection:focus-within")) {
+      event.preventDefault();
+      find("#selection button").focus();
+    } else if (event.key === "Escape") {
+      var opener = closeTools() || (selected && selected.rows[0].querySelector("button"));
+      showSelection(null);
+      if (opener) { opener.focus(); }
+    }
+  });
+  form.addEventListener("focusout", function (event) {
+    var bar = find("#selection");
+    if (bar && bar.contains(event.target) && !bar.contains(event.relatedTarget)) { showSelection(null); }
   });
   form.addEventListener("change", count);
+  form.classList.add("has-script");
+  prepareTools();
   count();
 })();

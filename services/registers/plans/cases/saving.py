@@ -1,0 +1,226 @@
+"""Save a reviewed draft as a plan with its items: prepare everything, then store it at once."""
+
+from collections import defaultdict
+from collections.abc import Mapping
+from functools import partial
+from typing import Any, cast
+
+from pymongo.client_session import ClientSession
+
+from services.registers.context import Context
+from services.registers.figures.cases.indicators import INDICATOR, check_new_names
+from services.registers.figures.domain.indicators import Indicator, IndicatorKind
+from services.registers.plans.cases.items import TASKS, new_item_values
+from services.registers.plans.cases.review import load_draft
+from services.registers.plans.domain import TARGETS, EndMonthBeforeStart, document, review
+from services.registers.plans.domain.document import Span
+from services.registers.plans.domain.draft_text import cut_at_added_items
+from services.registers.plans.domain.review import (
+    ConfirmedTarget,
+    Decisions,
+    Draft,
+    ItemNotConfirmed,
+    NoSuchProposal,
+    PlanHasText,
+)
+from services.registers.plans.domain.targets import (
+    MAX_INDICATOR_TARGETS,
+    TargetRepeated,
+    TooManyTargets,
+    UnknownMeasure,
+    counted_target,
+    indicator_target,
+)
+from services.registers.plans.store import new_position
+from services.registers.plans.views.measures import usable_measures
+from shared.cases import CaseRepository
+from shared.cases.batches import BatchOutdatedError, CaseBatch, Write, retry_outdated
+from shared.ids import id_from
+from shared.refusal import Refusal
+from shared.security.auth import Identity
+from shared.storage.mongo import Document
+from shared.storage.repeats import is_retry
+
+
+def save_review(key: str, decisions: Decisions, *, by: Identity, context: Context) -> bool:
+    """Save a draft's text and the confirmed items. Return whether a text was replaced.
+
+    Items that the plan already has are kept, beside their new text if they can be matched.
+    Raises NoSuchDraft, DraftSaved, DraftChanged, PlanHasText, and the errors of items and targets.
+    """
+    span, plans = Span.of(decisions).validated(), context.store.plans
+
+    def attempt() -> bool:
+        draft, home = load_draft(key, by=by, context=context)
+        if is_retry(draft):
+            return document.has_text(plans.get(home, span)["earlier_blocks"])
+        review.check_open(draft, decisions["revision"])
+        try:
+            return _Saving(review.chosen(draft), decisions, home, by, context).run()
+        except Refusal:
+            if plans.draft(key)["is_saved"]:  # by the other request of a double submit
+                raise BatchOutdatedError from None
+            raise
+
+    return retry_outdated(attempt)
+
+
+class _Saving:
+    """One attempt to apply decisions: it writes the items and links them to the draft's blocks."""
+
+    def __init__(
+        self, draft: Draft, decisions: Decisions, home: Document, by: Identity, context: Context
+    ) -> None:
+        self.draft, self.decisions, self.span = draft, decisions, Span.of(decisions)
+        self.home, self.by, self.context = home, by, context
+        self._current_text = context.store.plans.get(home, self.span)["blocks"]
+        self._current_items = context.store.plans.items(home["_id"], self.span)
+        self._existing = review.match_existing(draft, self._current_items, self._current_text)
+        self._indicators = usable_measures(home, context)
+        self._new_indicators: dict[str, Indicator] = {}  # by the field that names it
+        self._used: dict[str, Indicator] = {}
+
+    def run(self) -> bool:
+        is_replacing = document.has_text(self._current_text)
+        if is_replacing and not self.decisions["replace"]:
+            raise PlanHasText(field="replace", years=self.span.label)
+        self._check_decisions()
+        writes = self._link_items()
+        definitions = {
+            row.key: partial(self._define, row, field)
+            for field, row in self._new_indicators.items()
+        }
+        indicators = CaseBatch(INDICATOR, self.context, definitions)
+        items = CaseBatch(TASKS, self.context, writes)
+        self.context.store.transaction(partial(self._commit, indicators, items))
+        return is_replacing
+
+    def _commit(self, indicators: CaseBatch, items: CaseBatch, session: ClientSession) -> None:
+        """Store the plan, with a number of commands that does not depend on its size."""
+        store, plans, home = self.context.store, self.context.store.plans, self.home
+        draft, plan = plans.draft(self.draft["_id"], session), plans.get(home, self.span, session)
+        if (
+            draft["is_saved"]
+            or draft["revision"] != self.draft["revision"]
+            or plan["blocks"] != self._current_text
+            or plans.items(home["_id"], self.span, session) != self._current_items
+            or store.copies.known_organisation(home["_id"])["path"] != home["path"]
+        ):
+            raise BatchOutdatedError
+        plans.close_draft(draft["_id"], self.span, session)
+        if names := {field: row.zh for field, row in self._new_indicators.items()}:
+            check_new_names(names, home["path"], self.context, session)
+            indicators.commit(session)
+        for key, stored in store.indicators.get_many(self._used, session).items():
+            if (stored.unit, stored.kind) != (self._used[key].unit, self._used[key].kind):
+                raise BatchOutdatedError
+        store.indicators.mark_used(self._used, session)
+        items.commit(session)
+        if document.has_text(plan["blocks"]):
+            plan["earlier_blocks"] = plan["blocks"]
+        is_cut = self.decisions["only_part"]
+        blocks = review.chosen_blocks(self.draft) if is_cut else self.draft["blocks"]
+        plan["blocks"] = document.with_items(blocks, plans.items(home["_id"], self.span, session))
+        plans.save(plan, session)
+
+    def _check_decisions(self) -> None:
+        decisions = self.decisions
+        for name, keys, known in (
+            ("styles", decisions["styles"], [block["id"] for block in self.draft["blocks"]]),
+            ("items", decisions["items"], self.draft["items"]),
+            ("targets", decisions["targets"], self.draft["targets"]),
+        ):
+            if unknown := keys.keys() - {*known}:
+                raise NoSuchProposal(field=f"{name}.{min(unknown)}")
+        if not (decisions["end_year"] or decisions["whole_year"]):
+            new = (item for key, item in decisions["items"].items() if key not in self._existing)
+            review.check_months(new)
+
+    def _link_items(self) -> dict[str, Write]:
+        """Put the items' ids into the draft's blocks, and return the writes of those items."""
+        draft, targets = self.draft, self._targets()
+        for block in draft["blocks"]:
+            if style := self.decisions["styles"].get(block["id"]):
+                document.restyle(block, style)
+        keys = [key for key in draft["items"] if self._is_confirmed(key)]
+        cut_at_added_items(draft, keys)
+        blocks, now = review.chosen_blocks(draft), self.context.clock()
+        indexes = {block["id"]: index for index, block in enumerate(blocks)}
+        count = self.context.store.plans.count_items(self.home["_id"], self.span.year)
+        writes: dict[str, Write] = {}
+        for number, key in enumerate(keys, count):
+            index, item = indexes[draft["items"][key]["block"]], self._existing.get(key)
+            item_id = item["_id"] if item else id_from("proposed", draft["_id"], key)
+            blocks[index]["item_ids"].append(item_id)
+            if not item:
+                chapter, position = document.chapter_at(blocks, index), new_position(now, number)
+                values = {**targets[key], "chapter": chapter, "position": position}
+                writes[item_id] = self._creation(key, item_id, values)
+            elif targets[key]:
+                writes[item_id] = self._update(item, targets[key])
+        return writes
+
+    def _is_confirmed(self, item_key: str) -> bool:
+        return item_key in self.decisions["items"] or item_key in self._existing
+
+    def _creation(self, key: str, item_id: str, values: Document) -> Write:
+        item = self.decisions["items"][key]
+        first, last = review.months_of(item)
+        if last < first and not self.span.end_year:
+            raise EndMonthBeforeStart(field=f"items.{key}.last_month")
+        values |= {"title": item["title"], "first_month": first, "last_month": last}
+        values = new_item_values(values, self.home, self.span)
+        return lambda tasks: tasks.create(values, by=self.by, case_id=item_id)
+
+    def _update(self, item: Mapping[str, Any], values: Document) -> Write:
+        goals = item.get("indicator_targets", {}) | values["indicator_targets"]
+        values |= {"indicator_targets": goals}
+        return lambda tasks: tasks.edit(item["_id"], values, by=self.by)
+
+    def _targets(self) -> defaultdict[str, Document]:
+        """Return the field values of the confirmed targets, by the key of their item."""
+        by_item: defaultdict[str, Document] = defaultdict(dict)
+        for key, target in self.decisions["targets"].items():
+            item_key, name = self.draft["targets"][key]["item"], f"targets.{key}"
+            if not self._is_confirmed(item_key):
+                title = self.draft["items"][item_key]["title"]
+                raise ItemNotConfirmed(field=f"{name}.measure", title=title)
+            values, measure = by_item[item_key], self._measure(target, key)
+            goals = values.setdefault("indicator_targets", {})
+            if measure in values or measure in goals:
+                raise TargetRepeated(field=f"{name}.measure")
+            if measure in TARGETS:
+                values[measure] = counted_target(target["amount"], f"{name}.amount")
+            elif len(goals) < MAX_INDICATOR_TARGETS:
+                indicator = self._used[measure] = self._indicators[measure]
+                goals[measure] = indicator_target(indicator, target["amount"], f"{name}.amount")
+            else:
+                raise TooManyTargets(field=f"{name}.measure", limit=MAX_INDICATOR_TARGETS)
+        return by_item
+
+    def _measure(self, target: ConfirmedTarget, key: str) -> str:
+        """Return a target's measure. A new indicator is defined once, however often it is named."""
+        measure, new = target.get("measure", ""), target.get("new_indicator")
+        if measure in TARGETS or measure in self._indicators:
+            return measure
+        if measure or not new:
+            raise UnknownMeasure(field=f"targets.{key}.measure")
+        name, unit = new["name"], new["unit"].replace("％", "%")
+        for known in self._indicators.values():
+            if (known.zh, known.unit, known.kind) == (name, unit, new["kind"]):
+                return known.key
+        indicator_id = id_from("indicator", self.draft["_id"], key)
+        indicator = Indicator(indicator_id, name, name, unit, cast(IndicatorKind, new["kind"]))
+        self._indicators[indicator_id] = indicator
+        self._new_indicators[f"targets.{key}.new_indicator.name"] = indicator
+        return indicator_id
+
+    def _define(self, indicator: Indicator, field_name: str, repository: CaseRepository) -> None:
+        values = {field.stored_name: field.blank for field in INDICATOR.input_fields}
+        values |= {"title": indicator.zh, "unit": indicator.unit, "kind": indicator.kind}
+        values["organisation_id"] = self.home["_id"]
+        try:
+            repository.create(values, by=self.by, case_id=indicator.key)
+        except Refusal as refusal:
+            refusal.field = field_name
+            raise

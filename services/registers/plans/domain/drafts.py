@@ -1,0 +1,52 @@
+"""Begin the review of an outline."""
+
+from collections.abc import Sequence
+from datetime import datetime
+
+from services.registers.plans.domain import review
+from services.registers.plans.domain.document import Span, block_ids
+from services.registers.plans.domain.measures import Measure
+from services.registers.plans.domain.outline import Outline
+from services.registers.plans.domain.parts import dates_only_a_review, find_parts
+from services.registers.plans.domain.proposals import stated_span
+from services.registers.plans.domain.repairs import DraftEditor
+from services.registers.plans.domain.review import MAX_PROPOSALS, Draft
+
+_TOO_MANY_PROPOSALS = (
+    f"只列出前{MAX_PROPOSALS}项工作和目标。正文全部保留，其余可在保存后设为工作事项。",
+    f"Only the first {MAX_PROPOSALS} are proposed. The text is kept whole: add the rest later.",
+)
+
+
+def new_draft(
+    key: str,
+    outline: Outline,
+    organisation_id: str,
+    span: Span,
+    measures: Sequence[Measure],
+    at: datetime,
+) -> Draft:
+    """Return a draft with the proposals of the text's plans. ``span`` stands in for their years."""
+    parts, stated = find_parts(outline.blocks), stated_span(outline)
+    if outline.years and dates_only_a_review(outline.years, outline.blocks, parts):
+        stated = None
+    span = stated or span
+    draft: Draft = {
+        **review.unrepaired(len(outline.blocks)),
+        "_id": key,
+        "organisation_id": organisation_id,
+        "year": span.year,
+        "end_year": span.end_year,
+        "is_year_stated": stated is not None,
+        "blocks": [*map(review.stored_block, block_ids(key), outline.blocks)],
+        "parts": parts,
+        "items": {},
+        "targets": {},
+        "notes": [[*note] for note in outline.notes],
+        "is_saved": False,
+        "at": at,
+        "commands": [],
+    }
+    if not DraftEditor(draft, measures).propose(outline):
+        draft["notes"].append([*_TOO_MANY_PROPOSALS])
+    return draft

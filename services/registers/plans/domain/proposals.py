@@ -1,0 +1,128 @@
+"""Turn an outline's items and targets into a draft's proposals, and match their measures."""
+
+import re
+from collections import Counter
+from collections.abc import Callable, Sequence
+
+from services.registers.plans.domain.document import MAX_YEARS, Span, compact
+from services.registers.plans.domain.draft_text import DraftText
+from services.registers.plans.domain.measures import (
+    Measure,
+    Wording,
+    match_measure,
+    new_kind,
+    new_name,
+)
+from services.registers.plans.domain.outline import ItemProposal, Outline, Source, TargetProposal
+from services.registers.plans.domain.review import (
+    MAX_PROPOSALS,
+    ProposedItem,
+    ProposedTarget,
+    short_title,
+    stated_months,
+)
+
+_YEARS = range(2000, 2101)
+_PER_UNIT = re.compile("每(?!年)|各")
+_CHANGES = {"增长", "提高", "下降", "降低"}
+
+
+def stated_span(outline: Outline) -> Span | None:
+    if not outline.years:
+        return None
+    first, last, _ = outline.years
+    is_valid = first in _YEARS and last in _YEARS and 0 <= last - first < MAX_YEARS
+    return Span(first, last if last > first else None) if is_valid else None
+
+
+def proposals(
+    outline: Outline,
+    text: DraftText,
+    locate: Callable[[Source], int],
+    span: Span | None,
+    indicators: Sequence[Measure],
+) -> tuple[dict[str, ProposedItem], dict[str, ProposedTarget]]:
+    """Return an outline's items and targets by key. A target outside any item brings its own.
+
+    ``locate`` gives a source's position in the text. ``span`` is None if the plan states no years.
+    """
+    items = {
+        str(index): _proposed_item(item, text, locate(item.source), span)
+        for index, item in enumerate(outline.items[:MAX_PROPOSALS])
+    }
+    targets: dict[str, ProposedTarget] = {}
+    taken, clauses = set(), Counter(target.source for target in outline.targets)
+    for index, target in enumerate(outline.targets[:MAX_PROPOSALS]):
+        item_key = str(target.item)
+        if target.item is None and len(items) < MAX_PROPOSALS:
+            item_key = str(len(outline.items) + index)
+            own = ItemProposal(short_title(target.source.words), target.source, target.source.block)
+            items[item_key] = _proposed_item(own, text, locate(own.source), span)
+        if item_key in items:
+            at, start, words, _ = target.source
+            sentence = outline.blocks[at].text[max(start - 80, 0) : start].rpartition("。")[2]
+            is_named = clauses[target.source] == 1 and target.subject in words
+            own_words = words if is_named else target.subject
+            measure = match_measure(target, Wording(own_words, sentence + words), indicators)
+            proposed = _proposed_target(target, locate(target.source), item_key, span, measure)
+            if not is_named:
+                proposed["words"] = _own_words(target)
+            if (item_key, proposed["measure"]) in taken:  # it may be a part of the first
+                proposed["measure"] = ""
+            taken.add((item_key, proposed["measure"]))
+            targets[str(index)] = proposed
+    return items, targets
+
+
+def _own_words(target: TargetProposal) -> str:
+    """Name a target whose clause states other targets too, or does not say what is counted."""
+    if not target.unit:  # an English quantity includes its noun
+        return target.quantity
+    qualifiers = "".join(word for word in target.qualifiers if word not in target.quantity)
+    return f"{target.subject} {qualifiers}{target.quantity}".strip()
+
+
+def _proposed_item(
+    item: ItemProposal, text: DraftText, position: int, span: Span | None
+) -> ProposedItem:
+    first, last = stated_months(item.months, span)
+    return ProposedItem(
+        block=text.blocks[text.index_at(position)]["id"],
+        title=item.title,
+        first_month=first,
+        last_month=last,
+        position=position,
+        is_added=False,
+    )
+
+
+def _proposed_target(
+    target: TargetProposal, position: int, item_key: str, span: Span | None, measure: Measure | None
+) -> ProposedTarget:
+    amount, unit = target.amount, target.unit
+    kind = "" if measure else new_kind(target)
+    is_other_period = target.by_year not in (None, span and span.years[-1])
+    is_share = any(map(_PER_UNIT.match, target.qualifiers))
+    is_growth = unit in ("%", "个百分点") and not _CHANGES.isdisjoint(target.qualifiers)
+    is_partial = is_share or is_other_period or (target.is_yearly and not span)
+    if target.bound == "at_most" or is_growth or is_partial:
+        measure, kind = None, ""
+    if measure and (measure.unit, unit) == ("万元", "元"):
+        amount, unit = amount / 10_000, measure.unit
+    adds_up = measure.adds_up if measure else kind == "amount"
+    years = len(span.years) if span and target.is_yearly and adds_up else 1
+    words = target.source.words
+    quantity = target.quantity if target.quantity and words.count(target.quantity) == 1 else ""
+    before = words[: words.index(quantity)]
+    return ProposedTarget(
+        item=item_key,
+        position=position + len(compact(before)),
+        length=len(compact(quantity or target.source.words)),
+        words=target.source.words,
+        subject=new_name(target),
+        unit=unit,
+        amount=float(amount * years),
+        measure=measure.key if measure else "",
+        new_kind=kind,
+        yearly_amount=float(amount) if years > 1 else None,
+    )
