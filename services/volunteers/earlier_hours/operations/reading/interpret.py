@@ -57,11 +57,15 @@ def _interpret_table(layout: Layout, plan: Plan, *, is_alone: bool) -> None:
     summaries.check_total_rows(layout, plan)
 
 
+def has_durations(layout: Layout) -> bool:
+    fields = (*DURATION_FIELDS, "amounts", "service_counts", "end", "times")
+    return bool(headings_of(layout, *fields)) or "times" in layout.stated
+
+
 def _has_times_in_dates(layout: Layout) -> bool:
     """Check whether the only source of hours is the times in 2019-03-05 9:00-11:30."""
     texts = (text for heading in layout.headings_of("date") for text in layout.texts(heading))
-    has_others = headings_of(layout, *DURATION_FIELDS, "amounts", "service_counts", "end", "times")
-    return not has_others and any(map(_TIME_RANGE.search, texts))
+    return not has_durations(layout) and any(map(_TIME_RANGE.search, texts))
 
 
 def _relate_rows(workbook: Workbook) -> None:
