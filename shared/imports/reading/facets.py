@@ -17,7 +17,7 @@ _MAX_VALUES, _MAX_FILTER_VALUES, _MAX_UNREPEATED, _MAX_QUOTED = 12, 100, 5, 40
 _CODES = frozenset("0123")
 _NUMBER = "(number)"
 _NUMERIC = re.compile(r"[¥￥]?\d[\d\s.,:：/*xX~年月日元岁分%-]+")
-_LABELS = {"": ("（空白）", "(blank)"), _NUMBER: ("（数字或日期）", "(a number or date)")}
+_LABELS = {"": ("未填写", "(blank)"), _NUMBER: ("填有数字或日期", "(a number or date)")}
 # These words never decide what is asked. They hold a row back where nobody is there to ask.
 _VOID = re.compile(
     r"(?:审[核批])?(?:[已被]?(?:驳回|拒绝|退回|作废|取消|撤销|无效|落选|缺席|缺勤)"

@@ -25,23 +25,19 @@ _SAMPLE_SIZE, _MAX_QUOTED, _MAX_EXAMPLES = 200, 40, 3
 def list_proposals(layouts: Sequence[Layout], columns: Sequence[Column]) -> list[Question]:
     """List the proposals of a file. A guess that its values contradict is asked in its table."""
     proposals = {item.key: item for layout in layouts for item in layout.proposals}
+    ticks: dict[tuple[str, str], Tick] = {}
     for column in columns:
-        ticks: dict[str, Tick] = {}
         for layout in layouts:
             for heading in layout.headings_of(column.name):
                 if tick := _check_column(layout, heading, column):
-                    ticks.setdefault(heading.name, tick)
+                    ticks.setdefault((heading.label, column.name), tick)
         for caption in CAPTIONS:
             if tick := _check_caption(layouts, caption, column):
-                ticks[caption] = tick
-        if ticks:
-            question = _ask(f"proposed {column.name}", column, list(ticks.values()))
-            proposals[question.key] = question
-    return [question._replace(is_proposal=True) for question in proposals.values()]
-
-
-def _ask(key: str, column: Column, ticks: Sequence[Tick]) -> Question:
-    return ask_with_ticks(key, f"是“{column.zh}”吗？", f"Is this “{column.en}”?", ticks)
+                ticks[caption, column.name] = tick
+    inferred = ask_with_ticks(
+        "meanings", "这样读对吗？", "Is this read correctly?", [*ticks.values()]
+    )
+    return [inferred] * bool(ticks) + [q._replace(is_proposal=True) for q in proposals.values()]
 
 
 def _check_column(layout: Layout, heading: Heading, column: Column) -> Tick | None:
@@ -75,13 +71,14 @@ def _check_column(layout: Layout, heading: Heading, column: Column) -> Tick | No
 
 
 def _word_cell(layout: Layout, heading: Heading, column: Column, text: str) -> tuple[str, str]:
-    """Word the reading of one cell, as in 奖励金 100 → 100小时（E3）."""
+    """Word the reading of one cell, as in 奖励金 100 → 时长 100 小时（E3）."""
     number = next(line.number for line in layout.data if heading.text_in(line) == text)
     text = (mask_secret(text) if column.secret else mask_ids(text))[:_MAX_QUOTED]
     zh, en = column.zh, column.en
     unit = layout.units.get(heading.name, column.unit)
     if unit and with_unit(text, unit) != text:
-        zh, en = f"{text} {unit}", f"{text} {dict(unit_options(column.unit)).get(unit, unit)}"
+        zh += f" {text} {unit}"
+        en += f": {text} {dict(unit_options(column.unit)).get(unit, unit)}"
     zh, en = layout.readings.get(heading.name, (zh, en))
     source, address = f"{heading.label} {text}", layout.address(number, heading.position)
     return f"{source} → {zh}（{address}）", f"{source} → {en} ({address})"
@@ -99,7 +96,8 @@ def _check_caption(layouts: Sequence[Layout], caption: str, column: Column) -> T
     zh, en = (
         f"{name} "
         + "; ".join(
-            f"“{mask_ids(text)[:_MAX_QUOTED]}” → {dict(column.options(language)).get(value, value)}"
+            f"“{mask_ids(text)[:_MAX_QUOTED]}” → {getattr(column, language)} "
+            + dict(column.options(language)).get(value, value)
             for text, value in islice(stated.items(), _MAX_EXAMPLES)
         )
         + " …" * (len(stated) > _MAX_EXAMPLES)

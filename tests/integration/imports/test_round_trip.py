@@ -162,7 +162,8 @@ def test_an_empty_installation_takes_in_a_whole_export_and_loses_only_what_is_li
 
     installation.reset(bearer)
     for kind, data in files.items():
-        installation.load(kind, data)  # asserts that no row or column is refused or left out
+        job = installation.load(kind, data)  # asserts that no row or column is refused or left out
+        assert job["proposals"] == [], kind
 
     after = snapshot(installation)
     old, new = values_in(before), values_in(after)

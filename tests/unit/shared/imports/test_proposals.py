@@ -36,7 +36,7 @@ def test_any_guess_is_proposed_with_a_real_cell_and_decided_by_column():
     rows = [["姓名", "护河", "奖励金"], ["王芳", "3", "100"]]
     [proposal] = read(rows, interpret=guess_hours).proposals
     river, bonus = proposal.ticks
-    assert bonus.zh == "奖励金 100 → 100 小时（C2）"
+    assert bonus.zh == "奖励金 100 → 各月时长 100 小时（C2）"
     table = read(rows, river.on, bonus.off, interpret=guess_hours)
     assert (table.proposals, table.ignored) == ([], ["奖励金"])
 
@@ -46,8 +46,8 @@ def test_confirmation_holds_only_under_the_same_upper_line():
         rows = [[group, "", "时长"], ["姓名", "电话"], ["王芳", "13800138000", "2"]]
         return read(rows, *choices, merged=["A1:B1", "C1:C2"]).proposals
 
-    answers = [proposal.options[0].choices for proposal in under("甲方")]
-    assert (len(answers), under("甲方", *answers), len(under("乙方", *answers))) == (2, [], 2)
+    answers = [tick.on for tick in under("甲方")[0].ticks]
+    assert (len(answers), under("甲方", *answers), len(under("乙方", *answers))) == (2, [], 1)
 
 
 def test_unfit_values_make_a_known_heading_a_proposal_and_a_guess_a_question():
