@@ -47,7 +47,6 @@ def check_file(
     del upload
     table.layouts.clear()  # so that each row's cells are freed once it is checked
     validation = ImportValidation(importer, job, recorder)
-    validation.questions.add(table.proposals)
     if table.problem:
         validation.questions.add(table.problem.questions)
     else:
@@ -55,6 +54,7 @@ def check_file(
         validation.run(
             table.rows, lambda done: collection.update_one(job_filter, {"$set": {"done": done}})
         )
+    validation.questions.add(table.proposals)
     outcome = validation.outcome() | {"unmapped": True if table.problem else None}
     outcome["skipped_by_choice"] = skipped_by_choice
     outcome["unconfirmed"] = True if table.proposals and jobs.is_strict(job) else None

@@ -136,7 +136,7 @@ def settle_units(layout: Layout, columns: Sequence[Column]) -> None:
             if chosen := layout.choices.units.get(heading.name):
                 layout.units[heading.name] = _check_chosen_unit(chosen, heading, column)
                 continue
-            if not (units := _units_in_heading(heading, column)) and not layout.is_verbatim:
+            if not (units := units_in_heading(heading, column)) and not layout.is_verbatim:
                 units = stated_units(captions, column.unit, f"{heading.name} {column.zh}")
             if len(units) == 1 and size_of(unit := min(units), column.unit):
                 layout.units[heading.name] = unit
@@ -281,7 +281,7 @@ def _refuse_option_numbers(layout: Layout, columns: Sequence[Column]) -> None:
                 return
 
 
-def _units_in_heading(heading: Heading, column: Column) -> set[str]:
+def units_in_heading(heading: Heading, column: Column) -> set[str]:
     """Return the unit in the lowest header line that has one."""
     for part in reversed(heading.parts):
         if units := stated_units([part], column.unit, part):

@@ -13,9 +13,9 @@ from shared.imports.columns import Column, has_text
 from shared.imports.headings import is_declared
 from shared.imports.layout import Heading, Layout
 from shared.imports.questions import Option, Question, Tick, ask_with_ticks
-from shared.imports.reading.meanings import caption_texts, read_caption
+from shared.imports.reading.meanings import caption_texts, read_caption, units_in_heading
 from shared.imports.review.masking import mask_ids, mask_secret
-from shared.imports.units import unit_options, with_unit
+from shared.imports.units import size_of, unit_options, with_unit
 
 UNUSUAL = "values of "
 """Starts the key that confirms values which do not fit. It holds for one file only."""
@@ -31,6 +31,8 @@ def list_proposals(layouts: Sequence[Layout], columns: Sequence[Column]) -> list
             for heading in layout.headings_of(column.name):
                 if tick := _check_column(layout, heading, column):
                     ticks.setdefault((heading.label, column.name), tick)
+                if tick := _check_unit(layout, heading, column):
+                    ticks.setdefault((heading.label, layout.units[heading.name]), tick)
         for caption in CAPTIONS:
             if tick := _check_caption(layouts, caption, column):
                 ticks[caption, column.name] = tick
@@ -68,6 +70,23 @@ def _check_column(layout: Layout, heading: Heading, column: Column) -> Tick | No
         )
     )
     return None
+
+
+def _check_unit(layout: Layout, heading: Heading, column: Column) -> Tick | None:
+    """Propose a unit that a title or a note states, if it changes the amounts."""
+    unit = layout.units.get(heading.name)
+    if not unit or size_of(unit, column.unit) == 1 or not (line := layout.sample(heading)):
+        return None
+    key, choices = f"{heading.label} ({unit})", layout.choices
+    if (
+        key in choices.confirmed
+        or heading.name in choices.units
+        or units_in_heading(heading, column)
+    ):
+        return None
+    zh, en = _word_cell(layout, heading, column, heading.text_in(line))
+    on, off = Choices(confirmed={key: column.name}), Choices(units={heading.name: column.unit})
+    return Tick(f"单位按标题或备注：{zh}", f"Unit from a title or note: {en}", on, off)
 
 
 def _word_cell(layout: Layout, heading: Heading, column: Column, text: str) -> tuple[str, str]:

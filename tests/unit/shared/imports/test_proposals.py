@@ -109,3 +109,11 @@ def test_proposals_quote_no_id_number():
     rows = with_column("其他", ["旧证330603197105011428", "330603197105011428", ""])
     assert "33060319" not in str(read(rows).proposals[0])
     assert "33060319" not in str(read(rows, interpret=guess_hours).problem.questions)
+
+
+def test_unit_in_a_title_is_proposed():
+    rows = [["台账（单位：分钟）"], ["姓名", "时长"], ["王芳", "90"]]
+    [tick] = read(rows).proposals[0].ticks
+    for choices, unit in ((tick.on, "分钟"), (tick.off, "小时")):
+        table = read(rows, choices)
+        assert (table.proposals, table.layouts[0].units) == ([], {"时长": unit})
