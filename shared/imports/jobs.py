@@ -52,7 +52,7 @@ from pymongo.client_session import ClientSession
 
 from shared.context import request_id
 from shared.ids import command_id
-from shared.imports.choices import BadMapping
+from shared.imports.choices import BadMapping, Choices
 from shared.imports.extraction import ExtractedTable, extract_table
 from shared.imports.importer import Importer, interpreter_of, is_confidential, row_limit
 from shared.imports.layout import Layout
@@ -189,18 +189,23 @@ def keep_for_sequel(
     facts: Mapping[str, Any],
     *,
     has_content: Callable[[Layout], bool],
+    used: set[str],
     database: Db,
     now: datetime,
 ) -> None:
     """Keep a job's file as another importer's preview, if a table ``has_content`` for that one.
 
     That table must use a column that the job did not. The preview is checked only when it is
-    opened, so that it sees the records that the job creates.
+    opened, so that it sees the records that the job creates. All values count in the columns that
+    the job ``used``.
     """
     table = extract(importer, upload)
     tables = (item for item in table.layouts if not item.fields.keys().isdisjoint(job["ignored"]))
     if not any(map(has_content, tables)):
         return
+    ticks = (tick for question in table.proposals for tick in question.ticks if tick.is_on)
+    settled = Choices.combine(tick.on for tick in ticks if used.intersection(tick.on.counted))
+    upload = upload._replace(mapping=add_choices(upload.mapping, settled))
     shared = ("organisation_id", "organisation_path", "dry_run", "preview", "confirms_names")
     facts = {**facts, **{name: job[name] for name in shared}, "accept_valid": False}
     facts |= {"follows": job["_id"], "same_file_jobs": [job["_id"]]}

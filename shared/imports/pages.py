@@ -221,20 +221,23 @@ def _confirm(config: ImportPageConfig, job: Document) -> Response:
 
 
 def _keep_for_sequel(config: ImportPageConfig, sequel: Sequel, job: Document) -> None:
-    """Pass on the file with its corrected cells. Other choices are about this import's columns."""
+    """Pass on the file with its corrected cells and the values that count."""
     if not job["ignored"]:
         return
     database, now = config.database, config.clock()
     upload = jobs.read_upload(config.importer, job, database=database, now=now)
-    cells = read_rules(upload.mapping, config.importer.columns)[1].cells
-    upload = jobs.Upload(upload.file, add_choices(None, Choices(cells=cells)) if cells else None)
+    made = read_rules(upload.mapping, config.importer.columns)[1]
+    mapping = add_choices(None, Choices(cells=made.cells, counted=made.counted))
+    overview = config.review(job).overview
+    tables = [table for table in overview["tables"] if not table["problem"]] if overview else []
     facts = {**sequel.facts(job), "by": current().volunteer_id}
     jobs.keep_for_sequel(
         sequel.config.importer,
-        upload,
+        jobs.Upload(upload.file, mapping),
         job,
         facts,
         has_content=sequel.has_content,
+        used={item["name"] for table in tables for item in table["columns"] if item["field"]},
         database=database,
         now=now,
     )
