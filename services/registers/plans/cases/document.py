@@ -1,7 +1,8 @@
 """Edit a plan's text. Each command changes single blocks of the latest version."""
 
-from collections.abc import Callable
+from collections.abc import Callable, Iterator
 from dataclasses import dataclass
+from itertools import count
 from typing import TypedDict
 
 from pymongo.client_session import ClientSession
@@ -15,14 +16,13 @@ from services.registers.plans.domain.document import (
     Span,
     TableShapeWrong,
     TextBlock,
-    block_ids,
     index_of,
 )
 from services.registers.plans.domain.targets import ItemNotInPlan
 from services.registers.plans.store import StoredPlan
 from shared.cases import CaseRepository
 from shared.cases.refusals import FieldMissing
-from shared.ids import command_id
+from shared.ids import command_id, id_from
 from shared.security.auth import Identity
 from shared.storage.mongo import Document
 from shared.storage.repeats import is_retry
@@ -183,6 +183,11 @@ class PlanEditor:
                 plans.save(plan, session)
 
         self.context.store.transaction(write)
+
+
+def block_ids(command: str) -> Iterator[str]:
+    """Yield the ids of the blocks that a command creates."""
+    return (id_from("block", command, str(number)) for number in count())
 
 
 def _apply(block: TextBlock, values: BlockChange) -> None:

@@ -3,6 +3,7 @@
 from collections.abc import Callable
 
 from services.registers.context import Context
+from services.registers.plans.cases.document import block_ids
 from services.registers.plans.domain import review
 from services.registers.plans.domain.document import Span
 from services.registers.plans.domain.drafts import new_draft
@@ -39,7 +40,9 @@ def read_plan(
             en="you have both pasted a text and chosen a file; use one of them",
         )
     outline, key = read_text(text) if file is None else read_file(file), command_id()
-    draft = new_draft(key, outline, home["_id"], span, _measures(home, context), context.clock())
+    draft = new_draft(
+        key, block_ids(key), outline, home["_id"], span, _measures(home, context), context.clock()
+    )
     context.store.plans.add_draft(draft)
     return draft
 

@@ -10,6 +10,7 @@ from pymongo.client_session import ClientSession
 from services.registers.context import Context
 from services.registers.figures.cases.indicators import INDICATOR, check_new_names
 from services.registers.figures.domain.indicators import Indicator, IndicatorKind
+from services.registers.plans.cases.document import block_ids
 from services.registers.plans.cases.items import TASKS, new_item_values
 from services.registers.plans.cases.review import load_draft
 from services.registers.plans.domain import TARGETS, EndMonthBeforeStart, document, review
@@ -143,7 +144,7 @@ class _Saving:
             if style := self.decisions["styles"].get(block["id"]):
                 document.restyle(block, style)
         keys = [key for key in draft["items"] if self._is_confirmed(key)]
-        cut_at_added_items(draft, keys)
+        cut_at_added_items(draft, keys, block_ids(f"{draft['_id']} cut"))
         blocks, now = review.chosen_blocks(draft), self.context.clock()
         indexes = {block["id"]: index for index, block in enumerate(blocks)}
         count = self.context.store.plans.count_items(self.home["_id"], self.span.year)

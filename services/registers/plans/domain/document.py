@@ -1,13 +1,11 @@
 """The text of a plan: its blocks in order, the items beside them, and the rules for editing it."""
 
-import itertools
 import re
-from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
+from collections.abc import Callable, Iterable, Mapping, Sequence
 from typing import Any, NamedTuple, TypedDict
 
 from services.registers.plans.domain import chapter_sort_key
 from services.registers.plans.domain.outline import MAX_BLOCKS, MAX_CHARACTERS
-from shared.ids import id_from
 from shared.refusal import Conflict, Invalid, NotFound
 
 MAX_YEARS = 10
@@ -133,11 +131,6 @@ class TextBlock(TypedDict):
     rows: list[list[TableCell]]
     item_ids: list[str]
     is_removed: bool
-
-
-def block_ids(command: str) -> Iterator[str]:
-    """Yield the ids of the blocks that a command creates."""
-    return (id_from("block", command, str(number)) for number in itertools.count())
 
 
 def new_block(key: str, kind: str, text: str = "", item_ids: Iterable[str] = ()) -> TextBlock:

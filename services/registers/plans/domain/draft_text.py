@@ -6,7 +6,7 @@ which browsers and clipboards change.
 
 import re
 from bisect import bisect_right
-from collections.abc import Iterable, Sequence
+from collections.abc import Iterable, Iterator, Sequence
 from itertools import accumulate
 
 from services.registers.plans.domain.document import (
@@ -18,7 +18,6 @@ from services.registers.plans.domain.document import (
 )
 from services.registers.plans.domain.outline import Source
 from services.registers.plans.domain.review import Draft
-from shared.ids import id_from
 from shared.refusal import Invalid
 
 _SENTENCE_ENDS = "。；！？"
@@ -103,7 +102,7 @@ def _index(text: str, count: int) -> int:
     return match.end() if match else len(text)
 
 
-def cut_at_added_items(draft: Draft, keys: Iterable[str]) -> None:
+def cut_at_added_items(draft: Draft, keys: Iterable[str], new_ids: Iterator[str]) -> None:
     """Give an item that was added at the start of a sentence a run-in block, as its own text."""
     text = DraftText([*draft["blocks"]])
     items = [draft["items"][key] for key in keys]
@@ -114,7 +113,7 @@ def cut_at_added_items(draft: Draft, keys: Iterable[str]) -> None:
         head, tail = block["text"][:cut], block["text"][cut:]
         is_body = block["kind"] in ("heading", "prose", "introduction")
         if item["is_added"] and is_body and head and tail and head[-1] in _SENTENCE_ENDS:
-            added = new_block(id_from("block", block["id"], str(cut)), "prose", tail)
+            added = new_block(next(new_ids), "prose", tail)
             block["text"], added["is_run_in"] = head, True
             draft["blocks"].insert(index + 1, added)
             draft["last"] += 1

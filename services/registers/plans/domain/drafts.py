@@ -1,13 +1,13 @@
 """Begin the review of an outline."""
 
-from collections.abc import Sequence
+from collections.abc import Iterable, Sequence
 from datetime import datetime
 
 from services.registers.plans.domain import review
-from services.registers.plans.domain.document import Span, block_ids
+from services.registers.plans.domain.document import Span
 from services.registers.plans.domain.measures import Measure
 from services.registers.plans.domain.outline import Outline
-from services.registers.plans.domain.parts import dates_only_a_review, find_parts
+from services.registers.plans.domain.parts import dates_only_a_review, find_parts, standing_alone
 from services.registers.plans.domain.proposals import stated_span
 from services.registers.plans.domain.repairs import DraftEditor
 from services.registers.plans.domain.review import MAX_PROPOSALS, Draft
@@ -20,6 +20,7 @@ _TOO_MANY_PROPOSALS = (
 
 def new_draft(
     key: str,
+    block_ids: Iterable[str],
     outline: Outline,
     organisation_id: str,
     span: Span,
@@ -31,6 +32,8 @@ def new_draft(
     if outline.years and dates_only_a_review(outline.years, outline.blocks, parts):
         stated = None
     span = stated or span
+    pieces = (outline.blocks[part["first"] : part["last"] + 1] for part in parts)
+    blocks = [block for piece in pieces for block in standing_alone(piece)]
     draft: Draft = {
         **review.unrepaired(len(outline.blocks)),
         "_id": key,
@@ -38,7 +41,7 @@ def new_draft(
         "year": span.year,
         "end_year": span.end_year,
         "is_year_stated": stated is not None,
-        "blocks": [*map(review.stored_block, block_ids(key), outline.blocks)],
+        "blocks": [*map(review.stored_block, block_ids, blocks or outline.blocks)],
         "parts": parts,
         "items": {},
         "targets": {},

@@ -10,11 +10,12 @@ from services.registers.plans.domain.document import Span, TextBlock, compact, i
 from services.registers.plans.domain.draft_text import DraftText
 from services.registers.plans.domain.measures import Measure
 from services.registers.plans.domain.outline import Block, Outline, Source, TargetProposal
-from services.registers.plans.domain.outline_items import cut_title, find_months
+from services.registers.plans.domain.outline_items import find_months
 from services.registers.plans.domain.outline_markers import leading_marker
 from services.registers.plans.domain.outline_reader import read_blocks
 from services.registers.plans.domain.outline_targets import find_targets
 from services.registers.plans.domain.outline_text import fold, width_of
+from services.registers.plans.domain.outline_titles import cut_title
 from services.registers.plans.domain.parts import divide_range, standing_alone
 from services.registers.plans.domain.proposals import proposals, stated_span
 from services.registers.plans.domain.review import (
@@ -296,6 +297,11 @@ class DraftEditor:
         if plans := [part for part in draft["parts"] if part["kind"] == "plan"]:
             draft["first"], draft["last"] = plans[0]["first"], plans[-1]["last"]
         is_complete = self._read_range() if plans else self._take(whole, 0)
+        # Only the reading of the whole knows which months lost line breaks make doubtful.
+        undated = {self._text.position_of(item.source) for item in whole.items if not item.months}
+        for item in self._items.values():
+            if item["position"] in undated:
+                item["first_month"] = item["last_month"] = None
         draft["is_part_chosen"] = len(plans) < 2
         return is_complete
 

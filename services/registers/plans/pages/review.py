@@ -1,7 +1,7 @@
 """The pages that take a plan's text or Word file, and review what was understood."""
 
 from collections import defaultdict
-from collections.abc import Mapping, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 from functools import partial
 from typing import NamedTuple
 from urllib.parse import parse_qsl
@@ -31,6 +31,7 @@ from services.registers.plans.views.document import month_options, plan_url
 from services.registers.plans.views.measures import usable_measures
 from services.registers.replicas.pages import selected_organisation
 from services.registers.replicas.views import resolve_organisation
+from shared.ids import id_from
 from shared.pages import Form, Pages, done, fragment, show, t
 from shared.pages.form_data import form_to_json
 from shared.pages.notices import Undo
@@ -68,6 +69,16 @@ class ReviewPassage(NamedTuple):
 
     lines: list[Line]
     proposals: list[ReviewItem]
+    digest: str = ""  # of all that it shows, except its fields' values
+    is_unchanged: bool = False  # the script has it already, so it need not be sent again
+
+    @property
+    def subjects(self) -> set[str]:
+        return {
+            *(f"block-{line.block['id']}" for line in self.lines),
+            *(f"item-{item.key}" for item in self.proposals),
+            *(f"target-{key}" for item in self.proposals for key, _ in item.targets),
+        }
 
 
 def pages(context: Context) -> Pages:
@@ -211,6 +222,12 @@ def _show_review(
     subjects = [f"block-{row['id']}" for row in blocks] + [f"item-{item.key}" for item in items]
     if message and message.subject not in subjects:
         message = message._replace(subject="")
+    measures = _measure_options(home, context)
+    is_long = len(draft["items"]) + len(draft["targets"]) > _MAX_FULL_MENUS
+    marked = {f"block-{key}" for key in draft["similar"]} | {*map(_subject_of, form.errors)}
+    marked |= {feedback.subject for feedback in (tools, message) if feedback}
+    passages = _passages(review.chosen_blocks(draft), beside)
+    passages = [*_compared(passages, form, marked, repr((span, is_long, measures)))]
     return show(
         "plans/review.html",
         title=t("核对工作计划", "Review the plan"),
@@ -222,13 +239,13 @@ def _show_review(
         notes=[t(zh, en) for zh, en in draft["notes"]],
         draft=draft,
         text_before=[*map(Line.of, blocks[: draft["first"]])],
-        passages=_passages(review.chosen_blocks(draft), beside),
+        passages=passages,
         text_after=[*map(Line.of, blocks[draft["last"] + 1 :])],
         tools=tools,
         message=message,
         parts=review_tools.part_choices(draft),
         selection_choices=[*review_tools.selection_choices(), *review_tools.range_choices()],
-        is_long=len(draft["items"]) + len(draft["targets"]) > _MAX_FULL_MENUS,
+        is_long=is_long,
         item_count=len(items),
         target_count=sum(len(item.targets) for item in items),
         without_months=0 if span.end_year else sum(item.lacks_months for item in items),
@@ -236,7 +253,7 @@ def _show_review(
         is_replacing=document.has_text(current_blocks),
         styles=dict(style_options()),
         months=[(str(month), label) for month, label in month_options()],
-        measures=_measure_options(home, context),
+        measures=measures,
         kinds=[(kind, t(*KINDS[kind])) for kind in schemas.NEW_INDICATOR_KINDS],
         grid_of=grid_of,
         back=(plan_url(home["_id"], Span(span.year)), t("工作计划", "Work plan")),
@@ -254,6 +271,29 @@ def _passages(
         )
         for group in groups
     ]
+
+
+def _subject_of(field: str) -> str:
+    """Return "item-3" for a field such as items.3.title."""
+    group, _, rest = field.partition(".")
+    return f"{group[:-1]}-{rest.partition('.')[0]}"
+
+
+def _compared(
+    passages: list[ReviewPassage], form: Form, marked: set[str], settings: str
+) -> Iterator[ReviewPassage]:
+    """Compare passages with those that the script shows. One with a passing mark has no digest."""
+    sent = request.form.to_dict()
+    shown = {*sent.get("shown", "").split()}
+    changed = {
+        _subject_of(name)
+        for name, value in form.first.items()
+        if sent.get(name, "" if name.endswith((".tick", ".define")) else value) != value
+    }
+    for passage in passages:
+        digest = "" if marked & passage.subjects else id_from(settings, repr(passage))
+        is_unchanged = digest in shown and changed.isdisjoint(passage.subjects)
+        yield passage._replace(digest=digest, is_unchanged=is_unchanged)
 
 
 def _measure_options(home: Document, context: Context) -> list[tuple[str, str]]:

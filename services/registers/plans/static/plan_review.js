@@ -54,6 +54,7 @@
   function post(fields, id, use) {
     var body = new URLSearchParams(new FormData(form));
     Object.keys(fields).forEach(function (name) { body.set(name, fields[name]); });
+    body.set("shown", Array.from(form.querySelectorAll(".plan-passage"), function (passage) { return passage.dataset.digest; }).join(" "));
     function setBusy(busy) { isBusy = busy; document.body.classList.toggle("plan-busy", busy); }
     setBusy(true);
     find("#offline").hidden = true;
@@ -93,12 +94,29 @@
     });
   }
 
+  /* Leave alone the children that stay, because laying out thousands of fields again is slow. */
+  function setChildren(parent, children) {
+    var staying = new Set(children);
+    Array.from(parent.children).forEach(function (child) { if (!staying.has(child)) { child.remove(); } });
+    var next = parent.firstElementChild;
+    children.forEach(function (child) {
+      if (child === next) { next = next.nextElementSibling; } else { parent.insertBefore(child, next); }
+    });
+  }
+
   /* Show the repaired review, with the paragraph that the user was at in the same place. */
   function replaceForm(latest, anchor) {
     var top = anchor && anchor.getBoundingClientRect().top, scrolled = window.scrollY;
     var trouble = document.getElementById("trouble");
     if (trouble) { trouble.remove(); }
-    form.innerHTML = latest.innerHTML;
+    closeTools();
+    window.getSelection().removeAllRanges();
+    var list = find(".plan-blocks"), latestList = latest.querySelector(".plan-blocks"), shown = {};
+    var card = list.closest("#review > *");
+    Array.from(list.children).forEach(function (passage) { shown[passage.dataset.digest] = passage; });
+    /* An unchanged passage arrives empty. */
+    setChildren(list, Array.from(latestList.children, function (row) { return row.firstElementChild ? row : shown[row.dataset.digest]; }));
+    setChildren(form, Array.from(latest.children, function (part) { return part.contains(latestList) ? card : part; }));
     selected = null;
     var same = anchor && document.getElementById(anchor.id), message = find("[autofocus]");
     var shift = same && same.offsetParent && same.getBoundingClientRect().top - top;

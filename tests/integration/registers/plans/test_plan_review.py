@@ -147,6 +147,14 @@ def test_a_long_review_lists_all_options_only_for_the_open_item(office):
     assert form["targets.8.measure"].value == "sessions"
 
 
+def test_the_script_is_sent_only_the_passages_that_a_repair_changed(office):
+    page = review_of(office, long_plan(40))
+    shown = " ".join(row["data-digest"] for row in page.html.select(".plan-passage"))
+    fields = [("shown", shown), ("repair", "action=move_target&target=3&to_item=9")]
+    page = office.post(page.request.path, page.forms["review"].submit_fields() + fields)
+    assert [row["id"] for row in page.html.select(".plan-item")] == ["item-3", "item-9"]
+
+
 def test_no_transaction_grows_with_a_plan_that_is_saved_replaced_or_copied(
     call, store, monkeypatch
 ):

@@ -4,10 +4,18 @@ import random
 from collections import Counter
 from copy import deepcopy
 from datetime import UTC, datetime
+from itertools import count
 
 import pytest
 
-from services.registers.plans.domain.document import STYLES, Span, compact, full_text, style_of
+from services.registers.plans.domain.document import (
+    STYLES,
+    Span,
+    chapter_at,
+    compact,
+    full_text,
+    style_of,
+)
 from services.registers.plans.domain.draft_text import (
     WordsNotFound,
     WordsRepeated,
@@ -38,7 +46,13 @@ PLAN = """区妇联2031年工作计划
 
 def read(text):
     return new_draft(
-        "key", read_text(text), "town", Span(2040), [], datetime(2030, 1, 1, tzinfo=UTC)
+        "key",
+        map(str, count()),
+        read_text(text),
+        "town",
+        Span(2040),
+        [],
+        datetime(2030, 1, 1, tzinfo=UTC),
     )
 
 
@@ -80,6 +94,7 @@ def test_a_review_before_the_plan_gives_no_proposals_and_not_its_year(opening, h
     assert [part["kind"] for part in draft["parts"]] == ["review", "plan"]
     assert (owners(draft), len(chosen(draft)["items"])) == ({30: "办好家长课堂"}, 2)
     assert (draft["year"] if draft["is_year_stated"] else None) == year
+    assert chapter_at(draft["blocks"], draft["last"]) == "一、做实家庭教育"
 
 
 def test_a_numbered_review_ends_at_the_first_section_that_looks_ahead():
@@ -217,7 +232,7 @@ def test_random_repairs_lose_no_character_and_no_target_and_can_all_be_undone():
             assert all(0 < len(row["title"]) <= 100 for row in changed["items"].values())
             draft = changed
         saved = chosen(deepcopy(draft))
-        cut_at_added_items(saved, saved["items"])
+        cut_at_added_items(saved, saved["items"], map(str, count(1000)))
         assert compact("".join(map(full_text, saved["blocks"]))) == compact(text), seed
         inside = {row["id"] for row in saved["blocks"][saved["first"] : saved["last"] + 1]}
         assert {row["block"] for row in saved["items"].values()} <= inside, seed
