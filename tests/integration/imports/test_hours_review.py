@@ -122,3 +122,8 @@ def test_roster_uploaded_as_hours_leads_to_the_import_of_volunteers(browser):
 
 def test_empty_required_cell_is_named(browser):
     assert "请填写“姓名”" in upload(browser, "姓名,日期,时长\n,2019-03-05,2").text
+
+
+def test_hours_are_a_count_times_a_typed_length(browser):
+    page = save(upload(browser, "姓名,手机号,服务次数\n李梅,13800000002,12"), answer_0="0")
+    assert "18 小时" in save(page, typed_0="1.5").html.select_one("#row-2 .result").text

@@ -312,6 +312,7 @@ def test_openapi_document_names_every_field_of_the_upload_form(activities: Impor
         "organisation_id",
         "preview",
         "remembered",
+        "strict",
     ]
     assert sorted(fields) == known
     assert "parameters" not in post

@@ -217,7 +217,7 @@ def test_doubtful_rows_are_refused_with_their_cause(services):
         f"沈桂香,,{card(10)},,1": "No one",  # the same name, birthday and sex
         f"{SHEN},{card(10)},,1": "same volunteer",
         f"{SHEN},{card(4)},,1": "same volunteer",
-        f"{SHEN},1101011980****,,1": "not valid",
+        f"{SHEN},1101011980,,1": "not valid",
         f"{SHEN},,2019-03-05,25": "impossible",
         f"{SHEN},,2027,1": "future",
         f"{SHEN},,2016-2019,1": "not recognised",

@@ -48,12 +48,12 @@ def stored_people(volunteers):
     return list(volunteers.store.database["people"].find({"from_list": True}))
 
 
-def test_hours_follow_the_people_without_an_upload_or_a_question(volunteers, browser, clock):
+def test_hours_follow_the_people_without_an_upload_or_confirming_names(volunteers, browser, clock):
     result = import_people(volunteers, browser, TABLE)
     page = result.click(CONTINUE)
     assert stats(page)[:3] == ["可导入 3 行", "系统中已有 0 行", "有误 0 行"]
     assert "2025年台账" in page.text
-    confirm(page)
+    confirm(page.forms["review"].submit("confirm").follow())  # rows without a birth date count
     import_hours(context=make_context(volunteers.store, clock, volunteers.settings))
     people = stored_people(volunteers)
     groups = volunteers.store.earlier_hours.stored_rows(
@@ -76,7 +76,8 @@ def test_hours_on_a_second_sheet_follow_too(volunteers, browser):
     people = [["姓名", "本人同意"], ["李梅", "是"]]
     hours = [["姓名", "本人同意", "1月", "2月"], ["李梅", "是", "2", "3"]]
     result = import_people(volunteers, browser, workbook(("名单", people), ("2025年", hours)))
-    page = save(result.click(CONTINUE), answer_0="0")  # skips the sheet without hours
+    confirmed = result.click(CONTINUE).forms["review"].submit("confirm").follow()
+    page = save(confirmed, answer_0="0")  # skips the sheet without hours
     assert stats(page)[:3] == ["可导入 1 行", "系统中已有 0 行", "有误 0 行"]
     page.mustcontain("2025-01 2 小时", "2025-02 3 小时")
 

@@ -29,9 +29,14 @@ def _unlisted(name: str, zh: str, en: str, parse: Parse, *also: str) -> Column:
     return Column(name, zh, en, "", "", parse=parse, listed=False, also=also)
 
 
+def _is_no_other_number(text: str) -> bool:
+    """Doubt a column of clock times, money or counts. A mere word only refuses its row."""
+    return cells.is_amount(text) or not any(map(str.isdecimal, text))
+
+
 def _amount_column(name: str, zh: str, en: str, *also: str, unit: str = HOURS) -> Column:
     column = _unlisted(name, zh, en, cells.duration_in(unit), *also)
-    return replace(column, unit=unit, fits=cells.is_amount, known_as=is_plain_duration)
+    return replace(column, unit=unit, fits=_is_no_other_number, known_as=is_plain_duration)
 
 
 def _span_column(name: str, zh: str, en: str, parse: Parse, *also: str) -> Column:
@@ -127,7 +132,7 @@ COLUMNS = (
         parse=cells.duration_in(HOURS),
         unit=HOURS,
         required=True,
-        fits=cells.is_amount,
+        fits=_is_no_other_number,
         known_as=is_plain_duration,
         unless=(
             *("recognised", "minutes", "total", "credit", "honorary", "amounts", "end", "times"),

@@ -151,8 +151,8 @@ class SourceFinder:
             if way := {item: SPAN_FIELDS[at % 2] for at, item in enumerate(paired)} | ranges:
                 yield way
         yield from ({item: "times"} for item in ranges)
-        pairs = [*pairwise(clocks)]
-        yield from ({start: "start", end: "end"} for start, end in (*pairs[::2], *pairs[1::2]))
+        pairs = [*pairwise(clocks)][:: 1 if len(clocks) % 2 else 2]
+        yield from ({start: "start", end: "end"} for start, end in pairs)
 
     def _built_ways(self) -> Iterator[Way]:
         yield from islice(self._span_ways(), _MAX_WAYS)
@@ -185,7 +185,9 @@ class SourceFinder:
         ]
         name = f"“{layout.label}”" * bool(layout.label)
         zh, en = f"{name}时长怎样计算？", f"What gives the hours{f' in {name}' * bool(name)}?"
-        return Question(f"hours in {label([*self._used])}", zh, en, options)
+        if names := label([*self._used]):
+            zh, en = f"单看“{names}”不能确定。{zh}", f"“{names}” leaves a doubt. {en}"
+        return Question(f"hours in {names}", zh, en, options)
 
 
 def _describe(layout: Layout, way: Way, meanings: Meanings) -> tuple[str, str]:
