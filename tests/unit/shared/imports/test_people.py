@@ -164,6 +164,7 @@ def test_unrelated_columns_give_the_right_people_or_a_question(kind):
         columns = own + other if second == "姓名" or random.random() < 0.7 else other + own
         for heading in random.sample(list(unrelated), random.randint(0, 3)):
             columns.insert(random.randint(0, len(columns)), [heading, *unrelated[heading]])
+        columns.insert(0, ["序号", "1", "2"])  # or equal halves would be two tables side by side
         text = ";".join(map(",".join, zip(*columns, strict=True)))
         assert accept(kind, text)[0] == [name + f" {HERS}" * has_phone for name in names], text
 
