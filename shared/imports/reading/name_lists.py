@@ -8,11 +8,11 @@ from copy import copy
 from shared.imports.choices import SKIP, Choices
 from shared.imports.columns import Column, has_text
 from shared.imports.layout import Layout
-from shared.imports.questions import Option, Question
+from shared.imports.questions import Option, Question, answer
 from shared.imports.quoting import OPENING, quote
 from shared.imports.review.masking import mask_ids
 from shared.imports.rows import Row, Share
-from shared.parsing.cells import split_list
+from shared.parsing.cells import split_list, strip_list_marker
 from shared.people.details import HAN
 from shared.people.names import DOUBLE_SURNAMES, is_full_name
 from shared.refusal import Invalid
@@ -48,8 +48,8 @@ class NotAName(Invalid):
 
 
 class SeveralNames(Invalid):
-    zh = "一个单元格里写了几个人，无法确定该行的其他内容是谁的。请每人一行。"
-    en = "This cell names several people, so the row's details are unclear. Give each a row."
+    zh = "一个单元格里写了几个人。请确认，或改为每人一行。"
+    en = "This cell names several people. Answer the question, or give each a row."
 
 
 class NameWithRemark(Invalid):
@@ -114,15 +114,29 @@ class _NameColumn:
             elif len(names := split_names(text)) < 2 or names_nobody(text):
                 yield self._check(row)
             elif can_split and not any(has_text(row.cells[name]) for name in self._personal):
-                for position, name in enumerate(names):
-                    own = copy(row)
-                    own.cells = row.cells | {self._heading: name.rstrip("。")}
-                    own.share = Share(position, len(names))
-                    yield self._check(own)
+                yield from self._split(row, names)
             else:
                 yield self._ask(row, SeveralNames)
         if self._trimmed:
             self._propose_trimming()
+
+    def _split(self, row: Row, names: Sequence[str]) -> Iterator[Row]:
+        """Yield a row per name. If no look-up will test the names, ask once before."""
+        if not (self._column.identifies or (key := "several names") in self._layout.answers):
+            listed, option = " + ".join(names[:5]), answer(key, "split", "是，分别导入", "Yes")
+            zh, en = (
+                f"{listed}：一格中的几个姓名各是一人吗？",
+                f"{listed}: is each name one person?",
+            )
+            error = SeveralNames(field=self._column.name)
+            row.doubt(error.asking(Question(key, zh, en, [option])), (self._heading,))
+            yield row
+            return
+        for position, name in enumerate(names):
+            own = copy(row)
+            own.cells = row.cells | {self._heading: name.rstrip("。")}
+            own.share = Share(position, len(names))
+            yield self._check(own)
 
     def _check(self, row: Row) -> Row:
         column = self._column
@@ -131,13 +145,14 @@ class _NameColumn:
             return row
         if names_nobody(text):  # of several who are looked up, each can be skipped by herself
             return row if column.identifies and row.share.people > 1 else self._ask(row, NotAName)
-        if not (match := _find_remark(text)):
+        plain = strip_list_marker(text)
+        name, remark = match.groups() if (match := _find_remark(plain)) else (plain, "")
+        if name == text:
             return row
-        name, remark = match.groups()
         is_shared = len(self._spellings[name]) > 1
         if column.keeps_distinctions and (is_shared or _DISTINCTION.fullmatch(remark)):
             return row
-        if _ROLE.fullmatch(remark) and not is_shared:
+        if not remark or (_ROLE.fullmatch(remark) and not is_shared):
             self._trimmed[text] = name
             row.cells = row.cells | {self._heading: name}
             return row
@@ -170,7 +185,7 @@ class _NameColumn:
         pairs = [f"{text} → {name}" for text, name in self._trimmed.items()]
         shown = "; ".join(pairs[:3]) + " …" * (len(pairs) > 3)
         kept = self._replacing({text: quote(text) for text in self._trimmed})
-        options = [Option("去掉备注", "Drop the remarks", self._replacing(self._trimmed))]
+        options = [Option("只保留姓名", "Keep only the names", self._replacing(self._trimmed))]
         options += [Option("保留原样", "Keep them", kept)] * self._column.keeps_distinctions
         key = f"remarks in {self._column.name} of {self._layout.key}"
         self._layout.propose(Question(key, f"{shown}？", f"{shown}?", options))

@@ -54,6 +54,8 @@ def ask_about_other_people(layout: Layout, columns: Sequence[Column]) -> None:
     if is_open and (rivals := [h for h in rivals if not layout.is_chosen(h)]):
         rivals = sorted((own, *rivals), key=lambda heading: heading not in specific)
         layout.ask(ask_who(layout, column.name, rivals))
+        for heading in named[1:]:  # so that the choice of a column is not asked as well
+            layout.assign(heading, "")
         return
     for name in others:
         _ask_whose(layout, own, name, blocks[name], is_looked_up=column.identifies)

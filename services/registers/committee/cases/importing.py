@@ -294,6 +294,14 @@ class CommitteeImporter(RegisterImporter):
                 options = [(text, text, text) for text in (job[2], "执委")]
                 texts = f"“{job[0]}”{zh}", f"{en} Her job is “{job[0]}”."
                 return _choose(row, "post", name, texts, options)
+        if re.search("候选|人选", str(row.findings)):
+            texts = (
+                "这是候选人名单。请跳过未当选的人。",
+                "These are candidates. Skip those not elected.",
+            )
+            _choose(
+                row, "name", "candidates", texts, [("yes", "其余都已当选", "The rest were elected")]
+            )
         is_elected_chair = _seat_of(row, post).post == "chair" and not row.values["entry"]
         if is_elected_chair and (chair := self._chairs.setdefault(term["_id"], name)) != name:
             texts = (
@@ -345,7 +353,7 @@ def _choose(
     texts: tuple[str, str],
     options: Sequence[tuple[str, str, str]],
 ) -> str:
-    """Return the answer about a person's post or a title's place. Raises RowAgainstTitle to ask."""
+    """Return the answer about a person's post, or about the title. Raises RowAgainstTitle to ask."""
     key = f"{field} of {subject}" + f" in {row.reference}" * (field == "post")
     if row.answers.get(key) in (value for value, _, _ in options):
         return row.answers[key]

@@ -1,6 +1,7 @@
 """A county's committee. Today is 28 September 2026, and its fifth term began on 1 June 2021."""
 
 import io
+import json
 from concurrent.futures import ThreadPoolExecutor
 from urllib.parse import unquote
 
@@ -62,8 +63,10 @@ class Office:
     def change_organisation(self, key, **values):
         self.database.organisations.update_one({"_id": key}, {"$set": values})
 
-    def import_list(self, table):
+    def import_list(self, table, choices=None):
         form = {"organisation_id": COUNTY, "file": (io.BytesIO(table.encode()), "a.csv")}
+        if choices:
+            form["mapping"] = io.BytesIO(json.dumps(choices).encode()), "mapping.json"
         job = self.village.call("POST", "imports/committee", self.village.county, data=form).json
         run_imports(context=self.village.context)
         return self.get(f"imports/committee/{job['id']}")
@@ -351,13 +354,15 @@ def test_sections_state_posts_and_a_cell_may_name_several_members(office):
     table = (
         "第五届执委名单\n序号,姓名\n主席（1人）\n1,王芳\n副主席：\n2,李梅、赵兰\n三、执委\n3,孙英\n"
     )
-    assert office.import_list(table)["accepted"] == 4
+    [question] = [item for item in office.import_list(table)["questions"] if item["count"]]
+    assert office.import_list(table, question["options"][0]["choices"])["accepted"] == 4
     posts = [row["post"] for row in office.get("committee")["items"]]
     assert posts == ["chair", "vice_chair", "vice_chair", "member"]
 
 
 def test_a_row_against_its_title_is_asked_about(office):
     tables = {
+        "执委候选人名单\n姓名,职务\n王芳,执委\n": "其余都已当选",
         "执委名单\n姓名,单位及职务\n王芳,县妇联主席\n李梅,青禾村妇联主席\n": "主席",
         "执委名单\n序号,姓名\n一、主席、副主席\n1,王芳\n": "主席",
         "主席、副主席、执委名单\n姓名,民族\n王芳,汉族\n": "主席",

@@ -281,6 +281,7 @@ class _People:
             own = []
         elif len({tuple(texts) for texts in map(layout.texts, own) if any(texts)}) > 1:
             self._ask_for_own_person(own)
+            own = own[:1]
         field = "name"
         if not own and len(members) == 1 and self._has_a_row_per_member(members[0], owners):
             own, field = members, "member"
