@@ -94,10 +94,9 @@ def ask_who(layout: Layout, field: str, rivals: Sequence[Heading]) -> Question:
         details = {f"details after {heading.name}": _OTHER for heading in before}
         label = quote_column(layout, chosen)
         options.append(Option(label, label, Choices(fields, confirmed=details)))
-    zh, en = (
-        "每行写了不止一个人。要导入的是哪一位？",
-        "Each row names several people. Whom is it about?",
-    )
+    listed = ", ".join(f"“{heading.label}”" for heading in rivals)
+    zh = f"{listed}写的是不同的人。要导入的是哪一位？"
+    en = f"{'Several' if rivals[2:] else 'Two'} columns name people: {listed}. Whom is a row about?"
     return Question("person of " + ", ".join(item.name for item in rivals), zh, en, options)
 
 

@@ -353,9 +353,9 @@ def _choose(
     texts: tuple[str, str],
     options: Sequence[tuple[str, str, str]],
 ) -> str:
-    """Return the answer about a person's post, or about the title. Raises RowAgainstTitle to ask."""
+    """Return the answer about a person's post or the title. Raises RowAgainstTitle to ask."""
     key = f"{field} of {subject}" + f" in {row.reference}" * (field == "post")
-    if row.answers.get(key) in (value for value, _, _ in options):
+    if row.answers.get(key, "") in (value for value, _, _ in options):
         return row.answers[key]
     question = Question(key, *texts, [answer(key, *option) for option in options])
     raise RowAgainstTitle(field=field).asking(question)
@@ -415,7 +415,7 @@ def _seat_of(row: ParsedRow, text: str | None) -> domain.Seat:
     try:
         seat = domain.parse_seat(text) if text else domain.Seat(None, is_delegate)
     except domain.PostUnknown as error:
-        raise error.asking(unknown_value("post", text, _SEATS, typed=True)) from None
+        raise error.asking(unknown_value("post", text or "", _SEATS, typed=True)) from None
     return seat._replace(is_delegate=seat.is_delegate or is_delegate)
 
 
