@@ -188,6 +188,7 @@
   });
   form.addEventListener("change", count);
   form.classList.add("has-script");
+  fillOptions({ target: document.activeElement }); /* it may have been reached while the page loaded */
   prepareTools();
   count();
 })();
