@@ -145,16 +145,10 @@ class Column:
     """
     identifies: bool = False
     """Whether it names the person of whom a table has many rows, perhaps only in the first."""
-    names_person: bool = False
-    """Whether each cell is checked to be one real person's name."""
-    keeps_distinctions: bool = False
-    """Whether such a name may end in a remark that tells namesakes apart, as in 王芳（大）."""
     lists_people: bool = False
     """Whether a cell may hold several names, each of which then has a row of its own."""
     repeats: bool = False
     """Whether many columns may have this field. Their values are the row's ``parts``."""
-    is_usually_single: bool = False
-    """Whether a field that ``repeats`` is an ordinary value where it has only one source."""
     is_list: bool = False
     """Whether a ``parse`` other than parse_list reads a list, whose items can be replaced."""
     stated_in: Callable[[str], str | None] | None = None
@@ -170,6 +164,12 @@ class Column:
     Under ``headings``, such a name becomes the answer "<field> of <heading>". Under ``fields``, it
     becomes the heading of a part.
     """
+    names_person: bool = False
+    """Whether each cell is checked to be one real person's name."""
+    keeps_distinctions: bool = False
+    """Whether such a name may end in a remark that tells namesakes apart, as in 王芳（大）."""
+    is_usually_single: bool = False
+    """Whether a field that ``repeats`` is an ordinary value where it has only one source."""
     known_as: Callable[[Heading], bool] | None = None
     """Declares whole headings that ``also`` cannot list, such as every year."""
     fits: Callable[[str], bool] | None = None
