@@ -25,6 +25,7 @@ from shared.imports.reading.other_people import ask_about_other_people
 from shared.imports.reading.proposals import list_proposals
 from shared.imports.reading.tables import find_tables
 from shared.imports.rows import Row, format_ranges, mask_long_numbers
+from shared.imports.sheets import GUIDE
 from shared.imports.units import size_of
 from shared.memory import release_free_memory
 from shared.refusal import Invalid
@@ -38,6 +39,10 @@ _LINES_PER_ROW = 1.4  # allowance for the titles and subtotals of several sheets
 
 class SheetSkipped(Invalid):
     zh, en = BY_CHOICE
+
+
+class SheetIsGuide(SheetSkipped):
+    zh, en = "这是模板的填写说明，无须导入。", "These are the template's instructions."
 
 
 @dataclass
@@ -107,7 +112,7 @@ def extract_table(
         raise too_long(max_rows)
     inferred = [(item, rows) for item, rows in read if rows and not (rules or item.is_verbatim)]
     table.proposals = list_proposals([layout for layout, _ in inferred], columns)
-    table.proposals += list_facets(inferred)
+    table.proposals += list_facets(inferred, has_amounts=any(c.unit for c in columns))
     tables = Counter(layout.sheet for layout in layouts)
     for layout in layouts:
         _report_unused(table, layout, is_alone=tables[layout.sheet] == 1)
@@ -220,6 +225,8 @@ def _find_layouts(
             LineSorter(layout, columns).run()
             if SKIP in (choices.sheets.get(sheet.name), choices.sheets.get(layout.key)):
                 layout.problem = SheetSkipped(field="file")
+            elif tuple(sheet.lines[0].cells) in GUIDE.values():
+                layout.problem = SheetIsGuide(field="file")
             elif not (rules or layout.is_verbatim):
                 meanings.propose_statements(layout, columns)
             yield layout

@@ -5,7 +5,7 @@ from dataclasses import dataclass, field
 from typing import Any, NamedTuple
 
 from shared.imports.choices import Choices
-from shared.imports.questions import Question
+from shared.imports.questions import Question, Tick
 from shared.imports.review.masking import mask_ids
 from shared.refusal import Invalid
 from shared.spreadsheets import Line, Merge
@@ -98,6 +98,8 @@ class Layout:
     findings: Any = None
     """Anything that ``interpret`` wants the table's rows to carry, as ``ParsedRow.findings``."""
     proposals: list[Question] = field(default_factory=list)
+    offers: list[Tick] = field(default_factory=list)
+    """Readings that join the proposed meanings, but apply only once they are accepted."""
     covered: set[str] = field(default_factory=set)
     """The headings and fields that ``proposals`` are about, and that need no other."""
     readings: dict[str, Reason] = field(default_factory=dict)
@@ -109,6 +111,14 @@ class Layout:
     def key(self) -> str:
         """The table's name in the ``sheets`` of a mapping: its sheet and its first header cell."""
         return f"{self.sheet_name}!{self.headings[0].letter}{self.header[0].number}"
+
+    @property
+    def title(self) -> str:
+        """The table's name among several in a sheet: its title or sheet, and its range."""
+        first, last = self.headings[0].letter, self.headings[-1].letter
+        cells = f"{first}{self.header[0].number}:{last}{(self.below or self.header)[-1].number}"
+        name = self.sheet or max(self.titles, key=len, default=self.sheet_name)
+        return f"{mask_ids(name)[:20]} ({cells})"
 
     @property
     def titles(self) -> list[str]:

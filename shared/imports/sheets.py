@@ -11,7 +11,7 @@ from shared.storage.mongo import Document
 
 CSV = "text/csv; charset=utf-8"
 XLSX = "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet"
-_GUIDE = {
+GUIDE = {
     "zh": ("列", "必填", "填写说明", "可选值", "示例"),
     "en": ("Column", "Required", "What to write", "Choices", "Example"),
 }
@@ -35,7 +35,7 @@ def template(columns: Sequence[Column], language: str, kind: str) -> bytes:
             if labels := [names[language_index] for names in column.choices.values()]:
                 allowed = {"validate": "list", "source": labels}
                 sheet.data_validation(1, index, MAX_ROWS, index, allowed)
-        fill_sheet(book, _TITLES[language][1], _GUIDE[language], _guide(listed, language))
+        fill_sheet(book, _TITLES[language][1], GUIDE[language], _guide(listed, language))
     return out.getvalue()
 
 

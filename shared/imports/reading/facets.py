@@ -11,6 +11,7 @@ from shared.imports.layout import Layout
 from shared.imports.questions import Question, Tick, ask_with_ticks
 from shared.imports.review.masking import mask_ids
 from shared.imports.rows import Row
+from shared.people.names import is_form_of_address, is_full_name
 from shared.refusal import Invalid
 
 _MAX_VALUES, _MAX_FILTER_VALUES, _MAX_UNREPEATED, _MAX_QUOTED = 12, 100, 5, 40
@@ -24,6 +25,15 @@ _VOID = re.compile(
     r"|[未不](?:通过|当选|参加|到场?|予认定)|待审[核批]?)|rejected|declined|cancell?ed|void|absent",
     re.I,
 )
+# These only start unticked. Someone who has left keeps the hours that she served.
+_ABSENT = re.compile(
+    r"(?:因.)?已?(?:请?[请病事]假|[未没](?:来|到|出[勤席]|参[加与])|旷|重复|不[算计])"
+)
+_GONE = re.compile(
+    r"(?:本人|[\d.年月日]+)?已?(?:退[出队]|离[队任职世]|去世|[病已]故|死亡|[迁搬][出走离]|调[离走]|辞[职去]|卸任|注销)"
+)
+_RELATIVE = re.compile("[父母夫]|配偶|子女|原因")
+_REMARK = re.compile("备注|说明|状态|情况|结果|意见|审|status|note|remark", re.I)
 _VERDICT = re.compile(
     r"(?:审[核批])?(?:是否)?(?:审[核批])?(?:当选|通过|有效|参加|出席|到场|approved|elected)", re.I
 )
@@ -47,11 +57,14 @@ def keep_counted(rows: Iterable[Row], layout: Layout) -> Iterator[Row]:
             yield row
 
 
-def list_facets(tables: Sequence[tuple[Layout, Sequence[Row]]]) -> Iterator[Question]:
+def list_facets(
+    tables: Sequence[tuple[Layout, Sequence[Row]]], *, has_amounts: bool
+) -> Iterator[Question]:
     """Ask about each unused column that has few values, once for all tables of the file."""
     columns: dict[str, list[Row]] = defaultdict(list)
     for layout, rows in tables:
-        for heading in layout.headings_of(""):
+        offered = {name for tick in layout.offers if tick.is_on for name in tick.on.headings}
+        for heading in (item for item in layout.headings_of("") if item.name not in offered):
             if mask_ids(heading.name) == heading.name and not is_serial_heading(heading.name):
                 columns[heading.name] += (row for row in rows if not row.share.position)
     for name, rows in columns.items():
@@ -62,9 +75,13 @@ def list_facets(tables: Sequence[tuple[Layout, Sequence[Row]]]) -> Iterator[Ques
                 break
         new = [value for value in counts if not _choice(chosen, value)]
         void = {value for value in new if _is_void(name, value)}
-        is_filter = (void or SKIP in chosen.values()) and len(counts) <= _MAX_FILTER_VALUES
-        if new and (is_filter or _has_few_values(counts, is_answered=bool(chosen))):
-            question = _ask(name, counts, void, new if chosen else [])
+        unticked = void | {*filter(_ABSENT.match, new)}
+        unticked.update(() if has_amounts or _RELATIVE.search(name) else filter(_GONE.match, new))
+        is_filter = (unticked or SKIP in chosen.values()) and len(counts) <= _MAX_FILTER_VALUES
+        is_few = _has_few_values(counts, is_answered=bool(chosen)) and not _is_detail(name, counts)
+        if new and (is_filter or is_few):
+            unticked |= {value for value in counts if _choice(chosen, value) == SKIP}
+            question = _ask(name, counts, unticked, new if chosen else [])
             error = RowContradicted(name=name).asking(question)
             for row in (row for _, own in tables if void for row in own):
                 if row.cells.get(name) in void:
@@ -88,6 +105,19 @@ def _choice(chosen: Mapping[str, str], value: str) -> str | None:
 def _is_void(name: str, value: str) -> bool:
     is_denied = value.casefold() in ("否", "×", "no") and _VERDICT.fullmatch(name)
     return bool(is_denied or _VOID.fullmatch(value))
+
+
+def _is_detail(name: str, counts: Counter[str]) -> bool:
+    """Check for names, addresses, sizes and the like, which say nothing against a row."""
+    if "" in counts or _REMARK.search(name):
+        return False
+    if re.search("人口|数$|[名场]次|排名", name) and "0" not in counts:
+        return True
+    is_unrepeated = counts.total() == len(counts)
+    return (is_unrepeated and len(counts) > 2) or all(
+        is_full_name(value) or is_form_of_address(value) or re.search(r"\d[号室]|..[村组]$", value)
+        for value in counts
+    )
 
 
 def _has_few_values(counts: Counter[str], *, is_answered: bool) -> bool:

@@ -1,5 +1,6 @@
 """Give a table's columns their fields and units, and ask where that is not clear."""
 
+import re
 from collections.abc import Sequence
 from contextlib import suppress
 
@@ -248,10 +249,13 @@ def _ask_for_missing(layout: Layout, column: Column) -> Question:
         for heading in layout.headings_of("")
         if _could_hold(layout, heading, column)
     ]
+    zh, en = "它在哪一列？", "Which column holds it?"
+    if column.same_for_all:
+        zh, en = f"应按什么导入？{column.zh_help}", f"What should it be? {column.en_help}"
     return Question(
         f"missing {column.name}",
-        f"没有找到“{column.zh}”。{column.zh_help}",
-        f"“{column.en}” was not found. {column.en_help}".strip(),
+        f"没有找到“{column.zh}”。{zh}",
+        f"“{column.en}” was not found. {en}".strip(),
         options,
         ("constants", column.name) if column.same_for_all and not column.options("en") else (),
     )
@@ -263,7 +267,9 @@ def _could_hold(layout: Layout, heading: Heading, column: Column) -> bool:
         return False
     for text in [*filter(has_text, layout.texts(heading))][:_SAMPLE_SIZE]:
         is_long_number = text.isdecimal() and len(text) > 5
-        if (column.unit and is_long_number) or (column.name == "name" and text.isdecimal()):
+        if (column.unit and is_long_number) or (
+            column.name == "name" and not re.search(r"[^\W\d]", text)
+        ):
             continue
         with suppress(Invalid):
             if column.has_options or column.value(text, ()) is not None:

@@ -21,6 +21,19 @@ _BACKGROUND = re.compile(
 )
 _PERSON = re.compile(".*(?:姓名|[人员者童师妈亲长]|干部|领导|主任|对象|配偶|家属|执委|name)")
 _NO_SECOND_PERSON = re.compile("曾用名|别名|昵称|拼音|签[名字]|特长|籍贯|是否|[党团]员$")
+_ANOTHERS = re.compile(
+    "紧急|[父母夫妻]|子女|家[属长人]|配偶|对象|监护|联系人|单位|办公|干部|[组队]长"
+)
+
+
+def is_own_detail(layout: Layout, heading: Heading) -> bool:
+    """Check that neither the heading nor the nearest name to the left points to someone else."""
+    own = next(iter(layout.headings_of("name")), heading)
+    start = own.position if own.position < heading.position else -1
+    between = (item for item in layout.headings if start < item.position < heading.position)
+    return "本人" in heading.label or not (
+        _ANOTHERS.search(heading.label) or any(_names_another(layout, h, own) for h in between)
+    )
 
 
 def quote_column(layout: Layout, heading: Heading) -> str:
@@ -51,11 +64,19 @@ def ask_about_other_people(layout: Layout, columns: Sequence[Column]) -> None:
     specific = [h for h in (own, *others) if _whole(h).removesuffix("姓名").endswith(subjects)]
     is_open = not (layout.is_chosen(own) or (column.identifies and own.name in layout.covered))
     rivals = [h for h in others if h in named or (h in specific and own not in specific)]
+    if specific == [own] and all(len(heading.parts) > 1 for heading in (own, *rivals)):
+        groups = {heading.parts[0] for heading in rivals} - {own.parts[0]}
+        for heading in (h for h in layout.headings if groups.intersection(h.parts[:1])):
+            layout.assign(heading, "")  # 联系户 / 电话 beside 执委 / 姓名
+        rivals = [heading for heading in rivals if heading.parts[0] not in groups]
     if is_open and (rivals := [h for h in rivals if not layout.is_chosen(h)]):
         rivals = sorted((own, *rivals), key=lambda heading: heading not in specific)
         layout.ask(ask_who(layout, column.name, rivals))
         for heading in named[1:]:  # so that the choice of a column is not asked as well
             layout.assign(heading, "")
+        for heading in (h for name in rivals for h in blocks[name] if _starts_with(_DETAIL, h)):
+            layout.assign(heading, "")
+            layout.covered.add(heading.name)
         return
     for name in others:
         _ask_whose(layout, own, name, blocks[name], is_looked_up=column.identifies)

@@ -14,12 +14,21 @@ from shared.imports.headings import is_declared
 from shared.imports.layout import Heading, Layout
 from shared.imports.questions import Option, Question, Tick, ask_with_ticks
 from shared.imports.reading.meanings import caption_texts, read_caption, units_in_heading
+from shared.imports.reading.other_people import is_own_detail
 from shared.imports.review.masking import mask_ids, mask_secret
 from shared.imports.units import size_of, unit_options, with_unit
 
 UNUSUAL = "values of "
 """Starts the key that confirms values which do not fit. It holds for one file only."""
 _SAMPLE_SIZE, _MAX_QUOTED, _MAX_EXAMPLES = 200, 40, 3
+_KINDS = {
+    "phone": (r"(?:\+?86)?1[3-9]\d{9}(?!\d)|0\d{9,11}$", ""),
+    "identity_number": (r"\d{6}(?:19|20)\d{9}[\dxX]$", ""),
+    "sex": ("[男女]性?$", ""),
+    "birth_date": (r"(?:19|20)\d\d[./年]?\d[\d./月日]{0,5}$", "生|birth"),
+    "address": (r".*\d(?:号|室|幢|栋|单元)|.+[村路街巷弄].*[\d组]$", "门牌|[住址]|房|address"),
+}
+"""By field, the look of its values and what a likely heading contains."""
 
 
 def list_proposals(layouts: Sequence[Layout], columns: Sequence[Column]) -> list[Question]:
@@ -33,18 +42,44 @@ def list_proposals(layouts: Sequence[Layout], columns: Sequence[Column]) -> list
                     ticks.setdefault((heading.label, column.name), tick)
                 if tick := _check_unit(layout, heading, column):
                     ticks.setdefault((heading.label, layout.units[heading.name]), tick)
+            layout.offers += _offer_unused(layout, column)
         for caption in CAPTIONS:
             if tick := _check_caption(layouts, caption, column):
                 ticks[caption, column.name] = tick
+    for tick in (tick for layout in layouts for tick in layout.offers):
+        ticks.setdefault(("", str(tick.on)), tick)
     inferred = ask_with_ticks(
         "meanings", "这样读对吗？", "Is this read correctly?", [*ticks.values()]
     )
     return [inferred] * bool(ticks) + [q._replace(is_proposal=True) for q in proposals.values()]
 
 
+def _offer_unused(layout: Layout, column: Column) -> Iterator[Tick]:
+    """Offer the unused columns whose values suit a field that has none. One at most is ticked."""
+    if column.name not in _KINDS or any(map(layout.sample, layout.headings_of(column.name))):
+        return
+    (values, words), is_open = _KINDS[column.name], True
+    for heading in layout.headings_of(""):
+        name, texts = heading.name, _sample(layout, heading)
+        fitting = [text for text in texts if re.match(values, re.sub(r"[\s-]", "", text))]
+        is_settled = layout.is_chosen(heading) or name in layout.covered or mask_ids(name) != name
+        if 2 * len(fitting) > len(texts) and not is_settled:
+            is_on = (
+                is_open and bool(re.search(words, name, re.I)) and is_own_detail(layout, heading)
+            )
+            is_open &= not is_on
+            zh, en = _word_cell(layout, heading, column, fitting[0])
+            layout.covered.add(name)
+            yield Tick(zh, en, Choices({name: column.name}), Choices({name: ""}), is_on)
+
+
+def _sample(layout: Layout, heading: Heading) -> list[str]:
+    return list(islice(filter(has_text, map(heading.text_in, layout.data)), _SAMPLE_SIZE))
+
+
 def _check_column(layout: Layout, heading: Heading, column: Column) -> Tick | None:
     name, confirmed = heading.name, layout.choices.confirmed
-    texts = list(islice(filter(has_text, map(heading.text_in, layout.data)), _SAMPLE_SIZE))
+    texts = _sample(layout, heading)
     if not texts or not layout.covered.isdisjoint((name, column.name)):
         return None
     is_named = (

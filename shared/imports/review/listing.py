@@ -37,7 +37,12 @@ def label_key(path: Sequence[str], value: str) -> str:
 def label_answers(questions: Sequence[OpenQuestion], added: Choices) -> Labels:
     """Word the added choices that answer a question, whose values may be mere ids."""
     chosen = {label_key(path, value) for path, value in added.items()}
+    typed = {tuple(question["typed"]): question for question in questions}
     return {
+        label_key(path, value): [f"{asked['zh']} → {value}", f"{asked['en']} → {value}"]
+        for path, value in added.items()
+        if path[0] == "answers" and (asked := typed.get(tuple(path)))
+    } | {
         key: [f"{question[language]} → {option[language]}" for language in ("zh", "en")]
         for question in questions
         for option in question["options"]

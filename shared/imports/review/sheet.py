@@ -42,11 +42,10 @@ class SheetDescriber:
     def table(self, is_alone: bool) -> SheetTable:
         """Describe the table. ``is_alone`` is whether its sheet has no other."""
         layout, sheets = self._layout, self._layout.choices.sheets
-        corner = layout.address(layout.header[0].number, self._headings[0].position)
         titles = [self._line(line, "title") for line in layout.above[-_MAX_HEAD_LINES:]]
         return {
             "key": layout.sheet_name if is_alone else layout.key,
-            "title": mask_ids(layout.sheet_name if is_alone else corner),
+            "title": mask_ids(layout.sheet_name if is_alone else layout.title),
             "sheet": layout.sheet,
             "label": layout.label,
             "columns": [self._column(heading) for heading in self._headings],

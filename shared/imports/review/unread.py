@@ -19,7 +19,12 @@ def ask_about_unread(table: ExtractedTable) -> None:
         return
     if any(layout.is_verbatim and not layout.problem for layout in table.layouts):
         return
-    if questions := [question for layout in table.layouts for question in _ask(layout)]:
+    if table.problem and len(table.layouts) == 1:  # there is nothing to skip it for
+        error = table.layouts[0].problem  # a missing column may follow from the other answers
+        missing = error.questions if error else ()
+        constants = (q for q in missing if any(option.choices.constants for option in q.options))
+        table.problem.asking(*table.problem.questions, *constants)
+    elif questions := [question for layout in table.layouts for question in _ask(layout)]:
         problem = table.problem or FileAmbiguous(
             field="file", zh=questions[0].zh, en=questions[0].en
         )
@@ -31,7 +36,7 @@ def _ask(layout: Layout) -> Iterator[Question]:
     if not (isinstance(problem, ColumnsMissing) and count) or _NOT_DATA.search(layout.sheet_name):
         return
     missing: Question = problem.questions[0]
-    name = layout.label or layout.address(layout.header[0].number, layout.headings[0].position)
+    name = layout.label or layout.title
     yield Question(
         f"unread {layout.key}",
         f"“{name}”有 {count} 行无法读取：{missing.zh}",

@@ -38,7 +38,7 @@ from shared.imports.importer import Entry, ParsedRow, failures
 from shared.imports.layout import Heading, Layout
 from shared.imports.organisations import ORGANISATION, VILLAGE_HEADINGS
 from shared.imports.periods import parse_last_period
-from shared.imports.place_names import level_of, name_key
+from shared.imports.place_names import level_of, name_key, place_of
 from shared.imports.questions import Option, Question, answer, unknown_value
 from shared.imports.reading.other_people import quote_column
 from shared.imports.rows import Place
@@ -56,6 +56,7 @@ _POST_HEADINGS = ("妇联职务", "执委会职务", "妇联任职", "担任职�
 _HEAD_COUNT = re.compile(r"^妇联|(?:名单)?:?\(?(?:共?[\d一二两三四五六七八九十]+[人名])?\)?:?$")
 _OTHER_SEATS = "主席|常委|列席|候[选补]|特邀|顾问|[离卸]任"
 _POST_IN_JOB = re.compile(r"(\w*?)妇联(?:党组\w+、)?((?:[专兼挂]职)?副?主席)")
+_PLACE = re.compile(r"\w+?(?:妇联|(?<=[村区镇乡道县])(?=第|执委|妇女))")
 _COPIED = (*domain.PERSONAL_DETAILS, "entry", "joined_on", "entry_reason")
 
 
@@ -201,7 +202,11 @@ class CommitteeImporter(RegisterImporter):
             ):
                 layout.assign(headings["职务"], "job")
                 layout.assign(headings[others[0]], "post")
-            layout.findings = " ".join(layout.titles[:2])
+            titles = (
+                re.sub(r"^附[件表]\s*[\d一二三四五六七八九十-]*[:：]?", "", t)
+                for t in layout.titles
+            )
+            layout.findings = " ".join([*filter(None, titles)][:2])
             _ask_about_unused(layout)
 
     def entry(self, rows: Sequence[ParsedRow], job: Document) -> Entry:
@@ -218,8 +223,11 @@ class CommitteeImporter(RegisterImporter):
         _check_values(member, term, today)
         details = (member[name] or "" for name in ("title", "workplace", "birth_date"))
         member["import_key"] = id_from(term["_id"], *details, member["phone"] or "")
+        stored = self._find_stored(member, row)
+        if member["post"] == "chair" and not (values["entry"] or (stored and stored["post"])):
+            member |= self._settle_chair(row, term["_id"])
         key = f"{member['import_key']} {member['post']} {member['is_delegate']}"
-        if stored := self._find_stored(member, row):
+        if stored:
             member["same_as"] = stored["_id"]
             if not _added_seat(stored, member):
                 self._already_imported.add(key)
@@ -260,15 +268,19 @@ class CommitteeImporter(RegisterImporter):
 
     def _find_term(self, row: ParsedRow, job: Document) -> CaseView:
         office, ordinal = self._find_organisation(row, job), row.values["ordinal"]
-        if not row.values["organisation"] and (title := re.search(r"\w+?妇联", str(row.findings))):
+        if not row.values["organisation"] and (title := _PLACE.search(str(row.findings))):
             place = re.sub(r"^\d+年度?", "", title[0])
             named = self._names_within(office["_id"]).matches(place)
-            if named and office not in named:
+            is_unknown = level_of(place) and not place_of(place).endswith(place_of(office["name"]))
+            if (named or is_unknown) and office not in named:
                 options = [(node["_id"], node["name"], node["name"]) for node in (*named, office)]
                 zh, en = (
                     f"标题写的是“{place}”。导入哪个妇联？",
                     f"The title says “{place}”. Import where?",
                 )
+                if not named:
+                    zh += "所选组织下没有它；如要导入该妇联，请先新增组织和届次。"
+                    en += " It is not within the selected organisation: add it and its term first."
                 chosen = _choose(row, "organisation", place, (zh, en), options)
                 office = self._copies.known_organisation(chosen)
         if (key := (office["_id"], ordinal)) not in self._terms:
@@ -280,7 +292,7 @@ class CommitteeImporter(RegisterImporter):
         raise TermMissing(field="ordinal", name=office["name"])
 
     def _post_of(self, row: ParsedRow, term: Record) -> str | None:
-        """Return her post. Ask if her section or job says more than the title, or it is taken."""
+        """Return her post. Ask if her section or job says more than the title."""
         post: str | None = row.values["post"]
         name, section = row.values["name"], row.section.rpartition(" / ")[2]
         job = _POST_IN_JOB.search(f"{row.values['workplace'] or ''}{row.values['job'] or ''}")
@@ -302,14 +314,18 @@ class CommitteeImporter(RegisterImporter):
             _choose(
                 row, "name", "candidates", texts, [("yes", "其余都已当选", "The rest were elected")]
             )
-        is_elected_chair = _seat_of(row, post).post == "chair" and not row.values["entry"]
-        if is_elected_chair and (chair := self._chairs.setdefault(term["_id"], name)) != name:
-            texts = (
-                f"{chair}已是这一届的主席。{zh}如属于别的妇联，请指定“所属组织”列。",
-                f"{chair} chairs this term. {en} Several committees need an Organisation column.",
-            )
-            return _choose(row, "post", name, texts, _SEATS)
         return post
+
+    def _settle_chair(self, row: ParsedRow, term_id: str) -> Document:
+        """Ask for her seat if the term has another chair, in the register or in this file."""
+        name, stored = row.values["name"], self._stored[term_id]
+        serving = (m["title"] for m in stored if (m["post"], m["status"]) == ("chair", "open"))
+        if (chair := self._chairs.setdefault(term_id, next(serving, name))) == name:
+            return {}
+        zh = f"{chair}已是这一届的主席。{name}担任什么？如属于别的妇联，请指定“所属组织”列。"
+        en = f"{chair} chairs this term. What is the post of {name}?"
+        texts = zh, f"{en} Several committees need an Organisation column."
+        return _seat_of(row, _choose(row, "post", f"second chair {name}", texts, _SEATS))._asdict()
 
     def _find_villages(self, row: ParsedRow, term: Record) -> list[str]:
         names = self._names_within(term["organisation_id"])

@@ -177,7 +177,7 @@ def split_when(text: str) -> tuple[When, str]:
     if match := take(_MONTH_AND_DAY):
         return When(year, int(match[1]), 0 if match[3] else int(match[2] or 0)), text
     if match := take(_SHORT_DATE):
-        is_shortened = match[2] == "." and match[3] in "123"  # spreadsheets show 3.10 as 3.1
+        is_shortened = match[2] == "." and match[3] in ("1", "2", "3")  # 3.10 shows as 3.1
         return When(year, int(match[1]), 0 if is_shortened else int(match[3])), text
     if match := take(_NAMED_MONTH):
         short = None if year else take(_SHORT_YEAR)

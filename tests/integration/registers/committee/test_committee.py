@@ -374,3 +374,15 @@ def test_a_row_against_its_title_is_asked_about(office):
         [question] = [item for item in job["questions"] if item["count"]]
         assert (job["refused"], question["options"][0]["zh"]) == (1, proposed), table
     assert office.in_office() == []
+
+
+def test_a_title_that_names_an_unknown_village_is_asked_about(office):
+    for title in ("附件2\n东湖村妇联执委名单", "东湖村执委名单"):
+        job = office.import_list(f"{title}\n姓名,职务\n王芳,主席\n")
+        assert "东湖村" in job["questions"][0]["zh"]
+    assert office.in_office() == []
+
+
+def test_a_second_file_brings_no_second_chair(office):
+    jobs = [office.import_list(f"姓名,职务\n{name},主席\n") for name in ("王芳", "王芳", "李梅")]
+    assert [job["refused"] for job in jobs] == [0, 0, 1]

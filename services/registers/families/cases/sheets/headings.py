@@ -112,6 +112,15 @@ def _assign_ticks(layout: Layout) -> None:
         ticks = [*map(_is_yes_or_no, filter(has_text, set(layout.texts(heading))))]
         if any(ticks) and (all(ticks) or not has_types):
             layout.assign(heading, "type_tick")
+    for heading in () if has_types or layout.label else layout.headings_of(""):
+        is_given = {"types", "type_tick", "household"} & {
+            *layout.fields.values(),
+            *layout.section_fields,
+        }
+        if not is_given and 2 * sum(map(bool, map(type_named, layout.texts(heading)))) > len(
+            layout.data
+        ):
+            layout.assign(heading, "types")
 
 
 def _assign_household_marks(layout: Layout) -> None:

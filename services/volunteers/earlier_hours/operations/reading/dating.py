@@ -24,7 +24,7 @@ from shared.imports.choices import ABOVE, EMPTY, Choices
 from shared.imports.columns import Parse, has_text
 from shared.imports.headings import normalise_heading
 from shared.imports.layout import Heading, Layout, Statement
-from shared.imports.questions import Option, Question, answer
+from shared.imports.questions import Option, Question, Tick, answer
 from shared.imports.years import propose_own_years
 
 UNDATED = "undated"
@@ -35,6 +35,9 @@ _PARSERS: dict[str, Parse] = {
 }
 _DATE_PARTS = {"年": "year", "月": "month", "日": "day"}
 _TIME_HEADING = re.compile(r"(?:志愿)?(?:服务|活动|参加|参与)?(?:起止)?(?:时间段?|时段)|time")
+_CLERICAL = re.compile(
+    "[填制]表|[填上申]报|发放|领[取款]|审|登记|录入|提交|打印|导出|更新|统计|截[至止]|[发颁]证|结算|最[近后]|首次"
+)
 _OCCASION = re.compile("星级|表彰|优秀|申报|评选|推荐|花名册|注册")
 
 
@@ -172,25 +175,41 @@ def offer_dates(layout: Layout, plan: Plan) -> None:
     periods = {when.period: text for text, when in whens.items() if when.year and when.day}
     if (period := layout.answers.get(key)) in periods:
         layout.stated["date"] = [Statement(TITLE, period)]
-    offers = {
-        f"“{text[:40]}” → {day}": Choices(answers={key: day}) for day, text in periods.items()
-    }
+    offers = [
+        (f"“{text[:40]}”", Choices(answers={key: day}), Choices(answers={key: UNDATED}))
+        for day, text in sorted(periods.items(), key=lambda pair: bool(_CLERICAL.search(pair[1])))[
+            :1
+        ]
+        if not period
+    ]
     unused = [
         item
         for item in layout.headings_of("")
         if not (layout.is_chosen(item) or OTHER_MEASURE.search(item.label))
         and _mostly(layout, item, _parse_plain_date)
     ]
-    offers |= {f"{h.label} {filled(layout, h)[0][:20]}": choose([h], "date") for h in unused}
-    if offers and not period:
-        declined = choose(unused, "") | Choices(answers={key: UNDATED})
-        options = [Option("不是，不采用", "No, do not use it", declined)]
-        options += [Option(f"是：{text}", f"Yes: {text}", part) for text, part in offers.items()]
-        zh, en = (
-            "表中另有日期。它是服务日期吗？",
-            "The table has an unused date. Is it that of the service?",
-        )
-        layout.propose(Question(key if periods else f"date in {unused[0].name}", zh, en, options))
+    offers[:0] = (
+        (f"{h.label} {filled(layout, h)[0][:20]}", choose([h], "date"), choose([h], ""))
+        for h in unused
+    )
+    likely = [text for text, _, _ in offers if not _CLERICAL.search(text)]
+    is_daily = _fits(layout, 24) and not plan.is_cumulative
+    layout.covered.update(item.name for item in unused)
+    layout.offers += (
+        Tick(f"{text} → 服务日期", f"{text} → Date", on, off, is_daily and likely == [text])
+        for text, on, off in offers
+    )
+
+
+def offer_shortened_days(layout: Layout) -> None:
+    """Offer the day of 4.1, which is read as a month because a spreadsheet shows 4.10 alike."""
+    texts = {text for heading in layout.headings_of("date") for text in layout.texts(heading)}
+    for text in sorted(texts.difference(layout.choices.values.get("date", ()))):
+        if match := re.fullmatch(r"(\d\d?)\.([123])", text):
+            month, day = f"{match[1]}月", match[2]
+            on, off = (Choices(values={"date": {text: t}}) for t in (f"{month}{day}日", month))
+            zh, en = f"{text} → {month}{day}日，不是{day}0日", f"{text} → day {day}, not {day}0"
+            layout.offers.append(Tick(zh, en, on, off))
 
 
 def settle_year(layout: Layout, plan: Plan) -> None:

@@ -40,7 +40,8 @@ from shared.imports.questions import Option, Question, Tick
 from shared.imports.units import split_unit
 
 _KINDS = ("信用", "荣誉")
-_MONEY = re.compile("[金费款]$")  # never decides: it turns a proposal into a question
+# Money and scores. This never decides: it turns a proposal into a question, or unticks it.
+_MONEY = re.compile("(?:[金费款补贴奖价]|满意度?|考[核评]|成绩|标准|[实应]发|报酬|奖励|误餐)$")
 
 
 class GridFinder:
@@ -212,12 +213,19 @@ class GridFinder:
         sure = periods if not is_counted else []
         is_sure = self._says_hours and not self._says_other and not periods
         is_sure &= not any(_MONEY.search(item.name) for item in both)
+        is_sure &= not self._has_spans()
         sure += [
             item for item in both if item not in sure and (self.meanings[item].is_time or is_sure)
         ]
-        if doubtful := [item for item in both if item not in sure and filled(layout, item)]:
-            self._ask_if_hours(doubtful, ())
+        self._doubt([item for item in both if item not in sure and filled(layout, item)], sure)
         return sure
+
+    def _doubt(self, doubtful: Sequence[Heading], sure: Sequence[Heading]) -> None:
+        if (sure or self._has_spans()) and all(_MONEY.search(item.name) for item in doubtful):
+            self._layout.covered.update(item.name for item in doubtful)
+            self._layout.offers += (self._tick(item, is_on=False) for item in doubtful)
+        elif doubtful:
+            self._ask_if_hours(doubtful, ())
 
     def _are_apart(self, headings: Sequence[Heading]) -> bool:
         return not any(self.meanings[item].measure for item in headings)
@@ -266,10 +274,25 @@ class GridFinder:
     def _is_period(self, heading: Heading) -> bool:
         return self.meanings[heading].is_dated and not self.meanings[heading].title
 
+    def _has_spans(self) -> bool:
+        spans = headings_of(self._layout, "end", "times")
+        return any(map(self._layout.sample, spans)) or any(
+            holds(self._layout, item, cells.is_time_range) for item in self.meanings
+        )
+
     def _is_likely(self, heading: Heading) -> bool:
-        """Doubt money, and an undated column among periods."""
-        has_periods = any(map(self._is_period, self.meanings))
-        return not (has_periods or _MONEY.search(heading.name))
+        """Doubt money, one number for everybody, and any column beside another source of hours."""
+        has_source = self._has_spans() or any(
+            self._is_period(item) or (meaning.is_time and holds_amounts(self._layout, item))
+            for item, meaning in self.meanings.items()
+        )
+        is_varied = len(set(self._layout.texts(heading))) > 1 or len(self._layout.data) == 1
+        return is_varied and not (has_source or _MONEY.search(heading.name))
+
+    def _tick(self, heading: Heading, *, is_on: bool) -> Tick:
+        text = f"{heading.label} {''.join(filled(self._layout, heading)[:1])[:10]}"
+        on, off = choose([heading], "amounts"), choose([heading], "")
+        return Tick(f"{text} → 计入时长", f"{text} → counts as hours", on, off, is_on)
 
     def _ask_if_hours(self, columns: Sequence[Heading], totals: Sequence[Heading]) -> None:
         names, counts = label(columns), choose(totals, "") | choose(columns, "service_counts")
@@ -283,10 +306,9 @@ class GridFinder:
             f"Are the numbers under “{names}” hours served?",
         )
         ticks = [
-            Tick(text, text, choose([item], "amounts"), choose([item], ""), self._is_likely(item))
+            self._tick(item, is_on=self._says_hours and self._is_likely(item))
             for item in columns
             if not (totals or (len(columns) > 1 and all(map(self._is_period, columns))))
-            if (text := f"{item.label} {''.join(filled(self._layout, item)[:1])[:10]}")
         ]
         self._layout.ask(Question(f"hours in {names}", zh, en, options, ticks=ticks))
 

@@ -94,6 +94,7 @@ def read_heading(lines: tuple[str, ...]) -> Meaning:
     )
     kind = next(kinds, "")
     is_other = bool(OTHER_MEASURE.search(kind)) and not TIME_WORD.search(kind)
+    is_other |= bool(re.search("元 ?[/每]|单价", kind))
     is_balance = any(map(BALANCE.search, parts))
     return Meaning(
         when=when,

@@ -27,6 +27,8 @@ def interpret(layouts: Sequence[Layout]) -> None:
     naming.name_people(layouts)
     tables = [layout for layout in layouts if naming.has_person(layout)]
     workbook = Workbook(tables)
+    for layout in () if tables else layouts:  # so that times are not reported as missing hours
+        dating.assign_date_columns(layout, Plan())
     for layout in tables:
         layout.findings = plan = Plan(caption=_hash_captions(layout), workbook=workbook)
         if not layout.is_verbatim:
@@ -54,6 +56,7 @@ def _interpret_table(layout: Layout, plan: Plan, *, is_alone: bool) -> None:
         dating.settle_year(layout, plan)
     dating.ask_about_blanks(layout)
     dating.offer_dates(layout, plan)
+    dating.offer_shortened_days(layout)
     summaries.check_total_rows(layout, plan)
 
 

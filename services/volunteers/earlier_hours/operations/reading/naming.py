@@ -31,6 +31,10 @@ _LABELLED = {
 _VOLUNTEER = re.compile(
     "(?:结对|帮扶|服务|巾帼)?(?:志愿者|义工|爱心妈妈|(?:服务|帮扶|走访)人)(?:信息)?(?:姓名)?"
 )
+_WORKER = re.compile(
+    "(?:上门|值[班勤守]|执勤|出勤|参[加与]|服务|帮扶|走访|巡[查逻河]|签到|领[款取]|结对)(?:人员?|者)(?:姓名)?"
+    "|[队组成]员(?:姓名)?"
+)
 _PERSON = re.compile("(?:[人者员名长]|妈妈|对象|义工|干部|执委|儿童|户主)$")
 _NAMES = re.compile(rf"{_NAME}(?:[、，,\s]+{_NAME})*")
 
@@ -38,7 +42,9 @@ _NAMES = re.compile(rf"{_NAME}(?:[、，,\s]+{_NAME})*")
 def name_people(layouts: Sequence[Layout]) -> None:
     """Find the person of a table without 姓名: in a column, form lines, the title or the name."""
     for layout in () if any(map(has_person, layouts)) else layouts:
-        for heading in filter(_says_volunteer, layout.headings_of("")):
+        unused = layout.headings_of("")
+        workers = [item for item in unused if _WORKER.fullmatch("".join(item.parts))]
+        for heading in [*filter(_says_volunteer, unused)] or workers * (len(layouts) == 1):
             layout.assign(heading, "name" * holds(layout, heading, _NAMES.fullmatch))
     listed = {
         text
@@ -73,6 +79,12 @@ def choose_volunteer(layout: Layout) -> None:
     """Ask who gets the hours where a row names two people, and its headings leave a doubt."""
     named = layout.headings_of("name")
     if not named or any(map(layout.is_chosen, named)) or all(map(_says_volunteer, named)):
+        return
+    if (
+        len(named) == 1
+        and _WORKER.fullmatch(named[0].name)
+        and not any(map(_says_volunteer, layout.headings))
+    ):
         return
     used = next((item for item in named if item.name == "姓名"), named[0])
     rivals = [

@@ -40,6 +40,10 @@ _FIELDS = (*DURATION_FIELDS, *SPAN_FIELDS, "amounts", "service_counts", "service
 _LENGTH = "length of one service"
 _PER_SERVICE = re.compile(r"[每单/／][次场班天]|[次场]均|\b(?:per|each)\b", re.I)
 _COUNT = re.compile(r"[次场班天]数|[场班]次|[(（][次场天]|\b(?:count|times|sessions)\b", re.I)
+_NOTED_LENGTH = re.compile(
+    r"[每一][次场班天][^\d，。；不最超]{0,6}?([\d.一两二三四半个]+ ?(?:小时|分钟))"
+)
+_IN_AND_OUT = re.compile(r".*[到入进来始起上].*\|.*[离退出走束止下回].*")
 _SIGNS = {"end": "–", "service_length": "×", "total": "="}
 _MAX_WAYS, _MAX_QUOTED = 12, 6
 
@@ -73,12 +77,39 @@ class SourceFinder:
         elif is_counted:
             self._ask_for_length()
         elif is_missing:
-            self._report_missing()
+            if layout.label or not self._apply_likely():
+                self._report_missing()
         elif is_blank or self._is_contradicted():
             is_usable = not is_blank and fields.isdisjoint(SPAN_FIELDS)
             layout.ask(self._ask([*self._built_ways(), *[self._used] * is_usable]))
         else:
             self._propose_over_rivals()
+
+    def _noted_lengths(self) -> list[str]:
+        texts = _NOTED_LENGTH.findall("；".join([*self._layout.titles, *self._layout.notes]))
+        return [text for text in dict.fromkeys(texts) if cells.read_minutes(text)]
+
+    def _apply_likely(self) -> bool:
+        """Use the only span, or the only count with the length in a note, as a proposal."""
+        layout, clocks, lengths = self._layout, self._clocks, self._noted_lengths()
+        ways: list[Way] = [{item: "times"} for item in self._ranges]
+        if len(clocks) == 2 and _IN_AND_OUT.match("|".join(item.label for item in clocks)):
+            ways.append({clocks[0]: "start", clocks[1]: "end"})
+        elif clocks:
+            return False
+        ways += ({item: "service_counts"} for item in self._counts if _COUNT.search(item.label))
+        has_hours = any(self._meanings[item].may_be_hours for item in self._numbers)
+        if len(ways) != 1 or has_hours or any(map(layout.is_chosen, ways[0])):
+            return False
+        for heading, field in ways[0].items():
+            if field == "service_counts":
+                if len(lengths) != 1:
+                    return False
+                layout.stated["service_length"] = [Statement("", each := lengths[0])]
+                layout.readings[heading.name] = f"次数，每次{each}", f"services of {each} each"
+            layout.assign(heading, field)
+        pair_times(layout, self._plan, self._meanings)
+        return True
 
     def _report_missing(self) -> None:
         """Leave the table out, which stops a file that has no other."""
@@ -99,6 +130,7 @@ class SourceFinder:
         key, names = self._length_key, label(self._layout.headings_of("service_counts"))
         zh, en = f"“{names}”是次数。每次几小时？", f"“{names}” counts services. How long is each?"
         options = [Option(f"{n} 小时", f"{n} h", Choices(answers={key: n})) for n in "1234"]
+        options[:0] = (Option(n, n, Choices(answers={key: n})) for n in self._noted_lengths())
         self._layout.ask(Question(key, zh, en, options, ("answers", key)))
 
     def _is_contradicted(self) -> bool:
@@ -118,6 +150,7 @@ class SourceFinder:
         """Have the present source confirmed if unused columns could give other hours."""
         layout, meanings, used = self._layout, self._meanings, self._used
         unused = [item for item in layout.headings_of("") if not layout.is_chosen(item)]
+        unused = [item for item in unused if item.name not in layout.covered]
         rivals = [item for item in unused if item in self._numbers and meanings[item].may_be_hours]
         if rivals:
             self._plan.notes.append(Note("unused_hours", layout.header[-1].number, label(rivals)))

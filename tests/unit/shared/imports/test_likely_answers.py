@@ -1,0 +1,82 @@
+"""Saving a review as it stands gives the likely reading, with few answers."""
+
+from datetime import date
+from functools import partial
+
+import pytest
+
+from services.registers.committee.cases.importing import CommitteeImporter
+from services.registers.families.cases.sheets import columns, headings
+from services.volunteers.registration.operations.columns import COLUMNS
+from shared.imports.choices import Choices
+from shared.imports.extraction import extract_table
+from shared.imports.mapping import add_choices
+from shared.imports.sheets import template
+from tests.unit.volunteers.earlier_hours.files import read
+from tests.unit.volunteers.earlier_hours.test_built_hours import csv
+
+DAY, PHONE = "2025-04-12", "13800138000"
+PEOPLE = COLUMNS, None
+COMMITTEE = CommitteeImporter.columns, CommitteeImporter.interpret
+FAMILIES = columns.COLUMNS, partial(headings.interpret, today=date(2026, 1, 1))
+
+
+def as_ticked(question):
+    assert question.ticks, question.en
+    return Choices.combine(tick.on if tick.is_on else tick.off for tick in question.ticks)
+
+
+def save_one_card(importer, table):
+    extract = partial(extract_table, importer[0], interpret=importer[1], for_review=True)
+    [card] = extract(None, ("a", csv(table))).proposals
+    saved = extract(add_choices(None, as_ticked(card)), ("a", csv(table)))
+    assert (saved.problem, saved.proposals) == (None, [])
+    return saved
+
+
+@pytest.mark.parametrize(
+    ("table", "period"),
+    [
+        ("姓名,上午时长,餐补|王兰,3,15", ""),
+        ("姓名,上午时长,鸡蛋|王兰,3,15", ""),
+        ("2025年台账|日期,服务对象,上门人员,时间,满意度|4.12,李梅,王兰,8:00-11:00,5", DAY),
+        ("2025年台账|姓名,日期,时长|王兰,4.23,3", "2025-04-23"),
+        ("2025年台账|姓名,日期,时长|王兰,4.2,3", "2025-04-02"),
+        ("姓名,到场,离场|王兰,8:00,11:00", ""),
+        ("每次按1.5小时计|姓名,参加次数,积分|王兰,2,10", ""),
+        (f"姓名,发放日期,帮厨日期,时长|王兰,2025-07-01,{DAY},3", DAY),
+    ],
+)
+def test_ticked_hours_are_the_likely_ones(table, period):
+    reading = read(csv(table), as_ticked, strict=True)
+    assert (reading.hours(), reading.amounts[0][0]) == ({period: 3}, "王兰")
+
+
+@pytest.mark.parametrize(
+    ("importer", "table", "unused"),
+    [
+        (PEOPLE, f"姓名,长号,男女,号码|王兰,{PHONE},女,330603197105011428", []),
+        (PEOPLE, f"姓名,丈夫电话|王兰,{PHONE}", ["丈夫电话"]),
+        (PEOPLE, f"姓名,介绍人,长号|王兰,李梅,{PHONE}", ["介绍人", "长号"]),
+        (FAMILIES, "姓名,建档依据,致困原因,门牌|王兰,本人同意,单亲,西岸1号", []),
+        (
+            COMMITTEE,
+            f"职务,执委,,联系户,|,姓名,电话,姓名,电话|主席,王兰,{PHONE},李梅,13900139000",
+            ["姓名", "电话 (2)"],
+        ),
+    ],
+)
+def test_columns_are_proposed_by_their_values(importer, table, unused):
+    assert len(save_one_card(importer, table).ignored) == len(unused)
+
+
+@pytest.mark.parametrize("status", ["请假", "已退出", "已去世"])
+def test_only_the_status_is_asked_about_and_an_absence_is_unticked(status):
+    table = f"姓名,状态,介绍人,人口|王兰,,张芳,1|李梅,{status},陈英,2|周红,,吴娟,3"
+    assert [row.number for row in save_one_card(PEOPLE, table).rows] == [2, 4]
+    assert not any(row.doubts for row in extract_table(COLUMNS, None, ("a", csv(table))).rows)
+
+
+def test_the_guide_of_a_template_lacks_no_column():
+    table = extract_table(COLUMNS, None, ("a", template(COLUMNS, "zh", "xlsx")), for_review=True)
+    assert "instructions" in table.left_out[0]["en"]
