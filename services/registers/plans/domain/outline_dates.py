@@ -77,7 +77,10 @@ def find_periods(text: str) -> list[Period]:
         before = masked[max(match.start() - 10, 0) : match.start()]
         if not _PAST.search(before) and match["edge"] != "以来":
             is_labelled = bool(_LABELLED.search(before))
-            periods += [period._replace(is_labelled=is_labelled) for period in _read(match)]
+            is_due = is_labelled and re.search("完成|限", before) and match[0][-1] in "底末"
+            for period in _read(match):
+                first = None if is_due and period.first == period.last else period.first
+                periods.append(period._replace(first=first, is_labelled=is_labelled))
     return periods
 
 

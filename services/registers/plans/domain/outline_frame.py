@@ -9,7 +9,8 @@ from services.registers.plans.domain.outline_markers import leading_marker
 from services.registers.plans.domain.outline_text import fold, is_page_number, width_of
 
 _PLAN_WORD = re.compile(
-    r"计划|計劃|规划|規劃|要点|方案|安排|思路|纲要|通知|(?i:\bplan\b|programme)"
+    r"计划|計劃|规划|規劃|要点|方案|安排|思路|纲要|通知|(?:打算|设想|讲话|工作报告)$"
+    r"|(?i:\bplan\b|programme)"
 )
 _LETTERHEAD = re.compile(
     r"^附件? ?[0-9一二三四五]{0,2}:?$|文件$|[〕\])] ?第?[0-9]{1,4} ?号$|首页 ?[>＞/]"

@@ -35,6 +35,7 @@ _PRINCIPLES = re.compile(
 _REMARK = re.compile(
     r"总之|综上|特此|以上|附件|附表|抄[送报]|备?注:|联系(?:人|电话)"
     r"|\(此件|\[[0-9]|-? ?[0-9]{1,3} ?-?$"
+    r"|【?(?:分享到|[上下]一[篇条]:|打印本页|关闭窗口|返回顶部|扫一扫|责任编辑|\(?共印)"
 )
 _CLOSING = re.compile(
     "本(?:实施|工作|行动)?(?:规划|计划|方案|要点|纲要|意见|办法|细则|通知)"
@@ -46,6 +47,7 @@ _WISH = re.compile(
     "^(?:展望|各位|同志们|姐妹们|谢谢|在?新的一年|在?今后)|让我们|相信|一定[会能]|而.{0,4}奋斗|!$"
 )
 _COUNTS_POINTS = re.compile("[两三四五六七八九十几0-9][项件个点方大]|如下|以下|下列")
+_DAY_IN_DIGITS = re.compile(r"(1[0-2]|[1-9])[./][0-3]?[0-9](?![0-9]| ?[万亿%元倍个月])")  # 3.8
 _MAX_TOPIC = 30
 
 
@@ -109,7 +111,7 @@ def find_items(blocks: Sequence[Block]) -> Iterator[ItemProposal]:
                 if _has_targets(blocks, below) or _stands_alone(blocks, below, part)
             ]
         elif block.kind == "heading" and _only_groups(blocks, part):
-            chosen = [
+            chosen = [part] * (part.last > part.first) + [
                 below
                 for below in part.paragraphs
                 if skip_explanation(blocks[below.first].text) or _has_targets(blocks, below)
@@ -155,6 +157,11 @@ def _has_topic(text: str) -> bool:
     return len(topic) <= _MAX_TOPIC and not (explains(text) or _COUNTS_POINTS.search(topic))
 
 
+def is_remark(block: Block) -> bool:
+    """Return whether a paragraph is about the document, such as its list of copies."""
+    return _is_paragraph(block) and bool(_REMARK.match(fold(block.text)))
+
+
 def _is_paragraph(block: Block) -> bool:
     return block.kind == "prose" and not (block.level or block.is_run_in)
 
@@ -196,7 +203,7 @@ def _find_end(blocks: Sequence[Block]) -> int:
     end = len(blocks)
     for at in range(len(blocks) - 1, 0, -1):
         block, text = blocks[at], mask_quotes(blocks[at].text)
-        if block.kind in ("signature", "date") or (_is_paragraph(block) and _REMARK.match(text)):
+        if block.kind in ("signature", "date") or is_remark(block):
             continue
         is_wish = _is_paragraph(block) and blocks[at - 1].kind == "prose" and _WISH.search(text)
         if not is_wish or any(find_targets(Source(at, 0, block.text))):
@@ -262,10 +269,10 @@ def _has_title(blocks: Sequence[Block], at: int) -> bool:
 
 def _is_work(block: Block, *, is_framed: bool) -> bool:
     text = fold(block.text)
-    is_remark = _REMARK.match(text) or _CLOSING.match(text) or is_greeting(text)
+    is_aside = _REMARK.match(text) or _CLOSING.match(text) or is_greeting(text)
     if block.kind != "prose":
         return False
-    return not (is_framed or is_remark or is_contents_line(text) or text.endswith(":"))
+    return not (is_framed or is_aside or is_contents_line(text) or text.endswith(":"))
 
 
 def _continues(block: Block, first: Block, depth: int) -> bool:
@@ -312,6 +319,8 @@ def _propose(blocks: Sequence[Block], part: _Part) -> ItemProposal:
     nearer = [above for above in headings if scheduled and above[0].block > scheduled[0].block]
     choices = (lines, *nearer, scheduled, _dating_all(blocks, own), *headings)
     months = next(filter(None, map(find_months, choices)), None)
+    if scheduled and (day := _DAY_IN_DIGITS.match(fold(own[0].words[:8]))):
+        months = Months(int(day[1]), int(day[1]), own[0]._replace(words=own[0].words[: day.end()]))
     section = next((at for at in part.parents if blocks[at].kind == "heading"), None)
     return ItemProposal(cut_title(own[0].words), own[0], part.last, section, months)
 

@@ -17,6 +17,9 @@ from services.registers.plans.domain.outline_text import fold, is_page_number, w
 _MIN_WRAP, _MAX_WRAP = 36, 160
 _MAX_PASTED_COLUMNS = 30
 _ENDED = re.compile(r"[。!?:;.][”\")]?$")
+_QUANTITY = re.compile(
+    "[0-9]+ ?[^0-9 年月日、.]{1,2}[,。;]"
+)  # which ends a wrapped clause: 200 人次。
 _PUNCTUATED = re.compile("[,。;、]")
 
 
@@ -106,6 +109,12 @@ def _join_wrapped(lines: Sequence[Paragraph]) -> list[Paragraph]:
             is_open = is_open and is_double_spaced
             continue
         is_plain = not (line.rows or line.level or line.is_title)
+        if (
+            joined
+            and _QUANTITY.match(fold(text[:16]))
+            and _PUNCTUATED.search(fold(joined[-1].text))
+        ):
+            is_open = not _ENDED.search(fold(joined[-1].text[-2:]))
         if is_open and is_plain and not _starts_paragraph(line.text):
             before = joined[-1].text
             space = " " if before[-1].isascii() and text[0].isascii() else ""

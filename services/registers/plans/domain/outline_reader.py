@@ -19,7 +19,7 @@ from services.registers.plans.domain.outline import (
 )
 from services.registers.plans.domain.outline_blocks import divide
 from services.registers.plans.domain.outline_dates import find_periods, find_years, is_schedule
-from services.registers.plans.domain.outline_items import find_items, find_reviews
+from services.registers.plans.domain.outline_items import find_items, find_reviews, is_remark
 from services.registers.plans.domain.outline_lines import restore_paragraphs
 from services.registers.plans.domain.outline_tables import Row, read_table
 from services.registers.plans.domain.outline_targets import find_targets, looks_back
@@ -82,7 +82,7 @@ def _propose(blocks: Sequence[Block], years: Years | None) -> Iterator[Row]:
     for at, block in enumerate(blocks):
         if block.level == 1:
             section = at if block.kind == "heading" else None
-        if at in reviews or at <= covered:
+        if at in reviews or at <= covered or is_remark(block):
             continue
         if block.rows:
             yield from read_table(block.rows, at, section)

@@ -17,6 +17,7 @@ _UNIT = (
     "|户(?!籍)|家(?![庭长政风教])|个(?![案人体月]|工作日|季度)|场(?![所地])|期(?!间)|次|支(?![部持])"
     "|所(?!有)|项(?!目)|条(?!例)|件|份|册|篇|处|座|套|批|对|例|宗|堂|亩|间|元"
     "|棵|株|本(?![村镇乡县区市级年着])|张|台(?!账)|起(?![草来到点步])|幅(?!度)|平方米"
+    "|副(?![主业])|节(?![日假约能目])|回(?![访家乡顾收])"
 )
 _CHINESE = re.compile(
     rf"(?<![0-9A-Za-z.+{_HAN}])(?P<percent>百分之)?(?P<low>{_NUMBER})"
@@ -66,7 +67,7 @@ _FILLER = re.compile(
 )
 _LINK = re.compile(
     r"(?:[\s的共各从]|(?<![送传表])达|(?<![行作成])为|(?<![自理])由|(?<![人户平])均|分别|达到|总数|数量"
-    r"|[比较][去上]年|(?:提高|提升|增加|发展|扩大|下降|保持|稳定|控制)[到至在])+$"
+    r"|(?<![纪摘需纲])要|必须|[比较][去上]年|(?:提高|提升|增加|发展|扩大|下降|保持|稳定|控制)[到至在])+$"
 )
 _SUBJECT_END = re.compile(f"[、 ]|(?<!合)并|以及|(?<![{MASK}参普惠涉祥])[和及与](?![谐美睦时])")
 _NOT_AFTER = re.compile(
@@ -90,6 +91,9 @@ _BUILDS_ON = re.compile("巩固|深化|拓展|用好")
 _IDIOM = re.compile(
     "[一-鿿]{2}一([个批家户名项件次场])(?:[、,]?[一-鿿]{2}一\\1)+"
 )  # 成熟一个、发展一个
+_BASELINE = re.compile(
+    "在[^,。;]{1,30}基础上|[由从](?:现[在有]|目前|[去上]年|原来|20[0-9]{2}年)[^,。;]{1,12}?(?=..[到至])"
+)
 _RATE = re.compile("每[人名位户期场次天日周]|[人户场]均")
 _FREQUENCY = re.compile("每个?(?:月|季度?|半年)")
 _EACH_PERSON = re.compile(" ?每[名位]")  # the subject of the rest of its sentence
@@ -112,7 +116,8 @@ def find_targets(
     Idioms, rates per person and figures about the past are not targets. Nor are the figures of an
     introduction or a review, until it looks ahead.
     """
-    masked = _IDIOM.sub(lambda idiom: MASK * len(idiom[0]), mask_quotes(source.words))
+    plain = _blank_baselines(source.words)
+    masked = _IDIOM.sub(lambda idiom: MASK * len(idiom[0]), mask_quotes(plain))
     is_review = is_review or is_introduction
     for sentence in _SENTENCE.finditer(masked):
         is_past = is_review
@@ -123,19 +128,29 @@ def find_targets(
         previous, is_per_person = "", False
         for clause in _CLAUSE.finditer(masked, *sentence.span()):
             is_past = (is_past or bool(_PAST.search(clause[0]))) and not _FUTURE.search(clause[0])
-            words = source.words[clause.start() : clause.end()]
+            words = plain[clause.start() : clause.end()]
             is_per_person = is_per_person or bool(_EACH_PERSON.match(clause[0]))
             targets = []
             if not (is_past or is_per_person or _CONDITION.match(clause[0])):
                 own = source._replace(start=source.start + clause.start(), words=words)
-                targets = list(_read_clause(clause[0], own, shared, previous))
+                quoted = own._replace(words=source.words[clause.start() : clause.end()])
+                read = _read_clause(clause[0], own, shared, previous)
+                targets = [target._replace(source=quoted) for target in read]
             yield from targets
             stated = list(_QUALIFIER.finditer(clause[0]))
             shared = [match for match in stated if _is_shared(match)][:2] or shared
             if targets:
                 previous = targets[-1].subject
-            elif not _RATE.search(clause[0]):
+            elif words.strip() and not _RATE.search(clause[0]):
                 previous = words
+
+
+def _blank_baselines(words: str) -> str:
+    """Replace the figure that a target starts from with spaces: 在去年800万元的基础上."""
+    characters = [*words]
+    for baseline in _BASELINE.finditer(mask_quotes(words)):
+        characters[baseline.start() : baseline.end()] = " " * len(baseline[0])
+    return "".join(characters)
 
 
 def _is_shared(qualifier: re.Match[str]) -> bool:

@@ -20,6 +20,8 @@ OPENINGS = [
     TITLE,
 ]
 CLOSINGS = [
+    "分享到：微信\n上一篇：开展演练3场\n打印本页 关闭窗口",
+    "抄送：县妇联　共印30份",
     "展望新的一年，全镇妇女工作一定会再上新台阶！",
     "各位委员、姐妹们：\n让我们携手并肩，为建设美丽湖镇而努力奋斗。\n谢谢大家！",
     "新的一年里，我们将不负重托，开创妇女工作新局面。",
@@ -138,6 +140,28 @@ def test_a_web_pages_path_is_not_the_title():
     assert (outline.years.first, [item.title for item in outline.items]) == (2026, ["走访家庭"])
 
 
+@pytest.mark.parametrize("title", ["杏花村妇联明年打算", "在镇妇联执委会上的讲话"])
+def test_an_informal_title_is_a_title(title):
+    assert read_text(f"{title}\n我村共有妇女612人。\n一、办夜校").blocks[0].kind == "title"
+
+
+def test_the_work_in_a_headings_own_paragraph_is_not_lost_among_the_others():
+    assert titles("一、强队伍。招募志愿者。\n走访家庭。\n举办讲座。") == [
+        "强队伍",
+        "走访家庭",
+        "举办讲座",
+    ]
+
+
+def test_a_date_in_digits_ends_the_month_above_it():
+    items = read_text(f"{TITLE}1月：写春联\n3.8 运动会\n6月：慰问\n11.25 反家暴宣传").items
+    assert [item.months[:2] for item in items] == [(1, 1), (3, 3), (6, 6), (11, 11)]
+
+
+def test_a_deadline_at_the_end_of_a_month_states_no_start():
+    assert read_text("1.开展宣讲。（完成时限：11月底）").items[0].months[:2] == (None, 11)
+
+
 def test_a_heading_is_the_item_if_its_paragraphs_explain_it():
     text = "一、走访流动家庭\n近年来，外来人口不断增多。我们要逐户上门。\n家庭是社会的细胞。"
     assert titles(text) == ["走访流动家庭"]
@@ -202,6 +226,15 @@ def test_the_opening_states_the_year_unless_it_looks_back(opening, year):
         ("联合农业农村和人力资源等部门面向返乡妇女和脱贫家庭发放小册子900册", "发放小册子"),
         ("让那些长期在外务工又放心不下家里老人孩子的姐妹们回乡30人", ""),
         ("镇妇联今年打算达到30个", ""),
+        ("继续发放创业贷款，在去年800万元的基础上力争达到1000万元", "发放创业贷款"),
+        ("志愿者由现在的18人发展到30人", "志愿者"),
+        ("调解率要达到95%", "调解率"),
+        ("暑期要开办托管班15个", "托管班"),
+        ("于1月20日前征集家训10条", "征集家训"),
+        ("家长学校新建5所", "家长学校"),
+        ("送春联200副", "送春联"),
+        ("预计120人参加", ""),
+        ("抓好培训。培训农村妇女\n200 人次", "培训农村妇女"),
     ],
 )
 def test_a_proposed_name_is_whole_or_empty(sentence, name):
