@@ -107,9 +107,13 @@ class FieldMap:
                 if cells[duplicate] != cells[heading]:
                     raise TwinsDiffer(field=name, name=heading)
                 occurrence += 1
-        texts = (_evaluate_source(source, cells) for source in self.fields.get(name, ()))
-        text = self.replace(name, next(filter(None, texts), self.constants.get(name, "")))
+        text = self.replace(name, self.source_text(name, cells))
         return self.add_unit(headings[0], text) if len(headings) == 1 else text
+
+    def source_text(self, name: str, cells: Mapping[str, str]) -> str:
+        """Return a field's text before any replacement."""
+        texts = (_evaluate_source(source, cells) for source in self.fields.get(name, ()))
+        return next(filter(None, texts), self.constants.get(name, ""))
 
     def replace(self, name: str, text: str) -> str:
         """Apply the field's ``values`` to a text, or to each item of a list."""

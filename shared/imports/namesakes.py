@@ -1,11 +1,13 @@
 """Let the user settle whom a row names, where its cells do not prove it."""
 
+import re
 from collections import defaultdict
 from collections.abc import Iterator, Sequence
 from functools import cached_property
 
 from shared.contracts.volunteer_fields import ERASED_NAME
 from shared.ids import id_from
+from shared.imports.columns import normalise_code
 from shared.imports.importer import ParsedRow
 from shared.imports.organisations import OrganisationNames
 from shared.imports.parsing import NumberMasked, is_masked
@@ -34,6 +36,11 @@ class NameUnconfirmed(Invalid):
     en = "A name alone is not proof. Confirm it, or give the volunteer number, phone or ID number."
 
 
+class MaskDisagrees(Invalid):
+    zh = "号码中未隐去的数字与这位志愿者的资料不符，请确认是谁。"
+    en = "The visible digits of a masked number do not match this volunteer. Confirm who it is."
+
+
 class NumberNotInScope(Invalid):
     zh, en = (
         "所选组织内没有这个志愿者编号。",
@@ -43,6 +50,22 @@ class NumberNotInScope(Invalid):
 
 def is_name_only(row: ParsedRow) -> bool:
     return all(not text or is_masked(text) for text in map(row.values.get, _DETAILS[:3]))
+
+
+def _fits_masks(person: Document, row: ParsedRow) -> bool:
+    """Compare masked numbers with the ends of a person's phone and her year of birth.
+
+    Questions show no more than these, so trying other digits must not change the result.
+    """
+    phone, number = (
+        re.sub(r"^\+?86|[ -]", "", normalise_code(text)) if is_masked(text) else ""
+        for text in (row.values.get(name) or "" for name in ("phone", "identity_number"))
+    )
+    own, born = mask_phone(person.get("phone") or None) or "", person.get("birth_date") or ""
+    start, *_, end = re.split(r"\D", phone or "*")
+    pairs = (start, own), (end[::-1], own[::-1]), (number[6:10] * (len(number) == 18), born)
+    signs = (pair for given, known in pairs for pair in zip(given, known, strict=False))
+    return all(first == second for first, second in signs if (first + second).isdecimal())
 
 
 def with_place_above(row: ParsedRow, previous: ParsedRow | None) -> ParsedRow:
@@ -62,17 +85,23 @@ class Namesakes:
         self._questions: dict[str, Question] = {}
 
     def named(self, row: ParsedRow) -> list[Document]:
-        """List those who have the row's name: only those of its village and team, if any are."""
+        """List those who have the row's name: if any fit its masks, village and team, only them."""
         people = self._by_name.get(normalise_name(row.values["name"] or ""), [])
+        people = [person for person in people if _fits_masks(person, row)] or people
         return [person for person in people if self._is_placed(person, row)] or people
+
+    def contradicts(self, row: ParsedRow, person_id: str) -> bool:
+        """Check the row's masked numbers against somebody whom its other cells name."""
+        has_mask = is_masked(row.values["phone"]) or is_masked(row.values["identity_number"])
+        return has_mask and not _fits_masks(self._by_id.get(person_id, {}), row)
 
     def is_certain(self, row: ParsedRow) -> bool:
         """Check that one person has the row's name, and that nothing in the row contradicts it."""
         people, values = self.named(row), row.values
         if len(people) != 1 or values["identity_number"] or values["number"]:
             return False
-        phone = mask_phone(people[0].get("phone")) if values["phone"] else None
-        has_other_phone = phone and phone != values["phone"]
+        is_full = values["phone"] and not is_masked(values["phone"])
+        has_other_phone = people[0].get("phone") if is_full else not _fits_masks(people[0], row)
         return not has_other_phone and self._is_placed(people[0], row, may_be_above=True)
 
     def is_answered(self, row: ParsedRow) -> bool:
@@ -93,7 +122,8 @@ class Namesakes:
             self._questions[key] = self._ask(key, row)
         masked = [name for name in _DETAILS[:3] if is_masked(row.values.get(name))]
         if masked and isinstance(error, NameUnconfirmed):
-            error = NumberMasked(field=masked[0])
+            fits = any(_fits_masks(person, row) for person in self.named(row))
+            error = (NumberMasked if fits else MaskDisagrees)(field=masked[0])
         raise (NumberNotInScope(field="name") if chosen else error).asking(self._questions[key])
 
     def _key(self, row: ParsedRow) -> str:
@@ -114,6 +144,8 @@ class Namesakes:
         name = redact(row.values["name"] or row.values["number"])
         name += f" ({redact(place)})" if (place := row.values.get("organisation")) else ""
         is_per_row, local = key != self._key(row), self.named(row)
+        if not row.values["name"] and (holder := self._holder_of(row.values["number"])):
+            local = [holder]
         others = [
             p
             for p in self._by_name.get(normalise_name(row.values["name"] or ""), ())
@@ -164,11 +196,15 @@ class Namesakes:
         return [*people.values()][:_MAX_SIMILAR]
 
     @cached_property
-    def _by_name(self) -> dict[str, list[Document]]:
-        """Index the kept profiles, also by the names of the duplicates merged into them."""
+    def _by_id(self) -> dict[str, Document]:
         query = in_subtrees("organisation_path", self._directory.paths)
         rows = self._directory.people.find(query | {"name": {"$ne": ERASED_NAME}}, _FIELDS)
-        people = {person["_id"]: person for person in rows}
+        return {person["_id"]: person for person in rows}
+
+    @cached_property
+    def _by_name(self) -> dict[str, list[Document]]:
+        """Index the kept profiles, also by the names of the duplicates merged into them."""
+        people = self._by_id
         by_name: dict[str, dict[str, Document]] = defaultdict(dict)
         for person in sorted(people.values(), key=lambda person: person["number"]):
             holder = people.get(person.get("merged_into") or person["_id"])

@@ -8,7 +8,13 @@ from typing import Any
 from shared.contracts.volunteer_fields import ERASED_NAME
 from shared.imports.columns import CellMissing, CellUnreadable, Column, parse_code
 from shared.imports.importer import ParsedRow
-from shared.imports.namesakes import Namesakes, NameUnconfirmed, is_name_only, with_place_above
+from shared.imports.namesakes import (
+    MaskDisagrees,
+    Namesakes,
+    NameUnconfirmed,
+    is_name_only,
+    with_place_above,
+)
 from shared.imports.organisations import VILLAGE_HEADINGS
 from shared.imports.parsing import is_masked
 from shared.imports.place_names import place_in_title
@@ -135,9 +141,10 @@ class PeopleOfImport:
         if person and directory.is_in_scope(person) and person["name"] != ERASED_NAME:
             has_mask = is_masked(values["phone"]) or is_masked(values["identity_number"])
             is_doubtful = (self._confirms_names or has_mask) and is_name_only(row)
-            if not (is_doubtful or self._namesakes.is_answered(row)):
+            disagrees = self._namesakes.contradicts(row, person["_id"])
+            if not (is_doubtful or disagrees or self._namesakes.is_answered(row)):
                 return person
-            error = NameUnconfirmed(field="name")
+            error = (MaskDisagrees if disagrees else NameUnconfirmed)(field="name")
         elif candidates := list(filter(directory.is_in_scope, match.candidates)):
             listed = ", ".join(f"{other['name']} {other['number']}" for other in candidates)
             error = PersonUnclear(field="name", text=text, candidates=listed)

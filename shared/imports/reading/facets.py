@@ -18,9 +18,11 @@ _MAX_VALUES, _MAX_FILTER_VALUES, _MAX_UNREPEATED, _MAX_QUOTED = 12, 100, 5, 40
 _CODES = frozenset("0123")
 _NUMBER = "(number)"
 _NUMERIC = re.compile(r"[¥￥]?\d[\d\s.,:：/*xX~年月日元岁分%-]+")
+_DETAIL = re.compile("出生|生日|年龄|入[党团]|参加工作|电话|手机|身份证|birth|phone", re.I)
 _LABELS = {"": ("未填写", "(blank)"), _NUMBER: ("填有数字或日期", "(a number or date)")}
 # These words never decide what is asked. They hold a row back where nobody is there to ask.
-_VOID = re.compile(
+_VOID = re.compile(r"[已被]?(?:驳回|作废|落选)|未当选|不予认定|审[核批].*|rejected|void", re.I)
+_NEGATIVE = re.compile(
     r"(?:审[核批])?(?:[已被]?(?:驳回|拒绝|退回|作废|取消|撤销|无效|落选|缺席|缺勤)"
     r"|[未不](?:通过|当选|参加|到场?|予认定)|待审[核批]?)|rejected|declined|cancell?ed|void|absent",
     re.I,
@@ -34,6 +36,11 @@ _GONE = re.compile(
 )
 _RELATIVE = re.compile("[父母夫]|配偶|子女|原因")
 _REMARK = re.compile("备注|说明|状态|情况|结果|意见|审|status|note|remark", re.I)
+_ABOUT_ROW = re.compile(
+    r".*(?:[审复][核批]|认定|选举).*|备注|说明|status|state|result|approval|attendance"
+    r"|(?:是否|当前|考勤|出[勤席]|签到|到场|参[加与]|报名|记录|时长|活动|服务|处理|状态|结果|情况)+",
+    re.I,
+)
 _VERDICT = re.compile(
     r"(?:审[核批])?(?:是否)?(?:审[核批])?(?:当选|通过|有效|参加|出席|到场|approved|elected)", re.I
 )
@@ -73,6 +80,8 @@ def list_facets(
             counts[_value_of(text)] += count
             if len(counts) > _MAX_FILTER_VALUES:
                 break
+        if not chosen and counts.keys() <= {"", _NUMBER} and _DETAIL.search(name):
+            continue  # unlike a date of leaving, it is only unknown where it is blank
         new = [value for value in counts if not _choice(chosen, value)]
         void = {value for value in new if _is_void(name, value)}
         unticked = void | {*filter(_ABSENT.match, new)}
@@ -103,8 +112,12 @@ def _choice(chosen: Mapping[str, str], value: str) -> str | None:
 
 
 def _is_void(name: str, value: str) -> bool:
-    is_denied = value.casefold() in ("否", "×", "no") and _VERDICT.fullmatch(name)
-    return bool(is_denied or _VOID.fullmatch(value))
+    """Check for a denial of the row itself: 未参加 under 出勤, but not under 医保."""
+    if _NEGATIVE.fullmatch(value):
+        return bool(
+            _VOID.fullmatch(value) or _ABOUT_ROW.fullmatch(name) or _VERDICT.fullmatch(name)
+        )
+    return value.casefold() in ("否", "×", "no") and bool(_VERDICT.fullmatch(name))
 
 
 def _is_detail(name: str, counts: Counter[str]) -> bool:

@@ -46,7 +46,7 @@ _COUNT_OR_GROUP = re.compile(
 )
 _DAY = re.compile(r"\d{4}[-/.]\d\d?[-/.]\d|\d月\d\d?日")
 _NAME = re.compile(r"[\u4e00-\u9fff]\s*[\u4e00-\u9fff]{1,2}")
-_NUMBERED = re.compile(r"\d{1,2}[.、．]\s*\D{2,4}")
+_NUMBERED = re.compile(r"\d{1,2}[.、．]\s*(\D{2,4})")
 _SIGNATURE = re.compile(
     r"(?:[填制]表人|审[核批]人?|经办人|负责人|填报人|联系人|主席|领导|prepared by|checked by)"
     r"[^:：]{0,6}[:：]|.{0,20}(?:签字|盖章|公章)[)）]?[:：]?$"
@@ -278,8 +278,9 @@ class LineSorter:
         """Check for a note, a date or the issuing office under the list."""
         position, text = next((at, text) for at, text in enumerate(line.cells) if has_text(text))
         above = self._layout.data[-1].cells[position : position + 1]
-        if _NUMBERED.fullmatch(text) and any(map(_NUMBERED.fullmatch, above)):
-            return False
+        if numbered := _NUMBERED.fullmatch(text):
+            is_name = position in self._names and is_full_name(numbered[1])
+            return not (is_name or any(map(_NUMBERED.fullmatch, above)))
         if _SENTENCE.match(text) or _DATE.fullmatch(text):
             return True
         if position not in self._keys:

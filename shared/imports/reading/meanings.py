@@ -18,9 +18,14 @@ from shared.imports.layout import Heading, Layout, Statement
 from shared.imports.questions import Option, Question, answer
 from shared.imports.surveys import WENJUANXING_CHANNEL, WENJUANXING_MARK, AnswersAreNumbers
 from shared.imports.units import size_of, split_unit, stated_units, unit_captions, unit_options
+from shared.people.names import is_full_name
 from shared.refusal import Invalid
 
 _SAMPLE_SIZE = 50
+_MOBILE = re.compile(r"(?:\+?86)?[ -]?1(?:[ -]?[\d*]){10}")
+_THIRD_PARTY = re.compile(
+    "(?:记录|填[表报]|审核|负责|联系|经办|推荐)人|对象|家[属庭]|紧急|备用|办公"
+)
 _PERIOD, _MADE = "period", "made"
 
 
@@ -173,7 +178,22 @@ def _choose_column(
         if heading not in remaining:
             del layout.fields[heading.name]
     if len(remaining) > 1:
-        layout.ask(_ask_for_column(column, remaining))
+        layout.ask(_ask_for_column(column, _likeliest_first(layout, column, remaining)))
+
+
+def _likeliest_first(layout: Layout, column: Column, headings: Sequence[Heading]) -> list[Heading]:
+    """Rank columns by how many different names or mobile numbers they hold."""
+    if not (column.names_person or column.name.endswith("phone")):
+        return list(headings)
+
+    def score(heading: Heading) -> float:
+        texts = {"".join(heading.text_in(line).split()) for line in layout.data[:_SAMPLE_SIZE]}
+        count = sum(
+            bool(is_full_name(t) if column.names_person else _MOBILE.match(t)) for t in texts
+        )
+        return count / _SAMPLE_SIZE if _THIRD_PARTY.search(heading.label) else count
+
+    return sorted(headings, key=score, reverse=True)
 
 
 def _adds_nothing(texts: Sequence[str], other: Sequence[str]) -> bool:
@@ -246,7 +266,7 @@ def _ask_for_missing(layout: Layout, column: Column) -> Question:
             f"Column {heading.letter}, “{heading.label}”",
             Choices({heading.name: column.name}),
         )
-        for heading in layout.headings_of("")
+        for heading in _likeliest_first(layout, column, layout.headings_of(""))
         if _could_hold(layout, heading, column)
     ]
     zh, en = "它在哪一列？", "Which column holds it?"

@@ -89,7 +89,8 @@ def names_nobody(text: str) -> bool:
 def split_rows(rows: Iterable[Row], layout: Layout, columns: Sequence[Column]) -> Iterator[Row]:
     """Yield the rows, each with one name in each name column or else with a question."""
     for column in () if layout.is_verbatim else columns:
-        if column.names_person and len(layout.headings_of(column.name)) == 1:
+        count = len(layout.headings_of(column.name))
+        if column.names_person and (count == 1 or (count and layout.is_mapped)):
             rows = _NameColumn(layout, column).read(rows)
     return iter(rows)
 
@@ -97,7 +98,7 @@ def split_rows(rows: Iterable[Row], layout: Layout, columns: Sequence[Column]) -
 class _NameColumn:
     def __init__(self, layout: Layout, column: Column) -> None:
         self._layout, self._column = layout, column
-        [heading] = layout.headings_of(column.name)
+        heading = layout.headings_of(column.name)[0]
         self._heading = heading.name
         self._personal = [name for name, field in layout.fields.items() if field in _PERSONAL]
         self._trimmed: dict[str, str] = {}
@@ -108,7 +109,7 @@ class _NameColumn:
     def read(self, rows: Iterable[Row]) -> Iterator[Row]:
         can_split = self._column.lists_people and not self._layout.is_mapped
         for row in rows:
-            text = row.field_map.replace(self._column.name, row.cells[self._heading])
+            text = row.field_map.replace(self._column.name, self._text(row))
             if (_SHORT.fullmatch(text) and not _NOBODY.fullmatch(text)) or text.startswith(OPENING):
                 yield row
             elif len(names := split_names(text)) < 2 or names_nobody(text):
@@ -119,6 +120,10 @@ class _NameColumn:
                 yield self._ask(row, SeveralNames)
         if self._trimmed:
             self._propose_trimming()
+
+    def _text(self, row: Row) -> str:
+        """Return the name, which a mapping may build from several cells or a piece of one."""
+        return row.field_map.source_text(self._column.name, row.cells)
 
     def _split(self, row: Row, names: Sequence[str]) -> Iterator[Row]:
         """Yield a row per name. If no look-up will test the names, ask once before."""
@@ -140,7 +145,7 @@ class _NameColumn:
 
     def _check(self, row: Row) -> Row:
         column = self._column
-        text = row.field_map.replace(column.name, row.cells[self._heading])
+        text = row.field_map.replace(column.name, self._text(row))
         if not has_text(text) or text.startswith(OPENING):
             return row
         if names_nobody(text):  # of several who are looked up, each can be skipped by herself
@@ -152,14 +157,15 @@ class _NameColumn:
         is_shared = len(self._spellings[name]) > 1
         if column.keeps_distinctions and (is_shared or _DISTINCTION.fullmatch(remark)):
             return row
-        if not remark or (_ROLE.fullmatch(remark) and not is_shared):
+        is_whole_cell = self._text(row) == row.cells[self._heading]
+        if is_whole_cell and (not remark or (_ROLE.fullmatch(remark) and not is_shared)):
             self._trimmed[text] = name
             row.cells = row.cells | {self._heading: name}
             return row
         return self._ask(row, NameWithRemark, name)
 
     def _ask(self, row: Row, error: type[Invalid], name: str = "") -> Row:
-        text, field = row.cells[self._heading], self._column.name
+        text, field = self._text(row), self._column.name
         options = [Option(name, name, self._replacing({text: name}))] * bool(name)
         options += [
             Option("跳过该行", "Skip the row", Choices(rows={row.reference: SKIP})),

@@ -160,3 +160,12 @@ def test_proposals_are_printed_and_stop_a_strict_import(run: Run, tmp_path: Path
     assert "nothing was written: answer the questions" in held.output
     assert "2 rows imported" in result.output
     assert "assumed: By “标记”, which rows count? 甲 (1); 乙 (1)" in result.output
+
+
+def test_strict_command_asks_for_each_tick_on_a_terminal(
+    run: Run, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    file, marks = tmp_path / "people.csv", {2: "甲", 4: "甲", 6: "乙"}
+    file.write_bytes(write_csv((*HEADER, "标记"), [(*person_row(n), marks[n]) for n in marks]))
+    monkeypatch.setattr(import_questions, "is_interactive", lambda: True)
+    assert "2 rows imported" in run("volunteers", file, "--strict", input="y\nn\n").output

@@ -73,3 +73,27 @@ def test_a_coordinator_picks_a_namesake_for_each_row(qualifications):
     assert counts(run()) == ("done", 2, 0, 0)
     people = qualifications.store.database["people"].find({"name": "王芳"}).sort("number")
     assert [person["qualifications"] for person in people] == [["急救员"], ["社工"]]
+
+
+@pytest.mark.parametrize("kind", ["qualifications", "hours"])
+def test_masked_numbers_are_compared_only_where_the_uploader_sees_them(qualifications, kind):
+    client = replace(qualifications, name=kind)
+    li = client.store.database["people"].find_one({"name": "李梅"})["number"]
+    head, cells = (
+        ("服务日期,服务时长", "2019,2") if kind == "hours" else ("证书,有效期", "社工,长期")
+    )
+    form = {"dry_run": True} | ({"source": "台账"} if kind == "hours" else {})
+
+    def run(person, choices=None):
+        table = f"姓名,志愿者编号,手机号,身份证号,{head}\n{person},{cells}"
+        return client.run_import(table, choices and json.dumps(choices), **form)
+
+    for masks in ("138****0009,", "139****0002,", ",3101011975********"):
+        [question] = run(f"李梅,{li},{masks}")["questions"]
+        assert run(f"李梅,{li},{masks}", question["options"][0]["choices"])["accepted"] == 1
+    for masks in ("138****0002,", "13899**0002,", ",31010119801231****"):
+        assert run(f"李梅,{li},{masks}")["accepted"] == 1
+    for ending in ("0004", "0006"):
+        [question] = run(f"王芳,,138****{ending},")["questions"]
+        assert question["options"][0]["en"].endswith(ending)
+        assert question["group"]

@@ -1,9 +1,10 @@
 """Coordinators enter volunteers, and import volunteers, organisations, teams and qualifications.
 
 Reversible: uploading again adds nothing. Not lost: a list that names a merged profile reaches the
-profile that was kept.
+profile that was kept. Still true: a strict import writes only confirmed rows.
 """
 
+from shared.imports.choices import Choices
 from tests.simulation.cast import Organisation, Person
 from tests.simulation.feature import Feature
 from tests.simulation.features.field_values import today
@@ -94,6 +95,36 @@ def import_team(county, turn):
         county.add("team", team_id)
         if team_id not in county.profile(county.holder(person))["team_ids"]:
             county.report(Violation("Not lost", "an imported team lacks its member"))
+
+
+@feature.action()
+def import_ticked_teams(county, turn):
+    """Import a list with a status column strictly, and try to confirm it before answering."""
+    coordinator, organisation = pick_office(county, turn)
+    names = {status: f"第{county.step_number}{status}服务队" for status in ("在册", "筹备")}
+    ticked, preview = turn.pick("status", names), turn.chance("preview")
+    turn.say(f"{coordinator} imports the teams marked {ticked} into {organisation}")
+    upload = Upload("teams", organisation, [{"Team": names[key], "现状": key} for key in names])
+    teams, query = county.db.volunteers["teams"], {"name": {"$in": [*names.values()]}}
+    if not preview:
+        upload.start(county, coordinator, strict=True)
+    path = upload.start(county, coordinator, strict=True, preview=True)
+    county.send(coordinator, f"POST {path}/decision", json={"accept_valid": True})
+    county.bus.settle()
+    if teams.find_one(query):
+        county.report(Violation("Still true", "an import writes before its proposal is answered"))
+        return
+    [proposal] = county.call(coordinator, f"GET {path}")["proposals"]
+    answers = (tick["on" if ticked in tick["zh"] else "off"] for tick in proposal["ticks"])
+    choices = Choices.combine(Choices(**answer) for answer in answers).to_json()
+    job = county.call(coordinator, f"POST {path}/choices", choices=choices)
+    county.bus.settle()
+    county.call(coordinator, f"POST imports/teams/{job['id']}/decision")
+    county.bus.settle()
+    for team in teams.find(query):
+        county.add("team", team["_id"])
+    if teams.distinct("name", query) != [names[ticked]]:
+        county.report(Violation("Still true", "an import counts other rows than the ticked ones"))
 
 
 @feature.action(weight=3)

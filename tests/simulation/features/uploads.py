@@ -27,19 +27,25 @@ class Upload:
     organisation: Organisation
     rows: list[dict[str, str]]
 
-    def send(self, county: County, actor: Person, *, preview: bool = False) -> dict:
-        """Upload the file, confirm its preview if there is one, and return the finished job."""
+    def start(self, county: County, actor: Person, **flags: bool) -> str:
+        """Upload the file, wait for its job, and return the job's path."""
         text = StringIO()
         writer = csv.DictWriter(text, self.rows[0])
         writer.writeheader()
         writer.writerows(self.rows)
-        form = {"organisation_id": self.organisation.id, "preview": str(preview).lower()}
+        form = {"organisation_id": self.organisation.id} | {
+            k: str(v).lower() for k, v in flags.items()
+        }
         form["file"] = (BytesIO(text.getvalue().encode()), "list.csv")
         route = f"POST imports/{self.kind}"
         if not (reply := county.send(actor, route, data=form)).ok:
             raise Refused(route, reply)
-        path = f"imports/{self.kind}/{reply.data['id']}"
         county.bus.settle()
+        return f"imports/{self.kind}/{reply.data['id']}"
+
+    def send(self, county: County, actor: Person, *, preview: bool = False) -> dict:
+        """Upload the file, confirm its preview if there is one, and return the finished job."""
+        path = self.start(county, actor, preview=preview)
         if preview:
             path = self._retype_first_cell(county, actor, path)
             county.call(actor, f"POST {path}/decision")

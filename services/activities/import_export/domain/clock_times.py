@@ -21,7 +21,7 @@ _DAY_PERIODS = {
 }  # fmt: skip
 _CLOCK = re.compile(
     rf"(?P<before>{'|'.join(_DAY_PERIODS)})?\s*"
-    r"(?:(?P<hour>\d\d?)(?:\s?[:.]\s?(?P<minute>\d\d)(?::00)?"
+    r"(?:(?P<hour>\d\d?)(?:\s?[:.]\s?(?P<minute>\d\d)(?::[0-5]\d)?"
     r"|[点时h]钟?整?(?:(?P<quarters>半|[13]刻)|(?P<minutes>\d\d?)分?)?)?"
     r"|(?P<compact>\d?\d)(?P<last>\d\d))(?!\d)(?:\s*(?P<after>am|pm))?"
 )

@@ -18,7 +18,7 @@ from services.volunteers.registration.operations.listed import row_key
 from services.volunteers.registration.operations.newcomers import ADD, UNKNOWN_PEOPLE
 from shared.imports.columns import CellMissing
 from shared.imports.importer import ParsedRow
-from shared.imports.namesakes import Namesakes, NameUnconfirmed, with_place_above
+from shared.imports.namesakes import MaskDisagrees, Namesakes, NameUnconfirmed, with_place_above
 from shared.imports.parsing import NumberMasked, is_masked
 from shared.parsing.identity_numbers import check_character
 from shared.parsing.phones import PhoneUnreadable, parse_phone
@@ -109,6 +109,8 @@ class PersonFinder:
         row = self._previous = with_place_above(row, self._previous)
         result = self._results[NamedPerson.from_values(row.values)]
         if isinstance(result, MatchedPerson):
+            if self._namesakes.contradicts(row, result.volunteer_id):
+                return self._choose(row, MaskDisagrees(field="name"))
             return result
         if isinstance(result, NameUnconfirmed) and not self._namesakes.named(row):
             result = NobodyMatches(field="name")
@@ -123,11 +125,13 @@ class PersonFinder:
         if can_add and (added := self._add_if_asked(row, is_unknown=is_unknown)):
             return added
         try:
-            chosen = self._namesakes.choose(row, error)
+            return self._choose(row, error)
         except NobodyMatches as unknown:
             unknown.asking(*[QUESTION] * (can_add and is_unknown), *unknown.questions)
             raise
-        if chosen is None:
+
+    def _choose(self, row: ParsedRow, error: Invalid) -> MatchedPerson | None:
+        if (chosen := self._namesakes.choose(row, error)) is None:
             return None
         if not (people := self._find({NamedPerson(chosen["number"], None, None, None)})):
             raise error

@@ -182,3 +182,33 @@ def test_a_column_that_says_more_than_the_title_is_proposed(text, headings):
     with pytest.raises(Refusal) as refusal:
         read("committee", text)
     assert refusal.value.questions[0].options[0].choices.headings == headings
+
+
+@pytest.mark.parametrize(
+    "text",
+    [
+        f"片区,记录人,巾帼骨干,手机号;东片,李梅,王芳,{HERS}",
+        f"姓名,电话,联系方式;王芳,0575-85123456,{HERS}",
+    ],
+)
+def test_the_likeliest_column_is_offered_first(text):
+    assert accept("honours", text)[0] == [f"王芳 {HERS}"]
+
+
+@pytest.mark.parametrize("last", ["2.李梅", "2、李梅"])
+def test_a_numbered_name_in_the_last_line_is_no_note(last):
+    people = read("volunteers", f"姓名,手机号;王芳,{HERS};{last},;3.请各村核对后上报,")[0]
+    assert people == [f"王芳 {HERS}", "李梅"]
+
+
+@pytest.mark.parametrize(
+    ("source", "lines"),
+    [
+        ("{A}{B}", "王,芳;空,缺;王,芳、李梅;杨,丽（已故）"),
+        ({"in": "B", "after": "="}, "1,a:b=王芳;2,b=空缺;3,b=王芳、李梅;4,b=杨丽（已故）"),
+    ],
+)
+def test_a_name_that_a_mapping_builds_is_checked(source, lines):
+    mapping = json.dumps({"fields": {"name": source}}).encode()
+    table = extract_table(VOLUNTEERS, mapping, ("a", f"A,B;{lines}".replace(";", "\n").encode()))
+    assert [bool(row.doubts) for row in table.rows] == [False, True, True, True]

@@ -117,3 +117,27 @@ def test_unit_in_a_title_is_proposed():
     for choices, unit in ((tick.on, "分钟"), (tick.off, "小时")):
         table = read(rows, choices)
         assert (table.proposals, table.layouts[0].units) == ([], {"时长": unit})
+
+
+@pytest.mark.parametrize(
+    ("heading", "is_asked"), [("出生年月", False), ("入党时间", False), ("退出日期", True)]
+)
+def test_gaps_in_a_personal_detail_say_nothing_about_a_row(heading, is_asked):
+    assert bool(read(with_column(heading, ["1970.05", "1982年3月", ""])).proposals) == is_asked
+
+
+@pytest.mark.parametrize(
+    ("heading", "value", "is_held"),
+    [
+        ("医保", "未参加", False),
+        ("培训情况", "未参加", False),
+        ("急救考试", "未通过", False),
+        ("低保状态", "已取消", False),
+        ("出勤情况", "未参加", True),
+        ("镇妇联审核", "未通过", True),
+        ("其他", "作废", True),
+    ],
+)
+def test_only_a_value_about_the_row_itself_holds_it(heading, value, is_held):
+    table = read(with_column(heading, ["是", value]))
+    assert (bool(table.rows[1].doubts), len(table.proposals)) == (is_held, 1)
