@@ -135,9 +135,9 @@ class Layout:
     def answers(self) -> Mapping[str, str]:
         return self.choices.answers
 
-    def headings_of(self, field_name: str) -> list[Heading]:
-        """List the columns that have a field, or with "" those that are unused."""
-        return [item for item in self.headings if self.fields.get(item.name, "") == field_name]
+    def headings_of(self, *field_names: str) -> list[Heading]:
+        """List the columns that have one of these fields, or with "" those that are unused."""
+        return [item for item in self.headings if self.fields.get(item.name, "") in field_names]
 
     def texts(self, heading: Heading) -> list[str]:
         """Return a column's own text in each line of ``data``."""

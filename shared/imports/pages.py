@@ -67,7 +67,6 @@ class ImportPageConfig:
     organisations: Callable[[], list[tuple[str, str]]]
     database: Db
     clock: Clock
-    about: Bilingual | None = None
     form_schema: type[Begin] = Begin
     templates: str = "imports"
     """The folder of begin.html and job.html, which may extend the shared ones."""
@@ -159,7 +158,6 @@ def pages(config: ImportPageConfig) -> Pages:
             units=organisations,
             jobs=[(job, config.status(job), display.count_imported(job)) for job in latest],
             href=config.href,
-            about=config.about,
             back=_back_link(config.back),
         )
 

@@ -2,7 +2,7 @@
 
 import re
 from collections.abc import Iterable, Mapping
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from types import MappingProxyType
 from typing import NamedTuple
 
@@ -50,7 +50,7 @@ class Place(NamedTuple):
         return f"{self.rows}" + f" of sheet “{self.sheet}”" * bool(self.sheet)
 
 
-@dataclass(slots=True, init=False)
+@dataclass(slots=True)
 class Row:
     """A table row, with its number as Excel shows it and its cell texts by heading.
 
@@ -64,23 +64,10 @@ class Row:
     stated: Mapping[str, str]
     """The texts that captions give, by field."""
     section: str
-    origins: Mapping[str, int]
+    origins: Mapping[str, int] = field(default_factory=lambda: _NO_ORIGINS)
     """By heading, the number of the row above from which a cell has its text."""
-    doubts: tuple[CellProblem, ...]
-    share: Share
-
-    def __init__(
-        self,
-        sheet: str,
-        number: int,
-        cells: dict[str, str],
-        field_map: FieldMap,
-        stated: Mapping[str, str],
-        section: str,
-    ) -> None:
-        self.sheet, self.number, self.cells, self.field_map = sheet, number, cells, field_map
-        self.stated, self.section, self.origins, self.doubts = stated, section, _NO_ORIGINS, ()
-        self.share = ALONE
+    doubts: tuple[CellProblem, ...] = ()
+    share: Share = ALONE
 
     @property
     def key(self) -> tuple[str, int, int]:

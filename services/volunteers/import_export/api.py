@@ -1,5 +1,7 @@
 """API routes that import and export organisations, volunteers, teams and qualifications."""
 
+from functools import partial
+
 from flask_smorest import Blueprint
 from marshmallow import fields
 
@@ -25,21 +27,18 @@ class PeopleList(http.List, AdultStatement):
     """The list of people and the import options."""
 
 
+def active_path(context: Context, organisation_id: str) -> str:
+    return context.store.organisations.get_active(organisation_id, field="organisation_id")["path"]
+
+
 def blueprints(context: Context) -> list[Blueprint]:
     """Build the template, upload, job and error sheet routes. See shared.imports.http."""
-
-    def scope_of(organisation_id: str) -> str:
-        path: str = context.store.organisations.get_active(
-            organisation_id, field="organisation_id"
-        )["path"]
-        return path
-
     database, clock = context.store.database, context.clock
     return [
         *(
             http.blueprint(
                 importer(context),
-                scope_of,
+                partial(active_path, context),
                 database=database,
                 clock=clock,
                 upload_schema=PeopleList if importer is VolunteerImporter else http.List,

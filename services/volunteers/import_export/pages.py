@@ -11,7 +11,7 @@ from services.volunteers.context import Context
 from services.volunteers.earlier_hours import pages as earlier_hours_pages
 from services.volunteers.earlier_hours.operations.importer import HoursImporter
 from services.volunteers.earlier_hours.operations.reading.interpret import has_durations
-from services.volunteers.import_export.api import AdultStatement
+from services.volunteers.import_export.api import AdultStatement, active_path
 from services.volunteers.import_export.operations.exports import build_exporter
 from services.volunteers.import_export.operations.organisations import OrganisationImporter
 from services.volunteers.import_export.operations.qualifications import QualificationImporter
@@ -172,12 +172,6 @@ def overview_pages(
 def pages(context: Context) -> list[Pages]:
     """Build the shared import pages for each importer, and Move in and Move out."""
 
-    def scope_of(organisation_id: str) -> str:
-        path: str = context.store.organisations.get_active(
-            organisation_id, field="organisation_id"
-        )["path"]
-        return path
-
     def organisation_options() -> list[tuple[str, str]]:
         """List the caller's organisations; for a large scope only its roots (rows can override)."""
         paths = current().paths("coordinator")
@@ -190,7 +184,7 @@ def pages(context: Context) -> list[Pages]:
         href="/office/people/import",
         title=Bilingual("导入志愿者", "Import volunteers"),
         back=("/office/people", Bilingual("志愿者", "Volunteers")),
-        scope_of=scope_of,
+        scope_of=partial(active_path, context),
         organisations=organisation_options,
         database=context.store.database,
         clock=context.clock,

@@ -80,8 +80,6 @@ def list_facets(
             counts[_value_of(text)] += count
             if len(counts) > _MAX_FILTER_VALUES:
                 break
-        if not chosen and counts.keys() <= {"", _NUMBER} and _DETAIL.search(name):
-            continue  # unlike a date of leaving, it is only unknown where it is blank
         new = [value for value in counts if not _choice(chosen, value)]
         void = {value for value in new if _is_void(name, value)}
         unticked = void | {*filter(_ABSENT.match, new)}
@@ -122,6 +120,8 @@ def _is_void(name: str, value: str) -> bool:
 
 def _is_detail(name: str, counts: Counter[str]) -> bool:
     """Check for names, addresses, sizes and the like, which say nothing against a row."""
+    if counts.keys() <= {"", _NUMBER} and _DETAIL.search(name):
+        return True  # unlike a date of leaving, it is only unknown where it is blank
     if "" in counts or _REMARK.search(name):
         return False
     if re.search("人口|数$|[名场]次|排名", name) and "0" not in counts:

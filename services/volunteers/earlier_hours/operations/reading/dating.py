@@ -16,7 +16,6 @@ from services.volunteers.earlier_hours.operations.reading.table import (
     SPAN_FIELDS,
     choose,
     filled,
-    headings_of,
     holds,
 )
 from shared.imports.captions import SHEET_NAME, TITLE
@@ -54,7 +53,7 @@ def assign_date_columns(layout: Layout, plan: Plan) -> None:
     """Tell dates, their parts and times of day by their contents."""
     for heading in (heading for heading in layout.headings if heading.parts):
         _assign_by_contents(layout, heading)
-    if headings_of(layout, *DURATION_FIELDS, "service_counts"):
+    if layout.headings_of(*DURATION_FIELDS, "service_counts"):
         _drop_times(layout)
     has_days = any(_mostly(layout, item, _parse_full_date) for item in layout.headings_of("date"))
     for field, parse in _PARSERS.items():
@@ -83,7 +82,7 @@ def _assign_by_contents(layout: Layout, heading: Heading) -> None:
 def _drop_times(layout: Layout) -> None:
     """Leave out the times beside a duration, except a start that gives the only date."""
     starts = layout.headings_of("start")[:1]
-    for heading in headings_of(layout, *SPAN_FIELDS):
+    for heading in layout.headings_of(*SPAN_FIELDS):
         layout.assign(heading, "")
     is_dated = starts and _always(layout, starts[0], cells.parse_when)
     has_dates = any(map(layout.headings_of, ("date", "year", "month", "total")))
@@ -127,12 +126,8 @@ def settle_captions(layout: Layout, plan: Plan, *, is_alone: bool) -> None:
     ]
     if days and ("date" in chosen or (_fits(layout, 24) and not plan.slots)):
         layout.stated["date"] = [max(days, key=lambda statement: len(statement.text))]
-    texts = [
-        text
-        for name in ("date", "month", "quarter", "start")
-        for heading in layout.headings_of(name)
-        for text in layout.texts(heading)
-    ]
+    dates = layout.headings_of("date", "month", "quarter", "start")
+    texts = [text for heading in dates for text in layout.texts(heading)]
     years = {split_when(text)[0].year for text in set(texts) if has_text(text)}
     stated_years = {
         int(item.text) for item in layout.stated.get("year", ()) if item.text.isdecimal()
@@ -164,7 +159,7 @@ def _is_day_of_service(layout: Layout, statement: Statement, *, is_alone: bool) 
 
 def offer_dates(layout: Layout, plan: Plan) -> None:
     """Offer the dates in unused columns and titles to a table whose rows have none."""
-    if headings_of(layout, "date", "year", "month", "day", "amount_dates") or (
+    if layout.headings_of("date", "year", "month", "day", "amount_dates") or (
         "date" in layout.stated
         or any(slot.when != cells.UNKNOWN for slot in plan.slots.values())
         or any(_mostly(layout, item, _parse_full_date) for item in layout.headings_of("start"))
@@ -239,23 +234,21 @@ def settle_year(layout: Layout, plan: Plan) -> None:
         s for s in plan.slots.values() if not s.when.year and (s.when.month or s.when.months)
     ]
     if lacking and not layout.headings_of("date"):
-        if not any(map(layout.headings_of, DURATION_FIELDS)):
+        if not layout.headings_of(*DURATION_FIELDS):
             layout.ask(question)
             return
     elif layout.headings_of("date") and not plan.has_new_dates:
         plan.year_question = question
         return
     if lacking or "month" in given or plan.has_new_dates:
-        dates = (
-            t for n in ("date", "month") for h in layout.headings_of(n) for t in filled(layout, h)
-        )
+        dates = (t for h in layout.headings_of("date", "month") for t in filled(layout, h))
         if lacking or "month" in layout.stated or not all(split_when(t)[0].year for t in dates):
             plan.notes.append(Note("year_unknown", layout.header[-1].number))
 
 
 def ask_about_blanks(layout: Layout) -> None:
     """Ask whether a date or activity that stands only in the first of some rows holds for all."""
-    if any(map(layout.headings_of, ("reference", "source"))):
+    if layout.headings_of("reference", "source"):
         return
     names = [layout.texts(item) for name in ("name", "number") for item in layout.headings_of(name)]
     titles = [layout.texts(item) for item in layout.headings_of("title")[:1]]

@@ -15,7 +15,6 @@ from services.volunteers.earlier_hours.operations.reading.table import (
     choose,
     column_minutes,
     filled,
-    headings_of,
     holds,
     holds_amounts,
     is_in_minutes,
@@ -41,10 +40,10 @@ def settle_durations(layout: Layout, plan: Plan, meanings: Meanings) -> None:
             layout.assign(heading, "minutes")
     _find_running_total(layout, meanings)
     has_amounts = any(not slot.when.is_undated for slot in plan.slots.values())
-    is_built = any(map(layout.is_chosen, headings_of(layout, *SPAN_FIELDS, "service_length")))
-    if not (has_amounts or is_built or headings_of(layout, *DURATION_FIELDS[:3])):
+    is_built = any(map(layout.is_chosen, layout.headings_of(*SPAN_FIELDS, "service_length")))
+    if not (has_amounts or is_built or layout.headings_of(*DURATION_FIELDS[:3])):
         _find_own_amount(layout, meanings)
-    if any(map(layout.headings_of, DURATION_FIELDS[:3])):
+    if layout.headings_of(*DURATION_FIELDS[:3]):
         for heading in layout.headings_of("total"):
             layout.assign(heading, "running")
     for heading in layout.headings_of("running")[:-1]:

@@ -26,7 +26,6 @@ from services.volunteers.earlier_hours.operations.reading.table import (
     choose,
     column_minutes,
     filled,
-    headings_of,
     holds,
     holds_amounts,
     is_in_minutes,
@@ -63,12 +62,12 @@ class GridFinder:
         date_numbers(layout, self.meanings, candidates)
         continue_years(layout, self.meanings, candidates)
         pairs = self._find_pairs()
-        chosen = headings_of(layout, "amounts", "service_counts")
+        chosen = layout.headings_of("amounts", "service_counts")
         balances = [item for item in candidates if self.meanings[item].is_balance]
         open_ = [item for item in candidates if item not in (*balances, *chosen, *pairs)]
         periods, activities, subtotals = self._sort(open_, [*chosen, *pairs])
         served = [*chosen, *pairs, *self._select(periods, activities, subtotals, balances)]
-        if served or subtotals or any(map(layout.headings_of, DURATION_FIELDS)):
+        if served or subtotals or layout.headings_of(*DURATION_FIELDS):
             served += filter(self._is_earlier, balances)
         served.sort(key=lambda heading: heading.position)
         for heading in served:
@@ -127,7 +126,7 @@ class GridFinder:
             return False
         if any(map(OTHER_MEASURE.search, heading.parts[-1:])):
             return False
-        built = headings_of(layout, "end", "times", "service_counts", "service_length")
+        built = layout.headings_of("end", "times", "service_counts", "service_length")
         if any(map(layout.is_chosen, built)) and not meaning.is_balance:
             return False
         says_hours = TIME_WORD.search(heading.label) or (meaning.is_dated and not meaning.when.day)
@@ -275,7 +274,7 @@ class GridFinder:
         return self.meanings[heading].is_dated and not self.meanings[heading].title
 
     def _has_spans(self) -> bool:
-        spans = headings_of(self._layout, "end", "times")
+        spans = self._layout.headings_of("end", "times")
         return any(map(self._layout.sample, spans)) or any(
             holds(self._layout, item, cells.is_time_range) for item in self.meanings
         )

@@ -12,7 +12,7 @@ from services.volunteers.earlier_hours.operations.reading.newer_headings import 
 )
 from services.volunteers.earlier_hours.operations.reading.plan import Plan
 from services.volunteers.earlier_hours.operations.reading.sources import SourceFinder
-from services.volunteers.earlier_hours.operations.reading.table import DURATION_FIELDS, headings_of
+from services.volunteers.earlier_hours.operations.reading.table import DURATION_FIELDS
 from services.volunteers.earlier_hours.operations.reading.workbook import Workbook
 from shared.ids import id_from
 from shared.imports.layout import Layout, Statement
@@ -62,7 +62,7 @@ def _interpret_table(layout: Layout, plan: Plan, *, is_alone: bool) -> None:
 
 def has_durations(layout: Layout) -> bool:
     fields = (*DURATION_FIELDS, "amounts", "service_counts", "end", "times")
-    return bool(headings_of(layout, *fields)) or "times" in layout.stated
+    return bool(layout.headings_of(*fields)) or "times" in layout.stated
 
 
 def _has_times_in_dates(layout: Layout) -> bool:
@@ -81,8 +81,7 @@ def _relate_rows(workbook: Workbook) -> None:
     if has_totals or any(
         layout.merges_in(heading)
         for layout in layouts
-        for name in DURATION_FIELDS
-        for heading in layout.headings_of(name)
+        for heading in layout.headings_of(*DURATION_FIELDS)
     ):
         balances.share_totals(workbook)
     summaries.leave_out_summaries(workbook)
@@ -97,9 +96,7 @@ def _relate_rows(workbook: Workbook) -> None:
 
 
 def _has_balances(layout: Layout) -> bool:
-    columns = [
-        item for name in ("date", "year", "month", "title") for item in layout.headings_of(name)
-    ]
+    columns = layout.headings_of("date", "year", "month", "title")
     texts = {text for heading in columns for text in layout.texts(heading)}
     labels = (slot.when.label for slot in layout.findings.slots.values())
     return any(map(BALANCE.search, (*labels, *texts)))

@@ -6,7 +6,6 @@ from collections.abc import Sequence
 from services.volunteers.earlier_hours.operations.reading.table import (
     choose,
     filled,
-    headings_of,
     holds,
     label,
 )
@@ -89,7 +88,7 @@ def choose_volunteer(layout: Layout) -> None:
     used = next((item for item in named if item.name == "姓名"), named[0])
     rivals = [
         item
-        for item in headings_of(layout, "name", "")
+        for item in layout.headings_of("name", "")
         if _PERSON.search(item.label) and not layout.is_chosen(item)
         if holds(layout, item, _NAMES.fullmatch)
         and any(item.text_in(line) not in ("", used.text_in(line)) for line in layout.data)
@@ -115,7 +114,7 @@ def _says_volunteer(heading: Heading) -> bool:
 def _credit(layout: Layout, person: Heading, people: Sequence[Heading]) -> Option:
     """Use one person's name, without the phones and ID numbers that follow an earlier name."""
     first = min(item.position for item in people)
-    details = headings_of(layout, "phone", "identity_number")
+    details = layout.headings_of("phone", "identity_number")
     foreign = [item for item in details if first < item.position < person.position]
     text = f"{person.label} {''.join(filled(layout, person)[:1])[:20]}"
     return Option(text, text, choose([*people, *foreign], "") | choose([person], "name"))

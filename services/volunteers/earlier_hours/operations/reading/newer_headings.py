@@ -5,7 +5,7 @@ from services.volunteers.earlier_hours.operations.columns import (
     PER_PERSON_HEADINGS,
 )
 from services.volunteers.earlier_hours.operations.reading.plan import Plan
-from services.volunteers.earlier_hours.operations.reading.table import DURATION_FIELDS, headings_of
+from services.volunteers.earlier_hours.operations.reading.table import DURATION_FIELDS
 from shared.imports.headings import normalise_heading
 from shared.imports.layout import Heading, Layout
 from shared.imports.reading.name_lists import LIST_HEADINGS, split_names
@@ -20,20 +20,20 @@ def settle_newer_headings(layout: Layout, plan: Plan) -> None:
         plan.has_new_titles = True
         if any(len(text) > _MAX_TITLE_LENGTH for text in layout.texts(heading)):
             layout.assign(heading, "")  # an account of the activity, not its name
-    durations = headings_of(layout, *DURATION_FIELDS)
+    durations = layout.headings_of(*DURATION_FIELDS)
     each = [item for item in durations if "每人" in item.name or "人均" in item.name]
     names = (text for item in layout.headings_of("name") for text in layout.texts(item))
     if each and any(len(split_names(text)) > 1 for text in names):
         for heading in (item for item in durations if item not in each):
             layout.assign(heading, "")  # the total of the group
-        plan.is_per_person = headings_of(layout, *DURATION_FIELDS) == each
+        plan.is_per_person = layout.headings_of(*DURATION_FIELDS) == each
     else:
         _prefer_older(layout, PER_PERSON_HEADINGS, *DURATION_FIELDS)
 
 
 def _prefer_older(layout: Layout, words: tuple[str, ...], *fields: str) -> list[Heading]:
     """Return the columns with one of the newer headings that stay in use."""
-    headings = headings_of(layout, *fields)
+    headings = layout.headings_of(*fields)
     newer = [item for item in headings if normalise_heading(item.name).startswith(words)]
     if len(newer) == len(headings):
         return newer

@@ -21,7 +21,6 @@ from services.volunteers.earlier_hours.operations.reading.table import (
     SPAN_FIELDS,
     Meanings,
     choose,
-    headings_of,
     holds,
     label,
 )
@@ -53,8 +52,8 @@ class SourceFinder:
 
     def __init__(self, layout: Layout, plan: Plan, meanings: Meanings) -> None:
         self._layout, self._plan, self._meanings = layout, plan, meanings
-        self._used = {item: layout.fields[item.name] for item in headings_of(layout, *_FIELDS)}
-        free = [h for h in headings_of(layout, "", *_FIELDS) if not is_serial_heading(h.name)]
+        self._used = {item: layout.fields[item.name] for item in layout.headings_of(*_FIELDS)}
+        free = [h for h in layout.headings_of("", *_FIELDS) if not is_serial_heading(h.name)]
         self._ranges = [item for item in free if holds(layout, item, cells.is_time_range)]
         clocks = (item for item in free if not TIME_WORD.search(item.label))
         self._clocks = [item for item in clocks if holds(layout, item, cells.is_clock_time)]

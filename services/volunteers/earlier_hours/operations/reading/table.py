@@ -46,10 +46,6 @@ def column_minutes(layout: Layout, heading: Heading) -> list[int | None]:
     return [cells.read_minutes(text, unit) if text else None for text in layout.texts(heading)]
 
 
-def headings_of(layout: Layout, *fields: str) -> list[Heading]:
-    return [item for item in layout.headings if layout.fields.get(item.name, "") in fields]
-
-
 def holds(layout: Layout, heading: Heading, is_kind: Callable[[str], object]) -> bool:
     """Check that a column has texts, and that at least half of the first are of a kind."""
     texts = filter(has_text, map(heading.text_in, layout.data))
