@@ -6,6 +6,7 @@ from dataclasses import replace
 import pytest
 from webtest import Upload
 
+from services.volunteers.earlier_hours.operations.decisions import import_hours
 from services.volunteers.profiles.operations import change_details
 from shared.security.auth import Grant, Identity
 from shared.spreadsheets import write_csv
@@ -76,8 +77,11 @@ def test_a_coordinator_picks_a_namesake_for_each_row(qualifications):
 
 
 @pytest.mark.parametrize("kind", ["qualifications", "hours"])
-def test_masked_numbers_are_compared_only_where_the_uploader_sees_them(qualifications, kind):
+def test_masked_numbers_are_compared_only_where_the_uploader_sees_them(qualifications, kind, clock):
     client = replace(qualifications, name=kind)
+    if kind == "hours":
+        context = make_context(client.store, clock, VOLUNTEER_SETTINGS)
+        client.work = lambda: import_hours(context=context)
     li = client.store.database["people"].find_one({"name": "李梅"})["number"]
     head, cells = (
         ("服务日期,服务时长", "2019,2") if kind == "hours" else ("证书,有效期", "社工,长期")
