@@ -209,8 +209,8 @@ def _date(shown: str, is_1904: bool, value: float) -> str:
     days = value + (_DAYS_TO_1904 if is_1904 else value < _FALSE_LEAP_DAY)
     moment = _EPOCH + timedelta(milliseconds=round(days * 86_400_000))
     clock = f"{moment.hour}:{moment.minute:02}"  # not 02:00, since 2:00 may mean the afternoon
-    if value < 1:  # it may be a duration, which these seconds round up
-        return f"{clock}:{moment.second}" if moment.second >= 30 else clock
+    if value < 1:
+        return clock
     day = moment.date().isoformat()
     if moment.time() != time():
         return f"{day} {clock}"
