@@ -63,7 +63,7 @@ def _offer_unused(layout: Layout, column: Column) -> Iterator[Tick]:
         name, texts = heading.name, _sample(layout, heading)
         fitting = [text for text in texts if re.match(values, re.sub(r"[\s-]", "", text))]
         is_settled = layout.is_chosen(heading) or name in layout.covered or mask_ids(name) != name
-        if 2 * len(fitting) > len(texts) and not is_settled:
+        if 2 * len(fitting) > len(texts) and not (is_settled or name in layout.choices.counted):
             is_on = (
                 is_open and bool(re.search(words, name, re.I)) and is_own_detail(layout, heading)
             )
