@@ -15,7 +15,7 @@ from services.registers.plans.cases.items import TASKS, new_item_values
 from services.registers.plans.cases.review import load_draft
 from services.registers.plans.domain import TARGETS, EndMonthBeforeStart, document, review
 from services.registers.plans.domain.document import Span
-from services.registers.plans.domain.draft_text import cut_at_added_items
+from services.registers.plans.domain.draft_text import DraftText, cut_at_added_items
 from services.registers.plans.domain.review import (
     ConfirmedTarget,
     Decisions,
@@ -149,10 +149,14 @@ class _Saving:
         indexes = {block["id"]: index for index, block in enumerate(blocks)}
         count = self.context.store.plans.count_items(self.home["_id"], self.span.year)
         writes: dict[str, Write] = {}
+        text = DraftText(draft["blocks"])
         for number, key in enumerate(keys, count):
             index, item = indexes[draft["items"][key]["block"]], self._existing.get(key)
             item_id = item["_id"] if item else id_from("proposed", draft["_id"], key)
             blocks[index]["item_ids"].append(item_id)
+            for part in draft["items"][key].get("joined", ()):
+                joined = text.blocks[text.index_at(part["position"])].setdefault("joined", {})
+                joined.setdefault(item_id, []).extend((draft["items"][key]["title"], part["title"]))
             if not item:
                 chapter, position = document.chapter_at(blocks, index), new_position(now, number)
                 values = {**targets[key], "chapter": chapter, "position": position}

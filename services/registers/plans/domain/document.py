@@ -2,7 +2,7 @@
 
 import re
 from collections.abc import Callable, Iterable, Mapping, Sequence
-from typing import Any, NamedTuple, TypedDict
+from typing import Any, NamedTuple, NotRequired, TypedDict
 
 from services.registers.plans.domain import chapter_sort_key
 from services.registers.plans.domain.outline import MAX_BLOCKS, MAX_CHARACTERS
@@ -130,6 +130,7 @@ class TextBlock(TypedDict):
     is_run_in: bool
     rows: list[list[TableCell]]
     item_ids: list[str]
+    joined: NotRequired[dict[str, list[str]]]  # by item id: the titles of its further parts here
     is_removed: bool
 
 
@@ -425,6 +426,8 @@ def copied_text(
     copies = []
     for block in (original.copy() for original in visible(blocks)):
         block["item_ids"] = [successors[key] for key in block["item_ids"] if key in successors]
+        if joined := block.get("joined"):
+            block["joined"] = {successors[key]: joined[key] for key in joined if key in successors}
         if block["kind"] == "title":
             block["text"] = block["text"].replace(str(year - 1), str(year))
         if block["kind"] != ITEM or block["item_ids"]:

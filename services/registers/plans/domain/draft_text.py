@@ -17,6 +17,7 @@ from services.registers.plans.domain.document import (
     new_block,
 )
 from services.registers.plans.domain.outline import Source
+from services.registers.plans.domain.outline_dates import find_periods, is_schedule
 from services.registers.plans.domain.review import Draft
 from shared.refusal import Invalid
 
@@ -86,6 +87,25 @@ class DraftText:
         """Return the number that makes ``find`` choose the words at this position."""
         places, wanted = range(self.starts[self.index_at(position)], position + 1), compact(words)
         return sum(self._characters.startswith(wanted, at) for at in places)
+
+    def schedule_at(self, position: int) -> str:
+        """Return the words that date a position: its line or table row, or a schedule above it."""
+        index = self.index_at(position)
+        block, start = self.blocks[index], self.starts[index]
+        line = full_text(block).split("\n")[self.words(start, position + 1).count("\n")]
+        if block["rows"] or find_periods(line):
+            return line
+        level = block["level"] or float("inf")
+        for above in reversed(self.blocks[:index]):
+            is_parent = 0 < above["level"] < level
+            if is_parent or not above["level"]:
+                is_label = above["text"].startswith((*"（(", "完成", "时"))  # of the text before it
+                if is_schedule(above["text"]):
+                    return "" if is_label else above["text"]
+                if above["kind"] in ("title", "heading") and above["level"] <= 1:
+                    break
+                level = above["level"] or level
+        return ""
 
     def words(self, start: int, end: int) -> str:
         """Return the text between two positions as it is written, with a line for each block."""

@@ -9,17 +9,25 @@ from services.registers.plans.domain.document import ITEM, TextBlock, full_text,
 
 
 def text_of_item(blocks: Sequence[TextBlock], item: Mapping[str, Any]) -> str:
-    """Return the item's block with the text below it, or its rows of a table."""
+    """Return each of the item's parts with the text below it, or its rows of a table."""
     shown = [block for block in visible(blocks) if block["kind"] != ITEM]
-    start = next((at for at, block in enumerate(shown) if item["_id"] in block["item_ids"]), None)
-    if start is None:
-        return ""
-    head = shown[start]
-    if head["rows"]:
-        heads, *rows = ("\t".join(cell["text"] for cell in row) for row in head["rows"])
-        return "\n".join((heads, *([row for row in rows if item["title"] in row] or rows)))
-    own = [head, *takewhile(partial(_belongs_to, head), shown[start + 1 :])]
-    return "\n".join("".join(map(full_text, group)) for group in paragraphs(own))
+    own: dict[str, TextBlock] = {}
+    for at, head in enumerate(shown):
+        joined = head.get("joined", {}).get(item["_id"], [])
+        if not joined and item["_id"] not in head["item_ids"]:
+            continue
+        if head["rows"]:
+            own[head["id"]] = _with_rows_of([item["title"], *joined], head)
+        else:
+            below = takewhile(partial(_belongs_to, head), shown[at + 1 :])
+            own |= {block["id"]: block for block in (head, *below)}
+    return "\n".join("".join(map(full_text, group)) for group in paragraphs([*own.values()]))
+
+
+def _with_rows_of(titles: Sequence[str], table: TextBlock) -> TextBlock:
+    heads, *rows = table["rows"]
+    named = [row for row in rows if any(title in cell["text"] for cell in row for title in titles)]
+    return {**table, "rows": [heads, *(named or rows)]}
 
 
 def _belongs_to(head: TextBlock, block: TextBlock) -> bool:

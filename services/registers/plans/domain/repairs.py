@@ -10,7 +10,7 @@ from services.registers.plans.domain.document import Span, TextBlock, compact, i
 from services.registers.plans.domain.draft_text import DraftText
 from services.registers.plans.domain.measures import Measure
 from services.registers.plans.domain.outline import Block, Outline, Source, TargetProposal
-from services.registers.plans.domain.outline_items import find_months
+from services.registers.plans.domain.outline_items import find_months, find_reviews
 from services.registers.plans.domain.outline_markers import leading_marker
 from services.registers.plans.domain.outline_reader import read_blocks
 from services.registers.plans.domain.outline_targets import find_targets
@@ -21,6 +21,7 @@ from services.registers.plans.domain.proposals import proposals, stated_span
 from services.registers.plans.domain.review import (
     MAX_PROPOSALS,
     Draft,
+    JoinedProposal,
     NoSuchProposal,
     ProposedItem,
     ProposedTarget,
@@ -191,9 +192,13 @@ class DraftEditor:
             )
         old, end = self._items[old_key], self._next_item_position(start)
         block_end = self._text.starts[self._text.index_at(start) + 1]
-        key = self._new_item(start, self._text.words(start, min(end, block_end)))
+        words = self._text.words(start, min(end, block_end))
+        key = self._new_item(start, words)
         new, head = self._items[key], self._text.words(old["position"], start)
-        is_undated = not (new["first_month"] or new["last_month"])
+        if parts := old.get("joined"):
+            old["joined"] = [part for part in parts if part["position"] < start]
+            new["joined"] = [part for part in parts if part["position"] >= start]
+        is_undated = not any(self._months_in(start, words))
         if is_undated:
             new["first_month"], new["last_month"] = old["first_month"], old["last_month"]
         if compact(old["title"]) not in compact(head):
@@ -211,6 +216,8 @@ class DraftEditor:
         lasts = kept["last_month"] or 0, gone["last_month"] or 0
         kept["first_month"] = min(firsts) or None
         kept["last_month"] = max(lasts) if all(lasts) else None
+        part = JoinedProposal(position=gone["position"], title=gone["title"])
+        kept["joined"] = [*kept.get("joined", ()), part, *gone.get("joined", ())]
         del self._items[repair["item"]]
         own = [key for key, target in self._targets.items() if target["item"] == repair["item"]]
         return self._give(repair["to_item"], own)
@@ -336,7 +343,7 @@ class DraftEditor:
         return all(fitted)
 
     def _take(self, outline: Outline, first_block: int) -> bool:
-        """Add the proposals of the blocks that never had any, so that repairs stay as they are."""
+        """Add the proposals of the blocks not yet read as a plan, so that repairs are kept."""
         draft, text = self._draft, self._text
         items, targets = proposals(
             outline,
@@ -361,8 +368,13 @@ class DraftEditor:
                 owner = str(base + int(target["item"]))
                 target["item"] = owner if owner in self._items else self._owner_of(target)
                 self._targets[str(base + int(key))] = target
-        draft["read"] = sorted(self._read_blocks())
-        return is_complete and len(new_items) <= item_room and len(new_targets) <= target_room
+        covered = {*range(len(outline.blocks))} - find_reviews(outline.blocks, draft["year"])
+        is_complete = (
+            is_complete and len(new_items) <= item_room and len(new_targets) <= target_room
+        )
+        read = {first_block + index for index in covered if items and is_complete}
+        draft["read"] = sorted(self._read_blocks() | read)
+        return is_complete
 
     def _read_blocks(self) -> set[int]:
         positions = [item["position"] for item in self._items.values()]
@@ -458,10 +470,17 @@ class DraftEditor:
         self._draft["next_key"] += 1
         return str(self._draft["next_key"] - 1)
 
+    def _months_in(self, position: int, words: str) -> tuple[int | None, int | None]:
+        is_table = self._blocks[self._text.index_at(position)]["rows"]
+        own = words.partition("\n")[0] if is_table else words
+        return review.stated_months(find_months([Source(0, 0, own)]), self._span)
+
     def _new_item(self, position: int, words: str, title: str = "") -> str:
         key, block = self._new_key(), self._blocks[self._text.index_at(position)]
-        own = words.partition("\n")[0] if block["rows"] else words
-        first, last = review.stated_months(find_months([Source(0, 0, own)]), self._span)
+        months = self._months_in(position, words)
+        first, last = (
+            months if any(months) else self._months_in(position, self._text.schedule_at(position))
+        )
         self._items[key] = ProposedItem(
             block=block["id"],
             title=title or _title_of(words),

@@ -88,6 +88,13 @@ class ItemNotConfirmed(Invalid):
     en = "Also tick the item “{title}”, or leave its target out."
 
 
+class JoinedProposal(TypedDict):
+    """A proposed item that became a part of another."""
+
+    position: int
+    title: str
+
+
 class ProposedItem(TypedDict):
     """A proposed item beside the block with the id ``block``. Months are None unless stated."""
 
@@ -97,6 +104,7 @@ class ProposedItem(TypedDict):
     last_month: int | None
     position: int  # where its words begin; see draft_text.py
     is_added: bool  # by a repair
+    joined: NotRequired[list[JoinedProposal]]
 
 
 class ProposedTarget(TypedDict):
@@ -142,7 +150,7 @@ class RepairState(TypedDict):
     first: int
     last: int
     is_part_chosen: bool  # False while the text holds several plans and nobody has picked one
-    read: list[int]  # the blocks that have had proposals, and are not read again
+    read: list[int]  # the blocks that were read as a plan, and are not read again
     next_key: int
     revision: int
     undo: list[UndoStep]

@@ -38,6 +38,10 @@ from shared.pages.notices import Undo
 from shared.storage.mongo import Document
 from shared.web import allow, current
 
+_TARGET_COUNTS = (
+    "跟踪{tracked}个目标，{left}个只保留在正文中。",
+    "Targets tracked: {tracked}. Left as text: {left}.",
+)
 _MAX_FULL_MENUS = 60
 """With more proposals, each menu holds only its chosen option until it is used."""
 
@@ -145,7 +149,7 @@ def _review_page(context: Context, key: str) -> Response:
     form.first, form.sent = proposed | review_form.read_entries(draft, data), False
     form.first |= {f"proposed.{name}": proposed[name] for name in Span._fields}
     if "tick_all" in data:
-        form.first |= dict.fromkeys(review_form.tick_names(draft), "on")
+        form.first |= dict.fromkeys(review_form.tick_names(draft, _may_define(home)), "on")
     titles = {key: form.value(f"items.{key}.title") or "…" for key in draft["items"]}
     tools = review_tools.tools_for(data.get("opened" if message else "open", ""), draft, titles)
     if tools and "only_panel" in data and data.get("revision") == str(draft["revision"]):
@@ -159,9 +163,15 @@ def _save(form: Form, draft: Draft, home: Document, context: Context) -> Respons
     measures = usable_measures(home, context)
     decisions = review_form.read_decisions(form, review.chosen(draft), measures)
     url = plan_url(home["_id"], Span.of(decisions))
+    tracked, total = len(decisions["targets"]), len(review.chosen(draft)["targets"])
+    zh, en = (
+        text.format(tracked=tracked, left=total - tracked) if total else ""
+        for text in _TARGET_COUNTS
+    )
     if not save_review(draft["_id"], decisions, by=current(), context=context):
-        return done(url, "计划已保存。", "Plan saved.")
-    zh, en = "已替换正文，原有工作事项和进展不变。", "Text replaced. Items and progress were kept."
+        return done(url, f"计划已保存。{zh}", f"Plan saved. {en}".strip())
+    zh = f"已替换正文，原有工作事项和进展不变。{zh}"
+    en = f"Text replaced. Items and progress were kept. {en}".strip()
     return done(url, zh, en, undo=Undo(url, {"earlier": "1"}))
 
 
@@ -223,6 +233,8 @@ def _show_review(
     if message and message.subject not in subjects:
         message = message._replace(subject="")
     measures = _measure_options(home, context)
+    boxes = review_form.target_boxes(draft, _may_define(home))
+    target_keys = [key for item in items for key, _ in item.targets]
     is_long = len(draft["items"]) + len(draft["targets"]) > _MAX_FULL_MENUS
     marked = {f"block-{key}" for key in draft["similar"]} | {*map(_subject_of, form.errors)}
     marked |= {feedback.subject for feedback in (tools, message) if feedback}
@@ -247,9 +259,17 @@ def _show_review(
         selection_choices=[*review_tools.selection_choices(), *review_tools.range_choices()],
         is_long=is_long,
         item_count=len(items),
-        target_count=sum(len(item.targets) for item in items),
+        target_count=len(target_keys),
+        boxes=boxes,
+        counts_text=t("已勾选{items}项工作；", "Items ticked: {items}. ") + t(*_TARGET_COUNTS),
+        ticked_count=sum(
+            form.ticked(f"items.{item.key}.tick") for item in items if not item.existing
+        ),
+        tracked_count=sum(
+            review_form.is_tracked(form, draft, key, boxes.get(key)) for key in target_keys
+        ),
         without_months=0 if span.end_year else sum(item.lacks_months for item in items),
-        unmatched=[row for item in items for row in item.targets if not row[1]["measure"]],
+        unmatched=[row for item in items for row in item.targets if row[0] not in boxes],
         is_replacing=document.has_text(current_blocks),
         styles=dict(style_options()),
         months=[(str(month), label) for month, label in month_options()],
@@ -296,8 +316,12 @@ def _compared(
         yield passage._replace(digest=digest, is_unchanged=is_unchanged)
 
 
+def _may_define(home: Document) -> bool:
+    return current().reaches("coordinator", home["path"])
+
+
 def _measure_options(home: Document, context: Context) -> list[tuple[str, str]]:
-    may_define = current().reaches("coordinator", home["path"])
+    may_define = _may_define(home)
     options = [(review_form.NEW_INDICATOR, t("新建指标…", "New indicator…"))] if may_define else []
     options += [
         (key, t(f"{target.zh}（{target.unit}）", target.en.capitalize()))

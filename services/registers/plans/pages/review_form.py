@@ -13,7 +13,7 @@ from services.registers.plans.api import schemas
 from services.registers.plans.domain.document import Span
 from services.registers.plans.domain.repairs import Outcome, Repair
 from services.registers.plans.domain.review import Decisions, Draft, EntryChange
-from shared.pages import Form
+from shared.pages import Form, t
 from shared.pages.form_data import flatten_record, form_to_json
 from shared.refusal import Invalid
 from shared.web.problems import language
@@ -105,7 +105,9 @@ def _with_ticks(entered: Mapping[str, str], repair: Repair, outcome: Outcome) ->
     """Tick what the repair shows to be wanted."""
     entries, action = dict(entered), repair["action"]
     if action == "add_target":
-        entries |= {f"targets.{key}.tick": "on" for key in outcome.targets}
+        entries |= {
+            f"targets.{key}.{box}": "on" for key in outcome.targets for box in ("tick", "define")
+        }
     if action == "add_item":
         entries.pop(f"items.{outcome.item}.title", None)
     sources = [f"items.{repair.get('item')}.tick"] + [
@@ -124,10 +126,25 @@ def read_repair(data: MultiDict[str, str]) -> Repair:
     return repair
 
 
-def tick_names(draft: Draft) -> list[str]:
-    """Name the checkboxes. A target that matches no measure has none, and needs a choice."""
+def target_boxes(draft: Draft, may_define: bool) -> dict[str, str]:
+    """Name the checkbox of each target that has an indicator, or the name for a new one."""
+    return {
+        key: "tick" if target["measure"] else "define"
+        for key, target in draft["targets"].items()
+        if target["measure"] or (may_define and target["new_kind"])
+    }
+
+
+def is_tracked(form: Form, draft: Draft, key: str, box: str | None) -> bool:
+    """Return whether saving the form would track a target. ``box`` is from target_boxes."""
+    is_chosen = not draft["targets"][key]["measure"] and form.value(f"targets.{key}.measure")
+    return bool(is_chosen or (box and form.ticked(f"targets.{key}.{box}")))
+
+
+def tick_names(draft: Draft, may_define: bool) -> list[str]:
+    """Name the checkboxes of "Tick all". The other targets need a choice of indicator."""
     return [f"items.{key}.tick" for key in draft["items"]] + [
-        f"targets.{key}.tick" for key, target in draft["targets"].items() if target["measure"]
+        f"targets.{key}.{box}" for key, box in target_boxes(draft, may_define).items()
     ]
 
 
@@ -161,7 +178,11 @@ def read_decisions(form: Form, draft: Draft, indicators: Mapping[str, Indicator]
         row = rows["targets", key]
         if "define" in row and not row.get("measure"):
             row["measure"] = NEW_INDICATOR
-        if "tick" in row if target["measure"] else row.get("measure"):
+        if "tick" in row and not row.get("measure"):
+            zh = "请为目标“%s”选择指标，或取消勾选。"
+            en = "Choose an indicator for the target “%s”, or untick it."
+            errors[f"targets.{key}.measure"] = [t(zh, en) % target["words"]]
+        elif "tick" in row if target["measure"] else row.get("measure"):
             try:
                 row["amount"] = _read_amount(row, indicators)
             except Invalid as mistake:

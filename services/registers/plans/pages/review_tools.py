@@ -11,7 +11,10 @@ from shared.pages import t
 
 CONFIRMATIONS = {
     "add_item": ("已设为工作事项。", "Item added."),
-    "add_target": ("已设为目标，请核对数量和指标。", "Target added. Check its amount and measure."),
+    "add_target": (
+        "已设为目标，请核对数量和指标。",
+        "Target added. Check its amount and indicator.",
+    ),
     "split_item": ("已拆分为两项。", "Item split."),
     "join_items": ("已合并，请核对名称和月份。", "Items joined. Check the title and months."),
     "move_target": ("目标已移到这一项。", "Target moved here."),

@@ -5,9 +5,27 @@
   function find(selector) { return form.querySelector(selector); }
   function compact(text) { return text.replace(/\s/g, ""); }
 
+  function isTracked(target) {
+    var menu = target.querySelector("[name$='.measure']"), isChosen = menu.value && !menu.options[0].value;
+    return isChosen || (!target.matches(".needs-choice") && target.querySelector("input:checked"));
+  }
+
+  /* Keep a target's box in step with its menu, and tick the item of a ticked target. */
+  function syncTarget(field) {
+    var target = field.closest(".proposed-target");
+    if (!target) { return; }
+    var box = target.querySelector("[type=checkbox]"), menu = target.querySelector("[name$='.measure']");
+    var item = target.parentNode.querySelector("[name^='items.'][type=checkbox]");
+    if (field === menu && menu.value) { box.checked = true; }
+    if (field === box && !box.checked && !menu.options[0].value) { menu.value = ""; }
+    if (box.checked && item) { item.checked = true; }
+  }
+
   function count() {
     var status = find("#ticked"), ticked = form.querySelectorAll("[name^='items.'][name$='.tick']:checked");
-    status.textContent = status.dataset.text.replace("{n}", ticked.length);
+    var targets = Array.from(form.querySelectorAll(".proposed-target")), tracked = targets.filter(isTracked).length;
+    status.textContent = status.dataset.text.replace("{items}", ticked.length)
+      .replace("{tracked}", tracked).replace("{left}", targets.length - tracked);
   }
 
   /* Describe selected words by their text, and by how often the paragraph has had them so far. */
@@ -166,7 +184,7 @@
     if (button.name === "repair") { repair(button); }
     if (button.name === "open" && button.value) { toggleTools(button); }
     if (button.name === "tick_all") {
-      form.querySelectorAll("[name$='.tick']").forEach(function (box) { box.checked = true; });
+      form.querySelectorAll(".plan-item [type=checkbox]").forEach(function (box) { box.checked = box.checked || !box.closest(".needs-choice"); });
       count();
     }
   });
@@ -186,7 +204,7 @@
     var bar = find("#selection");
     if (bar && bar.contains(event.target) && !bar.contains(event.relatedTarget)) { showSelection(null); }
   });
-  form.addEventListener("change", count);
+  form.addEventListener("change", function (event) { syncTarget(event.target); count(); });
   form.classList.add("has-script");
   fillOptions({ target: document.activeElement }); /* it may have been reached while the page loaded */
   prepareTools();

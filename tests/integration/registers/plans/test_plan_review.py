@@ -6,6 +6,7 @@ from concurrent.futures import ThreadPoolExecutor
 import pytest
 from pymongo.client_session import ClientSession
 
+from services.registers.plans.domain.item_text import text_of_item
 from services.registers.plans.domain.review import unrepaired
 from services.registers.plans.store import Plans
 from shared.cases.batches import CaseBatch
@@ -68,8 +69,8 @@ def test_repairs_without_a_script_keep_the_entries_and_the_text(office, call):
     page.forms["review"]["words"] = "走访家庭"
     page = press(page, "Make an item", "#tools")
     page = press(press(page, "Move", "#item-2"), "走访家庭", "#tools")
-    page = press(press(page, "Adjust", "#item-2"), "印发手册", "#tools")
-    page = press(press(page, "Adjust", "#item-2"), "美丽庭院", "#tools")
+    page = press(press(page, "Join or split", "#item-2"), "印发手册", "#tools")
+    page = press(press(page, "Join or split", "#item-2"), "美丽庭院", "#tools")
     page = press(page, "Undo")
     page = press(press(page, "Heading 1: 二"), "The plan starts here", "#tools")
     assert "items.0.title" not in page.forms["review"].fields
@@ -90,8 +91,8 @@ def test_repairs_without_a_script_keep_the_entries_and_the_text(office, call):
 def test_chosen_months_follow_a_split_and_a_join(office):
     page = review_of(office, TEXT)
     page.forms["review"]["items.1.last_month"] = "11"
-    page = press(press(page, "Adjust", "#item-1"), "为100户", "#tools")
-    page = press(press(page, "Adjust", "#item-1"), "家政", "#tools")
+    page = press(press(page, "Join or split", "#item-1"), "为100户", "#tools")
+    page = press(press(page, "Join or split", "#item-1"), "家政", "#tools")
     months = page.html.select("[name$=last_month] [selected]")
     assert [option["value"] for option in months] == ["11", "11", "6"]
 
@@ -141,7 +142,7 @@ def test_the_api_repairs_a_draft_of_the_previous_release(call, store):
 
 
 def test_a_long_review_lists_all_options_only_for_the_open_item(office):
-    page = press(review_of(office, long_plan(40)), "Adjust", "#item-7")
+    page = press(review_of(office, long_plan(40)), "Join or split", "#item-7")
     form = page.forms["review"]
     assert [len(form[f"items.{key}.first_month"].options) for key in (7, 8)] == [13, 1]
     assert form["targets.8.measure"].value == "sessions"
@@ -218,3 +219,36 @@ def test_two_new_indicators_of_one_name_are_refused_however_far_apart(call, stor
         body["targets"][str(key)] = {"amount": 1, "new_indicator": indicator}
     assert call("POST", url, body).json["type"] == "/problems/indicator-name-taken"
     assert counts(store) == [0, 0, 0]
+
+
+def test_tick_all_tracks_the_named_targets_and_counts_the_rest(office):
+    text = "2026年工作计划\n1、3月，招募爱心妈妈20名。\n2、4月，每村举办讲座2场。"
+    page = press(review_of(office, text), "Tick all")
+    counted = "Targets tracked: 1. Left as text: 1."
+    page.forms["review"].submit().follow().mustcontain(counted)
+    assert counted in page.html.select_one("#ticked").text
+
+
+@pytest.mark.parametrize(("phrase", "status"), [("绿化村道12公里", 303), ("每村举办讲座2场", 422)])
+def test_a_target_made_by_hand_is_tracked_or_refused(office, store, phrase, status):
+    page = press(review_of(office, f"2026年工作计划\n1、3月，{phrase}。"), phrase, ".plan-row")
+    page.forms["review"]["words"] = phrase
+    page = press(page, "Make a target", "#tools").forms["review"].submit(status=status)
+    assert counts(store) == [int(status == 303)] * 3
+    assert ("or untick it" in page.text) == (status == 422)
+
+
+@pytest.mark.parametrize(
+    "body",
+    [
+        "1、3月，走访家庭。\n2、4月，慰问儿童。\n3、5月，植树。",
+        "时间\t任务\n3月\t走访家庭\n4月\t慰问儿童\n5月\t植树",
+    ],
+)
+def test_a_joined_item_quotes_all_its_parts(office, store, body):
+    page = press(review_of(office, f"2026年工作计划\n{body}"), "Tick all")
+    page = press(press(page, "走访家庭", "#item-0"), "慰问儿童", "#tools")
+    page.forms["review"].submit().follow()
+    item = store.database["tasks"].find_one({"first_month": 3})
+    quoted = text_of_item(store.database["plans"].find_one()["blocks"], item)
+    assert quoted == body.rpartition("\n")[0]

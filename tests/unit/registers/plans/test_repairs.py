@@ -240,3 +240,26 @@ def test_random_repairs_lose_no_character_and_no_target_and_can_all_be_undone():
             apply_repair(draft, {"action": "undo"}, [])
         assert draft | {"revision": 0, "next_key": original["next_key"]} == original, seed
     assert applied.keys() == ARGUMENTS.keys()
+
+
+@pytest.mark.parametrize("action", ["start_here", "end_here"])
+def test_a_narrower_range_adds_no_item(action):
+    draft = read(PLAN)
+    before = deepcopy(draft["items"])
+    repair(draft, "restyle", "服务家庭", style="heading2")
+    repair(draft, action, "服务家庭" if action == "start_here" else "家庭文明")
+    assert draft["items"] == before
+
+
+@pytest.mark.parametrize(
+    ("lines", "months"),
+    [
+        ("4-5月 植树护绿2次，母亲节插花1场", (4, 5)),
+        ("第二季度\n植树护绿2次，母亲节插花1场", (4, 6)),
+        ("一、3月植树\n二、敬老，母亲节插花1场", (None, None)),
+    ],
+)
+def test_a_selected_item_takes_the_months_of_its_schedule(lines, months):
+    draft = read(f"2031年活动安排\n{lines}")
+    item = draft["items"][repair(draft, "add_item", "母亲节插花").item]
+    assert (item["first_month"], item["last_month"]) == months
