@@ -62,6 +62,7 @@ def test_repairs_without_a_script_keep_the_entries_and_the_text(office, call):
     page = press(review_of(office, text), "Tick all")
     form = page.forms["review"]
     form["items.0.title"], form["items.1.tick"], form["whole_year"] = "家政培训", False, True
+    form["targets.1.define"] = False
     page = press(page, "印发手册", ".plan-row")
     page.forms["review"]["words"] = "走访群众"
     page = press(page, "Make an item", "#tools", 422)
