@@ -27,6 +27,9 @@ from deploy.local.service_environment import ENV_EXAMPLE
 from shared import settings
 from shared.contracts.catalogue import SERVICES
 from shared.messaging.connection import node_uris
+from shared.outgoing import authorities
+from shared.outgoing import settings as outgoing
+from shared.outgoing.faults import BadSetting
 
 _POSITIVE = (
     *("BATCH_EVENTS", "WEB_WORKERS", "WEB_THREADS", "ADDRESS_BURST", "ACCESS_TOKEN_MINUTES"),
@@ -105,7 +108,7 @@ def find_problems(values: Mapping[str, str]) -> list[str]:
     generated = {**keys.generate(), "MONGO_URI": "mongodb://127.0.0.1"}  # a local run makes these
     given = {name: value for name, value in values.items() if value or name not in generated}
     with _as_environment(generated | given):
-        problems = dict(_broken_rules()) | dict(_reader_errors())
+        problems = dict(_broken_rules()) | dict(_reader_errors()) | dict(_outgoing_errors())
         problems |= dict(backup_settings.find_problems(os.environ))
         if not problems and (office := os.environ.get("FIRST_OFFICE")):
             from deploy import first_people  # imports the whole volunteers service
@@ -141,6 +144,22 @@ def _reader_errors() -> Iterator[tuple[str, str]]:
                     name,
                     " ".join(text for text in messages if isinstance(text, str)) or "Invalid",
                 )
+
+
+def _outgoing_errors() -> Iterator[tuple[str, str]]:
+    given = outgoing.given()
+    readers: list[Callable[[], object]] = [
+        partial(outgoing.read_proxy, name) for name in outgoing.PROXY_NAMES if name in given
+    ]
+    if readers:  # without a proxy, NO_PROXY is meant for other programs
+        readers.append(outgoing.read_exemptions)
+    if file := given.get("SSL_CERT_FILE"):
+        readers.append(partial(authorities.require_readable, file))
+    for read in readers:
+        try:
+            read()
+        except BadSetting as error:
+            yield error.name, error.problem
 
 
 @contextmanager

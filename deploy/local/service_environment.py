@@ -5,6 +5,8 @@ from collections.abc import Mapping
 from dataclasses import dataclass
 from pathlib import Path
 
+from shared.outgoing import settings as outgoing
+
 ROOT = Path(__file__).parents[2]
 ENV_EXAMPLE = ROOT / ".env.example"
 
@@ -74,4 +76,4 @@ def _inherited_settings() -> dict[str, str]:
     lines = ENV_EXAMPLE.read_text().splitlines()
     names = {line.lstrip("# ").split("=", 1)[0] for line in lines if "=" in line}
     names -= {"MONGO_URI", "AMQP_URI", *OPERATOR_SECRETS}
-    return {name: os.environ[name] for name in names if name in os.environ}
+    return {name: os.environ[name] for name in names if name in os.environ} | outgoing.given()
