@@ -5,22 +5,25 @@ looks nowhere else for credentials or an endpoint.
 """
 
 import hashlib
-import os
 import re
 from collections.abc import Iterator
 from contextlib import contextmanager
 from pathlib import Path
-from urllib.parse import urlsplit
+from typing import Any
+from urllib.parse import SplitResult, urlsplit
+from xml.etree.ElementTree import ParseError
 
-import certifi
 import urllib3
 from minio import Minio
-from minio.error import MinioException, S3Error
-from urllib3.exceptions import HTTPError, MaxRetryError, ResponseError, SSLError
+from minio.error import InvalidResponseError, MinioException, S3Error
+from minio.helpers import BaseURL, quote
+from urllib3.exceptions import HTTPError, MaxRetryError, ResponseError
 
 from deploy.backup.failures import DAMAGED, BackupFailed
 from deploy.backup.folders import sha256
 from deploy.backup.settings import S3Settings
+from shared.outgoing.faults import find_fault
+from shared.outgoing.http import pool_manager
 from shared.pages import Bilingual
 
 PART_BYTES = 16 * 2**20
@@ -36,19 +39,35 @@ _CAUSES = {
         "存储桶不存在，请检查 BACKUP_S3_BUCKET。",
         "The bucket does not exist: check BACKUP_S3_BUCKET.",
     ),
+    "PublicEndpointForbidden": Bilingual(
+        "此账号不能使用存储服务的默认外网域名。请为存储桶绑定自定义域名，填入 BACKUP_S3_ENDPOINT，"
+        "并设置 BACKUP_S3_ADDRESSING=domain；同地域的阿里云服务器也可改用内网地址（-internal）。",
+        "This account may not use the storage's public endpoint. Bind a domain of your own to the "
+        "bucket, put it in BACKUP_S3_ENDPOINT and set BACKUP_S3_ADDRESSING=domain; or, on an "
+        "Aliyun server in the same region, use the -internal endpoint.",
+    ),
     "RequestTimeTooSkewed": Bilingual(
         "服务器时间与存储服务不一致，请校准时间。",
         "The storage's clock differs: check the server's.",
     ),
 }
 _UNREACHABLE = Bilingual(
-    "无法连接存储服务，请检查网络和 BACKUP_S3_ENDPOINT。",
-    "The storage cannot be reached: check the network and BACKUP_S3_ENDPOINT.",
+    "无法连接存储服务，请检查网络、BACKUP_S3_ENDPOINT 和 BACKUP_S3_ADDRESSING。",
+    "The storage cannot be reached: check the network, BACKUP_S3_ENDPOINT and "
+    "BACKUP_S3_ADDRESSING.",
 )
-_UNTRUSTED = Bilingual(
-    "存储服务的 HTTPS 证书无效，请检查 BACKUP_S3_ENDPOINT 和服务器时间。",
-    "The storage's HTTPS certificate is not valid: check BACKUP_S3_ENDPOINT and the clock.",
+_NOT_A_BUCKET = Bilingual(
+    "该地址的响应不是来自存储桶，请检查 BACKUP_S3_ENDPOINT 和 BACKUP_S3_ADDRESSING。",
+    "The address does not answer as a bucket: check BACKUP_S3_ENDPOINT and BACKUP_S3_ADDRESSING.",
 )
+
+
+class _OwnDomain(BaseURL):
+    """URLs with the bucket's name in neither host nor path, for which MinIO has no option."""
+
+    def build(self, *, object_name: str | None = None, **request: Any) -> SplitResult:
+        url = super().build(object_name=object_name, **request)
+        return url._replace(netloc=self.host, path=f"/{quote(object_name or '')}")
 
 
 class Bucket:
@@ -64,13 +83,14 @@ class Bucket:
             secret_key=settings.secret_key,
             secure=url.scheme == "https",
             region=settings.region,
-            http_client=urllib3.PoolManager(
+            http_client=pool_manager(
                 timeout=urllib3.Timeout(connect=15, read=120),
                 retries=urllib3.Retry(3, backoff_factor=0.2, status_forcelist=(500, 502, 503, 504)),
-                ca_certs=os.environ.get("SSL_CERT_FILE") or certifi.where(),
             ),
         )
-        if settings.is_virtual_hosted:
+        if settings.has_own_domain:
+            self._client._base_url = _OwnDomain(settings.endpoint, settings.region)
+        elif settings.is_virtual_hosted:
             self._client.enable_virtual_style_endpoint()  # type: ignore[no-untyped-call]
         else:
             self._client.disable_virtual_style_endpoint()  # type: ignore[no-untyped-call]
@@ -78,7 +98,10 @@ class Bucket:
     def require_available(self, *, was_used: bool) -> None:
         """List the prefix: unlike HEAD, a refused GET states its reason."""
         with _explained():
-            next(self._client.list_objects(self._bucket, prefix=self._prefix), None)
+            try:
+                next(self._client.list_objects(self._bucket, prefix=self._prefix), None)
+            except (InvalidResponseError, ParseError, ValueError):  # a website, or all buckets
+                raise BackupFailed(_NOT_A_BUCKET) from None
 
     def size_of(self, name: str) -> int | None:
         with _explained():
@@ -121,10 +144,12 @@ def _explained() -> Iterator[None]:
     except MinioException as error:
         raise BackupFailed(_answered(type(error).__name__)) from None
     except HTTPError as error:
+        if fault := find_fault(error):
+            raise BackupFailed(Bilingual(fault.zh, fault.en)) from None
         reason = error.reason if isinstance(error, MaxRetryError) else error
         if isinstance(reason, ResponseError):
             raise BackupFailed(_answered("HTTP 5xx")) from None
-        raise BackupFailed(_UNTRUSTED if isinstance(reason, SSLError) else _UNREACHABLE) from None
+        raise BackupFailed(_UNREACHABLE) from None
 
 
 def _answered(code: str) -> Bilingual:

@@ -38,8 +38,10 @@ _SAME_DISK = Bilingual(
     "The copy folder is on the server's own disk: check that its disk is mounted.",
 )
 _NO_COPY = Bilingual(
-    "备份仅存于本服务器，建议设置异地副本。",
-    "It is only on this server: consider setting up a copy.",
+    "备份仅存于本服务器，服务器损坏时会一同丢失。"
+    "请设置异地副本（BACKUP_COPY_FOLDER 或 BACKUP_S3_ENDPOINT）。",
+    "It is only on this server, and would be lost with it. Set up a copy elsewhere "
+    "(BACKUP_COPY_FOLDER or BACKUP_S3_ENDPOINT).",
 )
 
 
@@ -76,17 +78,17 @@ def _judge(state: BackupStatus, now: datetime) -> tuple[Status, list[Bilingual]]
         return "warning", [_RUNNING]
     if age < -_CLOCK_SKEW:
         return "warning" if is_starting else "failing", [_FUTURE]
-    return _judge_copies(state)
+    return _judge_copies(state, is_running=is_starting)
 
 
-def _judge_copies(state: BackupStatus) -> tuple[Status, list[Bilingual]]:
+def _judge_copies(state: BackupStatus, *, is_running: bool) -> tuple[Status, list[Bilingual]]:
     if state.get("is_copy_on_same_disk"):
         return "warning", [_SAME_DISK]
     if places := state.get("copied_to"):
         return "ok", [
             Bilingual(f"已复制到 {'、'.join(places)}。", f"Copied to {' and '.join(places)}.")
         ]
-    return "ok", [_RUNNING if state.get("attempts") else _NO_COPY]
+    return ("ok", [_RUNNING]) if is_running else ("warning", [_NO_COPY])
 
 
 def _describe_last(state: BackupStatus, now: datetime) -> Bilingual:

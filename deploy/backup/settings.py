@@ -28,13 +28,16 @@ _FORMATS = {
     "BACKUP_S3_ACCESS_KEY": ("[!-~]+", "the key's id, without spaces"),
     "BACKUP_S3_SECRET_KEY": ("[!-~]+", "the secret key, without spaces"),
     "BACKUP_S3_PREFIX": (r"[\w-][\w.-]*(/[\w-][\w.-]*)*/?", "a path such as kindhours/county"),
-    "BACKUP_S3_ADDRESSING": ("virtual|path", "virtual or path"),
+    "BACKUP_S3_ADDRESSING": ("virtual|path|domain", "virtual, path or domain"),
 }
 
 
 @dataclass(frozen=True, slots=True)
 class S3Settings:
-    """A bucket. With ``is_virtual_hosted``, its name is part of the host name."""
+    """A bucket. With ``is_virtual_hosted``, its name is part of the host name.
+
+    With ``has_own_domain``, the endpoint leads to the bucket, whose name is not sent.
+    """
 
     endpoint: str
     region: str
@@ -43,9 +46,12 @@ class S3Settings:
     is_virtual_hosted: bool
     access_key: str = field(repr=False)
     secret_key: str = field(repr=False)
+    has_own_domain: bool = False
 
     @property
     def address(self) -> str:
+        if self.has_own_domain:
+            return f"{self.endpoint}/{self.prefix}"
         return f"{self.endpoint}/{self.bucket}/{self.prefix}"
 
 
@@ -101,8 +107,12 @@ def find_problems(values: Mapping[str, str]) -> Iterator[tuple[str, str]]:
         for name in _S3_REQUIRED:
             if not values.get(name):
                 yield name, "Must be set to copy backups to S3"
-    if f"://{values.get('BACKUP_S3_BUCKET')}." in values.get("BACKUP_S3_ENDPOINT", ""):
-        yield "BACKUP_S3_ENDPOINT", "Must not include the bucket's name"
+    names_bucket = f"://{values.get('BACKUP_S3_BUCKET')}." in values.get("BACKUP_S3_ENDPOINT", "")
+    if names_bucket and values.get("BACKUP_S3_ADDRESSING") != "domain":
+        yield (
+            "BACKUP_S3_ENDPOINT",
+            "Must not include the bucket's name, unless BACKUP_S3_ADDRESSING=domain",
+        )
     if (copy := values.get("BACKUP_COPY_FOLDER")) and Path(copy) == backup_folder(values):
         yield "BACKUP_COPY_FOLDER", "Must differ from BACKUP_FOLDER"
 
@@ -120,4 +130,5 @@ def _read_s3(values: Mapping[str, str]) -> S3Settings:
         addressing == "virtual",
         access_key,
         secret_key,
+        has_own_domain=addressing == "domain",
     )

@@ -10,7 +10,7 @@ from rich.filesize import decimal
 
 from deploy.backup import nightly
 from deploy.backup.contents import Document
-from deploy.backup.failures import BackupFailed
+from deploy.backup.failures import BackupFailed, explain_output
 from deploy.backup.folders import new_file
 from deploy.backup.progress_bar import phase
 from deploy.backup.settings import BadSettings
@@ -23,7 +23,9 @@ from shared.storage.format import Unfit
 
 
 @click.command("backup")
-@click.argument("file", type=click.Path(path_type=Path, allow_dash=True), required=False)
+@click.argument(
+    "file", type=click.Path(path_type=Path, allow_dash=True, readable=False), required=False
+)
 @click.option(
     "--nightly", "is_nightly", is_flag=True, help="Run the nightly backup now, with its copies."
 )
@@ -37,7 +39,10 @@ def command(file: Path | None, is_nightly: bool) -> None:
     if is_nightly == bool(file):
         raise click.UsageError("give either FILE or --nightly")
     if file:
-        _back_up_to(file)
+        try:
+            _back_up_to(file)
+        except OSError as error:
+            raise click.ClickException(explain_output(error, file, "backup")) from None
         return
     try:
         click.echo(f"{nightly.run(force=True)}: written and checked")
@@ -61,7 +66,7 @@ def _back_up_to(file: Path) -> None:
             manifest, documents = write(
                 out, client, keys, secret_store.fingerprints(secrets), on_progress
             )
-    except (SnapshotExpired, Unfit, OSError) as error:
+    except (SnapshotExpired, Unfit) as error:
         raise click.ClickException(str(error)) from None
     size = "" if str(file) == "-" else f", {decimal(file.stat().st_size)}"
     console.print(

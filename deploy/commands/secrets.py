@@ -8,6 +8,7 @@ import click
 
 from deploy.backup import sealing
 from deploy.backup.encryption import Unreadable, read_header
+from deploy.backup.failures import explain_output
 from deploy.backup.settings import backup_folder
 from deploy.backup.writer import open_atomic
 from deploy.keys import secret_store
@@ -35,8 +36,7 @@ def export(file: Path) -> None:
         with open_atomic(file) as out:
             out.write(text.encode())
     except OSError as error:
-        reason = f"cannot write {file}: {error.strerror}" if error.strerror else str(error)
-        raise click.ClickException(reason) from None
+        raise click.ClickException(explain_output(error, file, "secrets export")) from None
     click.echo(
         "Move the file to a safe place away from this server and the backups. Then confirm on the "
         "status page, or run `kindhours secrets confirm`.",

@@ -118,3 +118,25 @@ def test_a_wrong_setting_is_named_and_the_copy_is_made_once_it_is_corrected(
     nights.settings = replace(nights.settings, s3=s3_settings(port, setting))
     assert [nights.run().name] == names_under(client, setting) == names_in(nights.folder)
     nights.expect("ok", "Copied to")
+
+
+def test_a_bucket_is_reached_at_its_own_domain(
+    nights: Nights, storage: Storage, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    (port, client), resolve = storage, socket.getaddrinfo
+    monkeypatch.setattr(
+        socket, "getaddrinfo", lambda _, *rest, **more: resolve("127.0.0.1", *rest, **more)
+    )
+    endpoint = f"http://{seaweed.BUCKET}.{seaweed.DOMAIN}:{port}"
+    s3 = s3_settings(port, "own", ENDPOINT=endpoint, ADDRESSING="domain", BUCKET="never-sent")
+    nights.settings = replace(nights.settings, s3=s3)
+    for _ in range(4):
+        nights.run(after=31 * DAY)
+    assert names_under(client, "own") == names_in(nights.folder)
+    nights.expect("ok", f"Copied to {endpoint}/own/")
+
+
+def test_the_general_endpoint_is_refused_as_a_buckets_own_domain(storage: Storage) -> None:
+    bucket = Bucket(s3_settings(storage[0], "general", ADDRESSING="domain"))
+    with pytest.raises(BackupFailed, match="does not answer as a bucket"):
+        bucket.require_available(was_used=False)

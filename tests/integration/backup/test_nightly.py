@@ -17,7 +17,7 @@ from typing import BinaryIO
 
 import pytest
 
-from deploy.backup import folders, nightly
+from deploy.backup import folders, nightly, status
 from deploy.backup.failures import BackupFailed
 from deploy.backup.schedule import Schedule
 from shared.storage import restore_hold
@@ -36,7 +36,7 @@ def test_a_backup_is_due_at_once_and_then_each_night_in_the_office_time_zone(
     nights.run(after=MINUTE)
     nights.run(after=3 * DAY + 7 * HOUR)  # the machine was off
     assert names_in(nights.folder)[1:] == ["2031-03-02-0200.kindhours", "2031-03-05-0900.kindhours"]
-    nights.expect("ok", "Written and checked at 2031-03-05 09:00")
+    nights.expect("warning", "Written and checked at 2031-03-05 09:00")
 
 
 def test_a_deleted_backup_or_a_changed_key_makes_another_due(nights: Nights) -> None:
@@ -50,7 +50,7 @@ def test_a_deleted_backup_or_a_changed_key_makes_another_due(nights: Nights) -> 
 def test_the_check_fails_after_36_hours_without_a_run(nights: Nights) -> None:
     nights.run()
     nights.wait(36 * HOUR)
-    nights.expect("ok", "36 h ago")
+    nights.expect("warning", "36 h ago")
     nights.wait(MINUTE)
     nights.expect("failing", "No backup has succeeded for over 36 hours")
 
@@ -123,7 +123,7 @@ def test_a_full_disk_leaves_no_file_and_the_next_run_recovers(
     (nights.folder / folders.PARTIAL).write_bytes(b"left by a killed run")
     nights.run()
     assert not list(nights.folder.glob("*.part"))
-    nights.expect("ok", "Written and checked")
+    nights.expect("warning", "Written and checked")
 
 
 def test_two_runs_never_overlap(nights: Nights) -> None:
@@ -200,3 +200,11 @@ def test_a_restored_copy_neither_copies_nor_prunes_until_it_is_live(nights: Nigh
     restore_hold.release(database, "r1", "operator", nights.now)
     nights.run()
     assert names_in(copies) == names_in(nights.folder) == [*earlier[1:], latest]
+
+
+def test_a_backup_without_a_copy_is_a_warning(nights: Nights) -> None:
+    nights.run()
+    nights.expect("warning", "only on this server")
+    status.record_attempt(nights.database, nights.now)
+    nights.wait(2 * HOUR)  # a run that hangs does not hide it
+    nights.expect("warning", "only on this server")
