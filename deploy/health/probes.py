@@ -63,6 +63,8 @@ class Probe:
     title: Bilingual
     examine: Callable[[Installation], Finding | None]
     needs_database: bool = False
+    is_for_operator: bool = False
+    """Whether only ``doctor`` and the metrics show it, because the office cannot act on it."""
 
 
 def _service(service: str, site: Installation) -> Finding:
@@ -214,6 +216,7 @@ PROBES = [
         "servers",
         Bilingual("服务器软件", "Server versions"),
         lambda site: support.examine(support.installed_versions(site.folder), site.now.date()),
+        is_for_operator=True,
     ),
 ]
 

@@ -34,6 +34,7 @@ def check_health(site: Installation) -> None:
     checks = {check.name: check for check in run_checks(site)} | {WATCH: _RUNNING}
     checks.pop(CONTACT, None)
     probed = {name: checks.get(name) for name in (*(probe.name for probe in PROBES), WATCH)}
+    probed |= {probe.name: None for probe in PROBES if probe.is_for_operator}
     if "database" not in checks and (fault := _record(site, probed)):
         checks[fault.name] = fault
     faults = [check for check in checks.values() if check.is_fault]

@@ -21,6 +21,7 @@ from deploy.health import probes
 from deploy.health.broker import BrokerProbe
 from deploy.health.probes import Installation, Probe, run_checks
 from deploy.health.watcher import check_health
+from shared.health import store
 from shared.pages import Bilingual
 from tests.integration.notifications.conftest import free_port
 from tests.moments import START
@@ -106,3 +107,15 @@ def test_the_heartbeat_stops_during_a_fault(make_database, monkeypatch):
             monkeypatch.setenv("HEARTBEAT_URL", f"http://127.0.0.1:{port}/{number}")
             check_health(Installation(lambda _: database, START))
     assert paths == ["/0", "/2"]
+
+
+def test_outdated_servers_are_shown_to_the_operator_but_not_the_office(make_database, monkeypatch):
+    database = make_database("hours")
+    site = Installation(lambda _: database, START)
+    monkeypatch.setattr(probes, "PROBES", [p for p in probes.PROBES if p.name == "servers"])
+    monkeypatch.setattr(probes.support, "installed_versions", lambda _: {"nginx": (1, 31, 1)})
+    [warning] = (check for check in run_checks(site) if check.name == "servers")
+    store.record(database, warning, START, None)  # as an earlier release did
+    check_health(site)
+    assert "servers" not in [check.name for check in store.load_report(database, START).checks]
+    assert warning in run_checks(site)
