@@ -1,6 +1,6 @@
 # `make` alone lists the targets. Every target does the set-up it needs.
 .DEFAULT_GOAL := help
-.PHONY: help setup run demo test system simulate access-matrix coverage browser faults workers-test compose-test lint docs bench bundle pictures clean
+.PHONY: help setup run demo test system simulate access-matrix coverage browser faults workers-test arm-test compose-test lint docs bench bundle pictures clean
 PYTHON := .venv/bin/python
 # Otherwise each of the many processes that commands and tests start would compile the source again.
 unexport PYTHONDONTWRITEBYTECODE
@@ -22,6 +22,7 @@ TEST := $(QUICK) $(PYTHON) -m pytest $(or $(ARGS),-p tests.selection.recorder $(
 endif
 VOLUNTEERS ?= 3000
 ONLY ?=
+PROCESSOR ?=
 EVENTS ?= 50000
 MINUTES ?= $(if $(ARGS),0,2)
 
@@ -67,6 +68,10 @@ faults: setup ## kill, freeze and cut off processes and cluster hosts under load
 	@sh deploy/setup.sh faults
 	@FAULTS=long $(PYTHON) -m pytest tests/faults $(ARGS)
 
+arm-test: setup ## run the unit tests and one check-out on an emulated Arm processor; ARGS for other tests
+	@sh deploy/setup.sh arm
+	@$(PYTHON) -m tests.emulated_arm $(ARGS)
+
 workers-test: setup ## run the worker and fault tests on another Python; make workers-test ON=python3.14
 	@sh tests/workers_on.sh "$(ON)" $(ARGS)
 
@@ -90,8 +95,8 @@ bench: setup ## measure and write docs/develop/benchmarks.md; make bench ONLY=ru
 	@sh deploy/setup.sh bench
 	@var/bench/bin/python -m tests.benchmarks.main --only "$(ONLY)" --events $(EVENTS) $(ARGS)
 
-bundle: setup ## build var/bundle/kindhours-….tar.gz, which installs without a network or Python
-	@$(PYTHON) -m deploy.bundle $(ARGS)
+bundle: setup ## build var/bundle/kindhours-….tar.gz, which installs without a network or Python; PROCESSOR=aarch64 for Arm
+	@$(PYTHON) -m deploy.bundle $(if $(PROCESSOR),--processor '$(PROCESSOR)') $(ARGS)
 
 pictures: setup ## regenerate the manual's screenshots and diagrams
 	@sh deploy/setup.sh browser

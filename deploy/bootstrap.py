@@ -7,6 +7,7 @@ whose Python has neither pip nor ensurepip.
 import hashlib
 import html
 import io
+import platform
 import re
 import sys
 import tomllib
@@ -72,7 +73,7 @@ def _download(name: str, lock: Path) -> bytes:
         for package in tomllib.loads(lock.read_text(encoding="utf-8"))["package"]
         if package["name"] == name
         for wheel in package["wheels"]
-        if "manylinux" in wheel["url"] and wheel["url"].endswith("x86_64.whl")
+        if "manylinux" in wheel["url"] and wheel["url"].endswith(f"{platform.machine()}.whl")
     )
     content = fetch(_address(name, wheel["url"]))
     if f"sha256:{hashlib.sha256(content).hexdigest()}" != wheel["hash"]:

@@ -11,8 +11,13 @@ import tomllib
 from collections.abc import Iterator
 from pathlib import Path
 
+from deploy.install import settings_file
+from deploy.install.errors import InstallError
+
 PYPI = "https://pypi.org/simple"
 CONDA_FORGE = "https://conda.anaconda.org/conda-forge"
+_INDEX_VARIABLES = ("UV_DEFAULT_INDEX", "UV_INDEX_URL", "PIP_INDEX_URL")
+_CHANNEL_VARIABLE = "CONDA_CHANNEL_ALIAS"
 _SYSTEM = Path("/etc")
 _URL = r"""["']?((?:https?|file)://[^\s"',\]}]+)"""
 # In order of precedence: a mirror of this channel, its full address, a mirror of all channels.
@@ -24,13 +29,13 @@ _CONDARC_SETTINGS = (
 
 
 def python_index() -> str:
-    """Return the index named by uv's or pip's variables, then by their files, or else PyPI."""
+    """Return the index named by variables, the installation, uv's or pip's files, or else PyPI."""
     return next(filter(None, _python_indexes()), PYPI).strip().rstrip("/")
 
 
 def conda_channel() -> str:
     """Return the address of conda-forge, or of the mirror that conda is set to use."""
-    if alias := os.environ.get("CONDA_CHANNEL_ALIAS"):
+    if alias := os.environ.get(_CHANNEL_VARIABLE) or _installed_settings().get(_CHANNEL_VARIABLE):
         return alias.strip().rstrip("/").removesuffix("/conda-forge") + "/conda-forge"
     files = [*_named_file("CONDARC"), Path.home() / ".condarc", _SYSTEM / "conda/.condarc"]
     for text in map(_read, files):
@@ -40,13 +45,34 @@ def conda_channel() -> str:
     return CONDA_FORGE
 
 
+def chosen() -> dict[str, str]:
+    """Return the mirrors named by variables, as changes to an installation's settings."""
+    changes = {}
+    if index := next(filter(None, map(os.environ.get, _INDEX_VARIABLES)), None):
+        changes = dict.fromkeys(_INDEX_VARIABLES, "") | {"PIP_INDEX_URL": index.strip()}
+    if alias := os.environ.get(_CHANNEL_VARIABLE):
+        changes[_CHANNEL_VARIABLE] = alias.strip()
+    return changes
+
+
 def without_password(text: str) -> str:
     """Remove credentials from the addresses in a message."""
     return re.sub(r"://[^/\s]+@", "://", text)
 
 
+def _installed_settings() -> dict[str, str]:
+    """Return the settings of this machine's installation, which only root may read."""
+    try:
+        return settings_file.parse(settings_file.read_text())
+    except OSError:
+        return {}
+    except InstallError as error:
+        sys.exit(str(error))
+
+
 def _python_indexes() -> Iterator[str | None]:
-    yield from map(os.environ.get, ("UV_DEFAULT_INDEX", "UV_INDEX_URL", "PIP_INDEX_URL"))
+    yield from map(os.environ.get, _INDEX_VARIABLES)
+    yield from map(_installed_settings().get, _INDEX_VARIABLES)
     user = Path(os.environ.get("XDG_CONFIG_HOME") or Path.home() / ".config")
     uv_files = [*_named_file("UV_CONFIG_FILE"), user / "uv/uv.toml", _SYSTEM / "uv/uv.toml"]
     pip_files = [*_named_file("PIP_CONFIG_FILE"), user / "pip/pip.conf"]

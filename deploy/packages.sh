@@ -2,10 +2,14 @@
 # Install the packages of ./uv.lock, checking each against the hash recorded there.
 #   packages.sh UV PYTHON INDEX [options that select extras and groups]
 # `uv sync` would take each file's address from the lock, and so ignore a mirror.
+# WHEELS_FOLDER, WHEELS_PYTHON and WHEELS_PLATFORM install for another system than PYTHON's.
 set -eu
 uv=$1 python=$2 index=$3
 shift 3
 requirements=$(mktemp)
 trap 'rm -f "$requirements"' EXIT
 "$uv" export --frozen --quiet --python "$python" --no-emit-project "$@" >"$requirements"
-UV_DEFAULT_INDEX=$index "$uv" pip sync --quiet --require-hashes --python "$python" "$requirements"
+set -- "$requirements"
+[ -z "${WHEELS_FOLDER:-}" ] || set -- --target "$WHEELS_FOLDER" \
+    --python-version "$WHEELS_PYTHON" --python-platform "$WHEELS_PLATFORM" "$@"
+UV_DEFAULT_INDEX=$index "$uv" pip sync --quiet --require-hashes --python "$python" "$@"

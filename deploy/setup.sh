@@ -5,6 +5,7 @@
 #   setup.sh bench             uses a separate environment, var/bench, with the tools to compare against
 #   setup.sh browser           also requires Chromium and a Chinese font, from apt-get if permitted
 #   setup.sh faults            as root, also iproute2 and nftables, to cut off test hosts
+#   setup.sh arm               also requires qemu-user, from apt-get if permitted
 #   setup.sh docs              only the tools that build the manual's site, in var/docs
 #   setup.sh command           only what the `kindhours` command needs: no servers or test tools
 # Follows the mirror settings of uv, pip and conda (docs/operate/offline.md).
@@ -26,6 +27,7 @@ elif [ "${1:-}" = docs ]; then
     groups="--only-group docs"
 elif [ "${1:-}" = command ]; then
     groups="$groups --no-default-groups"
+    export MONGO_URI="${MONGO_URI:-unused}" # the installer checks the processor, with its settings
 fi
 
 fail() {
@@ -208,6 +210,10 @@ case ${1:-} in command | docs) exit 0 ;; esac
 
 "$environment/bin/python" -m deploy.local.programs nginx mongodb rabbitmq-server
 case ${1:-} in
+    arm)
+        if ! works qemu-aarch64 && may_install; then install_packages qemu-user; fi
+        works qemu-aarch64 || fail "qemu-aarch64 is missing. Run: sudo apt-get install qemu-user"
+        ;;
     bench)
         install_medici
         install_ephios

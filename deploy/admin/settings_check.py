@@ -7,6 +7,7 @@ fail later, and the settings of gunicorn and nginx.
 import ipaddress
 import os
 import re
+import shutil
 from collections.abc import Callable, Iterator, Mapping
 from contextlib import contextmanager
 from functools import partial
@@ -87,6 +88,10 @@ _RULES: Mapping[str, tuple[Callable[[str], object], str]] = {
     "TRUSTED_PROXIES": (
         partial(ipaddress.ip_network, strict=False),
         "one network such as 10.0.0.0/8",
+    ),
+    **dict.fromkeys(
+        ("NGINX_PROGRAM", "CADDY_PROGRAM"),
+        (lambda text: text.startswith("/") and shutil.which(text), "a program's absolute path"),
     ),
     "MONGO_URI": (_is_mongo_uri, "a URI such as mongodb://user:password@host:27017/"),
     "AMQP_URI": (_is_broker_uri, "a URI such as amqp://user:password@host:5672//"),

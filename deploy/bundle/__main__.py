@@ -1,5 +1,6 @@
 """``make bundle``: build one archive that installs without a network or Python."""
 
+import platform
 import shutil
 import tarfile
 import tempfile
@@ -16,19 +17,24 @@ from deploy.bundle.release import (
     version_of,
     write_description,
 )
+from deploy.local import host, programs
 from deploy.local.service_environment import ROOT
 
 
-def build(clone: Path, output: Path) -> Path:
+def build(clone: Path, output: Path, processor: str) -> Path:
     """Write the archive and its checksum into ``output``, and return the archive's path."""
     name = f"kindhours-{version_of(clone)}"
-    archive = output / f"{name}-linux-x86_64.tar.gz"
+    archive = output / f"{name}-linux-{processor}.tar.gz"
     require_space(output, RELEASE_BYTES)
     output.mkdir(parents=True, exist_ok=True)
     with tempfile.TemporaryDirectory(dir=output.resolve()) as scratch:
         folder, partial = Path(scratch, name), Path(scratch, archive.name)
         folder.mkdir()
-        write_description(folder, assemble(clone, folder, "python"))
+        release = assemble(clone, folder, "python", processor=processor)
+        write_description(folder, release)
+        (folder / "processor").write_text(f"{processor}\n")  # ./kindhours compares it
+        for server in sorted(programs.SETTINGS.keys() - release.programs.keys()):
+            click.echo(f"left out {server}: the server needs {programs.SETTINGS[server]}", err=True)
         licences.collect(folder)
         # This copy of Python only runs the installer, which installs Python at its final path.
         unused = [folder / ".venv" / part for part in ("include", "share", "conda-meta")]
@@ -51,11 +57,17 @@ def _owned_by_root(member: tarfile.TarInfo) -> tarfile.TarInfo:
 
 @click.command()
 @click.argument("output", type=click.Path(file_okay=False, path_type=Path), default="var/bundle")
-def main(output: Path) -> None:
+@click.option(
+    "--processor",
+    type=click.Choice(list(host.CONDA_PLATFORMS)),
+    default=platform.machine(),
+    help="What `uname -m` prints on the server.",
+)
+def main(output: Path, processor: str) -> None:
     """Build the archive in the folder OUTPUT, and print its path."""
     click.echo("collecting Python, the packages and the servers", err=True)
     try:
-        click.echo(build(ROOT, output))
+        click.echo(build(ROOT, output, processor))
     except (ReleaseError, OSError) as error:
         raise click.ClickException(str(error)) from None
 

@@ -1,7 +1,7 @@
 """Download the conda packages of a release, and install them without a network.
 
     python -m deploy.bundle.conda latest
-    python -m deploy.bundle.conda fetch PACKAGES
+    python -m deploy.bundle.conda fetch PACKAGES [PROCESSOR]
     python -m deploy.bundle.conda install PACKAGES RELEASE [PROGRAM...]
 
 Conda packages embed the path that they are installed at, so a bundle carries them unopened. This
@@ -12,6 +12,7 @@ import asyncio
 import hashlib
 import json
 import os
+import platform
 import shutil
 import sys
 import tempfile
@@ -19,35 +20,54 @@ from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
 
 import rattler
+from rattler.exceptions import SolverError
 
 from deploy import bootstrap, mirrors
-from deploy.local import programs
+from deploy.local import host, programs
 
 _PYTHON = "3.12"
 _ANSWER_SECONDS = 180
 _INDEX = "programs.json"
 
 
-async def _solve() -> dict[str, list[rattler.RepoDataRecord]]:
-    # Solve for the oldest supported system, not for the one that builds the bundle.
+async def solve(
+    specs: list[str], processor: str, gateway: rattler.Gateway | None = None
+) -> list[rattler.RepoDataRecord]:
+    """Solve for the oldest supported system, not for the one that builds the bundle."""
     build = rattler.BuildString("0")
     system = [
         rattler.GenericVirtualPackage(rattler.PackageName(name), rattler.Version(version), build)
         for name, version in (("__unix", "0"), ("__linux", "4.18"), ("__glibc", "2.28"))
     ]
-    gateway, channel = rattler.Gateway(), mirrors.conda_channel()
-    return {
-        f"{name}-{version}": await rattler.solve(
-            [channel], [f"{name} {version}.*"], gateway=gateway, virtual_packages=system
-        )
-        for name, version in {"python": _PYTHON, **programs.VERSIONS}.items()
-    }
+    return await rattler.solve(
+        [mirrors.conda_channel()],
+        specs,
+        gateway=gateway or rattler.Gateway(),
+        platforms=[rattler.Platform(host.CONDA_PLATFORMS[processor]), rattler.Platform("noarch")],
+        virtual_packages=system,
+    )
+
+
+async def _solve_programs(processor: str) -> dict[str, list[rattler.RepoDataRecord]]:
+    """Leave out a server only if the channel lacks it and a setting replaces it."""
+    gateway, solutions, problems = rattler.Gateway(), {}, []
+    for name, version in {"python": _PYTHON, **programs.VERSIONS}.items():
+        try:
+            solutions[f"{name}-{version}"] = await solve(
+                [f"{name} {version}.*"], processor, gateway
+            )
+        except SolverError:
+            if not programs.is_replaced(name):
+                problems.append(programs.not_offered(name, version, processor))
+    if problems:
+        raise LookupError(" ".join(problems))
+    return solutions
 
 
 async def latest() -> dict[str, str]:
     """Return the newest patch versions of Python and the servers."""
     try:
-        solutions = await asyncio.wait_for(_solve(), _ANSWER_SECONDS)
+        solutions = await asyncio.wait_for(_solve_programs(platform.machine()), _ANSWER_SECONDS)
     except TimeoutError:
         raise TimeoutError(f"no answer from {mirrors.conda_channel()}") from None
     return {
@@ -58,9 +78,9 @@ async def latest() -> dict[str, str]:
     }
 
 
-async def fetch(packages: Path) -> None:
+async def fetch(packages: Path, processor: str = "") -> None:
     """Save the newest patch release of Python and of each server, with their dependencies."""
-    solutions = await _solve()
+    solutions = await _solve_programs(processor or platform.machine())
     packages.mkdir(parents=True)
     records = {record.file_name: record for solved in solutions.values() for record in solved}
     with ThreadPoolExecutor(4) as pool:
@@ -122,7 +142,7 @@ if __name__ == "__main__":
         if action == "latest":
             print(json.dumps(asyncio.run(latest())), flush=True)
         elif action == "fetch":
-            asyncio.run(fetch(Path(arguments[0])))
+            asyncio.run(fetch(Path(arguments[0]), *arguments[1:]))
         else:
             asyncio.run(install(Path(arguments[0]), Path(arguments[1]), arguments[2:]))
     except (Exception, SystemExit) as error:

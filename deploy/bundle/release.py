@@ -3,6 +3,7 @@
 import hashlib
 import json
 import os
+import platform
 import shutil
 import subprocess
 import sys
@@ -102,7 +103,7 @@ def place_release(
             _copy_python_packages(source, destination)
         else:
             on_status("downloading and installing Python, the packages and the servers")
-            release = assemble(source, destination)
+            release = assemble(source, destination, processor=platform.machine())
         shutil.rmtree(destination / PACKAGES, ignore_errors=True)
         _finish(destination)
         os.sync()  # the description marks the release as complete, also after a power cut
@@ -123,17 +124,26 @@ def latest_programs(source: Path) -> dict[str, str]:
     return dict(json.loads(output))
 
 
-def assemble(clone: Path, folder: Path, *only: str) -> Release:
+def assemble(clone: Path, folder: Path, *only: str, processor: str) -> Release:
     """Download everything into ``folder``, and install all programs or ``only`` some."""
     copy_source(clone, folder)
-    _conda(clone, "fetch", folder / PACKAGES)
+    _conda(clone, "fetch", folder / PACKAGES, processor)
     release = describe(folder, folder / PACKAGES)
     _conda(clone, "install", folder / PACKAGES, folder, *only)
+    target = next(folder.glob(_SITE_PACKAGES))
     with _uv(clone) as uv:
-        command: list[str | Path] = ["sh", "deploy/packages.sh", uv, folder / ".venv/bin/python"]
+        command: list[str | Path] = ["sh", "deploy/packages.sh", uv, sys.executable]
         command += [mirrors.python_index(), "--no-default-groups", "--extra=local", "--extra=sms"]
         command += ["--extra=traces"]  # an installation cannot add packages later
-        _run("install the Python packages", command, folder, UV_LINK_MODE="copy")
+        variables = {
+            "UV_LINK_MODE": "copy",
+            "WHEELS_FOLDER": str(target),
+            "WHEELS_PYTHON": release.programs["python"],
+            # The wheels that suit this machine may need a newer glibc than the server has.
+            "WHEELS_PLATFORM": f"{processor}-manylinux_2_28",
+        }
+        _run("install the Python packages", command, folder, **variables)
+    shutil.rmtree(target / "bin", ignore_errors=True)  # these scripts name this machine's Python
     return release
 
 
@@ -248,6 +258,6 @@ def _run(purpose: str, command: Sequence[str | Path], folder: Path, **variables:
         check=False,
     )
     if result.returncode:
-        reason = mirrors.without_password(" ".join(result.stderr.split())[-400:])
+        reason = mirrors.without_password(" ".join(result.stderr.split())[-800:])
         raise ReleaseError(f"could not {purpose}: {reason or f'exit code {result.returncode}'}")
     return result.stdout

@@ -29,7 +29,8 @@ def installed_versions(folder: Path) -> dict[str, Version]:
         return {}
     versions = {}
     for name, series in programs.VERSIONS.items():
-        if name == "rabbitmq-server" and not (folder / "rabbitmq").exists():
+        is_unused = name == "rabbitmq-server" and not (folder / "rabbitmq").exists()
+        if is_unused or programs.is_replaced(name):
             continue
         for record in programs.prefix_of(name, series).glob(f"conda-meta/{name}-[0-9]*.json"):
             number = record.name.removeprefix(f"{name}-").partition("-")[0]

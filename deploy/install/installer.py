@@ -13,7 +13,16 @@ from pathlib import Path
 from deploy import layout
 from deploy.admin.settings_check import find_problems
 from deploy.bundle.release import place_release, version_of
-from deploy.install import certificates, domain, preflight, service, settings_file, trial, wrapper
+from deploy.install import (
+    certificates,
+    domain,
+    downloads,
+    preflight,
+    service,
+    settings_file,
+    trial,
+    wrapper,
+)
 from deploy.install import plan as planning
 from deploy.install.changes import Changes
 from deploy.install.errors import InstallError
@@ -30,14 +39,17 @@ _LOCK = Path("/run/kindhours-install.lock")
 def install(source: Path, options: Options, report: Report) -> str:
     """Install the bundle or clone ``source``, or apply ``options`` again. Returns the URL."""
     with exclusive():
-        host.require_supported()
         preflight.require_programs()
         preflight.require_no_other_installation()
         version_of(source)
         text = settings_file.read_text()
         previous = settings_file.parse(text)
+        with downloads.environment(previous):
+            host.require_supported()
         plan = planning.make(options, previous, datetime.now(UTC))
         text = settings_file.changed(text, plan.settings)
+        text = settings_file.changed(text, downloads.chosen_mirrors())
+        downloads.require_servers(source, settings_file.parse(text))
         if problems := find_problems(settings_file.parse(text)):
             raise InstallError(f"{layout.SETTINGS}: {'; '.join(problems)}")
         files = {**plan.files, layout.SETTINGS: text.encode()}
@@ -97,7 +109,8 @@ def _install(
         changes.callback(_remove_program)
         release = layout.RELEASES / f"{version_of(source)}-{preflight.source_digest(source)[:8]}"
         shutil.rmtree(release, ignore_errors=True)
-        place_release(source, release, report)
+        with downloads.environment(settings_file.parse(settings_file.read_text())):
+            place_release(source, release, report)
         layout.point(layout.CURRENT, release)
         changes.write(layout.COMMAND, wrapper.SCRIPT.encode(), 0o755)
         write_unit(changes)

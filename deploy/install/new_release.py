@@ -13,7 +13,7 @@ from typing import NamedTuple
 from deploy import layout
 from deploy.bundle import release as releases
 from deploy.bundle.release import Release, ReleaseError
-from deploy.install import preflight, settings_file
+from deploy.install import downloads, preflight, settings_file
 from deploy.install.errors import InstallError
 
 _DOWNLOADS = layout.RELEASES / "downloads"
@@ -49,6 +49,7 @@ def updates(programs: Mapping[str, str], installed: Mapping[str, str]) -> list[s
 def require_usable(source: Path, installed: Release) -> None:
     if releases.is_bundle(source):
         releases.require_intact(source)
+        downloads.require_servers(source, settings_file.parse(settings_file.read_text()))
     if is_newer(installed.version, version := releases.version_of(source)):
         raise InstallError(
             f"this is Kindhours {version}, which is older than the installed {installed.version}"
@@ -97,12 +98,10 @@ def remove_unused() -> None:
 
 @contextmanager
 def _channel() -> Iterator[None]:
-    """Follow the installation's mirror setting, and leave no downloads in root's cache."""
-    settings = settings_file.parse(settings_file.read_text())
-    if mirror := settings.get("CONDA_CHANNEL_ALIAS"):
-        os.environ["CONDA_CHANNEL_ALIAS"] = mirror
-    os.environ["XDG_CACHE_HOME"] = str(_DOWNLOADS)
+    """Follow the installation's settings, and leave no downloads in root's cache."""
     try:
-        yield
+        with downloads.environment(settings_file.parse(settings_file.read_text())):
+            os.environ["XDG_CACHE_HOME"] = str(_DOWNLOADS)
+            yield
     finally:
         shutil.rmtree(_DOWNLOADS, ignore_errors=True)

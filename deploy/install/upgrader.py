@@ -11,7 +11,17 @@ from pathlib import Path
 
 from deploy import layout
 from deploy.bundle.release import RELEASE_BYTES, Release, read_release
-from deploy.install import data_copy, installer, new_release, preflight, service, trial, wrapper
+from deploy.install import (
+    data_copy,
+    downloads,
+    installer,
+    new_release,
+    preflight,
+    service,
+    settings_file,
+    trial,
+    wrapper,
+)
 from deploy.install.changes import Changes
 from deploy.install.errors import InstallError
 from deploy.install.installer import Report
@@ -28,7 +38,7 @@ def upgrade(source: Path, report: Report, *, accept_findings: bool = False) -> N
             "Kindhours was not installed here with `kindhours install`: see docs/operate/upgrade.md"
         )
     with installer.exclusive():
-        installed = _installed()
+        installed, mirrors = _installed(), downloads.chosen_mirrors()
         if layout.PENDING.exists():
             _recover(report)
         preflight.require_programs()
@@ -48,6 +58,8 @@ def upgrade(source: Path, report: Report, *, accept_findings: bool = False) -> N
             new_release.remove_unused()
             versions = ", ".join(f"{name} {number}" for name, number in installed.programs.items())
             report(f"the servers are current: {versions}")
+        if downloads.remember(mirrors):
+            report(f"the mirror is saved in {layout.SETTINGS} for later upgrades")
 
 
 def _installed() -> Release:
@@ -115,8 +127,11 @@ def _switch(release: Path, tolerated: int, report: Report) -> None:
             _settle(gate)
     outcome = f"Kindhours {_installed().version} is installed and its data is verified"
     if failure:
+        data = " with its data"
+        if settings_file.parse(settings_file.read_text()).get("MONGO_URI"):
+            data = ", but not the data at MONGO_URI: restore the backup if it was migrated"
         outcome = (
-            f"the upgrade failed, and Kindhours {_installed().version} is back with its data. "
+            f"the upgrade failed, and Kindhours {_installed().version} is back{data}. "
             f"The new release's problem: {failure}"
         )
     try:

@@ -5,7 +5,7 @@ import stat
 import sys
 from pathlib import Path
 
-from deploy import layout
+from deploy import layout, mirrors
 from deploy.admin.opened_file import open_for_child
 from deploy.install import settings_file
 from deploy.install.errors import InstallError
@@ -38,7 +38,7 @@ def setpriv(*, can_bind: bool) -> list[str]:
 
 def main(arguments: list[str]) -> None:
     try:
-        environment = os.environ | settings_file.parse(settings_file.read_text())
+        environment = os.environ | settings_file.parse(settings_file.read_text()) | mirrors.chosen()
     except PermissionError:
         sys.exit("Error: this command needs root: repeat it with sudo in front")
     except InstallError as error:

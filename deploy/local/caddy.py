@@ -17,7 +17,7 @@ def process(folder: Path, log: Path, https: Https, nginx_port: int) -> Process:
     folder.mkdir(mode=0o700, parents=True, exist_ok=True)
     file = folder / "caddy.json"
     file.write_text(json.dumps(_configuration(folder, https, nginx_port), indent=1))
-    command: list[str | Path] = [programs.folder("caddy") / "bin/caddy", "run", "--config", file]
+    command: list[str | Path] = [programs.executable("caddy"), "run", "--config", file]
     return Process("caddy", command, log, {"HOME": str(folder)}, patience=10)
 
 

@@ -5,20 +5,27 @@
 
 import os
 import platform
+import struct
 import sys
 from pathlib import Path
 
+CONDA_PLATFORMS = {"x86_64": "linux-64", "aarch64": "linux-aarch64"}
+"""The supported processors, and conda's names for them."""
 _MIN_GLIBC = (2, 28)
 _CPU_INFO = Path("/proc/cpuinfo")
+_AUXILIARY_VECTOR = Path("/proc/self/auxv")
+_AT_HWCAP = 16
+_ARMV8_2_FEATURES = 1 << 9 | 1 << 16 | 1 << 20  # fphp, dcpop, asimddp: no earlier core has any
 _USE_CONTAINERS = "Use a Linux virtual machine or containers (docs/operate/install.md)."
 
 
 def require_supported() -> None:
     """Exit with a one-line explanation on an unsupported system."""
     system, machine = platform.system(), platform.machine()
-    if (system, machine) != ("Linux", "x86_64"):
+    if system != "Linux" or machine not in CONDA_PLATFORMS:
         sys.exit(
-            f"Kindhours needs Linux on x86-64; this is {system} on {machine}. {_USE_CONTAINERS}"
+            f"Kindhours needs Linux on x86-64 or 64-bit Arm; this is {system} on {machine}. "
+            f"{_USE_CONTAINERS}"
         )
     library, version = platform.libc_ver()
     if library != "glibc" or tuple(map(int, version.split(".")[:2])) < _MIN_GLIBC:
@@ -26,11 +33,19 @@ def require_supported() -> None:
         sys.exit(
             f"Kindhours needs glibc 2.28 or later; this system has {actual}. {_USE_CONTAINERS}"
         )
-    if not os.environ.get("MONGO_URI") and "avx" not in _CPU_INFO.read_text().split():
+    if not os.environ.get("MONGO_URI") and not _can_run_mongodb(machine):
+        feature = "AVX" if machine == "x86_64" else "ARMv8.2-A"
         sys.exit(
-            "MongoDB needs a processor with AVX; this one has none. In a virtual machine, choose "
-            "the CPU type 'host'; or set MONGO_URI to a server on another machine."
+            f"MongoDB needs a processor with {feature}; this one lacks it. In a virtual machine, "
+            "choose the CPU type 'host'; or set MONGO_URI to a server on another machine."
         )
+
+
+def _can_run_mongodb(machine: str) -> bool:
+    if machine == "x86_64":
+        return "avx" in _CPU_INFO.read_text().split()
+    entries = dict(struct.iter_unpack("QQ", _AUXILIARY_VECTOR.read_bytes()))
+    return bool(entries.get(_AT_HWCAP, 0) & _ARMV8_2_FEATURES)
 
 
 if __name__ == "__main__":

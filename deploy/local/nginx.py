@@ -71,7 +71,7 @@ def process(
     # Under root, workers would otherwise drop to a user who cannot read this folder.
     user = f"user {getpass.getuser()};" if os.geteuid() == 0 else ""
     (folder / "nginx.conf").write_text(_MAIN.format(user=user))
-    program = programs.folder("nginx") / "bin" / "nginx"
+    program = programs.executable("nginx")
     command: list[str | Path] = [program, "-e", "stderr", "-p", folder, "-c", folder / "nginx.conf"]
     return Process("nginx", command, log, patience=5)
 

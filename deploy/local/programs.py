@@ -1,11 +1,13 @@
 """Install the server binaries from conda-forge into a shared cache, without root.
 
-``python -m deploy.local.programs nginx mongodb`` installs those that are missing.
+``python -m deploy.local.programs nginx mongodb`` installs those that are missing, unless a setting
+replaces them. ``nginx=1.31`` installs that version in any case.
 """
 
 import asyncio
 import fcntl
 import os
+import platform
 import shutil
 import subprocess
 import sys
@@ -16,11 +18,36 @@ from deploy.local import host
 from deploy.local.service_environment import ROOT
 
 VERSIONS = {"mongodb": "8.0", "rabbitmq-server": "4.2", "nginx": "1.31", "caddy": "2.11"}
-_ALTERNATIVES = {
-    "python": ", or install Python 3.12 yourself",
-    "mongodb": ", or set MONGO_URI to a running MongoDB",
-    "rabbitmq-server": ", or set AMQP_URI to a running RabbitMQ",
+SETTINGS = {
+    "mongodb": "MONGO_URI",
+    "rabbitmq-server": "AMQP_URI",
+    "nginx": "NGINX_PROGRAM",
+    "caddy": "CADDY_PROGRAM",
 }
+"""The setting that replaces each server with one of the operator's own."""
+ALTERNATIVES = {
+    "python": "install Python 3.12 yourself",
+    "mongodb": "set MONGO_URI to a running MongoDB",
+    "rabbitmq-server": "set AMQP_URI to a running RabbitMQ",
+    "nginx": "set NGINX_PROGRAM to the path of an installed nginx",
+    "caddy": "set CADDY_PROGRAM to the path of an installed Caddy",
+}
+
+
+def is_replaced(name: str) -> bool:
+    return name in SETTINGS and bool(os.environ.get(SETTINGS[name]))
+
+
+def executable(name: str) -> Path:
+    """Return the operator's own nginx or Caddy, or else ours. Raises FileNotFoundError."""
+    return Path(os.environ.get(SETTINGS[name]) or folder(name) / "bin" / name)
+
+
+def not_offered(name: str, version: str, processor: str) -> str:
+    """Say that the channel cannot provide a program, and what to do."""
+    channel = mirrors.without_password(mirrors.conda_channel())
+    remedy = ALTERNATIVES[name] if name in SETTINGS else "use another mirror"
+    return f"{channel} has no usable {name} {version} for {processor}: {remedy}."
 
 
 def folder(name: str, version: str = "") -> Path:
@@ -63,27 +90,34 @@ def _is_installed(prefix: Path) -> bool:
     return (prefix / "whole").exists()
 
 
-def _install(name: str, version: str) -> None:
+def _install(name: str, version: str) -> str | None:
+    """Install a program unless it is there. Returns a message if the channel lacks it."""
     prefix = prefix_of(name, version)
     prefix.parent.mkdir(parents=True, exist_ok=True)
     with prefix.with_name(f"{prefix.name}.lock").open("w") as lock:
         fcntl.flock(lock, fcntl.LOCK_EX)  # serialise concurrent installs
         if _is_installed(prefix):
-            return
+            return None
+        from rattler.exceptions import SolverError
+
         host.require_supported()
         shutil.rmtree(prefix, ignore_errors=True)  # left by an interrupted install
         print(f"installing {name} {version} from conda-forge", flush=True)
         try:
             asyncio.run(_from_conda_forge(f"{name} {version}.*", prefix))
+        except SolverError:
+            return not_offered(name, version, platform.machine())
         except Exception as error:
+            alternative = f", or {ALTERNATIVES[name]}" if name in ALTERNATIVES else ""
             reason = mirrors.without_password(str(error))
             sys.exit(
                 f"{name} {version} could not be installed from conda-forge: {reason}. "
-                f"Try again{_ALTERNATIVES.get(name, '')}."
+                f"Try again{alternative}."
             )
         remove_broker_plugins(prefix)
         os.sync()  # or a power cut could leave the marker beside empty files
         (prefix / "whole").touch()
+    return None
 
 
 async def _from_conda_forge(spec: str, prefix: Path) -> None:
@@ -96,8 +130,12 @@ async def _from_conda_forge(spec: str, prefix: Path) -> None:
 
 
 if __name__ == "__main__":
+    exit_code = 0
     for argument in sys.argv[1:]:
         package, _, pinned = argument.partition("=")
-        _install(package, pinned or VERSIONS[package])
+        is_needed = pinned or not is_replaced(package)
+        if is_needed and (problem := _install(package, pinned or VERSIONS[package])):
+            print(problem, file=sys.stderr, flush=True)
+            exit_code = 1
     sys.stdout.flush()
-    os._exit(0)  # rattler's threads would crash during a normal interpreter shutdown
+    os._exit(exit_code)  # rattler's threads would crash during a normal interpreter shutdown

@@ -321,11 +321,10 @@ def test_an_upgrade_that_loses_hours_is_undone(lab, server, phone, clock, state,
 def test_an_upgrade_installs_the_release_and_patched_servers(server, clock, state, report):
     newer = releases.derive(server, "newer", "99.0.0")
     mirror, caddy = releases.make_channel(server, "caddy")
-    server.sh(f"echo CONDA_CHANNEL_ALIAS={mirror} >> /etc/kindhours/kindhours.env")
     # An upgrade keeps only the previous release, so it must delete this older one.
     server.sh("mkdir /opt/kindhours/releases/0.0.1")
     started = time.monotonic()
-    output = server.sh(newer).stdout
+    output = server.sh(f"CONDA_CHANNEL_ALIAS={mirror} {newer}").stdout
     report("upgrade", started)
     assert re.search(rf"updated caddy \S+ → {caddy}", output)
     [backup] = re.findall(rf"{BACKUPS}/\S+\.kindhours", output)
@@ -336,6 +335,7 @@ def test_an_upgrade_installs_the_release_and_patched_servers(server, clock, stat
     publish(state, clock)
     assert_whole(server, state)
     before = installed(server)
+    # Only the remembered mirror can be reached.
     assert "the servers are current" in server.sh("kindhours upgrade").stdout
     assert installed(server) == before
 

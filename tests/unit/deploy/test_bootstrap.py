@@ -18,7 +18,7 @@ from tests import chromium
 
 @pytest.fixture
 def wheel(tmp_path):
-    path = tmp_path / "tool-1-py3-none-manylinux_2_17_x86_64.whl"
+    path = tmp_path / f"tool-1-py3-none-manylinux_2_17_{platform.machine()}.whl"
     with zipfile.ZipFile(path, "w") as archive:
         archive.writestr("tool/__init__.py", "")
         archive.writestr("tool-1.data/scripts/tool", "#!/bin/sh\necho works")
@@ -50,7 +50,7 @@ def test_a_damaged_or_failed_download_installs_nothing(wheel, tmp_path):
     ("probe", "value", "message"),
     [
         ("system", "Darwin", "this is Darwin"),
-        ("machine", "aarch64", "Linux on aarch64"),
+        ("machine", "loongarch64", "Linux on loongarch64"),
         ("libc_ver", ("glibc", "2.17"), "has glibc 2.17"),
         ("libc_ver", ("musl", "1.2.5"), "has musl"),
         ("libc_ver", ("", ""), "another C library"),
@@ -63,6 +63,7 @@ def test_an_unsupported_system_is_named(monkeypatch, probe, value, message):
 
 
 def test_only_a_local_mongodb_needs_avx(monkeypatch, tmp_path):
+    monkeypatch.setattr(platform, "machine", lambda: "x86_64")
     (tmp_path / "cpuinfo").write_text("flags : fpu sse2\n")
     monkeypatch.setattr(host, "_CPU_INFO", tmp_path / "cpuinfo")
     monkeypatch.setenv("MONGO_URI", "mongodb://127.0.0.1")

@@ -4,6 +4,7 @@ import hashlib
 import io
 import json
 import os
+import platform
 import subprocess
 import sys
 import tarfile
@@ -15,10 +16,14 @@ from pathlib import Path
 
 import pytest
 
-from deploy import bootstrap, mirrors
+from deploy import bootstrap, layout, mirrors
+from deploy.install import downloads
+from deploy.install.errors import InstallError
+from deploy.local import host
 from deploy.local.service_environment import ROOT
 
-WHEEL = "tool-1.0-py3-none-manylinux2014_x86_64.whl"
+WHEEL = f"tool-1.0-py3-none-manylinux2014_{platform.machine()}.whl"
+SUBDIR = host.CONDA_PLATFORMS[platform.machine()]
 
 
 @pytest.fixture
@@ -76,7 +81,7 @@ def test_setup_takes_only_the_locked_wheel_from_a_mirror(tmp_path, mirror, monke
 @pytest.mark.parametrize("tampered", [False, True])
 def test_setup_takes_only_the_listed_server_from_a_mirror(tmp_path, mirror, tampered):
     record = {"name": "tool", "version": "1.0", "build": "0", "build_number": 0, "depends": []}
-    package = tmp_path / "conda-forge/linux-64/tool-1.0-0.tar.bz2"
+    package = tmp_path / f"conda-forge/{SUBDIR}/tool-1.0-0.tar.bz2"
 
     def publish(text):
         files = {"info/index.json": json.dumps(record), "info/files": "program\n", "program": text}
@@ -87,9 +92,9 @@ def test_setup_takes_only_the_listed_server_from_a_mirror(tmp_path, mirror, tamp
                 tar.addfile(member, io.BytesIO(content.encode()))
         return hashlib.sha256(package.read_bytes()).hexdigest()
 
-    for subdir in ("linux-64", "noarch"):
+    for subdir in (SUBDIR, "noarch"):
         (tmp_path / "conda-forge" / subdir).mkdir(parents=True)
-    listed = {package.name: {**record, "subdir": "linux-64", "sha256": publish("genuine")}}
+    listed = {package.name: {**record, "subdir": SUBDIR, "sha256": publish("genuine")}}
     package.with_name("repodata.json").write_text(json.dumps({"packages": listed}))
     (tmp_path / "conda-forge/noarch/repodata.json").write_text('{"packages": {}}')
     if tampered:
@@ -122,3 +127,37 @@ def test_setup_reads_the_usual_condarc_files(tmp_path, monkeypatch, text):
     monkeypatch.delenv("CONDA_CHANNEL_ALIAS", raising=False)
     monkeypatch.setenv("CONDARC", str(tmp_path / "condarc"))
     assert mirrors.conda_channel() == "http://mirror.test/cloud/conda-forge"
+
+
+def test_an_installation_remembers_the_last_mirrors_that_it_was_given(tmp_path, monkeypatch):
+    monkeypatch.setattr(layout, "SETTINGS", tmp_path / "kindhours.env")
+    monkeypatch.setattr(layout, "USER", os.getegid())
+    monkeypatch.setattr(os, "environ", {})
+    layout.SETTINGS.write_text("UV_DEFAULT_INDEX=http://old.test\nTIMEZONE=UTC\n")
+    for variable, url in (("UV_INDEX_URL", "http://a.test"), ("PIP_INDEX_URL", "http://b.test")):
+        os.environ.update({variable: url, "CONDA_CHANNEL_ALIAS": url})
+        assert (mirrors.python_index(), mirrors.conda_channel()) == (url, f"{url}/conda-forge")
+        assert downloads.remember(downloads.chosen_mirrors())
+        os.environ.clear()
+        assert not downloads.remember(downloads.chosen_mirrors())
+        assert (mirrors.python_index(), mirrors.conda_channel()) == (url, f"{url}/conda-forge")
+    assert "TIMEZONE=UTC" in layout.SETTINGS.read_text()
+
+
+@pytest.mark.parametrize("url", ["mirror.test", "http://mirror.test\nTIMEZONE=UTC"])
+def test_only_a_url_is_remembered_as_a_mirror(monkeypatch, url):
+    monkeypatch.setenv("CONDA_CHANNEL_ALIAS", url)
+    with pytest.raises(InstallError, match="CONDA_CHANNEL_ALIAS must be one URL"):
+        downloads.chosen_mirrors()
+
+
+def test_downloads_use_the_installations_proxy_and_add_its_authority(tmp_path, monkeypatch):
+    monkeypatch.setattr(os, "environ", {"MONGO_URI": "mongodb://trial.test"})
+    (tmp_path / "ca.pem").write_text("the cloud's authority")
+    settings = {"HTTPS_PROXY": "http://proxy.test:3128", "SSL_CERT_FILE": str(tmp_path / "ca.pem")}
+    with downloads.environment(settings):
+        assert (os.environ["HTTPS_PROXY"], os.environ["MONGO_URI"]) == (settings["HTTPS_PROXY"], "")
+        trusted = Path(os.environ["SSL_CERT_FILE"]).read_text()
+    assert "the cloud's authority" in trusted
+    assert "BEGIN CERTIFICATE" in trusted
+    assert os.environ == {"MONGO_URI": "mongodb://trial.test"}

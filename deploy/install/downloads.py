@@ -1,0 +1,79 @@
+"""The mirrors, proxy and servers that an installation or upgrade takes from the settings."""
+
+import os
+import tempfile
+from collections.abc import Iterator, Mapping
+from contextlib import contextmanager
+from pathlib import Path
+
+from deploy import layout, mirrors
+from deploy.bundle.release import ReleaseError, read_release
+from deploy.install import settings_file
+from deploy.install.changes import Changes
+from deploy.install.errors import InstallError
+from deploy.local import programs
+from shared.outgoing import settings as outgoing
+from shared.outgoing.authorities import trusted_files
+
+
+def chosen_mirrors() -> dict[str, str]:
+    """Return the mirrors named on the command line, as settings. Raises InstallError."""
+    changes = mirrors.chosen()
+    for name, url in changes.items():
+        if url and not (url.startswith(("https://", "http://", "file://")) and url.isprintable()):
+            raise InstallError(
+                f"{name} must be one URL that starts with https://, http:// or file://"
+            )
+    return changes
+
+
+def remember(changes: Mapping[str, str]) -> bool:
+    """Store settings for later upgrades. Returns whether any differed."""
+    text = settings_file.read_text()
+    changed = settings_file.changed(text, changes)
+    if settings_file.parse(changed) == settings_file.parse(text):
+        return False
+    with Changes() as files:
+        files.write(layout.SETTINGS, changed.encode(), 0o640, layout.USER)
+        files.pop_all()
+    return True
+
+
+def require_servers(source: Path, settings: Mapping[str, str]) -> None:
+    """Refuse a bundle that lacks a server, unless a setting replaces it or it is not needed."""
+    if (release := read_release(source)) is None:
+        return
+    missing = [
+        name
+        for name, setting in programs.SETTINGS.items()
+        if name not in release.programs and not settings.get(setting)
+        if name != "caddy" or settings.get("HTTPS_MODE")
+    ]
+    if missing:
+        remedies = "; ".join(programs.ALTERNATIVES[name] for name in missing)
+        raise InstallError(
+            f"this bundle has no {', '.join(missing)}. In {layout.SETTINGS}, {remedies}"
+        )
+
+
+@contextmanager
+def environment(settings: Mapping[str, str]) -> Iterator[None]:
+    """Set the variables for the installers. The shell may name a proxy, but not the servers."""
+    before = dict(os.environ)
+    variables = outgoing.given(settings) | outgoing.given(before)
+    variables |= {name: settings.get(name, "") for name in programs.SETTINGS.values()}
+    try:
+        with tempfile.TemporaryDirectory() as folder:
+            # They trust this one file in place of all other authorities.
+            files = trusted_files(variables.get("SSL_CERT_FILE", ""))
+            combined = Path(folder, "authorities.pem")
+            combined.write_bytes(b"\n".join(file.read_bytes() for file in files))
+            os.environ.update(variables, SSL_CERT_FILE=str(combined))
+            yield
+    except (ReleaseError, SystemExit) as error:
+        if any(name in str(error) for name in programs.SETTINGS.values()):
+            raise ReleaseError(f"{error} Such settings go into {layout.SETTINGS}") from None
+        raise
+    finally:
+        os.environ.clear()
+        os.environ.update(before)
