@@ -7,6 +7,7 @@ calls qemu, so the services are emulated too, while the servers are this machine
 import asyncio
 import os
 import shlex
+import shutil
 import subprocess
 import sys
 from pathlib import Path
@@ -19,6 +20,7 @@ from deploy.local.service_environment import ROOT
 
 _PREFIX = ROOT / "var/arm"
 _PYTHON = _PREFIX / "bin/emulated-python"
+_SYSTEM = _PREFIX / "aarch64-conda-linux-gnu/sysroot"
 _PACKAGES = ["python 3.12.*", "sysroot_linux-aarch64 2.28.*", "libstdcxx"]
 _CHECK_OUT = "test_a_check_out_produces_hours_a_roster_row_and_a_message"
 _TESTS = ["tests/unit", f"tests/journeys/test_registration_to_hours.py::{_CHECK_OUT}"]
@@ -26,7 +28,8 @@ _TESTS = ["tests/unit", f"tests/journeys/test_registration_to_hours.py::{_CHECK_
 
 async def _install() -> None:
     await rattler.install(await solve(_PACKAGES, "aarch64"), _PREFIX, show_progress=False)
-    libraries = shlex.quote(str(_PREFIX / "aarch64-conda-linux-gnu/sysroot"))
+    shutil.copy(_PREFIX / "lib/libz.so.1", _SYSTEM / "lib64")  # wheels expect it of any system
+    libraries = shlex.quote(str(_SYSTEM))
     python = shlex.quote(str(_PREFIX / "bin/python3.12"))
     _PYTHON.write_text(
         f'#!/bin/sh\nexec qemu-aarch64 -cpu neoverse-n1 -L {libraries} -0 "$0" {python} "$@"\n'
