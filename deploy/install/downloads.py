@@ -62,6 +62,8 @@ def environment(settings: Mapping[str, str]) -> Iterator[None]:
     before = dict(os.environ)
     variables = outgoing.given(settings) | outgoing.given(before)
     variables |= {name: settings.get(name, "") for name in programs.SETTINGS.values()}
+    if not settings.get("HTTPS_MODE"):  # so a mirror without Caddy will do
+        variables["CADDY_PROGRAM"] = "unused"
     try:
         with tempfile.TemporaryDirectory() as folder:
             # They trust this one file in place of all other authorities.

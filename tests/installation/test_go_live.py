@@ -194,6 +194,19 @@ def test_a_volunteer_registers_checks_in_and_sees_her_hours(server, browser, clo
     verify(server)
 
 
+def test_the_installed_wheels_suit_the_oldest_supported_glibc(server):
+    tags = server.sh("cat /opt/kindhours/current/.venv/lib/python3.??/site-packages/*/WHEEL").stdout
+    assert max(map(int, re.findall(r"manylinux_2_(\d+)", tags))) <= 28
+
+
+def test_a_backup_into_a_closed_folder_says_what_to_do(server):
+    server.sh("mkdir -m 700 /root/closed")
+    for target in ("/root/closed", "/root/closed/file", "/etc"):
+        line = server.sh(f"kindhours backup {target}", check=False).stderr.strip().splitlines()[-1]
+        assert "the user kindhours, who may not write to" in line
+        assert line.endswith("kindhours backup - > FILE")
+
+
 def test_installing_again_changes_nothing(server):
     pid = "systemctl show -p MainPID kindhours; cat /etc/kindhours/kindhours.env"
     before = server.sh(pid).stdout
