@@ -4,7 +4,6 @@ import hashlib
 import json
 import secrets
 from typing import Any
-from urllib.parse import urlsplit
 
 from flask import Blueprint, Response, current_app, g, redirect, request
 from marshmallow import ValidationError
@@ -22,6 +21,7 @@ from shared.security.tokens import NotSignedIn
 from shared.web import problems
 from shared.web.access import authenticate_token, set_alone_reason
 from shared.web.middleware import MAX_UPLOAD_BODY_BYTES
+from shared.web.origin import is_own
 
 _POLICY = (
     "default-src 'none'; script-src 'self'; style-src 'self'; img-src 'self' data: blob:; "
@@ -40,6 +40,14 @@ class FormNotOurs(Forbidden):
 
     zh = "此页面已过期，请返回、刷新后再提交一次。"
     en = "This page has expired. Go back, refresh the page and submit it again."
+
+
+class FormFromElsewhere(FormNotOurs):
+    """Raised when a form comes from another site, or from a second name of this one."""
+
+    problem_type = FormNotOurs.problem_type
+    zh = "此表单不是从本站的网址提交的。请打开 {url} 后再试。"
+    en = "This form was not sent from this site's address. Open {url} and try again."
 
 
 class Pages(Blueprint):
@@ -119,8 +127,8 @@ def _redirect_to_renewal() -> Response | None:
 
 def _check_origin() -> None:
     origin = request.headers.get("Origin")
-    if origin and urlsplit(origin).netloc != request.host:
-        raise FormNotOurs
+    if origin and not is_own(origin):
+        raise FormFromElsewhere(url=current_app.extensions["kindhours"].settings.public_url)
 
 
 def _check_csrf() -> None:

@@ -19,6 +19,7 @@ from shared.web import access, docs, health, problems, revisions
 from shared.web.format_guard import FormatGuard
 from shared.web.middleware import MAX_BODY_BYTES, RequestMiddleware
 from shared.web.openapi import DocumentedApi
+from shared.web.origin import make_redirect_relative
 from shared.web.quick_json import OrjsonProvider
 from shared.web.reference import routes as reference
 from shared.web.revocation_cache import RevocationCache
@@ -69,6 +70,7 @@ def create_app(
     )
     app.before_request(gate.check)
     app.teardown_request(revisions.release_edit_lock)
+    app.after_request(make_redirect_relative)
     api = DocumentedApi(app)
     for blueprint in blueprints:
         _refuse_unknown_filters(blueprint)

@@ -43,6 +43,7 @@ from shared.security.auth import Identity
 from shared.security.tokens import NotSignedIn
 from shared.web import allow, current_or_none, idempotency
 from shared.web.caller import client_network
+from shared.web.origin import is_own
 
 _CODE_FIELDS = ("phone", "code", "id_ending")
 
@@ -250,9 +251,9 @@ def _refresh_tokens(token: str, context: Context) -> SessionTokens:
 
 def _return_url(next_url: str) -> str:
     """Return the URL to open after sign-in: for a form post, the page containing the form."""
-    referrer = urlsplit(request.headers.get("Referer", ""))
-    if request.method == "POST" and referrer.netloc == request.host:
-        return safe_local_url(referrer.path)
+    referrer = request.headers.get("Referer", "")
+    if request.method == "POST" and is_own(referrer):
+        return safe_local_url(urlsplit(referrer).path)
     return next_url
 
 

@@ -5,6 +5,7 @@
 """
 
 from collections.abc import Callable
+from dataclasses import replace
 from pathlib import Path
 from typing import Any
 
@@ -149,6 +150,40 @@ def test_an_invalid_form_keeps_its_input_and_shows_the_error(
     assert error_text in page.html.find(id=f"e-{field}").text
     assert again[field].attrs["aria-invalid"] == "true"
     assert saved == []
+
+
+@pytest.mark.parametrize(
+    ("public_url", "origin", "is_accepted"),
+    [
+        ("https://Hours.test:443/", "https://hours.test", True),
+        ("https://妇联.test:8443", f"https://{'妇联.test'.encode('idna').decode()}:8443", True),
+        ("https://hours.test", "http://hours.test", False),
+        ("https://hours.test", "https://hours.test:8443", False),
+        ("https://hours.test", "https://hours.test.elsewhere.test", False),
+        ("https://hours.test", "null", False),
+        ("https://hours.test", "https://[", False),
+    ],
+)
+def test_behind_a_proxy_a_form_must_come_from_the_public_url(
+    app: Flask, visitor: Any, saved: list[Any], public_url: str, origin: str, is_accepted: bool
+) -> None:
+    kernel = app.extensions["kindhours"]
+    settings = replace(kernel.settings, public_url=public_url)
+    app.extensions["kindhours"] = replace(kernel, settings=settings)
+    browser = visitor(app)
+    browser.extra_environ["wsgi.url_scheme"] = "https"
+    form = browser.get("/thing").forms[0]
+    form["name"] = "甲"
+    headers = {"Origin": origin, "X-Forwarded-Host": origin.partition("//")[2]}
+    page = form.submit(headers=headers, expect_errors=True)
+    assert bool(saved) is is_accepted
+    assert is_accepted or (page.status_int == 403 and public_url in page.text)
+
+
+def test_a_redirect_does_not_name_the_proxys_upstream(app: Flask) -> None:
+    app.add_url_rule("/folder/", "folder", lambda: "")
+    reply = app.test_client().get("/folder?a=1", headers={"Host": "upstream.test:8080"})
+    assert (reply.status_code, reply.location) == (308, "/folder/?a=1")
 
 
 def test_a_forged_form_is_refused(app: Flask, visitor: Any, saved: list[Any]) -> None:

@@ -1,0 +1,30 @@
+"""The site's own address, which a proxy in front may have replaced in the Host header."""
+
+from urllib.parse import urlsplit
+
+from flask import Response, current_app, request
+
+_USUAL_PORTS = {"http": 80, "https": 443}
+
+
+def is_own(url: str) -> bool:
+    """Check that an Origin or Referer is PUBLIC_URL's, or names the host that was asked."""
+    public_url: str = current_app.extensions["kindhours"].settings.public_url
+    try:
+        return urlsplit(url).netloc == request.host or _origin(url) == _origin(public_url)
+    except ValueError:
+        return False
+
+
+def make_redirect_relative(response: Response) -> Response:
+    """Take the host out of the router's own redirects, such as the one that adds a slash."""
+    if response.status_code == 308 and request.routing_exception:
+        response.location = "/" + response.location.split("/", 3)[3].lstrip("/")
+    return response
+
+
+def _origin(url: str) -> tuple[str, bytes, int | None]:
+    parts = urlsplit(url)
+    if not parts.hostname:
+        raise ValueError("no host")
+    return parts.scheme, parts.hostname.encode("idna"), parts.port or _USUAL_PORTS.get(parts.scheme)
