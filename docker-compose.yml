@@ -60,6 +60,10 @@ x-common: &common
   OTEL_TRACES_SAMPLER:
   OTEL_TRACES_SAMPLER_ARG:
   OTEL_SDK_DISABLED:
+  HTTPS_PROXY:
+  HTTP_PROXY:
+  NO_PROXY:
+  SSL_CERT_FILE:
   BIND: "0.0.0.0:8000"
   FORWARDED_ALLOW_IPS: "*"
   METRICS_HOST: "0.0.0.0"
@@ -168,6 +172,7 @@ x-notifications: &notifications
   GROUP_LANGUAGE:
   WECHAT_ADDRESS:
   WEBHOOK_ALLOWED_NETWORKS:
+  WEBHOOK_TRUSTED_HOSTS:
   MESSAGES_KEPT_DAYS:
   DELIVERIES_KEPT_DAYS:
 
@@ -315,6 +320,11 @@ services:
       AMQP_URI: "${BUS_SCHEME:-amqp}://operator:${BUS_OPERATOR:?}@${BUS_AT:-rabbitmq:5672//}"
       PUBLIC_URL: "${PUBLIC_URL:?make .env first}"
       TIMEZONE:
+      TRUSTED_PROXIES:
+      HTTPS_PROXY:
+      HTTP_PROXY:
+      NO_PROXY:
+      SSL_CERT_FILE:
       BACKUP_KEYS:
       IDENTITY_KEYS: "${IDENTITY_KEYS:?}"
       BLIND_INDEX_KEYS: "${BLIND_INDEX_KEYS:?}"
@@ -432,6 +442,8 @@ services:
       PUBLIC_URL: "${PUBLIC_URL:?make .env first}"
       HTTP_ADDRESS: "${HTTP_ADDRESS:-127.0.0.1}"
       TRUSTED_PROXIES: "${TRUSTED_PROXIES:-0.0.0.0/32}"
+      HTTPS_PROXY:
+      NO_PROXY: "nginx,${NO_PROXY:-}"
     volumes: ["caddy:/data"]
     healthcheck:
       <<: *probe

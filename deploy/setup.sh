@@ -222,7 +222,7 @@ case ${1:-} in
         install_browser
         require_browser
         install_test_hosts pebble:pebble ip:iproute2 certutil:libnss3-tools \
-            /usr/lib/systemd/systemd:systemd
+            /usr/lib/systemd/systemd:systemd tinyproxy:tinyproxy-bin
         ;;
     faults)
         install_test_hosts ip:iproute2 nft:nftables

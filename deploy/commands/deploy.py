@@ -37,13 +37,14 @@ def command(kind: str, folder: Path, settings: Path) -> None:
 
     Starts nothing. Run it again after changing the settings.
     """
-    names = re.findall(r"^#? ?([A-Z_]+)=", ENV_EXAMPLE.read_text(), re.MULTILINE)
+    names = re.findall(r"^#? ?([A-Z0-9_]+)=", ENV_EXAMPLE.read_text(), re.MULTILINE)
     for name in names:  # only the file counts, not the environment
         os.environ.pop(name, None)
     env = Env()
     env.read_env(settings, recurse=False)
     values = {name: value for name in names if (value := env.str(name, ""))}
-    if problems := find_problems(values):
+    in_pods = {"SSL_CERT_FILE": ""} if kind == "kubernetes" else {}  # not a file of this machine
+    if problems := find_problems(values | in_pods):
         raise click.ClickException(f"{settings}: {'; '.join(problems)}")
     try:
         manifests.write(kind, folder, values)

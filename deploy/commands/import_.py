@@ -21,6 +21,8 @@ from deploy.local.discovery import STATE
 from deploy.local.service_environment import ROOT
 from shared.imports.mapping import add_choices
 from shared.language.english import agree
+from shared.outgoing import http
+from shared.outgoing.faults import find_fault
 
 _PLAIN_KINDS = (
     "volunteers",
@@ -263,7 +265,7 @@ class Client:
         self._given = (url, phone, password)
         self._url = self._refresh_token = ""
         self.language = language
-        self._http = requests.Session()
+        self._http = http.session() if url else http.local_session()
         self._http.headers["Accept-Language"] = language
 
     def sign_in(self) -> None:
@@ -376,8 +378,9 @@ class Client:
             if response.ok:
                 return response
             problem = response.json()
-        except (requests.RequestException, ValueError):
-            raise click.ClickException(f"no valid Kindhours response from {self._url}") from None
+        except (requests.RequestException, ValueError) as error:
+            cause = find_fault(error) or f"no valid Kindhours response from {self._url}"
+            raise click.ClickException(str(cause)) from None
         if problem.get("questions"):
             raise QuestionsOpen(problem["detail"], problem["questions"])
         needs_code = problem.get("type") == "/problems/one-time-code-needed"

@@ -3,7 +3,6 @@
 import os
 from collections.abc import Callable, Mapping
 from datetime import timedelta
-from urllib.request import urlopen
 
 import pymongo
 from pymongo.errors import PyMongoError
@@ -17,6 +16,7 @@ from services.volunteers.secrets_file.store import Offer, load_offer, save_offer
 from shared.health import store, stored_secrets
 from shared.health.checks import CONTACT, TIMEOUT_SECONDS, WATCH, Check, export_metrics
 from shared.observability.logs import logger
+from shared.outgoing.faults import find_fault
 from shared.pages import Bilingual
 from shared.storage import restore_hold
 
@@ -47,7 +47,14 @@ def check_health(site: Installation) -> None:
         if faults:
             logger().error("health checks are failing", checks=[check.name for check in faults])
         elif url := os.environ.get("HEARTBEAT_URL"):
-            urlopen(url, timeout=TIMEOUT_SECONDS).close()  # noqa: S310 - the command checks it
+            _send_heartbeat(url)
+
+
+def _send_heartbeat(url: str) -> None:
+    from shared.outgoing import http  # imported on first use: it takes 5 MB
+
+    with http.session() as client, client.get(url, timeout=TIMEOUT_SECONDS, stream=True) as reply:
+        reply.raise_for_status()
 
 
 def _record(site: Installation, results: Mapping[str, Check | None]) -> Check | None:
@@ -108,4 +115,5 @@ def run_round(site: Installation) -> None:
         try:
             task(site)
         except Exception as error:
-            logger().error("task failed", task=task.__name__, reason=type(error).__name__)
+            reason = str(find_fault(error) or type(error).__name__)
+            logger().error("task failed", task=task.__name__, reason=reason)

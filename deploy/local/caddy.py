@@ -7,6 +7,7 @@ from typing import Any
 from deploy.local import programs
 from deploy.local.network import LOOPBACK, Https, with_port
 from deploy.local.processes import Process
+from shared.outgoing import settings as outgoing
 
 _SILENCED = ["http.log", "http.handlers", "http.stdlib"]
 """The loggers that record requests. An address and a time would show who asked for help."""
@@ -18,7 +19,7 @@ def process(folder: Path, log: Path, https: Https, nginx_port: int) -> Process:
     file = folder / "caddy.json"
     file.write_text(json.dumps(_configuration(folder, https, nginx_port), indent=1))
     command: list[str | Path] = [programs.executable("caddy"), "run", "--config", file]
-    return Process("caddy", command, log, {"HOME": str(folder)}, patience=10)
+    return Process("caddy", command, log, {"HOME": str(folder), **outgoing.given()}, patience=10)
 
 
 def _configuration(folder: Path, https: Https, nginx_port: int) -> dict[str, Any]:

@@ -75,7 +75,7 @@ def with_port(address: str, port: int) -> str:
 
 def read(values: Mapping[str, str], *, lan: bool = False) -> Network:
     """Read the network settings. Raises StartFailed with one line that names the bad one."""
-    address, port = _read_address(values), _read_port(values)
+    address, port = _read_address(values), read_port(values)
     url = _read_public_url(values)
     if values.get("HTTPS_MODE"):
         return Network(port=port, public_url=url, https=_read_https(values, url, address))
@@ -124,7 +124,7 @@ def _read_address(values: Mapping[str, str]) -> str:
     return str(address)
 
 
-def _read_port(values: Mapping[str, str]) -> int | None:
+def read_port(values: Mapping[str, str]) -> int | None:
     value = values.get("HTTP_PORT")
     if value and not (value.isascii() and value.isdecimal() and 0 < int(value) < 65_536):
         raise StartFailed(f"HTTP_PORT must be a number from 1 to 65535, not {value!r}")

@@ -1,18 +1,20 @@
 """Readiness checks: each service responds and each queue has a consumer."""
 
 from urllib.error import URLError
-from urllib.request import urlopen
+from urllib.request import ProxyHandler, build_opener
 
 import amqp
 
 from shared.contracts.catalogue import handlers_of
 from shared.messaging.connection import connection_to
 
+_WITHOUT_PROXY = build_opener(ProxyHandler({}))
+
 
 def is_ready(url: str) -> bool:
     """Check whether a ``/readyz`` URL returns 200."""
     try:
-        with urlopen(url, timeout=5) as response:  # noqa: S310 - our own loopback address
+        with _WITHOUT_PROXY.open(url, timeout=5) as response:
             return bool(response.status == 200)
     except (URLError, OSError):
         return False

@@ -5,8 +5,6 @@ from collections.abc import Mapping
 from dataclasses import dataclass
 from pathlib import Path
 
-from shared.outgoing import settings as outgoing
-
 ROOT = Path(__file__).parents[2]
 ENV_EXAMPLE = ROOT / ".env.example"
 
@@ -75,5 +73,6 @@ def _inherited_settings() -> dict[str, str]:
     """Return the settings from .env.example that are set in the caller's environment."""
     lines = ENV_EXAMPLE.read_text().splitlines()
     names = {line.lstrip("# ").split("=", 1)[0] for line in lines if "=" in line}
+    names |= {name.lower() for name in names if name.endswith("_PROXY")}
     names -= {"MONGO_URI", "AMQP_URI", *OPERATOR_SECRETS}
-    return {name: os.environ[name] for name in names if name in os.environ} | outgoing.given()
+    return {name: os.environ[name] for name in names if name in os.environ}

@@ -9,7 +9,7 @@ from environs import Env, ValidationError, validate
 
 from services.notifications.channels.domain.configuration import parse_bot_key
 from services.notifications.channels.domain.deliveries import DEFAULT_DAILY_LIMIT, MAX_DAILY_LIMIT
-from services.notifications.webhooks.domain.destinations import Network
+from services.notifications.webhooks.domain.destinations import Network, parse_host_name
 from shared.settings import Keys, environment, read_keys
 
 # Duplicate events must be ignored for at least 30 days, so their messages are kept that long.
@@ -103,6 +103,8 @@ class NotificationSettings:
     wechat_seconds: float = 5.0
     webhook_networks: tuple[Network, ...] = ()
     """The internal networks that webhooks may reach, also without HTTPS."""
+    webhook_hosts: tuple[str, ...] = ()
+    """The receivers' names that the outgoing proxy may look up itself."""
 
 
 def read(keys: Keys | None = None) -> NotificationSettings:
@@ -133,6 +135,7 @@ def read(keys: Keys | None = None) -> NotificationSettings:
     messages_days = env.int("MESSAGES_KEPT_DAYS", 730, validate=min_retention)
     deliveries_days = env.int("DELIVERIES_KEPT_DAYS", 90, validate=min_retention)
     networks = env.str("WEBHOOK_ALLOWED_NETWORKS", "", validate=_parse_networks)
+    hosts = env.str("WEBHOOK_TRUSTED_HOSTS", "", validate=_parse_hosts)
     env.seal()
     return NotificationSettings(
         mail=mail if host else None,
@@ -146,7 +149,15 @@ def read(keys: Keys | None = None) -> NotificationSettings:
         group_address=group_address,
         wechat_address=wechat_address,
         webhook_networks=_parse_networks(networks),
+        webhook_hosts=_parse_hosts(hosts),
     )
+
+
+def _parse_hosts(text: str) -> tuple[str, ...]:
+    try:
+        return tuple(parse_host_name(part.strip()) for part in text.split(",") if part.strip())
+    except ValueError:
+        raise ValidationError("Must be whole names such as a.example.org,b.example.org.") from None
 
 
 def _parse_networks(text: str) -> tuple[Network, ...]:

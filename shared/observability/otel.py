@@ -18,6 +18,7 @@ from opentelemetry.sdk.trace.export import BatchSpanProcessor, SpanExporter, Spa
 from opentelemetry.trace.propagation.tracecontext import TraceContextTextMapPropagator
 
 from shared.observability.logs import logger
+from shared.outgoing import http
 
 _TIMEOUT_SECONDS = 3
 _PAUSE_SECONDS = 30
@@ -74,7 +75,9 @@ class Tracer:
         logging.getLogger("opentelemetry").setLevel(logging.CRITICAL)
         own = Resource({"service.name": f"kindhours-{service}", "kindhours.service": service})
         provider = TracerProvider(resource=own.merge(OTELResourceDetector().detect()))
-        exporter = _PausingExporter(OTLPSpanExporter(timeout=_TIMEOUT_SECONDS))
+        exporter = _PausingExporter(
+            OTLPSpanExporter(timeout=_TIMEOUT_SECONDS, session=http.session())
+        )
         provider.add_span_processor(BatchSpanProcessor(exporter))
         self._tracer = provider.get_tracer("kindhours")
 

@@ -37,6 +37,7 @@ _STATES = {
 _FAILURES = {
     "timeout": Bilingual("对方响应超时", "No response in time"),
     "connection": Bilingual("无法连接", "Connection failed"),
+    "proxy": Bilingual("出口代理无应答或未放行", "Outgoing proxy down or refusing"),
     "tls": Bilingual("对方的证书或加密设置有误", "Certificate or TLS error"),
     "response": Bilingual("对方的响应无法识别", "Invalid response"),
     "host_unknown": Bilingual("找不到服务器", "Server not found"),

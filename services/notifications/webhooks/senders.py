@@ -1,7 +1,8 @@
 """Sign a webhook and post it to a checked address, within a total time and response size.
 
-This opens the socket itself, because ``requests`` would resolve the name again, use the proxies of
-the environment, and time out only between two reads.
+This works on a socket, because ``requests`` would resolve the name again and time out only between
+two reads. An outgoing proxy is given the checked address too, never a name to resolve, unless the
+operator trusts that name.
 """
 
 import base64
@@ -13,14 +14,24 @@ import threading
 import time
 from collections.abc import Sequence
 from contextlib import ExitStack, suppress
-from functools import cache
 from http.client import HTTPConnection, HTTPException, HTTPResponse, HTTPSConnection
 from typing import Any, cast
 
 from standardwebhooks import Webhook
 
-from services.notifications.webhooks.domain.destinations import Destination
+from services.notifications.settings import NotificationSettings
+from services.notifications.webhooks.domain.destinations import (
+    Destination,
+    Resolver,
+    check_destination,
+    is_public,
+)
 from services.notifications.webhooks.domain.retries import Reply
+from shared.observability.logs import logger
+from shared.outgoing import sockets
+from shared.outgoing.authorities import tls_context as _tls_context
+from shared.outgoing.faults import OutgoingFault, find_fault
+from shared.outgoing.settings import proxy_for
 from shared.time.clock import system_clock
 
 TIMEOUT_SECONDS = 15.0
@@ -38,6 +49,15 @@ def resolve_host(host: str) -> list[str]:
     return [str(row[4][0]) for row in socket.getaddrinfo(host, None, type=socket.SOCK_STREAM)]
 
 
+def find_destination(url: str, settings: NotificationSettings, resolve: Resolver) -> Destination:
+    """Check a URL under the operator's settings. Raises what ``check_destination`` raises."""
+
+    def is_left_to_proxy(found: Destination) -> bool:
+        return found.host in settings.webhook_hosts and bool(proxy_for(found.host, found.port))
+
+    return check_destination(url, settings.webhook_networks, resolve, is_left_to_proxy)
+
+
 def post(destination: Destination, webhook_id: str, body: bytes, keys: Sequence[str]) -> Reply:
     """Send one request, signed with each key. The response's body is never read."""
     now = system_clock()  # receivers compare it with the real time, even if ours is simulated
@@ -52,10 +72,12 @@ def post(destination: Destination, webhook_id: str, body: bytes, keys: Sequence[
     deadline = time.monotonic() + TIMEOUT_SECONDS
     try:
         reply = _exchange(destination, headers, body, deadline)
-    except ssl.SSLError:
-        reply = Reply(failure="tls")
-    except OSError:
-        reply = Reply(failure="connection")
+    except OSError as error:
+        if fault := find_fault(error):
+            logger().warning("webhook_has_no_way_out", reason=fault.en)
+        if isinstance(error, OutgoingFault):
+            return Reply(failure="proxy")
+        reply = Reply(failure="tls" if isinstance(error, ssl.SSLError) else "connection")
     except HTTPException:
         reply = Reply(failure="response")
     return reply if time.monotonic() < deadline else Reply(failure="timeout")
@@ -87,21 +109,24 @@ def _exchange(
 
 def _connect(destination: Destination, deadline: float) -> socket.socket:
     """Connect to the first of the checked addresses that accepts. Raises OSError."""
+    port, proxy = destination.port, proxy_for(destination.host, destination.port)
+    if proxy and not destination.addresses:
+        return sockets.connect(destination.host, port, _CONNECT_SECONDS, proxy)
+    failure: OSError = ConnectionError()
     for address in destination.addresses:
         if (seconds := min(_CONNECT_SECONDS, deadline - time.monotonic())) > 0:
-            with suppress(OSError):
-                return socket.create_connection((str(address), destination.port), seconds)
-    raise ConnectionError
+            # An allowed internal address is one of our network, not of the proxy's.
+            route = proxy_for(str(address), port) if proxy and is_public(address) else None
+            try:
+                return sockets.connect(str(address), port, seconds, route)
+            except OSError as error:
+                failure = error
+    raise failure
 
 
 def _shut_down(stream: socket.socket) -> None:
     with suppress(OSError):
         stream.shutdown(socket.SHUT_RDWR)
-
-
-@cache
-def _tls_context() -> ssl.SSLContext:
-    return ssl.create_default_context()
 
 
 class _LimitedReader(io.RawIOBase):

@@ -166,6 +166,13 @@ class NoAnswer(NotTaken):
     en = "Sending failed: the server did not respond. Check the address, port and encryption."
 
 
+class NoWayOut(NotTaken):
+    """Raised when the outgoing proxy or a certificate fails; ``zh`` and ``en`` name the cause."""
+
+    zh = "发送失败，请转告运维人员：{zh}"
+    en = "Sending failed. Tell your IT support: {en}"
+
+
 class WrongSecurity(NotTaken):
     """Raised when the mail server does not support the selected TLS mode."""
 

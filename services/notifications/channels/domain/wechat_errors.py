@@ -1,5 +1,7 @@
 """WeChat's error codes, explained to the administrator who sends a test."""
 
+from urllib.parse import urlsplit
+
 from shared.refusal import Conflict
 
 BUSY = -1
@@ -60,17 +62,35 @@ _EXPLANATIONS = {
 _UNKNOWN = ("微信拒绝了此次请求。", "WeChat did not accept it.")
 
 
+def port_warning(public_url: str) -> tuple[str, str] | None:
+    """Warn, in Chinese and English, if the site is not where WeChat expects one."""
+    url = urlsplit(public_url)
+    port = url.port or (443 if url.scheme == "https" else 80)
+    if port == 443:
+        return None
+    return (
+        f"本站使用 {port} 端口，微信登录和送达结果可能无法使用。请运维人员改用 443 端口的 HTTPS。",
+        (
+            f"This site uses port {port}, so WeChat's sign-in and delivery results may not work. "
+            "Have it served by HTTPS on port 443."
+        ),
+    )
+
+
 class WeChatError(Exception):
     """Raised when WeChat refuses a call, or with BUSY when its outcome is unknown.
 
-    ``address`` is the server's IP address, if WeChat named it.
+    ``address`` is the server's IP address, if WeChat named it. ``cause`` says in Chinese and
+    English why WeChat was out of reach, if that is known.
     """
 
-    def __init__(self, code: int, address: str = "") -> None:
-        super().__init__(f"errcode {code}")
-        self.code, self.address = code, address
+    def __init__(self, code: int, address: str = "", cause: tuple[str, str] | None = None) -> None:
+        super().__init__(cause[1] if cause else f"errcode {code}")
+        self.code, self.address, self._cause = code, address, cause
 
     def explain(self, language: str) -> str:
+        if self._cause:
+            return self._cause[language != "zh"]
         text = _EXPLANATIONS.get(self.code, _UNKNOWN)[language != "zh"]
         address = f" {self.address}{' ' * (language == 'zh')}" if self.address else ""
         return text.format(address=address) + ("" if self.code == BUSY else f" ({self.code})")

@@ -165,7 +165,7 @@ def _send(config: ChannelConfig, message: OutgoingMessage) -> None:
         with create_sender(config).connect() as connection:
             connection.send(message)
     except ServerDown as error:
-        raise error.user_error(reason=str(error)[:300]) from error
+        raise error.user_error(reason=str(error)[:300], **error.facts) from error
     except TemporaryFailure as error:
         error_type = PhoneLimitReached if isinstance(config, Sms) else NotTaken
         raise error_type(reason=str(error)[:300]) from error

@@ -28,6 +28,7 @@ from services.notifications.channels.domain.channels import (
     wants_email,
     wants_sms,
 )
+from services.notifications.channels.domain.configuration import CertificateUnknown, NoWayOut
 from services.notifications.channels.domain.deliveries import (
     DEFAULT_DAILY_LIMIT,
     DESK_KINDS,
@@ -413,10 +414,16 @@ class AlertSender:
             self._queue.finish(delivery, "refused", self.context.clock(), str(error))
         except (TemporaryFailure, ServerDown) as error:
             self._retry(delivery, str(error))
+            self._log_cause(error)
             if delivery.tries or not isinstance(error, TooSoon):
                 self._record_failure(delivery, alerts)
         else:
             self._record_submission(delivery, alerts, to, serial)
+
+    def _log_cause(self, error: Exception) -> None:
+        """Log what the operator must put right. A server's own text may quote the recipient."""
+        if isinstance(error, ServerDown) and error.user_error in (NoWayOut, CertificateUnknown):
+            logger().warning("alert_has_no_way_out", by=self.channel.name, reason=str(error))
 
     def _retry(self, delivery: Delivery, error: str) -> None:
         self._queue.postpone(delivery, self.context.clock() + retry_delay(delivery.tries), error)

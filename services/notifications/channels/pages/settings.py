@@ -30,6 +30,7 @@ from services.notifications.channels.domain.channels import (
 from services.notifications.channels.domain.configuration import parse_bot_key
 from services.notifications.channels.domain.deliveries import DEFAULT_DAILY_LIMIT, MAX_DAILY_LIMIT
 from services.notifications.channels.domain.wechat import TOPICS
+from services.notifications.channels.domain.wechat_errors import port_warning
 from services.notifications.channels.domain.wechat_pushes import PUSH_PATH
 from services.notifications.channels.operations.configure import (
     configure_channel,
@@ -279,6 +280,7 @@ def _render_page(submitted: Form, context: Context) -> Response:
         wechat=_channel_view(WECHAT, submitted, context),
         topics=TOPICS.values(),
         domain=urlsplit(context.url).hostname,
+        port_warning=port_warning(context.url),
         push_url=context.url.rstrip("/") + PUSH_PATH,
         push_mode=context.store.sending.get_record(WECHAT).get("said", {}).get("push_mode"),
         report_refusal=context.store.sms_reports.find_refusal(),

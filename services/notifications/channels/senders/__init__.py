@@ -7,20 +7,27 @@ from contextlib import AbstractContextManager
 from datetime import datetime
 from typing import Protocol
 
-from services.notifications.channels.domain.configuration import NotTaken
+from services.notifications.channels.domain.configuration import NotTaken, NoWayOut
 from services.notifications.channels.domain.deliveries import OutgoingMessage
 from services.notifications.channels.domain.sms_reports import CarrierReport
+from shared.outgoing.faults import find_fault
 
 
 class ServerDown(Exception):
     """Raised when the server is unreachable or would reject every message.
 
-    ``user_error`` is the error to show to the administrator.
+    ``user_error`` is the error to show to the administrator, with ``facts`` for its text.
     """
 
-    def __init__(self, message: str, user_error: type[NotTaken] = NotTaken) -> None:
+    def __init__(self, message: str, user_error: type[NotTaken] = NotTaken, **facts: str) -> None:
         super().__init__(message)
-        self.user_error = user_error
+        self.user_error, self.facts = user_error, facts
+
+
+def no_way_out(error: Exception) -> ServerDown | None:
+    """Explain an error that the outgoing proxy or an untrusted certificate caused."""
+    fault = find_fault(error)
+    return ServerDown(fault.en, NoWayOut, zh=fault.zh, en=fault.en) if fault else None
 
 
 class TemporaryFailure(Exception):

@@ -6,12 +6,11 @@ https://developer.work.weixin.qq.com/document/path/91770
 from collections.abc import Iterator
 from contextlib import contextmanager
 
-import requests
-
 from services.notifications.channels.domain.configuration import GroupAway, NotTaken, RobotUnknown
 from services.notifications.channels.domain.deliveries import OutgoingMessage
-from services.notifications.channels.senders import Refused, ServerDown
+from services.notifications.channels.senders import Refused, ServerDown, no_way_out
 from services.notifications.settings import Group
+from shared.outgoing import http
 
 MAX_BYTES = 2048
 _UNKNOWN_BOT = 93000
@@ -35,17 +34,18 @@ class WeComSender:
         """Post a message. Raises Refused or ServerDown, without the URL, which contains the key."""
         text = _truncate(f"{outgoing.subject}\n{outgoing.body}")
         try:
-            response = requests.post(
-                self._group.address,
-                params={"key": self._group.key},
-                json={"msgtype": "text", "text": {"content": text}},
-                timeout=self._group.timeout_seconds,
-                allow_redirects=False,
-            )
+            with http.session() as client:
+                response = client.post(
+                    self._group.address,
+                    params={"key": self._group.key},
+                    json={"msgtype": "text", "text": {"content": text}},
+                    timeout=self._group.timeout_seconds,
+                    allow_redirects=False,
+                )
             status = response.status_code
             code = response.json()["errcode"] if status == 200 else f"HTTP {status}"
-        except requests.RequestException as error:
-            raise ServerDown(type(error).__name__, GroupAway) from None
+        except OSError as error:
+            raise no_way_out(error) or ServerDown(type(error).__name__, GroupAway) from None
         except (KeyError, TypeError) as error:
             raise ServerDown("unexpected response format") from error
         if code in _PERMANENT_ERRORS:

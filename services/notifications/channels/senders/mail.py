@@ -25,8 +25,15 @@ from services.notifications.channels.domain.configuration import (
     WrongSecurity,
 )
 from services.notifications.channels.domain.deliveries import OutgoingMessage
-from services.notifications.channels.senders import Refused, ServerDown, TemporaryFailure
+from services.notifications.channels.senders import (
+    Refused,
+    ServerDown,
+    TemporaryFailure,
+    no_way_out,
+)
 from services.notifications.settings import Mail
+from shared.outgoing.authorities import tls_context
+from shared.outgoing.smtp import Smtp
 
 _SERVICE_CLOSING = 421
 # Subclasses come before their base classes.
@@ -104,16 +111,11 @@ class SmtpSender:
                 smtp.quit()
 
     def _connect(self) -> smtplib.SMTP:
-        mail, tls_context = self._mail, ssl.create_default_context()
-        if mail.security == "tls":
-            smtp: smtplib.SMTP = smtplib.SMTP_SSL(
-                mail.host, mail.port, timeout=mail.timeout_seconds, context=tls_context
-            )
-        else:
-            smtp = smtplib.SMTP(mail.host, mail.port, timeout=mail.timeout_seconds)
+        mail = self._mail
+        smtp = Smtp(mail.host, mail.port, mail.timeout_seconds, is_tls=mail.security == "tls")
         try:
             if mail.security == "starttls":
-                smtp.starttls(context=tls_context)
+                smtp.starttls(context=tls_context("smtp"))
             if mail.user:
                 _log_in(smtp, mail)
         except BaseException:
@@ -155,6 +157,8 @@ def _build_email(outgoing: OutgoingMessage, sender: Address) -> EmailMessage:
 def server_error(error: Exception) -> ServerDown:
     """Explain a failure that would affect every mail."""
     error_type = next(error_type for kind, error_type in _EXPLANATIONS if isinstance(error, kind))
+    if error_type is not CertificateUnknown and (down := no_way_out(error)):
+        return down
     if not isinstance(error, smtplib.SMTPResponseException):
         return ServerDown(str(error), error_type)
     reply = _reply_text(error.smtp_code, error.smtp_error)

@@ -20,6 +20,7 @@ from services.notifications.channels.domain.configuration import (
     NoAnswer,
     NothingLeft,
     NotTaken,
+    NoWayOut,
     SignatureWrong,
     TemplateWrong,
 )
@@ -31,9 +32,11 @@ from services.notifications.channels.senders import (
     ServerDown,
     TemporaryFailure,
     TooSoon,
+    no_way_out,
 )
 from services.notifications.settings import Sms
 from shared.json_types import JsonDict
+from shared.outgoing import http
 
 _REGION = "ap-guangzhou"
 _SUCCESS = "Ok"
@@ -91,8 +94,11 @@ class SmsSender:
         profile = HttpProfile(scheme or "https", host, reqTimeout=sms.timeout_seconds)
         credential = Credential(sms.secret_id, sms.secret_key)
         self._client = SmsClient(credential, _REGION, ClientProfile(httpProfile=profile))
-        # The library has no option for this, and would repost phone and code to the new address.
-        self._client.request.conn._session.hooks["response"].append(_refuse_redirect)
+        # The library has no option for a session, and reads the proxy settings in its own way.
+        transport = self._client.request.conn
+        transport._session, transport.proxy, transport.certification = http.session(), None, True
+        # It would repost phone and code to the new address.
+        transport._session.hooks["response"].append(_refuse_redirect)
         self._sms = sms
 
     @contextmanager
@@ -110,7 +116,7 @@ class SmsSender:
             try:
                 return self._send(outgoing, self._sms.alert_template)
             except ServerDown as error:  # a rejected template must not silence an alert
-                if error.user_error is NoAnswer:  # a second call would only double the wait
+                if error.user_error in (NoAnswer, NoWayOut):  # a second call doubles the wait
                     raise
         template = self._sms.code_template if outgoing.code else self._sms.template
         return self._send(outgoing, template)
@@ -171,7 +177,7 @@ def _translating_errors(classify: Callable[[str], Exception]) -> Iterator[None]:
     except TencentCloudSDKException as cause:
         if isinstance(cause.__context__, ServerDown):  # the library wraps every exception
             raise cause.__context__ from None
-        raise classify(str(cause.get_code())) from None
+        raise no_way_out(cause) or classify(str(cause.get_code())) from None
     except requests.RequestException as error:  # while the response body is read
         raise ServerDown(type(error).__name__, NoAnswer) from error
     except (ValueError, KeyError, TypeError, AttributeError) as cause:

@@ -12,6 +12,7 @@ from datetime import datetime, timedelta
 from services.notifications.channels.domain.wechat_errors import BUSY, STALE_TOKEN, WeChatError
 from services.notifications.settings import WeChat
 from shared.json_types import JsonDict
+from shared.outgoing.faults import find_fault
 
 _TOKEN_MARGIN = timedelta(minutes=4)  # WeChat issues the next token in the last five minutes
 
@@ -75,22 +76,24 @@ class WeChatClient:
     def _call(
         self, path: str, query: dict[str, str], body: JsonDict | None, expected: tuple[str, ...]
     ) -> JsonDict:
-        import requests  # imported on first use: it takes 5 MB
+        from shared.outgoing import http  # imported on first use: it takes 5 MB
 
         try:
-            response = requests.request(
-                "GET" if body is None else "POST",
-                self._account.address.rstrip("/") + path,
-                params=query,
-                # WeChat shows \u escapes as they are.
-                data=body and json.dumps(body, ensure_ascii=False).encode(),
-                headers={"Content-Type": "application/json"},
-                timeout=self._account.timeout_seconds,
-                allow_redirects=False,
-            )
+            with http.session() as client:
+                response = client.request(
+                    "GET" if body is None else "POST",
+                    self._account.address.rstrip("/") + path,
+                    params=query,
+                    # WeChat shows \u escapes as they are.
+                    data=body and json.dumps(body, ensure_ascii=False).encode(),
+                    headers={"Content-Type": "application/json"},
+                    timeout=self._account.timeout_seconds,
+                    allow_redirects=False,
+                )
             reply = json.loads(response.content) if response.status_code == 200 else None
-        except (requests.RequestException, ValueError):
-            raise WeChatError(BUSY) from None
+        except (OSError, ValueError) as error:
+            fault = find_fault(error)
+            raise WeChatError(BUSY, cause=(fault.zh, fault.en) if fault else None) from None
         if not isinstance(reply, dict):
             raise WeChatError(BUSY)
         if code := reply.get("errcode"):

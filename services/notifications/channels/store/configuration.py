@@ -55,6 +55,10 @@ class ChangeStamp(NamedTuple):
     at: datetime
 
 
+def is_wechat_set_up(database: Db) -> bool:
+    return bool(database[COLLECTION].find_one({"_id": WECHAT.name, "said": {"$exists": True}}))
+
+
 class ChannelSettings:
     """The settings of all channels. The environment takes precedence over the database."""
 

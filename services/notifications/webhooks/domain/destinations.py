@@ -30,8 +30,11 @@ class WebhookUrlInvalid(Invalid):
 
 
 class WebhookHostUnknown(Invalid):
-    zh = "找不到该服务器，请检查网址。"
-    en = "The server could not be found. Check the URL."
+    zh = "找不到该服务器，请检查网址。如经代理出网，请运维人员将其加入 WEBHOOK_TRUSTED_HOSTS。"
+    en = (
+        "The server could not be found. Check the URL. If this site reaches the internet only "
+        "through a proxy, ask your IT support to add the name to WEBHOOK_TRUSTED_HOSTS."
+    )
 
 
 class WebhookAddressInternal(Invalid):
@@ -56,9 +59,15 @@ class Destination(NamedTuple):
     target: str
     """The path and query."""
     addresses: Sequence[Address]
+    """Empty if the operator leaves this host's look-up to the outgoing proxy."""
 
 
-def check_destination(url: str, allowed: Sequence[Network], resolve: Resolver) -> Destination:
+def check_destination(
+    url: str,
+    allowed: Sequence[Network],
+    resolve: Resolver,
+    is_left_to_proxy: Callable[[Destination], bool] = lambda _: False,
+) -> Destination:
     """Resolve a URL and check all its addresses. ``allowed`` are the operator's exceptions.
 
     Raises WebhookUrlInvalid, WebhookHostUnknown, WebhookAddressInternal or WebhookNeedsHttps.
@@ -67,6 +76,8 @@ def check_destination(url: str, allowed: Sequence[Network], resolve: Resolver) -
         destination = _parse(url)
     except ValueError:
         raise WebhookUrlInvalid(field="url") from None
+    if destination.is_https and not destination.addresses and is_left_to_proxy(destination):
+        return destination
     try:
         found = destination.addresses or [ip_address(text) for text in resolve(destination.host)]
     except OSError:
@@ -75,7 +86,7 @@ def check_destination(url: str, allowed: Sequence[Network], resolve: Resolver) -
         raise WebhookHostUnknown(field="url")
     addresses = [*dict.fromkeys(map(_unmap, found))]
     outside = [address for address in addresses if not any(address in net for net in allowed)]
-    if not all(map(_is_public, outside)):
+    if not all(map(is_public, outside)):
         raise WebhookAddressInternal(field="url")
     if outside and not destination.is_https:
         raise WebhookNeedsHttps(field="url")
@@ -85,6 +96,14 @@ def check_destination(url: str, allowed: Sequence[Network], resolve: Resolver) -
 def is_same_url(first: str, second: str) -> bool:
     """Compare two valid URLs, ignoring spellings such as the host's case or a default port."""
     return _parse(first) == _parse(second)
+
+
+def parse_host_name(text: str) -> str:
+    """Spell a host's name as ``Destination.host`` does. Raises ValueError for anything else."""
+    destination = _parse(f"https://{text}")
+    if destination.addresses or re.search("[:/?]", text):
+        raise ValueError("not a host name")
+    return destination.host
 
 
 def _parse(url: str) -> Destination:
@@ -108,7 +127,7 @@ def _unmap(address: Address) -> Address:
     return (address.ipv4_mapped or address) if isinstance(address, IPv6Address) else address
 
 
-def _is_public(address: Address) -> bool:
+def is_public(address: Address) -> bool:
     if isinstance(address, IPv6Address) and address not in _GLOBAL_UNICAST:
         return False
     is_special = address.is_multicast or any(address in network for network in _SPECIAL)

@@ -18,7 +18,14 @@ PauseReason = Literal["administrator", "gone", "failing", "restore"]
 DeliveryState = Literal["pending", "delivered", "failed"]
 Action = Literal["create", "pause", "resume", "rotate", "test", "resend", "resend_failed", "delete"]
 Failure = Literal[
-    "timeout", "connection", "tls", "response", "host_unknown", "not_allowed", "secret_lost"
+    "timeout",
+    "connection",
+    "tls",
+    "response",
+    "host_unknown",
+    "not_allowed",
+    "secret_lost",
+    "proxy",
 ]
 
 

@@ -11,7 +11,7 @@ from pymongo.client_session import ClientSession
 
 from services.notifications.channels.operations.confirm_live import require_live
 from services.notifications.context import Context
-from services.notifications.webhooks.domain.destinations import check_destination, is_same_url
+from services.notifications.webhooks.domain.destinations import is_same_url
 from services.notifications.webhooks.domain.payloads import TEST_TYPE, TOPICS, Payload
 from services.notifications.webhooks.domain.records import (
     MAX_ENDPOINTS,
@@ -26,7 +26,7 @@ from services.notifications.webhooks.domain.records import (
     WebhookUrlInUse,
 )
 from services.notifications.webhooks.operations.send import attempt_delivery
-from services.notifications.webhooks.senders import new_secret, resolve_host
+from services.notifications.webhooks.senders import find_destination, new_secret, resolve_host
 from services.notifications.webhooks.store import HEALTHY, new_delivery, secret_revision
 from shared.contracts.envelope import format_instant
 from shared.ids import command_id
@@ -72,7 +72,7 @@ def add_endpoint(new: NewEndpoint, *, by: Identity, context: Context) -> IssuedS
         return _issued(get_endpoint(key, by, context), key, context)
     if len(existing := endpoints.list_all()) >= MAX_ENDPOINTS:
         raise TooManyWebhooks
-    check_destination(new.url, context.settings.webhook_networks, resolve_host)
+    find_destination(new.url, context.settings, resolve_host)
     for other in existing:
         if other["organisation_id"] == new.organisation_id and is_same_url(other["url"], new.url):
             raise WebhookUrlInUse(field="url", name=other["name"])

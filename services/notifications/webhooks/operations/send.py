@@ -8,7 +8,6 @@ from services.notifications.webhooks.domain import retries
 from services.notifications.webhooks.domain.destinations import (
     Resolver,
     WebhookHostUnknown,
-    check_destination,
 )
 from services.notifications.webhooks.domain.payloads import encode
 from services.notifications.webhooks.domain.records import (
@@ -18,7 +17,7 @@ from services.notifications.webhooks.domain.records import (
     Endpoint,
 )
 from services.notifications.webhooks.domain.retries import Reply
-from services.notifications.webhooks.senders import post, resolve_host
+from services.notifications.webhooks.senders import find_destination, post, resolve_host
 from shared.observability.logs import logger
 from shared.refusal import Invalid
 from shared.security.keyring import KeyMissing
@@ -91,7 +90,7 @@ def attempt_delivery(
     """Check the URL's current addresses, and post to one of those."""
     try:
         secrets = context.store.webhook_endpoints.vault.decrypt(endpoint, endpoint["_id"])
-        destination = check_destination(endpoint["url"], context.settings.webhook_networks, resolve)
+        destination = find_destination(endpoint["url"], context.settings, resolve)
     except KeyMissing:
         return Reply(failure="secret_lost")
     except WebhookHostUnknown:
