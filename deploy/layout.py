@@ -24,6 +24,7 @@ SETTINGS = CONFIGURATION / "kindhours.env"
 CERTIFICATE = CONFIGURATION / "https-certificate.pem"
 CERTIFICATE_KEY = CONFIGURATION / "https-key.pem"
 ACME_CA = CONFIGURATION / "acme-ca.pem"
+AUTHORITIES = CONFIGURATION / "authorities.pem"
 
 DATA = Path("/var/lib/kindhours")
 BACKUPS = Path("/var/backups/kindhours")

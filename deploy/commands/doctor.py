@@ -1,9 +1,11 @@
 """``kindhours doctor``: run the health checks once."""
 
+import os
 from functools import cache
 
 import click
 
+from deploy.health import public_address
 from deploy.health.broker import BrokerProbe
 from deploy.health.probes import Installation, run_checks
 from deploy.local.discovery import database_of, get_endpoints
@@ -22,5 +24,8 @@ def command() -> None:
     checks = run_checks(Installation(cache(database_of), system_clock(), broker=broker))
     for check in checks:
         click.echo(f"{BADGES[check.status][0].en:<12} {check.title.en}: {check.text.en}")
-    if any(check.is_fault for check in checks):
+    results = public_address.examine(os.environ)  # too heavy for every minute of `watch`
+    for result in results:
+        click.echo(f"{BADGES[result.status][0].en:<12} {result.title}: {result.text}")
+    if any(check.is_fault for check in checks) or "failing" in (one.status for one in results):
         raise SystemExit(1)

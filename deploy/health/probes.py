@@ -2,8 +2,6 @@
 
 import os
 import shutil
-import socket
-import ssl
 from collections.abc import Callable, Iterator
 from contextlib import suppress
 from dataclasses import dataclass
@@ -18,16 +16,20 @@ from cryptography import x509
 
 from deploy.backup import check as backup_check
 from deploy.backup.restored_senders import HELD
-from deploy.health import support
+from deploy.health import support, way_out
 from deploy.health.alerter import Alerter
 from deploy.health.broker import BrokerProbe
 from deploy.local.discovery import STATE
 from deploy.verify import status as data_check
+from services.notifications.channels.domain.wechat_errors import port_warning
+from services.notifications.channels.store.configuration import is_wechat_set_up
 from services.notifications.channels.store.deliveries import has_failed_deliveries
 from shared.health import clock, store
 from shared.health.bus_store import load_snapshot
 from shared.health.checks import RESTORE, TIMEOUT_SECONDS, Check, Status, worst_first
 from shared.health.states import BROKER_UNREACHABLE, UNDELIVERED, state_of
+from shared.outgoing import sockets
+from shared.outgoing.settings import proxy_for
 from shared.pages import Bilingual
 from shared.replicas.office_calendar import Calendar
 from shared.storage import kernel, restore_hold
@@ -125,18 +127,6 @@ def _disk(site: Installation) -> Finding:
     )
 
 
-def _certificate_expiry(address: tuple[str, int], name: str) -> datetime:
-    """Return the expiry of the certificate served for ``name``, even if it is invalid."""
-    context = ssl.create_default_context()
-    context.check_hostname, context.verify_mode = False, ssl.CERT_NONE
-    with (
-        socket.create_connection(address, TIMEOUT_SECONDS) as plain,
-        context.wrap_socket(plain, server_hostname=name) as secure,
-    ):
-        certificate = secure.getpeercert(binary_form=True) or b""
-    return x509.load_der_x509_certificate(certificate).not_valid_after_utc
-
-
 def _certificate(site: Installation) -> Finding | None:
     url = urlsplit(os.environ.get("PUBLIC_URL", ""))
     if url.scheme != "https" or not url.hostname:
@@ -144,8 +134,11 @@ def _certificate(site: Installation) -> Finding | None:
     host, is_own = url.hostname, bool(os.environ.get("HTTPS_MODE"))
     if is_own:  # behind NAT, a server cannot reach its own public address
         host = os.environ.get("HTTP_ADDRESS", "").strip("[]") or "127.0.0.1"
+    port = url.port or 443
     try:
-        end = _certificate_expiry((host, url.port or 443), url.hostname)
+        proxy = None if is_own else proxy_for(host, port)
+        with sockets.connect(host, port, TIMEOUT_SECONDS, proxy) as stream:
+            certificate = sockets.served_certificate(stream, url.hostname)
     except OSError:
         if is_own:
             raise
@@ -154,6 +147,7 @@ def _certificate(site: Installation) -> Finding | None:
             "The server cannot reach PUBLIC_URL to check it. Open the site in a browser and look "
             "at the certificate's expiry date.",
         )
+    end = x509.load_der_x509_certificate(certificate).not_valid_after_utc
     zh, en = f"有效期至 {end:%Y-%m-%d}。", f"The expiry date is {end:%Y-%m-%d}."
     if end - site.now > _CERTIFICATE_WARNING:
         return "ok", Bilingual(zh, en)
@@ -162,6 +156,14 @@ def _certificate(site: Installation) -> Finding | None:
         f"{en} Replace the certificate or, if it renews automatically, check the domain and "
         "ports 80 and 443.",
     )
+
+
+def _wechat(site: Installation) -> Finding | None:
+    url = os.environ.get("PUBLIC_URL")
+    warning = port_warning(url) if url else None
+    if warning and is_wechat_set_up(site.database_of("notifications")):
+        return "warning", Bilingual(*warning)
+    return None
 
 
 def _clock(site: Installation) -> Finding:
@@ -210,6 +212,8 @@ PROBES = [
         needs_database=True,
     ),
     Probe("certificate", Bilingual("HTTPS 证书", "HTTPS certificate"), _certificate),
+    Probe("proxy", way_out.TITLE, lambda _: way_out.examine()),
+    Probe("wechat", Bilingual("微信", "WeChat"), _wechat, needs_database=True),
     Probe(clock.NAME, clock.TITLE, _clock, needs_database=True),
     Probe("holidays", Bilingual("节假日", "Holidays"), _holidays, needs_database=True),
     Probe(

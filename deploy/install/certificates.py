@@ -1,8 +1,6 @@
 """Check the certificate files that an office was given, or wait for one from ACME."""
 
 import json
-import socket
-import ssl
 import time
 from datetime import datetime
 from pathlib import Path
@@ -14,6 +12,7 @@ from cryptography.hazmat.primitives import serialization
 
 from deploy.install.errors import InstallError
 from deploy.local.network import LOOPBACK, Https
+from shared.outgoing import sockets
 
 _PEM = serialization.Encoding.PEM
 _ACME_SECONDS = 180
@@ -90,15 +89,10 @@ def wait_until_served(https: Https, log: Path, since: float) -> None:
 
 
 def _is_served(https: Https) -> bool:
-    context = ssl.SSLContext(ssl.PROTOCOL_TLS_CLIENT)
-    # Only the handshake matters: this server need not trust the office's own authority.
-    context.check_hostname, context.verify_mode = False, ssl.CERT_NONE
+    """Only the handshake matters: this server need not trust the office's own authority."""
     try:
-        with (
-            socket.create_connection((https.address or LOOPBACK, https.port), 5) as connection,
-            context.wrap_socket(connection, server_hostname=https.host),
-        ):
-            return True
+        with sockets.connect(https.address or LOOPBACK, https.port, 5, proxy=None) as stream:
+            return bool(sockets.served_certificate(stream, https.host))
     except OSError:
         return False
 

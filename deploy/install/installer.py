@@ -21,6 +21,7 @@ from deploy.install import (
     service,
     settings_file,
     trial,
+    way_out,
     wrapper,
 )
 from deploy.install import plan as planning
@@ -36,29 +37,34 @@ _UNFINISHED = layout.HOME / "unfinished"
 _LOCK = Path("/run/kindhours-install.lock")
 
 
-def install(source: Path, options: Options, report: Report) -> str:
-    """Install the bundle or clone ``source``, or apply ``options`` again. Returns the URL."""
+def install(source: Path, options: Options, report: Report) -> Plan:
+    """Install the bundle or clone ``source``, or apply ``options`` again."""
     with exclusive():
         preflight.require_programs()
         preflight.require_no_other_installation()
         version_of(source)
         text = settings_file.read_text()
         previous = settings_file.parse(text)
+        kept, authorities = way_out.from_shell(os.environ, previous)
         with downloads.environment(previous):
             host.require_supported()
         plan = planning.make(options, previous, datetime.now(UTC))
-        text = settings_file.changed(text, plan.settings)
-        text = settings_file.changed(text, downloads.chosen_mirrors())
+        text = settings_file.changed(text, {**plan.settings, **kept, **downloads.chosen_mirrors()})
         downloads.require_servers(source, settings_file.parse(text))
-        if problems := find_problems(settings_file.parse(text)):
-            raise InstallError(f"{layout.SETTINGS}: {'; '.join(problems)}")
-        files = {**plan.files, layout.SETTINGS: text.encode()}
+        not_yet_written = {"SSL_CERT_FILE": ""} if authorities else {}
+        if problems := find_problems(settings_file.parse(text) | not_yet_written):
+            place = f"{layout.SETTINGS} or this shell" if kept else layout.SETTINGS
+            raise InstallError(f"{place}: {'; '.join(problems)}")
+        if kept:
+            report(f"keeping this shell's {', '.join(kept)} in {layout.SETTINGS}")
+        files = {**plan.files, **authorities, layout.SETTINGS: text.encode()}
         if is_finished():
             preflight.require_same_installation(source, previous.get("PUBLIC_URL", ""), plan.url)
             _configure_again(files, report)
         else:
-            _install(source, plan, files, report, check_domain=not options.skip_domain_check)
-        return plan.url
+            check_domain = not (options.skip_domain_check or plan.is_behind_proxy)
+            _install(source, plan, files, report, check_domain=check_domain)
+        return plan
 
 
 def uninstall() -> None:
@@ -94,8 +100,11 @@ def _install(
     if _UNFINISHED.exists():
         report("removing an unfinished installation")
         _remove_program()
+    other_way = (
+        "choose another with --port" if plan.is_behind_proxy else "install on another server"
+    )
     for port in plan.ports:
-        ports.require_free(port, "", "stop it, or install on another server")
+        ports.require_free(port, "", f"stop it, or {other_way}")
     preflight.require_disk_space()
     if check_domain and not domain.confirm(plan.host, plan.ports[0]):
         report(f"could not confirm that {plan.host} points here, which is usual behind NAT")

@@ -3,6 +3,7 @@
 from collections.abc import Mapping
 from dataclasses import dataclass, field
 from datetime import datetime
+from ipaddress import ip_network
 from pathlib import Path
 
 from cryptography.hazmat.primitives.serialization import Encoding
@@ -10,9 +11,10 @@ from cryptography.hazmat.primitives.serialization import Encoding
 from deploy import layout
 from deploy.install import certificates, domain
 from deploy.install.errors import InstallError
-from deploy.local.network import EVERY_ADDRESS
+from deploy.local.network import EVERY_ADDRESS, LOOPBACK, read_port
 
 _HTTPS_SETTINGS = ("HTTPS_MODE", "HTTPS_CERTIFICATE", "HTTPS_KEY", "ACME_DIRECTORY", "ACME_CA")
+_PORT_BEHIND_PROXY = 8080
 
 
 @dataclass(frozen=True)
@@ -24,6 +26,8 @@ class Options:
     acme_directory: str | None = None
     acme_ca: Path | None = None
     skip_domain_check: bool = False
+    behind_proxy: str | None = None
+    port: int | None = None
 
 
 @dataclass(frozen=True)
@@ -39,14 +43,21 @@ class Plan:
     def url(self) -> str:
         return self.settings["PUBLIC_URL"]
 
+    @property
+    def is_behind_proxy(self) -> bool:
+        return bool(_proxy_of(self.settings))
+
 
 def make(options: Options, previous: Mapping[str, str], now: datetime) -> Plan:
-    """Plan an installation. Without other options, a site keeps its ``previous`` certificates."""
-    wants_acme = bool(options.acme_directory or options.acme_ca)
+    """Plan an installation. Without other options, a site keeps its certificates or its proxy."""
+    wants_acme, proxy = bool(options.acme_directory or options.acme_ca), options.behind_proxy
     if options.key and not options.certificate:
         raise InstallError("--key needs --certificate")
-    if sum((options.plain_http, bool(options.certificate), wants_acme)) > 1:
-        raise InstallError("use only one of --certificate, --plain-http and the --acme options")
+    ways = sum((options.plain_http, bool(options.certificate), wants_acme, proxy is not None))
+    if ways > 1:
+        raise InstallError(
+            "use only one of --certificate, --plain-http, --behind-proxy and the --acme options"
+        )
     site = domain.parse(options.domain)
     scheme, usual_port = ("http", 80) if options.plain_http else ("https", 443)
     port = site.port or usual_port
@@ -54,8 +65,14 @@ def make(options: Options, previous: Mapping[str, str], now: datetime) -> Plan:
     settings = {"PUBLIC_URL": url, "KINDHOURS_DATA": str(layout.DATA)}
     settings |= dict.fromkeys(_HTTPS_SETTINGS, "")
     is_same_site = previous.get("PUBLIC_URL") == url
-    if not is_same_site:
-        settings |= {"HTTP_ADDRESS": "", "HTTP_PORT": ""}
+    if is_same_site and not ways:
+        proxy = _proxy_of(previous)
+    if proxy is not None:
+        settings |= _behind_proxy(proxy, options.port, previous if _proxy_of(previous) else {})
+        return Plan(site.host, (int(settings["HTTP_PORT"]),), settings)
+    if options.port:
+        raise InstallError("--port needs --behind-proxy. Give a public port as --domain NAME:PORT")
+    settings |= _outdated(previous, is_same_site=is_same_site)
     if options.plain_http:
         address = (is_same_site and previous.get("HTTP_ADDRESS")) or EVERY_ADDRESS
         return Plan(
@@ -72,6 +89,37 @@ def make(options: Options, previous: Mapping[str, str], now: datetime) -> Plan:
         return Plan(site.host, (80, port) if port == usual_port else (port,), settings, files)
     acme_settings, files = _acme(options, site, previous)
     return Plan(site.host, (80, port), settings | acme_settings, files)
+
+
+def _proxy_of(settings: Mapping[str, str]) -> str | None:
+    """Return the network of the proxy at which HTTPS ends, if it ends at one."""
+    is_https = settings.get("PUBLIC_URL", "").startswith("https:")
+    return settings.get("TRUSTED_PROXIES") if is_https and not settings.get("HTTPS_MODE") else None
+
+
+def _outdated(previous: Mapping[str, str], *, is_same_site: bool) -> dict[str, str]:
+    """Clear what was set for another site, or for a proxy that is no longer in front."""
+    if _proxy_of(previous):
+        return {"HTTP_ADDRESS": "", "HTTP_PORT": "", "TRUSTED_PROXIES": ""}
+    return {} if is_same_site else {"HTTP_ADDRESS": "", "HTTP_PORT": ""}
+
+
+def _behind_proxy(text: str, port: int | None, previous: Mapping[str, str]) -> dict[str, str]:
+    try:
+        proxies = ip_network(text.strip())
+    except ValueError:
+        raise InstallError(
+            "--behind-proxy must be the address from which the proxy connects, such as 10.0.0.5, "
+            f"or one network such as 10.0.0.0/28, not {text!r}"
+        ) from None
+    if proxies.network_address.is_unspecified:
+        raise InstallError("--behind-proxy must name the proxy, or anyone could forge an address")
+    loopback, everywhere = (LOOPBACK, EVERY_ADDRESS) if proxies.version == 4 else ("::1", "::")
+    address = loopback if proxies.is_loopback else everywhere
+    if previous.get("TRUSTED_PROXIES") in (text, str(proxies)):
+        address = previous.get("HTTP_ADDRESS") or address
+    port = port or read_port(previous) or _PORT_BEHIND_PROXY
+    return {"TRUSTED_PROXIES": str(proxies), "HTTP_ADDRESS": address, "HTTP_PORT": str(port)}
 
 
 def _acme(

@@ -7,7 +7,7 @@ from pathlib import Path
 
 from deploy import layout, mirrors
 from deploy.admin.opened_file import open_for_child
-from deploy.install import settings_file
+from deploy.install import settings_file, way_out
 from deploy.install.errors import InstallError
 
 SCRIPT = f"""\
@@ -37,14 +37,18 @@ def setpriv(*, can_bind: bool) -> list[str]:
 
 
 def main(arguments: list[str]) -> None:
+    name = arguments[0] if arguments else ""
     try:
-        environment = os.environ | settings_file.parse(settings_file.read_text()) | mirrors.chosen()
+        settings = settings_file.parse(settings_file.read_text()) | mirrors.chosen()
     except PermissionError:
         sys.exit("Error: this command needs root: repeat it with sudo in front")
     except InstallError as error:
         sys.exit(f"Error: {error}")
+    if name in layout.ROOT_COMMANDS:  # these read the stored way out, and let the shell change it
+        environment = os.environ | way_out.without(settings)
+    else:  # `doctor` must take the same way out as the service
+        environment = way_out.without(os.environ) | settings
     command = [str(Path(__file__).parents[2] / "kindhours"), *arguments]
-    name = arguments[0] if arguments else ""
     if os.geteuid() == 0 and name not in layout.ROOT_COMMANDS:
         if name == "restore":
             command[2:] = map(open_for_child, command[2:])

@@ -22,7 +22,7 @@ from tests.installation.hosts import PATH, Host, Server, new_switch, run
 from tests.integration.deploy.certificates import Authority
 
 DOMAIN = "hours.example.test"
-AUTHORITY, SERVER, SPARE, PHONE = (f"10.77.0.{number}" for number in (2, 3, 4, 5))
+AUTHORITY, SERVER, SPARE, PHONE, GATEWAY = (f"10.77.0.{number}" for number in range(2, 7))
 # A server sees its public address, which is on no interface and does not loop back, as behind NAT.
 SERVER_NAMES = {
     "acme.test": AUTHORITY,
@@ -80,13 +80,15 @@ class Lab:
         )
         url = "https://acme.test:15000/roots/0"
         wait_for(lambda: not run(*host.enter, *fetch, url, check=False).returncode, "Pebble")
+        roots = (self.media / "root.pem").read_text() + self.office_authority.file.read_text()
+        (self.media / "roots.pem").write_text(roots)
 
 
 @pytest.fixture(scope="module")
 def lab(tmp_path_factory):
     if os.geteuid() != 0:
         pytest.skip("test hosts in namespaces need root")
-    needed = ("ip", "pebble", "certutil", "curl", "/usr/lib/systemd/systemd")
+    needed = ("ip", "pebble", "certutil", "curl", "tinyproxy", "/usr/lib/systemd/systemd")
     if missing := [name for name in needed if not shutil.which(name, path=PATH)]:
         pytest.fail(f"missing: {', '.join(missing)}. Run `sh deploy/setup.sh browser`")
     with ExitStack() as cleanup:
@@ -111,12 +113,13 @@ def phone(lab):
 
 @pytest.fixture(scope="module")
 def browser(lab, phone):
-    """Chromium on the phone's host. It trusts Pebble's root, and checks certificates as usual."""
+    """Chromium on the phone's host. It trusts Pebble and the office's authority."""
     home, options = lab.folder / "phone", launch_options()
     store = home / ".pki/nssdb"
     store.mkdir(parents=True)
     run("certutil", "-d", f"sql:{store}", "-N", "--empty-password")
-    run("certutil", "-d", f"sql:{store}", "-A", "-nroot", "-tC,,", "-i", lab.media / "root.pem")
+    for name in ("root.pem", "office.pem"):
+        run("certutil", "-d", f"sql:{store}", "-A", "-n", name, "-tC,,", "-i", lab.media / name)
     launcher = Path(home, "chromium")
     command = shlex.join([*phone.enter, options["executable_path"]])
     launcher.write_text(f'#!/bin/sh\nexec {command} "$@"\n')

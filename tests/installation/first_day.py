@@ -56,12 +56,12 @@ def set_up_office(page, link):
     reload_until(page, "/office", "发布第一个活动", seconds=60)
 
 
-def publish(page, start):
+def publish(page, start, title=TITLE):
     """Publish an activity as the administrator, and return its shift's id."""
     token = access_token(page, ADMINISTRATOR)
     shift = {"start": start.isoformat(), "end": (start + timedelta(hours=2)).isoformat()}
     body = {
-        "title": TITLE,
+        "title": title,
         "kind": "助老",
         "description": "陪老人包粽子、聊天。",
         "risks": "无特殊风险",
@@ -79,30 +79,37 @@ def download_secrets(page):
     return api(page, "POST", "checklist/secrets-file", {"password": PASSWORD}, token)["content"]
 
 
+def send_test_sms(page):
+    page.goto("/office/settings/sending")
+    page.get_by_role("button", name="给自己发测试短信").click()
+    page.wait_for_load_state()
+    return page.locator("main").inner_text()
+
+
 def listed_shifts(page):
     activities = api(page, "GET", "activities", token=access_token(page, VOLUNTEER))["items"]
     return {shift["shift_id"] for activity in activities for shift in activity["shifts"]}
 
 
-def sign_in(page):
-    """Sign the volunteer in, in place of any earlier session."""
+def sign_in(page, phone=VOLUNTEER):
+    """Sign in, in place of any earlier session."""
     page.context.clear_cookies()
     page.goto("/sign-in")
-    page.fill("main [name=phone]", VOLUNTEER)
+    page.fill("main [name=phone]", phone)
     page.fill("main [name=password]", PASSWORD)
     page.press("main [name=password]", "Enter")
     page.wait_for_url(lambda url: "/sign-in" not in url)
 
 
-def register_and_sign_up(page):
+def register_and_sign_up(page, name="沈秀英", phone=VOLUNTEER, title=TITLE):
     page.goto("/register")
-    number = identity_number("330481", date(1962, 5, 4), "female", Random(7))
-    register(Effort(page), "沈秀英", number, VOLUNTEER, label="海宁市妇联")
+    number = identity_number("330481", date(1962, 5, 4), "female", Random(phone))
+    register(Effort(page), name, number, phone, label="海宁市妇联")
     expect(page.get_by_role("status")).to_contain_text("注册成功")
 
     def is_offered():  # once the activities service knows her
         page.goto("/")
-        page.get_by_role("link", name=TITLE).first.click()
+        page.get_by_role("link", name=title).first.click()
         return page.locator("main").get_by_role("button", name="报名").count()
 
     wait_for(is_offered, "the sign-up button")

@@ -1,10 +1,11 @@
 """Test hosts in namespaces of their own, joined by a switch that has no route outside."""
 
+import ctypes
 import os
 import shutil
 import signal
 import subprocess
-from contextlib import ExitStack, suppress
+from contextlib import ExitStack, contextmanager, suppress
 from pathlib import Path
 
 import psutil
@@ -40,6 +41,20 @@ class Host:
         self.cleanup.callback(process.wait)
         self.cleanup.callback(process.kill)
         return process
+
+    @contextmanager
+    def network(self):
+        """Move this thread to the host's network. Sockets and processes made there stay there."""
+        setns = ctypes.CDLL(None).setns
+        with (
+            Path("/proc/thread-self/ns/net").open() as own,
+            Path(f"/proc/{self.pid}/ns/net").open() as other,
+        ):
+            assert setns(other.fileno(), 0) == 0
+            try:
+                yield
+            finally:
+                assert setns(own.fileno(), 0) == 0
 
     def join(self, switch, address):
         port = f"port{address.rpartition('.')[2]}"

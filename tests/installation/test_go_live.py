@@ -3,7 +3,7 @@
 ``lab`` is a closed network of Linux namespaces with a test certificate authority (Pebble) and a
 shared folder, ``lab.media``. ``server`` is a host that boots systemd, ``server.sh`` runs a shell
 command on it, and ``phone`` is a visitor's host. ``state`` carries the volunteer's browser page and
-the published shifts from test to test.
+the published shifts from test to test. The new server stands in a government ``cloud``.
 
 ``TRACES`` lists whatever an installation leaves on a server. ``releases.derive`` builds a bundle
 with another version and one more migration, and returns its upgrade command. That migration pauses
@@ -26,9 +26,11 @@ from shared.contracts.catalogue import SERVICES
 from shared.version import VERSION
 from tests.browser.browser_sessions import reload_until
 from tests.installation import first_day, releases
+from tests.installation.cloud import Cloud
 from tests.installation.conftest import DOMAIN, SERVER, SPARE
 from tests.installation.hosts import PATH, run
 from tests.moments import START
+from tests.proxies import PASSWORD as PROXY_PASSWORD
 
 pytestmark = pytest.mark.timeout(1200)
 URL = f"https://{DOMAIN}"
@@ -82,7 +84,7 @@ def use_clock(server):
 
 
 def fetch(lab, phone, *arguments):
-    command = ("curl", "-sf", "-m", "10", "--cacert", lab.media / "root.pem", *arguments)
+    command = ("curl", "-sf", "-m", "10", "--cacert", lab.media / "roots.pem", *arguments)
     return run(*phone.enter, *command, check=False)
 
 
@@ -361,24 +363,64 @@ def test_uninstalling_leaves_only_the_data(server):
     assert "was not installed here" in refusal(server, "/root/bundle/kindhours upgrade")
 
 
-def test_last_nights_backup_is_restored_on_a_new_server(lab, server, phone, state, report):
+@pytest.fixture(scope="module")
+def cloud(lab, server):
     server.cut_power()
+    return Cloud(lab, server)
+
+
+def test_last_nights_backup_is_restored_on_a_new_server(lab, cloud, phone, state, report):
     spare = lab.server("spare", SPARE)
-    spare.take_address(server, SERVER)
     use_clock(spare)
+    spare.sh("cat >> /etc/kindhours/kindhours.env", input=cloud.settings)
     started = time.monotonic()
-    spare.sh(f"{INSTALL} --domain {DOMAIN} {PEBBLE}")
+    output = spare.sh(f"{cloud.shell} {INSTALL} --domain {DOMAIN} --behind-proxy {SERVER}").stdout
+    assert "to port 8080 of this server" in output
+    assert PROXY_PASSWORD not in output
     spare.sh("systemctl stop kindhours")
     spare.sh("kindhours restore --secrets /media/secrets.env /media/last-night.kindhours")
     spare.sh("systemctl start kindhours")
     wait_until_serving(lab, phone)
     report("fresh server to restored office", started)
-    assert "sends nothing" in spare.sh("kindhours doctor", check=False).stdout
+    state["doctor"] = spare.sh("kindhours doctor", check=False).stdout
+    assert "sends nothing" in state["doctor"]
     spare.sh("kindhours live confirm")
     state["shifts"] = state["backed up"]
     first_day.sign_in(state["volunteer"])
     assert_whole(spare, state)
     state["spare"] = spare
+
+
+def test_doctor_names_what_a_default_proxy_gets_wrong(state):
+    warnings = re.findall(r"(?m)^Warning +([^:]+):", state["doctor"])
+    assert {"Client address", "Scheme", "Upload size"} <= {*warnings}, state["doctor"]
+    assert "HTTPS certificate: The expiry date is" in state["doctor"]
+
+
+def test_an_sms_and_a_backup_leave_through_the_proxy(cloud, browser, state):
+    office = state["office"] = first_day.new_page(browser, URL)
+    first_day.sign_in(office, first_day.ADMINISTRATOR)
+    assert "发送失败" not in first_day.send_test_sms(office)
+    assert [f"+86{first_day.ADMINISTRATOR}"] in [text["PhoneNumberSet"] for text in cloud.sms.texts]
+
+    def back_up():  # refused while the scheduled one runs
+        return state["spare"].sh("kindhours backup --nightly", check=False).returncode == 0
+
+    wait_for(lambda: cloud.backups() or back_up(), "the copy", seconds=180)
+    assert cloud.backups()
+
+
+def test_a_volunteer_registers_and_checks_in_while_the_way_out_is_down(
+    cloud, browser, clock, state
+):
+    cloud.way_out.stop()
+    office, volunteer = state["office"], first_day.new_page(browser, URL)
+    assert "出口代理没有应答" in first_day.send_test_sms(office)
+    shift_id = first_day.publish(office, clock.now() + timedelta(minutes=10), "河道巡查")
+    first_day.register_and_sign_up(volunteer, "陈桂芳", "13857300003", "河道巡查")
+    assert first_day.scan(volunteer, office, shift_id, "签到").startswith(f"{URL}/")
+    logs = state["spare"].sh("journalctl -t kindhours; cat /var/lib/kindhours/logs/*.log").stdout
+    assert PROXY_PASSWORD not in logs + state["doctor"]
 
 
 def test_an_upgrade_is_refused_if_the_data_already_fails_verification(state):

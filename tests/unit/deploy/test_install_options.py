@@ -10,7 +10,7 @@ from datetime import UTC, datetime, timedelta
 import pytest
 
 from deploy import layout
-from deploy.install import domain, plan, settings_file
+from deploy.install import domain, plan, settings_file, way_out
 from deploy.install.errors import InstallError
 from deploy.install.plan import Options
 from deploy.local import ports
@@ -126,3 +126,40 @@ def test_a_broken_line_is_named_without_its_text():
     """The line may hold a password."""
     with pytest.raises(InstallError, match=r"^line 2 of \S+ is not NAME=value$"):
         settings_file.parse("A=1\nSMTP_PASSWORD secret\n")
+
+
+def test_behind_a_proxy_only_plain_http_is_served_and_installing_again_keeps_that():
+    first = planned(domain=f"{NAME}:8443", behind_proxy="10.0.0.5", port=8081)
+    assert (first.url, first.ports, first.files) == (f"https://{NAME}:8443", (8081,), {})
+    assert (first.settings["TRUSTED_PROXIES"], first.settings["HTTPS_MODE"]) == ("10.0.0.5/32", "")
+    assert planned(first.settings, domain=f"{NAME}:8443") == first
+    assert planned(behind_proxy="127.0.0.1").settings["HTTP_ADDRESS"] == "127.0.0.1"
+
+
+def test_a_proxy_that_is_gone_is_no_longer_trusted(authority):
+    before = planned(behind_proxy="127.0.0.1").settings
+    after = planned(before, certificate=authority.certify(NAME)).settings
+    assert (after["TRUSTED_PROXIES"], after["HTTP_ADDRESS"]) == ("", "")
+
+
+@pytest.mark.parametrize(
+    "options",
+    [
+        *({"behind_proxy": text} for text in ("", "waf.test", "0.0.0.0/0", "10.0.0.5/8", "::1;")),
+        {"behind_proxy": "10.0.0.5", "plain_http": True},
+        {"port": 8080},
+    ],
+)
+def test_an_unclear_proxy_is_refused(options):
+    with pytest.raises(InstallError, match="--behind-proxy"):
+        planned(**options)
+
+
+def test_the_shells_way_out_is_kept_with_a_copy_of_its_authority(authority, tmp_path):
+    shell = {"https_proxy": "http://proxy.test:3128", "SSL_CERT_FILE": str(authority.file)}
+    assert way_out.from_shell(shell, {}) == (
+        {"HTTPS_PROXY": "http://proxy.test:3128", "SSL_CERT_FILE": str(layout.AUTHORITIES)},
+        {layout.AUTHORITIES: authority.file.read_bytes()},
+    )
+    with pytest.raises(InstallError, match="SSL_CERT_FILE: Must be a PEM file"):
+        way_out.from_shell({"SSL_CERT_FILE": str(tmp_path / "missing")}, {})

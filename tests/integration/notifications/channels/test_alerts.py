@@ -11,6 +11,7 @@ another, and ``send_deliveries`` sends those that are due. ``vendor`` imitates t
 error code for a phone or a template. It limits the SMS per phone number and day.
 """
 
+import socket
 from concurrent.futures import ThreadPoolExecutor
 from dataclasses import replace
 from datetime import UTC, datetime, timedelta
@@ -18,6 +19,7 @@ from itertools import permutations
 from threading import Event
 
 import pytest
+from structlog.testing import capture_logs
 
 from services.notifications.channels.domain.channels import EMAIL, SMS
 from services.notifications.channels.domain.deliveries import Backoff
@@ -40,6 +42,7 @@ from shared.security.keyring import KeyMissing
 from tests.contexts import make_context
 from tests.integration.notifications.conftest import SERVICE_SETTINGS
 from tests.integration.notifications.vendors import vendors
+from tests.proxies import clear_way_out
 from tests.unit.notifications.events import event
 
 PHONES = {"v1": "+8613800138001", "v2": "+8613800138002"}
@@ -77,6 +80,25 @@ def test_alert_is_sent_while_notices_back_off(sms_context, vendor, notify, make_
     notify(*(make_event(SignUpCancelled, volunteer_id="v2") for _ in range(20)), by=[SMS])
     send_deliveries(sms_context)
     notify(make_event(DangerReported), by=[SMS])
+    send_deliveries(sms_context)
+    assert templates(vendor) == [ALERT]
+
+
+def test_alert_outlasts_a_proxy_that_is_down(
+    sms_context, vendor, notify, make_event, clock, monkeypatch
+):
+    clear_way_out(monkeypatch)
+    notify(make_event(DangerReported), by=[SMS])
+    with socket.socket() as closed, capture_logs() as lines:
+        closed.bind(("127.0.0.1", 0))
+        monkeypatch.setenv("HTTP_PROXY", f"http://a:hidden@127.0.0.1:{closed.getsockname()[1]}")
+        for _ in range(6):
+            send_deliveries(sms_context)
+            clock.now += timedelta(minutes=10)
+    assert vendor.asked == 0
+    assert "The outgoing proxy does not answer" in str(lines)
+    assert "hidden" not in str(lines)
+    monkeypatch.delenv("HTTP_PROXY")
     send_deliveries(sms_context)
     assert templates(vendor) == [ALERT]
 

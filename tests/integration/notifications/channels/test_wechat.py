@@ -12,6 +12,7 @@ from typing import Any
 import pytest
 from structlog.testing import capture_logs
 
+from deploy.health import probes
 from services.notifications.channels.domain.channels import SMS, Preferences
 from services.notifications.channels.domain.wechat import TOPICS
 from services.notifications.channels.domain.wechat_pushes import PUSH_PATH
@@ -196,6 +197,18 @@ def test_a_duty_change_withdraws_the_waiting_reminders_of_its_shifts(office):
     rows = office.store.database["deliveries_wechat"].find()
     states = {row["details"]["sign_up_id"]: row["state"] for row in rows}
     assert states == {"removed": "cancelled", "changed": "cancelled", "ineligible": "sent"}
+
+
+def test_a_port_other_than_443_gets_a_warning(office, visitor, monkeypatch):
+    [probe] = (probe for probe in probes.PROBES if probe.name == "wechat")
+    site = probes.Installation(lambda _: office.store.database, office.clock.now)
+    monkeypatch.setenv("PUBLIC_URL", "https://hours.test")
+    assert probe.examine(site) is None
+    monkeypatch.setenv("PUBLIC_URL", "https://hours.test:8443")
+    assert "uses port 8443" in probe.examine(site)[1].en
+    office.call("DELETE")
+    assert probe.examine(site) is None
+    assert "本站使用 80 端口" in visitor(office.app, "v1", ROOT).get(PAGE).text
 
 
 def test_administrator_tests_the_settings_and_reads_errors_in_plain_words(office, visitor):
