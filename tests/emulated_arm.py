@@ -28,7 +28,8 @@ _TESTS = ["tests/unit", f"tests/journeys/test_registration_to_hours.py::{_CHECK_
 
 async def _install() -> None:
     await rattler.install(await solve(_PACKAGES, "aarch64"), _PREFIX, show_progress=False)
-    shutil.copy(_PREFIX / "lib/libz.so.1", _SYSTEM / "lib64")  # wheels expect it of any system
+    for name in ("libz.so.1", "libstdc++.so.6", "libgcc_s.so.1"):  # wheels expect them everywhere
+        shutil.copy(_PREFIX / "lib" / name, _SYSTEM / "lib64")
     libraries = shlex.quote(str(_SYSTEM))
     python = shlex.quote(str(_PREFIX / "bin/python3.12"))
     _PYTHON.write_text(

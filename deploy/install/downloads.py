@@ -14,6 +14,8 @@ from deploy.install.errors import InstallError
 from deploy.local import programs
 from shared.outgoing import settings as outgoing
 from shared.outgoing.authorities import trusted_files
+from shared.outgoing.faults import OutgoingFault
+from shared.outgoing.sockets import connect_to_proxy
 
 
 def chosen_mirrors() -> dict[str, str]:
@@ -73,9 +75,24 @@ def environment(settings: Mapping[str, str]) -> Iterator[None]:
             os.environ.update(variables, SSL_CERT_FILE=str(combined))
             yield
     except (ReleaseError, SystemExit) as error:
-        if any(name in str(error) for name in programs.SETTINGS.values()):
-            raise ReleaseError(f"{error} Such settings go into {layout.SETTINGS}") from None
+        if advice := _advice(str(error)):
+            raise ReleaseError(f"{str(error).rstrip('.')}. {advice}") from None
         raise
     finally:
         os.environ.clear()
         os.environ.update(before)
+
+
+def _advice(failure: str) -> str | None:
+    """Name the setting behind a failure, which the installers' own messages do not."""
+    if any(name in failure for name in programs.SETTINGS.values()):
+        return f"Such settings go into {layout.SETTINGS}"
+    if "UnknownIssuer" in failure:
+        return f"Name the certificate's authority as SSL_CERT_FILE in {layout.SETTINGS}"
+    name = "HTTPS_PROXY" if "https://" in failure else "HTTP_PROXY"
+    try:
+        if "://" in failure and (proxy := outgoing.read_proxy(name)):
+            connect_to_proxy(proxy, seconds=5).close()
+    except OutgoingFault as fault:
+        return fault.en
+    return None

@@ -17,9 +17,11 @@ from pathlib import Path
 import pytest
 
 from deploy import bootstrap, layout, mirrors
+from deploy.bundle.release import ReleaseError, latest_programs
 from deploy.install import downloads
 from deploy.install.errors import InstallError
 from deploy.local import host
+from deploy.local.ports import free_port
 from deploy.local.service_environment import ROOT
 
 WHEEL = f"tool-1.0-py3-none-manylinux2014_{platform.machine()}.whl"
@@ -161,3 +163,12 @@ def test_downloads_use_the_installations_proxy_and_add_its_authority(tmp_path, m
     assert "the cloud's authority" in trusted
     assert "BEGIN CERTIFICATE" in trusted
     assert os.environ == {"MONGO_URI": "mongodb://trial.test"}
+
+
+def test_an_upgrade_names_a_proxy_that_is_down(tmp_path, mirror, monkeypatch):
+    monkeypatch.setattr(os, "environ", {"CONDA_CHANNEL_ALIAS": mirror, "HOME": str(tmp_path)})
+    with (
+        pytest.raises(ReleaseError, match=r"proxy does not answer.*HTTP_PROXY"),
+        downloads.environment({"HTTP_PROXY": f"http://127.0.0.1:{free_port()}"}),
+    ):
+        latest_programs(ROOT)
