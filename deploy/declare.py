@@ -7,7 +7,7 @@ permission. It is idempotent, and ``kindhours migrate`` includes it.
 import os
 import ssl
 import time
-from collections.abc import Callable
+from collections.abc import Callable, Iterable
 from typing import TypeVar
 
 import amqp
@@ -30,12 +30,15 @@ def declare(amqp_uri: str, patience: float = TIMEOUT_SECONDS) -> list[str]:
     return _with_connection(amqp_uri, patience, topology.declare)
 
 
-def missing_queues(amqp_uri: str, patience: float = TIMEOUT_SECONDS) -> list[str]:
-    """Return the queues that do not exist yet."""
+def missing_queues(
+    amqp_uri: str, patience: float = TIMEOUT_SECONDS, *, among: Iterable[str] = SUBSCRIPTIONS
+) -> list[str]:
+    """Return the queues that do not exist yet. The broker logs an error for each."""
+    names = list(among)
     return _with_connection(
         amqp_uri,
         patience,
-        lambda bus: [name for name in SUBSCRIPTIONS if not _queue_exists(bus, name)],
+        lambda bus: [name for name in names if not _queue_exists(bus, name)],
     )
 
 

@@ -70,7 +70,7 @@ def refill(
 
 def handlers_needing_replay(database_of: Callable[[str], Db]) -> list[str]:
     """List the handlers that need a replay: new ones, and those whose replica gained a field."""
-    handlers = [handler for handler in REPLAY_HANDLERS if not _has_run(handler, database_of)]
+    handlers = [handler for handler in REPLAY_HANDLERS if not has_run(handler, database_of)]
     for handler, (collection, field) in _ADDED_FIELDS.items():
         replica = database_of(handler.partition(".")[0])[collection]
         if replica.find_one({field: {"$exists": False}}, {"_id": 1}):
@@ -84,7 +84,7 @@ def record_lost_queues(queues: Collection[str], database_of: Callable[[str], Db]
     Call this before recreating them, so that the loss is still known after an interruption.
     """
     for handler in queues:
-        if _has_run(handler, database_of):
+        if has_run(handler, database_of):
             seen = database_of(handler.partition(".")[0])[kernel.BUS_STATUS]
             seen.update_one(_LOST, {"$addToSet": {"handlers": handler}}, upsert=True)
 
@@ -140,7 +140,8 @@ def lagging_handlers(database_of: Callable[[str], Db], at: datetime) -> set[str]
     return lagging
 
 
-def _has_run(handler: str, database_of: Callable[[str], Db]) -> bool:
+def has_run(handler: str, database_of: Callable[[str], Db]) -> bool:
+    """Return whether a worker has reported on the handler's queue."""
     seen = bus_store.load_snapshot(database_of(handler.partition(".")[0]))
     return seen is not None and handler in [queue["handler"] for queue in seen["queues"]]
 

@@ -11,12 +11,18 @@ from pymongo.errors import OperationFailure
 from rich.console import Console
 from rich.progress import Progress
 
-from deploy.admin.refill import handlers_needing_replay, record_lost_queues, refill, restore_lost
+from deploy.admin.refill import (
+    handlers_needing_replay,
+    has_run,
+    record_lost_queues,
+    refill,
+    restore_lost,
+)
 from deploy.declare import declare, missing_queues
 from deploy.local.discovery import get_endpoints
 from deploy.local.mongo import declare_users, logs_slow_operations
 from deploy.local.processes import REFUSED
-from shared.contracts.catalogue import SERVICES
+from shared.contracts.catalogue import SERVICES, SUBSCRIPTIONS
 from shared.messaging.connection import connection_to
 from shared.storage.format import Format, Unfit, migrate, plan
 from shared.storage.indexes import sync_indexes, undeclared
@@ -63,9 +69,11 @@ def command(dry_run: bool) -> None:
                 _migrate_service(service, database_of(service), dry_run, console)
             except (Unfit, OperationFailure) as error:
                 raise Refused(str(error)) from None
-        queues = missing_queues(endpoints.amqp_uri)
-        if not dry_run:
-            record_lost_queues(queues, database_of)
+        if dry_run:
+            queues = missing_queues(endpoints.amqp_uri)
+        else:
+            used = (handler for handler in SUBSCRIPTIONS if has_run(handler, database_of))
+            record_lost_queues(missing_queues(endpoints.amqp_uri, among=used), database_of)
             queues = declare(endpoints.amqp_uri)
         console.print(f"bus: {len(queues)} queues {'to create' if dry_run else 'declared'}")
         _replay_events(database_of, endpoints.amqp_uri, dry_run, console)

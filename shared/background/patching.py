@@ -14,7 +14,8 @@ from functools import wraps
 from typing import ParamSpec, TypeVar
 
 with warnings.catch_warnings():
-    warnings.simplefilter("ignore", DeprecationWarning)  # eventlet is deprecated; nameko needs it
+    warnings.simplefilter("ignore", DeprecationWarning)
+    warnings.filterwarnings("ignore", r"\s*Eventlet is deprecated")  # nameko needs it
     import eventlet
     from eventlet.green import socket as green_socket
 
