@@ -37,10 +37,18 @@ _SYSTEM_COLLECTIONS = {
 _TIMEOUT_SECONDS = 20.0
 _INDEX_BUILDS = 2
 _ADDED_BY_THE_SERVER = ("v", "ns")
+_WAY_BACK = (
+    "Nothing was changed.\n"
+    "To go back to this backup, first back up the present data. Then empty the database and "
+    'restore again (docs/operate/backup.md, "Go back to a backup"):\n'
+    "  on one server: stop Kindhours and move `mongo` out of its data folder\n"
+    "  with Compose:  `docker compose down`, then `docker volume rm PROJECT_mongo`, normally "
+    "kindhours_mongo. Never use `down -v`, which deletes the backups too"
+)
 
 
 class NotEmpty(Exception):
-    """Raised when a restore would overwrite data; the message lists that data."""
+    """Raised when a restore would overwrite data; the message says how to go on."""
 
 
 def require_supported_format(manifest: Manifest) -> None:
@@ -67,7 +75,9 @@ def require_empty(client: Client) -> None:
     if any(client[name][_FORMAT].find_one(_RESTORE_MARKER) for name in DATABASES):
         return  # an earlier restore was interrupted
     if existing := [line for name in DATABASES for line in _describe_user_data(client, name)]:
-        raise NotEmpty(f"this installation is not empty: it has {', '.join(existing)}")
+        more = f" and {len(existing) - 1} more collections" if len(existing) > 2 else ""
+        summary = existing[0] + more if more else " and ".join(existing)
+        raise NotEmpty(f"this installation is not empty: it has {summary}. {_WAY_BACK}")
 
 
 def load(
