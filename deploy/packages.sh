@@ -6,10 +6,12 @@
 set -eu
 uv=$1 python=$2 index=$3
 shift 3
-requirements=$(mktemp)
-trap 'rm -f "$requirements"' EXIT
+requirements=$(mktemp) build_tools=$(mktemp)
+trap 'rm -f "$requirements" "$build_tools"' EXIT
+# Packages without a wheel are built here, with tools that are held to the lock too.
+"$uv" export --frozen --quiet --python "$python" --no-emit-project --all-groups >"$build_tools"
 "$uv" export --frozen --quiet --python "$python" --no-emit-project "$@" >"$requirements"
-set -- "$requirements"
+set -- --build-constraints "$build_tools" "$requirements"
 [ -z "${WHEELS_FOLDER:-}" ] || set -- --target "$WHEELS_FOLDER" \
     --python-version "$WHEELS_PYTHON" --python-platform "$WHEELS_PLATFORM" "$@"
 UV_DEFAULT_INDEX=$index "$uv" pip sync --quiet --require-hashes --python "$python" "$@"
