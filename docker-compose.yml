@@ -1,5 +1,6 @@
 # The whole system in containers. First: sh deploy/docker/make_env.sh > .env
 # Every secret comes from .env; without it compose refuses to start. Nothing runs as root.
+# To try the example instead: docker compose -f deploy/docker/example.yml up --build
 name: kindhours
 
 x-guarded: &guarded
@@ -206,17 +207,16 @@ services:
     scale: "${MONGO_COPIES:-1}"
     user: mongodb
     hostname: mongo
-    ulimits:
-      nofile: 64000  # a file for each collection and index
     depends_on: &when-checked
       check-settings: {condition: service_completed_successfully}
     # Time to write its last checkpoint; Docker would kill it after 10 s.
     stop_grace_period: 60s
-    # mongod requires a key file that only its own user can read.
+    # mongod requires a key file that only its own user can read. healthy.js creates the root user,
+    # because the image's entry point never tries again after an interrupted first start.
     entrypoint:
       - bash
       - -c
-      - 'umask 077 && printf %s "$$MONGO_KEY" > /tmp/key && exec bash /scripts/redacted.sh docker-entrypoint.sh "$$@"'
+      - 'umask 077 && printf %s "$$MONGO_KEY" > /tmp/key && exec bash /scripts/start.sh "$$@"'
       - --
     command: >-
       mongod --replSet kindhours --keyFile /tmp/key --bind_ip_all --quiet --slowOpSampleRate 0
@@ -233,6 +233,7 @@ services:
       - mongo:/data/db
       - mongo-config:/data/configdb
       - ./deploy/mongo/healthy.js:/scripts/healthy.js:ro
+      - ./deploy/mongo/start.sh:/scripts/start.sh:ro
       - ./deploy/mongo/redacted.sh:/scripts/redacted.sh:ro
       - ./deploy/mongo/redact.sed:/scripts/redact.sed:ro
     healthcheck:
@@ -410,18 +411,22 @@ services:
       hours-worker: *prepared
       notifications-worker: *prepared
       registers-worker: *prepared
+    # Docker would pass a stopped container's name on to outside servers, which may answer with any address.
+    dns: [127.0.0.1]
     ports: ["${HTTP_ADDRESS:-127.0.0.1}:${HTTP_PORT:?}:8080"]
     environment:
       LISTEN: "8080"
-      VOLUNTEERS_WEB: "volunteers-web:8000"
-      ACTIVITIES_WEB: "activities-web:8000"
-      HOURS_WEB: "hours-web:8000"
-      NOTIFICATIONS_WEB: "notifications-web:8000"
-      REGISTERS_WEB: "registers-web:8000"
+      # resolve: a restarted container may get another address.
+      VOLUNTEERS_WEB: "volunteers-web:8000 resolve"
+      ACTIVITIES_WEB: "activities-web:8000 resolve"
+      HOURS_WEB: "hours-web:8000 resolve"
+      NOTIFICATIONS_WEB: "notifications-web:8000 resolve"
+      REGISTERS_WEB: "registers-web:8000 resolve"
       ADDRESS_RATE: "${ADDRESS_RATE:-5r/s}"
       ADDRESS_BURST: "${ADDRESS_BURST:-200}"
       TRUSTED_PROXIES: "${TRUSTED_PROXIES:-0.0.0.0/32}"
     volumes:
+      - ./deploy/nginx/container.conf:/etc/nginx/nginx.conf:ro
       - ./deploy/nginx/kindhours.conf.template:/etc/nginx/templates/default.conf.template:ro
     healthcheck:
       <<: *probe

@@ -51,6 +51,8 @@ def write(kind: str, folder: Path, values: Mapping[str, str]) -> None:
     broker_users += [users.service(name, values[f"BUS_{name.upper()}"]) for name in SERVICES]
     files["rabbitmq-users.json"] = json.dumps(users.definitions(broker_users), indent=1)
     files["nginx/kindhours.conf"] = _nginx_config(kind, values)
+    if kind == "kubernetes":
+        files["nginx/nginx.conf"] = nginx.TEMPLATE.with_name("container.conf").read_text()
     placeholders = {"PYTHON": sys.executable, "ROOT": str(ROOT), "FOLDER": str(folder.absolute())}
     base = ROOT / "deploy" / kind
     for file in base.rglob("*.*"):

@@ -1,16 +1,17 @@
 # One image for all web and worker processes; the container's command selects which one runs.
 FROM python:3.11-slim-bookworm AS build
 ARG PIP_INDEX_URL=https://pypi.org/simple
-RUN pip install --no-cache-dir "uv>=0.8,<1"
 WORKDIR /app
-ENV UV_PYTHON_DOWNLOADS=never UV_COMPILE_BYTECODE=1 UV_LINK_MODE=copy
-COPY pyproject.toml uv.lock deploy/packages.sh ./
-RUN uv venv && sh packages.sh uv .venv/bin/python "$PIP_INDEX_URL" \
+ENV UV_PYTHON_DOWNLOADS=never UV_COMPILE_BYTECODE=1 UV_LINK_MODE=copy UV_NO_CACHE=1
+COPY pyproject.toml uv.lock ./
+COPY deploy/bootstrap.py deploy/mirrors.py deploy/packages.sh deploy/
+RUN python -m deploy.bootstrap uv /tools && /tools/bin/uv venv \
+    && sh deploy/packages.sh /tools/bin/uv .venv/bin/python "$(python -m deploy.mirrors)" \
     --no-default-groups --extra sms --extra traces
 
 FROM python:3.11-slim-bookworm
 RUN useradd --system --uid 10001 --no-create-home kindhours \
-    && install -d -o kindhours -m 700 /var/backups/kindhours
+    && install -d -o kindhours -m 700 /var/backups/kindhours /var/lib/kindhours /var/log/kindhours
 WORKDIR /app
 COPY --from=build /app/.venv .venv
 COPY shared shared
@@ -20,9 +21,10 @@ COPY docs/examples docs/examples
 COPY docs/guide docs/guide
 COPY docs/pictures docs/pictures
 COPY .env.example ./
+COPY kindhours ./
 # COPY keeps the modes of the clone, which may have been made with a strict umask.
-RUN chmod -R a+rX shared services deploy docs .env.example \
+RUN chmod -R a+rX shared services deploy docs .env.example && chmod 755 kindhours \
     && python -m compileall -q shared services deploy
-ENV PATH=/app/.venv/bin:$PATH PYTHONUNBUFFERED=1 PYTHONDONTWRITEBYTECODE=1 \
+ENV PATH=/app/.venv/bin:/app:$PATH PYTHONUNBUFFERED=1 PYTHONDONTWRITEBYTECODE=1 \
     MALLOC_ARENA_MAX=2 EVENTLET_NO_GREENDNS=yes PYTHONNODEBUGRANGES=1
 USER kindhours

@@ -22,7 +22,9 @@ spec:
           volumeMounts:
             - {name: tmp, mountPath: /tmp}
             - {name: nginx, mountPath: /etc/nginx/conf.d, readOnly: true}
+            - {name: main, mountPath: /etc/nginx/nginx.conf, subPath: nginx.conf, readOnly: true}
       volumes:
+        - {name: main, configMap: {name: nginx-main}}
         - {name: tmp, emptyDir: {}}
         - {name: nginx, configMap: {name: nginx}}
 ---
