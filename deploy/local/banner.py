@@ -50,7 +50,12 @@ def qr_code_lines(text: str) -> list[str]:
 
 
 def print_banner(
-    console: Console, url: str, sign_ins: Sequence[SignIn], try_first: Mapping[str, str] | None
+    console: Console,
+    url: str,
+    sign_ins: Sequence[SignIn],
+    try_first: Mapping[str, str] | None,
+    *,
+    remove_command: str = "",
 ) -> None:
     """Print the URL, the accounts and a suggestion for each role.
 
@@ -83,8 +88,9 @@ def print_banner(
     )
     if try_first is not None:
         program = "./kindhours" if (ROOT / "kindhours").exists() else "kindhours"
+        command = remove_command or f"{program} example remove"
         console.print(
-            f"All people and hours are made up. To delete them: `{program} example remove`"
+            f"All people and hours are made up. To delete them: `{command}`", soft_wrap=True
         )
     if try_first:
         console.print("What to try first:")

@@ -172,11 +172,7 @@ class Stack:
             self._lock = None
 
     def _start(self, lock: int) -> None:
-        self.run = run_file.read(self.folder)
-        self.run.choose_ports(
-            preferred_port=self._preferred_port, required_port=self._required_port
-        )
-        self._require_public_ports()
+        self._choose_ports()
         secrets = keys.load_or_generate(self.folder)
         self.on_status("starting MongoDB and RabbitMQ")
         webs, workers = (
@@ -209,11 +205,21 @@ class Stack:
             self._running.supervise(
                 self._worker(service, workers, environments.for_service(service))
             )
+        self._start_proxies()
+        self._wait_for_services()
+
+    def _choose_ports(self) -> None:
+        self.run = run_file.read(self.folder)
+        self.run.choose_ports(
+            preferred_port=self._preferred_port, required_port=self._required_port
+        )
+        self._require_public_ports()
+
+    def _start_proxies(self) -> None:
         proxy = self._running.supervise(self._nginx())
         nginx.wait_for_port(proxy, self.folder / "nginx", self.run.ports["nginx"])
         if self.network.https:
             self._start_caddy(self.network.https)
-        self._wait_for_services()
 
     def _require_public_ports(self) -> None:
         if self.network.address != LOOPBACK:

@@ -1,0 +1,101 @@
+"""Run the services and the example beside the servers of ``deploy/docker/example.yml``."""
+
+import os
+import signal
+import sys
+from typing import Any
+
+import click
+from pymongo import MongoClient
+from pymongo.errors import PyMongoError
+from rich.console import Console
+
+from deploy.county.client import RequestFailed
+from deploy.county.waiting import WaitTimeout
+from deploy.declare import delete_queues
+from deploy.example import manifest_file
+from deploy.example.lifecycle import ExampleLifecycle
+from deploy.local import network
+from deploy.local.banner import print_banner
+from deploy.local.discovery import STATE
+from deploy.local.first_people import ensure_initial_accounts
+from deploy.local.processes import StartFailed
+from deploy.local.progress import throttle
+from deploy.local.run_file import RunFile
+from deploy.local.stack import Stack
+from shared.contracts.catalogue import SERVICES
+
+PORTS = {"nginx": 8080} | {f"{name}.web": 8001 + index for index, name in enumerate(SERVICES)}
+_COMPOSE = "docker compose -f deploy/docker/example.yml"
+_MONGO = "127.0.0.1:27017"
+# Databases are dropped here, so no setting chooses the server, and only this replica set will do.
+_REPLICA_SET = "kindhours-example"
+_MONGO_URI = f"mongodb://{_MONGO}/?replicaSet={_REPLICA_SET}"
+_AMQP_URI = "amqp://guest:guest@127.0.0.1:5672//"
+_LOG_SECONDS = 4
+
+
+class _ContainerStack(Stack):
+    """A stack whose nginx runs in another container, and so expects fixed ports."""
+
+    def _choose_ports(self) -> None:
+        self.run = RunFile(dict(PORTS), f"http://{network.LOOPBACK}:{PORTS['nginx']}")
+
+    def _start_proxies(self) -> None:
+        """Leave nginx to Compose."""
+
+
+def _initiate_replica_set() -> None:
+    with MongoClient[Any](_MONGO, directConnection=True, timeoutMS=120_000) as client:
+        if not client.local.system.replset.find_one():
+            members = [{"_id": 0, "host": _MONGO}]
+            client.admin.command("replSetInitiate", {"_id": _REPLICA_SET, "members": members})
+
+
+def _discard_unfinished_example() -> None:
+    with MongoClient[Any](_MONGO_URI) as client:
+        for service in SERVICES:
+            client.drop_database(f"kindhours_{service}")
+    delete_queues(_AMQP_URI)
+
+
+def _serve(console: Console) -> None:
+    manifest = manifest_file.read(STATE)
+    is_new = not (manifest and manifest.made)
+    example = ExampleLifecycle(STATE, wanted=is_new)
+    console.print("Wait for the address and accounts. The first start takes a few minutes.")
+    _initiate_replica_set()
+    if is_new:
+        _discard_unfinished_example()
+    with _ContainerStack(
+        STATE,
+        mongo_uri=_MONGO_URI,
+        amqp_uri=_AMQP_URI,
+        network=network.read(os.environ),
+        on_status=console.print,
+        prepare=example.prepare,
+    ) as stack:
+        accounts = ensure_initial_accounts(stack)
+        example.complete(stack, accounts, throttle(console.print, _LOG_SECONDS))
+        remove = f"{_COMPOSE} down -v"
+        print_banner(
+            console, stack.public_url, accounts, example.try_first(), remove_command=remove
+        )
+        while True:
+            signal.pause()
+
+
+def main() -> None:
+    signal.signal(signal.SIGTERM, signal.default_int_handler)
+    try:
+        _serve(Console(highlight=False))
+    except KeyboardInterrupt:
+        return
+    except click.ClickException as error:
+        sys.exit(error.message)
+    except (StartFailed, RequestFailed, WaitTimeout, PyMongoError, OSError) as error:
+        sys.exit(f"The example did not start: {error}\nRun it again, or read `{_COMPOSE} logs`.")
+
+
+if __name__ == "__main__":
+    main()
