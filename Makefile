@@ -75,8 +75,8 @@ arm-test: setup ## run the unit tests and one check-out on an emulated Arm proce
 workers-test: setup ## run the worker and fault tests on another Python; make workers-test ON=python3.14
 	@sh tests/workers_on.sh "$(ON)" $(ARGS)
 
-compose-test: ## build the containers, start them with HTTPS, use and remove them (needs Docker)
-	@sh deploy/docker/smoke_test.sh
+compose-test: setup ## build, use and remove the containers, on this machine's Docker or, as root, a private one
+	@$(PYTHON) -m tests.containers $(ARGS)
 
 lint: setup docs ## check style, types, import rules and the manual
 	@$(PYTHON) -m ruff check .
