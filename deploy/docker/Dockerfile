@@ -1,12 +1,18 @@
 # One image for all web and worker processes; the container's command selects which one runs.
+FROM python:3.11-slim-bookworm AS tools
+ARG PIP_INDEX_URL
+WORKDIR /app
+COPY uv.lock ./
+COPY deploy deploy
+RUN python -m deploy.bootstrap uv /tools
+
 FROM python:3.11-slim-bookworm AS build
-ARG PIP_INDEX_URL=https://pypi.org/simple
+ARG PIP_INDEX_URL
 WORKDIR /app
 ENV UV_PYTHON_DOWNLOADS=never UV_COMPILE_BYTECODE=1 UV_LINK_MODE=copy UV_NO_CACHE=1
-COPY pyproject.toml uv.lock ./
-COPY deploy/bootstrap.py deploy/mirrors.py deploy/packages.sh deploy/
-RUN python -m deploy.bootstrap uv /tools && /tools/bin/uv venv \
-    && sh deploy/packages.sh /tools/bin/uv .venv/bin/python "$(python -m deploy.mirrors)" \
+COPY --from=tools /tools/bin/uv /usr/local/bin/
+COPY pyproject.toml uv.lock deploy/packages.sh ./
+RUN uv venv && sh packages.sh uv .venv/bin/python "${PIP_INDEX_URL:-https://pypi.org/simple}" \
     --no-default-groups --extra sms --extra traces
 
 FROM python:3.11-slim-bookworm
