@@ -28,7 +28,6 @@ def main() -> None:
 
 def check(names: list[str], description: str) -> None:
     used = description.format(run("docker", "version", "--format", "{{.Server.Version}}"))
-    used += f" (Compose {run('docker', 'compose', 'version', '--short')})"
     report(f"using {used}")
     for name in names:
         SCENARIOS[name]()

@@ -23,7 +23,8 @@ ISOLATED = "--isolated"
 _BRIDGE = "172.17.0.1"
 _CONTAINERD = "/run/containerd/containerd.sock"
 _SOCKET = "unix:///run/kindhours-engine.sock"
-_PLUGINS = {"docker-compose": "5.5", "docker-buildx": "0.34"}
+# Compose 5 needs buildx for BuildKit, and refuses conda-forge's, which reports no version.
+_PLUGINS = {"docker-compose": "2.33", "docker-buildx": "0.34"}
 _PACKAGES = (
     *("docker.io", "containerd", "runc", "tini", "libdevmapper1.02.1", "libseccomp2"),
     *("iptables", "libip4tc2", "libip6tc2", "libxtables12", "libmnl0", "libnfnetlink0"),
