@@ -449,7 +449,8 @@ services:
       TRUSTED_PROXIES: "${TRUSTED_PROXIES:-0.0.0.0/32}"
       HTTPS_PROXY:
       NO_PROXY: "nginx,${NO_PROXY:-}"
-    volumes: ["caddy:/data"]
+      SSL_CERT_FILE:
+    volumes: ["caddy:/data", "${CERTIFICATES:-certificates}:/certificates:ro"]
     healthcheck:
       <<: *probe
       test: [CMD, nc, -z, 127.0.0.1, "443"]

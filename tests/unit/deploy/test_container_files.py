@@ -10,7 +10,7 @@ import yaml
 
 from deploy.example.container import PORTS
 from deploy.local import nginx
-from deploy.local.service_environment import ENV_EXAMPLE, ROOT
+from deploy.local.service_environment import ENV_EXAMPLE, LOW_MEMORY_ENV, ROOT
 from shared.contracts.catalogue import SERVICES
 from tests.containers.images import TAGS
 
@@ -48,7 +48,10 @@ def test_mongo_takes_as_many_files_as_the_engine_allows(office):
 
 def test_a_worker_prints_no_notice_from_eventlet():
     command = [sys.executable, "-c", "import shared.background.patching"]
-    assert subprocess.check_output(command, cwd=ROOT, env={}, stderr=subprocess.STDOUT) == b""
+    assert (
+        subprocess.check_output(command, cwd=ROOT, env=LOW_MEMORY_ENV, stderr=subprocess.STDOUT)
+        == b""
+    )
 
 
 def test_the_example_publishes_one_port_on_loopback(example):
