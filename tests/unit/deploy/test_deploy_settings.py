@@ -87,3 +87,15 @@ def test_nginx_listens_on_the_configured_address_except_on_kubernetes(
 def test_invalid_listen_address_is_refused(deploy, tmp_path):
     assert "HTTP_ADDRESS must be" in deploy("systemd", {"HTTP_ADDRESS": "127.0.0.1:80"}).output
     assert not (tmp_path / "operator").exists()
+
+
+def test_systemd_units_keep_the_proxy_and_the_bucket(deploy, tmp_path):
+    proxy = {"HTTPS_PROXY": "http://a:b%23c@proxy.test:3128", "NO_PROXY": "gov.test"}
+    names = ("REGION", "BUCKET", "ACCESS_KEY", "SECRET_KEY")
+    bucket = {f"BACKUP_S3_{name}": "abc" for name in names}
+    bucket["BACKUP_S3_ENDPOINT"] = "https://s3.test"
+    assert deploy("systemd", proxy | bucket).exit_code == 0
+    assert (proxy | bucket).items() <= read_settings(tmp_path / "operator").items()
+    service = read_settings(tmp_path / "notifications")
+    assert proxy.items() <= service.items()
+    assert "BACKUP_S3_SECRET_KEY" not in service
