@@ -11,8 +11,8 @@ import tomllib
 from collections.abc import Iterator
 from pathlib import Path
 
-from deploy.install import settings_file
-from deploy.install.errors import InstallError
+from deploy import layout
+from deploy.setting_lines import parse_line
 
 PYPI = "https://pypi.org/simple"
 CONDA_FORGE = "https://conda.anaconda.org/conda-forge"
@@ -62,12 +62,7 @@ def without_password(text: str) -> str:
 
 def _installed_settings() -> dict[str, str]:
     """Return the settings of this machine's installation, which only root may read."""
-    try:
-        return settings_file.parse(settings_file.read_text())
-    except OSError:
-        return {}
-    except InstallError as error:
-        sys.exit(str(error))
+    return dict(filter(None, map(parse_line, _read(layout.SETTINGS).splitlines())))
 
 
 def _python_indexes() -> Iterator[str | None]:

@@ -22,6 +22,8 @@ _PREFIX = ROOT / "var/arm"
 _PYTHON = _PREFIX / "bin/emulated-python"
 _SYSTEM = _PREFIX / "aarch64-conda-linux-gnu/sysroot"
 _PACKAGES = ["python 3.12.*", "sysroot_linux-aarch64 2.28.*", "libstdcxx"]
+# Emulation is ten times slower. Hypothesis's "ci" profile has no deadlines.
+_OPTIONS = ["--timeout=3000", "--hypothesis-profile=ci"]
 _CHECK_OUT = "test_a_check_out_produces_hours_a_roster_row_and_a_message"
 _TESTS = ["tests/unit", f"tests/journeys/test_registration_to_hours.py::{_CHECK_OUT}"]
 
@@ -45,4 +47,4 @@ async def _install() -> None:
 
 if __name__ == "__main__":
     asyncio.run(_install())
-    os.execv(_PYTHON, [_PYTHON, "-m", "pytest", "--timeout=3000", *(sys.argv[1:] or _TESTS)])  # noqa: S606
+    os.execv(_PYTHON, [_PYTHON, "-m", "pytest", *_OPTIONS, *(sys.argv[1:] or _TESTS)])  # noqa: S606

@@ -91,7 +91,7 @@ def _advice(failure: str) -> str | None:
         return f"Name the certificate's authority as SSL_CERT_FILE in {layout.SETTINGS}"
     name = "HTTPS_PROXY" if "https://" in failure else "HTTP_PROXY"
     try:
-        if "://" in failure and (proxy := outgoing.read_proxy(name)):
+        if "://" in failure and (proxy := outgoing.read_proxy(name, os.environ)):
             connect_to_proxy(proxy, seconds=5).close()
     except OutgoingFault as fault:
         return fault.en

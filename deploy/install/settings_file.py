@@ -1,12 +1,11 @@
 """Read and change the installation's settings: ``NAME=value`` lines, with nothing expanded."""
 
-import re
 from collections.abc import Mapping
 
 from deploy import layout
 from deploy.install.errors import InstallError
+from deploy.setting_lines import parse_line
 
-_SETTING = re.compile(r"\s*(?:export\s+)?([A-Za-z_][A-Za-z0-9_]*)\s*=(.*)")
 _HEADER = f"""\
 # Kindhours settings, one NAME=value to a line. {layout.CURRENT}/.env.example lists them.
 # After a change: systemctl restart kindhours
@@ -25,12 +24,10 @@ def read_text() -> str:
 
 def parse(text: str) -> dict[str, str]:
     """Return the settings. Raises InstallError, without quoting a line: it may hold a secret."""
-    values = {}
+    values: dict[str, str] = {}
     for number, line in enumerate(text.splitlines(), 1):
-        if match := _SETTING.fullmatch(line):
-            value = match[2].strip()
-            is_quoted = len(value) > 1 and value[0] == value[-1] and value[0] in "'\""
-            values[match[1]] = value[1:-1] if is_quoted else value
+        if setting := parse_line(line):
+            values.update([setting])
         elif line.strip() and not line.lstrip().startswith("#"):
             raise InstallError(f"line {number} of {layout.SETTINGS} is not NAME=value")
     return values
@@ -43,7 +40,7 @@ def changed(text: str, changes: Mapping[str, str]) -> str:
     kept = [
         line
         for line in text.splitlines()
-        if not ((match := _SETTING.fullmatch(line)) and match[1] in differing)
+        if not ((setting := parse_line(line)) and setting[0] in differing)
     ]
     added = [f"{name}={value}" for name, value in differing.items() if value]
     return "".join(f"{line}\n" for line in (*kept, *added))
