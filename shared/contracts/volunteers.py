@@ -400,6 +400,7 @@ class SiteChanged(Contract):
     welcome_en = fields.String(required=True)
     contact = fields.String(required=True)
     filing = fields.String(required=True, metadata={"description": "ICP filing number (备案号)."})
+    police_filing = fields.String(metadata={"description": "Police filing number (公安备案号)."})
     logo = fields.String(
         required=True, allow_none=True, metadata={"description": "PNG, base64, a few kilobytes"}
     )

@@ -13,7 +13,10 @@ from shared.replicas.volunteers import Replica
 from shared.storage.mongo import Db
 
 COLLECTION = ID = "site"
-TEXT_FIELDS = ("name", "name_en", "colour", "welcome", "welcome_en", "contact", "filing")
+TEXT_FIELDS = (
+    *("name", "name_en", "colour", "welcome", "welcome_en", "contact"),
+    *("filing", "police_filing"),
+)
 """The text fields of the ``site_changed`` event."""
 PUBLISHED_FIELDS = (*TEXT_FIELDS, "logo", "logo_version", "hidden_areas")
 
@@ -31,6 +34,13 @@ class Site:
     filing: str = ""  # the website's ICP registration number
     logo: str = ""
     hidden_areas: tuple[str, ...] = ()  # keys of shared.pages.menu.OPTIONAL_AREAS
+    police_filing: str = ""  # 公安备案号
+
+    @property
+    def police_filing_url(self) -> str:
+        """The filing's entry in the register of the Ministry of Public Security."""
+        code = "".join(filter(str.isdigit, self.police_filing))
+        return f"https://beian.mps.gov.cn/#/query/webSearch?code={code}"
 
 
 def create_replica(database: Db) -> Replica:

@@ -130,6 +130,7 @@ EXAMPLES: dict[str, dict[str, Any]] = {
         "welcome_en": "",
         "contact": "0755-12338",
         "filing": "粤ICP备00000000号",
+        "police_filing": "粤公网安备44000000000000号",
         "logo": None,
         "logo_version": "",
         "hidden_areas": ["rewards"],

@@ -25,6 +25,7 @@ from services.volunteers.registration.operations.staff import StaffDetails, buil
 from services.volunteers.site.domain import (
     AlreadySetUp,
     SetupLinkInvalid,
+    parse_police_filing,
 )
 from services.volunteers.store import Store
 from shared.ids import command_id, id_from, new_id
@@ -238,10 +239,12 @@ def change_site(
     """Save the site settings idempotently.
 
     ``logo`` is the uploaded file. If it is empty, the current logo is kept unless ``without_logo``
-    is set. Raises OutOfScope, PhotoTooLarge, NotAPhoto.
+    is set. Raises OutOfScope, PhotoTooLarge, NotAPhoto, PoliceFilingUnreadable.
     """
     actor.must_reach("administrator", context.store.organisations.root()["path"])
     changes = dict(fields)
+    if number := changes.get("police_filing"):
+        changes["police_filing"] = parse_police_filing(number)
     if logo:
         picture = resize_logo(logo)
         version = hashlib.sha256(picture).hexdigest()[:12]

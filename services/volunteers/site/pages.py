@@ -116,6 +116,7 @@ class SitePage(Input):
     contact = Text(load_default="", min=0, max=100)
     privacy = Prose(load_default="", min=0, max=5000)
     filing = Text(load_default="", min=0, max=60)  # the ICP registration number (备案号)
+    police_filing = Text(load_default="", min=0, max=60)
     sms_code_limit = WholeNumber(min=1, max=100_000)
     hidden_areas = fields.List(fields.String(validate=validate.OneOf(OPTIONAL_AREAS)))
 

@@ -133,3 +133,20 @@ def test_the_index_lists_only_settings_that_the_user_may_open(service: Volunteer
     assert "/office/rules" in links("organiser")
     assert "/office/grants" in links("coordinator") - links("organiser")
     assert "/office/settings" in links("root") - links("administrator")  # of one county only
+
+
+def test_the_footer_links_a_complete_police_filing_number(service: VolunteersService) -> None:
+    form = settings_form(service)
+    form["name"] = "东一县妇女联合会"
+    for wrong in (
+        "浙ICP备00000001号",
+        "浙公网安备3301060200000号",
+        "浙公网安备33010602000000号<b>",
+    ):
+        form["police_filing"] = wrong
+        assert "14位数字" in form.submit(status=422).text
+    form["police_filing"] = "浙公网安备 ３3010602000000"
+    form.submit(status=303)
+    link = browser_as(service, None).get("/sign-in").html.select("footer p a")[-1]
+    assert link.text == "浙公网安备33010602000000号"
+    assert link["href"] == "https://beian.mps.gov.cn/#/query/webSearch?code=33010602000000"
