@@ -28,6 +28,9 @@ x-when-ready: &when-ready
 
 x-web: &web
   <<: *image
+  volumes:
+    - "${CERTIFICATES:-certificates}:/certificates:ro"
+    - "${REQUEST_LOG_FOLDER:-request-logs}:/var/log/kindhours"
   depends_on: *when-ready
   healthcheck:
     <<: *probe
@@ -51,6 +54,11 @@ x-common: &common
   TIMEZONE:
   RELAY_IDLE_SECONDS:
   BATCH_EVENTS:
+  SECURITY_BASELINE:
+  STAFF_IDLE_MINUTES:
+  ADMIN_NETWORKS:
+  LOG_RETENTION_DAYS:
+  REQUEST_LOG_FOLDER: /var/log/kindhours
   WEB_WORKERS:
   WEB_THREADS:
   OTEL_EXPORTER_OTLP_ENDPOINT:
@@ -315,8 +323,10 @@ services:
     volumes: &with-backups
       - "${CERTIFICATES:-certificates}:/certificates:ro"
       - "${BACKUP_FOLDER:-backups}:/var/backups/kindhours"
+      - "${REQUEST_LOG_FOLDER:-request-logs}:/var/log/kindhours"
     environment: &operator
       BACKUP_FOLDER: /var/backups/kindhours
+      REQUEST_LOG_FOLDER: /var/log/kindhours
       MONGO_URI: "mongodb://root:${MONGO_ROOT:?}@${MONGO_AT:-mongo:27017/?replicaSet=kindhours&authSource=admin}"
       AMQP_URI: "${BUS_SCHEME:-amqp}://operator:${BUS_OPERATOR:?}@${BUS_AT:-rabbitmq:5672//}"
       PUBLIC_URL: "${PUBLIC_URL:?make .env first}"
@@ -462,3 +472,4 @@ volumes:
   mongo:
   mongo-config:
   rabbitmq:
+  request-logs:

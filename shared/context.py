@@ -12,6 +12,8 @@ from shared.time.clock import Clock, create_clock
 request_id: ContextVar[str] = ContextVar("request_id", default="")
 # The current command's id: 24 hex digits derived from its Idempotency-Key, or empty without one.
 command_key: ContextVar[str] = ContextVar("command_key", default="")
+# For the request log: the accounts that a request without a valid token was for.
+named_accounts: ContextVar[tuple[str, ...]] = ContextVar("named_accounts", default=())
 
 Store = TypeVar("Store")
 OwnSettings = TypeVar("OwnSettings")

@@ -7,6 +7,8 @@ from dataclasses import dataclass
 
 from environs import Env, ValidationError
 
+from shared.security.baseline import Baseline, read_baseline
+
 KEY_BYTES = 32
 Keys = Mapping[int, bytes]
 """Secret keys by version. New records use the highest version."""
@@ -33,6 +35,7 @@ class Settings:
     guard_clock_file: bool = False
     example_texts: str | None = None
     example_language: str | None = None
+    baseline: Baseline | None = None
 
 
 def environment() -> Env:
@@ -79,6 +82,7 @@ def read(service: str) -> Settings:
         example_texts=env.str("KINDHOURS_EXAMPLE_TEXTS", None),
         example_language=env.str("KINDHOURS_EXAMPLE_STORED_IN", None),
         guard_clock_file=env.bool("KINDHOURS_GUARD_CLOCK_FILE", False),
+        baseline=read_baseline(env),
     )
     env.seal()
     return settings

@@ -15,6 +15,7 @@ from deploy.local.banner import SignIn
 from deploy.local.first_people import ensure_initial_accounts
 from deploy.local.nginx import RELAXED_RATE_LIMITS
 from deploy.local.stack import Stack
+from shared.security import baseline
 
 # Tokens must outlast the season, because volunteers sign in only once.
 _SETTINGS = {
@@ -56,7 +57,7 @@ def open_demo_stack(
         folder = Path(name)
         clock = RehearsalClock(folder / "clock.json", begins)
         environment = {**_SETTINGS, "KINDHOURS_CLOCK_FILE": str(clock.path), **(settings or {})}
-        with Stack(folder, environment=environment, on_status=on_status) as stack:
+        with Stack(folder, environment=baseline.OFF | environment, on_status=on_status) as stack:
             people = ensure_initial_accounts(stack)
             county = DemoCounty(stack, people, clock, volunteers, console, patience)
             with county.phases, closing(county):

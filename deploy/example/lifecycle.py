@@ -13,6 +13,7 @@ from deploy.example.language import CATALOGUE, STORED_IN, Language, choose_langu
 from deploy.example.manifest_file import ExampleManifest
 from deploy.local.banner import SignIn
 from deploy.local.stack import Stack
+from shared.security import baseline
 
 if TYPE_CHECKING:
     from deploy.example.builder import ExampleBuilder
@@ -68,6 +69,7 @@ class ExampleLifecycle:
         return {
             "KINDHOURS_CLOCK_FILE": str(clock_file),
             **guarded,
+            **baseline.OFF,
             **self._settings(STORED_IN),
         }
 
@@ -101,6 +103,8 @@ class ExampleLifecycle:
         stack.on_status("creating example data: a small county and its history")
         manifest_file.write(self._folder, self._builder.build(stack, accounts, on_progress))
         tour.enable(stack, accounts)
+        if postponed := {name: os.environ[name] for name in baseline.OFF if os.environ.get(name)}:
+            stack.change_settings(postponed)
 
     def try_first(self) -> Mapping[str, str] | None:
         """Return suggestions by role until the example's current shift ends; None if no example."""

@@ -16,7 +16,7 @@ from cryptography import x509
 
 from deploy.backup import check as backup_check
 from deploy.backup.restored_senders import HELD
-from deploy.health import support, way_out
+from deploy.health import request_logs, support, way_out
 from deploy.health.alerter import Alerter
 from deploy.health.broker import BrokerProbe
 from deploy.local.discovery import STATE
@@ -199,6 +199,7 @@ PROBES = [
     Probe("broker", Bilingual("消息队列", "Message broker"), _broker),
     Probe("deliveries", Bilingual("短信和邮件", "SMS and email"), _deliveries, needs_database=True),
     Probe("disk", Bilingual("磁盘空间", "Disk space"), _disk),
+    Probe("logs", request_logs.TITLE, lambda site: request_logs.examine(site.folder)),
     Probe(
         "backup",
         backup_check.TITLE,

@@ -109,6 +109,17 @@ class Stack:
         """Stop the services' workers for a block. Their events wait in the queues."""
         return self._running.suspended([f"{service}.worker" for service in services])
 
+    def change_settings(self, settings: Mapping[str, str]) -> None:
+        """Restart the services with these settings, and wait until they respond."""
+        self._extra_env |= settings
+        names = [f"{service}.{part}" for service in SERVICES for part in ("web", "worker")]
+        with self._running.suspended(names):
+            for process in map(self.process, names):
+                process.environment = {**process.environment, **settings}
+        for name in names:
+            self._running.wait_for_start(name)
+        self._wait_for_services()
+
     def run_module(self, service: str, module: str, **environment: str) -> str:
         """Run ``python -m module`` with the service's environment and return its output.
 
@@ -250,6 +261,8 @@ class Stack:
         command += ["-c", ROOT / "deploy/gunicorn.conf.py", f"services.{service}.wsgi:app"]
         environment["BIND"] = f"127.0.0.1:{self.run.ports[name]}"
         environment = web_concurrency(service) | environment
+        if not environment.get("REQUEST_LOG_FOLDER"):
+            environment["REQUEST_LOG_FOLDER"] = str(self.folder.absolute() / "logs" / "requests")
         # This folder is emptied at each start, which cleans up after a killed gunicorn.
         environment["TMPDIR"] = str(self.folder / "tmp")
         return Fork(name, command, self._log(name), environment, ROOT, template=template)

@@ -78,6 +78,10 @@ class Supervisor:
     def names(self) -> list[str]:
         return list(self._entries)
 
+    def wait_for_start(self, name: str) -> None:
+        """Wait until a process that was suspended has been started again."""
+        self._entries[name].first_start.wait()
+
     def restarts(self, name: str) -> int:
         return max(0, self._entries[name].starts - 1)
 
@@ -94,6 +98,7 @@ class Supervisor:
         finally:
             for entry in entries:
                 entry.process.end()
+                entry.first_start.clear()
                 entry.starts, entry.is_suspended = 0, False
             self._wake_up.set()
 

@@ -6,6 +6,7 @@ volunteer, and replicate credits, course passes, powers and the email and SMS se
 
 from functools import partial
 
+from services.volunteers.accounts.operations.staff_sessions import replicate_powers
 from services.volunteers.api_keys.operations import log_key_uses
 from services.volunteers.claims.operations.pairs import open_checks
 from services.volunteers.context import Context
@@ -61,6 +62,6 @@ def handlers(context: Context, amqp_uri: str = "") -> dict[str, Handler]:
             ]
         ),
         "volunteers.keep_usage": usage_handler(context.store.database),
-        "volunteers.keep_powers": Handler(lambda batch: context.store.powers.keep(batch.events)),
+        "volunteers.keep_powers": Handler(lambda batch: replicate_powers(batch.events, context)),
         "volunteers.keep_sending": replication_handler(context.store.channels.keep),
     }

@@ -5,6 +5,7 @@ from dataclasses import dataclass, field
 
 from environs import Env, validate
 
+from shared.security.baseline import Baseline, read_baseline
 from shared.settings import Keys, environment, read_keys
 
 WECHAT_AUTHORIZE_ADDRESS = "https://open.weixin.qq.com/connect/oauth2/authorize"
@@ -47,6 +48,7 @@ class VolunteerSettings:
     """
     timezone: str = "Asia/Shanghai"
     """The time zone used to calculate ages."""
+    baseline: Baseline | None = None
 
 
 def read() -> VolunteerSettings:
@@ -78,6 +80,7 @@ def read() -> VolunteerSettings:
         accesses_days=env.int("ACCESSES_DAYS", 1095, validate=validate.Range(min=1)),
         past_states_days=env.int("PAST_STATES_DAYS", 35, validate=validate.Range(min=1)),
         timezone=env.str("TIMEZONE", "Asia/Shanghai"),
+        baseline=read_baseline(env),
     )
     env.seal()
     return settings

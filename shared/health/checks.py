@@ -12,7 +12,17 @@ WATCH, CONTACT = "watch", "contact"
 """The checks that ``kindhours watch`` runs, and that it can reach the administrators."""
 RESTORE = "restore"
 """The check that fails while a restored copy sends nothing."""
-_SERVER_MATTERS = (WATCH, CONTACT, "backup", "certificate", "data", "disk", "holidays", "servers")
+_SERVER_MATTERS = (
+    WATCH,
+    CONTACT,
+    "backup",
+    "certificate",
+    "data",
+    "disk",
+    "holidays",
+    "logs",
+    "servers",
+)
 
 Status = Literal["failing", "unknown", "warning", "ok"]
 BADGES: dict[Status, tuple[Bilingual, str]] = {

@@ -8,6 +8,7 @@ from urllib.parse import quote
 
 from flask import Response, current_app, g, make_response, redirect, request
 
+from shared.context import named_accounts
 from shared.pages import cookies
 from shared.pages.rendering import show
 from shared.pages.words import t
@@ -59,6 +60,7 @@ def serve_link() -> Response | None:
     download = downloads.find(kernel.database, token)
     if download is None or download.expires_at <= kernel.clock().timestamp():
         raise DownloadExpired(minutes=downloads.LINK_MINUTES)
+    named_accounts.set((download.owner,))
     owner = Identity(
         download.owner, "", session_id=download.session_id, since=download.token_issued_at
     )

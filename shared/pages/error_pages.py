@@ -19,6 +19,7 @@ from shared.security.auth import (
     NotVouched,
     PasswordSignInNeeded,
     RoleMissing,
+    SecondFactorNeeded,
 )
 from shared.security.tokens import NotSignedIn
 from shared.storage.faults import is_data_error
@@ -53,6 +54,8 @@ def on_refusal(error: Refusal) -> Any:
     """Render a refusal that no form has handled."""
     if isinstance(error, PasswordSignInNeeded) and _is_page_view():
         return redirect(f"/sign-in?next={quote_local_url(request.full_path)}", 303)
+    if isinstance(error, SecondFactorNeeded) and _is_page_view():
+        return redirect(f"/me/second-factor?next={quote_local_url(request.full_path)}", 303)
     if error.can_decide_alone and request.accept_mimetypes.best != "application/json":
         return _ask_for_alone_reason(error)
     return _render_error(error, status_of(error), explain(error), retry_after(error))

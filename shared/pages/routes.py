@@ -22,6 +22,7 @@ from shared.web import problems
 from shared.web.access import authenticate_token, set_alone_reason
 from shared.web.middleware import MAX_UPLOAD_BODY_BYTES
 from shared.web.origin import is_own
+from shared.web.staff_limits import is_unrecorded_action
 
 _POLICY = (
     "default-src 'none'; script-src 'self'; style-src 'self'; img-src 'self' data: blob:; "
@@ -99,12 +100,16 @@ def _authenticate() -> Response | None:
     g.language_chosen = cookies.get_preference(cookies.LANGUAGE)
     g.identity, token = None, cookies.get(cookies.SESSION)
     if token:
+        kernel = current_app.extensions["kindhours"]
         try:
-            g.identity = authenticate_token(
-                token, current_app.extensions["kindhours"], request.environ
-            )
+            g.identity = authenticate_token(token, kernel, request.environ)
         except NotSignedIn:
             return _redirect_to_renewal()
+        is_due = g.identity.active_at and is_unrecorded_action(
+            g.identity, request.full_path, kernel.settings.baseline, kernel.clock()
+        )
+        if is_due and (renewal := _redirect_to_renewal()):
+            return renewal
     if g.identity and not g.language_chosen:
         g.language_chosen = g.identity.language
     return None

@@ -1,6 +1,6 @@
 """Roles, the caller's identity and permission checks."""
 
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from typing import Literal
 
 from shared.refusal import Forbidden
@@ -16,6 +16,11 @@ password  a secret that nobody but the owner could have set; only this proof ope
 phone     an SMS code, WeChat, or a password that was set with a code sent by SMS or email
 staff     one member of staff handed the account over, and no second person has confirmed that
 """
+
+Rank = Literal["volunteer", "staff", "administrator"]
+"""The class of a session under the security baseline, whether or not its powers are open."""
+Restriction = Literal["second_factor", "network"]
+"""The reason for which the security baseline closes a session's powers."""
 
 ROLE_NAMES_ZH = {
     "volunteer": "志愿者",
@@ -84,6 +89,23 @@ class ConfirmationNeeded(Forbidden):
     )
 
 
+class SecondFactorNeeded(Forbidden):
+    """Raised when the security baseline is on and a member of staff has no second factor."""
+
+    zh = "本单位要求工作人员使用两步验证，请先在“我的资料”中开启。"
+    en = "This office requires two-step verification for staff. Turn it on in “My profile” first."
+
+
+class OutsideAdminNetworks(Forbidden):
+    """Raised when an administrator's request comes from outside ``ADMIN_NETWORKS``."""
+
+    zh = "系统管理员只能在单位指定的网络中办理此事。请连接单位网络，或联系运维人员。"
+    en = (
+        "Administrators can do this only from the office's approved networks. "
+        "Connect to one, or ask whoever runs the server."
+    )
+
+
 @dataclass(frozen=True, slots=True)
 class Grant:
     """A role within the subtree of one organisation; ``/`` is the whole tree."""
@@ -128,11 +150,18 @@ class Identity:
     proof: Proof = "password"
     generation: int = field(default=0, compare=False)
     """The account's generation when the token was issued: see shared/security/generations.py."""
+    rank: Rank | None = field(default=None, compare=False)
+    """None unless the token was issued under the security baseline."""
+    active_at: int = field(default=0, compare=False)
+    """The last recorded action in Unix seconds, if the session has an idle limit."""
+    restriction: Restriction | None = None
 
     @property
     def opens_powers(self) -> bool:
         """Whether the session may use anything that opens or changes another person's data."""
-        return self.proof == "password" and not (self.limited or self.provisional)
+        return self.proof == "password" and not (
+            self.limited or self.provisional or self.restriction
+        )
 
     @property
     def closed_powers(self) -> Forbidden | None:
@@ -141,6 +170,8 @@ class Identity:
             return None
         if self.limited:
             return PasswordSignInNeeded()
+        if self.restriction:
+            return OutsideAdminNetworks() if self.restriction == "network" else SecondFactorNeeded()
         return NotVouched() if self.provisional else ConfirmationNeeded()
 
     @property
@@ -156,6 +187,10 @@ class Identity:
     @property
     def key_name(self) -> str | None:
         return self.key.name if self.key else None
+
+    def restrict(self, restriction: Restriction) -> "Identity":
+        """Return this identity without its powers."""
+        return replace(self, restriction=restriction, grants=(), child_ids=())
 
     def holds(self, *holder_ids: str | None) -> bool:
         """Return whether the caller is one of a power's holders, and may use it in this session."""

@@ -69,6 +69,8 @@ def sign(identity: Identity, private_key: str, *, at: datetime, minutes: int) ->
         claims["sid"] = identity.session_id
     if identity.child_ids:
         claims["children"] = identity.child_ids
+    if identity.rank:
+        claims["baseline"] = [identity.rank, identity.active_at, identity.restriction]
     if name := identity.name:
         claims["name"] = name if len(name) <= _MAX_NAME_LENGTH else f"{name[:_MAX_NAME_LENGTH]}…"
     token = jwt.encode(claims, private_key, algorithm="EdDSA")
@@ -103,6 +105,7 @@ def _decode_token(token: str, public_keys: str) -> tuple[Identity, int]:
     """Verify the signature and return the identity and expiry, which the caller must check."""
     claims = _claims(_expand_token(token), public_keys)
     grants = tuple(Grant(str(role), str(path)) for role, path in claims["grants"])
+    rank, active_at, restriction = claims.get("baseline", (None, 0, None))
     identity = Identity(
         str(claims["sub"]),
         claims["num"],
@@ -116,6 +119,9 @@ def _decode_token(token: str, public_keys: str) -> tuple[Identity, int]:
         since=int(claims.get("iat", 0)),
         name=str(claims.get("name", "")),
         child_ids=tuple(claims.get("children", ())),
+        rank=rank,
+        active_at=active_at,
+        restriction=restriction,
     )
     return identity, int(claims["exp"])
 

@@ -12,6 +12,7 @@ from shared.security.auth import ALONE_REASON, ROLES, Identity, NotVouched, Role
 from shared.security.tokens import NotSignedIn, verify
 from shared.web import idempotency
 from shared.web.key_requests import serve_with_key
+from shared.web.staff_limits import apply_limits
 
 View = TypeVar("View", bound=Callable[..., Any])
 _WRITE_METHODS = {"POST", "PUT", "PATCH", "DELETE"}
@@ -128,6 +129,8 @@ def authenticate_token(token: str, kernel: Any, environ: Mapping[str, Any]) -> I
     )
     if kernel.revocations.is_revoked(identity, command):
         raise NotSignedIn
+    if baseline := kernel.settings.baseline:
+        return apply_limits(identity, baseline, environ, kernel.clock())
     return identity
 
 

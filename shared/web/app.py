@@ -22,6 +22,7 @@ from shared.web.openapi import DocumentedApi
 from shared.web.origin import make_redirect_relative
 from shared.web.quick_json import OrjsonProvider
 from shared.web.reference import routes as reference
+from shared.web.request_log import RequestLog
 from shared.web.revocation_cache import RevocationCache
 
 
@@ -68,6 +69,8 @@ def create_app(
     app.extensions["kindhours"] = Kernel(
         settings, database, clock, gate, RevocationCache(database, clock)
     )
+    if settings.baseline:
+        app.extensions["request_log"] = RequestLog(app, settings.baseline)
     app.before_request(gate.check)
     app.teardown_request(revisions.release_edit_lock)
     app.after_request(make_redirect_relative)

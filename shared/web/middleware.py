@@ -11,6 +11,7 @@ from shared.context import request_id
 from shared.ids import new_id
 from shared.observability import logs
 from shared.observability.metrics import REQUESTS
+from shared.web.request_log import HELP_PATH
 from shared.web.spans import trace_requests
 
 Environ = dict[str, Any]
@@ -39,6 +40,7 @@ class RequestMiddleware:
 
     def __init__(self, app: Flask) -> None:
         self._app = app
+        self._logs_addresses = "request_log" in app.extensions
         self._wsgi_app = trace_requests(app.name, app.wsgi_app)
         self._log = logs.logger().bind()  # cached: binding costs more than logging a line
 
@@ -73,6 +75,8 @@ class RequestMiddleware:
         method, rule = environ["REQUEST_METHOD"], environ["werkzeug.request"].url_rule
         route = rule.rule if rule else "none"
         REQUESTS.labels(route, method, status).observe(seconds)
+        if self._logs_addresses and HELP_PATH.match(environ["PATH_INFO"]):
+            return  # its time could be matched with the visitor's previous page in the request log
         milliseconds = round(seconds * 1000, 1)
         self._log.info(
             "request", method=method, route=route, status=status, milliseconds=milliseconds

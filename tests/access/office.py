@@ -94,9 +94,7 @@ class Office:
         session_id = self.county.identity(person).session_id
         children = context.store.people.find_child_ids(profile)
         method = SMS if proof == "sms" else None
-        return issue_tokens(
-            profile, session_id, context.settings, now, children, method=method
-        ).access_token
+        return issue_tokens(profile, session_id, context, now, children, method=method).access_token
 
     def markers(self, caller: str) -> set[str]:
         """Return texts that identify other people, and the ids of confidential records."""

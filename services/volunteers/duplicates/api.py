@@ -131,7 +131,7 @@ class VolunteerAnswer(PersonFields):
         metadata={
             "description": (
                 "The steps that no second person has confirmed with `vouch`: reset, claim, "
-                "handover, merge, phone, identity."
+                "handover, merge, factor, phone, identity."
             )
         },
     )

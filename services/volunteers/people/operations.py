@@ -126,6 +126,8 @@ def require_control(actor: Identity, store: Store) -> None:
     owner out and divert her alerts. Raises PasswordSignInNeeded, ConfirmationNeeded.
     """
     actor.require_password_sign_in()
+    if actor.restriction == "network":
+        actor.require_powers()
     if actor.proof != "password" and has_powers(store.people.get(actor.volunteer_id), store):
         actor.require_powers()
 

@@ -2,7 +2,7 @@
 
 from collections.abc import Iterator
 from copy import deepcopy
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from datetime import UTC, datetime
 from typing import Any
 
@@ -23,6 +23,7 @@ from services.volunteers.store import Store
 from services.volunteers.wsgi import create
 from shared.contracts.envelope import Event
 from shared.ids import new_id
+from shared.security.baseline import Baseline
 from shared.settings import Settings
 from shared.storage.mongo import Document, connect
 from shared.storage.outbox import unpack_events
@@ -166,10 +167,14 @@ def _settings(
     return settings, service_settings
 
 
-def start_service(mongo_uri: str, token_keys: tuple[str, str]) -> Iterator[VolunteersService]:
+def start_service(
+    mongo_uri: str, token_keys: tuple[str, str], baseline: Baseline | None = None
+) -> Iterator[VolunteersService]:
     """Start and bootstrap the service on a database of its own, with fast password hashing."""
     with borrowed_database(mongo_uri, "volunteers") as name:
         settings, service_settings = _settings(mongo_uri, name, token_keys)
+        settings = replace(settings, baseline=baseline)
+        service_settings = replace(service_settings, baseline=baseline)
         store = Store(connect(settings), service_settings)
         store.prepare()
         clock = _clock()

@@ -174,4 +174,4 @@ def _begin(
     )
     # Without its address, which would otherwise be trusted with more guesses at the password.
     store.sign_ins.record([volunteer_id], "", client.device, at, went_well=True)
-    return issue_tokens(person, token, context.settings, at, method=proof.method)
+    return issue_tokens(person, token, context, at, method=proof.method)

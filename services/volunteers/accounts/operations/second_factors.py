@@ -9,10 +9,11 @@ from services.volunteers.accounts.operations.passwords import (
     confirm_password,
     credential_changed_event,
 )
+from services.volunteers.accounts.operations.staff_sessions import is_under_baseline
 from services.volunteers.accounts.store.codes import provisioning_uri
 from services.volunteers.context import Context
-from services.volunteers.people.domain import roles
-from services.volunteers.records.domain.types import Volunteer
+from services.volunteers.people.domain import evidence, roles
+from services.volunteers.records.domain.types import Volunteer, VolunteerChanges
 from services.volunteers.store import Store
 from shared.refusal import Forbidden, Invalid
 from shared.security.auth import Identity
@@ -38,6 +39,13 @@ class NotForHerself(Forbidden):
 
     zh = "请另一位妇联干部为您办理，或在“我的资料”中凭密码关闭。"
     en = "Ask another coordinator, or turn it off with your password in “My profile”."
+
+
+class SecondFactorRequired(Forbidden):
+    """Raised when a member of staff tries to turn off what the security baseline requires."""
+
+    zh = "本单位要求工作人员使用两步验证，不能关闭。换手机的，请重新设置。"
+    en = "This office requires two-step verification for staff. For a new phone, set it up again."
 
 
 def check_one_time_code(
@@ -81,19 +89,29 @@ def set_second_factor(code: str, *, actor: Identity, context: Context) -> None:
         if not context.store.second_factors.confirm(person, code, at, session):
             raise OneTimeCodeWrong(field="one_time_code")
         _notify_and_sign_out(person, actor, context, session)
+        if actor.restriction:  # the next token opens the powers
+            context.store.token_revocations.revoke(person["_id"], at, session)
 
     context.store.transaction(work)
     context.store.throttles.reset("second factor", actor.volunteer_id)
 
 
 def turn_off_second_factor(password: str | None, *, actor: Identity, context: Context) -> None:
-    """Turn off the caller's two-step verification. Raises the errors of confirm_password."""
+    """Turn off the caller's two-step verification.
+
+    Raises SecondFactorRequired and the errors of confirm_password.
+    """
+    if is_under_baseline(context.store.people.get(actor.volunteer_id), context):
+        raise SecondFactorRequired()
     confirm_password(password, actor=actor, context=context)
     _remove(actor.volunteer_id, actor, context)
 
 
 def reset_second_factor(volunteer_id: str, *, actor: Identity, context: Context) -> Volunteer:
     """Reset two-step verification for a volunteer who lost their device; notify and log it.
+
+    Under the security baseline, powers then need a second person's confirmation. Otherwise one
+    coordinator who knew a colleague's password could replace the factor with her own.
 
     Raises NotForHerself, OutOfScope, RanksAbove.
     """
@@ -114,7 +132,10 @@ def _remove(volunteer_id: str, actor: Identity, context: Context) -> Volunteer:
         if not person.get("second_factor") or is_retry(person):
             return person
         _notify_and_sign_out(person, actor, context, session)
-        return context.store.people.change_silently(person, {"second_factor": None}, session)
+        changes: VolunteerChanges = {"second_factor": None}
+        if context.settings.baseline and actor.volunteer_id != volunteer_id:
+            changes |= evidence.add_step(person, "factor", actor.volunteer_id, context.clock())
+        return context.store.people.change_silently(person, changes, session)
 
     return context.store.transaction(work)
 

@@ -13,6 +13,7 @@ from services.volunteers.accounts.domain import (
 )
 from services.volunteers.accounts.operations.phone_proofs import accept_phone
 from services.volunteers.accounts.operations.second_factors import check_one_time_code
+from services.volunteers.accounts.operations.staff_sessions import apply_baseline, is_under_baseline
 from services.volunteers.accounts.store.sessions import SMS, WECHAT
 from services.volunteers.accounts.store.throttles import TooManyTries
 from services.volunteers.context import Context
@@ -22,17 +23,20 @@ from services.volunteers.records.domain.formats import is_volunteer_number
 from services.volunteers.records.domain.types import Volunteer
 from services.volunteers.settings import VolunteerSettings
 from services.volunteers.store import Store
+from shared.context import named_accounts
 from shared.contracts.volunteers import RenewalReused
 from shared.observability.logs import logger
 from shared.parsing.phones import parse_phone
 from shared.refusal import Changed, Conflict, Invalid
 from shared.security.auth import Grant, Identity, Proof
+from shared.security.baseline import Purpose
 from shared.security.tokens import NotSignedIn, sign
 from shared.storage.mongo import Document
 from shared.storage.outbox import outbox_entry
 from shared.storage.repeats import is_retry
 
 _GRACE = timedelta(seconds=10)
+_MAX_SCREEN_IDLE = timedelta(hours=24)
 
 
 class SignInFailed(NotSignedIn):
@@ -139,9 +143,7 @@ def sign_in(credentials: SignInRequest, *, context: Context) -> SessionTokens:
     ):
         sign_out(token, context=context)  # the credentials changed during the check
         raise SignInFailed()
-    return issue_tokens(
-        person, token, context.settings, at, context.store.people.find_child_ids(person)
-    )
+    return issue_tokens(person, token, context, at, context.store.people.find_child_ids(person))
 
 
 @dataclass(frozen=True, slots=True)
@@ -159,6 +161,7 @@ class _SignInAttempt:
         return self.store.vault.hash_ip(self.credentials.address)
 
     def log(self, outcome: str) -> None:
+        named_accounts.set(tuple(self.volunteer_ids))
         logger().info(
             "sign-in", outcome=outcome, volunteer_ids=self.volunteer_ids, place=self.place
         )
@@ -238,18 +241,25 @@ def _apply_rate_limits(login: str, attempt: _SignInAttempt) -> bool:
 def issue_tokens(
     person: Volunteer,
     refresh_token: str,
-    settings: VolunteerSettings,
+    context: Context,
     at: datetime,
     child_ids: tuple[str, ...] = (),
     *,
     method: str | None = None,
+    active_at: datetime | None = None,
 ) -> SessionTokens:
     """Sign an access token with the user's current roles and pair it with the refresh token."""
+    settings = context.settings
     minutes = settings.access_token_minutes
     session_id = refresh_token.partition(".")[0]
     identity = replace(build_identity(person, method), session_id=session_id)
     if identity.opens_powers:
         identity = replace(identity, child_ids=child_ids)
+    if settings.baseline:
+        named_accounts.set((person["_id"],))
+        identity = apply_baseline(identity, person, active_at or at, context.store)
+        if identity.active_at:  # a program that refreshes on expiry must not count as idle
+            minutes = min(minutes, settings.baseline.idle_minutes // 2)
     token = sign(identity, settings.token_private_key, at=at, minutes=minutes)
     return SessionTokens(person["_id"], token, at + timedelta(minutes=minutes), refresh_token)
 
@@ -284,7 +294,7 @@ def build_identity(person: Volunteer, method: str | None = None) -> Identity:
 
 def is_newly_confirmed(actor: Identity, store: Store) -> bool:
     """Return whether the session's next token will open the powers that this one does not."""
-    if actor.limited or actor.opens_powers:
+    if actor.limited or actor.opens_powers or actor.restriction:
         return False
     return build_identity(store.people.get(actor.volunteer_id)).opens_powers
 
@@ -326,13 +336,21 @@ class SessionOver(NotSignedIn):
     en = "Your session has expired. Sign in again."
 
 
-def refresh_session(token: str, *, context: Context) -> SessionTokens:
+class SessionIdle(SessionOver):
+    """Raised when a staff session has passed the security baseline's idle limit."""
+
+    zh = "长时间未操作，已自动退出，请重新登录。"
+    en = "You were signed out after a period of inactivity. Sign in again."
+
+
+def refresh_session(token: str, *, context: Context, purpose: Purpose = "action") -> SessionTokens:
     """Issue new tokens with the user's current roles. Raises SessionOver.
 
     Reuse of a rotated token indicates theft: the session ends and the owner is notified. Reuse
     within ten seconds (two tabs) or by an idempotent retry does not count as theft.
     """
     at = context.clock()
+    active_at = _check_idle_limit(token, purpose, context, at)
     rotated = context.store.sessions.rotate(token, at)
     if rotated is None:
         session = context.store.sessions.find_by_token(token)
@@ -349,7 +367,31 @@ def refresh_session(token: str, *, context: Context) -> SessionTokens:
         )
         raise SessionOver()
     child_ids, method = context.store.people.find_child_ids(person), session.get("method")
-    return issue_tokens(person, next_token, context.settings, at, child_ids, method=method)
+    if active_at == at:
+        context.store.sessions.record_action(session["_id"], at)
+    return issue_tokens(
+        person, next_token, context, at, child_ids, method=method, active_at=active_at
+    )
+
+
+def _check_idle_limit(
+    token: str, purpose: Purpose, context: Context, at: datetime
+) -> datetime | None:
+    """Return the time of the last action, or None without the baseline. Raises SessionIdle.
+
+    A refused poll leaves the session to the check-in screen that may be open in another tab.
+    """
+    store, baseline = context.store, context.settings.baseline
+    if not baseline or not (session := store.sessions.find_by_token(token)):
+        return None
+    active_at: datetime = session.get("active_at", session["began_at"])
+    limit = _MAX_SCREEN_IDLE if purpose == "screen" else timedelta(minutes=baseline.idle_minutes)
+    is_idle = at - active_at.replace(microsecond=0) > limit and not session.get("method")
+    if is_idle and is_under_baseline(store.people.get(session["volunteer_id"]), context):
+        if purpose != "poll":
+            store.transaction(lambda db_session: store.sessions.end(session, at, db_session))
+        raise SessionIdle()
+    return at if purpose == "action" else active_at
 
 
 def _is_idle(

@@ -34,6 +34,7 @@ from services.volunteers.accounts.pages.sign_in import (
 from services.volunteers.accounts.pages.wechat_offers import with_link_offer
 from services.volunteers.context import Context
 from shared.pages import Form, Pages, done, show, t
+from shared.pages.return_urls import quote_local_url, safe_local_url
 from shared.web import allow, current
 
 
@@ -113,6 +114,7 @@ def second_factor_pages(context: Context) -> Pages:
             form=form,
             since=factor["since"] if factor else None,
             secret=secret,
+            next_url=quote_local_url(_get_next_url()) if "next" in request.args else "",
             code=_render_qr_code(address) if address else "",
         )
 
@@ -152,7 +154,7 @@ def _add_own_routes(routes: Pages, page: Callable[..., Response], context: Conte
 
         if form.attempt(submit):
             return done(
-                "/me",
+                _get_next_url(),
                 "两步验证已开启，其他设备已退出登录。",
                 "Two-step verification is on. Your other devices were signed out.",
             )
@@ -186,6 +188,10 @@ def _add_reset_route(routes: Pages, context: Context) -> None:
             "该志愿者的两步验证已关闭。",
             "Two-step verification is now off for this volunteer.",
         )
+
+
+def _get_next_url() -> str:
+    return safe_local_url(request.args.get("next", "/me"))
 
 
 def _operation_kwargs(context: Context) -> Any:

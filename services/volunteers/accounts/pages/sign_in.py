@@ -1,10 +1,11 @@
 """Pages for signing in and out, refreshing a session and resetting a forgotten password."""
 
 import hashlib
+from datetime import timedelta
 from typing import Any
 from urllib.parse import urlsplit
 
-from flask import Response, make_response, redirect, request
+from flask import Response, g, make_response, redirect, request
 
 from services.volunteers.accounts.api import (
     AskForCodeInput,
@@ -24,6 +25,7 @@ from services.volunteers.accounts.operations.recovery import (
 )
 from services.volunteers.accounts.operations.second_factors import OneTimeCodeNeeded
 from services.volunteers.accounts.operations.sessions import (
+    SessionIdle,
     SessionTokens,
     SignInFailed,
     build_identity,
@@ -32,6 +34,7 @@ from services.volunteers.accounts.operations.sessions import (
     sign_in,
     sign_out,
 )
+from services.volunteers.accounts.operations.staff_sessions import is_under_baseline
 from services.volunteers.accounts.pages import arrival, consent, cookies, sms, wechat_offers
 from services.volunteers.context import Context
 from services.volunteers.people.views import has_closed_powers
@@ -40,12 +43,15 @@ from shared.pages.cookies import RENEWAL, get
 from shared.pages.return_urls import quote_local_url, safe_local_url
 from shared.refusal import Invalid
 from shared.security.auth import Identity
+from shared.security.baseline import Purpose
 from shared.security.tokens import NotSignedIn
-from shared.web import allow, current_or_none, idempotency
+from shared.web import allow, current_or_none, idempotency, problems
 from shared.web.caller import client_network
 from shared.web.origin import is_own
+from shared.web.staff_limits import get_purpose, is_unrecorded_action
 
 _CODE_FIELDS = ("phone", "code", "id_ending")
+_CLOCK_SKEW = timedelta(seconds=30)  # or a service whose clock is ahead would redirect in a loop
 
 
 class NotThisPair(Invalid):
@@ -183,6 +189,12 @@ def redirect_after_sign_in(next_url: str, tokens: SessionTokens, context: Contex
     else:
         next_url = _landing_page(next_url, build_identity(person))
         next_url = wechat_offers.with_link_offer(next_url, tokens.volunteer_id, context)
+        if (
+            next_url == "/"
+            and is_under_baseline(person, context)
+            and not person.get("second_factor")
+        ):
+            next_url = "/me"  # which asks a desk member without a role to set one up
     next_url = consent.with_consent_prompt(next_url, tokens.volunteer_id, context)
     return cookies.start_session(make_response(redirect(next_url, 303)), tokens, context.settings)
 
@@ -207,15 +219,18 @@ def renewal_pages(context: Context) -> Pages:
     def renew() -> Response:
         """Refresh the tokens and redirect to ``next`` with 307, which preserves a form post."""
         next_url = safe_local_url(request.args.get("next"))
-        if (caller := current_or_none()) and not is_newly_confirmed(caller, context.store):
+        caller, purpose = current_or_none(), get_purpose(next_url)
+        only_records_action = caller and is_unrecorded_action(
+            caller, next_url, context.settings.baseline, context.clock() + _CLOCK_SKEW
+        )
+        if caller and not (only_records_action or is_newly_confirmed(caller, context.store)):
             return make_response(redirect(next_url, 307))  # another tab has just renewed it
         try:
-            tokens = _refresh_tokens(get(RENEWAL) or "", context)
-        except NotSignedIn:
-            sign_in_url = f"/sign-in?next={quote_local_url(_return_url(next_url))}"
-            response = make_response(redirect(sign_in_url, 303))
-            return cookies.clear_session(response, has_expired=True)
-        if request.method == "GET" and request.accept_mimetypes.best == "text/html":
+            tokens = _refresh_tokens(get(RENEWAL) or "", purpose, context)
+        except NotSignedIn as refusal:
+            return _refuse_renewal(refusal, next_url, purpose)
+        is_page_view = request.method == "GET" and request.accept_mimetypes.best == "text/html"
+        if is_page_view and not only_records_action:
             next_url = consent.with_consent_prompt(next_url, tokens.volunteer_id, context)
         return cookies.set_tokens(make_response(redirect(next_url, 307)), tokens, context.settings)
 
@@ -238,13 +253,27 @@ def renewal_pages(context: Context) -> Pages:
     return routes
 
 
-def _refresh_tokens(token: str, context: Context) -> SessionTokens:
+def _refuse_renewal(refusal: NotSignedIn, next_url: str, purpose: Purpose) -> Response:
+    sign_in_url = f"/sign-in?next={quote_local_url(_return_url(next_url))}"
+    if not isinstance(refusal, SessionIdle):
+        response = make_response(redirect(sign_in_url, 303))
+    elif purpose == "poll":
+        return problems.on_refusal(refusal)
+    elif next_url.startswith(("/kiosk", "/sign-in")):  # these need no session
+        response = make_response(redirect(next_url, 303))
+    else:
+        response = done(sign_in_url, refusal.zh, refusal.en, is_refusal=True)
+    return cookies.clear_session(response, has_expired=True)
+
+
+def _refresh_tokens(token: str, purpose: Purpose, context: Context) -> SessionTokens:
     """Refresh idempotently, so that concurrent tabs get the same tokens. Raises NotSignedIn."""
     if not token:
         raise NotSignedIn
+    g.identity = None  # the command id must not depend on whether a tab's token is still valid
     key = "renewal " + hashlib.sha256(token.encode()).hexdigest()
     tokens: SessionTokens = idempotency.run_with_command_id(
-        key, lambda: refresh_session(token, context=context)
+        key, lambda: refresh_session(token, context=context, purpose=purpose)
     )
     return tokens
 

@@ -126,6 +126,10 @@ class Sessions:
         )
         return (record, f"{session_id}.{next_secret}") if record else None
 
+    def record_action(self, session_id: str, at: datetime) -> None:
+        """Restart the session's idle limit."""
+        self.collection.update_one({"_id": session_id}, {"$set": {"active_at": at}})
+
     def find_own(self, session_id: str, volunteer_id: str) -> Document | None:
         """Return the session if it belongs to this volunteer."""
         return self.collection.find_one({"_id": session_id, "volunteer_id": volunteer_id})

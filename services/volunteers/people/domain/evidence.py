@@ -7,6 +7,7 @@ reset     the password was set with a code sent by SMS or email       no powers
 claim     a listed record was claimed with a code sent by SMS         no powers
 handover  one coordinator accepted a claim or merged a profile in     no powers, no spending
 merge     the same, where the account's own powers stay open          no spending
+factor    staff removed the second factor (security baseline)         no powers
 phone     staff changed the phone number                              its codes are provisional
 identity  staff changed the ID number                                 it proves nothing
 age       staff changed an adult's birth date to a minor's            no guardians
@@ -30,7 +31,7 @@ from services.volunteers.records.domain.types import (
 from shared.time.births import age_range
 from shared.time.dates import ADULT_AGE
 
-CLOSING_POWERS: Final = ("reset", "claim", "handover")
+CLOSING_POWERS: Final = ("reset", "claim", "handover", "factor")
 _CLOSING_SPENDING: Final = ("handover", "merge")
 _EVIDENCE_FIELDS: Final = ("phone", "identity")
 

@@ -40,6 +40,11 @@ class Powers:
             held.setdefault(row["volunteer_id"], []).extend(row["powers"])
         return held
 
+    def holds_elsewhere(self, volunteer_id: str, kinds: Sequence[str]) -> bool:
+        """Return whether the person holds one of these powers of another service."""
+        query = {"volunteer_id": volunteer_id, "powers.kind": {"$in": list(kinds)}}
+        return self._replica.rows.find_one(query, ["_id"]) is not None
+
     def filter_holders(
         self, volunteer_ids: Iterable[str], session: ClientSession | None = None
     ) -> set[str]:

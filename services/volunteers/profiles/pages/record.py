@@ -31,6 +31,7 @@ _UNCONFIRMED_STEPS = {
     "claim": Bilingual("凭验证码认领了记录", "Record claimed with a code"),
     "handover": Bilingual("认领或合并了记录", "Record claimed or merged in"),
     "merge": Bilingual("合并了记录", "Record merged in"),
+    "factor": Bilingual("关闭了两步验证", "Two-step verification turned off"),
     "age": Bilingual("由成年改为未成年", "Birth date changed to a minor's"),
     "phone": Bilingual("修改了手机号", "Phone number changed"),
     "identity": Bilingual("登记或修改了证件号码", "ID number entered or changed"),

@@ -104,7 +104,7 @@ def test_branch_administrators_phone_sessions_wechat_and_the_example_get_nothing
 ):
     context, root = service.context, service.person("root")
     assert download(service, "administrator").status_code == 403
-    tokens = issue_tokens(root, "a.b", context.settings, service.clock.now, method="sms")
+    tokens = issue_tokens(root, "a.b", context, service.clock.now, method="sms")
     headers = {"Authorization": f"Bearer {tokens.access_token}"}
     assert (
         service.call("POST", PATH, headers=headers, json={"password": PASSWORD}).status_code == 403
