@@ -21,7 +21,7 @@
     options.headers = { Accept: "application/json", "X-Part": "1" };
     var timeout = new Promise(function (resolve) { window.setTimeout(resolve, TIMEOUT_MS, { problem: "offline" }); });
     return Promise.race([timeout, fetch(url, options).then(function (response) {
-      if (new URL(response.url).pathname.indexOf("/sign-in") === 0 || response.status === 401) { return { problem: "sign-in" }; }
+      if ((response.redirected && response.url.indexOf("/sign-in") >= 0) || response.status === 401) { return { problem: "sign-in" }; }
       if (response.status >= 500) { return { problem: "offline" }; }
       return response.json().then(function (body) {
         return body.counts ? { body: body } : { problem: "refused", status: response.status };

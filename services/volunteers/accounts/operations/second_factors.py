@@ -89,8 +89,6 @@ def set_second_factor(code: str, *, actor: Identity, context: Context) -> None:
         if not context.store.second_factors.confirm(person, code, at, session):
             raise OneTimeCodeWrong(field="one_time_code")
         _notify_and_sign_out(person, actor, context, session)
-        if actor.restriction:  # the next token opens the powers
-            context.store.token_revocations.revoke(person["_id"], at, session)
 
     context.store.transaction(work)
     context.store.throttles.reset("second factor", actor.volunteer_id)

@@ -294,9 +294,12 @@ def build_identity(person: Volunteer, method: str | None = None) -> Identity:
 
 def is_newly_confirmed(actor: Identity, store: Store) -> bool:
     """Return whether the session's next token will open the powers that this one does not."""
-    if actor.limited or actor.opens_powers or actor.restriction:
+    if actor.limited or actor.opens_powers or actor.restriction == "network":
         return False
-    return build_identity(store.people.get(actor.volunteer_id)).opens_powers
+    person = store.people.get(actor.volunteer_id)
+    if actor.restriction and not person.get("second_factor"):
+        return False
+    return build_identity(person).opens_powers
 
 
 def _find_accounts(login: str, store: Store) -> list[Volunteer]:

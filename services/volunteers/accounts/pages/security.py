@@ -153,8 +153,11 @@ def _add_own_routes(routes: Pages, page: Callable[..., Response], context: Conte
             set_second_factor(code, **_operation_kwargs(context))
 
         if form.attempt(submit):
+            next_url = _get_next_url()
+            if current().restriction:  # only the next token opens the powers
+                next_url = f"/session/renew?next={quote_local_url(next_url)}"
             return done(
-                _get_next_url(),
+                next_url,
                 "两步验证已开启，其他设备已退出登录。",
                 "Two-step verification is on. Your other devices were signed out.",
             )
