@@ -387,7 +387,7 @@ def _check_idle_limit(
     store, baseline = context.store, context.settings.baseline
     if not baseline or not (session := store.sessions.find_by_token(token)):
         return None
-    active_at: datetime = session.get("active_at", session["began_at"])
+    active_at: datetime = session.get("active_at") or session["began_at"]
     limit = _MAX_SCREEN_IDLE if purpose == "screen" else timedelta(minutes=baseline.idle_minutes)
     is_idle = at - active_at.replace(microsecond=0) > limit and not session.get("method")
     if is_idle and is_under_baseline(store.people.get(session["volunteer_id"]), context):
