@@ -7,7 +7,7 @@ from dataclasses import dataclass
 
 from environs import Env, ValidationError
 
-from shared.security.baseline import Baseline, read_baseline
+from shared.baseline import Baseline, read_baseline
 
 KEY_BYTES = 32
 Keys = Mapping[int, bytes]

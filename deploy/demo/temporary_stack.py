@@ -15,7 +15,7 @@ from deploy.local.banner import SignIn
 from deploy.local.first_people import ensure_initial_accounts
 from deploy.local.nginx import RELAXED_RATE_LIMITS
 from deploy.local.stack import Stack
-from shared.security import baseline
+from shared import baseline
 
 # Tokens must outlast the season, because volunteers sign in only once.
 _SETTINGS = {

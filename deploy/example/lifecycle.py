@@ -13,7 +13,7 @@ from deploy.example.language import CATALOGUE, STORED_IN, Language, choose_langu
 from deploy.example.manifest_file import ExampleManifest
 from deploy.local.banner import SignIn
 from deploy.local.stack import Stack
-from shared.security import baseline
+from shared import baseline
 
 if TYPE_CHECKING:
     from deploy.example.builder import ExampleBuilder

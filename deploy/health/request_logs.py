@@ -3,11 +3,11 @@
 import tempfile
 from pathlib import Path
 
+from shared.baseline import read_baseline
 from shared.contracts.catalogue import SERVICES
 from shared.health.checks import Status
 from shared.observability.daily_log import require_space
 from shared.pages import Bilingual
-from shared.security.baseline import read_baseline
 from shared.settings import environment
 
 TITLE = Bilingual("访问日志", "Request logs")

@@ -5,7 +5,7 @@ from dataclasses import dataclass, field
 
 from environs import Env, validate
 
-from shared.security.baseline import Baseline, read_baseline
+from shared.baseline import Baseline, read_baseline
 from shared.settings import Keys, environment, read_keys
 
 WECHAT_AUTHORIZE_ADDRESS = "https://open.weixin.qq.com/connect/oauth2/authorize"

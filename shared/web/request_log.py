@@ -12,10 +12,10 @@ import orjson
 from flask import Flask, Response, g, request
 from pymongo.errors import PyMongoError
 
+from shared.baseline import Baseline
 from shared.context import named_accounts, request_id
 from shared.observability.daily_log import DailyLog
 from shared.observability.logs import logger
-from shared.security.baseline import Baseline
 from shared.storage.clock_guard import is_trusted
 
 HELP_PATH = re.compile(r"/+help\b(?!-)")

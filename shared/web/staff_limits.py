@@ -12,8 +12,8 @@ from urllib.parse import unquote, urlsplit
 
 from flask import request
 
+from shared.baseline import Baseline, Purpose
 from shared.security.auth import Identity
-from shared.security.baseline import Baseline, Purpose
 from shared.security.tokens import NotSignedIn
 
 _SCREEN = re.compile(r"/onsite/[^/]+/screen(/now|/code\.svg)?")

@@ -21,9 +21,9 @@ from services.volunteers.site.operations import (
 )
 from services.volunteers.store import Store
 from services.volunteers.wsgi import create
+from shared.baseline import Baseline
 from shared.contracts.envelope import Event
 from shared.ids import new_id
-from shared.security.baseline import Baseline
 from shared.settings import Settings
 from shared.storage.mongo import Document, connect
 from shared.storage.outbox import unpack_events

@@ -23,13 +23,13 @@ from services.volunteers.records.domain.formats import is_volunteer_number
 from services.volunteers.records.domain.types import Volunteer
 from services.volunteers.settings import VolunteerSettings
 from services.volunteers.store import Store
+from shared.baseline import Purpose
 from shared.context import named_accounts
 from shared.contracts.volunteers import RenewalReused
 from shared.observability.logs import logger
 from shared.parsing.phones import parse_phone
 from shared.refusal import Changed, Conflict, Invalid
 from shared.security.auth import Grant, Identity, Proof
-from shared.security.baseline import Purpose
 from shared.security.tokens import NotSignedIn, sign
 from shared.storage.mongo import Document
 from shared.storage.outbox import outbox_entry

@@ -38,12 +38,12 @@ from services.volunteers.accounts.operations.staff_sessions import is_under_base
 from services.volunteers.accounts.pages import arrival, consent, cookies, sms, wechat_offers
 from services.volunteers.context import Context
 from services.volunteers.people.views import has_closed_powers
+from shared.baseline import Purpose
 from shared.pages import Form, Pages, done, show, t
 from shared.pages.cookies import RENEWAL, get
 from shared.pages.return_urls import quote_local_url, safe_local_url
 from shared.refusal import Invalid
 from shared.security.auth import Identity
-from shared.security.baseline import Purpose
 from shared.security.tokens import NotSignedIn
 from shared.web import allow, current_or_none, idempotency, problems
 from shared.web.caller import client_network

@@ -8,7 +8,7 @@ import pytest
 
 from services.volunteers.accounts.operations import sessions
 from services.volunteers.accounts.operations.staff_sessions import replicate_powers
-from shared.security.baseline import Baseline
+from shared.baseline import Baseline
 from shared.security.tokens import NotSignedIn
 from shared.web import revocation_cache
 from shared.web.access import authenticate_token

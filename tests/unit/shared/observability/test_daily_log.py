@@ -9,9 +9,9 @@ from structlog.testing import capture_logs
 
 from deploy.admin.settings_check import find_problems
 from deploy.health import request_logs
+from shared.baseline import OFF
 from shared.observability import daily_log
 from shared.observability.daily_log import DailyLog
-from shared.security.baseline import OFF
 
 TODAY = date(2027, 3, 1)
 
