@@ -90,6 +90,8 @@ def test_each_service_gets_its_compose_settings_and_no_other_secret(
         read(folder / "operator/settings.env"),
     )
     compose_environment = in_compose(f"{service}-web", everything)
+    # Only Compose mounts this folder. In a pod without a volume, the logs would be lost.
+    assert compose_environment.pop("REQUEST_LOG_FOLDER") != settings.get("REQUEST_LOG_FOLDER")
     if kind == "systemd":  # on one machine each part has a port of its own
         for name in ("BIND", "METRICS_HOST", "METRICS_PORT", "FORWARDED_ALLOW_IPS"):
             del compose_environment[name]
