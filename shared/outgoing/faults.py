@@ -48,7 +48,8 @@ class ProxyRefused(OutgoingFault):
 class CertificateUntrusted(OutgoingFault):
     def __init__(self, reason: str) -> None:
         super().__init__(
-            f"对方的证书不可信（{reason}），请检查地址和服务器时间，或在 SSL_CERT_FILE 中加入其根证书。",
+            f"对方的证书不可信（{reason}），请检查地址和服务器时间，"
+            "或在 SSL_CERT_FILE 中加入其根证书。",
             f"The certificate is not trusted ({reason}): check the address and the clock, "
             "or add its authority to SSL_CERT_FILE.",
         )
