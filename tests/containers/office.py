@@ -27,6 +27,8 @@ from tests.containers.project import Project, temporary_project
 
 _PORTS = 'services: {caddy: {ports: !override ["127.0.0.1::443"]}}'
 _BACKUPS = "/var/backups/kindhours"
+# Nothing listens on that port inside a container.
+_GOVERNMENT_CLOUD = "SECURITY_BASELINE=yes\nHTTPS_PROXY=http://127.0.0.1:3128\n"
 _DISTRICT = "330481"
 
 
@@ -47,12 +49,15 @@ def check() -> None:
         backup = _back_up(project)
         _check_secrets_download(project, administrator, backup)
         latecomer = _register(administrator, "13857300003")
+        with (project.folder / ".env").open("a") as settings:  # for the next start
+            settings.write(_GOVERNMENT_CLOUD)
         _go_back(project, backup)
         volunteer = User(api, volunteer.phone, volunteer.password)
         assert actions.list_credits(volunteer) == earned
         sign_in = {"phone": latecomer.phone, "password": latecomer.password}
         assert api.visitor.send("POST", "sessions", sign_in).status == 401
         project.operator("verify")
+        _check_government_cloud(project, volunteer)
 
 
 def _write_settings(project: Project, port: int) -> None:
@@ -230,3 +235,11 @@ def _go_back(project: Project, backup: str) -> None:
     finally:
         subprocess.run(["docker", "logs", "--tail=8", name], check=False)
         run("docker", "rm", "--force", name)
+
+
+def _check_government_cloud(project: Project, volunteer: User) -> None:
+    report("office: a dead proxy is named, and request logs reach their volume")
+    with pytest.raises(CommandFailed, match="proxy does not answer"):
+        project.operator("doctor")
+    read = ("find", "/var/log/kindhours", "-type", "f", "-exec", "zcat", "-f", "{}", ";")
+    wait_for(lambda: volunteer.volunteer_id in project.inside("watch", *read), "the request log")
