@@ -352,6 +352,14 @@ services:
   watch:
     <<: *worker
     init: true
+    depends_on:
+      <<: *when-ready
+      # Do not report workers that are still starting, but start even if one fails.
+      volunteers-worker: &if-possible {condition: service_healthy, required: false}
+      activities-worker: *if-possible
+      hours-worker: *if-possible
+      notifications-worker: *if-possible
+      registers-worker: *if-possible
     command: [python, -m, deploy.cli, watch]
     volumes: *with-backups
     env_file: [{path: .env, required: false}]

@@ -25,13 +25,14 @@ from deploy.local.run_file import RunFile
 from deploy.local.stack import Stack
 from shared.contracts.catalogue import SERVICES
 
-PORTS = {"nginx": 8080} | {f"{name}.web": 8001 + index for index, name in enumerate(SERVICES)}
+PORTS = {"nginx": 8080, "mongod": 27017, "amqp": 5672}
+PORTS |= {f"{name}.web": 8001 + index for index, name in enumerate(SERVICES)}
 _COMPOSE = "docker compose -f deploy/docker/example.yml"
-_MONGO = "127.0.0.1:27017"
+_MONGO = f"127.0.0.1:{PORTS['mongod']}"
 # Databases are dropped here, so no setting chooses the server, and only this replica set will do.
 _REPLICA_SET = "kindhours-example"
 _MONGO_URI = f"mongodb://{_MONGO}/?replicaSet={_REPLICA_SET}"
-_AMQP_URI = "amqp://guest:guest@127.0.0.1:5672//"
+_AMQP_URI = f"amqp://guest:guest@127.0.0.1:{PORTS['amqp']}//"
 _LOG_SECONDS = 4
 
 
