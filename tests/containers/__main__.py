@@ -7,7 +7,7 @@ import sys
 from tests.containers import engine, example, office
 from tests.containers.commands import report, run
 
-SCENARIOS = {"office": office.check, "example": example.check}
+SCENARIOS = {"example": example.check, "office": office.check}
 
 
 def main() -> None:
