@@ -24,6 +24,9 @@ _SYSTEM = _PREFIX / "aarch64-conda-linux-gnu/sysroot"
 _PACKAGES = ["python 3.12.*", "sysroot_linux-aarch64 2.28.*", "libstdcxx"]
 # Emulation is ten times slower. Hypothesis's "ci" profile has no deadlines.
 _OPTIONS = ["--timeout=3000", "--hypothesis-profile=ci"]
+# qemu-user ignores the memory limit that this test checks.
+_MEMORY_LIMIT = "test_photos.py::test_a_small_file_that_needs_a_gigabyte_is_refused"
+_OPTIONS += [f"--deselect=tests/unit/shared/pictures/{_MEMORY_LIMIT}"]
 _CHECK_OUT = "test_a_check_out_produces_hours_a_roster_row_and_a_message"
 _TESTS = ["tests/unit", f"tests/journeys/test_registration_to_hours.py::{_CHECK_OUT}"]
 
