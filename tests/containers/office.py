@@ -53,7 +53,8 @@ def check() -> None:
             settings.write(_GOVERNMENT_CLOUD)
         _go_back(project, backup)
         volunteer = User(api, volunteer.phone, volunteer.password)
-        assert actions.list_credits(volunteer) == earned
+        restored = actions.list_credits(volunteer)
+        assert restored == earned, (restored, earned)
         sign_in = {"phone": latecomer.phone, "password": latecomer.password}
         assert api.visitor.send("POST", "sessions", sign_in).status == 401
         project.operator("verify")
