@@ -153,7 +153,11 @@ def _work_a_shift(project: Project, organiser: User, volunteer: User) -> list[Js
     time.sleep(max(0, (end - datetime.now(UTC)).total_seconds()))
     volunteer.post("check-outs", {"token": organiser.get(code)["url"]})
     run("docker", "start", project.container("hours-worker"))
-    wait_for(lambda: bool(actions.list_credits(volunteer)), "the hours", seconds=180)
+    wait_for(
+        lambda: any(credit["notice_until"] for credit in actions.list_credits(volunteer)),
+        "the hours, on public notice",
+        seconds=180,
+    )
     earned = actions.list_credits(volunteer)
     assert len(earned) == 1, earned
     return earned
