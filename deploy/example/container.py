@@ -78,10 +78,10 @@ def _serve(console: Console) -> None:
     ) as stack:
         accounts = ensure_initial_accounts(stack)
         example.complete(stack, accounts, throttle(console.print, _LOG_SECONDS))
+        hints = dict(example.try_first() or {})
+        hints.pop("volunteer", None)  # it suggests the tour, which is off here
         remove = f"{_COMPOSE} down -v"
-        print_banner(
-            console, stack.public_url, accounts, example.try_first(), remove_command=remove
-        )
+        print_banner(console, stack.public_url, accounts, hints, remove_command=remove)
         while True:
             signal.pause()
 
