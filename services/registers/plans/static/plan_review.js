@@ -10,9 +10,12 @@
     return isChosen || (!target.matches(".needs-choice") && target.querySelector("input:checked"));
   }
 
-  /* Keep a target's box in step with its menu, and tick the item of a ticked target. */
+  /* Keep a target's box in step with its menu and with its item's box. */
   function syncTarget(field) {
     var target = field.closest(".proposed-target");
+    if (field.matches("[name^='items.'][name$='.tick']:not(:checked)")) {
+      field.closest(".plan-item").querySelectorAll(".proposed-target :checked[type=checkbox]").forEach(function (own) { own.click(); });
+    }
     if (!target) { return; }
     var box = target.querySelector("[type=checkbox]"), menu = target.querySelector("[name$='.measure']");
     var item = target.parentNode.querySelector("[name^='items.'][type=checkbox]");
