@@ -1,7 +1,7 @@
 """Assemble one list from several services, which never call each other.
 
-1. A page prints ``gather(topic, services)``. nginx fetches ``/<service>/parts/<topic>`` from each
-   service, which responds with ``contribute(data)``.
+1. A page prints ``gather(topic, services)``. nginx fetches ``/<service>/parts/<topic>`` from all
+   services at the same time. Each responds with ``contribute(data)``.
 2. nginx passes the responses to ``/parts/gathered/<topic>`` of any running service. That route
    reads them with ``gathered()`` and renders the fragment. It stores and logs nothing.
 
@@ -33,9 +33,14 @@ def gather(topic: str, services: Sequence[str], **query: str) -> Markup:
     """Return the SSI directives that assemble ``topic``. Every route receives ``query``."""
     arguments = urlencode({**query, "lang": language()}, quote_via=quote)
     page = _encode({"services": list(services), "query": query, "csrf": csrf()})
-    responses = "".join(f"&{service}=${{{service}}}" for service in services)
+    variables = {name: f"{topic}_{name}".replace("-", "_") for name in services}
+    responses = "".join(f"&{name}=${{{variable}}}" for name, variable in variables.items())
     directives = [
-        *(f'virtual="/{name}/parts/{topic}?{arguments}" set="{name}"' for name in services),
+        *(
+            f'virtual="/parts/ask/{variable}/{name}/parts/{topic}?{arguments}"'
+            for name, variable in variables.items()
+        ),
+        'virtual="/parts/wait" wait="yes"',  # ends only after all the includes before it
         f'virtual="/parts/gathered/{topic}?lang={language()}&page={page}{responses}"',
     ]
     # Users' text is percent-encoded or in base64, so it cannot end a directive.
