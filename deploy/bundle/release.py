@@ -222,6 +222,8 @@ def _finish(release: Path) -> None:
     compile_all += ["shared", "services", "deploy", next(release.glob(_SITE_PACKAGES)).parent]
     # Some packages include files that are not meant to compile.
     subprocess.run(compile_all, cwd=release, check=False, capture_output=True)
+    templates: list[str | Path] = [release / ".venv/bin/python", "-m", "deploy.compile_templates"]
+    subprocess.run(templates, cwd=release, check=False, capture_output=True)  # not in 0.4
     _run("set the permissions", ["chmod", "-R", "a+rX,go-w", release], release)
     _run("start the release", [release / "kindhours", "--version"], release)
 

@@ -29,8 +29,8 @@ COPY docs/pictures docs/pictures
 COPY .env.example ./
 COPY kindhours ./
 # COPY keeps the modes of the clone, which may have been made with a strict umask.
-RUN chmod -R a+rX shared services deploy docs .env.example && chmod 755 kindhours \
-    && python -m compileall -q shared services deploy
+RUN python -m compileall -q shared services deploy && .venv/bin/python -m deploy.compile_templates \
+    && chmod -R a+rX shared services deploy docs .env.example && chmod 755 kindhours
 ENV PATH=/app/.venv/bin:/app:$PATH PYTHONUNBUFFERED=1 PYTHONDONTWRITEBYTECODE=1 \
     MALLOC_ARENA_MAX=2 EVENTLET_NO_GREENDNS=yes PYTHONNODEBUGRANGES=1
 USER kindhours

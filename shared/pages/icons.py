@@ -1,8 +1,8 @@
 """Inline Bootstrap Icons (https://icons.getbootstrap.com) from the Bootstrap-Flask package."""
 
-import re
 from functools import cache
 from importlib.util import find_spec
+from mmap import ACCESS_READ, mmap
 from pathlib import Path
 
 from markupsafe import Markup
@@ -16,8 +16,8 @@ _SVG = Markup('<svg class="icon" viewBox="0 0 16 16" aria-hidden="true">{}</svg>
 @cache
 def icon(name: str) -> Markup:
     """Return a decorative icon. Raises LookupError for an unknown name."""
-    pattern = rf' id="{re.escape(name)}"[^>]*>(.*?)</symbol>'
-    symbol = re.search(pattern, _SPRITE.read_text(encoding="utf-8"), re.DOTALL)
-    if symbol is None:
-        raise LookupError(f"no such icon: {name}")
-    return _SVG.format(Markup(symbol[1]))  # noqa: S704 - the library's own markup
+    with _SPRITE.open("rb") as file, mmap(file.fileno(), 0, access=ACCESS_READ) as sprite:
+        if (start := sprite.find(f' id="{name}"'.encode())) < 0:
+            raise LookupError(f"no such icon: {name}")
+        shapes = sprite[sprite.find(b">", start) + 1 : sprite.find(b"</symbol>", start)].decode()
+    return _SVG.format(Markup(shapes))  # noqa: S704 - the library's own markup

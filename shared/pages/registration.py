@@ -17,6 +17,7 @@ from shared.pages.icons import icon
 from shared.pages.markup import attributes, split_search_fields, unbroken_numbers
 from shared.pages.routes import Pages, on_unrouted_error
 from shared.pages.template_cache import TemplateCache
+from shared.pages.warm_up import load_first_templates
 from shared.parsing.phones import readable_phone
 from shared.people.namesakes import Namesakes
 from shared.web.access import policy_of
@@ -52,6 +53,7 @@ def register_pages(
     Raises RuntimeError if a page has no access policy.
     """
     app.extensions["pages"] = (service, folder)
+    app.extensions["warm_up"] = load_first_templates
     common = Blueprint("pages_kernel", __name__, template_folder=str(_HERE / "templates"))
     own = Blueprint("pages_own", __name__)
     by_feature = {path.parent.name: FileSystemLoader(path) for path in folder.glob("*/templates")}

@@ -90,7 +90,10 @@ def create_app(
 
 
 def served(app: Flask, wanted: Format) -> Flask:
-    """Prepare the application for gunicorn: serve requests only while the data has this format."""
+    """Warm the application up for gunicorn. It serves only while the data has this format."""
+    app.url_map.update()
+    if warm_up := app.extensions.get("warm_up"):
+        warm_up(app)
     app.extensions["kindhours"].gate.wanted = wanted
     return app
 
