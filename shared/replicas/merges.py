@@ -13,12 +13,17 @@ from collections.abc import Iterable, Mapping
 from dataclasses import dataclass
 from typing import Any
 
+from pymongo import IndexModel
 from pymongo.client_session import ClientSession
 from pymongo.errors import DuplicateKeyError
 
 from shared.contracts.volunteer_fields import MERGE_FIELDS
 from shared.storage.inventory import Inventory
 from shared.storage.mongo import Db, Document
+
+_IS_MERGED = {"merged_into": {"$type": "string"}}
+MERGED_INDEX = IndexModel("merged_into", name="merged", partialFilterExpression=_IS_MERGED)
+"""For the ``people`` of a service whose pages call ``Merges.merged_ids``."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -123,7 +128,7 @@ class Merges:
 
     def merged_ids(self) -> list[str]:
         """Return the ids of all records that are merged into another."""
-        return self._people.distinct("_id", {"status": "left", "merged_into": {"$type": "string"}})
+        return self._people.distinct("_id", {"status": "left", **_IS_MERGED})
 
     def with_rows(self, volunteer_ids: list[str]) -> set[str]:
         """Return those of the records that hold declared rows."""

@@ -48,7 +48,8 @@ def list_shifts(
         organisation = context.store.copies.known_organisation(organisation_id)
         caller.must_reach("organiser", organisation["path"])
         query = ShiftQuery(since, until, [organisation["path"]])
-    now, rows = context.clock(), _load_shifts(query, MAX_SHIFTS + 1, context)
+    activities = context.store.schedule.list_shifts(query, MAX_SHIFTS + 1)
+    now, rows = context.clock(), _with_counts(activities, context)
     shifts = [schedule_shift(activity, shift, now) for activity, shift in rows]
     return PeriodShifts(shifts[:MAX_SHIFTS], len(shifts) <= MAX_SHIFTS)
 
@@ -56,21 +57,21 @@ def list_shifts(
 def list_short_shifts(
     caller: Identity, since: datetime, until: datetime, *, context: Context
 ) -> list[ScheduledShift]:
-    """Return the short shifts among the period's first MAX_SHIFTS, soonest first."""
+    """Return the short shifts of the period's first MAX_SHIFTS activities, soonest first."""
     query = ShiftQuery(since, until, caller.paths("organiser"), caller.holder_id, is_published=True)
-    now = context.clock()
+    now, activities = context.clock(), context.store.schedule.list_activities(query, MAX_SHIFTS)
     understaffed = (
         schedule_shift(activity, shift, now)
-        for activity, shift in _load_shifts(query, MAX_SHIFTS, context)
+        for activity, shift in _with_counts(activities, context)
         if any(map(count_missing, shift["roles"]))
     )
-    return [shift for shift in understaffed if shift.is_short]
+    short = (shift for shift in understaffed if shift.is_short)
+    return sorted(short, key=lambda shift: (shift.start, shift.title, shift.shift_id))
 
 
-def _load_shifts(
-    query: ShiftQuery, limit: int, context: Context
+def _with_counts(
+    activities: list[Activity], context: Context
 ) -> Iterator[tuple[Activity, ShiftView]]:
-    activities = context.store.schedule.list_shifts(query, limit)
     counters = context.store.schedule.get_counts(
         [
             counter_id(shift["shift_id"], role["role_id"])

@@ -65,7 +65,10 @@ INDEXES: Indexes = {
         IndexModel([("organisation_id", 1), ("status", 1), *LONGEST_WAITING_FIRST], name="waiting"),
     ],
     "pairings": _indexes("family_id", "volunteer_id", "team_id", CONFIRMED, DECLINED),
-    "visits": _indexes("family_id", "pairing_id", "volunteer_id"),
+    "visits": [
+        *_indexes("family_id", "pairing_id", "volunteer_id"),
+        IndexModel("day", name="unconfirmed", partialFilterExpression={"status": "ended"}),
+    ],
     "gifts": [*_indexes("family_id"), IndexModel("_grant", name="grant", sparse=True)],
     "screenings": _indexes("volunteer_id"),
     "visit_pauses": _indexes("volunteer_id", "person_ids"),

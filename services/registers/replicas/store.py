@@ -17,6 +17,7 @@ from services.registers.replicas.domain import NoOrganisation
 from shared.contracts.envelope import Event
 from shared.contracts.volunteer_fields import PAST_FIELDS
 from shared.replicas import volunteers
+from shared.replicas.merges import MERGED_INDEX
 from shared.storage.mongo import Db, Document
 from shared.storage.read_cache import cacheable
 
@@ -35,6 +36,7 @@ INDEXES = {
         IndexModel("roles.organisation_id", name="role_holders"),
         IndexModel("former_account_ids", name="former_accounts"),
         IndexModel("team_ids", name="team_members"),
+        MERGED_INDEX,
     ],
 }
 

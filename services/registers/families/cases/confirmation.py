@@ -98,6 +98,8 @@ def count_overdue(by: Identity, context: Context) -> int:
     """Count other people's visits of earlier months that still await confirmation."""
     visits = CaseRepository(VISITS, context)
     where = {"status": "ended", "day": {"$lt": context.today.replace(day=1).isoformat()}}
+    if not visits.exists(where, by=SYSTEM):
+        return 0
     own = {**where, "volunteer_id": {"$in": Visitor(by.volunteer_id, context).ids}}
     return (total := visits.count(where, by=by)) and total - visits.count(own, by=by)
 

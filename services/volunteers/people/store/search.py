@@ -15,6 +15,7 @@ from services.volunteers.records.domain.formats import is_han, normalise_query
 from shared.contracts.volunteer_fields import WEEKLY_SLOTS
 from shared.parsing.identity_numbers import redact
 from shared.parsing.keywords import Keywords
+from shared.replicas.merges import MERGED_INDEX
 from shared.storage import paging
 from shared.storage.mongo import Document
 from shared.storage.names import contains_any, normalise_name
@@ -37,6 +38,7 @@ INDEXES = [
     IndexModel(["earned.name", "earned.until"]),
     IndexModel("qualification_expiry.until", sparse=True),
     IndexModel("erased_at", name="unlisted", partialFilterExpression=UNLISTED),
+    MERGED_INDEX,
 ]
 ROW_FIELDS = (
     "number",

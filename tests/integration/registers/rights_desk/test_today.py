@@ -54,4 +54,4 @@ def test_more_cases_cost_no_more_queries(office):
     for _ in range(4):
         office.record(office.head)
     assert count_queries() <= few + 1  # the revoked tokens may be reloaded
-    assert few <= 54
+    assert few <= 53

@@ -63,6 +63,13 @@ def test_start_page_examines_only_pending_volunteers(store: Store) -> None:
     assert read <= 10
 
 
+def test_finding_merged_records_examines_nobody_else(store: Store) -> None:
+    merged = {"status": "left", "merged_into": f"{1:024}"}
+    store.people.collection.update_one({"number": "2"}, {"$set": merged})
+    assert store.merges.merged_ids() == [f"{2:024}"]
+    assert examined(store.database, store.merges.merged_ids) == 1
+
+
 def test_newest_first_list_examines_only_its_page(store: Store) -> None:
     query = Search(paths=["/a/"], sort="newest", limit=5)
     rows: list[Any] = []
