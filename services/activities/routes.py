@@ -140,7 +140,11 @@ def page_blueprints(context: Context) -> list[Pages]:
     """Return the service's page blueprints."""
     return [
         search_routes.pages("activities", partial(search_views.find, context=context)),
-        task_pages("activities", partial(list_tasks, by_activity=True, context=context)),
+        task_pages(
+            "activities",
+            partial(list_tasks, by_activity=True, context=context),
+            today_pages.cards(context),
+        ),
         today_pages.pages(context),
         browsing_pages.home_pages(context),
         news_pages.public_pages(context),

@@ -1,18 +1,24 @@
 """The routes by which a service offers its tasks: to Today, and as JSON."""
 
-from typing import Any
+from collections.abc import Callable, Mapping
 
-from flask import Response
+from flask import Response, request
 from flask_smorest import Blueprint
-from marshmallow import Schema, fields, post_load, validate
+from marshmallow import Schema, fields, validate
 
+from shared.observability import logs
 from shared.office.task_lists import present_tasks
-from shared.office.tasks import URGENCIES, Action, Task, TaskSource, sort_tasks
+from shared.office.task_transport import Share, dump_share
+from shared.office.tasks import URGENCIES, Task, TaskSource, sort_tasks
 from shared.pages import Pages, fragment
 from shared.pages.gathering import contribute
 from shared.pages.rendering import empty_fragment
+from shared.security.auth import Identity
 from shared.web import allow, current
 from shared.web.schemas import Instant
+
+CardSources = Mapping[str, Callable[[Identity], str]]
+"""The functions that render a service's cards, by their names in today/gathered.html."""
 
 
 class OfficeTaskAction(Schema):
@@ -22,10 +28,6 @@ class OfficeTaskAction(Schema):
     href = fields.String()
     values = fields.Dict(keys=fields.String(), values=fields.String())
     question = fields.String(metadata={"description": "Asked before the form is sent."})
-
-    @post_load
-    def _build(self, data: dict[str, Any], **_: Any) -> Action:
-        return Action(**data)
 
 
 class OfficeTask(Schema):
@@ -46,22 +48,11 @@ class OfficeTask(Schema):
     )
     is_capped = fields.Boolean(metadata={"description": "`more` is a lower bound."})
 
-    @post_load
-    def _build(self, data: dict[str, Any], **_: Any) -> Task:
-        return Task(**data)
-
 
 class OfficeTasks(Schema):
     """One service's tasks, most urgent first."""
 
     items = fields.List(fields.Nested(OfficeTask()))
-
-
-class _GatheredTask(OfficeTask):
-    parts = fields.List(fields.Nested(OfficeTask()))
-
-
-TASKS = _GatheredTask(many=True)
 
 
 def task_api(service: str, list_tasks: TaskSource) -> Blueprint:
@@ -79,14 +70,15 @@ def task_api(service: str, list_tasks: TaskSource) -> Blueprint:
     return routes
 
 
-def task_pages(service: str, list_tasks: TaskSource) -> Pages:
+def task_pages(service: str, list_tasks: TaskSource, cards: CardSources | None = None) -> Pages:
     """Build the service's contribution to Today, and the same tasks as a fragment."""
     routes = Pages("tasks", __name__, url_prefix=f"/{service}/parts")
 
     @routes.get("/tasks")
     @allow("organiser")
     def contribute_tasks() -> Response:
-        return contribute(TASKS.dump(list(list_tasks(current()))))
+        rendered = _render_cards(cards) if cards and "cards" in request.args else {}
+        return contribute(dump_share(Share([*list_tasks(current())], rendered)))
 
     @routes.get("/office")
     @allow("organiser")
@@ -94,6 +86,16 @@ def task_pages(service: str, list_tasks: TaskSource) -> Pages:
         return task_fragment(list_tasks)
 
     return routes
+
+
+def _render_cards(cards: CardSources) -> dict[str, str]:
+    rendered = {}
+    for name, render in cards.items():
+        try:
+            rendered[name] = render(current())
+        except Exception as error:  # a broken card must not hide the tasks
+            logs.logger().error("card not rendered", card=name, exc_info=error)
+    return rendered
 
 
 def task_fragment(list_tasks: TaskSource) -> Response:

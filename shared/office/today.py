@@ -5,11 +5,12 @@ from typing import Any, NamedTuple
 from urllib.parse import urlencode
 
 from flask import Response, redirect, request
+from markupsafe import Markup
 
 from shared.office.checklist import include_checklist
 from shared.office.services import SERVICE_NAMES
 from shared.office.task_lists import Chip, count_overdue, count_tasks, is_overdue, present_tasks
-from shared.office.task_routes import TASKS
+from shared.office.task_transport import load_share
 from shared.office.tasks import Task, sort_tasks
 from shared.pages import Bilingual, Pages, fragment, now, show, t, zone
 from shared.pages.gathering import gather, gathered
@@ -100,6 +101,7 @@ def pages() -> Pages:
         chosen = request.args.get("show", "")
         view = {"show": chosen if chosen in _FILTERS else ""}
         view["all"] = "1" if request.args.get("all") else ""
+        opened = request.args.get("open", "")[:_ID_LENGTH]
         shortcuts = _list_shortcuts(current(), current_site().hidden_areas)
         sources = _ADMINISTRATORS_SOURCES if current().has("administrator") else _SOURCES
         return show(
@@ -109,21 +111,28 @@ def pages() -> Pages:
             shortcuts=shortcuts,
             checklist=include_checklist(on_today=True) if _is_top_administrator(current()) else "",
             has_large_buttons=len(shortcuts) > 1,
-            tasks=gather("tasks", sources, **view, open=request.args.get("open", "")[:_ID_LENGTH]),
+            tasks=gather("tasks", sources, **view, open=opened, cards="1"),
         )
 
     @routes.get("/parts/gathered/tasks")
     @allow("organiser")
     def show_gathered_tasks() -> Response:
-        contributions, missing, view = gathered()
-        opened = view.pop("open", "")
-        tasks = sort_tasks(task for data in contributions.values() for task in TASKS.load(data))
+        contributions, missing, query = gathered()
+        view = {"show": query["show"], "all": query["all"]}
+        shares = [load_share(data) for data in contributions.values()]
+        tasks = sort_tasks(task for share in shares for task in share.tasks)
+        cards = {
+            name: Markup(html)  # noqa: S704 - from a service's template; only nginx can post here
+            for share in shares
+            for name, html in share.cards.items()
+        }
         chosen = _FILTERS[view["show"]]
         matches = [task for task in tasks if chosen.matches(task)]
         listed = matches if view["all"] else matches[:_FIRST_ROWS]
         return fragment(
-            "today/tasks.html",
-            rows=present_tasks(listed, _url(**view), opened),
+            "today/gathered.html",
+            cards=cards,
+            rows=present_tasks(listed, _url(**view), query.get("open", "")),
             chips=_build_chips(tasks, view["show"]),
             rest=_fold(matches, _FIRST_ROWS, view),
             phone_rest=_fold(matches, _PHONE_ROWS, view),

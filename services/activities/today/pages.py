@@ -2,15 +2,16 @@
 
 from collections.abc import Iterable
 from datetime import datetime, time, timedelta
+from functools import partial
 from typing import NamedTuple
 
-from flask import Response
+from flask import Response, render_template
 
 from services.activities.context import Context
 from services.activities.programme.operations.permissions import can_manage_activity
 from services.activities.schedule.views import list_short_shifts
-from shared.pages import Pages, fragment, t
-from shared.pages.rendering import empty_fragment
+from shared.office.task_routes import CardSources
+from shared.pages import Pages, t
 from shared.pages.words import clock, when
 from shared.security.auth import Identity
 from shared.web import allow, current
@@ -31,26 +32,38 @@ class ShiftRow(NamedTuple):
     total: str = ""
 
 
+def cards(context: Context) -> CardSources:
+    return {
+        "on_now": partial(_render_running, context=context),
+        "short_shifts": partial(_render_short, context=context),
+    }
+
+
 def pages(context: Context) -> Pages:
+    """Build the addresses at which earlier releases embedded the cards."""
     routes = Pages("today_cards", __name__, url_prefix="/activities/parts")
 
     @routes.get("/on-now")
     @allow("organiser")
     def show_running_shifts() -> Response:
-        rows, has_more = _list_running(current(), context)
-        if not rows:
-            return empty_fragment()
-        return fragment("today/on_now.html", rows=rows, has_more=has_more)
+        return Response(_render_running(current(), context))
 
     @routes.get("/short-shifts")
     @allow("organiser")
     def show_short_shifts() -> Response:
-        rows, rest = _list_short(current(), context)
-        if not rows:
-            return empty_fragment()
-        return fragment("today/short_shifts.html", rows=rows, rest=rest)
+        return Response(_render_short(current(), context))
 
     return routes
+
+
+def _render_running(by: Identity, context: Context) -> str:
+    rows, has_more = _list_running(by, context)
+    return render_template("today/on_now.html", rows=rows, has_more=has_more) if rows else ""
+
+
+def _render_short(by: Identity, context: Context) -> str:
+    rows, rest = _list_short(by, context)
+    return render_template("today/short_shifts.html", rows=rows, rest=rest) if rows else ""
 
 
 def _list_running(by: Identity, context: Context) -> tuple[list[ShiftRow], bool]:

@@ -136,6 +136,9 @@ def test_every_command_loads_from_the_files_in_the_image(tmp_path):
         copy(ROOT / source, tmp_path / source)
     command = [sys.executable, "-m", "deploy.cli", "--help"]
     assert "verify" in subprocess.check_output(command, cwd=tmp_path, env={}, text=True)
+    shutil.rmtree(cache := tmp_path / "shared/pages/__pycache__", ignore_errors=True)
+    subprocess.check_call([sys.executable, "-m", "deploy.compile_templates"], cwd=tmp_path, env={})
+    assert any(cache.glob("*.jinja"))
 
 
 @pytest.mark.parametrize(

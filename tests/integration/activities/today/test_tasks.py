@@ -70,13 +70,40 @@ def test_a_short_shift_offers_to_invite_on_the_schedule(service):
     assert card.select_one("a.btn")["href"].endswith(f"&shift={shift_id_of(activity)}#shift")
 
 
+def open_today(service):
+    """Play nginx's part, with only this service running."""
+    browser = organiser_browser(service)
+    page = browser.get("/office").text
+    [path] = re.findall(r'/activities/parts/[^"]+', page)
+    body = {"page": re.search(r"&page=([^&]+)", page)[1], "activities": browser.get(path).text}
+    return browser.request(
+        "http://kindhours.test/parts/gathered/tasks",
+        body=urlencode(body).encode(),
+        content_type="application/x-www-form-urlencoded",
+    ).html
+
+
+def test_one_request_brings_the_tasks_and_the_cards(service):
+    publish_with_applicants(service, 1, title="<b>义诊</b>")
+    page = open_today(service)
+    assert "申请参加“<b>义诊</b>”" in page.select_one("#tasks .item-title").text
+    assert page.select_one(".panel #short-shifts .item-title").text == "<b>义诊</b>"
+
+
+def test_a_broken_card_does_not_hide_the_tasks(service):
+    publish_with_applicants(service, 1)
+    service.store.database.places.update_many({}, {"$set": {"taken": "damaged"}})
+    page = open_today(service)
+    assert page.select("#tasks .item")
+    assert not page.select("#short-shifts")
+
+
 def test_more_applications_and_shifts_cost_no_more_queries(service):
     def count_queries():
         database, browser = service.store.database, organiser_browser(service)
         browser.get(TASKS)  # loads the revoked tokens
         database.command("profile", 2)
-        for part in ("tasks", "on-now", "short-shifts"):
-            browser.get(f"/activities/parts/{part}")
+        browser.get("/activities/parts/tasks?cards=1")
         database.command("profile", 0)
         count = without_snapshots(database)["system.profile"].count_documents(
             {"ns": {"$not": re.compile("ending")}}
@@ -88,7 +115,7 @@ def test_more_applications_and_shifts_cost_no_more_queries(service):
     few = count_queries()
     for _ in range(4):
         publish_with_applicants(service, 3)
-    assert count_queries() <= few <= 16
+    assert count_queries() <= few <= 10
 
 
 def test_one_activitys_applications_are_one_row_in_which_each_is_decided(service):

@@ -4,9 +4,10 @@ import re
 from datetime import timedelta
 from urllib.parse import urlencode
 
-from shared.office.task_routes import TASKS
+from shared.office.task_transport import dump_tasks
 from shared.office.tasks import Task
 from shared.pages.gathering import contribute
+from shared.web import served
 from tests.moments import START
 
 NO_TASKS = {"registers": [], "activities": [], "hours": [], "volunteers": []}
@@ -22,7 +23,7 @@ def open_list(browser, tasks, url="/office"):
     page = browser.get(url)
     [path, query] = re.search(r'"(/parts/gathered/tasks)\?([^&]*&[^&]*)', page.text).groups()
     parts = {
-        name: contribute(TASKS.dump(rows)).get_data(as_text=True) for name, rows in tasks.items()
+        name: contribute(dump_tasks(rows)).get_data(as_text=True) for name, rows in tasks.items()
     }
     body, form = f"{query}&{urlencode(parts)}".encode(), "application/x-www-form-urlencoded"
     url = f"http://kindhours.test{path}"
@@ -48,6 +49,16 @@ def test_tasks_of_all_services_are_merged_by_urgency_and_deadline(browser_as):
     assert texts(html, ".chip") == ["All 7", "Overdue 2", "Decisions 2"]
     decisions = open_list(browser, tasks, "/office?show=decisions")
     assert texts(decisions, ".item-title") == ["late", "soon"]
+
+
+def test_a_served_application_has_loaded_all_of_todays_templates(browser_as):
+    browser = browser_as("coordinator")
+    app = browser.app
+    app.jinja_env.cache.clear()
+    served(app, app.extensions["kindhours"].gate.wanted)
+    loaded = set(app.jinja_env.cache)
+    open_list(browser, NO_TASKS | {"hours": [task("late", "overdue", -2)]})
+    assert set(app.jinja_env.cache) == loaded
 
 
 def test_a_due_day_in_another_year_shows_its_year(browser_as):
