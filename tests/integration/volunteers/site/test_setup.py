@@ -79,7 +79,7 @@ def test_identity_number_and_area_code_are_added_later(service, link):
 def checklist(browser, url="/office", done_in_hours=()):
     """Play nginx's part, and return the checklist that the page at ``url`` includes."""
     page = browser.get(url).text
-    own = browser.get(re.search(r'"(/volunteers/parts/first-day[^"]*)', page)[1]).text
+    own = browser.get(re.search(r'(/volunteers/parts/first-day[^"]*)', page)[1]).text
     path, query = re.search(r'"(/parts/gathered/first-day)\?([^&]*&[^&]*)', page).groups()
     parts = {"volunteers": own, "hours": contribute(done_in_hours).get_data(as_text=True)}
     body, form = f"{query}&{urlencode(parts)}".encode(), "application/x-www-form-urlencoded"
