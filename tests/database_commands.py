@@ -1,7 +1,8 @@
 """Count MongoDB commands, a measure that does not depend on the machine's load."""
 
-from collections.abc import Iterator
+from collections.abc import Callable, Iterator
 from contextlib import contextmanager
+from typing import NamedTuple
 
 from pymongo import MongoClient
 from pymongo.monitoring import (
@@ -11,7 +12,7 @@ from pymongo.monitoring import (
     CommandSucceededEvent,
 )
 
-from shared.storage.mongo import Db, Document
+from shared.storage.mongo import Db, Document, without_snapshots
 
 
 class Commands(CommandListener):
@@ -38,3 +39,22 @@ def record_commands(mongo_uri: str, database: str) -> Iterator[tuple[Db, Command
         mongo_uri, tz_aware=True, w="majority", event_listeners=[commands]
     ) as client:
         yield client[database], commands
+
+
+class Examined(NamedTuple):
+    keys: int
+    documents: int
+
+
+def count_examined(database: Db, work: Callable[[], object]) -> Examined:
+    """Return how many index keys and documents MongoDB examines while ``work`` runs."""
+    profile = without_snapshots(database)["system.profile"]
+    database.command("profile", 2)
+    try:
+        work()
+    finally:
+        database.command("profile", 0)
+    rows = list(profile.find())
+    profile.drop()
+    keys, documents = (sum(row.get(n, 0) for row in rows) for n in ("keysExamined", "docsExamined"))
+    return Examined(keys, documents)

@@ -23,6 +23,7 @@ from services.volunteers.site import store as site_store
 from services.volunteers.staff_invitations import store as invitations_store
 from services.volunteers.store.inventory import INVENTORY
 from services.volunteers.store.migrations import (
+    index_pinyin_with_names,
     publish_closures,
     publish_guardians,
     publish_listed,
@@ -47,6 +48,7 @@ STEPS: tuple[Migration, ...] = (
     catch_up_migration(6, INVENTORY),
     Migration(7, "publish children's guardians", publish_guardians),
     Migration(8, "publish who is on the office's list", publish_listed),
+    Migration(9, "one index finds names and their pinyin", index_pinyin_with_names),
 )
 
 

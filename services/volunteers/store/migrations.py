@@ -14,7 +14,7 @@ from services.volunteers.records.domain.types import FormerHome, Inherited, Inhe
 from shared.contracts.envelope import Event, new_event, parse_body
 from shared.contracts.volunteers import VolunteerChanged, VolunteerRegistered
 from shared.ids import id_from
-from shared.storage.format import Progress
+from shared.storage.format import Progress, rewrite
 from shared.storage.mongo import Db, Document
 from shared.storage.outbox import FIELD, HISTORY, pack_events, unpack_events
 
@@ -187,3 +187,16 @@ def _publication(person: Volunteer, purpose: str, at: datetime) -> Document:
         request_id="",
     )
     return {"$addToSet": {FIELD: {"$each": pack_events([event])}}}
+
+
+def index_pinyin_with_names(database: Db, progress: Progress) -> None:
+    """Add each name's pinyin to its pieces, and drop the index that only the pinyin had."""
+
+    def add_pinyin(person: Document) -> Document:
+        return {"$addToSet": {"name_pieces": {"$each": person["pinyin"]}}}
+
+    rows = database["people"]
+    is_done = {"$setIsSubset": [{"$ifNull": [name, []]} for name in ("$pinyin", "$name_pieces")]}
+    rewrite(rows, {"$expr": {"$not": [is_done]}}, add_pinyin, progress)
+    if "pinyin_1" in rows.index_information():
+        rows.drop_index("pinyin_1")

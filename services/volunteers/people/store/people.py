@@ -56,7 +56,6 @@ INDEXES = [
     IndexModel([("phone", ASCENDING)], name="phone"),
     IndexModel([("guardian_links.guardian_id", ASCENDING)], name="guardians", sparse=True),
     IndexModel([("claimant_ids", ASCENDING)], name="pairs", sparse=True),
-    IndexModel([("phone_reversed", ASCENDING)], name="phone_tail"),
     IndexModel([("ancestors", ASCENDING), ("sort_name", ASCENDING), ("_id", ASCENDING)]),
     IndexModel(
         [("ancestors", ASCENDING), ("created_at", DESCENDING), ("_id", DESCENDING)], name="newest"
@@ -73,8 +72,6 @@ INDEXES = [
         partialFilterExpression={"identity.kind": UNVERIFIED},
     ),
     IndexModel([("organisation_path", ASCENDING)]),
-    IndexModel([("name_pieces", ASCENDING)]),
-    IndexModel([("pinyin", ASCENDING)]),
     IndexModel([("team_ids", ASCENDING)]),
     IndexModel([("grants.organisation_path", ASCENDING)], name="grants", sparse=True),
     IndexModel([("identity.key_version", ASCENDING)], name="key_version"),

@@ -1,9 +1,11 @@
 """Directory filters and sort orders, and their translation into queries on ``people``."""
 
+import re
 from collections.abc import Callable, Iterator, Sequence
 from dataclasses import dataclass, replace
 from datetime import date, datetime, timedelta
 
+from bson import Regex
 from pymongo import IndexModel
 from pymongo.collection import Collection
 
@@ -11,7 +13,7 @@ from services.volunteers.organisations.store.queries import starts_with, within
 from services.volunteers.people.domain.attributes import lower_bound, period_key
 from services.volunteers.people.domain.documents import UNVERIFIED
 from services.volunteers.people.domain.search import EXPIRING_DAYS, Period
-from services.volunteers.records.domain.formats import is_han, normalise_query
+from services.volunteers.records.domain.formats import normalise_query
 from shared.contracts.volunteer_fields import WEEKLY_SLOTS
 from shared.parsing.identity_numbers import redact
 from shared.parsing.keywords import Keywords
@@ -24,6 +26,8 @@ from shared.storage.subtrees import in_subtrees
 PROVISIONAL = {"provisional_by": {"$type": "string"}}
 UNLISTED = {"$or": [{"merged_into": {"$type": "string"}}, {"erased_at": {"$type": "date"}}]}
 """Records that no longer stand for a person of their own. Their status is "left"."""
+_HAS_DUPLICATES = {"merged_ids": {"$type": "string"}}
+_HAS_EARNED = {"earned.name": {"$exists": True}}
 # An index can hold only one array, so these are scoped by path instead of by ``ancestors``.
 _SCOPE_KEYS = ("status", "organisation_path")
 INDEXES = [
@@ -34,12 +38,31 @@ INDEXES = [
     IndexModel(["service.last", *_SCOPE_KEYS, "_id", "service_days"], name="service_days"),
     IndexModel(["skills", *_SCOPE_KEYS], name="skills"),
     IndexModel(["availability", *_SCOPE_KEYS], name="availability"),
-    IndexModel("qualifications"),
+    # A prefix is a range, so the path comes first: other subtrees' names are then never read.
+    # The names are those of earlier releases' indexes, which these replace.
+    IndexModel(["organisation_path", "name_pieces"], name="name_pieces_1"),
+    IndexModel(["organisation_path", "phone_reversed"], name="phone_tail"),
+    IndexModel(["qualifications", "organisation_path"], name="qualifications_1"),
     IndexModel(["earned.name", "earned.until"]),
+    IndexModel(
+        ["organisation_path", "earned.name"], name="earned", partialFilterExpression=_HAS_EARNED
+    ),
+    IndexModel(
+        ["organisation_path", "_id"], name="survivors", partialFilterExpression=_HAS_DUPLICATES
+    ),
     IndexModel("qualification_expiry.until", sparse=True),
     IndexModel("erased_at", name="unlisted", partialFilterExpression=UNLISTED),
     MERGED_INDEX,
 ]
+_SCOPED_INDEXES = {
+    "name_pieces": "name_pieces_1",
+    "phone_reversed": "phone_tail",
+    "skills": "skills",
+    "qualifications": "qualifications_1",
+    "earned.name": "earned",
+    "number": "number",
+}
+"""For each searched field, the index that finds it without reading other subtrees."""
 ROW_FIELDS = (
     "number",
     "name",
@@ -167,7 +190,7 @@ def find_page(people: Collection[Document], filters: Search) -> list[Document]:
     projection: Document = {**dict.fromkeys(ROW_FIELDS, 1), "key": f"${field}"}
     if filters.period:
         projection["period_minutes"] = _period_minutes(filters.period)
-    return list(people.aggregate([*stages, {"$project": projection}]))
+    return list(people.aggregate([*stages, {"$project": projection}], **_search_hint(query)))
 
 
 def count_matches(people: Collection[Document], filters: Search, limit: int | None = None) -> int:
@@ -202,7 +225,13 @@ def _covering_hint(query: Document) -> Document:
     fields = fields_beyond_scope(query)
     indexes = ["period_hours" if name.startswith("service.periods.") else name for name in fields]
     is_covered = indexes in (["period_hours"], ["skills"], ["availability"])
-    return {"hint": indexes[0]} if is_covered else {}
+    return {"hint": indexes[0]} if is_covered else _search_hint(query)
+
+
+def _search_hint(query: Document) -> Document:
+    """Name the index for a name or phone, so that the planner tries no others on the subtree."""
+    fields = fields_beyond_scope(query) & {"name_pieces", "phone_reversed"}
+    return {"hint": _SCOPED_INDEXES[min(fields)]} if fields else {}
 
 
 def build_query(
@@ -210,18 +239,18 @@ def build_query(
 ) -> Document:
     """Build the query, which does not exclude UNLISTED records."""
     conditions = [
-        *_scope_conditions(filters, by_path=by_path),
+        *_scope_conditions(filters, by_path=by_path or bool(filters.q or filters.phone_tail)),
         *_identity_conditions(people, filters),
         *_profile_conditions(filters),
         *_service_conditions(filters),
-        *(_skill_condition(people, term, filters.abilities_on) for term in filters.skills),
+        *(_skill_condition(people, term, filters) for term in filters.skills),
     ]
     return {"$and": conditions}
 
 
-def _skill_condition(people: Collection[Document], term: str, day: date | None) -> Document:
+def _skill_condition(people: Collection[Document], term: str, filters: Search) -> Document:
     matches = _ability_conditions(
-        people, [term], lambda name: term.casefold() in name.casefold(), day
+        people, [term], lambda name: term.casefold() in name.casefold(), filters
     )
     return {"$or": matches} if matches[1:] else next(iter(matches), {"skills": {"$in": []}})
 
@@ -230,16 +259,21 @@ def _ability_conditions(
     people: Collection[Document],
     terms: Sequence[str],
     is_match: Callable[[str], bool],
-    day: date | None,
+    filters: Search,
 ) -> list[Document]:
-    """Return a condition for the matching skills, and one for each qualification valid on ``day``.
+    """Return a condition for the matching skills, and one for each valid qualification.
 
     ``terms`` narrow the earned qualifications beforehand, as no index can list their names.
     """
     skills = [name for name in people.distinct("skills") if name and is_match(name)]
     conditions: list[Document] = [{"skills": {"$in": skills}}] if skills else []
-    if day:
-        earned = people.distinct("earned.name", contains_any("earned.name", terms))
+    if day := filters.abilities_on:
+        holders = in_subtrees("organisation_path", filters.paths) | _HAS_EARNED
+        named = holders | contains_any("earned.name", terms)
+        rows = people.aggregate(
+            [{"$match": named}, {"$group": {"_id": "$earned.name"}}], hint="earned"
+        )
+        earned = [name for row in rows for name in row["_id"]]
         names = {name for name in (*people.distinct("qualifications"), *earned) if name}
         conditions += [
             _qualification_condition(QualificationFilter(name, "valid", day))
@@ -259,13 +293,13 @@ def _scope_conditions(filters: Search, *, by_path: bool) -> Iterator[Document]:
 
 def _identity_conditions(people: Collection[Document], filters: Search) -> Iterator[Document]:
     if filters.q:
-        by_name = _or_merged_from(people, _name_condition(filters.q))
         by_ability = _abilities_named(people, filters.q, filters)
-        yield {"$or": [by_name, *by_ability]} if by_ability else by_name
+        yield _widen(people, _name_condition(filters.q), filters.paths, by_ability)
     if filters.phone_tail:
-        yield _or_merged_from(people, {"phone_reversed": starts_with(filters.phone_tail[::-1])})
+        by_phone = {"phone_reversed": starts_with(filters.phone_tail[::-1])}
+        yield _widen(people, by_phone, filters.paths)
     if filters.number is not None:
-        yield _or_merged_from(people, {"number": filters.number})
+        yield _widen(people, {"number": filters.number}, filters.paths)
     if filters.unverified:
         yield {"identity.kind": UNVERIFIED}
     if filters.incomplete:
@@ -289,29 +323,52 @@ def _abilities_named(people: Collection[Document], q: str, filters: Search) -> l
     if day is None or not keywords.is_specific:
         return []
     return _ability_conditions(
-        people, [redact(q), *names], lambda name: name in names or keywords.is_phrase_in(name), day
+        people,
+        [redact(q), *names],
+        lambda name: name in names or keywords.is_phrase_in(name),
+        filters,
     )
 
 
-def _or_merged_from(people: Collection[Document], condition: Document) -> Document:
-    """Widen a condition to the profiles into which a matching duplicate was merged."""
-    rows = people.find({"$and": [UNLISTED, condition]}, ["merged_into"], hint="unlisted")
-    survivor_ids = sorted({row["merged_into"] for row in rows if row.get("merged_into")})
-    return {"$or": [condition, {"_id": {"$in": survivor_ids}}]} if survivor_ids else condition
+def _widen(
+    people: Collection[Document],
+    condition: Document,
+    paths: Sequence[str],
+    alternatives: Sequence[Document] = (),
+) -> Document:
+    """Widen a condition to ``alternatives``, and to those whose merged duplicate matches it.
+
+    Each part is looked up by itself: given an ``$or``, the planner often reads the whole subtree.
+    """
+    scope = in_subtrees("organisation_path", paths)
+    ids = _survivor_ids(people, condition, scope)
+    if not (ids or alternatives):
+        return condition
+    for alternative in (condition, *alternatives):
+        for part in alternative.get("$or", [alternative]):
+            [field] = part
+            query = {"$and": [scope, part, alternative]}
+            ids.update(
+                row["_id"] for row in people.find(query, ["_id"], hint=_SCOPED_INDEXES[field])
+            )
+    return {"_id": {"$in": sorted(ids)}}
+
+
+def _survivor_ids(people: Collection[Document], condition: Document, scope: Document) -> set[str]:
+    """Return the profiles that match only through a duplicate that was merged into them."""
+    unmatched = {**scope, **_HAS_DUPLICATES, "$nor": [condition]}
+    survivors = people.find(unmatched, ["merged_ids"], hint="survivors")
+    if not (ids := [key for row in survivors for key in row["merged_ids"]]):
+        return set()
+    rows = people.find({"_id": {"$in": ids}, **condition}, ["merged_into"], hint="_id_")
+    return {row["merged_into"] for row in rows if row.get("merged_into")}
 
 
 def _name_condition(q: str) -> Document:
     """Build the name condition. Digits are dropped, so an ID number never reaches the database."""
     term = normalise_query(q)
-    if not term:
-        return {"_id": None}
-    folded = normalise_name(term) or term
-    alternatives = [
-        {"name_pieces": starts_with(prefix)} for prefix in dict.fromkeys((term, folded))
-    ]
-    if not any(is_han(letter) for letter in term):
-        alternatives.append({"pinyin": starts_with(folded)})
-    return {"$or": alternatives}
+    prefixes = filter(None, dict.fromkeys((term, normalise_name(term))))
+    return {"name_pieces": {"$in": [Regex(f"^{re.escape(prefix)}") for prefix in prefixes]}}
 
 
 def _profile_conditions(filters: Search) -> Iterator[Document]:

@@ -155,7 +155,7 @@ class SearchFields(TypedDict, total=False):
 
     pinyin: list[str]
     sort_name: str
-    name_pieces: list[str]  # suffixes of the name, so that a prefix search finds any part
+    name_pieces: list[str]  # the name's suffixes and its pinyin, for a search by prefix
     phone_reversed: str | None
     ancestors: list[str]  # the IDs in organisation_path
 

@@ -46,7 +46,8 @@ def name_search_fields(name: str) -> SearchFields:
     """Build a name's search fields: pinyin spellings, sort key and suffixes."""
     variants, suffixes = readings(name), name_suffixes(name)
     terms = list(dict.fromkeys([*suffixes, *map(normalise_name, suffixes)]))
-    return {"pinyin": variants, "sort_name": variants[0], "name_pieces": terms}
+    pieces = [*dict.fromkeys((*terms, *variants))]
+    return {"pinyin": variants, "sort_name": variants[0], "name_pieces": pieces}
 
 
 def _split_name(name: str) -> list[str]:

@@ -171,7 +171,7 @@ def test_every_condition_of_a_search_has_an_index(town: VolunteersService) -> No
     for condition in (
         {},
         {"name_pieces": {"$regex": "^小芳"}},
-        {"pinyin": {"$regex": "^wang"}},
+        {"name_pieces": {"$regex": "^wang"}},
         {"phone_reversed": {"$regex": "^2777"}},
         {"number": "1"},
     ):

@@ -1,14 +1,19 @@
 """The office search for people, teams and organisations. See ACCOUNTS in ../conftest.py."""
 
 from dataclasses import replace
+from functools import partial
 
 import pytest
 
+from services.volunteers.records.store.spelling import name_search_fields
 from services.volunteers.search.views import find
 from services.volunteers.store import Store
+from services.volunteers.store.format import STEPS
+from services.volunteers.store.migrations import index_pinyin_with_names
 from shared.office.search import Query
 from shared.security.auth import Grant, Identity
-from tests.database_commands import record_commands
+from tests.database_commands import count_examined, record_commands
+from tests.migrations import check_migration
 
 
 def search(service, word, role="coordinator"):
@@ -57,3 +62,36 @@ def test_more_hits_need_no_more_database_commands(service, mongo_uri):
             assert sum(len(group["hits"]) for group in groups) == hits
             counts.append(len(commands.names))
     assert counts[0] == counts[1] <= 6
+
+
+def test_a_search_reads_nobody_of_another_county(service):
+    people, person = service.store.people.collection, service.person("volunteer")
+    user = Identity("0" * 24, "1", (Grant("coordinator", person["organisation_path"]),))
+    abilities = {"skills": ["急救"], "earned": [{"name": "急救员", "until": None}]}
+    people.update_one({"_id": person["_id"]}, {"$set": abilities})
+    elsewhere = person | abilities | {"organisation_path": "/far/", "ancestors": ["far"]}
+    copies = [
+        elsewhere
+        | {"_id": key, "number": key, "identity": {"indexes": [key]}, "outbox": []}
+        | ({"merged_into": "1"} if key.endswith("0") else {"merged_ids": ["0"]})
+        for key in map(str, range(200))
+    ]
+
+    def work():
+        with service.app.test_request_context():
+            search = partial(find, user=user, context=service.context)
+            words = ("王", "wang", "0004", "急救", "没有")
+            return [count_examined(people.database, partial(search, Query(w))) for w in words]
+
+    alone = work()
+    people.insert_many(copies)
+    for before, after in zip(alone, work(), strict=True):
+        assert after.documents <= before.documents
+        assert after.keys <= before.keys + 10  # each index scan sees where its range ends
+
+
+def test_the_migration_adds_the_pinyin_to_the_pieces_of_earlier_names(make_database):
+    person, erased = {"_id": "1", **name_search_fields("单芳")}, {"_id": "2"}
+    before = {"people": [person | {"name_pieces": ["单芳", "芳"]}, erased]}
+    [step] = [step for step in STEPS if step.work is index_pinyin_with_names]
+    assert check_migration(make_database("volunteers"), step, before)["people"] == [person, erased]
