@@ -2,6 +2,7 @@
 
 import re
 import unicodedata
+from functools import lru_cache
 
 _SEPARATORS = re.compile(r"[\W_]+")
 
@@ -25,7 +26,7 @@ class Keywords:
 
     def occur_in(self, text: str) -> bool:
         """Return whether the text has the words as a phrase, or each of them somewhere."""
-        folded = _fold(text)
+        folded = _fold_searched(text)
         has_each = bool(self._words) and all(word.search(folded) for word in self._words)
         return has_each or self.is_phrase_in(text)
 
@@ -39,7 +40,7 @@ class Keywords:
 
     def position_in(self, text: str) -> int | None:
         """Return roughly where the words stand in the text as a phrase, however it is spaced."""
-        match = self._phrase.search(_fold(text)) if self._letters else None
+        match = self._phrase.search(_fold_searched(text)) if self._letters else None
         return match.start() if match else None
 
 
@@ -47,6 +48,12 @@ def _fold(text: str) -> str:
     return unicodedata.normalize("NFKC", text).casefold()
 
 
+_fold_searched = lru_cache(maxsize=4096)(_fold)  # every search reads the same guide and menu
+
+
 def _pattern(letters: str) -> re.Pattern[str]:
-    start = "(?<![a-z0-9])" if letters[:1].isascii() else ""
-    return re.compile(start + "[ -]?".join(map(re.escape, letters)))
+    """Check the start of a word after its first letter, which lets the search skip to that."""
+    parts = [*map(re.escape, letters)]
+    if parts and letters[0].isascii():
+        parts[0] += "(?<![a-z0-9].)"
+    return re.compile("[ -]?".join(parts))

@@ -36,6 +36,11 @@ def indexes_by(*fields: str, outbox: bool = False, **named: str) -> list[IndexMo
     return [*indexes, outbox_index()] if outbox else indexes
 
 
+def titled_index() -> IndexModel:
+    """Return the newest-first index by organisation, in which a search can also compare titles."""
+    return IndexModel(["organisation_id", *NEWEST_FIRST, "title"], name="organisation_id")
+
+
 def unique_active_index() -> IndexModel:
     """Return the unique index on ``standing``, the uniqueness key of active records."""
     return IndexModel(

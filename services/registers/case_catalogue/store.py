@@ -39,9 +39,9 @@ from shared.cases.indexes import deadline_index
 from shared.cases.refusals import NoSuchCase
 from shared.storage.indexes import Indexes
 from shared.storage.mongo import Db, Document
-from shared.storage.outbox import FIELD
+from shared.storage.outbox import FIELD, outbox_index
 from shared.storage.repeats import push_command_id
-from shared.storage.rows import NEWEST_FIRST, indexes_by
+from shared.storage.rows import NEWEST_FIRST, indexes_by, titled_index
 
 OUTBOXES = (
     *(HELP_REQUESTS, INCIDENTS),  # first, so that the relay publishes alerts before anything else
@@ -58,7 +58,10 @@ EXCLUSION_INDEXES = [
         "has_keep_from",
     )
 ]
-INDEXES: Indexes = {name: indexes_by("organisation_id", outbox=True) for name in OUTBOXES}
+INDEXES: Indexes = {
+    **{name: indexes_by("organisation_id", outbox=True) for name in OUTBOXES},
+    **{name: [titled_index(), outbox_index()] for name in (TASKS, PROJECTS, PLACES)},
+}
 INDEXES = {
     **INDEXES,
     **awards_store.INDEXES,

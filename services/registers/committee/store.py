@@ -16,13 +16,13 @@ from shared.cases.indexes import HISTORY
 from shared.contracts.volunteer_fields import ERASED_NAME
 from shared.storage.indexes import Indexes
 from shared.storage.mongo import Db, Document, transaction
-from shared.storage.rows import indexes_by
+from shared.storage.rows import indexes_by, titled_index
 from shared.storage.subtrees import in_subtrees
 
 TERMS, MEMBERS, DUTIES = "committee_terms", "committee_members", "committee_duties"
 INDEXES: Indexes = {
     TERMS: indexes_by("organisation_id", "status"),
-    MEMBERS: indexes_by("organisation_id", "term_id", "holder_id", "volunteer_id", "village_ids"),
+    MEMBERS: [titled_index(), *indexes_by("term_id", "holder_id", "volunteer_id", "village_ids")],
     DUTIES: indexes_by("organisation_id", "term_id", "holder_id", "volunteer_id"),
 }
 ERASED: Document = {**PERSONAL_DETAILS, "title": ERASED_NAME, "entry_reason": ""}

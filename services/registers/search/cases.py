@@ -112,7 +112,7 @@ def _find_by_number(number: CaseNumber, user: Identity, context: Context) -> Ite
     for link in NUMBERED:
         case_type, prefix = link.case_type, link.case_type.number_prefix
         if prefix and number.prefix in ("", prefix) and user.has(case_type.policy.read_role):
-            where = {"number": {"$regex": number.pattern(prefix)}}
+            where = {"number": {"$in": number.candidates(prefix)}}
             cases = CaseRepository(case_type, context)
             if not cases.exists(where, by=SYSTEM):
                 continue

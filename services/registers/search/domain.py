@@ -3,6 +3,7 @@
 import re
 from typing import NamedTuple
 
+_YEARS = range(1949, 2100)
 _DASHES = r"\s\u2010-\u2015\u2212_./年-"
 _NUMBER = re.compile(
     rf"#?(?P<prefix>[^\W\d_]?)[{_DASHES}]*(?:(?P<year>20[0-9]{{2}})[{_DASHES}]*)?"
@@ -17,9 +18,10 @@ class CaseNumber(NamedTuple):
     year: str
     serial: int
 
-    def pattern(self, prefix: str) -> str:
-        """Return a regular expression for the stored numbers of a type with this prefix."""
-        return f"^{re.escape(prefix)}{self.year or '[0-9]{4}'}-{self.serial:04}$"
+    def candidates(self, prefix: str) -> list[str]:
+        """List the stored numbers that it can mean. A pattern would read the whole index."""
+        years = [int(self.year)] if self.year else _YEARS
+        return [f"{prefix}{year}-{self.serial:04}" for year in years]
 
 
 def parse_case_number(text: str) -> CaseNumber | None:

@@ -1,7 +1,5 @@
 """Case numbers are read as people type them."""
 
-import re
-
 import pytest
 
 from services.registers.search.domain import parse_case_number
@@ -23,8 +21,8 @@ STORED = ("求2025-0012", "求2026-0012", "求2026-0120", "求2026-2026")
     ],
 )
 def test_a_typed_number_matches_the_stored_ones(typed, expected):
-    pattern = parse_case_number(parse_query(typed).word).pattern("求")
-    assert [number for number in STORED if re.search(pattern, number)] == expected
+    candidates = parse_case_number(parse_query(typed).word).candidates("求")
+    assert [number for number in STORED if number in candidates] == expected
 
 
 @pytest.mark.parametrize("typed", ["求", "求.*", "13800000001", "王小芳12"])
