@@ -80,14 +80,10 @@ class Query(NamedTuple):
     def includes(self, kind: str) -> bool:
         return self.is_searchable and self.kind in ("", kind)
 
-    def group(self, kind: str, hits: Sequence[Hit], *, is_partial: bool = False) -> list[Group]:
-        """Return the hits as one group, or none if empty. Pass more than ``limit`` if any exist.
-
-        ``is_partial`` means that older records were left to a search of this kind alone.
-        """
-        has_more = is_partial or len(hits) > self.limit
-        group = Group(kind=kind, hits=[*hits[: self.limit]], has_more=has_more)
-        return [group] if hits or is_partial else []
+    def group(self, kind: str, hits: Sequence[Hit]) -> list[Group]:
+        """Return the hits as a group, or none if empty. Pass more than ``limit`` if any exist."""
+        group = Group(kind=kind, hits=[*hits[: self.limit]], has_more=len(hits) > self.limit)
+        return [group] if hits else []
 
 
 Finder = Callable[[Query, Identity], list[Group]]

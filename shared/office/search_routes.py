@@ -37,7 +37,7 @@ class SearchGroup(Schema):
     hits = fields.List(fields.Nested(SearchHit()), required=True)
     has_more = fields.Boolean(
         required=True,
-        metadata={"description": "A search of this kind may find more, even if `hits` is empty."},
+        metadata={"description": "A search of this kind may find more."},
     )
 
 

@@ -21,6 +21,7 @@ from deploy.county.waiting import wait_for
 from deploy.demo.programme import PROGRAMME
 from services.activities.programme.domain.records import counter_id
 from services.activities.programme.store.search import title_search_keys
+from services.activities.programme.store.search_index import index_missing
 from services.activities.rosters.store import rosters
 from services.volunteers.people.store import search
 from shared.ids import id_from
@@ -80,6 +81,8 @@ class Databases:
             collection.insert_many(rows, ordered=False)
             if indexes:
                 collection.create_indexes(indexes)
+            if name == "activities.activities":
+                index_missing(collection.database)
 
     def _collection(self, name: str) -> Collection[Document]:
         service, collection = name.split(".")

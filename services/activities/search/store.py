@@ -1,11 +1,19 @@
-"""Find the activities that match a search word."""
+"""Find the activities that match a search word, through their search entries."""
 
 from collections.abc import Sequence
+from dataclasses import dataclass
 from datetime import datetime
-from typing import NamedTuple, cast
+from math import ceil
+from typing import cast
+
+from pymongo import ASCENDING, DESCENDING
+from pymongo.collection import Collection
+from pymongo.cursor import Cursor
 
 from services.activities.programme.domain.records import Activity
-from services.activities.programme.store.search import text_conditions
+from services.activities.programme.store.search import text_filter
+from services.activities.programme.store.search_index import COLLECTION, LISTED, scope_of
+from services.activities.programme.store.search_pieces import Choice, piece_choices
 from shared.storage.mongo import Db, Document
 from shared.storage.subtrees import in_subtrees
 
@@ -13,13 +21,36 @@ _FIELDS = (
     *("title", "status", "address", "organisation_path", "person_in_charge_id"),
     *("starts_at", "ends_at", "shifts.shift_id", "held_in", "day_part"),
 )
-_UNPUBLISHED = ["draft", "cancelled", "ended", "closed"]
-_BY_STATUS = [("status", 1), ("starts_at", 1), ("_id", 1)]
+_MAX_PROBES = 6
+_FEW = 50  # entries that are quicker to read than to look for a rarer piece
 
 
-class FoundActivities(NamedTuple):
-    activities: list[Activity]
-    is_partial: bool  # older activities were not searched
+@dataclass(frozen=True, slots=True)
+class _IndexRange:
+    """The entries within ``bounds``, in the order in which an index has them for each piece."""
+
+    entries: Collection[Document]
+    index: str
+    bounds: Document
+    field: str
+    direction: int
+
+    def find(self, choice: Choice, where: Document, fields: Document) -> Cursor[Document]:
+        query = {"pieces": {"$in": choice}, **self.bounds, **where}
+        return self.entries.find(query, fields, hint=self.index).sort(self.field, self.direction)
+
+    def rarest_choice(self, word: str) -> Choice:
+        """Return a piece that few entries have, or else the one with the sparsest entries."""
+        choices = piece_choices(word)
+        if len(choices) == 1:
+            return choices[0]
+        reach = {}
+        for choice in choices[:: -ceil(len(choices) / _MAX_PROBES)]:
+            beyond = self.find(choice, {}, {"_id": 0, self.field: 1}).skip(_FEW).limit(1)
+            if (entry := next(beyond, None)) is None:
+                return choice
+            reach[choice] = entry[self.field]
+        return sorted(reach, key=reach.__getitem__, reverse=self.direction == ASCENDING)[0]
 
 
 def find_activities(
@@ -30,41 +61,65 @@ def find_activities(
     paths: Sequence[str],
     now: datetime,
     limit: int,
-    depth: int | None,
-) -> FoundActivities:
+) -> list[Activity]:
     """Return upcoming activities, soonest first, and then the others, latest first.
 
     Anyone may open an upcoming activity. The others must be the volunteer's or within ``paths``.
-    No index finds a part of a text, so ``depth`` limits the search to that many of the latest.
     """
-    rows = database["activities"]
-    conditions = [condition for word in words for condition in text_conditions(word)]
-    matching = {"$or": conditions, "is_folded": {"$ne": True}}
+    rows, entries = database["activities"], database[COLLECTION]
     upcoming: Document = {"status": "published", "ends_at": {"$gt": now}}
-    activities = list(rows.find(upcoming | matching, _FIELDS).sort("starts_at").limit(limit))
-    if len(activities) == limit:
-        return FoundActivities(cast(list[Activity], activities), False)
-    managed: Document = {
-        "$or": [{"person_in_charge_id": holder_id or ""}, in_subtrees("organisation_path", paths)]
-    }
-    # Splitting at ``now`` avoids reading the upcoming activities again.
-    # Naming every status lets the index on status and start deliver the order.
-    later = managed | {"status": {"$in": _UNPUBLISHED}, "starts_at": {"$gt": now}}
-    earlier = managed | {
-        "status": {"$in": [*_UNPUBLISHED, "published"]},
-        "starts_at": {"$not": {"$gt": now}},  # a draft may have no start
-        "$nor": [upcoming],
-    }
-    is_partial = bool(depth and rows.count_documents(managed, limit=depth + 1) > depth)
-    latest = rows.find({"$and": [later, matching]}, _FIELDS, hint=_BY_STATUS)
-    activities += latest.sort("starts_at", -1).limit(limit - len(activities))
-    stages: list[Document] = [{"$match": earlier}, {"$sort": {"starts_at": -1}}]
-    missing = limit - len(activities)
-    if depth and is_partial:
-        remaining = max(0, depth - rows.count_documents(later, hint=_BY_STATUS))
-        stages.append({"$limit": remaining})
-        missing = min(missing, remaining)
-    if missing:
-        stages += [{"$match": matching}, {"$limit": missing}]
-        activities += rows.aggregate([*stages, {"$project": dict.fromkeys(_FIELDS, 1)}])
-    return FoundActivities(cast(list[Activity], activities), is_partial)
+    ids = [key for word in words for key in _soonest_ids(entries, word, upcoming, limit)]
+    activities = _load(rows, ids, upcoming, ASCENDING, limit)
+    if not (missing := limit - len(activities)):
+        return activities
+    others: Document = {"$nor": [upcoming]}
+    ids = [key for word in words for key in _latest_ids(entries, word, others, paths, missing)]
+    if holder_id:
+        ids += _ids_led_elsewhere(rows, holder_id, others | text_filter(*words), paths, missing)
+    managed = [{"person_in_charge_id": holder_id or ""}, in_subtrees("organisation_path", paths)]
+    return activities + _load(rows, ids, others | {"$or": managed}, DESCENDING, missing)
+
+
+def _soonest_ids(
+    entries: Collection[Document], word: str, where: Document, limit: int
+) -> list[str]:
+    index = _IndexRange(entries, "published", {"status": "published"}, "starts_at", ASCENDING)
+    matches = index.find(index.rarest_choice(word), where | text_filter(word), {"_id": 1})
+    return [entry["_id"] for entry in matches.limit(limit)]
+
+
+def _latest_ids(
+    entries: Collection[Document], word: str, where: Document, paths: Sequence[str], limit: int
+) -> list[str]:
+    scope = in_subtrees("scope", map(scope_of, paths))
+    index = _IndexRange(entries, "weeks", scope, "week", DESCENDING)
+    choice = index.rarest_choice(word)
+    where = where | text_filter(word) | in_subtrees("organisation_path", paths)
+    matches = list(index.find(choice, where, {"week": 1}).limit(limit))
+    if len(matches) == limit:  # the last week may have later ones
+        last_week = index.find(choice, where | {"week": matches[-1]["week"]}, {"_id": 1})
+        matches += last_week.sort("starts_at", DESCENDING).limit(limit)
+    return [entry["_id"] for entry in matches]
+
+
+def _ids_led_elsewhere(
+    rows: Collection[Document], holder_id: str, where: Document, paths: Sequence[str], limit: int
+) -> list[str]:
+    """Search the activities outside ``paths`` of which this one person is in charge."""
+    own: Document = {"person_in_charge_id": holder_id}
+    led_paths = rows.distinct("organisation_path", own)
+    if not (elsewhere := [path for path in led_paths if not path.startswith(tuple(paths))]):
+        return []
+    query = own | where | LISTED | {"organisation_path": {"$in": elsewhere}}
+    matches = rows.find(query, ["_id"], hint="in_charge").sort("starts_at", DESCENDING)
+    return [row["_id"] for row in matches.limit(limit)]
+
+
+def _load(
+    rows: Collection[Document], ids: list[str], visible: Document, direction: int, limit: int
+) -> list[Activity]:
+    """Load activities by start. The activity itself, not its entry, decides who may see it."""
+    if not ids:
+        return []
+    matches = rows.find({"_id": {"$in": ids}, **visible}, _FIELDS, hint="_id_")
+    return cast(list[Activity], list(matches.sort("starts_at", direction).limit(limit)))

@@ -8,8 +8,6 @@ from shared.office.search import Group, Hit, Query, hit
 from shared.pages import Bilingual
 from shared.security.auth import Identity
 
-DEPTH = 2_000
-"""The number of past activities that a search of all kinds reads."""
 _STATUSES = {
     "draft": Bilingual("草稿", "Draft"),
     "cancelled": Bilingual("已取消", "Cancelled"),
@@ -21,17 +19,16 @@ _STATUSES = {
 def find(query: Query, user: Identity, *, context: Context) -> list[Group]:
     if not query.includes("activities"):
         return []
-    activities, is_partial = find_activities(
+    activities = find_activities(
         context.store.database,
         query.spellings(),
         holder_id=user.holder_id,
         paths=user.paths("organiser"),
         now=context.clock(),
         limit=query.limit + 1,
-        depth=None if query.kind else DEPTH,
     )
     hits = [_activity_hit(activity, user) for activity in activities]
-    return query.group("activities", hits, is_partial=is_partial)
+    return query.group("activities", hits)
 
 
 def _activity_hit(activity: Activity, user: Identity) -> Hit:

@@ -17,7 +17,7 @@ from services.activities.news import store as news_store
 from services.activities.programme.domain.case_links import TASK, with_year
 from services.activities.programme.domain.payloads import activity_data
 from services.activities.programme.domain.records import Activity
-from services.activities.programme.store import activities, places, series
+from services.activities.programme.store import activities, places, search_index, series
 from services.activities.replicas.store import organisations, people
 from services.activities.rosters.store import access_log, rosters
 from services.activities.sign_ups.domain.payloads import organisation_fields
@@ -80,6 +80,7 @@ STEPS = (
     Migration(6, "merged sign-ups keep their originals, and no child is alone", repair_sign_ups),
     Migration(7, "ended sign-ups follow their activity to a successor", _hand_over_sign_ups),
     Migration(8, "merged sign-ups never reuse a revision", skip_reused_revisions),
+    Migration(9, "activities have a search index", search_index.index_missing),
 )
 _COLLECTIONS = (activities, places, sign_ups, people, access_log, messages_store, closing_store)
 FORMAT = Format(
@@ -106,6 +107,7 @@ FORMAT = Format(
         organiser_queries.INDEXES,
         courses_store.INDEXES,
         series.INDEXES,
+        search_index.INDEXES,
         duties_store.INDEXES,
         reminders.INDEXES,
         agreements.INDEXES,

@@ -6,6 +6,7 @@ from typing import cast
 
 from pymongo.client_session import ClientSession
 
+from services.activities.programme.store import search_index
 from services.activities.sign_ups.domain.authorship import without_guardians_responses
 from services.activities.sign_ups.domain.questions import FORM_FIELDS
 from services.activities.sign_ups.domain.records import SignUp
@@ -153,6 +154,7 @@ INVENTORY = Inventory(
         "kiosk_attempts",
         *("photos", "photo_files.chunks", "photo_files.files", "photo_files.pending"),
         "pictures",
+        "search_entries",
     ),
     located=(
         *located("custom", "published_powers"),  # published again when it differs
@@ -162,7 +164,9 @@ INVENTORY = Inventory(
         *located("lookup", "roster_views"),
         *located("lookup", "api_keys"),
         *located("replicate", "people", "teams"),
+        search_index.LOCATED,
     ),
+    move_steps=(search_index.move_entries,),
     unlocated=(
         *("duty_entries", "duty_locks"),
         "identity_rule",
@@ -181,6 +185,6 @@ INVENTORY = Inventory(
         *("agreement_acceptances", "api_keys", "cases", "invitations", "kiosk_attempts"),
         *("kiosk_codes", "kiosks", "looks", "merged_sign_ups", "messages", "news", "people"),
         *("photo_files.chunks", "photo_files.files", "photo_files.pending", "photos", "pictures"),
-        *("generations", "places", "roster_views", "sign_ups", "teams"),
+        *("generations", "places", "roster_views", "search_entries", "sign_ups", "teams"),
     ),
 )

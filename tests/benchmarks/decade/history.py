@@ -15,6 +15,7 @@ from deploy.demo.programme import PROGRAMME
 from services.activities.programme.domain.payloads import activity_data
 from services.activities.programme.domain.records import Activity, counter_id
 from services.activities.programme.store.search import title_search_keys
+from services.activities.programme.store.search_index import reindex
 from services.activities.replicas.domain import VolunteerReplica
 from services.activities.sign_ups.domain import intervals
 from services.activities.sign_ups.domain.payloads import sign_up_data
@@ -230,6 +231,7 @@ class History:
             counters.append(self._counter | own)
         self._database["places"].insert_many(counters)
         self._database["activities"].insert_many(dict(activity) for activity, _ in activities)
+        reindex(self._database, [activity["_id"] for activity, _ in activities])
         events = [
             self._event(ActivityPublished, activity["_id"], activity_data(activity))
             for activity, _ in activities
@@ -242,6 +244,7 @@ class History:
             {"_id": {"$in": [activity["_id"] for activity in activities]}},
             [{"$set": {**closed, "ended_at": "$ends_at"}}],
         )
+        reindex(self._database, [activity["_id"] for activity in activities])
         events = [
             self._event(
                 ActivityClosed, row["_id"], activity_data(cast(Activity, {**row, **closed}))

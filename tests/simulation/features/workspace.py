@@ -2,8 +2,10 @@
 
 from urllib.parse import quote
 
+from services.activities.programme.store.search_index import COLLECTION, LISTED, build_entry
 from tests.simulation.feature import Feature
 from tests.simulation.features.field_values import today
+from tests.simulation.violations import Violation
 
 feature = Feature()
 
@@ -30,6 +32,15 @@ def search(county, turn):
     turn.say(f"{reader} searches for {'the first cases' if kind == 'case' else subject}")
     for service in _SERVICES:
         county.call(reader, f"GET search/{service}?word={quote(words[kind])}")
+
+
+@feature.check
+def search_entries_are_true(county):
+    """Require the search index to equal one that is built afresh from the activities."""
+    database = county.db.activities
+    expected = {row["_id"]: build_entry(row) for row in database["activities"].find(LISTED)}
+    if expected != {entry["_id"]: entry for entry in database[COLLECTION].find()}:
+        yield Violation("Exact", "the search index differs from the activities", "")
 
 
 @feature.action()

@@ -1,9 +1,10 @@
 """The writer of the ``activities`` collection: a change, its revision and its event are one write.
 
-Every revision of an activity that is not a draft is published.
+Every revision of an activity that is not a draft is published. Its search entry changes in the
+same transaction.
 """
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass, field
 from datetime import datetime
 
@@ -12,10 +13,11 @@ from pymongo.client_session import ClientSession
 from services.activities.programme.domain.payloads import PUBLISHED_FIELDS, activity_data
 from services.activities.programme.domain.records import Activity, ActivityChanges
 from services.activities.programme.store.annotations import check_unpublished
+from services.activities.programme.store.search_index import SOURCE_FIELDS, reindex
 from shared.contracts.activities import ActivityChanged, ActivityClosed, ActivityRevised
 from shared.contracts.envelope import Contract
 from shared.refusal import Changed
-from shared.storage.mongo import Db, Document
+from shared.storage.mongo import Db, Document, transaction
 from shared.storage.outbox import OutboxEntry, outbox_entry
 from shared.storage.repeats import push_command_id
 
@@ -68,7 +70,11 @@ class ActivityWriter:
     ) -> None:
         """Insert an activity. Raises DuplicateKeyError if this command already created it."""
         document = _with_events(activity, activity["created_at"], announcement)
-        self.rows.insert_one(document, session=session)
+
+        def write(session: ClientSession) -> list[str]:
+            return [self.rows.insert_one(document, session=session).inserted_id]
+
+        self._write_and_index(write, session)
 
     def insert_imported(
         self, activities: Sequence[Activity], at: datetime, session: ClientSession
@@ -76,7 +82,8 @@ class ActivityWriter:
         """Insert the drafts and closed activities of an import."""
         closed = Announcement(ActivityClosed, {"imported": True})
         documents = [_with_events(activity, at, closed) for activity in activities]
-        self.rows.insert_many(documents, session=session)
+        ids = self.rows.insert_many(documents, session=session).inserted_ids
+        reindex(self.rows.database, ids, session)
 
     def save(
         self,
@@ -90,12 +97,18 @@ class ActivityWriter:
         fields: ActivityChanges = {**changes, "revision": activity["revision"] + 1}
         after: Activity = {**activity, **fields}
         events = _build_events(activity, after, at, announcement)
-        result = self.rows.update_one(
-            {"_id": activity["_id"], "revision": activity["revision"]},
-            {"$set": fields, "$push": {"outbox": {"$each": events}, **push_command_id()}},
-            session=session,
-        )
-        return after if result.matched_count else None
+
+        def write(session: ClientSession | None) -> list[str]:
+            result = self.rows.update_one(
+                {"_id": activity["_id"], "revision": activity["revision"]},
+                {"$set": fields, "$push": {"outbox": {"$each": events}, **push_command_id()}},
+                session=session,
+            )
+            return [activity["_id"]] if result.matched_count else []
+
+        if SOURCE_FIELDS.isdisjoint(changes):
+            return after if write(session) else None
+        return after if self._write_and_index(write, session) else None
 
     def apply(
         self,
@@ -113,11 +126,38 @@ class ActivityWriter:
     def discard(self, draft: Activity, session: ClientSession | None = None) -> bool:
         """Delete a draft. Return False if it has changed since it was read."""
         unchanged = {"_id": draft["_id"], "revision": draft["revision"], "status": "draft"}
-        return self.rows.delete_one(unchanged, session=session).deleted_count == 1
+
+        def write(session: ClientSession) -> list[str]:
+            result = self.rows.delete_one(unchanged, session=session)
+            return [draft["_id"]] if result.deleted_count else []
+
+        return bool(self._write_and_index(write, session))
 
     def annotate(
         self, query: Document, update: Document, session: ClientSession | None = None
     ) -> int:
         """Update fields that no event carries, and return the number of changed activities."""
         check_unpublished(update, PUBLISHED_FIELDS)
-        return self.rows.update_many(query, update, session=session).modified_count
+        if all(SOURCE_FIELDS.isdisjoint(fields) for fields in update.values()):
+            return self.rows.update_many(query, update, session=session).modified_count
+
+        def write(session: ClientSession) -> list[str]:
+            return [
+                key
+                for key in self.rows.distinct("_id", query, session=session)
+                if self.rows.update_one({"_id": key}, update, session=session).modified_count
+            ]
+
+        return self._write_and_index(write, session)
+
+    def _write_and_index(
+        self, write: Callable[[ClientSession], list[str]], session: ClientSession | None
+    ) -> int:
+        """Atomically run ``write`` and index the ids that it returns. Return their number."""
+
+        def work(session: ClientSession) -> int:
+            ids = write(session)
+            reindex(self.rows.database, ids, session)
+            return len(ids)
+
+        return work(session) if session else transaction(self.rows.database, work)

@@ -6,7 +6,6 @@ from datetime import timedelta
 import pytest
 
 from deploy.example.language import CATALOGUE
-from services.activities.search import views
 from tests.integration.activities.samples import OTHER, PATHS
 
 
@@ -26,26 +25,12 @@ def test_only_its_organisers_find_a_draft_and_others_get_the_public_page(service
     assert search(service, ".*", service.organiser_headers()) == []
 
 
-def test_an_organiser_learns_that_old_activities_need_a_search_of_their_own(service, monkeypatch):
-    monkeypatch.setattr(views, "DEPTH", 1)
-    old = service.create_draft(title="包饺子")["activity_id"]
-    service.create_draft(title="敬老")
-    rows, headers = service.store.activities.rows, service.organiser_headers()
-    start = rows.find_one({"_id": old})["starts_at"] - timedelta(days=400)
-    rows.update_one({"_id": old}, {"$set": {"starts_at": start}})
-
-    response = service.client.get("/api/v1/search/activities?word=饺子", headers=headers)
-    assert response.json["items"] == [{"kind": "activities", "hits": [], "has_more": True}]
-    assert search(service, "饺子&kind=activities", headers) == [f"/organise/{old}"]
-    assert len(search(service, "敬老", headers)) == 1
-
-
 def test_an_organiser_finds_future_past_and_undated_drafts_in_that_order(service):
     ids = [service.create_draft(title="包饺子")["activity_id"] for _ in range(3)]
-    rows = service.store.activities.rows
-    start = rows.find_one({"_id": ids[0]})["starts_at"]
+    activities = service.store.activities
+    start = activities.require(ids[0])["starts_at"]
     for key, moved in zip(ids[1:], (start - timedelta(days=400), None), strict=True):
-        rows.update_one({"_id": key}, {"$set": {"starts_at": moved}})
+        activities.apply(activities.require(key), {"starts_at": moved}, start)
 
     found = search(service, "饺子", service.organiser_headers())
     assert found == [f"/organise/{key}" for key in ids]

@@ -48,14 +48,6 @@ def test_an_exact_number_comes_first_and_long_groups_link_to_the_rest(browser_as
     assert html.find("b") is None
 
 
-def test_a_partial_search_without_hits_offers_to_search_the_rest(browser_as):
-    groups = NO_HITS | {"activities": Query("zzzz").group("activities", [], is_partial=True)}
-    html = results(browser_as("coordinator"), "zzzz", groups)
-    link = html.find("a", string="Search older activities too")
-    assert link["href"] == "/office/search?word=zzzz&kind=activities"
-    assert "Nothing matches" in html.text
-
-
 @pytest.mark.parametrize(
     ("word", "href"),
     [
