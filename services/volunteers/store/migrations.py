@@ -196,7 +196,9 @@ def index_pinyin_with_names(database: Db, progress: Progress) -> None:
         return {"$addToSet": {"name_pieces": {"$each": person["pinyin"]}}}
 
     rows = database["people"]
-    is_done = {"$setIsSubset": [{"$ifNull": [name, []]} for name in ("$pinyin", "$name_pieces")]}
+    is_done: Document = {
+        "$setIsSubset": [{"$ifNull": [name, []]} for name in ("$pinyin", "$name_pieces")]
+    }
     rewrite(rows, {"$expr": {"$not": [is_done]}}, add_pinyin, progress)
     if "pinyin_1" in rows.index_information():
         rows.drop_index("pinyin_1")
