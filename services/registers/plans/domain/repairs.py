@@ -9,11 +9,10 @@ from services.registers.plans.domain import document, review
 from services.registers.plans.domain.document import Span, TextBlock, compact, index_of, style_of
 from services.registers.plans.domain.draft_text import DraftText
 from services.registers.plans.domain.measures import Measure
-from services.registers.plans.domain.outline import Block, Outline, Source, TargetProposal
+from services.registers.plans.domain.outline import Block, Outline, Source
 from services.registers.plans.domain.outline_items import find_months, find_reviews
 from services.registers.plans.domain.outline_markers import leading_marker
 from services.registers.plans.domain.outline_reader import read_blocks
-from services.registers.plans.domain.outline_targets import find_targets
 from services.registers.plans.domain.outline_text import fold, width_of
 from services.registers.plans.domain.outline_titles import cut_title
 from services.registers.plans.domain.parts import divide_range, standing_alone
@@ -27,7 +26,7 @@ from services.registers.plans.domain.review import (
     ProposedTarget,
     UndoStep,
 )
-from shared.parsing.numbers import number_in
+from services.registers.plans.domain.selected_targets import PUNCTUATION, read_selection
 from shared.refusal import Conflict, Invalid
 
 ARGUMENTS = {
@@ -47,19 +46,11 @@ ARGUMENTS = {
 }
 """The repairs, and the arguments that each requires."""
 MAX_UNDO_STEPS = 50
-_MAX_TITLE, _MAX_TARGET_WORDS = 100, 200
+_MAX_TITLE = 100
 _MAX_HEADING_WIDTH = 90
 _SETTINGS = ("first", "last", "is_part_chosen", "year", "end_year", "is_year_stated", "read")
 _LOOK = ("kind", "level", "is_run_in")
-_UNIT = r" ?[多余]?(%|人次|场次|小时|公[里斤顷]|平方米|千[米克]|分钟|[一-鿿]?)"
-_QUANTITIES = (
-    re.compile(rf"((?>[0-9]+(?:[,.][0-9]+)*[万亿]?))(?! ?[年月日]){_UNIT}"),
-    re.compile(
-        rf"((?>[一二两三四五六七八九十][零一二两三四五六七八九十百千万]*))(?![年月日]){_UNIT}"
-    ),
-)
 _NUMBER = re.compile("[0-9]+(?:[,.][0-9]+)*[千万亿]*|[零一二两三四五六七八九十百千万]+")
-_PUNCTUATION = " ，。；：、,;:."
 
 
 class RepairImpossible(Invalid):
@@ -169,7 +160,7 @@ class DraftEditor:
         """Make words an item, with the targets in them and after them in their paragraph."""
         place = self._selection(repair)
         words, key = self._text.words(place.start, place.stop), self._item_before(place.start)
-        title = " ".join(words.split()).strip(_PUNCTUATION)
+        title = " ".join(words.split()).strip(PUNCTUATION)
         title = title if len(title) <= _MAX_TITLE and "。" not in title else _title_of(words)
         if key and self._items[key]["position"] == place.start:
             self._items[key]["title"] = title
@@ -231,7 +222,14 @@ class DraftEditor:
             )
         words = " ".join(self._text.words(place.start, place.stop).split())
         before = self._clause_before(place.start)
-        outline = Outline((Block("prose", words),), targets=_read_quantities(words, before))
+        first, last = self._months_in(place.start, self._text.schedule_at(place.start))
+        if not (read := read_selection(words, before, (last or 12) - (first or 1) + 1)):
+            raise RepairImpossible(
+                field="words",
+                zh="请选取含有一个数量的短语，如“举办讲座30场”",
+                en="Select a short phrase with one quantity, such as “hold 30 talks”",
+            )
+        outline = Outline((Block("prose", words),), targets=read)
         _, targets = proposals(
             outline,
             self._text,
@@ -499,25 +497,6 @@ class DraftEditor:
 
 def _title_of(words: str) -> str:
     return " ".join(cut_title(words.replace("\t", "\n")).split()) or words[:1]
-
-
-def _read_quantities(words: str, before: str) -> tuple[TargetProposal, ...]:
-    """Read words that the user calls a target, whatever their unit. ``before`` may name it."""
-    source = Source(0, 0, words)
-    if len(words) <= _MAX_TARGET_WORDS:
-        if targets := [*find_targets(source)]:
-            return tuple(target._replace(subject=target.subject or before) for target in targets)
-        matches = [*_QUANTITIES[0].finditer(fold(words))] or [*_QUANTITIES[1].finditer(fold(words))]
-        if len(matches) == 1 and (amount := number_in(matches[0][1])):
-            match = matches[0]
-            sides = words[: match.start()], words[match.end() :], before
-            subject = next(filter(None, (side.strip(_PUNCTUATION) for side in sides)), "")
-            return (TargetProposal(amount, match[2], subject[-40:], source, quantity=match[0]),)
-    raise RepairImpossible(
-        field="words",
-        zh="请选取含有一个数量的短语，如“举办讲座30场”",
-        en="Select a short phrase with one quantity, such as “hold 30 talks”",
-    )
 
 
 def _numbering(block: TextBlock) -> str:

@@ -263,3 +263,20 @@ def test_a_selected_item_takes_the_months_of_its_schedule(lines, months):
     draft = read(f"2031年活动安排\n{lines}")
     item = draft["items"][repair(draft, "add_item", "母亲节插花").item]
     assert (item["first_month"], item["last_month"]) == months
+
+
+@pytest.mark.parametrize(
+    ("schedule", "words", "amount", "kind"),
+    [
+        ("全年", "议事会每月1次", 12, "amount"),
+        ("全年", "议事会每季度搞一次", 4, "amount"),
+        ("4-6月", "议事会每月2次", 6, "amount"),
+        ("4-5月", "议事会每季度1次", 1, ""),
+        ("全年", "议事会每周1次", 1, ""),
+    ],
+)
+def test_a_selected_frequency_is_added_up_or_left_to_the_user(schedule, words, amount, kind):
+    draft = read(f"2031年工作计划\n{schedule}：{words}")
+    repair(draft, "add_target", words)
+    [target] = draft["targets"].values()
+    assert (target["amount"], target["subject"], target["new_kind"]) == (amount, "议事会", kind)
