@@ -98,45 +98,33 @@ def _account(row: Document) -> str:
 
 @check("I6")
 def check_rollups(databases: Databases) -> Iterator[str]:
-    """Check that the monthly and half-year totals equal a recount of the fact rows."""
+    """Check that the monthly totals equal a recount of the fact rows."""
     year, month = ({"$substrBytes": ["$day", *span]} for span in ((0, 5), (5, 2)))
-    half = {"$cond": [{"$lt": [month, "07"]}, "01", "07"]}
-
-    def first_day(number: Document) -> Document:
-        return {"$cond": [{"$eq": [month, ""]}, year, {"$concat": [year, number, "-01"]}]}
-
-    rollups: dict[str, tuple[list[object], tuple[str, ...]]] = {
-        "months": (["$what", "|", "$kind", "|", "$path", "|", first_day(month)], _SUMS),
-        "halves": (["$what", "|", "$path", "|", first_day(half), "|", "$who"], ()),
-    }
-    for name, (key_parts, fields) in rollups.items():
-        sums = {"rows": {"$sum": 1}, **{field: {"$sum": f"${field}"} for field in fields}}
-        rows_in_scope, in_scope = _rollup_filters(name, databases.scope)
-        pipeline: list[Document] = [
-            {"$match": rows_in_scope},
-            {"$match": {"what": {"$nin": _WITHOUT_ROLLUP}}},
-            {"$group": {"_id": {"$concat": key_parts}, **sums}},
-            {"$match": {"_id": {"$ne": None}}},
-            {"$sort": {"_id": 1}},
-        ]
-        recounted = databases.registers["lines"].aggregate(pipeline, allowDiskUse=True)
-        stored = databases.registers[name].find(in_scope, [*sums], allow_disk_use=True).sort("_id")
-        for key, expected, actual in readers.merge_join(_by_id(recounted), _by_id(stored)):
-            if expected != actual:
-                yield f"registers total {key} is {actual}, but its rows give {expected}"
+    first_day = {"$cond": [{"$eq": [month, ""]}, year, {"$concat": [year, month, "-01"]}]}
+    key_parts = ["$what", "|", "$kind", "|", "$path", "|", first_day]
+    sums = {"rows": {"$sum": 1}, **{field: {"$sum": f"${field}"} for field in _SUMS}}
+    in_scope = _rollup_filter(databases.scope)
+    pipeline: list[Document] = [
+        {"$match": in_scope},
+        {"$match": {"what": {"$nin": _WITHOUT_ROLLUP}}},
+        {"$group": {"_id": {"$concat": key_parts}, **sums}},
+        {"$match": {"_id": {"$ne": None}}},
+        {"$sort": {"_id": 1}},
+    ]
+    recounted = databases.registers["lines"].aggregate(pipeline, allowDiskUse=True)
+    stored = databases.registers["months"].find(in_scope, [*sums], allow_disk_use=True).sort("_id")
+    for key, expected, actual in readers.merge_join(_by_id(recounted), _by_id(stored)):
+        if expected != actual:
+            yield f"registers total {key} is {actual}, but its rows give {expected}"
 
 
-def _rollup_filters(name: str, scope: Scope) -> tuple[Document, Document]:
-    """Return equivalent filters for the rows and the rollup. Only attendance is narrowed."""
+def _rollup_filter(scope: Scope) -> Document:
+    """Return the filter for both the rows and the rollup. Only attendance is narrowed."""
     if scope.months is None:
-        return {}, {}
+        return {}
     others = [{"what": {"$exists": True, side: "presence"}} for side in ("$lt", "$gt")]
-    if name == "halves":  # each collection has an index for only one of these forms
-        people = scope.of_volunteers("who")
-        return {"$or": [*others, people]}, {"$or": [*others, {"what": "presence", **people}]}
     days = ({"$gte": month, "$lt": f"{month}~"} for month in scope.months)
-    by_month = {"$or": [*others, *({"what": "presence", "day": span} for span in days)]}
-    return by_month, by_month
+    return {"$or": [*others, *({"what": "presence", "day": span} for span in days)]}
 
 
 def _by_id(rows: Iterator[Document]) -> Iterator[tuple[str, Document]]:

@@ -20,6 +20,7 @@ from deploy.verify import (
     messages,
     organisations,
     registers,
+    series,
     visits,
 )
 from deploy.verify.findings import Finding
@@ -112,6 +113,9 @@ def list_checks(
             partial(registers.check_attendance_rows, databases),
             partial(registers.check_imported_hours, databases),
             partial(registers.check_rollups, databases),
+            partial(series.check_histories, databases),
+            partial(series.check_service_series, databases),
+            partial(series.check_turnout, databases),
         ],
         "I7": [
             partial(bus.check_outboxes, databases),

@@ -23,6 +23,7 @@ from services.activities.sign_ups.operations.eligibility import recheck_activity
 from services.activities.sign_ups.operations.rescheduling import reschedule_sign_ups
 from services.activities.store import OUTBOXES
 from services.activities.store.inventory import INVENTORY
+from services.activities.turnout.operations import count_turnout, move_turnout
 from services.activities.voiding.operations import apply_voiding
 from shared.messaging.batch import Batch, Handler
 from shared.messaging.outcomes import Outcome
@@ -30,7 +31,7 @@ from shared.privacy.erasure import ServiceData
 from shared.privacy.handler import data_request_handler
 from shared.replicas import site
 from shared.replicas.api_keys import replicate_keys
-from shared.replicas.moves import replicate_organisations
+from shared.replicas.moves import may_have_moved, replicate_organisations
 from shared.replicas.usage import usage_handler
 from shared.replicas.volunteers import replication_handler
 from shared.storage import revocations
@@ -46,17 +47,22 @@ def _on_attendance(context: Context, batch: Batch) -> None:
     update_course_results(batch.events, context=context)
 
 
+def _on_organisations(context: Context, batch: Batch) -> None:
+    replicate_organisations(batch.events, context.store.database, INVENTORY)
+    follow_closures({event["data"]["organisation_id"] for event in batch.events}, context=context)
+    if may_have_moved(batch.events):
+        move_turnout(context=context)
+
+
+def _on_turnout(context: Context, batch: Batch) -> None:
+    count_turnout((event["data"]["activity_id"] for event in batch.events), context=context)
+
+
 def handlers(context: Context, amqp_uri: str = "") -> dict[str, Handler]:
     """Return the handlers, keyed by their names in the event catalogue."""
 
     def on_volunteers(batch: Batch) -> None:
         replicate_volunteers([event["data"] for event in batch.events], context=context)
-
-    def on_organisations(batch: Batch) -> None:
-        replicate_organisations(batch.events, context.store.database, INVENTORY)
-        follow_closures(
-            {event["data"]["organisation_id"] for event in batch.events}, context=context
-        )
 
     def on_generations(batch: Batch) -> None:
         context.store.generations.replicate(batch.events)
@@ -100,8 +106,9 @@ def handlers(context: Context, amqp_uri: str = "") -> dict[str, Handler]:
         "activities.request_acceptances": Handler(
             lambda batch: follow_sign_ups(batch.events, context=context), gathers=True
         ),
+        "activities.count_turnout": Handler(partial(_on_turnout, context), gathers=True),
         "activities.keep_volunteer": Handler(on_volunteers),
-        "activities.keep_organisation": Handler(on_organisations),
+        "activities.keep_organisation": Handler(partial(_on_organisations, context)),
         "activities.keep_usage": usage_handler(context.store.database),
         "activities.keep_site": replication_handler(
             site.create_replica(context.store.database).keep

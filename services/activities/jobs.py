@@ -20,6 +20,7 @@ from services.activities.sign_ups.operations.reminders import remind
 from services.activities.sign_ups.operations.waitlist import sweep_waitlists
 from services.activities.store.areas import find_users
 from services.activities.store.inventory import INVENTORY
+from services.activities.turnout.operations import move_turnout
 from shared.background.jobs import Job
 from shared.contracts.activities_powers import ActivitiesPowersChanged
 from shared.contracts.activities_usage import ActivitiesUsageChanged
@@ -40,6 +41,10 @@ def jobs(context: Context) -> tuple[Job, ...]:
         database = context.store.database
         usage.publish_usage(database, find_users(database), ActivitiesUsageChanged, context.clock())
 
+    def follow_tree() -> int:
+        move_turnout(context=context)
+        return follow_moves(context.store.database, INVENTORY)
+
     return (
         Job("publish_usage", usage.PUBLISH_SECONDS, publish_usage, rest=600, on_any_clock=True),
         Job("publish_powers", powers.PUBLISH_SECONDS, publish_powers, rest=600, on_any_clock=True),
@@ -54,7 +59,7 @@ def jobs(context: Context) -> tuple[Job, ...]:
         Job(
             "follow_moves",
             30,
-            lambda: follow_moves(context.store.database, INVENTORY),
+            follow_tree,
             rest=600,
             on_any_clock=True,
         ),

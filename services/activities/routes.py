@@ -228,6 +228,7 @@ _HANDLER_LABELS = {
     ),
     "activities.reschedule_sign_ups": Bilingual("活动变更后更新报名", "Rescheduling sign-ups"),
     "activities.cancel_sign_ups": Bilingual("活动取消后取消报名", "Cancelling sign-ups"),
+    "activities.count_turnout": Bilingual("统计满员率和缺席率", "Counting turnout"),
     "activities.request_acceptances": Bilingual("提醒确认服务协议", "Requesting agreements"),
     "activities.settle_course": Bilingual("结算培训课程", "Calculating course results"),
     "activities.keep_revocation": Bilingual("同步培训撤销", "Applying training revocations"),

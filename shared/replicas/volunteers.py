@@ -209,11 +209,7 @@ class Replicas:
         ``paths`` are current. Each result also has ``year_path``, its path then, as its sort key.
         """
         moved = self.moves_since(year)
-        parent_ids = {row["_id"]: former_parent(row["former_parents"], year) for row in moved}
-        parents = self.organisations(parent_ids.values())
-        parent_paths = {
-            key: parents[parent]["path"] for key, parent in parent_ids.items() if parent in parents
-        }
+        parent_paths = self._parent_paths(moved, year)
         roots = tuple(former_path(path, parent_paths) if path != "/" else path for path in paths)
         candidates = (
             {**row, "year_path": former_path(row["path"], parent_paths)}
@@ -221,6 +217,17 @@ class Replicas:
         )
         members = (row for row in candidates if row["year_path"].startswith(roots))
         return sorted(members, key=itemgetter("year_path"))
+
+    def former_parent_paths(self, year: int) -> dict[str, str]:
+        """Map each organisation that moved after ``year`` to its former parent's current path."""
+        return self._parent_paths(self.moves_since(year), year)
+
+    def _parent_paths(self, moved: Sequence[Document], year: int) -> dict[str, str]:
+        parent_ids = {row["_id"]: former_parent(row["former_parents"], year) for row in moved}
+        parents = self.organisations(parent_ids.values()) if moved else {}
+        return {
+            key: parents[parent]["path"] for key, parent in parent_ids.items() if parent in parents
+        }
 
     def merged_ids(self) -> list[str]:
         """Return the ids of the organisations that have a successor."""

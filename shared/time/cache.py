@@ -1,12 +1,9 @@
 """An in-process, time-limited cache for statistics that are expensive to compute."""
 
 from collections.abc import Callable, Hashable
-from contextvars import copy_context
 from datetime import datetime, timedelta
-from threading import Lock, Thread
+from threading import Lock
 from typing import Any, NamedTuple
-
-import structlog
 
 from shared.time.clock import Clock
 
@@ -47,27 +44,6 @@ class TtlCache:
             return self._refresh(key, compute, now)
         finally:
             lock.release()
-
-    def get_promptly(
-        self, key: Hashable, compute: Callable[[], Any], max_age: timedelta
-    ) -> CacheEntry:
-        """Return even an expired entry up to ``max_age``, and recompute it in the background."""
-        now, entry = self._clock(), self._entries.get(key)
-        if not (entry and self._ttl <= now - entry.at < max_age):
-            return self.get_or_compute(key, compute)
-        lock = self._locks.setdefault(key, Lock())
-
-        def refresh() -> None:
-            try:
-                self._refresh(key, compute, now)
-            except Exception as error:
-                structlog.get_logger().error("cached value not recomputed", exc_info=error)
-            finally:
-                lock.release()
-
-        if lock.acquire(blocking=False):
-            Thread(target=copy_context().run, args=(refresh,), daemon=True).start()
-        return entry
 
     def _refresh(self, key: Hashable, compute: Callable[[], Any], now: datetime) -> CacheEntry:
         cached = self._entries.get(key)

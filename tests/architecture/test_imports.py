@@ -46,6 +46,7 @@ PURE = {
     "shared.language.english",
     "shared.language.numerals",
     "shared.language.stored_texts",
+    "shared.office.overview.series",
     "shared.parsing.cells",
     "shared.parsing.identity_numbers",
     "shared.parsing.numbers",

@@ -11,6 +11,7 @@ from collections.abc import Iterator
 from datetime import datetime, timedelta
 from itertools import chain
 from typing import NamedTuple
+from zoneinfo import ZoneInfo
 
 from pymongo import MongoClient
 from pymongo.collection import Collection
@@ -23,8 +24,13 @@ from services.activities.programme.domain.records import counter_id
 from services.activities.programme.store.search import title_search_keys
 from services.activities.programme.store.search_index import index_missing
 from services.activities.rosters.store import rosters
+from services.activities.turnout.store import Turnout
+from services.registers.figures.store.histories import (
+    Histories,
+)
 from services.volunteers.people.store import search
 from shared.ids import id_from
+from shared.settings import DEFAULT_TIMEZONE
 from shared.storage.mongo import Document
 from tests.benchmarks.directory import generate_people
 from tests.benchmarks.figures import build_rollups
@@ -74,6 +80,7 @@ class Databases:
             by_name[name].append(record)
         if lines := by_name.get("registers.lines"):
             by_name |= {f"registers.{name}": rows for name, rows in build_rollups(lines).items()}
+            Histories(self._collection("registers.lines").database).record((), lines)
         for name, rows in by_name.items():
             collection, indexes = self._collection(name), _LIST_INDEXES.get(name, [])
             for index in indexes:
@@ -106,6 +113,7 @@ def build_busy_county(system: Installation) -> BusyCounty:
         databases.insert(_copy_people(people, volunteer_id, databases))
         shifts = ShiftCopier(databases, people, villages, rush.clock.now())
         databases.insert(chain(shifts.copy_all(), _copy_corrections(people, databases)))
+        Turnout(client["kindhours_activities"]).rebuild(ZoneInfo(DEFAULT_TIMEZONE))
         client.admin.command("fsync")  # a later checkpoint would slow the measured requests
     system.wait_until_quiet()
     return BusyCounty(coordinator, shifts.short_shift_ids[0], case_number)

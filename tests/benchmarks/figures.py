@@ -8,7 +8,7 @@ Times are of CPU, as others may use the machine.
 import random
 import time
 from collections.abc import Callable, Iterator
-from datetime import date, timedelta
+from datetime import UTC, date, datetime, timedelta
 
 import click
 import pymongo
@@ -17,7 +17,7 @@ from psutil import Process
 from deploy.local.embedded import temporary_mongo
 from services.registers.figures.domain.figures import Figure
 from services.registers.figures.domain.rows import Line
-from services.registers.figures.store.rollups import rollup_deltas
+from services.registers.figures.store.rollups import MONTHS, rollup_deltas
 from services.registers.figures.store.rows import COLLECTION, INDEXES
 from services.registers.plans.views.progress import plan_of
 from services.registers.settings import RegistersSettings
@@ -74,6 +74,7 @@ def plan(store: Store, planted: list[Line]) -> None:
     """A plan to which each activity of the year belongs."""
     items = [id_from("item", str(number)) for number in range(_ITEMS)]
     common = {"organisation_id": COUNTY, "year": YEAR, "first_month": 1, "last_month": 12}
+    common["at"] = datetime(YEAR, 1, 1, tzinfo=UTC)
     _insert(
         store,
         "tasks",
@@ -109,15 +110,14 @@ def plant(store: Store, count: int) -> None:
         store.database[COLLECTION].create_indexes(INDEXES[COLLECTION])
     for name, rows in build_rollups(planted).items():
         _insert(store, name, rows)
+    store.histories.record((), planted)
     store.database.client.admin.command("fsync")  # a later checkpoint would count as a query's CPU
 
 
 def build_rollups(lines: list[Line]) -> dict[str, list[Line]]:
     """Return the stored sums of these lines, by collection."""
-    return {
-        name: [{"_id": key, **one["of"], **one["sums"]} for key, one in sums.items()]
-        for name, sums in rollup_deltas((), lines).items()
-    }
+    deltas = rollup_deltas((), lines)
+    return {MONTHS: [{"_id": key, **one["of"], **one["sums"]} for key, one in deltas.items()]}
 
 
 def _insert(store: Store, name: str, rows: list[Line]) -> None:

@@ -17,7 +17,10 @@ import click
 from pymongo.collection import Collection
 
 from deploy.local.embedded import temporary_mongo
-from deploy.verify import bus, organisations, registers
+from deploy.verify import bus, organisations, registers, series
+from services.registers.figures.store.histories import (
+    Histories,
+)
 from services.registers.figures.store.rollups import rollup_deltas
 from services.volunteers.reorganisation.operations import follow_moves
 from shared.contracts.catalogue import SERVICES, SUBSCRIPTIONS
@@ -120,12 +123,15 @@ def populate(county: County, size: int) -> None:
         {"_id": key, "who": person, "ids": [activity], "day": (now - age).date().isoformat()}
         for key, person, activity, age in attendances()
     )
+    counted = databases.registers["lines"].distinct("_id")
     copy(databases.registers["lines"], {"what": "presence"}, facts)
-    for name, deltas in rollup_deltas((), databases.registers["lines"].find()).items():
-        databases.registers[name].delete_many({})
-        databases.registers[name].insert_many(
-            {"_id": key, **delta["of"], **delta["sums"]} for key, delta in deltas.items()
-        )
+    deltas = rollup_deltas((), databases.registers["lines"].find())
+    databases.registers["months"].delete_many({})
+    databases.registers["months"].insert_many(
+        {"_id": key, **delta["of"], **delta["sums"]} for key, delta in deltas.items()
+    )
+    copies = databases.registers["lines"].find({"_id": {"$nin": counted}})
+    Histories(databases.registers).record((), copies)
 
 
 def queue_of(system: System, service: str) -> Collection[Document]:
@@ -223,6 +229,7 @@ def main(people: int, publish: bool) -> None:
         checks = (
             *(organisations.check_moves_followed, organisations.check_members_handed_over),
             *(bus.check_replicas, registers.check_rollups),
+            *(series.check_histories, series.check_service_series),
         )
         faults = [str(finding) for check in checks for finding in check(system.db)]
         if faults or system.db.registers["lines"].find_one({"path": former_path}):

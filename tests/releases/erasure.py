@@ -119,7 +119,8 @@ def figures(old):
         hours["journals"],
         hours["certificates"],
         registers["months"],
-        registers["halves"],
+        registers["service_histories"],
+        registers["series"],
     )
     return [
         list(rows.find({"kind": {"$ne": "page"}}, {"outbox": 0}).sort("_id"))

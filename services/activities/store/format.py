@@ -3,7 +3,9 @@
 docs/develop/storage.md explains how to add a migration.
 """
 
+import os
 from typing import cast
+from zoneinfo import ZoneInfo
 
 from services.activities.attendance.store import attendance
 from services.activities.closing.store import endings
@@ -24,11 +26,13 @@ from services.activities.sign_ups.domain.payloads import organisation_fields
 from services.activities.sign_ups.store import agreements, organiser_queries, reminders, sign_ups
 from services.activities.store.inventory import INVENTORY
 from services.activities.store.migrations import repair_sign_ups, skip_reused_revisions
+from services.activities.turnout import store as turnout_store
 from shared.contracts.activities import ActivityClosed
 from shared.health import bus_store
 from shared.imports import jobs
 from shared.replicas import api_keys, powers, usage, volunteers
 from shared.replicas.moves import catch_up_migration
+from shared.settings import DEFAULT_TIMEZONE
 from shared.storage import archives, attachments, kernel, saved_views
 from shared.storage.format import Format, Migration, Progress, rewrite
 from shared.storage.indexes import merge_indexes
@@ -72,6 +76,11 @@ def _hand_over_sign_ups(database: Db, _: Progress) -> None:
         )
 
 
+def _count_turnout(database: Db, progress: Progress) -> None:
+    zone = ZoneInfo(os.environ.get("TIMEZONE") or DEFAULT_TIMEZONE)
+    turnout_store.Turnout(database).rebuild(zone, progress)
+
+
 STEPS = (
     Migration(2, "items of the plan have a year", _add_plan_item_years),
     Migration(3, "photos are attachments", closing_store.move_images_to_attachments),
@@ -81,6 +90,7 @@ STEPS = (
     Migration(7, "ended sign-ups follow their activity to a successor", _hand_over_sign_ups),
     Migration(8, "merged sign-ups never reuse a revision", skip_reused_revisions),
     Migration(9, "activities have a search index", search_index.index_missing),
+    Migration(10, "keep running counts of turnout", _count_turnout),
 )
 _COLLECTIONS = (activities, places, sign_ups, people, access_log, messages_store, closing_store)
 FORMAT = Format(
@@ -103,6 +113,7 @@ FORMAT = Format(
         },
         attachments.indexes(closing_store.FILES),
         news_store.INDEXES,
+        turnout_store.INDEXES,
         kiosks_store.INDEXES,
         organiser_queries.INDEXES,
         courses_store.INDEXES,

@@ -148,6 +148,7 @@ INVENTORY = Inventory(
     erasure_steps=(_erase_reasons, _erase_guardians_responses),
     office=("cases", "kiosks", "looks", "news"),
     exempt=(
+        *("series", "shift_turnout"),
         "counting_rules",
         "duty_locks",
         "identity_rule",
@@ -160,6 +161,7 @@ INVENTORY = Inventory(
         *located("custom", "published_powers"),  # published again when it differs
         *located("rewrite", "activities", "cases", "duties", "news"),
         Located("sign_ups", "rewrite", ancestors="organisation_ids"),
+        *located("custom", "series", "shift_turnout"),  # turnout/operations.py
         Located("looks", "rewrite", path="scope"),
         *located("lookup", "roster_views"),
         *located("lookup", "api_keys"),
@@ -178,6 +180,7 @@ INVENTORY = Inventory(
     moved_out=("activities", "duties"),
     left_behind=(
         "duty_entries",
+        *("series", "shift_turnout"),
         "counting_rules",
         "duty_locks",
         "identity_rule",

@@ -1,16 +1,43 @@
-"""Read the shifts of a period with their place counters and absences, in three queries."""
+"""The ``shift_turnout`` collection: one ``CountedShift`` per shift, written with the series."""
 
-from datetime import datetime
+from collections.abc import Iterable, Iterator
+from datetime import date, datetime, tzinfo
+from itertools import islice
 from typing import cast
 
-from services.activities.programme.domain.records import Activity
-from services.activities.programme.store import activities, places
-from services.activities.sign_ups.store import sign_ups
-from shared.storage.mongo import Db, Document, estimate_count
+from pymongo import IndexModel
+from pymongo.client_session import ClientSession
 
+from services.activities.programme.domain.records import Activity
+from services.activities.programme.store import activities
+from services.activities.sign_ups.store import sign_ups
+from services.activities.turnout.domain import (
+    CountedShift,
+    DayOf,
+    Holders,
+    add_shifts,
+    count_shifts,
+)
+from shared.office.overview.series import Tally
+from shared.office.overview.store import COLLECTION as SERIES
+from shared.office.overview.store import StoredSeries, find_outdated, locator
+from shared.replicas.moves import with_current_paths
+from shared.storage.aggregation import aggregate_in_memory
+from shared.storage.format import Progress
+from shared.storage.mongo import Db, Document
+
+COLLECTION = "shift_turnout"
+INDEXES = {
+    COLLECTION: [
+        IndexModel("activity_id", name="activity"),
+        IndexModel("place", name="place"),
+        IndexModel(["series", "end", "start", "day", "short_from"], name="unfinished"),
+    ]
+}
+_BATCH_SIZE = 500
 _ACTIVITY_FIELDS = (
     "status",
-    "organisation_id",
+    "organisation_path",
     "opens_at",
     "published_at",
     "cancelled_at",
@@ -19,39 +46,120 @@ _ACTIVITY_FIELDS = (
 )
 
 
+def in_batches(activity_ids: Iterable[str]) -> Iterator[list[str]]:
+    remaining = iter(activity_ids)
+    while batch := list(islice(remaining, _BATCH_SIZE)):
+        yield batch
+
+
+def _local_day(zone: tzinfo) -> DayOf:
+    return lambda shift: shift["start"].astimezone(zone).date().isoformat()
+
+
 class Turnout:
-    """Read-only queries on how well shifts were staffed."""
+    """How well shifts were staffed."""
 
     def __init__(self, database: Db) -> None:
+        self._database, self._shifts = database, database[COLLECTION]
         self._activities = database[activities.COLLECTION]
-        self._places = database[places.COLLECTION]
         self._sign_ups = database[sign_ups.COLLECTION]
+        self.series = StoredSeries(database)
 
-    def count_sign_ups(self) -> int:
-        """Estimate the number of sign-ups, without reading any."""
-        return estimate_count(self._sign_ups)
-
-    def list_activities(self, paths: list[str], since: datetime, until: datetime) -> list[Activity]:
-        """Return the published, unvoided activities at these paths with a shift in the period."""
-        query = {
-            "organisation_path": {"$in": paths},
-            "shifts": {"$elemMatch": {"start": {"$gte": since, "$lt": until}}},
-            "published_at": {"$ne": None},
-            "voided": None,
-        }
-        return cast(list[Activity], list(self._activities.find(query, _ACTIVITY_FIELDS)))
-
-    def count_taken(self, activity_ids: list[str]) -> dict[str, int]:
-        """Return the number of accepted people by counter id."""
-        rows = self._places.find({"activity_id": {"$in": activity_ids}}, ["taken"])
-        return {row["_id"]: row["taken"] for row in rows}
-
-    def count_absent(self, activity_ids: list[str]) -> dict[str, int]:
-        """Return the number of accepted people without a check-in, by shift id."""
-        absent = {"first_in_at": None, "status": {"$in": ["accepted", "no_show"]}}
+    def count(
+        self, activity_ids: list[str], day_of: DayOf, session: ClientSession | None = None
+    ) -> dict[str, CountedShift]:
+        """Count these activities' shifts from their sign-ups."""
+        query = {"_id": {"$in": activity_ids}, "published_at": {"$ne": None}, "voided": None}
+        found = self._activities.find(query, _ACTIVITY_FIELDS, session=session)
+        rows = cast(list[Activity], with_current_paths(self._database, found))
         pipeline: list[Document] = [
-            {"$match": {"activity_id": {"$in": activity_ids}, **absent}},
-            {"$group": {"_id": "$shift_id", "count": {"$sum": 1}}},
+            {"$match": {"activity_id": {"$in": activity_ids}}},
+            {"$group": {"_id": ["$shift_id", "$role_id", "$status"], "count": {"$sum": 1}}},
         ]
-        rows = self._sign_ups.aggregate(pipeline, hint="roster_activity_id_check_in")
-        return {row["_id"]: row["count"] for row in rows}
+        groups = aggregate_in_memory(self._sign_ups, pipeline, session=session)
+        holders = Holders({tuple(group["_id"]): group["count"] for group in groups})
+        locate = locator(self._database)
+        shifts = (shift for row in rows for shift in count_shifts(row, holders, day_of, locate))
+        return {shift["_id"]: shift for shift in shifts}
+
+    def get_for_activities(
+        self, activity_ids: list[str], session: ClientSession | None = None
+    ) -> dict[str, CountedShift]:
+        rows = self._shifts.find({"activity_id": {"$in": activity_ids}}, session=session)
+        return {row["_id"]: cast(CountedShift, row) for row in rows}
+
+    def refresh(self, activity_ids: list[str], zone: tzinfo, session: ClientSession) -> None:
+        """Bring these activities' shifts and the series up to date.
+
+        The lock stops an older count from being committed after a newer one that changed nothing.
+        """
+        self._shifts.insert_one({"_id": "lock"}, session=session)
+        stored = self.get_for_activities(activity_ids, session)
+        counted = self.count(activity_ids, _local_day(zone), session)
+        old = {key: shift for key, shift in stored.items() if shift != counted.get(key)}
+        self._shifts.delete_many({"_id": {"$in": ["lock", *old]}}, session=session)
+        new = [shift for key, shift in counted.items() if shift != stored.get(key)]
+        self._add(new, old.values(), session)
+
+    def rebuild(self, zone: tzinfo, progress: Progress = lambda _, __: None) -> None:
+        """Count everything afresh. Nothing else may write meanwhile."""
+        for name in (COLLECTION, SERIES):
+            self._database[name].delete_many({})
+        ids, done = [row["_id"] for row in self._activities.find({}, ["_id"])], 0
+        for batch in in_batches(ids):
+            self._add([*self.count(batch, _local_day(zone)).values()], (), None)
+            done += len(batch)
+            progress(done, len(ids))
+
+    def _add(
+        self,
+        new: list[CountedShift],
+        replaced: Iterable[CountedShift],
+        session: ClientSession | None,
+    ) -> None:
+        tally = Tally()
+        add_shifts(tally, replaced, -1)
+        add_shifts(tally, new)
+        if new:
+            self._shifts.insert_many(cast(list[Document], new), session=session)
+        self.series.add(tally, session)
+
+    def list_misplaced(self) -> list[str]:
+        """Return the ids of the activities that are counted where their organisation used to be."""
+        places = [*find_outdated(self._database, self._shifts.distinct("place"))]
+        return self._shifts.distinct("activity_id", {"place": {"$in": places}}) if places else []
+
+    def list_unfinished(self, series: list[str], today: date, now: datetime) -> list[CountedShift]:
+        """Return the shifts of today and earlier days that have not ended."""
+        query = {"series": {"$in": series}, "end": {"$gt": now}, "day": {"$lte": str(today)}}
+        return cast(list[CountedShift], list(self._shifts.find(query)))
+
+    def list_unmarked(
+        self, series: list[str], now: datetime, closes_by: datetime
+    ) -> list[CountedShift]:
+        """Return ended shifts, counting only the no-shows who have not been marked yet."""
+        pipeline: list[Document] = [
+            {
+                "$match": {
+                    "status": "accepted",
+                    "first_in_at": None,
+                    "closes_at": {"$lte": closes_by},
+                }
+            },
+            {"$group": {"_id": "$shift_id", "absent": {"$sum": 1}}},
+        ]
+        groups = aggregate_in_memory(self._sign_ups, pipeline, hint="never_came")
+        if not (counts := {group.pop("_id"): group for group in groups}):
+            return []
+        query = {"_id": {"$in": [*counts]}, "series": {"$in": series}, "end": {"$lte": now}}
+        return [
+            cast(CountedShift, row | {"counts": counts[row["_id"]]})
+            for row in self._shifts.find(query, hint="_id_")
+            if "absent" in row["counts"]
+        ]
+
+    def count_short(self, series: list[str], now: datetime, until: datetime) -> int:
+        """Count the shifts that start before ``until`` and are asking for more people."""
+        coming = {"end": {"$gt": now}, "start": {"$gt": now, "$lt": until}}
+        query = {"series": {"$in": series}, **coming, "short_from": {"$lte": now}}
+        return self._shifts.count_documents(query)

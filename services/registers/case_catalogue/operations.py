@@ -14,6 +14,7 @@ from services.registers.figures.domain.office_rows import (
     expense_rows,
     place_rows,
 )
+from services.registers.figures.operations import move_series
 from services.registers.figures.store import rows
 from services.registers.store.inventory import INVENTORY
 from shared.replicas import moves
@@ -29,7 +30,7 @@ _ROW_BUILDERS = {
 
 _MOVE_BATCH = 2_000
 _FACT_ROWS = Located(rows.COLLECTION, "custom", path="path")
-"""Fact rows move in transactions, together with their monthly and half-year totals."""
+"""Fact rows move in transactions, together with their monthly totals."""
 
 
 def count_cases(*, context: Context) -> None:
@@ -63,4 +64,4 @@ def follow_moves(*, context: Context) -> int:
         move_batch = partial(store.lines.move_batch, outdated.stored, _MOVE_BATCH)
         while moved := store.transaction(move_batch):
             changed += moved
-    return changed
+    return changed + move_series(context=context)

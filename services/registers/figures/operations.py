@@ -32,7 +32,7 @@ from shared.messaging.outcomes import Hold
 Rewrite = Callable[[Line | None, Event], Line]
 _LOCK = Lock()
 
-_BATCH_SIZE = 1_000
+_BATCH_SIZE, _MOVE_BATCH_SIZE = 1_000, 200
 
 
 def apply_events(
@@ -178,6 +178,19 @@ def count_unit(events: Sequence[Event], what: str, *, context: Context) -> None:
         lambda line, event: apply_unit_change(line, event, what, context.zone),
         context=context,
     )
+
+
+def move_series(*, context: Context) -> int:
+    """Count service where each year's tree now puts it; return the number of changed histories."""
+    store, changed = context.store, 0
+    if not (places := store.histories.outdated_places()):
+        return 0
+    while True:
+        with _LOCK:
+            moved = store.transaction(partial(store.histories.move_batch, places, _MOVE_BATCH_SIZE))
+        if not moved:
+            return changed
+        changed += moved
 
 
 def follow_merges(events: Iterable[Event], *, context: Context) -> None:

@@ -1,19 +1,14 @@
-"""Compute hours, active volunteers and retention from the same fact rows as the work report."""
+"""Read hours, active volunteers and retention from the same series as the work report."""
 
-from collections import Counter, defaultdict
-from collections.abc import Iterable, Sequence
-from dataclasses import replace
-from datetime import date, timedelta
+from datetime import date
 from typing import NamedTuple
 
 from services.registers.context import Context
-from services.registers.figures.domain.figures import Figure, Period, period_of, rollup_for
-from services.registers.figures.domain.rows import organisation_id_of
-from services.registers.figures.views.figures import FigureScope
-from services.registers.overview.domain import Newcomer, last_judged_day
+from services.registers.figures.domain.figures import Figure, Period, period_of
+from services.registers.figures.domain.series import slots_of
+from services.registers.overview.domain import last_judged_day
 from services.registers.plans.views.progress import plan_of
 from services.registers.replicas.views import resolve_organisation
-from shared.office.overview.cache import FigureCache
 from shared.office.overview.measures import (
     TOO_EARLY,
     Comparison,
@@ -27,6 +22,12 @@ from shared.office.overview.measures import (
     rate,
     year_before,
 )
+from shared.office.overview.series import (
+    Series,
+    Slots,
+    YearSeries,
+    month_slots,
+)
 from shared.security.auth import Identity
 from shared.storage.mongo import Document
 from shared.storage.read_cache import cached_reads
@@ -34,8 +35,6 @@ from shared.time.dates import year_in_review
 
 HOURS = Figure("sum:minutes", {"what": "presence"})
 VOLUNTEERS = Figure("different:who", {"what": "presence"})
-_TREND_TTL = timedelta(hours=6)
-"""Earlier months are slow to count and seldom change."""
 
 
 class MonthFigure(NamedTuple):
@@ -69,40 +68,57 @@ class OverviewFigures:
 
     def __init__(self, context: Context) -> None:
         self._context = context
-        count_rows = context.store.participation.count_rows
-        self._cache = FigureCache(context.clock, count_rows)
-        self._trends = FigureCache(context.clock, count_rows, _TREND_TTL)
 
     def overview(self, organisation_id: str | None, year: int | None, by: Identity) -> Overview:
         """Return a year's measures. Raises NoOrganisation, OutOfScope, YearNotBegun."""
         context, today = self._context, self._context.today
         home = resolve_organisation(organisation_id, by, context=context, role="organiser")
-        chosen = year or year_in_review(today)
-        return self._cache.get(
-            (home["path"], chosen, today), lambda: self._overview(home, chosen, by)
-        )
-
-    def today(self, organisation: Document, by: Identity) -> TodayFigures:
-        """Return Today's figures for an organisation that the caller may read."""
-        key = (organisation["path"], self._context.today)
-        return self._cache.get_promptly(key, lambda: self._today(organisation, by))
+        return self._overview(home, year or year_in_review(today))
 
     @cached_reads()
-    def _overview(self, organisation: Document, year: int, by: Identity) -> Overview:
+    def today(self, organisation: Document, by: Identity) -> TodayFigures:
+        """Return Today's figures for an organisation that the caller may read."""
+        context, today = self._context, self._context.today
+        current, previous = (
+            context.store.series.of_subtree(year, organisation["_id"])
+            for year in (today.year, today.year - 1)
+        )
+        last_day = year_before(today)
+        same_days = slots_of(Period(last_day.replace(day=1).isoformat(), last_day.isoformat()))
+        months = [(previous, month) for month in range(today.month, 13)]
+        months += [(current, month) for month in range(1, today.month + 1)]
+
+        def summarise(figure: Figure, name: str) -> MonthFigure:
+            *trend, now = (
+                figure.to_display_units(series.total(name, month_slots(month, month)))
+                for series, month in months
+            )
+            before = figure.to_display_units(previous.total(name, same_days))
+            return MonthFigure(
+                {"current": amount(now or 0), "previous": amount(before or 0)}, trend
+            )
+
+        return TodayFigures(
+            summarise(HOURS, "minutes"),
+            summarise(VOLUNTEERS, "month"),
+            _plan_progress(organisation, by, context),
+        )
+
+    @cached_reads()
+    def _overview(self, organisation: Document, year: int) -> Overview:
         context, today = self._context, self._context.today
         scope = overview_scope(organisation, year, today, context.store.copies)
         # The year itself is taken whole, as in the work report: imported hours may have no day.
-        current = FigureScope(organisation, period_of(year), by, context)
         last_year = Period(f"{year - 1}-01-01", scope.previous.last_day.isoformat())
-        years = ((current, scope.current), (replace(current, period=last_year), scope.previous))
-        hours = [_hours(*pair) for pair in years]
-        volunteers = [_volunteers(*pair) for pair in years]
-        newcomers = self._cache.get(
-            ("newcomers", year), lambda: context.store.participation.list_newcomers(year - 1)
+        years = (
+            (self._load(organisation["_id"], scope.current), slots_of(period_of(year))),
+            (self._load(organisation["_id"], scope.previous), slots_of(last_year)),
         )
+        hours = [_amounts(*pair, HOURS, "minutes", "minutes") for pair in years]
+        volunteers = [_amounts(*pair, VOLUNTEERS, "year", "month") for pair in years]
         judged = last_judged_day(today)
         last_month = 12 if judged.year > year else judged.month if judged.year == year else 0
-        retention = [_retention(newcomers, tree, last_month, judged) for _, tree in years]
+        retention = [_retention(series, last_month, judged) for series, _ in years]
         last_judged = month_end(year, last_month) if last_month else None
         return scope.overview(
             scope.measure("hours", hours[0], hours[1], scope.current.last_day),
@@ -110,38 +126,8 @@ class OverviewFigures:
             scope.measure("retention", retention[0], retention[1], last_judged),
         )
 
-    @cached_reads()
-    def _today(self, organisation: Document, by: Identity) -> TodayFigures:
-        context, today = self._context, self._context.today
-        first, first_before = today.replace(day=1), date(today.year - 1, today.month, 1)
-        this_month, same_days, twelve_months = (
-            FigureScope(organisation, Period(start.isoformat(), end.isoformat()), by, context)
-            for start, end in (
-                (first, month_end(today.year, today.month)),
-                (first_before, year_before(today)),
-                (first_before, first - timedelta(days=1)),
-            )
-        )
-        numbers = range(first_before.month - 1, first_before.month + 11)
-        months = [f"{first_before.year + index // 12}-{index % 12 + 1:02}" for index in numbers]
-
-        def summarise(figure: Figure, by_month: dict[str, int]) -> MonthFigure:
-            now, before = (amount(scope.compute(figure) or 0) for scope in (this_month, same_days))
-            trend = [figure.to_display_units(by_month.get(month, 0)) for month in months]
-            return MonthFigure({"current": now, "previous": before}, trend)
-
-        minutes, people = self._trends.get(
-            (organisation["path"], first),
-            lambda: (
-                _minutes(twelve_months, "month"),
-                context.store.participation.count_by_month(twelve_months.row_filter(VOLUNTEERS)),
-            ),
-        )
-        return TodayFigures(
-            summarise(HOURS, minutes),
-            summarise(VOLUNTEERS, people),
-            _plan_progress(organisation, by, context),
-        )
+    def _load(self, root: str, tree: YearScope) -> YearSeries:
+        return self._context.store.series.of_units(tree.year, root, tree.unit_ids.values())
 
 
 def _plan_progress(organisation: Document, by: Identity, context: Context) -> PlanProgress:
@@ -154,75 +140,32 @@ def _plan_progress(organisation: Document, by: Identity, context: Context) -> Pl
     return PlanProgress(len(plan), done, behind)
 
 
-def _minutes(scope: FigureScope, over: str) -> Counter[str]:
-    """Sum minutes by "month" or "path", reading only an unfinished month row by row."""
-    periods, (first, last) = [scope.period], scope.period
-    if not rollup_for(HOURS, scope.period) and first[:7] != last[:7]:
-        month_start = date.fromisoformat(last).replace(day=1)
-        whole_months = Period(first, (month_start - timedelta(days=1)).isoformat())
-        periods = [whole_months, Period(month_start.isoformat(), last)]
-    minutes: Counter[str] = Counter()
-    for period in periods:
-        match, is_summed = (
-            replace(scope, period=period).row_filter(HOURS),
-            rollup_for(HOURS, period),
-        )
-        for row in scope.context.store.lines.breakdown(
-            match, over, ["minutes"], summed=bool(is_summed)
-        ):
-            minutes[row[over]] += row["minutes"]
-    return minutes
-
-
-def _unit_of(path: str, tree: YearScope) -> str:
-    return tree.unit_ids.get(organisation_id_of(path), "")
-
-
-def _hours(scope: FigureScope, tree: YearScope) -> YearReadings:
-    by_month = _minutes(replace(scope, period=period_of(tree.year)), "month")
-    by_unit: Counter[str] = Counter()
-    for path, minutes in _minutes(scope, "path").items():
-        by_unit[_unit_of(path, tree)] += minutes
-    return YearReadings(
-        amount(HOURS.to_display_units(by_unit.total())),
-        lambda month: amount(HOURS.to_display_units(by_month[f"{tree.year}-{month:02}"])),
-        lambda key: amount(HOURS.to_display_units(by_unit[key])),
-    )
-
-
-def _volunteers(scope: FigureScope, tree: YearScope) -> YearReadings:
-    store, whole_year = scope.context.store, replace(scope, period=period_of(tree.year))
-    by_month = store.participation.count_by_month(whole_year.row_filter(VOLUNTEERS))
-    by_unit: defaultdict[str, set[str]] = defaultdict(set)
-    for path, people in store.participation.list_by_path(scope.row_filter(VOLUNTEERS)).items():
-        by_unit[_unit_of(path, tree)].update(people)
-    return YearReadings(
-        amount(len(set[str]().union(*by_unit.values()))),
-        lambda month: amount(by_month.get(f"{tree.year}-{month:02}", 0)),
-        lambda key: amount(len(by_unit[key])),
-    )
-
-
-def _retention(
-    everyone: Sequence[Newcomer], tree: YearScope, last_month: int, judged: date
+def _amounts(
+    year: YearSeries, period: Slots, figure: Figure, yearly: str, monthly: str
 ) -> YearReadings:
-    """Judge each cohort up to the day ``judged``, and total those up to ``last_month``."""
-    by_month: defaultdict[int, list[Newcomer]] = defaultdict(list)
-    by_unit: defaultdict[str, list[Newcomer]] = defaultdict(list)
-    for person in everyone:
-        if person.first_day.year == tree.year and (unit := _unit_of(person.path, tree)):
-            by_month[person.first_day.month].append(person)
-            if person.first_day.month <= last_month:
-                by_unit[unit].append(person)
+    """Read the count named ``yearly`` for the period, and ``monthly`` for each month."""
 
-    def share(people: Iterable[Newcomer], month: int) -> Reading:
-        if not month or month_end(tree.year, month) > judged:
-            return TOO_EARLY
-        returned = [person.has_returned for person in people]
-        return rate(sum(returned), len(returned))
+    def read(series: Series, name: str, slots: Slots) -> Reading:
+        return amount(figure.to_display_units(series.total(name, slots)))
 
     return YearReadings(
-        share((person for people in by_unit.values() for person in people), last_month),
-        lambda month: share(by_month[month], month),
-        lambda key: share(by_unit[key], last_month),
+        read(year.total, yearly, period),
+        lambda month: read(year.total, monthly, month_slots(month, month)),
+        lambda key: read(year.units[key], yearly, period),
+    )
+
+
+def _retention(year: YearSeries, last_month: int, judged: date) -> YearReadings:
+    """Judge each cohort up to the day ``judged``, and total those up to ``last_month``."""
+
+    def share(series: Series, first: int, last: int) -> Reading:
+        if not last or month_end(year.year, last) > judged:
+            return TOO_EARLY
+        slots = month_slots(first, last)
+        return rate(series.total("returned", slots), series.total("newcomers", slots))
+
+    return YearReadings(
+        share(year.total, 1, last_month),
+        lambda month: share(year.total, month, month),
+        lambda key: share(year.units[key], 1, last_month),
     )

@@ -15,6 +15,7 @@ from services.registers.case_catalogue.store import Cases
 from services.registers.case_forms.store import collections
 from services.registers.case_forms.store.settings import Forms
 from services.registers.families.store import Pauses
+from services.registers.figures.store.histories import Histories
 from services.registers.figures.store.indicators import Indicators
 from services.registers.figures.store.moves import Moves
 from services.registers.figures.store.releases import Releases
@@ -22,7 +23,6 @@ from services.registers.figures.store.rows import Lines
 from services.registers.figures.store.subjects import Activities, Honours
 from services.registers.logbooks.store import Layouts
 from services.registers.notices_and_returns.store import NOTICES, RETURNS, Returns
-from services.registers.overview.store import Participation
 from services.registers.plans.store import Plans
 from services.registers.replicas.store import Replicas
 from services.registers.rights_desk.store.alert_deliveries import AlertDeliveries
@@ -31,6 +31,7 @@ from services.registers.rights_desk.store.throttles import Throttles
 from services.registers.store.format import FORMAT
 from services.registers.store.inventory import INVENTORY
 from services.registers.work_reports.store import Items, Reports
+from shared.office.overview.store import StoredSeries
 from shared.replicas import powers, usage
 from shared.replicas.merges import Merges
 from shared.replicas.office_calendar import Calendar
@@ -79,7 +80,8 @@ class Store:
         self.activities = Activities(database)
         self.lines = Lines(database)
         self.indicators = Indicators(database)
-        self.participation = Participation(database)
+        self.histories = Histories(database)
+        self.series = StoredSeries(database)
         self.moves = Moves(database)
         self.throttles = Throttles(database)
         self.items = Items(database)

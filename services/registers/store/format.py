@@ -7,8 +7,12 @@ from services.registers.case_catalogue import store as case_store
 from services.registers.case_forms.store import settings
 from services.registers.committee import store as committee_store
 from services.registers.families import store as families_store
-from services.registers.figures.store import indicators, rows, subjects
-from services.registers.figures.store.recount import count_logged_classes, recount_rows
+from services.registers.figures.store import histories, indicators, rows, subjects
+from services.registers.figures.store.recount import (
+    build_series,
+    count_logged_classes,
+    recount_rows,
+)
 from services.registers.logbooks import store as tables_store
 from services.registers.notices_and_returns import store as returns_store
 from services.registers.plans import store as plans_store
@@ -38,6 +42,7 @@ STEPS: tuple[Migration, ...] = (
     Migration(5, "count logged classes as training", count_logged_classes),
     Migration(6, "count mediations", count_mediations),
     Migration(7, "confirm the members of paired teams", confirm_present_members),
+    Migration(8, "keep running counts of volunteers", build_series),
 )
 FORMAT = Format(
     merge_indexes(
@@ -53,6 +58,7 @@ FORMAT = Format(
         subjects.INDEXES,
         alert_deliveries.INDEXES,
         rows.INDEXES,
+        histories.INDEXES,
         indicators.INDEXES,
         plans_store.INDEXES,
         reports_store.INDEXES,

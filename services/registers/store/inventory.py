@@ -61,7 +61,7 @@ INVENTORY = Inventory(
     not_powers=(
         *("places.keeper_id", "tasks.owner_id"),  # they get reminders, and no access
         "nominations.reviews.reviewer_id",  # records who reviewed
-        *("halves.who", "lines.who", "nominations.nominee_members.member_id"),
+        *("lines.who", "nominations.nominee_members.member_id"),
         *("help_requests.excluded_people.person_id", "incidents.excluded_people.person_id"),
         "visit_pauses.excluded_people.person_id",
     ),
@@ -100,7 +100,7 @@ INVENTORY = Inventory(
         ),
         derived("people", "_id"),
         derived("alert_deliveries"),
-        derived("halves", "who"),
+        derived("service_histories", "_id"),
         Personal(
             "desk_members",
             "权益岗任职记录",
@@ -173,6 +173,7 @@ INVENTORY = Inventory(
         "layouts",
         "months",
         "plan_drafts",  # deleted after a week, and linked to no account
+        "series",
         "throttles",
     ),
     located=(
@@ -188,7 +189,7 @@ INVENTORY = Inventory(
         *located("lookup", "plan_drafts"),
         *located("lookup", "sole_decisions", "forms", "layouts"),
         *located("replicate", "people", "teams"),
-        *located("custom", "halves", "lines", "months"),  # office/operations.py
+        *located("custom", "lines", "months", "series", "service_histories"),  # follow_moves
         *located("stay", "activities", "case_accesses", "case_history", "case_releases", "honours"),
     ),
     unlocated=(
@@ -205,9 +206,9 @@ INVENTORY = Inventory(
         *("activities", "alert_deliveries", "applications", "award_objections", "awards"),
         *("calls", "case_accesses", "case_counters", "case_files.chunks", "case_files.files"),
         *("case_files.pending", "case_history", "case_releases", "desk_members", "expenses"),
-        *("families", "forms", "gifts", "halves", "help_requests", "honours", "incidents"),
+        *("families", "forms", "gifts", "help_requests", "honours", "incidents"),
         *("layouts", "lines", "months", "nominations", "pairings", "people", "plan_drafts"),
         *("projects", "reports", "screenings", "sole_decisions", "teams", "throttles"),
-        *("visit_pauses", "visits"),
+        *("series", "service_histories", "visit_pauses", "visits"),
     ),
 )

@@ -42,7 +42,7 @@ _INDEXED_AFTERWARDS = (
     ("activities", "sign_ups"),
     ("volunteers", "people"),
     ("registers", "lines"),
-    ("registers", "halves"),
+    ("registers", "service_histories"),
     ("notifications", "messages"),
 )
 _SEARCH_KEYS = {planned.title: title_search_keys(planned.title) for planned in PROGRAMME}
@@ -89,6 +89,7 @@ class History:
         services = self._services
         retention = services.contexts["notifications"].settings.message_retention
         services.inbox_from = _MONDAY - retention
+        services.counts_turnout = False  # it needs the indexes
         for service, name in _INDEXED_AFTERWARDS:
             rows = services.databases[service][name]
             for index in rows.index_information().keys() - {"_id_", "outbox", "ids"}:
@@ -99,6 +100,8 @@ class History:
         services.finish()
         for service, database in services.databases.items():
             sync_indexes(database, import_module(f"services.{service}.store.format").FORMAT.indexes)
+        self._context.store.turnout.rebuild(self._context.zone)
+        services.counts_turnout = True
         for week in range(WEEKS, WEEKS + WEEKS_AHEAD):
             self._write_coming_week(week)
         for name in (

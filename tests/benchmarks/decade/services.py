@@ -33,7 +33,7 @@ from tests.simulation.system import STORE_ARGUMENTS
 
 _BATCH, _BACKLOG, _GATHERED = 1_000, 10, 250_000
 _INBOX, _DIRECTORY = "notifications.tell_volunteer", "volunteers.replicate_service"
-_CREDITS_ON_ROSTERS = "activities.keep_credit"
+_CREDITS_ON_ROSTERS, _TURNOUT = "activities.keep_credit", "activities.count_turnout"
 _SUBSCRIBED = {name: {kind.type for kind in kinds} for name, kinds in SUBSCRIPTIONS.items()}
 
 
@@ -53,7 +53,7 @@ class Services:
         self.contexts: dict[str, Context[Any, Any]] = {}
         self._handlers: dict[str, Handler] = {}
         self._jobs: dict[str, Job] = {}
-        self._ids = count()
+        self._ids, self.counts_turnout = count(), True
         self.credits: list[Event] = []
         self._gathered: list[tuple[str, bytes]] = []
         self._thread, self._backlog = ThreadPoolExecutor(1), deque[Future[None]]()
@@ -113,6 +113,8 @@ class Services:
             own = [event for event in events if event["type"] in _SUBSCRIBED[name]]
             if name == _CREDITS_ON_ROSTERS:
                 self.credits += own
+            elif name == _TURNOUT and not self.counts_turnout:
+                continue
             elif name == _DIRECTORY:
                 self._gathered += ((row["data"]["volunteer_id"], _pack(row)) for row in own)
             elif name == _INBOX:

@@ -7,7 +7,7 @@ belongs to the annual plan's item ITEM. NEW_YEAR is the start of 2027 in Shangha
 ``office.figures`` returns [minutes, attendances, sessions, registered volunteers, new
 volunteers]. ``office.findings`` returns the faults that ``kindhours verify`` finds in the
 registers. The registers store a fact row ("lines") of kind "presence" for attendance, and sums
-of those rows in "months" and "halves".
+of those rows in "months" and "series".
 """
 
 import random
@@ -16,6 +16,7 @@ from datetime import UTC, datetime, timedelta
 import pytest
 
 from deploy.verify import registers as checks
+from deploy.verify import series
 from deploy.verify.readers import open_databases
 from services.hours import consumers as hours_consumers
 from services.hours.ledger.operations.reversal import reverse_journal
@@ -222,6 +223,8 @@ class Office:
             *checks.check_attendance_rows(self.databases),
             *checks.check_imported_hours(self.databases),
             *checks.check_rollups(self.databases),
+            *series.check_histories(self.databases),
+            *series.check_service_series(self.databases),
         ]
 
     def compare(self):
@@ -352,7 +355,6 @@ def test_reopening_a_team_leaves_the_year_it_was_dissolved_unchanged(office):
         ("lines", {"$set": {"day": "2025-12-01"}}, "the ledger"),
         ("lines", {"$unset": {"what": ""}}, "the ledger"),
         ("months", {"$inc": {"minutes": 1}}, "its rows give"),
-        ("halves", {"$inc": {"rows": 1}}, "its rows give"),
     ],
 )
 def test_verify_finds_a_wrong_figure(office, collection, change, message):
@@ -360,6 +362,27 @@ def test_verify_finds_a_wrong_figure(office, collection, change, message):
     office.deliver_backlog()
     office.databases.registers[collection].update_one({"what": "presence"}, change)
     assert message in office.findings()[0].what
+
+
+@pytest.mark.parametrize(
+    ("collection", "change"),
+    [
+        ("series", {"$inc": {"subtree.year.0101": 1}}),
+        ("series", {"$unset": {"subtree.newcomers": ""}}),
+        ("series", None),
+        ("service_histories", {"$set": {"days": {}}}),
+        ("service_histories", {"$set": {"places": ["2026/"]}}),
+        ("service_histories", None),
+    ],
+)
+def test_verify_finds_a_wrong_or_missing_running_count(office, collection, change):
+    office.serve()
+    office.deliver_backlog()
+    if change:
+        office.databases.registers[collection].update_one({}, change)
+    else:
+        office.databases.registers[collection].delete_one({})
+    assert "its rows give" in office.findings()[0].what
 
 
 def test_imported_hours_count_in_the_periods_that_contain_their_whole_date(office):

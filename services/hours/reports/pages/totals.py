@@ -1,7 +1,7 @@
 """Hours › Totals (/office/reports): a year's statistics by month, type and organisation."""
 
 from collections.abc import Mapping
-from datetime import datetime
+from datetime import datetime, timedelta
 from typing import Any, NamedTuple
 
 from flask import Response
@@ -17,15 +17,16 @@ from services.hours.statistics.views import (
 )
 from services.hours.time_credits.views import organisation_wallets
 from shared.office.overview.api import OverviewArgs
-from shared.office.overview.cache import FigureCache
 from shared.office.overview.display import Stat, measure_label
 from shared.pages import Form, Pages, show, t
 from shared.pages.form_data import load_query
 from shared.pages.words import clock, minutes
+from shared.time.cache import TtlCache
 from shared.time.dates import year_in_review, years_to_review
 from shared.web import allow, current
 
 Statistics = Mapping[str, Any]
+_TTL, _MIN_CACHED_JOURNALS = timedelta(minutes=5), 5_000
 
 
 class Row(NamedTuple):
@@ -61,7 +62,7 @@ class Totals(NamedTuple):
 
 def pages(context: OfficeContext) -> Pages:
     routes = Pages("office_totals", __name__)
-    cache = FigureCache(context.clock, context.store.services.count_journals)
+    cache = TtlCache(context.clock, _TTL)
 
     @routes.get("/office/reports")
     @allow("organiser")
@@ -83,7 +84,7 @@ def pages(context: OfficeContext) -> Pages:
     return routes
 
 
-def _load_totals(key: str, year: int, cache: FigureCache, context: OfficeContext) -> Totals:
+def _load_totals(key: str, year: int, cache: TtlCache, context: OfficeContext) -> Totals:
     by, store = current(), context.store
 
     def count() -> tuple[Statistics, Statistics, Statistics, datetime]:
@@ -96,7 +97,9 @@ def _load_totals(key: str, year: int, cache: FigureCache, context: OfficeContext
         )
 
     path = get_authorised_organisation(key, "organiser", by, store=store)["path"]
-    statistics, units, last_year, counted_at = cache.get((path, year), count)
+    is_small = store.services.count_journals() < _MIN_CACHED_JOURNALS
+    counted = count() if is_small else cache.get_or_compute((path, year), count).value
+    statistics, units, last_year, counted_at = counted
     breakdowns = []
     if statistics["by_month"] or statistics["by_kind"]:
         numbers = [t("人次", "Attendances")]

@@ -93,9 +93,9 @@ def period_of(year: int, half: int | None = None) -> Period:
 
 
 def rollup_for(figure: Figure, period: Period) -> str | None:
-    """Return the rollup that can answer a figure: "months", "halves" or None.
+    """Return the rollup that can answer a figure: "months" or None.
 
-    Rollups use the fact rows' field names; ``day`` is the first day of the month or half-year.
+    Rollups use the fact rows' field names; ``day`` is the first day of the month.
     """
     if (
         figure.timing != "in"
@@ -103,8 +103,6 @@ def rollup_for(figure: Figure, period: Period) -> str | None:
         or figure.filters["what"] in (*TIMED_TYPES, *FOUNDED_TYPES)
     ):
         return None
-    if figure.aggregate == "different:who":
-        return "halves" if period.is_whole_half_years and "kind" not in figure.filters else None
     if figure.aggregate == "rows" or figure.aggregate.removeprefix("sum:") in SUM_FIELDS:
         after = (date.fromisoformat(period.last) + timedelta(days=1)).isoformat()
         return "months" if period.first.endswith("-01") and after.endswith("-01") else None

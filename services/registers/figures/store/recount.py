@@ -12,13 +12,19 @@ from pymongo.client_session import ClientSession
 from services.registers.figures.domain.classes import LOGGED, class_rows
 from services.registers.figures.domain.service_rows import is_lesson, shift_dates
 from services.registers.figures.store import subjects
-from services.registers.figures.store.rollups import HALVES, MONTHS
+from services.registers.figures.store.histories import (
+    HISTORIES,
+    Histories,
+    presences_by_volunteer,
+)
+from services.registers.figures.store.rollups import MONTHS
 from services.registers.figures.store.rows import COLLECTION, Lines
+from shared.office.overview.store import COLLECTION as SERIES
 from shared.settings import DEFAULT_TIMEZONE
 from shared.storage.format import Progress, rewrite
 from shared.storage.mongo import Db, Document, transaction
 
-_BATCH_SIZE = 500
+_BATCH_SIZE, _SERIES_BATCH_SIZE = 500, 20_000
 
 
 def recount_rows(database: Db, progress: Progress) -> None:
@@ -27,8 +33,7 @@ def recount_rows(database: Db, progress: Progress) -> None:
     zone = ZoneInfo(os.environ.get("TIMEZONE") or DEFAULT_TIMEZONE)
     undated = {"what": {"$in": ["session", "course"]}, "ends": None}
     rewrite(rows, undated, partial(_add_end, database, zone), progress)
-    for rollup in (MONTHS, HALVES):
-        database[rollup].delete_many({"what": "learner"})
+    database[MONTHS].delete_many({"what": "learner"})
 
     def recount(keys: list[str], session: ClientSession) -> None:
         stored = lines.get_many(keys, session)
@@ -56,6 +61,19 @@ def count_logged_classes(database: Db, progress: Progress) -> None:
         if added := [row for key, title in titles.items() for row in class_rows(title, held[key])]:
             rows.bulk_write([ReplaceOne({"_id": row["_id"]}, row, upsert=True) for row in added])
         done += len(titles)
+        progress(done, total)
+
+
+def build_series(database: Db, progress: Progress) -> None:
+    """Count the series from the fact rows. A rerun starts afresh."""
+    for name in ("halves", HISTORIES, SERIES):
+        database[name].drop()
+    lines, histories = database[COLLECTION], Histories(database)
+    total, done = lines.count_documents({"what": "presence"}), 0
+    rows = (row for _, own in presences_by_volunteer(lines, {}) for row in own)
+    while batch := list(islice(rows, _SERIES_BATCH_SIZE)):
+        histories.record((), batch)
+        done += len(batch)
         progress(done, total)
 
 

@@ -2,11 +2,10 @@
 
 months  _id = what|kind|path|day; what, kind, path, day (first of the month), and the sums
         rows, people, minutes, fen
-halves  _id = what|path|day|who; what, path, day (first of the half-year), who, rows;
-        used to count distinct people
 
 A county's year has 184,000 attendance rows but only 10,000 monthly sums. Sessions, courses and
-learners are few and are queried by day, so they have no rollups.
+learners are few and are queried by day, so they have no rollups. Distinct volunteers are in
+histories.py.
 """
 
 from collections.abc import Iterable, Mapping, Sequence
@@ -27,9 +26,12 @@ from services.registers.figures.domain.figures import (
 )
 from services.registers.figures.domain.rows import Line
 from services.registers.figures.domain.service_rows import attendance_rows
+from services.registers.figures.store.histories import (
+    Histories,
+    Write,
+)
 from services.registers.figures.store.moves import Moves
 from services.registers.figures.store.rollups import (
-    HALVES,
     MONTHS,
     ROLLUP_FIELDS,
     field_expression,
@@ -39,8 +41,6 @@ from shared.storage import paging
 from shared.storage.aggregation import aggregate_in_memory
 from shared.storage.mongo import Db, Document
 from shared.storage.rows import days_within
-
-_Write = DeleteOne | InsertOne[Document] | ReplaceOne[Document] | UpdateOne
 
 COLLECTION = "lines"
 _ORDER = paging.Keyset(DESCENDING, {"day": paging.checked(str), "_id": paging.checked(str)})
@@ -79,7 +79,6 @@ INDEXES = {
             name="sums",
         )
     ],
-    HALVES: [IndexModel([*_QUERY_PREFIX, ("who", ASCENDING)], name="people")],
 }
 
 
@@ -95,8 +94,8 @@ class Lines:
     """Transactional writes and aggregate queries for fact rows."""
 
     def __init__(self, database: Db) -> None:
-        self._collections = {name: database[name] for name in (COLLECTION, MONTHS, HALVES)}
-        self._moves = Moves(database)
+        self._collections = {name: database[name] for name in (COLLECTION, MONTHS)}
+        self._moves, self._histories = Moves(database), Histories(database)
 
     def get_many(self, keys: Iterable[str], session: ClientSession) -> dict[str, Line]:
         """Return the stored rows by id."""
@@ -118,14 +117,13 @@ class Lines:
             return 0
         [current] = {line["path"] for line in after.values() if line}
         rows.update_many({"_id": {"$in": [*before]}}, {"$set": {"path": current}}, session=session)
-        for name, deltas in rollup_deltas(before.values(), after.values()).items():
-            self._update_rollup(name, deltas, session)
+        self._update_rollup(rollup_deltas(before.values(), after.values()), session)
         return len(before)
 
     def put(
         self, before: Mapping[str, Line], after: Mapping[str, Line | None], session: ClientSession
     ) -> int:
-        """Write changed rows (None deletes) and update the rollups.
+        """Write changed rows (None deletes) and update the rollup and the series.
 
         ``before`` must hold the stored rows among ``after``, as read in this transaction. Returns
         the number changed, including rows whose organisation has moved.
@@ -134,7 +132,7 @@ class Lines:
         changed = {key: new for key, new in relocated.items() if new != before.get(key)}
         if not changed:
             return 0
-        writes: list[_Write] = []
+        writes: list[Write] = []
         for key, new in changed.items():
             if new is None:
                 writes.append(DeleteOne({"_id": key}))
@@ -143,10 +141,9 @@ class Lines:
             else:
                 writes.append(InsertOne({**new, "_id": key}))
         self._collections[COLLECTION].bulk_write(writes, ordered=False, session=session)
-        for name, deltas in rollup_deltas(
-            (before.get(key) for key in changed), changed.values()
-        ).items():
-            self._update_rollup(name, deltas, session)
+        replaced = [before.get(key) for key in changed]
+        self._update_rollup(rollup_deltas(replaced, changed.values()), session)
+        self._histories.record(replaced, changed.values(), session)
         return len(changed)
 
     def put_attendances(
@@ -182,16 +179,14 @@ class Lines:
         rows.insert_one(lock, session=session)
         rows.delete_one(lock, session=session)
 
-    def _update_rollup(
-        self, name: str, sums: Mapping[str, Document], session: ClientSession
-    ) -> None:
+    def _update_rollup(self, sums: Mapping[str, Document], session: ClientSession) -> None:
         """Apply the deltas. MongoDB inserts in bulk but upserts row by row, so read first."""
-        rollup = self._collections[name]
+        rollup = self._collections[MONTHS]
         if not (keys := sorted(key for key, delta in sums.items() if any(delta["sums"].values()))):
             return
         stored = rollup.find({"_id": {"$in": keys}}, ["rows"], session=session)
         counts = {row["_id"]: row["rows"] for row in stored}
-        writes: list[_Write] = []
+        writes: list[Write] = []
         for key in keys:
             amounts = sums[key]["sums"]
             if counts.get(key, 0) + amounts["rows"] == 0:
@@ -305,16 +300,11 @@ class Lines:
         rows = self._aggregate(COLLECTION, pipeline)
         return {(row["_id"]["id"], row["_id"]["day"]): row["n"] for row in rows}
 
-    def breakdown(
-        self, match: Document, over: str, fields: Sequence[str], *, summed: bool
-    ) -> list[Document]:
-        """Count rows and sum fields by month or path; ``summed`` reads the monthly rollup."""
+    def breakdown(self, match: Document, over: str) -> list[Document]:
+        """Count rows and sum their people by "month" or "path"."""
         by = "$path" if over == "path" else {"$substrBytes": ["$day", 0, 7]}
-        sums: Document = {name: {"$sum": f"${name}"} for name in fields}
-        group = {"_id": by, "rows": {"$sum": "$rows" if summed else 1}, **sums}
-        pipeline: list[Document] = [{"$match": match}, {"$group": group}]
-        rows = self._aggregate(MONTHS if summed else COLLECTION, pipeline)
-        return [{over: row.pop("_id"), **row} for row in rows]
+        group = {"_id": by, "rows": {"$sum": 1}, "people": {"$sum": "$people"}}
+        return self._aggregate(COLLECTION, [{"$match": match}, {"$group": group}])
 
     def page(self, match: Document, cursor: str | None, limit: int) -> paging.Page[Line]:
         """Return a page of matching rows, newest first."""

@@ -44,6 +44,7 @@ from services.registers.figures.domain.privacy import (
     is_confidential,
 )
 from services.registers.figures.domain.rows import organisation_id_of
+from services.registers.figures.domain.series import count_for, slots_of
 from services.registers.figures.store.rows import any_of, build_filter, only_readable
 from services.registers.figures.views.case_statistics import CaseStatistics
 from services.registers.figures.views.confidential_types import counted_types
@@ -55,6 +56,9 @@ from services.registers.figures.views.indicators import (
 )
 from shared.contracts.envelope import format_instant
 from shared.json_types import JsonDict
+from shared.office.overview.series import (
+    Series,
+)
 from shared.security.auth import Identity
 from shared.storage.mongo import Document
 
@@ -112,7 +116,7 @@ class FigureScope:
         """Compute the plain sums among the figures, with one query for each row type."""
         batches: dict[tuple[str, str, str | None], dict[Name, Figure]] = defaultdict(dict)
         for name, figure in figures.items():
-            if is_plain_sum(figure):
+            if is_plain_sum(figure) and not count_for(figure, self.period):
                 rollup = rollup_for(figure, self.period)
                 batches[figure.filters["what"], figure.timing, rollup][name] = figure
         values: dict[Name, int] = {}
@@ -337,7 +341,15 @@ class FigureScope:
         total = sum_of(reading.value for reading in readings) or Decimal(0)
         return plain_number(total * (100 if figure.aggregate == "sum:fen" else 1))
 
+    @cached_property
+    def series(self) -> Series:
+        """Return the organisation's series for the period's first year."""
+        year = int(self.period.first[:4])
+        return self.context.store.series.of_subtree(year, self.organisation["_id"])
+
     def _count_rows(self, figure: Figure) -> int:
+        if name := count_for(figure, self.period):
+            return self.series.total(name, slots_of(self.period))
         # Unreadable rows count in whole half-years only, or narrowing the period finds their day.
         match = (
             self.row_filter(figure) if self.period.is_whole_half_years else self._readable(figure)

@@ -7,11 +7,11 @@ Rows are in calendar or tree order and are deliberately not ranked.
 
 from collections import defaultdict
 from collections.abc import Callable
-from dataclasses import replace
 from typing import TypedDict
 
 from services.registers.figures.domain.figures import Figure
 from services.registers.figures.domain.rows import organisation_id_of
+from services.registers.figures.domain.series import slots_of
 from services.registers.figures.views.figures import FigureScope
 from services.registers.work_reports.domain.errors import NoSuchReportPhoto
 from services.registers.work_reports.domain.outline import (
@@ -24,6 +24,7 @@ from services.registers.work_reports.domain.outline import (
 from services.registers.work_reports.views.report import Report
 from shared.cases.attachments import CaseFiles, StoredFile
 from shared.json_types import JsonDict
+from shared.office.overview.series import Series, Slots, month_slots
 
 COLUMNS = {
     "sessions": ("场次", "Sessions"),
@@ -107,8 +108,12 @@ def by_month(report: Report) -> list[JsonDict]:
     """
     if (snapshot := _from_snapshot(report, "months")) is not None:
         return snapshot
-    totals = _totals_by(report, "month", lambda _, month: month[5:].lstrip("0"))
-    totals.pop("", None)  # imported hours that have only a year
+    totals = _sessions_by(report, "month", lambda _, month: month[5:].lstrip("0"))
+    totals.pop("", None)  # imported sessions that have only a year
+    for when, scope in _scopes(report).items():
+        for month in range(int(scope.period.first[5:7]), int(scope.period.last[5:7]) + 1):
+            if service := _service_totals(scope.series, month_slots(month, month)):
+                totals[str(month)][when] |= service
     return [{"name": name, **totals[name]} for name in sorted(totals, key=int)]
 
 
@@ -119,7 +124,13 @@ def by_organisation(report: Report) -> list[JsonDict]:
     scopes = _scopes(report)
     names = {row["_id"]: row["name"] for scope in scopes.values() for row in scope.members}
     children = {when: _child_ids(scope) for when, scope in scopes.items()}
-    totals = _totals_by(report, "path", lambda when, path: children[when].get(path, ""))
+    totals = _sessions_by(report, "path", lambda when, path: children[when].get(path, ""))
+    for when, scope in scopes.items():
+        year, root = int(scope.period.first[:4]), report.organisation["_id"]
+        units = report.context.store.series.of_units(year, root, children[when].values()).units
+        for key, series in units.items():
+            if service := _service_totals(series, slots_of(scope.period)):
+                totals[key][when] |= service
     return [{"name": name, **totals[key]} for key, name in names.items() if key in totals]
 
 
@@ -133,8 +144,7 @@ def _child_ids(scope: FigureScope) -> dict[str, str]:
 
 
 def _scopes(report: Report) -> dict[str, FigureScope]:
-    scope = report.scope
-    return {"now": scope, "before": replace(scope, period=scope.period.year_before)}
+    return {"now": report.scope, "before": report.previous_scope}
 
 
 def build_breakdowns(report: Report) -> dict[str, list[JsonDict]]:
@@ -148,7 +158,7 @@ def _from_snapshot(report: Report, name: str) -> list[JsonDict] | None:
     return rows
 
 
-def _totals_by(
+def _sessions_by(
     report: Report, over: str, name_of: Callable[[str, str], str]
 ) -> dict[str, JsonDict]:
     totals: dict[str, JsonDict] = defaultdict(
@@ -156,24 +166,19 @@ def _totals_by(
     )
     lines = report.context.store.lines
     for when, scope in _scopes(report).items():
-        for what, fields in (("session", ["people"]), ("presence", ["people", "minutes"])):
-            match = scope.row_filter(Figure(filters={"what": what}))
-            for row in lines.breakdown(match, over, fields, summed=what == "presence"):
-                _add(totals[name_of(when, row[over])][when], what, row)
-    for periods in totals.values():
-        for sums in periods.values():
-            sums["hours"] = round(sums["hours"] / 60, 1)  # summed as minutes, which is exact
+        match = scope.row_filter(Figure(filters={"what": "session"}))
+        for row in lines.breakdown(match, over):
+            sums = totals[name_of(when, row["_id"])][when]
+            sums["sessions"] += row["rows"]
+            sums["guests"] += row["people"]
     return totals
 
 
 def _zero_totals() -> JsonDict:
-    return dict.fromkeys(COLUMNS, 0)
+    return {**dict.fromkeys(COLUMNS, 0), "hours": 0.0}
 
 
-def _add(sums: JsonDict, what: str, row: JsonDict) -> None:
-    if what == "session":
-        sums["sessions"] += row["rows"]
-        sums["guests"] += row["people"]
-    else:
-        sums["presences"] += row["people"]
-        sums["hours"] += row["minutes"]
+def _service_totals(series: Series, slots: Slots) -> JsonDict:
+    """Return the attendances and hours, or nothing if nobody served."""
+    people, minutes = (series.total(name, slots) for name in ("people", "minutes"))
+    return {"presences": people, "hours": round(minutes / 60, 1)} if people or minutes else {}

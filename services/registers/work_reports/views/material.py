@@ -88,7 +88,7 @@ class MaterialLoader:
                 if name not in self._linked_ids
             },
             planned_categories={
-                _category_name(row["kind"]) for row in self._totals if self._owners(row)
+                *map(_category_name, {row["kind"] for row in self._totals if self._owners(row)})
             },
             class_sessions=Counter(
                 key for row in self.classes for key in self._owners(row) * row["sessions"]
@@ -177,13 +177,17 @@ class MaterialLoader:
 
     def _owners(self, row: ActivityTotals) -> list[str]:
         """List the plan items and projects that an activity counts towards."""
-        if self._all_linked_ids.isdisjoint(row["ids"]):
-            return []
-        return [key for key, ids in self._linked_ids.items() if not ids.isdisjoint(row["ids"])]
+        owners = {owner for key in row["ids"] for owner in self._owners_by_link.get(key, ())}
+        return [key for _, key in sorted(owners)]
 
     @cached_property
-    def _all_linked_ids(self) -> set[str]:
-        return set[str]().union(*self._linked_ids.values())
+    def _owners_by_link(self) -> dict[str, list[tuple[int, str]]]:
+        """Map each linked id to the positions and ids of its plan items and projects."""
+        owners = defaultdict(list)
+        for position, (owner, ids) in enumerate(self._linked_ids.items()):
+            for key in ids:
+                owners[key].append((position, owner))
+        return owners
 
     @property
     def _store(self) -> Store:

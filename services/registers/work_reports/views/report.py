@@ -179,7 +179,7 @@ class Report:
                     self._figure_url(figure),
                 )
         for name, before in self._previous_headlines.items():
-            url = figure_api_url(self.figures[name][0], self._previous_scope)
+            url = figure_api_url(self.figures[name][0], self.previous_scope)
             facts |= comparison_facts(name, facts[name], before, url)
         return facts | self._records.facts()
 
@@ -326,12 +326,12 @@ class Report:
         return {**sentence, "text": text, "pieces": pieces, "figures": figures}
 
     @cached_property
-    def _previous_scope(self) -> FigureScope:
+    def previous_scope(self) -> FigureScope:
         return replace(self.scope, period=self.scope.period.year_before)
 
     @cached_property
     def _previous_headlines(self) -> dict[str, Number]:
-        return self._numbers(self._previous_scope, {name: self.figures[name] for name in HEADLINES})
+        return self._numbers(self.previous_scope, {name: self.figures[name] for name in HEADLINES})
 
     @cached_property
     def previous_year(self) -> dict[str, Number]:
@@ -349,7 +349,7 @@ class Report:
                 definitions[name] = (replace(figure, filters=filters), unit)
             elif key not in item_ids and name not in HEADLINES:
                 definitions[name] = (figure, unit)
-        scope = self._previous_scope
+        scope = self.previous_scope
         return self._previous_headlines | {
             name: number
             for name, number in self._numbers(scope, definitions).items()

@@ -3,11 +3,15 @@
 from datetime import UTC, datetime
 from typing import Any
 
-from services.registers.figures.store.rollups import HALVES, MONTHS
+from services.registers.figures.store.histories import (
+    HISTORIES,
+)
+from services.registers.figures.store.rollups import MONTHS
 from services.registers.figures.store.rows import COLLECTION
 from services.registers.store import Store
 from shared.contracts.envelope import Event
 from shared.ids import id_from
+from shared.office.overview.store import COLLECTION as SERIES
 from tests.unit.registers import sample_events
 from tests.unit.registers.sample_events import activity, attendance, credit, event
 
@@ -19,10 +23,18 @@ RESULTS = {"guests": 120, "goods": {"宣传册": 800}, "fen": 50_000}
 
 def stored_statistics(store: Store) -> dict[str, list[dict[str, Any]]]:
     """Return the fact rows and rollups from which all figures are computed."""
-    return {
+    stored = {
         name: list(store.database[name].find().sort("_id", 1))
-        for name in (COLLECTION, MONTHS, HALVES)
+        for name in (COLLECTION, MONTHS, HISTORIES, SERIES)
     }
+    return stored | {SERIES: [*map(without_zeros, stored[SERIES])]}
+
+
+def without_zeros(value: Any) -> Any:
+    """Leave out a series' counts that have returned to 0."""
+    if not isinstance(value, dict):
+        return value
+    return {key: kept for key, part in value.items() if (kept := without_zeros(part))}
 
 
 def season() -> list[Event]:

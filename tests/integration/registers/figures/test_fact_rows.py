@@ -16,11 +16,15 @@ from typing import Any
 import pytest
 
 from services.registers.figures.domain.figures import TIMED_TYPES
-from services.registers.figures.store.rollups import HALVES, MONTHS
+from services.registers.figures.store.histories import (
+    HISTORIES,
+)
+from services.registers.figures.store.rollups import MONTHS
 from services.registers.figures.store.rows import COLLECTION
 from services.registers.store import Store
 from services.registers.store.format import STEPS
 from shared.ids import id_from
+from shared.office.overview.store import COLLECTION as SERIES
 from tests.integration.registers.conftest import Deliver, shuffled_twice
 from tests.integration.registers.figures.season import (
     JULY,
@@ -113,7 +117,7 @@ def test_shuffled_and_duplicated_events_give_the_same_statistics(
     season_store: Store, deliver: Deliver, seed: int, batch: int
 ) -> None:
     events, before = season(), stored_statistics(season_store)
-    for name in (COLLECTION, MONTHS, HALVES, "activities"):
+    for name in (COLLECTION, MONTHS, HISTORIES, SERIES, "activities"):
         season_store.database[name].delete_many({})
     deliver(shuffled_twice(events, seed), batch=batch)
     after = stored_statistics(season_store)
@@ -128,7 +132,7 @@ def test_replaying_events_rebuilds_deleted_fact_rows(season_store: Store, delive
     events = season()
     deliver(events)
     before = stored_statistics(season_store)
-    for name in (COLLECTION, MONTHS, HALVES):
+    for name in (COLLECTION, MONTHS, HISTORIES, SERIES):
         season_store.database[name].delete_many({})
     deliver(events)
     assert stored_statistics(season_store) == before
@@ -198,7 +202,8 @@ def test_the_upgrade_recounts_reversed_credits_and_redates_courses(season_store,
             part |= {"journal": id_from("talk", "qian") + "-001", "stands": False}
     deliver([credit("talk", JULY, "qian", 0, entry=1)])
     scratch = season_store.database.client[f"{season_store.database.name}_old"]
-    after = check_migration(scratch, STEPS[0], before)
+    del before[HISTORIES], before[SERIES]
+    after = check_migration(scratch, STEPS[6], check_migration(scratch, STEPS[0], before))
     scratch.client.drop_database(scratch.name)
     del after["activities"]
     assert after == stored_statistics(season_store)

@@ -92,18 +92,6 @@ def test_readers_wait_for_the_refresh_of_a_very_old_value(clock: FakeClock) -> N
         assert (first.result().value, second.result().value) == ("new", "new")
 
 
-def test_a_prompt_reader_gets_a_recent_value_while_it_is_recomputed(clock: FakeClock) -> None:
-    cache, slow, max_age = TtlCache(clock, TTL), BlockedComputation(), 10 * TTL
-    cache.get_promptly("a", lambda: "old", max_age)
-    clock.now += 5 * TTL
-    assert cache.get_promptly("a", slow, max_age).value == "old"
-    assert cache.get_promptly("a", lambda: "a second count", max_age).value == "old"
-    slow.release.set()
-    assert cache.get_or_compute("a", lambda: "a third count").value == "new"
-    clock.now += max_age
-    assert cache.get_promptly("a", lambda: "waited for", max_age).value == "waited for"
-
-
 def test_cache_size_is_bounded(clock: FakeClock, counter: Iterator[int]) -> None:
     cache = TtlCache(clock, TTL)
     for key in range(201):

@@ -1,0 +1,102 @@
+"""Check the running counts behind the overview, Today and the work report against a recount.
+
+The series sum everyone's records, so only a check of everything compares them.
+"""
+
+from collections import Counter
+from collections.abc import Callable, Iterable, Iterator
+from functools import partial
+from typing import cast
+
+from deploy.verify import readers
+from deploy.verify.findings import check
+from deploy.verify.readers import Databases, Document
+from services.activities.programme.domain.records import Shift
+from services.activities.turnout import store as turnout_store
+from services.activities.turnout.domain import CountedShift, add_shifts
+from services.registers.figures.domain.histories import add_change, with_rows
+from services.registers.figures.store.histories import HISTORIES, presences_by_volunteer
+from shared.office.overview.series import Tally, fields_by_series
+from shared.office.overview.store import COLLECTION, locator
+from shared.storage.mongo import Db
+
+
+@check("I6")
+def check_histories(databases: Databases) -> Iterator[str]:
+    """Check each volunteer's days of service against the fact rows and each year's tree."""
+    database, scope = databases.registers, databases.scope
+    locate = locator(database)
+    presences = presences_by_volunteer(database["lines"], scope.of_volunteers("who"))
+    stored = database[HISTORIES].find(scope.of_volunteers("_id")).sort("_id")
+    for key, rows, actual in readers.merge_join(presences, ((row["_id"], row) for row in stored)):
+        days = with_rows({}, ((1, row) for row in rows or ()), locate)
+        if actual != {"_id": key, "places": sorted(days), "days": days}:
+            yield f"volunteer {key}: the history of service is not what its rows give"
+
+
+@check("I6")
+def check_service_series(databases: Databases) -> Iterator[str]:
+    """Recount hours, distinct volunteers and newcomers from the histories."""
+    histories = databases.registers[HISTORIES]
+
+    def recount(tally: Tally, year: str) -> None:
+        for row in histories.find({"places": {"$regex": f"^{year}"}}, ["days"]):
+            add_change(tally, {}, row["days"], year)
+
+    if not databases.scope.checkpoint:
+        yield from _compare("service", databases.registers, histories.distinct("places"), recount)
+
+
+@check("I6")
+def check_turnout(databases: Databases) -> Iterator[str]:
+    """Recount each shift from its sign-ups, and fill rates and no-shows from the shifts."""
+    if databases.scope.checkpoint:
+        return
+    database = databases.activities
+    turnout, shifts = turnout_store.Turnout(database), database[turnout_store.COLLECTION]
+    ids = {row["_id"] for row in database["activities"].find({}, ["_id"])}
+    ids |= {row["activity_id"] for row in shifts.find({}, ["activity_id"])}
+    for batch in turnout_store.in_batches(sorted(ids)):
+        stored = turnout.get_for_activities(batch)
+        counted = turnout.count(batch, partial(_stored_day, stored))
+        for key in sorted(stored.keys() | counted.keys()):
+            if (actual := stored.get(key)) != (expected := counted.get(key)):
+                yield f"shift {key} is counted as {actual}, but its rows give {expected}"
+
+    def recount(tally: Tally, year: str) -> None:
+        rows = shifts.find({"place": {"$regex": f"^{year}"}})
+        add_shifts(tally, cast(Iterable[CountedShift], rows))
+
+    yield from _compare("turnout", database, shifts.distinct("place"), recount)
+
+
+def _stored_day(stored: dict[str, CountedShift], shift: Shift) -> str:
+    """Trust the local date, as the time zone is not known here. The start itself is compared."""
+    row = stored.get(shift["shift_id"])
+    return row["day"] if row else shift["start"].date().isoformat()
+
+
+def _compare(
+    label: str, database: Db, places: list[str], recount: Callable[[Tally, str], None]
+) -> Iterator[str]:
+    """Report each series' first wrong count. Only one year is in memory at a time."""
+    series = database[COLLECTION]
+    for year in sorted({key[:4] for key in (*places, *series.distinct("_id"))}):
+        recount(tally := Tally(), year)
+        recounted = sorted(item for item in fields_by_series(tally).items() if item[0][:4] == year)
+        rows = series.find({"_id": {"$regex": f"^{year}"}}).sort("_id")
+        stored = ((row.pop("_id"), _flatten(row)) for row in rows)
+        for key, *sides in readers.merge_join(iter(recounted), stored):
+            expected, actual = (Counter(side or {}) for side in sides)
+            if wrong := [name for name in {*expected, *actual} if expected[name] != actual[name]]:
+                name = min(wrong)
+                yield f"{label} {key}: {name} is {actual[name]}, but its rows give {expected[name]}"
+
+
+def _flatten(series: Document) -> dict[str, int]:
+    return {
+        f"{extent}.{name}.{slot}": amount
+        for extent, counts in series.items()
+        for name, slots in counts.items()
+        for slot, amount in slots.items()
+    }

@@ -1,0 +1,133 @@
+"""A volunteer's days of service, and what they add to the series (see series.py).
+
+A series is the sum of what each history adds to it. A change therefore subtracts the old history
+and adds the new one, whatever caused it and in whichever order it arrives.
+
+A *day* is a fact row's date, followed by "+" for an attendance, so that imported hours of the same
+date come first.
+"""
+
+from collections.abc import Collection, Iterable
+from datetime import date, timedelta
+from itertools import chain
+
+from services.registers.figures.domain.rows import Line, organisation_id_of
+from services.registers.figures.domain.series import SECOND_HALF
+from services.registers.figures.domain.service_rows import IMPORTED
+from shared.office.overview.series import (
+    WHOLE_YEAR,
+    Cell,
+    Locate,
+    Tally,
+    Target,
+    slot_of,
+    targets_of,
+)
+
+RETURN_WITHIN = timedelta(days=90)
+HISTORY_FIELDS = ("what", "kind", "path", "day", "who", "people", "minutes")
+"""The fields of a fact row that a history depends on."""
+_ATTENDED = "+"
+_NOTHING = (0, 0, 0)
+_DATE_LENGTH = len("2026-01-01")
+
+Days = dict[str, list[int]]
+"""[rows, attendances, minutes] by day."""
+History = dict[str, Days]
+"""By place."""
+
+
+def _day_key(row: Line) -> str:
+    return str(row["day"]) + ("" if row["kind"] == IMPORTED else _ATTENDED)
+
+
+def with_rows(history: History, rows: Iterable[tuple[int, Line]], locate: Locate) -> History:
+    """Add (1) or subtract (-1) fact rows.
+
+    An organisation keeps the place that it has, so that a row is subtracted where it was added.
+    """
+    result = {place: dict(days) for place, days in history.items()}
+    places = {(place[:4], organisation_id_of(place)): place for place in history}
+    for sign, row in rows:
+        year, day = row["day"][:4], _day_key(row)
+        if (key := (year, organisation_id_of(row["path"]))) not in places:
+            places[key] = locate(year + row["path"])
+        days = result.setdefault(places[key], {})
+        count, people, minutes = days.pop(day, _NOTHING)
+        if count + sign > 0:
+            days[day] = [
+                count + sign,
+                people + sign * row["people"],
+                minutes + sign * row["minutes"],
+            ]
+    return {place: days for place, days in result.items() if days}
+
+
+def add_change(tally: Tally, old: History, new: History, year: str = "") -> None:
+    """Add the difference between two histories' counts, in one year or in all.
+
+    Newcomers are counted whatever the year.
+    """
+    targets: set[Target] = set()
+    months: set[str] = set()
+    for place in old.keys() | new.keys():
+        before, after = old.get(place, {}), new.get(place, {})
+        if before != after and place.startswith(year):
+            _add_sums(tally, place, before, after)
+            if days := before.keys() ^ after.keys():
+                targets.update(targets_of(place))
+                months.update(day[:7] for day in days)
+    if not targets:
+        return
+    were, are = (_counted_once(history, targets, months) for history in (old, new))
+    tally.subtract(were - are)
+    tally.update(are - were)
+
+
+def _add_sums(tally: Tally, place: str, before: Days, after: Days) -> None:
+    for day in before.keys() | after.keys():
+        old, new = before.get(day, _NOTHING), after.get(day, _NOTHING)
+        if old != new:
+            people, minutes, slot = new[1] - old[1], new[2] - old[2], slot_of(day)
+            for target in targets_of(place):
+                tally[target, "people", slot] += people
+                tally[target, "minutes", slot] += minutes
+                if not day.endswith(_ATTENDED):
+                    tally[target, "imported", slot] += minutes
+
+
+def _counted_once(history: History, targets: set[Target], months: set[str]) -> set[Cell]:
+    """Return where the volunteer counts in these series and months, and as a newcomer anywhere."""
+    firsts: dict[tuple[Target, str, str], str] = {}
+    for place, days in history.items():
+        if affected := targets.intersection(targets_of(place)):
+            for (name, month), slot in _first_slots(days, months).items():
+                for target in affected:
+                    if slot < firsts.setdefault((target, name, month), slot):
+                        firsts[target, name, month] = slot
+    cells = {(target, name, slot) for (target, name, _), slot in firsts.items()}
+    return cells | _as_newcomer(history) if history else cells
+
+
+def _first_slots(days: Iterable[str], months: Collection[str]) -> dict[tuple[str, str], str]:
+    """Return the first slot of the year, its second half and these months, by count and month."""
+    firsts = {}
+    for day in sorted(days, key=slot_of, reverse=True):
+        firsts["year", ""] = slot = slot_of(day)
+        if SECOND_HALF.first <= slot <= SECOND_HALF.last:
+            firsts["half", ""] = slot
+        if slot != WHOLE_YEAR and day[:7] in months:
+            firsts["month", day[:7]] = slot
+    return firsts
+
+
+def _as_newcomer(history: History) -> set[Cell]:
+    """Count someone whose first record is an attendance. A bare month is no day of return."""
+    first, place = min(zip(map(min, history.values()), history, strict=True))
+    if not first.endswith(_ATTENDED):
+        return set()
+    last = f"{date.fromisoformat(first[:_DATE_LENGTH]) + RETURN_WITHIN}{_ATTENDED}"
+    days = chain.from_iterable(history.values())
+    has_returned = any(len(day) >= _DATE_LENGTH for day in days if first < day <= last)
+    names = ("newcomers", "returned") if has_returned else ("newcomers",)
+    return {(target, name, slot_of(first)) for target in targets_of(place) for name in names}

@@ -1,0 +1,102 @@
+"""The ``service_histories`` collection, which is written with the fact rows and the series.
+
+_id = the volunteer; days (see domain/histories.py); places, the keys of days
+
+Two transactions about one volunteer conflict on her history, so she is never counted twice.
+"""
+
+from collections import defaultdict
+from collections.abc import Iterable, Iterator, Mapping
+from itertools import groupby, islice
+from operator import itemgetter
+
+from pymongo import ASCENDING, DeleteOne, IndexModel, InsertOne, ReplaceOne, UpdateOne
+from pymongo.client_session import ClientSession
+from pymongo.collection import Collection
+
+from services.registers.figures.domain.histories import (
+    HISTORY_FIELDS,
+    History,
+    add_change,
+    with_rows,
+)
+from services.registers.figures.domain.rows import Line
+from shared.office.overview.series import (
+    Tally,
+)
+from shared.office.overview.store import StoredSeries, find_outdated, locator
+from shared.storage.mongo import Db, Document
+
+HISTORIES = "service_histories"
+INDEXES = {HISTORIES: [IndexModel([("places", ASCENDING)], name="places")]}
+_WRITE_BATCH = 1_000
+Write = DeleteOne | InsertOne[Document] | ReplaceOne[Document] | UpdateOne
+
+
+class Histories:
+    """Keeps the histories and the series equal to the presence rows."""
+
+    def __init__(self, database: Db) -> None:
+        self._database, self._histories = database, database[HISTORIES]
+        self._series = StoredSeries(database)
+
+    def record(
+        self,
+        before: Iterable[Line | None],
+        after: Iterable[Line | None],
+        session: ClientSession | None = None,
+    ) -> None:
+        """Follow a change of fact rows, with one write for each volunteer and each series."""
+        changes: dict[str, list[tuple[int, Line]]] = defaultdict(list)
+        for sign, rows in ((-1, before), (1, after)):
+            for row in rows:
+                if row and row.get("what") == "presence":
+                    changes[row["who"]].append((sign, row))
+        if not changes:
+            return
+        found = self._histories.find({"_id": {"$in": [*changes]}}, ["days"], session=session)
+        stored = {row["_id"]: row["days"] for row in found}
+        tally, writes, locate = Tally(), [], locator(self._database)
+        for who, signed in changes.items():
+            old = stored.get(who, {})
+            if (new := with_rows(old, signed, locate)) != old:
+                writes.append(_replace(who, old, new, tally))
+        self._save(writes, tally, session)
+
+    def outdated_places(self) -> dict[str, str]:
+        """Map each stored place that differs from its year's tree to the right one."""
+        return find_outdated(self._database, self._histories.distinct("places"))
+
+    def move_batch(self, places: Mapping[str, str], limit: int, session: ClientSession) -> int:
+        """Replace outdated places in some histories, and return how many."""
+        query = {"places": {"$in": [*places]}}
+        tally, writes = Tally(), []
+        for row in self._histories.find(query, ["days"], limit=limit, session=session):
+            new = {places.get(place, place): days for place, days in row["days"].items()}
+            writes.append(_replace(row["_id"], row["days"], new, tally))
+        self._save(writes, tally, session)
+        return len(writes)
+
+    def _save(self, histories: list[Write], tally: Tally, session: ClientSession | None) -> None:
+        writes = iter(histories)
+        while batch := list(islice(writes, _WRITE_BATCH)):
+            self._histories.bulk_write(batch, ordered=False, session=session)
+        self._series.add(tally, session)
+
+
+def presences_by_volunteer(
+    lines: Collection[Document], query: Document
+) -> Iterator[tuple[str, list[Line]]]:
+    """Yield the matching presence rows of each volunteer, in order of id."""
+    match = {"what": "presence", "who": {"$exists": True}, **query}
+    rows = lines.find(match, HISTORY_FIELDS, allow_disk_use=True).sort("who")
+    return ((who, list(group)) for who, group in groupby(rows, itemgetter("who")))
+
+
+def _replace(who: str, old: History, new: History, tally: Tally) -> Write:
+    """Add the difference between two histories to the tally, and return the write."""
+    add_change(tally, old, new)
+    if not new:
+        return DeleteOne({"_id": who})
+    row = {"_id": who, "places": sorted(new), "days": new}
+    return ReplaceOne({"_id": who}, row) if old else InsertOne(row)

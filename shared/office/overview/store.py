@@ -1,0 +1,75 @@
+"""Store a service's series (see series.py), and find places in each year's tree."""
+
+from collections import defaultdict
+from collections.abc import Collection, Iterable
+from functools import cache
+from itertools import islice
+
+from pymongo import UpdateOne
+from pymongo.client_session import ClientSession
+
+from shared.office.overview.series import (
+    Locate,
+    Series,
+    Tally,
+    YearSeries,
+    fields_by_series,
+    series_id,
+)
+from shared.replicas.moves import current_paths
+from shared.replicas.organisation_history import former_path
+from shared.replicas.volunteers import Replicas
+from shared.storage.mongo import Db
+
+COLLECTION = "series"
+_WRITE_BATCH = 1_000
+
+
+class StoredSeries:
+    """The ``series`` collection. Each read is one round trip."""
+
+    def __init__(self, database: Db) -> None:
+        self._rows = database[COLLECTION]
+
+    def of_subtree(self, year: int, organisation_id: str) -> Series:
+        row = self._rows.find_one({"_id": series_id(year, organisation_id)}, ["subtree"])
+        return Series((row or {}).get("subtree", {}))
+
+    def of_units(
+        self, year: int, root: str, unit_ids: Iterable[str], adjustments: Tally | None = None
+    ) -> YearSeries:
+        """Read an organisation and its units, adding ``adjustments``. As a unit, it is alone."""
+        ids = {key: series_id(year, key) for key in {root, *unit_ids}}
+        rows = {row["_id"]: row for row in self._rows.find({"_id": {"$in": [*ids.values()]}})}
+        for ((key, extent), name, slot), amount in (adjustments or Tally()).items():
+            if key in rows:
+                slots = rows[key].setdefault(extent, {}).setdefault(name, {})
+                slots[slot] = slots.get(slot, 0) + amount
+
+        def read(key: str, extent: str) -> Series:
+            return Series(rows.get(ids[key], {}).get(extent, {}))
+
+        units = {key: read(key, "own" if key == root else "subtree") for key in ids}
+        return YearSeries(year, read(root, "subtree"), defaultdict(lambda: Series({}), units))
+
+    def add(self, tally: Tally, session: ClientSession | None) -> None:
+        """Apply a tally, with one write for each series."""
+        writes = (
+            UpdateOne({"_id": key}, {"$inc": amounts}, upsert=True)
+            for key, amounts in fields_by_series(tally).items()
+        )
+        while batch := list(islice(writes, _WRITE_BATCH)):
+            self._rows.bulk_write(batch, ordered=False, session=session)
+
+
+def locator(database: Db) -> Locate:
+    """Return a function that finds places, and reads each year's moves once."""
+    parents = cache(lambda year: Replicas(database).former_parent_paths(int(year)))
+    return lambda place: place[:4] + former_path(place[4:], parents(place[:4]))
+
+
+def find_outdated(database: Db, places: Collection[str]) -> dict[str, str]:
+    """Map each place that differs from its year's tree to the right one."""
+    locate, current = locator(database), current_paths(database, {place[4:] for place in places})
+    pairs = ((place, locate(place[:4] + current[place[4:]])) for place in places)
+    return {old: new for old, new in pairs if old != new}
