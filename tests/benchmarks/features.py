@@ -34,12 +34,9 @@ visits await its coordinator. The records are bulk copies of real ones, and the 
 row for each attendance. The ledger is left out.
 
 Each page is requested 40 times through nginx, one at a time, with its fragments but without
-styles and scripts. **Result** is the 95th percentile, and the target for Today, the schedule
-and search is 150 ms. **Ratio** compares the median with that of the About page. CPU covers all
-processes. A run counts only if every response has all its fragments.
-
-The figures on Today and the overview are cached for five minutes. The rows marked *recounted*
-are the three requests that each followed an expiry, and their result is the slowest.""",
+styles and scripts. **Result** is the 95th percentile, and the target for Today, the overview,
+the schedule and search is 150 ms. **Ratio** compares the median with that of the About page.
+CPU covers all processes. A run counts only if every response has all its fragments.""",
     "front_page": """## The front page on a slow phone
 
 Chromium opens the front page of the county of the office pages at 390 px, nine times, each with an

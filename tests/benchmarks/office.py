@@ -7,7 +7,6 @@ The exit status is 1 if a page is incomplete or misses its target.
 
 import time
 from collections.abc import Iterator
-from datetime import timedelta
 from statistics import median, quantiles
 from urllib.parse import quote
 
@@ -24,8 +23,7 @@ from tests.benchmarks.publish import check_publishable, publish_option, report_f
 from tests.benchmarks.releases import WORKING_TREE
 from tests.benchmarks.visitor import Page, Sample, Visitor
 
-REQUESTS, RECOUNTS = 40, 3
-_CACHE_EXPIRY = timedelta(minutes=6)
+REQUESTS = 40
 
 
 TRIVIAL = Page("About", "/about", ("</html>",), None)
@@ -34,7 +32,7 @@ TODAY = Page(
     "/office",
     ("Hours this month", "Places filled", 'id="tasks"', 'id="on-now"', 'id="short-shifts"'),
 )
-OVERVIEW = Page("Overview", "/office/overview", ('id="hours"', 'id="fill_rate"'), None)
+OVERVIEW = Page("Overview", "/office/overview", ('id="hours"', 'id="fill_rate"'))
 
 
 def list_pages(county: BusyCounty) -> list[Page]:
@@ -73,22 +71,11 @@ def measure(
             visitor.fetch(page)  # compiles the templates and fills the caches
         for page in pages:
             yield page, visitor.sample(page, requests)
-        recounts: dict[Page, list[Sample]] = {TODAY: [], OVERVIEW: []}
-        for _ in range(RECOUNTS):
-            system.rush.clock.move_to(system.rush.clock.now() + _CACHE_EXPIRY)
-            system.wait_until_quiet()
-            for page, samples in recounts.items():
-                samples.append(visitor.sample(page, 1))
-    for page, samples in recounts.items():
-        slowest = max(samples, key=lambda sample: sample.milliseconds)
-        times = [sample.milliseconds[0] for sample in samples]
-        title = f"{page.title}, *recounted*"
-        yield page._replace(title=title, target_ms=None), slowest._replace(milliseconds=times)
 
 
 def summarise(page: Page, sample: Sample, trivial: Sample) -> Row:
     times = sample.milliseconds
-    p95 = quantiles(times, n=20, method="inclusive")[-1] if len(times) > RECOUNTS else max(times)
+    p95 = quantiles(times, n=20, method="inclusive")[-1]
     result = row(page.title, p95, "ms", page.target_ms)
     result["details"] = {
         "Median, ms": figure(median(times)),
