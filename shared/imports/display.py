@@ -50,6 +50,8 @@ _RANGES = re.compile(r"(?:(.*?) )??(\d+(?:–\d+)?(?:, \d+(?:–\d+)?)*(?: …)?
 def suggest_import(name: str, headings: Sequence[str]) -> tuple[str, Bilingual] | None:
     """Return the link to another import, if two of the headings are typical of it."""
     text = " ".join(headings)
+    if name in ("families", "committee") and not re.search("志愿|时长|时数|特长|户主", text):
+        return None  # any list of people has their sex and age
     for other, link, patterns in _TYPICAL_HEADINGS:
         if sum(bool(re.search(pattern, text)) for pattern in patterns) > 1:
             return None if other == name else link

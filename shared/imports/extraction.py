@@ -28,6 +28,7 @@ from shared.imports.rows import Row, format_ranges, mask_long_numbers
 from shared.imports.sheets import GUIDE
 from shared.imports.units import size_of
 from shared.memory import release_free_memory
+from shared.people.names import is_full_name
 from shared.refusal import Invalid
 from shared.spreadsheets import NotATable, Sheet, iter_sheets
 from shared.spreadsheets.sheets import MAX_ROWS, too_long
@@ -294,7 +295,9 @@ def _report_unused(table: ExtractedTable, layout: Layout, *, is_alone: bool) -> 
     skipped = (line for line in layout.below if line.number in layout.skipped)
     for reason, group in groupby(skipped, key=lambda line: layout.skipped[line.number]):
         lines = list(group)
-        text = "" if lines[0].hidden else next(filter(has_text, lines[0].cells), "")
+        names = (heading.text_in(lines[0]) for heading in layout.headings_of("name"))
+        cells = (*filter(is_full_name, names), *lines[0].cells)
+        text = "" if lines[0].hidden else next(filter(has_text, cells), "")
         if text or lines[0].hidden:
             table.record_skipped(layout.label, reason, [line.number for line in lines], text)
     filters = table.rows[0].field_map.where if table.rows else {}

@@ -103,7 +103,7 @@ class Layout:
     covered: set[str] = field(default_factory=set)
     """The headings and fields that ``proposals`` are about, and that need no other."""
     readings: dict[str, Reason] = field(default_factory=dict)
-    """By heading name, how a proposal words the result of the column's ``sample``."""
+    """By heading name, how a proposal words the column's ``sample``. {} is the usual wording."""
     uncounted: list[tuple[str, str]] = field(default_factory=list)
     """The heading and value of each line that is left out because the value does not count."""
 

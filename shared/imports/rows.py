@@ -119,7 +119,7 @@ def mask_long_numbers(text: str) -> str:
 def format_ranges(numbers: Iterable[int]) -> str:
     """Format numbers as ranges: "5–7, 9"."""
     runs: list[list[int]] = []
-    for number in sorted(numbers):
+    for number in sorted(set(numbers)):
         if runs and number == runs[-1][1] + 1:
             runs[-1][1] = number
         else:

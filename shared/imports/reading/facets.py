@@ -82,7 +82,7 @@ def list_facets(
                 break
         new = [value for value in counts if not _choice(chosen, value)]
         void = {value for value in new if _is_void(name, value)}
-        unticked = void | {*filter(_ABSENT.match, new)}
+        unticked = void | {value for value in new if _is_absent(name, value)}
         unticked.update(() if has_amounts or _RELATIVE.search(name) else filter(_GONE.match, new))
         is_filter = (unticked or SKIP in chosen.values()) and len(counts) <= _MAX_FILTER_VALUES
         is_few = _has_few_values(counts, is_answered=bool(chosen)) and not _is_detail(name, counts)
@@ -116,6 +116,11 @@ def _is_void(name: str, value: str) -> bool:
             _VOID.fullmatch(value) or _ABOUT_ROW.fullmatch(name) or _VERDICT.fullmatch(name)
         )
     return value.casefold() in ("否", "×", "no") and bool(_VERDICT.fullmatch(name))
+
+
+def _is_absent(name: str, value: str) -> bool:
+    is_about_row = _ABOUT_ROW.fullmatch(name) or _VERDICT.fullmatch(name)
+    return bool(_ABSENT.match(value) and (is_about_row or "参" not in value))
 
 
 def _is_detail(name: str, counts: Counter[str]) -> bool:

@@ -133,7 +133,8 @@ def _word_cell(layout: Layout, heading: Heading, column: Column, text: str) -> t
     if unit and with_unit(text, unit) != text:
         zh += f" {text} {unit}"
         en += f": {text} {dict(unit_options(column.unit)).get(unit, unit)}"
-    zh, en = layout.readings.get(heading.name, (zh, en))
+    if own := layout.readings.get(heading.name):
+        zh, en = own[0].replace("{}", zh, 1), own[1].replace("{}", en, 1)
     source, address = f"{heading.label} {text}", layout.address(number, heading.position)
     return f"{source} → {zh}（{address}）", f"{source} → {en} ({address})"
 

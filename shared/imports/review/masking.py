@@ -1,4 +1,4 @@
-"""Hide ID numbers in the texts that a review shows."""
+"""Hide ID and phone numbers in the texts that a review shows."""
 
 import re
 
@@ -6,6 +6,7 @@ _ID_NUMBER = re.compile(
     r"(?<![\da-f])(?:\d(?: ?\d){12,}?(?= ?\d ?[\dxXｘＸ](?! ?[\dxXｘＸ]|[a-f]))"
     r"|\d{6}-\d{8}-\d\d(?=\d[\dxX]))"
 )
+_PHONE = re.compile(r"(?:1[3-9]\d[ -]?\d{4}|(?<!\d)0\d{2,3}[ -]?\d{3,4})[ -]?\d{4}(?!\d)")
 _SHORT = 6
 
 
@@ -17,6 +18,10 @@ def mask_ids(text: str) -> str:
 def mask_secret(text: str) -> str:
     """Mask the text of a ``secret`` column, whatever it looks like."""
     return "*" * (len(text) - 2) + text[-2:] if len(text) > _SHORT else "*" * len(text)
+
+
+def mask_phones(text: str) -> str:
+    return _PHONE.sub(lambda match: mask_secret(match[0]), text)
 
 
 def is_masked(text: str) -> bool:

@@ -6,7 +6,7 @@ from shared.imports.captions import SECTION_TITLE, SHEET_NAME, TITLE
 from shared.imports.choices import SKIP
 from shared.imports.columns import Column
 from shared.imports.layout import Heading, Layout
-from shared.imports.review.masking import mask_ids, mask_secret
+from shared.imports.review.masking import mask_ids, mask_phones, mask_secret
 from shared.imports.review.model import Caption, Result, SheetColumn, SheetRow, SheetTable, Text
 from shared.imports.rows import Row
 from shared.refusal import Refusal
@@ -34,6 +34,7 @@ class SheetDescriber:
         self._positions = {heading.name: heading.position for heading in layout.headings}
         secret = {column.name for column in columns if column.secret}
         self._secret = {h.position for h in layout.headings if layout.fields.get(h.name) in secret}
+        self._used = {h.position for h in layout.headings if layout.fields.get(h.name)}
         self._bottoms = {(merge.top, merge.left): merge.bottom for merge in layout.merges}
         self._spans: dict[int, list[list[int]]] = {}
         for merge in (merge for merge in layout.merges if merge.left < merge.right):
@@ -81,6 +82,8 @@ class SheetDescriber:
         return described
 
     def _mask(self, text: str, position: int) -> str:
+        if position not in self._used:
+            return mask_phones(mask_ids(text))
         return mask_secret(text) if position in self._secret else mask_ids(text)
 
     def _line(self, line: Line, result: Result) -> SheetRow:

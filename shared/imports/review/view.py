@@ -30,7 +30,7 @@ _MAX_QUESTIONS, _MAX_GROUP_MEMBERS, _MAX_CHOICES = 30, 200, 300
 _MAX_LIKELY, _MIN_SCORE = 4, 0.2
 _RESULTS = {
     "new": (Bilingual("新增", "New"), "success"),
-    "repeated": (Bilingual("系统中已有", "Already in the system"), "info"),
+    "repeated": (Bilingual("已有或重复", "Existing or repeated"), "info"),
     "skipped": (Bilingual("跳过", "Skipped"), "secondary"),
     "unread": (Bilingual("不导入", "Not imported"), "secondary"),
     "unchecked": (Bilingual("尚未检查", "Not checked"), "secondary"),
@@ -179,7 +179,7 @@ def build_view(review: Review, position: Position) -> ReviewView:
             )
             for label, members in groups.items()
         ],
-        question_count=len(questions),
+        question_count=len(proposals) + len(groups) + len(single),
         further_questions=len(single[_MAX_QUESTIONS:]),
         constants=[
             (column, overview["constants"].get(column.name, ""))

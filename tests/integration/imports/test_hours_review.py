@@ -127,3 +127,22 @@ def test_empty_required_cell_is_named(browser):
 def test_hours_are_a_count_times_a_typed_length(browser):
     page = save(upload(browser, "姓名,手机号,服务次数\n李梅,13800000002,12"), answer_0="0")
     assert "18 小时" in save(page, typed_0="1.5").html.select_one("#row-2 .result").text
+
+
+def test_an_unused_phone_is_masked_and_a_group_is_one_question(browser):
+    page = upload(browser, "姓名,时长,家长电话\n周红,2,137 0575 8800\n吴娟,2,13705758801")
+    assert "0575 8800" not in page.text
+    assert "13705758801" not in page.text
+    card = page.html.select_one("#review").text
+    assert "请您确认（3）" in card
+    assert card.index("还不在系统中") < card.index("跳过所有找不到的人")
+
+
+@pytest.mark.parametrize("stored", ["2025-04,义卖", ",", "2025-04-12,", "2025-04-12,实际"])
+def test_a_file_that_was_read_with_less_detail_is_asked_about(hours, browser, bearer, stored):
+    """The first upload stores what release 0.4 may have read from the second."""
+    page = upload(browser, f"姓名,手机号,日期,活动,时长\n李梅,13800000002,{stored},2")
+    confirm(hours, page)
+    approve(hours, page.request.path.rpartition("/")[2], bearer)
+    page = upload(browser, "姓名,手机号,日期,活动,实际时长\n李梅,13800000002,2025-04-12,义卖,2")
+    assert "是同一批时长吗" in page.text

@@ -51,7 +51,7 @@ def stored_people(volunteers):
 def test_hours_follow_the_people_without_an_upload_or_confirming_names(volunteers, browser, clock):
     result = import_people(volunteers, browser, TABLE)
     page = result.click(CONTINUE)
-    assert stats(page)[:3] == ["可导入 3 行", "系统中已有 0 行", "有误 0 行"]
+    assert stats(page)[:3] == ["可导入 3 行", "已有或重复 0 行", "有误 0 行"]
     assert "2025年台账" in page.text
     confirm(page.forms["review"].submit("confirm").follow())  # rows without a birth date count
     import_hours(context=make_context(volunteers.store, clock, volunteers.settings))
@@ -78,7 +78,7 @@ def test_hours_on_a_second_sheet_follow_too(volunteers, browser):
     result = import_people(volunteers, browser, workbook(("名单", people), ("2025年", hours)))
     confirmed = result.click(CONTINUE).forms["review"].submit("confirm").follow()
     page = save(confirmed, answer_0="0")  # skips the sheet without hours
-    assert stats(page)[:3] == ["可导入 1 行", "系统中已有 0 行", "有误 0 行"]
+    assert stats(page)[:3] == ["可导入 1 行", "已有或重复 0 行", "有误 0 行"]
     page.mustcontain("2025-01 2 小时", "2025-02 3 小时")
 
 

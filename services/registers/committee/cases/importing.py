@@ -56,7 +56,10 @@ _POST_HEADINGS = ("妇联职务", "执委会职务", "妇联任职", "担任职�
 _HEAD_COUNT = re.compile(r"^妇联|(?:名单)?:?\(?(?:共?[\d一二两三四五六七八九十]+[人名])?\)?:?$")
 _OTHER_SEATS = "主席|常委|列席|候[选补]|特邀|顾问|[离卸]任"
 _POST_IN_JOB = re.compile(r"(\w*?)妇联(?:党组\w+、)?((?:[专兼挂]职)?副?主席)")
-_PLACE = re.compile(r"\w+?(?:妇联|(?<=[村区镇乡道县])(?=第|执委|妇女))")
+_BARE_LEVEL = re.compile(r"[本我全各]?(村|社区|乡?镇|乡|街道|[区县])(?:\(\w+\))?级?")
+_PLACE = re.compile(
+    r"\w+?(?:[(（](?:社区|居|街道|镇)[)）])?(?:妇联|(?<=[村区镇乡道县])(?=第|执委|妇女))"
+)
 _COPIED = (*domain.PERSONAL_DETAILS, "entry", "joined_on", "entry_reason")
 
 
@@ -272,13 +275,18 @@ class CommitteeImporter(RegisterImporter):
             place = re.sub(r"^\d+年度?", "", title[0])
             named = self._names_within(office["_id"]).matches(place)
             is_unknown = level_of(place) and not place_of(place).endswith(place_of(office["name"]))
+            if bare := _BARE_LEVEL.fullmatch(place_of(place)):
+                named, is_unknown = [], level_of(f"本{bare[1]}") != office["level"]
             if (named or is_unknown) and office not in named:
                 options = [(node["_id"], node["name"], node["name"]) for node in (*named, office)]
                 zh, en = (
                     f"标题写的是“{place}”。导入哪个妇联？",
                     f"The title says “{place}”. Import where?",
                 )
-                if not named:
+                if bare:
+                    zh += "它与所选组织不是同一级；如属于别的妇联，请选择该组织后重新上传。"
+                    en += " That is another level: select its organisation and upload again."
+                elif not named:
                     zh += "所选组织下没有它；如要导入该妇联，请先新增组织和届次。"
                     en += " It is not within the selected organisation: add it and its term first."
                 chosen = _choose(row, "organisation", place, (zh, en), options)

@@ -83,6 +83,10 @@ class EarlierImports:
             )
         return self._contained.get(stored.import_id, True)
 
+    def is_named_alike(self, stored: StoredRow, row: ParsedRow) -> bool:
+        is_same_name: bool = self._name_of(stored.import_id)[0] == self._job["file_name"]
+        return is_same_name or plan_of(row).caption in filter(None, stored.captions)
+
     def is_confirmed_same(self, stored: StoredRow, row: ParsedRow) -> bool:
         """Return the user's answer for an import and a sheet. Raises MayBeImported to ask."""
         key = f"repeats {stored.import_id}" + f" in {row.sheet}" * bool(row.sheet)
@@ -179,6 +183,7 @@ class History:
             if len(new) == len(amounts) and self._was_read_otherwise(amounts, row):
                 return []
             new = [item for item in new if not self._is_restated(item[0], row)]
+            new = [item for item in new if not self._had_less_detail(item[0], row, seen)]
         others = [counts for key, counts in self._occurrences.items() if key != profile_id]
         rows = []
         for amount, content, position, occurrence in new:
@@ -260,6 +265,23 @@ class History:
                 if self._imports.is_confirmed_same(stored[self._matched[content] - 1], row):
                     return True
                 self._matched[content] -= 1
+        return False
+
+    def _had_less_detail(self, amount: Amount, row: ParsedRow, seen: Counter[str]) -> bool:
+        """Check for the amount as this file gave it before its day or its activity was read."""
+        texts = " ".join([amount.title, *(part.heading.label for part in row.parts)])
+        for period in reversed(enclosing_periods(amount.period)):
+            for one in self._by_period.get(period, ()):
+                if one.minutes != amount.minutes or one.title not in texts:
+                    continue
+                content = one.key.rpartition(".")[0]
+                if (
+                    seen[content] + self._matched[content] < _position(one)
+                    and self._imports.is_named_alike(one, row)
+                    and self._imports.is_confirmed_same(one, row)
+                ):
+                    self._matched[content] += 1
+                    return True
         return False
 
     def _is_restated(self, amount: Amount, row: ParsedRow) -> bool:

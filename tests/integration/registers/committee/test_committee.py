@@ -386,3 +386,9 @@ def test_a_title_that_names_an_unknown_village_is_asked_about(office):
 def test_a_second_file_brings_no_second_chair(office):
     jobs = [office.import_list(f"姓名,职务\n{name},主席\n") for name in ("王芳", "王芳", "李梅")]
     assert [job["refused"] for job in jobs] == [0, 0, 1]
+
+
+def test_a_title_that_names_only_another_level_is_asked_about(office):
+    for level, refused in {"镇": 1, "2025年村": 1, "社区": 1, "村（社区）": 1, "县": 0}.items():
+        job = office.import_list(f"{level}妇联执委名单\n姓名,职务\n王芳,主席\n")
+        assert job["refused"] == refused, level

@@ -9,8 +9,10 @@ from services.registers.committee.cases.importing import CommitteeImporter
 from services.registers.families.cases.sheets import columns, headings
 from services.volunteers.registration.operations.columns import COLUMNS
 from shared.imports.choices import Choices
+from shared.imports.display import suggest_import
 from shared.imports.extraction import extract_table
 from shared.imports.mapping import add_choices
+from shared.imports.rows import format_ranges
 from shared.imports.sheets import template
 from tests.unit.volunteers.earlier_hours.files import read
 from tests.unit.volunteers.earlier_hours.test_built_hours import csv
@@ -80,3 +82,33 @@ def test_only_the_status_is_asked_about_and_an_absence_is_unticked(status):
 def test_the_guide_of_a_template_lacks_no_column():
     table = extract_table(COLUMNS, None, ("a", template(COLUMNS, "zh", "xlsx")), for_review=True)
     assert "instructions" in table.left_out[0]["en"]
+
+
+@pytest.mark.parametrize("heading", ["项目", "内容", "干了啥"])
+def test_a_likely_column_is_offered_as_the_activity(heading):
+    table = csv(f"姓名,活动地点,{heading},实际时长|王兰,礼堂,义卖,3")
+    assert read(table, as_ticked, strict=True).amounts[0][1].title == "义卖"
+    assert read(table).hours() == {"": 3}
+
+
+def test_an_activity_cut_from_a_heading_is_shown():
+    asked = []
+    read(csv("姓名,护河时长|王兰,3"), lambda q: asked.append(q) or as_ticked(q), strict=True)
+    assert "活动名称“护河”" in asked[0].ticks[0].zh
+
+
+def test_not_having_joined_something_else_is_no_absence():
+    assert len(save_one_card(PEOPLE, "姓名,医保|王兰,已参加|李梅,未参加").rows) == 2
+
+
+def test_a_skipped_row_is_called_by_its_own_name():
+    table = save_one_card(PEOPLE, "特点,姓名,状态|热心,王兰,|热心,李梅,已退出")
+    assert "李梅" in table.left_out[0]["zh"]
+
+
+def test_a_row_with_several_people_is_listed_once():
+    assert format_ranges([3, 3, 4, 4, 5]) == "3–5"
+
+
+def test_a_list_of_children_is_not_taken_for_volunteers():
+    assert suggest_import("families", ["姓名", "性别", "年龄", "困境类型"]) is None

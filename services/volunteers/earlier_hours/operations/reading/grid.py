@@ -343,7 +343,7 @@ class GridFinder:
             return Slot(When(label=split_unit(part)[0] or part, is_undated=True))
         return Slot(
             meaning.when,
-            "" if meaning.title in _KINDS else meaning.title,
+            "" if meaning.title in (*_KINDS, "实际") else meaning.title,
             self._tick_minutes(heading),
             self._counts_ticks(heading),
             is_honorary=meaning.measure == "荣誉",

@@ -12,14 +12,22 @@ from services.volunteers.earlier_hours.operations.reading.newer_headings import 
 )
 from services.volunteers.earlier_hours.operations.reading.plan import Plan
 from services.volunteers.earlier_hours.operations.reading.sources import SourceFinder
-from services.volunteers.earlier_hours.operations.reading.table import DURATION_FIELDS
+from services.volunteers.earlier_hours.operations.reading.table import (
+    DURATION_FIELDS,
+    choose,
+    filled,
+    holds,
+)
 from services.volunteers.earlier_hours.operations.reading.workbook import Workbook
 from shared.ids import id_from
 from shared.imports.layout import Layout, Statement
+from shared.imports.questions import Tick
 from shared.storage.names import normalise_name
 
 _DEFAULT_SHEET_NAME = re.compile(r"(?:sheet|工作表|表)? ?\d?", re.I)
+_WORDS = re.compile(r"[^\W\d]{2}")
 _BATCH = re.compile("批|期|阶段|周次|时间|活动|项目|batch|term|period", re.I)
+_ACTIVITY = re.compile("(?:项目|内容|活动|事[项由情]|任务|主题|[干做].?(?:啥|什么))(?:名称?)?$")
 _TIME_RANGE = re.compile(r"\d[:：]\d\d ?[-–—~～至] ?\d\d?[:：]\d")
 
 
@@ -57,7 +65,22 @@ def _interpret_table(layout: Layout, plan: Plan, *, is_alone: bool) -> None:
     dating.ask_about_blanks(layout)
     dating.offer_dates(layout, plan)
     dating.offer_shortened_days(layout)
+    _offer_activities(layout, plan)
     summaries.check_total_rows(layout, plan)
+
+
+def _offer_activities(layout: Layout, plan: Plan) -> None:
+    """Show the names that are cut from headings, and offer a column that may hold names."""
+    for name, slot in plan.slots.items():
+        if (title := slot.title) not in ("", name):
+            layout.readings.setdefault(name, (f"{{}}，活动名称“{title}”", f"{{}}, named “{title}”"))
+    for item in () if layout.headings_of("title", "amount_titles") else layout.headings_of(""):
+        is_likely = _ACTIVITY.search(item.label) and not re.search("是否|备注", item.label)
+        if is_likely and not layout.is_chosen(item) and holds(layout, item, _WORDS.search):
+            text = f"{item.label} {''.join(filled(layout, item)[:1])[:20]} → "
+            on, off = choose([item], "title"), choose([item], "")
+            layout.offers.append(Tick(f"{text}活动名称", f"{text}Activity", on, off))
+            return
 
 
 def has_durations(layout: Layout) -> bool:
