@@ -5,7 +5,7 @@ from functools import cache
 
 import click
 
-from deploy.health import public_address
+from deploy.health import public_address, settings
 from deploy.health.broker import BrokerProbe
 from deploy.health.probes import Installation, run_checks
 from deploy.local.discovery import database_of, get_endpoints
@@ -16,6 +16,9 @@ from shared.time.clock import system_clock
 @click.command("doctor")
 def command() -> None:
     """Check health and say what to do. Exits with 1 if a check fails or cannot run."""
+    problems = settings.examine(os.environ)
+    for problem in problems:
+        click.echo(f"{BADGES['failing'][0].en:<12} {problem}.")
     try:
         get_endpoints()
     except click.ClickException as error:
@@ -27,5 +30,6 @@ def command() -> None:
     results = public_address.examine(os.environ)  # too heavy for every minute of `watch`
     for result in results:
         click.echo(f"{BADGES[result.status][0].en:<12} {result.title}: {result.text}")
-    if any(check.is_fault for check in checks) or "failing" in (one.status for one in results):
+    has_failed = "failing" in (one.status for one in results)
+    if problems or has_failed or any(check.is_fault for check in checks):
         raise SystemExit(1)

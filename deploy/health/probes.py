@@ -24,6 +24,8 @@ from deploy.verify import status as data_check
 from services.notifications.channels.domain.wechat_errors import port_warning
 from services.notifications.channels.store.configuration import is_wechat_set_up
 from services.notifications.channels.store.deliveries import has_failed_deliveries
+from services.volunteers.people.store.powers import list_desk_seats
+from shared.baseline import read_baseline
 from shared.health import clock, store
 from shared.health.bus_store import load_snapshot
 from shared.health.checks import RESTORE, TIMEOUT_SECONDS, Check, Status, worst_first
@@ -32,6 +34,7 @@ from shared.outgoing import sockets
 from shared.outgoing.settings import proxy_for
 from shared.pages import Bilingual
 from shared.replicas.office_calendar import Calendar
+from shared.settings import environment
 from shared.storage import kernel, restore_hold
 from shared.storage.clock_guard import find_hold
 from shared.storage.mongo import Db
@@ -166,6 +169,21 @@ def _wechat(site: Installation) -> Finding | None:
     return None
 
 
+def _desks(site: Installation) -> Finding | None:
+    """Count the desk members whom the security baseline locks out, without naming them."""
+    seats = list_desk_seats(site.database_of("volunteers")) if read_baseline(environment()) else []
+    if not (members := len({seat.volunteer_id for seat in seats if not seat.has_second_factor})):
+        return None
+    open_ids = {seat.organisation_id for seat in seats if seat.has_second_factor}
+    desks = len({seat.organisation_id for seat in seats} - open_ids)
+    return "failing" if desks else "warning", Bilingual(
+        f"{members} 名成员未开启两步验证，无法查看求助；{desks} 个权益岗因此无人能办理。"
+        "请妇联干部按“今日”中的名单提醒开启。",
+        f"Members who cannot open help requests until they set up two-step verification: "
+        f"{members}. Desks with nobody else: {desks}. Coordinators see whom to ask on Today.",
+    )
+
+
 def _clock(site: Installation) -> Finding:
     check = clock.check_clock(find_hold(site.database_of(name), site.now) for name in _SERVICES)
     return check.status, check.text
@@ -198,6 +216,7 @@ PROBES = [
     Probe(RESTORE, Bilingual("恢复后待确认", "Restored copy"), _restore, needs_database=True),
     Probe("broker", Bilingual("消息队列", "Message broker"), _broker),
     Probe("deliveries", Bilingual("短信和邮件", "SMS and email"), _deliveries, needs_database=True),
+    Probe("desks", Bilingual("权益岗", "Rights desks"), _desks, needs_database=True),
     Probe("disk", Bilingual("磁盘空间", "Disk space"), _disk),
     Probe("logs", request_logs.TITLE, lambda site: request_logs.examine(site.folder)),
     Probe(

@@ -18,6 +18,7 @@ _SERVER_MATTERS = (
     "backup",
     "certificate",
     "data",
+    "desks",
     "disk",
     "holidays",
     "logs",

@@ -21,6 +21,7 @@ from shared.observability.logs import logger
 from shared.observability.metrics import BATCH, BATCH_RETRIES, EVENTS_PROCESSED, STOPPED
 
 _MAX_REQUEST_IDS_LOGGED = 20
+_CONFIDENTIAL_TYPES = ("registers.", "notifications.alert_")
 _STALLED_AFTER_RETRIES = 9
 _GATHER_SECONDS = 0.5
 _RUSH_GATHER_SECONDS = 1.5
@@ -147,13 +148,15 @@ def consumer_method(
         EVENTS_PROCESSED.labels(name, "done").inc(len(outcomes) - poison)
         EVENTS_PROCESSED.labels(name, "poison").inc(poison)
         BATCH.labels(name).observe(len(received))
-        log.info(
-            "batch settled",
-            events=len(received),
-            poison=poison,
-            milliseconds=round((time.monotonic() - started) * 1000, 1),
-            request_ids=_request_ids([item.event for item in received[:_MAX_REQUEST_IDS_LOGGED]]),
-        )
+        events = [item.event for item in received if not _is_confidential(item.event)]
+        if events or poison:
+            log.info(
+                "batch settled",
+                events=len(events),
+                poison=poison,
+                milliseconds=round((time.monotonic() - started) * 1000, 1),
+                request_ids=_request_ids(events[:_MAX_REQUEST_IDS_LOGGED]),
+            )
         if handler.gathers and not consumer.has_backlog:
             time.sleep(_RUSH_GATHER_SECONDS if len(received) >= _RUSH_BATCH else _GATHER_SECONDS)
         return outcomes
@@ -169,6 +172,11 @@ def consumer_method(
     return ConsumerEntrypoint.decorator(
         make=make, accepts_writes=accepts_writes, expected_exceptions=Hold
     )(method)
+
+
+def _is_confidential(event: object) -> bool:
+    """Return whether the event's time, compared with request logs, could show whose case it is."""
+    return isinstance(event, dict) and str(event.get("type")).startswith(_CONFIDENTIAL_TYPES)
 
 
 def _request_ids(events: list[Event]) -> list[str]:

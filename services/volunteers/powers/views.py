@@ -6,6 +6,7 @@ from typing import TypedDict
 from services.volunteers.context import Context
 from services.volunteers.organisations.views import get_by_ids
 from services.volunteers.people.domain.attributes import is_minor
+from services.volunteers.people.store.powers import list_desk_seats
 from services.volunteers.records.domain.types import Volunteer
 from services.volunteers.store import Store
 from shared.office.tasks import Action, Task, TaskKind
@@ -18,6 +19,12 @@ TEAM_LEADER = TaskKind(
     Bilingual("需要新队长的服务队", "Teams that need a leader"),
     "/office/teams",
     "people",
+)
+DESK_FACTOR = TaskKind(
+    "desk_second_factor",
+    Bilingual("未开启两步验证的权益岗成员", "Desk members without two-step verification"),
+    "/desk/members",
+    "key",
 )
 GUARDIAN = TaskKind(
     "merged_guardian",
@@ -73,6 +80,30 @@ def _list_labels(power: HeldPower, person: Volunteer) -> list[Bilingual]:
         for grant in person["grants"]
         if grant["organisation_id"] == power["organisation_id"]
     ]
+
+
+def list_desk_factor_tasks(by: Identity, *, context: Context) -> list[Task]:
+    """List the members whom the security baseline locks out of desks in the caller's scope."""
+    if not context.settings.baseline:
+        return []
+    seats = list_desk_seats(context.store.database)
+    open_ids = {seat.organisation_id for seat in seats if seat.has_second_factor}
+    locked = [seat for seat in seats if not seat.has_second_factor]
+    places = get_by_ids(context.store, [seat.organisation_id for seat in locked])
+    return DESK_FACTOR.shorten(
+        DESK_FACTOR.task(
+            f"{seat.organisation_id}:{seat.volunteer_id}",
+            t(f"请{seat.name}开启两步验证", f"Ask {seat.name} to set up two-step verification"),
+            place["name"],
+            t("开启前无法查看求助", "Until then this member cannot open help requests")
+            if seat.organisation_id in open_ids
+            else t("该权益岗目前无人能查看求助", "Nobody at this desk can open help requests"),
+            href=DESK_FACTOR.href,
+            urgency="soon" if seat.organisation_id in open_ids else "urgent",
+        )
+        for seat in locked
+        if (place := places.get(seat.organisation_id)) and by.reaches("coordinator", place["path"])
+    )
 
 
 def list_regrant_tasks(by: Identity, *, context: Context) -> list[Task]:

@@ -23,13 +23,21 @@ class SetupLinkInvalid(Forbidden):
 class PoliceFilingUnreadable(Invalid):
     """Raised when a police filing number is incomplete, or is some other number."""
 
-    zh = "请照备案信息完整填写：省份简称、“公网安备”和14位数字，如“浙公网安备33010602000000号”。"
-    en = "Enter the whole number with its 14 digits, such as 浙公网安备33010602000000号."
+    zh = "{cause_zh}，如“浙公网安备33010602000000号”。"
+    en = "{cause_en}, as in 浙公网安备33010602000000号."
 
 
 def parse_police_filing(text: str) -> str:
     """Return the number as the police write it. Raises PoliceFilingUnreadable."""
-    compact = "".join(unicodedata.normalize("NFKC", text).split())
-    if match := re.fullmatch(r"([\u4e00-\u9fff]{1,3}公网安备[0-9]{14})号?", compact):
-        return f"{match[1]}号"
-    raise PoliceFilingUnreadable(field="police_filing")
+    compact = "".join(unicodedata.normalize("NFKC", text).split()).removesuffix("号")
+    if not (match := re.fullmatch(r"[\u4e00-\u9fff]{1,3}公网安备([0-9]*)(.*)", compact)):
+        zh = "开头应为省份简称和“公网安备”"
+        en = "Start with the province's short name and 公网安备"
+    elif match[2]:
+        zh = "请删去连字符等多余内容，“公网安备”后只填数字和“号”"
+        en = "Remove hyphens and other additions: only the digits and 号 follow 公网安备"
+    elif (count := len(match[1])) != 14:
+        zh, en = f"应有14位数字，现为{count}位", f"It needs 14 digits rather than {count}"
+    else:
+        return f"{compact}号"
+    raise PoliceFilingUnreadable(field="police_filing", cause_zh=zh, cause_en=en)

@@ -12,7 +12,7 @@ from services.volunteers.people.domain.documents import UNVERIFIED
 from services.volunteers.people.domain.roles import can_manage, is_second_factor_overdue
 from services.volunteers.people.store.search import Search
 from services.volunteers.people.views import list_with_closed_powers
-from services.volunteers.powers.views import list_regrant_tasks
+from services.volunteers.powers.views import list_desk_factor_tasks, list_regrant_tasks
 from services.volunteers.records.domain.types import Volunteer
 from services.volunteers.secrets_file.store import load_offer
 from shared.office.checklist import STEPS
@@ -80,6 +80,7 @@ def list_tasks(by: Identity, *, context: Context) -> list[Task]:
         *_unknown_age_task(by, context),
         *_reset_tasks(resets, by, context),
         *_setup_tasks(by, context),
+        *list_desk_factor_tasks(by, context=context),
         *list_regrant_tasks(by, context=context),
         *API_KEY.shorten(_api_key_tasks(by, context)),
     ]

@@ -1,5 +1,8 @@
 """``doctor`` tries the public address, where someone else's nginx stands in front of ours."""
 
+import re
+from pathlib import Path
+
 import pytest
 
 from deploy.health import public_address
@@ -85,3 +88,17 @@ def test_without_a_proxy_nothing_is_reported_and_its_headers_are_ignored(ours, m
     with http.local_session() as client:
         seen = client.get(f"{ours}/hours/healthz", headers=claims, timeout=30).json()
     assert [seen[name] for name in claims] == ["127.0.0.1", "http"]
+
+
+@pytest.mark.parametrize("page", ["government-cloud.md", "government-cloud.zh.md"])
+def test_the_documented_block_logs_no_request_even_in_an_outage(page, tmp_path):
+    text = (Path(__file__).parents[3] / "docs/operate" / page).read_text()
+    block = text.partition("```nginx")[2].partition("```")[0]
+    block = re.sub(r"http://[^;]+", "http://unix:stopped.sock", block)
+    port, log = ports.free_port(), tmp_path / "requests.log"
+    site = f"server {{ listen 127.0.0.1:{port}; access_log {log}; error_log {log}; {block} }}"
+    with reverse_proxy(tmp_path / "theirs", site), http.local_session() as client:
+        for path in ("/help", "/setup?token=secret"):
+            assert client.get(f"http://127.0.0.1:{port}{path}", timeout=30).status_code == 502
+    ports.release([port])
+    assert log.read_text() == ""

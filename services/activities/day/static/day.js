@@ -11,7 +11,7 @@
   var params = new URLSearchParams(window.location.search);
   var version = list.getAttribute("data-version") || "";
   var turn = 0;  /* counts the requests, so that a late response cannot replace a newer one */
-  var posting = 0, isPolling = false, isFirst = true, typingTimer = null;
+  var posting = 0, isPolling = false, isFirst = true, isSignedOut = false, typingTimer = null;
 
   function all(selector, root) { return Array.prototype.slice.call(root.querySelectorAll(selector)); }
   /* Resolve with {body}, or with {problem}: "offline", "sign-in" or "refused". */
@@ -50,6 +50,7 @@
     if (target) { target.focus({ preventScroll: true }); }
   }
   function render(body, changedId) {
+    isSignedOut = false;
     list.setAttribute("data-phase", body.phase);
     if (body.html) {
       version = body.version;
@@ -73,6 +74,7 @@
     params.set("known", version);
     return request(base + "/list?" + params, {}).then(function (result) {
       if (mine !== turn) { return null; }
+      isSignedOut = result.problem === "sign-in";
       if (result.status === 403 || result.status === 404) { list.textContent = version = ""; }
       if (result.problem) { return result.problem === "refused" ? null : fail(result.problem); }
       if (!offline) { return render(result.body); }
@@ -149,7 +151,9 @@
   });
   window.addEventListener("online", poll);
   document.addEventListener("visibilitychange", poll);
-  window.setInterval(poll, POLL_MS);
+  /* Once signed out, ask again only when she comes back, perhaps from signing in elsewhere. */
+  window.addEventListener("focus", poll);
+  window.setInterval(function () { if (!isSignedOut) { poll(); } }, POLL_MS);
   if (!version) { fail("offline"); }
   poll();
 })();

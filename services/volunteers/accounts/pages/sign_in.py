@@ -96,6 +96,8 @@ def sign_in_pages(context: Context) -> Pages:
                 return sms.show_code_form(form, next_url, context)
         elif form.sent and form.attempt(lambda: _authenticate(form.load(SignInInput()), context)):
             return redirect_after_sign_in(next_url, form.result, context)
+        had_code_field = "one_time_code" in request.form
+        prompts = [] if had_code_field else form.errors.pop("one_time_code", [])
         return _render_page(
             "accounts/sign_in.html",
             t("登录", "Sign in"),
@@ -103,6 +105,8 @@ def sign_in_pages(context: Context) -> Pages:
             next_url,
             reason=arrival.sign_in_reason(next_url),
             register_url=arrival.registration_url(next_url),
+            code_prompt="".join(prompts),
+            asks_code=had_code_field or bool(prompts),
             codes=bool(channels),
             offers_sms=offers_sms,
             shows_password=form.sent and not wants_code,

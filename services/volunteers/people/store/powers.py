@@ -1,6 +1,7 @@
 """Who holds which powers: this service's own kinds, and the replica of the other services'."""
 
 from collections.abc import Collection, Iterable, Sequence
+from typing import NamedTuple
 
 from pymongo import ASCENDING, IndexModel
 from pymongo.client_session import ClientSession
@@ -17,6 +18,28 @@ INDEXES = [IndexModel([("volunteer_id", ASCENDING)])]
 def _key_of(event: Event) -> str:
     service = event["type"].partition(".")[0]
     return f"{service}:{event['data']['volunteer_id']}"
+
+
+class DeskSeat(NamedTuple):
+    """An active person's place at an organisation's rights desk."""
+
+    organisation_id: str
+    volunteer_id: str
+    name: str
+    has_second_factor: bool
+
+
+def list_desk_seats(database: Db) -> list[DeskSeat]:
+    """Return the seats of all rights desks, in two queries."""
+    rows = database[COLLECTION].find({"powers.kind": "desk_seat"})
+    held = {row["volunteer_id"]: row["powers"] for row in rows}
+    query = {"_id": {"$in": list(held)}, "status": "active"}
+    return [
+        DeskSeat(power["organisation_id"], row["_id"], row["name"], bool(row.get("second_factor")))
+        for row in database["people"].find(query, ["name", "second_factor"])
+        for power in held[row["_id"]]
+        if power["kind"] == "desk_seat"
+    ]
 
 
 class Powers:

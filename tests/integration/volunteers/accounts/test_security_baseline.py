@@ -1,11 +1,13 @@
 """SECURITY_BASELINE: the second factor, the idle limit, address ranges and the request log."""
 
 import json
+from base64 import urlsafe_b64decode
 from dataclasses import replace
 from ipaddress import ip_network
 
 import pytest
 
+from deploy.health.probes import PROBES, Installation
 from services.volunteers.accounts.operations import sessions
 from services.volunteers.accounts.operations.staff_sessions import replicate_powers
 from shared.baseline import Baseline
@@ -222,3 +224,44 @@ def test_a_visit_to_help_leaves_no_line(service, browser):
         for path in ("/help", "/help/empty.css", "/%68elp/x", "/assets/now/kindhours.css"):
             browser.get(path, status="*").maybe_follow(status="*")
     assert take_log(service) == []
+
+
+def test_desk_members_without_a_factor_are_reported(service, browser, monkeypatch):
+    def seat(role, organisation_id):
+        powers = [{"kind": "desk_seat", "organisation_id": organisation_id}]
+        data = {"volunteer_id": service.person(role)["_id"], "powers": powers, "revision": 1}
+        replicate_powers([{"type": "registers.powers_changed", "data": data}], service.context)
+
+    def count_tasks():
+        tasks = urlsafe_b64decode(browser.get("/volunteers/parts/tasks").body)
+        return tasks.count(b'"desk_second_factor"')
+
+    def examine():
+        [probe] = [probe for probe in PROBES if probe.name == "desks"]
+        finding = probe.examine(Installation(lambda _: service.store.database, service.clock.now))
+        return finding and finding[0]
+
+    own = service.person("coordinator")["grants"][0]["organisation_id"]
+    seat("volunteer", own)
+    seat("organiser", own)
+    seat("root", service.store.organisations.root()["_id"])  # outside her scope
+    assert (count_tasks(), examine()) == (2, None)
+    monkeypatch.setenv("SECURITY_BASELINE", "yes")
+    enrol(service, "volunteer")
+    assert (count_tasks(), examine()) == (1, "failing")
+    enrol(service, "root")
+    assert examine() == "warning"
+    enrol(service, "organiser")
+    assert (count_tasks(), examine()) == (0, None)
+
+
+def test_the_code_is_asked_for_plainly_and_only_a_wrong_one_is_an_error(service):
+    enrol(service, "coordinator")
+    _, prompt = submit_sign_in(service, phone_of(service, "coordinator"))
+    assert not prompt.html.select("#trouble, .is-invalid")
+    assert PASSWORD not in prompt.text
+    for password in (PASSWORD, "a mistyped password"):
+        form = prompt.forms[0]
+        form["password"], form["one_time_code"] = password, "abcdef"
+        page = form.submit(status=422)
+        assert len(page.html.select("#trouble, [name=one_time_code]")) == 2

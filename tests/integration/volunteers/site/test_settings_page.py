@@ -138,13 +138,16 @@ def test_the_index_lists_only_settings_that_the_user_may_open(service: Volunteer
 def test_the_footer_links_a_complete_police_filing_number(service: VolunteersService) -> None:
     form = settings_form(service)
     form["name"] = "东一县妇女联合会"
-    for wrong in (
-        "浙ICP备00000001号",
-        "浙公网安备3301060200000号",
-        "浙公网安备33010602000000号<b>",
+    for wrong, cause in (
+        ("浙ICP备00000001号", "开头应为省份简称"),
+        ("33010602000000", "开头应为省份简称"),
+        ("浙公网安备3301060200000号", "现为13位"),
+        ("浙公网安备330106-02000000号", "请删去连字符"),
+        ("浙公网安备33010602000000号-1", "请删去连字符"),
+        ("浙公网安备33010602000000号<b>", "请删去连字符"),
     ):
         form["police_filing"] = wrong
-        assert "14位数字" in form.submit(status=422).text
+        assert cause in form.submit(status=422).text
     form["police_filing"] = "浙公网安备 ３3010602000000"
     form.submit(status=303)
     link = browser_as(service, None).get("/sign-in").html.select("footer p a")[-1]
