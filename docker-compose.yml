@@ -331,6 +331,10 @@ services:
       AMQP_URI: "${BUS_SCHEME:-amqp}://operator:${BUS_OPERATOR:?}@${BUS_AT:-rabbitmq:5672//}"
       PUBLIC_URL: "${PUBLIC_URL:?make .env first}"
       TIMEZONE:
+      SECURITY_BASELINE:
+      STAFF_IDLE_MINUTES:
+      ADMIN_NETWORKS:
+      LOG_RETENTION_DAYS:
       TRUSTED_PROXIES:
       HTTPS_PROXY:
       HTTP_PROXY:

@@ -258,7 +258,7 @@ def test_desk_members_without_a_factor_are_reported(service, browser, monkeypatc
 def test_the_code_is_asked_for_plainly_and_only_a_wrong_one_is_an_error(service):
     enrol(service, "coordinator")
     _, prompt = submit_sign_in(service, phone_of(service, "coordinator"))
-    assert not prompt.html.select("#trouble, .is-invalid")
+    assert not prompt.html.select("#trouble, .is-invalid, button[value=sms]")
     assert PASSWORD not in prompt.text
     for password in (PASSWORD, "a mistyped password"):
         form = prompt.forms[0]
