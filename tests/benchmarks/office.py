@@ -67,15 +67,17 @@ def measure(
     with MongoClient[Document](system.mongo_uri) as mongo:
         visitor = Visitor(system, mongo, county.coordinator.token())
         pages = (TRIVIAL, *list_pages(county))
+        first = visitor.sample(TODAY, 1)
         for page in pages:
-            visitor.fetch(page)  # compiles the templates and fills the caches
+            visitor.fetch(page)  # loads the remaining templates
         for page in pages:
             yield page, visitor.sample(page, requests)
+        yield TODAY._replace(title="Today, first request", target_ms=500), first
 
 
 def summarise(page: Page, sample: Sample, trivial: Sample) -> Row:
     times = sample.milliseconds
-    p95 = quantiles(times, n=20, method="inclusive")[-1]
+    p95 = quantiles(times, n=20, method="inclusive")[-1] if times[1:] else times[0]
     result = row(page.title, p95, "ms", page.target_ms)
     result["details"] = {
         "Median, ms": figure(median(times)),
