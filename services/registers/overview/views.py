@@ -7,7 +7,7 @@ from services.registers.context import Context
 from services.registers.figures.domain.figures import Figure, Period, period_of
 from services.registers.figures.domain.series import slots_of
 from services.registers.overview.domain import last_judged_day
-from services.registers.plans.views.progress import plan_of
+from services.registers.plans.views.progress import current_plan_of
 from services.registers.replicas.views import resolve_organisation
 from shared.office.overview.measures import (
     TOO_EARLY,
@@ -131,7 +131,7 @@ class OverviewFigures:
 
 
 def _plan_progress(organisation: Document, by: Identity, context: Context) -> PlanProgress:
-    plan = plan_of(organisation, context.today.year, by=by, context=context)
+    plan = current_plan_of(organisation, by=by, context=context)
     done = sum(
         item["status"] == "done" or bool(targets and not any(row.remaining for row in targets))
         for item, targets in plan

@@ -54,6 +54,16 @@ def plan_of(
     return [(item, progress[item["_id"]]) for item in items]
 
 
+def current_plan_of(
+    organisation: Document, *, by: Identity, context: Context
+) -> list[tuple[Document, list[Progress]]]:
+    """List this year's plan items with their progress, without last year's results."""
+    year = context.today.year
+    items = context.store.cases.plan(organisation["_id"], year)
+    progress = _progress(items, organisation, Span(year), by, context)
+    return [(item, progress[item["_id"]]) for item in items]
+
+
 def long_term_plan_of(
     organisation: Document, span: Span, *, by: Identity, context: Context
 ) -> list[tuple[Document, list[Progress]]]:
