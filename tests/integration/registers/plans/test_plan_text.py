@@ -344,8 +344,9 @@ def test_the_example_gets_a_written_plan_around_its_items_and_an_indicator(call,
 
 def test_the_review_names_each_target_of_a_clause_or_cell_by_its_own_words(office):
     text = "2026年工作计划\n1、建成示范点3个、维权站5个。\n任务\t目标\n美丽庭院\t1.2万户"
-    chips = review_of(office, text).html.select(".question .chip")
-    assert [chip.text.strip() for chip in chips] == ["示范点 3个", "维权站 5个", "美丽庭院 1.2万户"]
+    labels = review_of(office, text).html.select(".proposed-target .form-check-label")
+    names = [label.text.removeprefix("Target: ").removeprefix("目标：") for label in labels]
+    assert names == ["示范点 3个", "维权站 5个", "美丽庭院 1.2万户"]
 
 
 def test_a_bare_number_in_a_table_is_matched_by_the_work_of_its_row(call):
