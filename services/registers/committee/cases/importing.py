@@ -10,12 +10,12 @@ from typing import Any
 
 from pymongo.client_session import ClientSession
 
+from services.registers.case_forms.cases.importer import RegisterImporter
 from services.registers.committee import domain
 from services.registers.committee.cases.handover import blank_member
 from services.registers.committee.cases.records import MEMBERS, NOT_VOID, TERMS
 from services.registers.committee.cases.rosters import list_members
 from services.registers.context import Context
-from services.registers.import_export.cases.importer import RegisterImporter
 from shared.cases import SYSTEM, CaseRepository, CaseView, Record
 from shared.contracts.volunteer_fields import ERASED_NAME
 from shared.ids import id_from

@@ -13,6 +13,7 @@ from typing import Any
 import bson
 from pymongo.client_session import ClientSession
 
+from services.registers.case_forms.cases.importer import RegisterImporter
 from services.registers.context import Context
 from services.registers.families.cases.duplicates import (
     FIRST_VALUES,
@@ -48,7 +49,6 @@ from services.registers.families.domain import (
     is_duplicate,
     people_of,
 )
-from services.registers.import_export.cases.importer import RegisterImporter
 from shared.cases import SYSTEM, CaseChange, CaseRepository
 from shared.ids import id_from
 from shared.imports.base import uploader_of

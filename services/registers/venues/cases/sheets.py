@@ -10,8 +10,8 @@ from typing import Any
 
 from pymongo.client_session import ClientSession
 
+from services.registers.case_forms.cases.importer import RegisterImporter
 from services.registers.context import Context
-from services.registers.import_export.cases.importer import RegisterImporter
 from services.registers.venues.cases.venues import PLACES, STANDARD, position_of
 from shared.cases import SYSTEM, CaseChange, CaseRepository
 from shared.exports.archive import Cells, ExportTable, format_person

@@ -4,7 +4,7 @@ from dataclasses import replace
 
 from services.volunteers.earlier_hours.domain import YEARS
 from services.volunteers.earlier_hours.operations import cells
-from services.volunteers.earlier_hours.operations.reading.headings import is_plain_duration
+from services.volunteers.earlier_hours.operations.headings import is_plain_duration
 from services.volunteers.registration.operations.columns import COLUMNS as PEOPLE_COLUMNS
 from shared.imports.captions import stated_year
 from shared.imports.columns import Column, Parse, parse_code, text_up_to

@@ -18,7 +18,7 @@ from services.volunteers.earlier_hours.operations.cells import (
     common_period,
     parse_time_ranges,
 )
-from services.volunteers.earlier_hours.operations.reading.headings import read_heading
+from services.volunteers.earlier_hours.operations.headings import read_heading
 from services.volunteers.earlier_hours.operations.reading.plan import Plan, Slot, plan_of
 from services.volunteers.earlier_hours.operations.reading.spans import Span, sum_spans
 from shared.imports.choices import Choices

@@ -8,7 +8,7 @@ from itertools import pairwise
 from services.volunteers.earlier_hours.operations import cells
 from services.volunteers.earlier_hours.operations.cells import When, split_when
 from services.volunteers.earlier_hours.operations.columns import FIRST_DATE_HEADINGS
-from services.volunteers.earlier_hours.operations.reading.headings import OTHER_MEASURE
+from services.volunteers.earlier_hours.operations.headings import OTHER_MEASURE
 from services.volunteers.earlier_hours.operations.reading.plan import Note, Plan
 from services.volunteers.earlier_hours.operations.reading.table import (
     DURATION_FIELDS,

@@ -5,8 +5,8 @@ from collections.abc import Sequence
 from itertools import product
 
 from services.volunteers.earlier_hours.operations import cells
+from services.volunteers.earlier_hours.operations.headings import CUMULATIVE
 from services.volunteers.earlier_hours.operations.reading.amounts import ROUNDING_MINUTES
-from services.volunteers.earlier_hours.operations.reading.headings import CUMULATIVE
 from services.volunteers.earlier_hours.operations.reading.plan import Plan, Slot
 from services.volunteers.earlier_hours.operations.reading.table import (
     DURATION_FIELDS,

@@ -7,16 +7,16 @@ from collections.abc import Sequence
 from services.volunteers.earlier_hours.operations import cells
 from services.volunteers.earlier_hours.operations.cells import When
 from services.volunteers.earlier_hours.operations.columns import CONSENT_HEADINGS
-from services.volunteers.earlier_hours.operations.reading.calendar import (
-    continue_years,
-    date_numbers,
-)
-from services.volunteers.earlier_hours.operations.reading.headings import (
+from services.volunteers.earlier_hours.operations.headings import (
     NOT_SERVED,
     OTHER_MEASURE,
     TIME_WORD,
     Meaning,
     read_heading,
+)
+from services.volunteers.earlier_hours.operations.reading.calendar import (
+    continue_years,
+    date_numbers,
 )
 from services.volunteers.earlier_hours.operations.reading.plan import Plan, Slot
 from services.volunteers.earlier_hours.operations.reading.subtotals import assign_subtotals

@@ -8,12 +8,12 @@ from itertools import combinations, islice, pairwise, product
 
 from services.volunteers.earlier_hours.operations import cells
 from services.volunteers.earlier_hours.operations.columns import COLUMNS
-from services.volunteers.earlier_hours.operations.reading.amounts import read_own_amounts
-from services.volunteers.earlier_hours.operations.reading.durations import pair_times
-from services.volunteers.earlier_hours.operations.reading.headings import (
+from services.volunteers.earlier_hours.operations.headings import (
     TIME_WORD,
     is_plain_duration,
 )
+from services.volunteers.earlier_hours.operations.reading.amounts import read_own_amounts
+from services.volunteers.earlier_hours.operations.reading.durations import pair_times
 from services.volunteers.earlier_hours.operations.reading.plan import Note, Plan
 from services.volunteers.earlier_hours.operations.reading.table import (
     DURATION_FIELDS,

@@ -5,7 +5,7 @@ from collections.abc import Callable, Sequence
 from itertools import islice
 
 from services.volunteers.earlier_hours.operations import cells
-from services.volunteers.earlier_hours.operations.reading.headings import Meaning
+from services.volunteers.earlier_hours.operations.headings import Meaning
 from shared.imports.choices import Choices
 from shared.imports.columns import has_text
 from shared.imports.layout import Heading, Layout
