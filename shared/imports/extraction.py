@@ -112,7 +112,8 @@ def extract_table(
     if len(table.rows) > max_rows:
         raise too_long(max_rows)
     inferred = [(item, rows) for item, rows in read if rows and not (rules or item.is_verbatim)]
-    table.proposals = list_proposals([layout for layout, _ in inferred], columns)
+    waiting = [*filter(_lacks_only_constants, wanted)] * (for_review and len(wanted) == 1)
+    table.proposals = list_proposals([layout for layout, _ in inferred] or waiting, columns)
     table.proposals += list_facets(inferred, has_amounts=any(c.unit for c in columns))
     tables = Counter(layout.sheet for layout in layouts)
     for layout in layouts:
@@ -125,6 +126,11 @@ def extract_table(
     if for_review:
         table.layouts, table.problem = layouts, problem
     return table
+
+
+def _lacks_only_constants(layout: Layout) -> bool:
+    questions = layout.problem.questions if layout.problem else ()
+    return bool(questions) and all(q.options and q.options[0].choices.constants for q in questions)
 
 
 def read_on_trial(layout: Layout, columns: Sequence[Column]) -> Iterator[ParsedRow]:

@@ -4,6 +4,7 @@ from collections.abc import Callable, Iterable, Mapping, Sequence
 from dataclasses import dataclass, field
 from typing import Any, NamedTuple
 
+from shared.imports.captions import TITLE
 from shared.imports.choices import Choices
 from shared.imports.questions import Question, Tick
 from shared.imports.review.masking import mask_ids
@@ -124,6 +125,11 @@ class Layout:
     def titles(self) -> list[str]:
         """The texts above the header."""
         return [text for line in self.above for text in line.cells if text]
+
+    @property
+    def open_titles(self) -> list[str]:
+        """The titles, unless the user has chosen what they mean."""
+        return [] if TITLE in self.choices.headings else self.titles
 
     @property
     def notes(self) -> list[str]:

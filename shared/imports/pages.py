@@ -137,7 +137,8 @@ def pages(config: ImportPageConfig) -> Pages:
     @allow("coordinator")
     def begin() -> Response:
         organisations = config.organisations()
-        form = Form({"organisation_id": organisations[0][0]} if organisations else {})
+        linked = [item for item in organisations if item[0] == request.args.get("organisation_id")]
+        form = Form({"organisation_id": (linked or organisations)[0][0]} if organisations else {})
         if form.sent and not (request.files.get("file") and request.files["file"].filename):
             form.wrong("file", t("请选择要导入的表格。", "Choose a file to import."))
         elif form.sent and form.attempt(lambda: config.start_preview(form)):

@@ -34,6 +34,10 @@ _ABSENT = re.compile(
 _GONE = re.compile(
     r"(?:本人|[\d.年月日]+)?已?(?:退[出队]|离[队任职世]|去世|[病已]故|死亡|[迁搬][出走离]|调[离走]|辞[职去]|卸任|注销)"
 )
+_CALLED_OFF = re.compile("(?<![未不没])(?:取消|停办|[延改]期|未开展|未举[办行])了?$")
+_COUNT_OR_THING = re.compile(
+    r"人口|[名场]次|排名|(?:数|地点|[路卡]口|路段|点位|岗位|[物奖礼]品|物资|尺码)(?: \(\d+\))?$"
+)
 _RELATIVE = re.compile("[父母夫]|配偶|子女|原因")
 _REMARK = re.compile("备注|说明|状态|情况|结果|意见|审|status|note|remark", re.I)
 _ABOUT_ROW = re.compile(
@@ -67,14 +71,10 @@ def keep_counted(rows: Iterable[Row], layout: Layout) -> Iterator[Row]:
 def list_facets(
     tables: Sequence[tuple[Layout, Sequence[Row]]], *, has_amounts: bool
 ) -> Iterator[Question]:
-    """Ask about each unused column that has few values, once for all tables of the file."""
-    columns: dict[str, list[Row]] = defaultdict(list)
-    for layout, rows in tables:
-        offered = {name for tick in layout.offers if tick.is_on for name in tick.on.headings}
-        for heading in (item for item in layout.headings_of("") if item.name not in offered):
-            if mask_ids(heading.name) == heading.name and not is_serial_heading(heading.name):
-                columns[heading.name] += (row for row in rows if not row.share.position)
-    for name, rows in columns.items():
+    """Ask about each unused column that has few values, in one question for the whole file."""
+    ticks: dict[str, list[Tick]] = {}
+    voids: dict[str, set[str]] = {}
+    for name, rows in _unused_columns(tables).items():
         chosen, counts = tables[0][0].choices.counted.get(name, {}), Counter[str]()
         for text, count in Counter(row.cells[name] for row in rows).items():
             counts[_value_of(text)] += count
@@ -84,16 +84,32 @@ def list_facets(
         void = {value for value in new if _is_void(name, value)}
         unticked = void | {value for value in new if _is_absent(name, value)}
         unticked.update(() if has_amounts or _RELATIVE.search(name) else filter(_GONE.match, new))
+        if has_amounts and _ABOUT_ROW.fullmatch(name):
+            unticked.update(filter(_CALLED_OFF.search, new))
         is_filter = (unticked or SKIP in chosen.values()) and len(counts) <= _MAX_FILTER_VALUES
         is_few = _has_few_values(counts, is_answered=bool(chosen)) and not _is_detail(name, counts)
         if new and (is_filter or is_few):
             unticked |= {value for value in counts if _choice(chosen, value) == SKIP}
-            question = _ask(name, counts, unticked, new if chosen else [])
+            ticks[name] = _list_ticks(name, counts, unticked, new if chosen else [])
+            voids[name] = void
+    if ticks:
+        question = _ask(ticks)
+        for name, void in voids.items():
             error = RowContradicted(name=name).asking(question)
             for row in (row for _, own in tables if void for row in own):
                 if row.cells.get(name) in void:
                     row.doubt(error, (name,))
-            yield question
+        yield question
+
+
+def _unused_columns(tables: Sequence[tuple[Layout, Sequence[Row]]]) -> dict[str, list[Row]]:
+    columns: dict[str, list[Row]] = defaultdict(list)
+    for layout, rows in tables:
+        offered = {name for tick in layout.offers if tick.is_on for name in tick.on.headings}
+        for heading in (item for item in layout.headings_of("") if item.name not in offered):
+            if mask_ids(heading.name) == heading.name and not is_serial_heading(heading.name):
+                columns[heading.name] += (row for row in rows if not row.share.position)
+    return columns
 
 
 def label_value(value: str) -> tuple[str, str]:
@@ -127,10 +143,10 @@ def _is_detail(name: str, counts: Counter[str]) -> bool:
     """Check for names, addresses, sizes and the like, which say nothing against a row."""
     if counts.keys() <= {"", _NUMBER} and _DETAIL.search(name):
         return True  # unlike a date of leaving, it is only unknown where it is blank
+    if _COUNT_OR_THING.search(name) and "0" not in counts:
+        return True
     if "" in counts or _REMARK.search(name):
         return False
-    if re.search("人口|数$|[名场]次|排名", name) and "0" not in counts:
-        return True
     is_unrepeated = counts.total() == len(counts)
     return (is_unrepeated and len(counts) > 2) or all(
         is_full_name(value) or is_form_of_address(value) or re.search(r"\d[号室]|..[村组]$", value)
@@ -146,12 +162,24 @@ def _has_few_values(counts: Counter[str], *, is_answered: bool) -> bool:
     return (is_answered or len(counts) > 1) and len(counts) <= limit
 
 
-def _ask(name: str, counts: Counter[str], void: set[str], new: Sequence[str]) -> Question:
+def _list_ticks(name: str, counts: Counter[str], void: set[str], new: Sequence[str]) -> list[Tick]:
     ticks = []
     for value, count in counts.most_common():
         zh, en = label_value(value)
         zh, en = (f"新出现：{zh}", f"New: {en}") if value in new else (zh, en)
         on, off = (Choices(counted={name: {value: choice}}) for choice in (KEEP, SKIP))
         ticks.append(Tick(f"{zh}（{count} 行）", f"{en} ({count})", on, off, value not in void))
+    return ticks
+
+
+def _ask(columns: Mapping[str, list[Tick]]) -> Question:
+    ticks = [
+        tick._replace(zh=f"{name}：{tick.zh}", en=f"{name}: {tick.en}")
+        if len(columns) > 1
+        else tick
+        for name, own in columns.items()
+        for tick in own
+    ]
+    name = " / ".join(columns)
     zh, en = f"按“{name}”列，哪些行要导入？", f"By “{name}”, which rows count?"
     return ask_with_ticks(f"counted in {name}", zh, en, ticks)

@@ -16,6 +16,7 @@ from shared.imports.columns import Column, has_text
 from shared.imports.headings import HeadingIndex, is_serial_heading
 from shared.imports.layout import Heading, Layout, Statement
 from shared.imports.questions import Option, Question, answer
+from shared.imports.reading.name_lists import split_phone
 from shared.imports.surveys import WENJUANXING_CHANNEL, WENJUANXING_MARK, AnswersAreNumbers
 from shared.imports.units import size_of, split_unit, stated_units, unit_captions, unit_options
 from shared.people.names import is_full_name
@@ -24,7 +25,7 @@ from shared.refusal import Invalid
 _SAMPLE_SIZE = 50
 _MOBILE = re.compile(r"(?:\+?86)?[ -]?1(?:[ -]?[\d*]){10}")
 _THIRD_PARTY = re.compile(
-    "(?:记录|填[表报]|审核|负责|联系|经办|推荐)人|对象|家[属庭]|紧急|备用|办公"
+    "(?:记录|填[表报]|审核|负责|联系|经办|推荐|介绍|排班)人|对象|家[属庭]|紧急|备用|办公"
 )
 _PERIOD, _MADE = "period", "made"
 
@@ -125,7 +126,8 @@ def settle_fields(layout: Layout, columns: Sequence[Column], index: HeadingIndex
     missing = [c for c in columns if c.required and present.isdisjoint({c.name, *c.unless})]
     if missing and not layout.problem:
         zh, en = "、".join(c.zh for c in missing), ", ".join(c.en for c in missing)
-        questions = (_ask_for_missing(layout, column) for column in missing)
+        needed = [c for c in missing if not any(other.name in c.unless for other in missing)]
+        questions = (_ask_for_missing(layout, column) for column in needed or missing)
         layout.problem = ColumnsMissing(field="file", zh=zh, en=en).asking(*questions)
     elif any(heading.name == WENJUANXING_MARK for heading in layout.headings):
         _refuse_option_numbers(layout, columns)
@@ -189,7 +191,8 @@ def _likeliest_first(layout: Layout, column: Column, headings: Sequence[Heading]
     def score(heading: Heading) -> float:
         texts = {"".join(heading.text_in(line).split()) for line in layout.data[:_SAMPLE_SIZE]}
         count = sum(
-            bool(is_full_name(t) if column.names_person else _MOBILE.match(t)) for t in texts
+            bool(is_full_name(split_phone(t)[0]) if column.names_person else _MOBILE.match(t))
+            for t in texts
         )
         return count / _SAMPLE_SIZE if _THIRD_PARTY.search(heading.label) else count
 

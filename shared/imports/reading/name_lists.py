@@ -4,13 +4,15 @@ import re
 from collections import defaultdict
 from collections.abc import Iterable, Iterator, Sequence
 from copy import copy
+from dataclasses import replace
 
 from shared.imports.choices import SKIP, Choices
 from shared.imports.columns import Column, has_text
 from shared.imports.layout import Layout
-from shared.imports.questions import Option, Question, answer
+from shared.imports.mapping import FieldMap
+from shared.imports.questions import Option, Question, Tick, answer
 from shared.imports.quoting import OPENING, quote
-from shared.imports.review.masking import mask_ids
+from shared.imports.review.masking import mask_ids, mask_secret
 from shared.imports.rows import Row, Share
 from shared.parsing.cells import split_list, strip_list_marker
 from shared.people.details import HAN
@@ -37,6 +39,12 @@ _REMARK = re.compile(
     rf"([^(（]+?)(?:\s*[(（](?=.+[)）]$)|(?<=\S\S)[\s，,/-]+(?=(?:{_ROLE.pattern})$)|\s*(?=\d{{7}}))"
     r"([^()（）]+)[)）]?"
 )
+_WITH_PHONE = re.compile(
+    rf"([{HAN}] {{0,2}}[{HAN}·]{{1,15}}?)[\s:：,，/／(（—-]{{0,9}}"
+    "(?:(?:联系)?(?:电话|手机)号?码?[:： ]*)?"
+    r"(1[3-9]\d(?:[ -]?\d{4}){2}|0\d{2,3}-?\d{7,8})[)）]?"
+)
+_RELATIVE = re.compile("..(?:丈夫|老[公伴]|爱人|家[属长人]|[父母]亲|儿子|女儿|[爸妈爷奶婆])")
 _MAX_NAME_LENGTH = 200
 _DISTINCTION = re.compile(r"[大小老甲乙A-Z]|\d{1,4}|.+[村组区]")
 _PERSONAL = ("number", "identity_number", "phone", "birth_date", "workplace", "volunteer_id")
@@ -74,13 +82,19 @@ def split_names(text: str) -> list[str]:
     return names
 
 
+def split_phone(text: str) -> tuple[str, str]:
+    """Split 王芳：13800138000. Any other text is returned whole, with no phone."""
+    match = _WITH_PHONE.fullmatch(text)
+    return (match[1], match[2]) if match and not _RELATIVE.search(match[1]) else (text, "")
+
+
 def _find_remark(text: str) -> re.Match[str] | None:
     return _REMARK.fullmatch(text) if 3 < len(text) <= _MAX_NAME_LENGTH else None
 
 
 def names_nobody(text: str) -> bool:
     """Check for a vacancy, a count, an office, a masked name or a sentence."""
-    if any(map(is_full_name, split_names(text))):
+    if any(is_full_name(split_phone(name)[0]) for name in split_names(text)):
         return False
     remark = _find_remark(text)
     return bool(_NOBODY.fullmatch("".join((remark[1] if remark else text).split()).strip("()（）")))
@@ -91,16 +105,21 @@ def split_rows(rows: Iterable[Row], layout: Layout, columns: Sequence[Column]) -
     for column in () if layout.is_verbatim else columns:
         count = len(layout.headings_of(column.name))
         if column.names_person and (count == 1 or (count and layout.is_mapped)):
-            rows = _NameColumn(layout, column).read(rows)
+            has_phone = column.name == "name" and any(c.name == "phone" for c in columns)
+            rows = _NameColumn(layout, column, has_phone=has_phone).read(rows)
     return iter(rows)
 
 
 class _NameColumn:
-    def __init__(self, layout: Layout, column: Column) -> None:
+    def __init__(self, layout: Layout, column: Column, *, has_phone: bool) -> None:
         self._layout, self._column = layout, column
         heading = layout.headings_of(column.name)[0]
         self._heading = heading.name
         self._personal = [name for name, field in layout.fields.items() if field in _PERSONAL]
+        self._phone_key = f"{heading.label} (1…)"
+        is_declined = self._phone_key in layout.answers
+        self._takes_phones = has_phone and not (layout.is_mapped or is_declined)
+        self._map_with_phone: FieldMap | None = None
         self._trimmed: dict[str, str] = {}
         self._spellings: dict[str, set[str]] = defaultdict(set)
         for text in set(layout.texts(heading)):
@@ -108,7 +127,7 @@ class _NameColumn:
 
     def read(self, rows: Iterable[Row]) -> Iterator[Row]:
         can_split = self._column.lists_people and not self._layout.is_mapped
-        for row in rows:
+        for row in map(self._take_phone, rows):
             text = row.field_map.replace(self._column.name, self._text(row))
             if (_SHORT.fullmatch(text) and not _NOBODY.fullmatch(text)) or text.startswith(OPENING):
                 yield row
@@ -120,6 +139,25 @@ class _NameColumn:
                 yield self._ask(row, SeveralNames)
         if self._trimmed:
             self._propose_trimming()
+
+    def _take_phone(self, row: Row) -> Row:
+        """Propose the phone beside a name as hers, unless the row gives another."""
+        if not self._takes_phones:
+            return row
+        fields, key = row.field_map, self._phone_key
+        name, phone = split_phone(fields.replace("name", row.cells[self._heading]))
+        if not phone or fields.text("phone", row.cells) not in ("", phone):
+            return row
+        if not self._map_with_phone:
+            self._map_with_phone = replace(fields, stated=fields.stated | {"phone"})
+            if key not in self._layout.choices.confirmed:
+                shown = f"{name} {mask_secret(phone)} → "
+                on, off = Choices(confirmed={key: "phone"}), Choices(answers={key: SKIP})
+                tick = Tick(f"{shown}姓名和电话", f"{shown}name and phone", on, off)
+                self._layout.offers.append(tick)
+        row.cells, row.stated = row.cells | {self._heading: name}, {**row.stated, "phone": phone}
+        row.field_map = self._map_with_phone
+        return row
 
     def _text(self, row: Row) -> str:
         """Return the name, which a mapping may build from several cells or a piece of one."""
@@ -141,7 +179,7 @@ class _NameColumn:
             own = copy(row)
             own.cells = row.cells | {self._heading: name.rstrip("。")}
             own.share = Share(position, len(names))
-            yield self._check(own)
+            yield self._check(self._take_phone(own))
 
     def _check(self, row: Row) -> Row:
         column = self._column

@@ -38,11 +38,20 @@ def label_answers(questions: Sequence[OpenQuestion], added: Choices) -> Labels:
     """Word the added choices that answer a question, whose values may be mere ids."""
     chosen = {label_key(path, value) for path, value in added.items()}
     typed = {tuple(question["typed"]): question for question in questions}
-    return {
+    ticked = {
+        label_key(*item): [zh + tick["zh"], en + tick["en"]]
+        for question in questions
+        for tick in question.get("ticks", ())
+        for part, zh, en in ((tick["on"], "", ""), (tick["off"], "不采用：", "Declined: "))
+        for item in Choices(answers=part.get("answers", {})).items()
+        if label_key(*item) in chosen
+    }
+    ticked |= {
         label_key(path, value): [f"{asked['zh']} → {value}", f"{asked['en']} → {value}"]
         for path, value in added.items()
         if path[0] == "answers" and (asked := typed.get(tuple(path)))
-    } | {
+    }
+    return ticked | {
         key: [f"{question[language]} → {option[language]}" for language in ("zh", "en")]
         for question in questions
         for option in question["options"]

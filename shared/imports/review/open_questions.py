@@ -4,7 +4,8 @@ from collections.abc import Iterable
 from dataclasses import dataclass, field
 from typing import NotRequired, TypedDict, cast
 
-from shared.imports.questions import Question
+from shared.imports.choices import SKIP, Choices
+from shared.imports.questions import Option, Question
 from shared.imports.review.masking import mask_ids
 from shared.imports.rows import Place, Row, format_ranges
 from shared.storage.mongo import Document
@@ -49,11 +50,14 @@ class _Asked:
     count: int = 0
     last: Place | None = None
     numbers: dict[str, list[int]] = field(default_factory=dict)
+    skips: dict[str, str] = field(default_factory=dict)
 
     def to_json(self) -> OpenQuestion:
         ranges = (f"{sheet} {format_ranges(rows)}".strip() for sheet, rows in self.numbers.items())
         rows = "; ".join(ranges) + " …" * (self.count > _MAX_LISTED_ROWS)
-        question = self.question.to_json() | {"count": self.count, "rows": rows}
+        skip = Option("跳过这些行", "Skip these rows", Choices(rows=self.skips))
+        asked = self.question._replace(options=[*self.question.options, *[skip] * bool(self.skips)])
+        question = asked.to_json() | {"count": self.count, "rows": rows}
         for texts in (question, *question["options"], *question["ticks"]):
             texts |= {language: mask_ids(texts[language]) for language in ("zh", "en")}
         return cast(OpenQuestion, question)
@@ -75,6 +79,8 @@ class OpenQuestions:
             is_asked = True
             if row and asked.last != row.place:
                 asked.count, asked.last = asked.count + 1, row.place
+                if question.key.startswith("value of "):
+                    asked.skips[row.reference] = SKIP
                 if asked.count <= _MAX_LISTED_ROWS:
                     asked.numbers.setdefault(row.sheet, []).append(row.number)
         return is_asked

@@ -146,3 +146,22 @@ def test_a_file_that_was_read_with_less_detail_is_asked_about(hours, browser, be
     approve(hours, page.request.path.rpartition("/")[2], bearer)
     page = upload(browser, "姓名,手机号,日期,活动,实际时长\n李梅,13800000002,2025-04-12,义卖,2")
     assert "是同一批时长吗" in page.text
+
+
+def test_what_a_title_gave_is_listed_in_words_and_can_be_dropped(browser):
+    page = upload(browser, "活动名称：义卖\n2025年4月12日\n姓名,手机号,时长\n李梅,13800000002,2")
+    page = page.forms["review"].submit("confirm").follow()
+    assert " of " not in page.html.select_one(".made-choices").text
+    assert "2025-04-12 义卖" in page.html.select_one("#row-4").text
+    row = save(page, caption_0="").html.select_one("#row-4").text
+    assert "2025" not in row
+    assert "义卖" not in row
+
+
+def test_the_upload_starts_at_the_organisation_of_the_list(browser):
+    options = form_with(browser.get("/office/people/import"), "file")["organisation_id"].options
+    keys = [option[0] for option in options if option[0]]
+    assert len(keys) > 1
+    page = browser.get(f"/office/people?organisation_id={keys[-1]}")
+    link = page.html.select_one('a[href^="/office/people/import?"]')["href"]
+    assert form_with(browser.get(link), "file")["organisation_id"].value == keys[-1]

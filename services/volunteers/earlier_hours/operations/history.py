@@ -26,6 +26,7 @@ from services.volunteers.earlier_hours.operations.reading.plan import plan_of
 from services.volunteers.earlier_hours.operations.reading.workbook import person_key
 from services.volunteers.earlier_hours.store import EarlierHours, StoredRow
 from shared.ids import id_from
+from shared.imports.columns import normalise_code
 from shared.imports.importer import ParsedRow
 from shared.imports.questions import Question, answer
 from shared.parsing.identity_numbers import redact
@@ -269,7 +270,7 @@ class History:
 
     def _had_less_detail(self, amount: Amount, row: ParsedRow, seen: Counter[str]) -> bool:
         """Check for the amount as this file gave it before its day or its activity was read."""
-        texts = " ".join([amount.title, *(part.heading.label for part in row.parts)])
+        texts = " ".join([amount.title, *(normalise_code(p.heading.label) for p in row.parts)])
         for period in reversed(enclosing_periods(amount.period)):
             for one in self._by_period.get(period, ()):
                 if one.minutes != amount.minutes or one.title not in texts:

@@ -12,6 +12,9 @@ from shared.imports.choices import Choices
 from shared.imports.display import suggest_import
 from shared.imports.extraction import extract_table
 from shared.imports.mapping import add_choices
+from shared.imports.parsing import RowParser
+from shared.imports.questions import unknown_value
+from shared.imports.review.open_questions import OpenQuestions
 from shared.imports.rows import format_ranges
 from shared.imports.sheets import template
 from tests.unit.volunteers.earlier_hours.files import read
@@ -112,3 +115,54 @@ def test_a_row_with_several_people_is_listed_once():
 
 def test_a_list_of_children_is_not_taken_for_volunteers():
     assert suggest_import("families", ["姓名", "性别", "年龄", "困境类型"]) is None
+
+
+@pytest.mark.parametrize(
+    ("table", "title", "cards"),
+    [
+        ("姓名,年龄,做了什么,用时(分),满意度(分)|王兰,86,打扫,180,95", "打扫", 1),
+        ("姓名,年龄,陪伴时长|王兰,86,3", "陪伴", 1),
+        ("活动名称：义卖  负责人：高敏|姓名,申报时长,核定时长|王兰,4,3", "义卖", 1),
+        ("存折（截至2025年12月31日）|户号,姓名,累计服务小时,结余小时|101,王兰,3,2", "", 0),
+        ("姓名,时长,次数,路口,兑换物品|王兰,1,1,东,米|李梅,2,,西,", "", 0),
+        ("姓名,时长,标记,备注|王兰,3,甲,|李梅,2,乙,台风取消", "", 1),
+    ],
+)
+def test_hours_need_one_card_at_most(table, title, cards):
+    asked = []
+    reading = read(csv(table), lambda q: asked.append(q) or as_ticked(q), strict=True)
+    assert (reading.hours(), reading.amounts[0][1].title, len(asked)) == ({"": 3}, title, cards)
+
+
+@pytest.mark.parametrize("cell", ["王兰{}", "王兰：{}", "王兰（{}）", "王兰/{}", "王 兰，电话{}"])
+def test_a_phone_beside_the_name_is_hers(cell):
+    [row] = save_one_card(PEOPLE, f"姓名,性别|{cell.format(PHONE)},女").rows
+    parsed, problems = RowParser(COLUMNS).parse(row)
+    assert (parsed.values["name"].replace(" ", ""), problems) == ("王兰", [])
+    assert parsed.values["phone"].endswith(PHONE)
+
+
+@pytest.mark.parametrize(
+    "line", [f"王兰{PHONE},13900139000", f"王兰（丈夫{PHONE}）,", f"王兰丈夫{PHONE},"]
+)
+def test_a_phone_that_may_be_anothers_is_asked_about(line):
+    assert extract_table(COLUMNS, None, ("a", csv(f"姓名,手机号|{line}"))).rows[0].doubts
+
+
+def test_the_recipient_is_proposed_over_the_head_in_the_first_round():
+    file = "a", csv("户主,慰问对象,类别|李强,王兰,低保")
+    table = extract_table(FAMILIES[0], None, file, interpret=FAMILIES[1], for_review=True)
+    assert "慰问对象 王兰 → 姓名" in table.proposals[0].options[0].zh
+
+
+def test_a_missing_name_is_one_question():
+    file = "a", csv(f"介绍人,队员及电话,性别|李梅,王兰{PHONE},女")
+    [question] = extract_table(COLUMNS, None, file, for_review=True).problem.questions
+    assert "队员及电话" in question.options[0].zh
+
+
+def test_the_rows_with_an_unknown_value_can_be_skipped():
+    questions = OpenQuestions()
+    for row in extract_table(COLUMNS, None, ("a", csv("姓名,性别|王兰,女|李梅,女"))).rows:
+        questions.add([unknown_value("post", "落选", [])], row)
+    assert questions.to_json()[0]["options"][-1]["choices"] == {"rows": {"2": "skip", "3": "skip"}}

@@ -99,7 +99,7 @@ def test_a_name_is_proposed_without_its_remark(kind):
     assert "杨丽（队长） → 杨丽" in proposal.zh
     assert read(kind, text, proposal.options[0].choices) == (people, [])
     assert read(kind, "姓名;1.杨丽;2.王芳")[0] == ["杨丽", "王芳"]
-    assert accept(kind, f"姓名;杨丽（已退出）;王芳{HERS}") == (["杨丽", "王芳"], 2)
+    assert accept(kind, f"姓名;杨丽（已退出）;王芳{HERS}") == (["杨丽", f"王芳 {HERS}"], 1)
 
 
 def test_a_register_keeps_the_distinction_of_namesakes():

@@ -8,7 +8,7 @@ from itertools import pairwise
 from services.volunteers.earlier_hours.operations import cells
 from services.volunteers.earlier_hours.operations.cells import When, split_when
 from services.volunteers.earlier_hours.operations.columns import FIRST_DATE_HEADINGS
-from services.volunteers.earlier_hours.operations.headings import OTHER_MEASURE
+from services.volunteers.earlier_hours.operations.headings import CUMULATIVE, OTHER_MEASURE
 from services.volunteers.earlier_hours.operations.reading.plan import Note, Plan
 from services.volunteers.earlier_hours.operations.reading.table import (
     DURATION_FIELDS,
@@ -166,7 +166,9 @@ def offer_dates(layout: Layout, plan: Plan) -> None:
     ):
         return
     key = f"date of {layout.key}"
-    whens = {text: split_when(text)[0] for text in layout.titles if "year" not in layout.stated}
+    is_daily = _fits(layout, 24) and not plan.is_cumulative
+    titles = [text for text in layout.open_titles if is_daily and not CUMULATIVE.search(text)]
+    whens = {text: split_when(text)[0] for text in titles if "year" not in layout.stated}
     periods = {when.period: text for text, when in whens.items() if when.year and when.day}
     if (period := layout.answers.get(key)) in periods:
         layout.stated["date"] = [Statement(TITLE, period)]
@@ -188,7 +190,6 @@ def offer_dates(layout: Layout, plan: Plan) -> None:
         for h in unused
     )
     likely = [text for text, _, _ in offers if not _CLERICAL.search(text)]
-    is_daily = _fits(layout, 24) and not plan.is_cumulative
     layout.covered.update(item.name for item in unused)
     layout.offers += (
         Tick(f"{text} → 服务日期", f"{text} → Date", on, off, is_daily and likely == [text])
@@ -214,7 +215,7 @@ def settle_year(layout: Layout, plan: Plan) -> None:
         return
     key = f"year of {layout.reference(layout.header[0].number)}"
     if re.fullmatch(r"(?:19|20)\d\d", year := layout.answers.get(key, "").strip().rstrip("年")):
-        layout.stated["year"] = [Statement(TITLE, year)]
+        layout.stated["year"] = [Statement("", year)]
         return
     if year == UNDATED:
         return

@@ -40,7 +40,10 @@ from shared.imports.units import split_unit
 
 _KINDS = ("信用", "荣誉")
 # Money and scores. This never decides: it turns a proposal into a question, or unticks it.
-_MONEY = re.compile("(?:[金费款补贴奖价]|满意度?|考[核评]|成绩|标准|[实应]发|报酬|奖励|误餐)$")
+_MONEY = re.compile(
+    r"(?:[金费款补贴奖价]|满意度?|考[核评]|成绩|标准|[实应]发|报酬|奖励|误餐)(?:[(（]\w[)）])?$"
+)
+_NO_ACTIVITY = re.compile(r"信用|荣誉|(?:实际)?(?:[用耗]时)?(?:\(?[时分]\)?)?")
 
 
 class GridFinder:
@@ -343,7 +346,7 @@ class GridFinder:
             return Slot(When(label=split_unit(part)[0] or part, is_undated=True))
         return Slot(
             meaning.when,
-            "" if meaning.title in (*_KINDS, "实际") else meaning.title,
+            "" if _NO_ACTIVITY.fullmatch(meaning.title) else meaning.title,
             self._tick_minutes(heading),
             self._counts_ticks(heading),
             is_honorary=meaning.measure == "荣誉",

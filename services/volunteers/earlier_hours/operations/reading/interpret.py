@@ -20,6 +20,8 @@ from services.volunteers.earlier_hours.operations.reading.table import (
 )
 from services.volunteers.earlier_hours.operations.reading.workbook import Workbook
 from shared.ids import id_from
+from shared.imports.captions import TITLE
+from shared.imports.choices import SKIP, Choices
 from shared.imports.layout import Layout, Statement
 from shared.imports.questions import Tick
 from shared.storage.names import normalise_name
@@ -28,6 +30,11 @@ _DEFAULT_SHEET_NAME = re.compile(r"(?:sheet|工作表|表)? ?\d?", re.I)
 _WORDS = re.compile(r"[^\W\d]{2}")
 _BATCH = re.compile("批|期|阶段|周次|时间|活动|项目|batch|term|period", re.I)
 _ACTIVITY = re.compile("(?:项目|内容|活动|事[项由情]|任务|主题|[干做].?(?:啥|什么))(?:名称?)?$")
+_NAMED = re.compile(
+    r"(?:活动|项目|服务)(?:名称|主题|内容|项目)? ?[:：] *"
+    r"([^:：；;\n]{2,100}?)\s*(?:$|[；;]|[\s，]\S+[:：])",
+    re.M,
+)
 _TIME_RANGE = re.compile(r"\d[:：]\d\d ?[-–—~～至] ?\d\d?[:：]\d")
 
 
@@ -70,11 +77,21 @@ def _interpret_table(layout: Layout, plan: Plan, *, is_alone: bool) -> None:
 
 
 def _offer_activities(layout: Layout, plan: Plan) -> None:
-    """Show the names that are cut from headings, and offer a column that may hold names."""
+    """Show the names that are cut from headings, and offer those in a column or a title."""
     for name, slot in plan.slots.items():
         if (title := slot.title) not in ("", name):
             layout.readings.setdefault(name, (f"{{}}，活动名称“{title}”", f"{{}}, named “{title}”"))
-    for item in () if layout.headings_of("title", "amount_titles") else layout.headings_of(""):
+    if layout.headings_of("title", "amount_titles"):
+        return
+    if named := _NAMED.search(re.sub("(?<=[:：])\n", "", "\n".join(layout.open_titles))):
+        key, text = f"activity of {layout.key}", named[1]
+        on, off = Choices(answers={key: text}), Choices(answers={key: SKIP})
+        if layout.answers.get(key) == text:
+            layout.stated["title"] = [Statement(TITLE, text)]
+        elif key not in layout.answers:
+            layout.offers.append(Tick(f"“{text}” → 活动名称", f"“{text}” → Activity", on, off))
+        return
+    for item in layout.headings_of(""):
         is_likely = _ACTIVITY.search(item.label) and not re.search("是否|备注", item.label)
         if is_likely and not layout.is_chosen(item) and holds(layout, item, _WORDS.search):
             text = f"{item.label} {''.join(filled(layout, item)[:1])[:20]} → "

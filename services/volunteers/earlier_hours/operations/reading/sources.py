@@ -9,6 +9,8 @@ from itertools import combinations, islice, pairwise, product
 from services.volunteers.earlier_hours.operations import cells
 from services.volunteers.earlier_hours.operations.columns import COLUMNS
 from services.volunteers.earlier_hours.operations.headings import (
+    NOT_SERVED,
+    OTHER_MEASURE,
     TIME_WORD,
     is_plain_duration,
 )
@@ -43,6 +45,7 @@ _NOTED_LENGTH = re.compile(
     r"[每一][次场班天][^\d，。；不最超]{0,6}?([\d.一两二三四半个]+ ?(?:小时|分钟))"
 )
 _IN_AND_OUT = re.compile(r".*[到入进来始起上].*\|.*[离退出走束止下回].*")
+_MEASURE = re.compile(f"(?:{OTHER_MEASURE.pattern})$", re.I)
 _SIGNS = {"end": "–", "service_length": "×", "total": "="}
 _MAX_WAYS, _MAX_QUOTED = 12, 6
 
@@ -153,12 +156,18 @@ class SourceFinder:
         rivals = [item for item in unused if item in self._numbers and meanings[item].may_be_hours]
         if rivals:
             self._plan.notes.append(Note("unused_hours", layout.header[-1].number, label(rivals)))
+        unused = [item for item in unused if not self._is_settled(item)]
+        rivals = [item for item in rivals if item in unused]
         ways = [*self._plain_ways(rivals)]
         if rivals and set(used.values()) <= {"hours", "amounts"}:
             ways.append(dict.fromkeys([*used, *rivals], "amounts"))
         if any(slot.title for slot in self._plan.slots.values()) and "total" not in used.values():
             passed = [item for item in unused if item in self._numbers]  # 电话回访 is an activity
-            ways += (used | {item: "amounts"} for item in passed[:_MAX_WAYS])
+            ways += (
+                used | {item: "amounts"}
+                for item in passed[:_MAX_WAYS]
+                if not _MEASURE.search(item.name)
+            )
         if not any(TIME_WORD.search(item.label) and is_plain_duration(item) for item in used):
             is_total = {*used.values()} == {"total"}  # a bare 合计 may be the total of anything
             others = self._built_ways() if is_total else islice(self._span_ways(), _MAX_WAYS)
@@ -173,6 +182,12 @@ class SourceFinder:
             declined = choose([item for item in unused if any(item in way for way in ways)], "")
             kept = question.options[0]._replace(choices=declined)
             layout.propose(question._replace(options=[kept, *question.options[1:]]))
+
+    def _is_settled(self, rival: Heading) -> bool:
+        """Check for hours that were not served, only claimed, or those of a whole group."""
+        is_claimed = "recognised" in self._used.values() and "报" in rival.name
+        is_groups = self._plan.is_per_person and self._meanings[rival].is_total
+        return is_claimed or is_groups or bool(NOT_SERVED.search(rival.name))
 
     def _span_ways(self) -> Iterator[Way]:
         clocks, ranges = self._clocks, dict.fromkeys(self._ranges, "times")
