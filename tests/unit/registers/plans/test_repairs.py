@@ -277,6 +277,7 @@ def test_a_selected_item_takes_the_months_of_its_schedule(lines, months):
 )
 def test_a_selected_frequency_is_added_up_or_left_to_the_user(schedule, words, amount, kind):
     draft = read(f"2031年工作计划\n{schedule}：{words}")
-    repair(draft, "add_target", words)
+    repair(draft, "add_target", words[3:])
     [target] = draft["targets"].values()
+    assert words[3:5] in target["words"]
     assert (target["amount"], target["subject"], target["new_kind"]) == (amount, "议事会", kind)
