@@ -47,6 +47,7 @@ BACKUP_S3_SECRET_KEY={seaweed.SECRET_KEY}
         def site(name, *upstream):
             return tls_site(f"{_NAMES[name]}:443", lab.office_authority.certify(name), *upstream)
 
+        seaweed.install()  # the closed network cannot download it
         with host.network():
             self.sms = start(vendors())
             port, self._storage = start(seaweed.run_seaweed(folder / "storage"))

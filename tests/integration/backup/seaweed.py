@@ -20,6 +20,11 @@ DOMAIN = "cos.test"
 """The suffix of the virtual-hosted addresses that the server accepts."""
 
 
+def install() -> Path:
+    """Return the program, which the first call downloads."""
+    return programs.folder("seaweedfs", "4.18") / "bin/weed"
+
+
 @contextmanager
 def run_seaweed(folder: Path) -> Iterator[tuple[int, Minio]]:
     """Yield the S3 port and a client."""
@@ -32,7 +37,7 @@ def run_seaweed(folder: Path) -> Iterator[tuple[int, Minio]]:
         for kind in ("", ".grpc")
     }
     command = [
-        *(str(programs.folder("seaweedfs", "4.18") / "bin/weed"), "server", f"-dir={folder}"),
+        *(str(install()), "server", f"-dir={folder}"),
         *("-ip=127.0.0.1", "-ip.bind=127.0.0.1", "-master.telemetry=false", "-s3"),
         *("-s3.config=s3.json", f"-s3.domainName={DOMAIN}", "-s3.port.iceberg=0"),
         *("-s3.localSocket=s3.sock", "-filer.localSocket=filer.sock", "-master.peers=none"),
