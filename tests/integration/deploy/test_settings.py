@@ -18,7 +18,7 @@ from shared import settings
 from shared.contracts.catalogue import SERVICES
 
 READS = re.compile(
-    r'(?:env\.\w+\(|keys_in\(env,)\s*"([A-Z_]+)"|os\.environ(?:\.get\(|\[)"([A-Z_]+)"'
+    r'(?:env\.\w+\(|keys_in\(env,|read_number\()\s*"([A-Z_]+)"|os\.environ(?:\.get\(|\[)"([A-Z_]+)"'
 )
 COMPOSE = ROOT / "docker-compose.yml"
 EXAMPLE_SETTINGS = {
@@ -63,7 +63,7 @@ def test_compose_has_the_defaults_of_the_example() -> None:
     configured = set(re.findall(r"\$\{([A-Z_]+):-([^}]+)\}", COMPOSE.read_text()))
     older = {("MONGO_TAG", "7"), ("RABBITMQ_TAG", "3.13")}  # for data that was there before
     its_own = {("WEB_WORKERS", "2")}  # activities has more to do
-    its_own.add(("BACKUP_FOLDER", "backups"))  # a volume, which only Compose has
+    its_own |= {("BACKUP_FOLDER", "backups"), ("REQUEST_LOG_FOLDER", "request-logs")}  # volumes
     assert older | its_own <= configured
     assert configured - older - its_own <= defaults().items()
 
