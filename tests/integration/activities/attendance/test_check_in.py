@@ -299,7 +299,9 @@ ROWS = st.builds(
 
 
 @settings(
-    max_examples=150, deadline=None, suppress_health_check=[HealthCheck.function_scoped_fixture]
+    max_examples=150,
+    deadline=None,
+    suppress_health_check=[HealthCheck.function_scoped_fixture, HealthCheck.too_slow],
 )
 @given(sign_up=ROWS, minute=st.integers(-6, 6))
 def test_database_condition_agrees_with_the_domain_rules(

@@ -91,7 +91,9 @@ def stored_totals(service: HoursService) -> Totals:
 
 @pytest.mark.sampled
 @settings(
-    **examples(60), deadline=None, suppress_health_check=[HealthCheck.function_scoped_fixture]
+    **examples(60),
+    deadline=None,
+    suppress_health_check=[HealthCheck.function_scoped_fixture, HealthCheck.too_slow],
 )
 @given(attendance_histories(), st.data())
 def test_balances_do_not_depend_on_order_duplicates_or_batches(
@@ -110,7 +112,9 @@ def test_balances_do_not_depend_on_order_duplicates_or_batches(
 
 @pytest.mark.sampled
 @settings(
-    **examples(30), deadline=None, suppress_health_check=[HealthCheck.function_scoped_fixture]
+    **examples(30),
+    deadline=None,
+    suppress_health_check=[HealthCheck.function_scoped_fixture, HealthCheck.too_slow],
 )
 @given(attendance_histories(), st.data())
 def test_redelivery_does_not_undo_reversals(

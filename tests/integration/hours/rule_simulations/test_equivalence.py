@@ -116,7 +116,9 @@ def prepare(service: HoursService, rules: RuleBook, approved: dict[date, int]) -
 
 @pytest.mark.system
 @settings(
-    max_examples=25, deadline=None, suppress_health_check=[HealthCheck.function_scoped_fixture]
+    max_examples=25,
+    deadline=None,
+    suppress_health_check=[HealthCheck.function_scoped_fixture, HealthCheck.too_slow],
 )
 @given(
     attendances(8),

@@ -91,7 +91,9 @@ def counts_of(service: HoursService) -> dict[str, Count]:
 
 @pytest.mark.sampled
 @settings(
-    **examples(80), deadline=None, suppress_health_check=[HealthCheck.function_scoped_fixture]
+    **examples(80),
+    deadline=None,
+    suppress_health_check=[HealthCheck.function_scoped_fixture, HealthCheck.too_slow],
 )
 @given(attendances(10), rule_books(), APPROVED, st.data())
 def test_credits_do_not_depend_on_order_duplicates_or_batches(
