@@ -8,7 +8,7 @@ signed in as that user.
 import os
 import signal
 import socket
-from contextlib import contextmanager
+from contextlib import contextmanager, suppress
 from datetime import timedelta
 
 import requests
@@ -23,15 +23,24 @@ def overloaded(office):
     """Pause the activities service and exceed the 400 requests that nginx lets wait for it."""
     stack = office.live_system.stack
     group = stack.process("activities.web").pid
+    health = f"{office.url}/activities/healthz"
+
+    def is_refused():
+        with suppress(requests.Timeout):  # then this request has taken a place too
+            return requests.get(health, timeout=1).status_code == 503
+        return False
+
     os.killpg(group, signal.SIGSTOP)
     try:
         for _ in range(410):
             with socket.create_connection(("127.0.0.1", stack.run.ports["nginx"])) as client:
                 client.sendall(b"GET /activities/healthz HTTP/1.1\r\nHost: here\r\n\r\n")
+        # The browser's open connection would overtake those that nginx has yet to accept.
+        wait_for(is_refused, "a full queue")
         yield
     finally:
         os.killpg(group, signal.SIGCONT)
-        wait_for(lambda: requests.get(f"{office.url}/activities/healthz", timeout=30).ok, "room")
+        wait_for(lambda: requests.get(health, timeout=30).ok, "room")
 
 
 def submit_during_overload(page, office, message):

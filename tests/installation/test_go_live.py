@@ -253,13 +253,22 @@ def test_it_serves_again_after_a_full_disk(lab, server, phone, clock, state, rep
 
 
 def test_a_blocked_broker_is_reported_and_loses_no_event(server, clock, state):
-    def is_reported():
-        return "blocked" in server.sh("kindhours doctor", check=False).stdout
-
-    server.leave_free(45_000_000)  # below RabbitMQ's limit
     log = server.path("/var/lib/kindhours/logs/rabbitmq.log")
     alarms = log.read_text().count("alarm set")
-    wait_for(lambda: log.read_text().count("alarm set") > alarms, "the broker's alarm")
+
+    def keep_below_the_brokers_limit():  # MongoDB may delete a journal file of 100 MB at any time
+        if shutil.disk_usage(server.path("/var/lib")).free > 45_000_000:
+            server.leave_free(45_000_000)
+
+    def has_alarm():
+        keep_below_the_brokers_limit()
+        return log.read_text().count("alarm set") > alarms
+
+    def is_reported():
+        keep_below_the_brokers_limit()
+        return "blocked" in server.sh("kindhours doctor", check=False).stdout
+
+    wait_for(has_alarm, "the broker's alarm")
     publish(state, clock)
     wait_for(is_reported, "the doctor's report", seconds=180)
     assert server.sh("kindhours verify", check=False).returncode == 1
