@@ -4,7 +4,7 @@ from collections.abc import Callable, Sequence
 from typing import TypeVar
 
 from shared.imports import jobs
-from shared.imports.importer import Importer, ParsedRow
+from shared.imports.importer import Importer
 from shared.imports.processing import run_next
 from shared.security.auth import Grant, Identity
 from shared.security.keyring import KeyRing
@@ -15,16 +15,11 @@ ContextT = TypeVar("ContextT")
 _VERSION_BYTES = 4
 
 
-class BaseImporter:
-    """An importer of one record per row. ``keys`` encrypt uploads that may hold ID numbers."""
-
-    group_by: str | None = None
+class BaseImporter(Importer):
+    """An importer whose ``keys`` encrypt uploads that may hold ID numbers."""
 
     def __init__(self, keys: KeyRing | None) -> None:
         self._keys = keys
-
-    def look_up(self, rows: Sequence[ParsedRow]) -> None:
-        """Load in advance what a batch of rows needs. By default there is nothing to load."""
 
     def seal(self, data: bytes, job_id: str) -> bytes:
         """Encrypt an uploaded file for storage, if the importer has keys."""

@@ -4,7 +4,7 @@ from collections.abc import Iterator
 
 from shared.ids import new_id
 from shared.imports import jobs
-from shared.imports.importer import Entry, Importer, is_confidential
+from shared.imports.importer import Entry, Importer
 from shared.imports.mapping import read_rules
 from shared.imports.reading.lines import BY_CHOICE
 from shared.imports.review import remembered, same_file, store
@@ -58,7 +58,7 @@ def check_file(
     outcome = validation.outcome() | {"unmapped": True if table.problem else None}
     outcome["skipped_by_choice"] = skipped_by_choice
     outcome["unconfirmed"] = True if table.proposals and jobs.is_strict(job) else None
-    if not is_confidential(importer):
+    if not importer.confidential:
         outcome["edits"] = _list_edits(overview)
     questions = validation.questions.to_json()
     if job.get("preview") and not recorder:  # once confirmed, it can no longer be answered

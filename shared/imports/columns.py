@@ -2,19 +2,19 @@
 
 import re
 import unicodedata
-from collections.abc import Callable, Mapping, Sequence
+from collections.abc import Callable, Iterator, Mapping, Sequence
+from contextlib import contextmanager
 from dataclasses import dataclass, field
 from typing import Any
 
-from shared.imports.choices import Choices
 from shared.imports.layout import Heading
-from shared.imports.questions import Option, Question, unknown_value
+from shared.imports.questions import Question, unknown_value
 from shared.imports.quoting import unquote, unquote_list
 from shared.imports.surveys import option_text
 from shared.parsing.cells import UNCALCULATED, split_list
 from shared.parsing.numbers import HOURS, number_in
 from shared.parsing.text import clean_text
-from shared.refusal import Invalid
+from shared.refusal import Invalid, Refusal
 
 Parse = Callable[[str, Sequence[str]], Any]
 OWN_SOURCE = "Kindhours"  # the source of rows that another installation exported
@@ -73,6 +73,16 @@ class CellTooLong(Invalid):
     zh, en = "最多{most}个字。", "Enter {most} characters or fewer."
 
 
+@contextmanager
+def blaming(field: str) -> Iterator[None]:
+    """Report any refusal as an error in this field."""
+    try:
+        yield
+    except Refusal as error:
+        error.field = field
+        raise
+
+
 def normalise_code(text: str) -> str:
     """Normalise a code or number (NFKC), such as full-width digits. Do not use for free text."""
     return unicodedata.normalize("NFKC", text).strip()
@@ -125,8 +135,8 @@ class Column:
     name: str
     zh: str
     en: str
-    zh_help: str
-    en_help: str
+    zh_help: str = ""
+    en_help: str = ""
     parse: Parse = field(default=text_up_to(200))
     required: bool = False
     secret: bool = False
@@ -218,14 +228,10 @@ class Column:
         raise CellUnreadable(zh=zh, en=en).asking(self._ask_about(text))
 
     def _ask_about_blank(self, text: str) -> list[Question]:
-        options = [
-            Option(zh, en, Choices(values={self.name: {text: zh}})) for zh, en in self.suggestions
-        ]
+        options = [(zh, zh, en) for zh, en in self.suggestions]
         zh, en = f"没有填写“{self.zh}”的各行应填什么？", f"What is “{self.en}” where it is empty?"
-        typed = ("values", self.name, text)
-        return (
-            [Question(f"value of {self.name}: {text}", zh, en, options, typed)] if options else []
-        )
+        question = unknown_value(self.name, text, options, typed=True)._replace(zh=zh, en=en)
+        return [question] if options else []
 
     def _ask_about(self, text: str) -> Question:
         pairs = zip(self.options("zh"), self.options("en"), strict=True)
@@ -266,6 +272,15 @@ def parse_count(text: str, _formats: Sequence[str] = ()) -> int:
     if not 0 <= number <= _MAX_COUNT or not number.is_integer():
         raise CellUnreadable(zh="非负整数", en="a whole number, 0 or more")
     return int(number)
+
+
+def count_between(low: int, high: int, unit: str = "") -> Parse:
+    def parse(text: str, _formats: Sequence[str]) -> int:
+        if not low <= (number := parse_count(text.removesuffix(unit))) <= high:
+            raise CellUnreadable(zh=f"{low}至{high}", en=f"{low} to {high}")
+        return number
+
+    return parse
 
 
 def parse_list(text: str, _formats: Sequence[str] = ()) -> list[str]:

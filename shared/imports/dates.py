@@ -2,14 +2,13 @@
 
 import re
 import unicodedata
-from collections.abc import Callable, Iterator, Sequence
+from collections.abc import Iterator, Sequence
 from contextlib import suppress
 from datetime import date, datetime, timedelta
+from itertools import product
 
 from shared.parsing.numbers import number_in
 from shared.refusal import Invalid
-
-Numbers = tuple[int, int, int]
 
 _FIRST_YEAR, _LAST_YEAR = 1900, 2199
 _PIVOT_YEAR = 1970
@@ -26,6 +25,21 @@ _WEEKDAYS = ("一mon", "二tue", "三wed", "四thu", "五fri", "六sat", "日天
 _WEEKDAY = re.compile(
     r"[\s,(]*(?:(?:星期|礼拜|周)([一二三四五六日天])|(mon|tue|wed|thu|fri|sat|sun)[a-z]*)[\s,)]*"
 )
+# Each form of a date, with the orders in which its numbers can be read. The first match wins.
+_FORMS = {
+    re.compile(rf"{form}(?!\d)"): orders
+    for form, *orders in (
+        (r"(\d{4}) ?[-/.年] ?(\d\d?) ?[-/.月] ?(\d\d?) ?[日号]?", "ymd"),
+        (r"(\d{4})(\d\d)(\d\d)", "ymd"),
+        (r"(\d\d) ?年 ?(\d\d?) ?月 ?(\d\d?) ?[日号]?", "ymd"),
+        (r"(\d\d?)[-/.](\d\d?)[-/.](\d{4})", "dmy", "mdy"),
+        (r"(\d\d?)[-/.](\d\d?)[-/.](\d\d?)", "ymd", "dmy", "mdy"),
+        (r"(19|20|21)(\d\d)(\d\d)", "ymd", "cym"),  # c is the century
+        (r"(\d\d)(\d\d)(\d\d)", "ymd"),
+        (r"(\d{4})\.(1)", "ym", "yt"),  # t is tens of months: spreadsheets shorten 1979.10
+        (r"(\d{4}) ?[-/.年] ?(\d\d?) ?月?", "ym"),
+    )
+}
 MIDNIGHT = re.compile(r"t?(0?0:00(:00(\.0+)?)?|12:00(:00)? ?am)(z|[+-]\d\d:?\d\d)?")
 
 
@@ -46,54 +60,6 @@ class DayUnclear(Invalid):
     en = "This could be {first} or {second}. Use the format 2026-03-01."
 
 
-def _year_first(year: int, month: int, day: int) -> Iterator[Numbers]:
-    yield year, month, day
-
-
-def _year_last(first: int, second: int, year: int) -> Iterator[Numbers]:
-    """Yield both the day-first and the month-first reading."""
-    yield year, second, first
-    yield year, first, second
-
-
-def _any_order(first: int, second: int, third: int) -> Iterator[Numbers]:
-    yield first, second, third
-    yield from _year_last(first, second, third)
-
-
-def _whole_month(year: int, month: int) -> Iterator[Numbers]:
-    yield from ((year, month, day) for day in range(1, 32))
-
-
-def _january_or_october(year: int) -> Iterator[Numbers]:
-    """Yield January and October, since spreadsheets shorten 1979.10 to 1979.1."""
-    yield from _whole_month(year, 1)
-    yield from _whole_month(year, 10)
-
-
-def _six_digits(first: int, second: int, third: int) -> Iterator[Numbers]:
-    """Yield the readings as YYMMDD (270312) and as YYYYMM (197908)."""
-    yield first, second, third
-    if first * 100 + second >= _FIRST_YEAR:
-        yield from _whole_month(first * 100 + second, third)
-
-
-# Date patterns, each with a function that yields its (year, month, day) readings. First match wins.
-_DATE_PATTERNS: tuple[tuple[re.Pattern[str], Callable[..., Iterator[Numbers]]], ...] = tuple(
-    (re.compile(f"{form}(?!\\d)"), readings)
-    for form, readings in (
-        (r"(\d{4}) ?[-/.年] ?(\d\d?) ?[-/.月] ?(\d\d?) ?[日号]?", _year_first),
-        (r"(\d{4})(\d\d)(\d\d)", _year_first),
-        (r"(\d\d) ?年 ?(\d\d?) ?月 ?(\d\d?) ?[日号]?", _year_first),
-        (r"(\d\d?)[-/.](\d\d?)[-/.](\d{4})", _year_last),
-        (r"(\d\d?)[-/.](\d\d?)[-/.](\d\d?)", _any_order),
-        (r"(\d\d)(\d\d)(\d\d)", _six_digits),
-        (r"(\d{4})\.1", _january_or_october),
-        (r"(\d{4}) ?[-/.年] ?(\d\d?) ?月?", _whole_month),
-    )
-)
-
-
 def parse_date_prefix(text: str, formats: Sequence[str] = ()) -> tuple[list[date], str]:
     """Return the possible dates at the start of ``text``, and the remaining text.
 
@@ -106,13 +72,9 @@ def parse_date_prefix(text: str, formats: Sequence[str] = ()) -> tuple[list[date
             clock = f"{parsed:%H:%M}{parsed:%z}" if parsed.hour or parsed.minute else ""
             return [parsed.date()], f"t{clock}" if clock else ""
     normalised = _to_numeric_date(normalised.casefold())
-    matches = ((form.match(normalised), readings) for form, readings in _DATE_PATTERNS)
-    match, readings = next((pair for pair in matches if pair[0]), (None, None))
-    if match is None or readings is None:
+    if not (match := next(filter(None, (form.match(normalised) for form in _FORMS)), None)):
         raise DayUnreadable
-    days = [
-        day for numbers in readings(*map(int, match.groups())) for day in _valid_dates(*numbers)
-    ]
+    days = [day for order in _FORMS[match.re] for day in _valid_dates(order, match.groups())]
     rest = normalised[match.end() :]
     if weekday := _WEEKDAY.match(rest):
         name, rest = weekday[1] or weekday[2], rest[weekday.end() :]
@@ -187,9 +149,12 @@ def numeral_to_digits(text: str) -> str:
     return text if number is None else str(number)
 
 
-def _valid_dates(year: int, month: int, day: int) -> Iterator[date]:
-    """Yield the date if it is valid, in both centuries for a two-digit year."""
-    for full in (1900 + year, 2000 + year) if year < 100 else (year,):
+def _valid_dates(order: str, numbers: Sequence[str]) -> Iterator[date]:
+    """Yield one reading's dates: a whole month without a day, and both centuries without one."""
+    parts = dict(zip(order, map(int, numbers), strict=True))
+    year, month = 100 * parts.get("c", 0) + parts["y"], 10 * parts.get("t", 0) + parts.get("m", 0)
+    days = [parts["d"]] if "d" in parts else range(1, 32)
+    for full, day in product((1900 + year, 2000 + year) if year < 100 else (year,), days):
         with suppress(ValueError):
             if _FIRST_YEAR <= full <= _LAST_YEAR:
                 yield date(full, month, day)

@@ -1,14 +1,16 @@
 """The interface that a service implements to import records from tables."""
 
+from abc import ABC, abstractmethod
 from collections.abc import Callable, Collection, Iterator, Mapping, Sequence
 from types import MappingProxyType
-from typing import Any, NamedTuple, Protocol, runtime_checkable
+from typing import Any, NamedTuple
 
 from pymongo.client_session import ClientSession
 
 from shared.imports.columns import Column
-from shared.imports.layout import Heading, Interpret
-from shared.imports.rows import ALONE, Share
+from shared.imports.layout import Heading, Layout
+from shared.imports.questions import Question, answer
+from shared.imports.rows import ALONE, Place, Share
 from shared.refusal import Refusal
 from shared.spreadsheets.sheets import MAX_ROWS
 from shared.storage.mongo import Document
@@ -49,7 +51,28 @@ class ParsedRow(NamedTuple):
     @property
     def reference(self) -> str:
         """The row's name in the ``rows`` of a mapping, and in the keys of questions about it."""
-        return f"{self.sheet}!{self.number}" if self.sheet else str(self.number)
+        return self.place.reference
+
+    @property
+    def place(self) -> Place:
+        return Place(self.sheet, self.number)
+
+    def choose(
+        self,
+        error: Refusal,
+        key: str,
+        wording: tuple[str, str],
+        labels: Mapping[str, Sequence[str]],
+        group: tuple[str, str] | None = None,
+    ) -> str:
+        """Return the answer, or raise ``error`` to ask. A label is a name, or (zh, en)."""
+        if key in self.answers and self.answers[key] in labels:
+            return self.answers[key]
+        options = [
+            answer(key, value, *((label, label) if isinstance(label, str) else label[:2]))
+            for value, label in labels.items()
+        ]
+        raise error.asking(Question(key, *wording, options, group=group)) from None
 
 
 class Entry(NamedTuple):
@@ -60,61 +83,64 @@ class Entry(NamedTuple):
     rows: int = 1
 
 
-class Importer(Protocol):
-    """A service's import columns and its logic for building and storing records.
+class Importer(ABC):
+    """A service's import columns and its logic for building and storing records, for one job.
 
-    Rows with the same value in the column ``group_by`` belong to one record. Records are written in
-    file order, or sorted by the field that an optional ``write_order`` names.
-
-    An optional ``people_from`` lists the importers that may have created the people of the same
-    file, and that seal files alike. Their jobs are then listed in the job's ``same_file_jobs``.
-
-    An importer may also have these methods:
-
-    - ``interpret(layouts)`` corrects the meanings of columns before rows are built. See ``Layout``.
-      It also runs in web processes, so it keeps no state and reads no records.
-    - ``group_of(row)`` replaces ``group_by``. It is called for each row in file order, also for an
-      invalid one, and returns the key of the row's record, or None if the row stands alone.
-    - ``describe(entry, rows)`` returns the resulting record as one line, in Chinese and English,
-      for the review page. It is called right after ``entry``, and must not include an ID number.
-    - ``check(row, job)`` yields further problems of a row that is refused, so that all show at
-      once; see ``failures``. Invalid cells are None, and ``look_up`` then receives such rows too.
+    An optional method ``group_of(row)`` replaces ``group_by``. It is called for each row in file
+    order, also for an invalid one, and returns the key of its record, or None if it stands alone.
     """
 
-    @property
-    def name(self) -> str: ...
+    name: str
+    columns: Sequence[Column]
+    group_by: str | None = None
+    """The column in which the rows of one record have the same value."""
+    write_order = ""
+    """The field by which records are sorted, if they are not written in file order."""
+    people_from: Sequence[str] = ()
+    """The importers, sealing files alike, whose jobs are listed in ``same_file_jobs``."""
+    confidential = False
+    """Whether the job must quote no cells, and opens only for its uploader."""
+    max_rows = MAX_ROWS
 
-    @property
-    def columns(self) -> Sequence[Column]: ...
+    def interpret(self, layouts: Sequence[Layout]) -> None:  # noqa: B027  optional
+        """Correct the meanings of columns; see ``Layout``. Keep no state and read no records."""
 
-    @property
-    def group_by(self) -> str | None: ...
+    def look_up(self, rows: Sequence[ParsedRow]) -> None:  # noqa: B027  optional
+        """Load in advance what a batch of rows needs. Invalid cells are None."""
 
-    def look_up(self, rows: Sequence[ParsedRow]) -> None:
-        """Prefetch the data needed to build the entries for these rows."""
-
+    @abstractmethod
     def entry(self, rows: Sequence[ParsedRow], job: Document) -> Entry | None:
         """Build the rows' record, or None to skip them. Raises a Refusal that names a column."""
 
+    def check(self, row: ParsedRow, job: Document) -> Iterator[Refusal]:
+        """Yield further problems of a refused row, so that all show at once; see ``failures``."""
+        return iter(())
+
+    def describe(self, entry: Entry, rows: Sequence[ParsedRow]) -> tuple[str, str]:
+        """Word the entry just built as one line in Chinese and English, without an ID number."""
+        values = (rows[0].values[column.name] for column in self.columns if not column.secret)
+        text = " · ".join(str(value) for value in values if isinstance(value, str | int | float))
+        return text[:200], text[:200]
+
+    def summary(self) -> Mapping[str, Any]:
+        """Return the totals and warnings of the entries built so far, to be stored in the job."""
+        return {}
+
+    @abstractmethod
     def known(self, keys: Sequence[str]) -> set[str]:
         """Return the keys that belong to records already stored."""
 
+    @abstractmethod
     def write(self, records: Sequence[Any], job: Document, session: ClientSession) -> None:
         """Store the entries' records and their events."""
 
     def seal(self, data: bytes, job_id: str) -> bytes:
-        """Prepare an uploaded file for storage, encrypting it if it holds personal data."""
+        """Prepare an uploaded file for storage. An importer of personal data must encrypt it."""
+        return data
 
     def unseal(self, data: bytes, job_id: str) -> bytes:
         """Restore the original bytes of a stored file."""
-
-
-@runtime_checkable
-class SummarisingImporter(Protocol):
-    """An importer that adds its own totals and warnings to the job."""
-
-    def summary(self) -> Mapping[str, Any]:
-        """Summarise the entries built so far."""
+        return data
 
 
 def failures(*checks: Callable[[], object]) -> Iterator[Refusal]:
@@ -124,17 +150,3 @@ def failures(*checks: Callable[[], object]) -> Iterator[Refusal]:
             check()
         except Refusal as error:
             yield error
-
-
-def row_limit(importer: Importer) -> int:
-    """Return the most rows per file. An importer of small records may declare ``max_rows``."""
-    return getattr(importer, "max_rows", MAX_ROWS)
-
-
-def interpreter_of(importer: Importer) -> Interpret | None:
-    return getattr(importer, "interpret", None)
-
-
-def is_confidential(importer: Importer) -> bool:
-    """Return whether the job must quote no cells, as every coordinator above can open it."""
-    return getattr(importer, "confidential", False)

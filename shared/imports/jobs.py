@@ -22,7 +22,7 @@ A job's document:
     unmapped           True for a preview whose file cannot be read until questions are answered
     strict, unconfirmed   whether proposals must be answered first; True while some are not
     earlier_by         who uploaded or repaired the previews that this one replaces
-    summary            the totals and warnings of a SummarisingImporter
+    summary            the totals and warnings of the importer
     replaced_by        the preview of the same file with other choices
     review             the id of the stored review: see shared.imports.review.store
     labels             bytes, encrypted and removed like the file: the wording of answers
@@ -54,7 +54,7 @@ from shared.context import request_id
 from shared.ids import command_id
 from shared.imports.choices import BadMapping, Choices
 from shared.imports.extraction import ExtractedTable, extract_table
-from shared.imports.importer import Importer, interpreter_of, is_confidential, row_limit
+from shared.imports.importer import Importer
 from shared.imports.layout import Layout
 from shared.imports.mapping import add_choices, read_rules
 from shared.imports.questions import FileAmbiguous
@@ -156,7 +156,7 @@ def start(
             with suppress(BadMapping):  # they were made for an earlier release's columns
                 read_rules(earlier.mapping, importer.columns)
                 upload, facts = Upload(file, earlier.mapping), {**facts, "repeats_choices": True}
-    if names := getattr(importer, "people_from", ()):
+    if names := importer.people_from:
         query = {"name": {"$in": names}, "state": "done", "file_size": len(file[1])}
         done = database[COLLECTION].find(query, ["sealed_choices", "finished_at"])
         same = (row["_id"] for row in done if same_file.find_import(importer, file[1], [row]))
@@ -236,7 +236,7 @@ def _find_same_file(
 ) -> same_file.EarlierImport | None:
     query = {"name": importer.name, "state": "done", "file_size": len(file)}
     query |= {"organisation_id": facts["organisation_id"]}
-    query |= {"by": facts["by"]} if is_confidential(importer) else {}
+    query |= {"by": facts["by"]} if importer.confidential else {}
     found = database[COLLECTION].find(query, ["sealed_choices", "finished_at"])
     return same_file.find_import(importer, file, found.sort("_id", DESCENDING))
 
@@ -252,9 +252,9 @@ def extract(importer: Importer, upload: Upload) -> ExtractedTable:
         importer.columns,
         upload.mapping,
         upload.file,
-        row_limit(importer),
-        quotes_cells=not is_confidential(importer),
-        interpret=interpreter_of(importer),
+        importer.max_rows,
+        quotes_cells=not importer.confidential,
+        interpret=importer.interpret,
         for_review=True,
     )
 
@@ -404,7 +404,7 @@ def get_authorised(database: Db, importer: Importer, job_id: str, by: Identity) 
     """
     job = get(database, importer.name, job_id)
     by.must_reach("coordinator", job["organisation_path"])
-    if is_confidential(importer) and job["by"] != by.volunteer_id:
+    if importer.confidential and job["by"] != by.volunteer_id:
         raise OnlyUploader
     return job
 

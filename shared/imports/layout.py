@@ -4,7 +4,7 @@ from collections.abc import Callable, Iterable, Mapping, Sequence
 from dataclasses import dataclass, field
 from typing import Any, NamedTuple
 
-from shared.imports.captions import TITLE
+from shared.imports.captions import SECTION_TITLE, SHEET_NAME, TITLE
 from shared.imports.choices import Choices
 from shared.imports.questions import Question, Tick
 from shared.imports.review.masking import mask_ids
@@ -125,6 +125,11 @@ class Layout:
     def titles(self) -> list[str]:
         """The texts above the header."""
         return [text for line in self.above for text in line.cells if text]
+
+    @property
+    def captions(self) -> dict[str, list[str]]:
+        sections = list(self.sections.values())
+        return {SHEET_NAME: [self.sheet_name], TITLE: self.titles, SECTION_TITLE: sections}
 
     @property
     def open_titles(self) -> list[str]:

@@ -13,7 +13,6 @@ from shared.imports.organisations import OrganisationNames
 from shared.imports.parsing import NumberMasked, is_masked
 from shared.imports.place_names import name_key
 from shared.imports.questions import Option, Question, answer
-from shared.imports.rows import Place
 from shared.parsing.identity_numbers import redact
 from shared.parsing.phones import mask_phone
 from shared.people.directory import Directory
@@ -146,11 +145,8 @@ class Namesakes:
         is_per_row, local = key != self._key(row), self.named(row)
         if not row.values["name"] and (holder := self._holder_of(row.values["number"])):
             local = [holder]
-        others = [
-            p
-            for p in self._by_name.get(normalise_name(row.values["name"] or ""), ())
-            if p not in local
-        ]
+        namesakes = self._by_name.get(normalise_name(row.values["name"] or ""), ())
+        others = [person for person in namesakes if person not in local]
         people = [*local, *others][:MAX_CANDIDATES] or self._similar(row.values["name"] or "")
         options = [self._option(key, person) for person in people]
         if len(local) > 1 and not is_per_row:
@@ -165,8 +161,7 @@ class Namesakes:
         if not local:
             zh, en = f"没有找到此人。{zh}", f"No one has this name. {en}"
         if is_per_row:
-            line = Place(row.sheet, row.number)
-            zh, en = f"{line:zh}：{zh}", f"Row {line}: {en}"
+            zh, en = f"{row.place:zh}：{zh}", f"Row {row.place}: {en}"
         group = _CONFIRM_ALL if self.is_certain(row) else None if people else _SKIP_ALL
         return Question(key, zh, en, options, ("answers", key), group)
 

@@ -10,13 +10,13 @@ from flask import Response, make_response, redirect, request
 from shared.imports import display, jobs, sheets
 from shared.imports.choices import Choices
 from shared.imports.http import file_response, mapping_response, raise_upload_limit
-from shared.imports.importer import Importer, is_confidential
+from shared.imports.importer import Importer
 from shared.imports.layout import Layout
 from shared.imports.mapping import add_choices, read_rules
 from shared.imports.processing import check_preview
 from shared.imports.review.form import read_changes
 from shared.imports.review.repairs import Review
-from shared.imports.review.view import Position, build_view
+from shared.imports.review.view import Position, ReviewView
 from shared.pages.forms import Form
 from shared.pages.rendering import done, show
 from shared.pages.routes import Pages
@@ -149,7 +149,7 @@ def pages(config: ImportPageConfig) -> Pages:
             config.database,
             config.importer.name,
             current().paths("coordinator"),
-            by=current().volunteer_id if is_confidential(config.importer) else None,
+            by=current().volunteer_id if config.importer.confidential else None,
         )
         return show(
             f"{config.templates}/begin.html",
@@ -273,7 +273,7 @@ def _show_job(config: ImportPageConfig, job: Document, form: Form) -> Response:
         form=form,
         progress=display.count_progress(job) if is_running else None,
         undecided=undecided,
-        review=overview and build_view(review, Position.read(request.args, overview)),
+        review=overview and ReviewView(review, Position.read(request.args, overview)),
         other_import=_suggest_import(review) if overview else None,
         badge=config.status(job),
         imported=display.count_imported(job),

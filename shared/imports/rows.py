@@ -38,11 +38,10 @@ class Place(NamedTuple):
     sheet: str
     rows: int | str
 
-    @classmethod
-    def of(cls, reference: str) -> "Place":
-        """Read a row's name in the ``rows`` of a mapping."""
-        sheet, _, number = reference.rpartition("!")
-        return cls(sheet, number)
+    @property
+    def reference(self) -> str:
+        """A row's name in the ``rows`` of a mapping."""
+        return f"{self.sheet}!{self.rows}" if self.sheet else str(self.rows)
 
     def __format__(self, language: str) -> str:
         if language == "zh":
@@ -81,7 +80,7 @@ class Row:
     @property
     def reference(self) -> str:
         """The row's name in the ``rows`` of a mapping."""
-        return f"{self.sheet}!{self.number}" if self.sheet else str(self.number)
+        return self.place.reference
 
     def address(self, heading: str) -> str:
         """Return the address of the cell that holds a column's text for this row."""

@@ -1,20 +1,19 @@
 """Validate the rows of an import and classify them as new, already imported or invalid."""
 
 import time
-from collections.abc import Callable, Iterable, Sequence
+from collections.abc import Callable, Sequence
 from dataclasses import dataclass, field
 from functools import cached_property
 
 import bson
 
 from shared.imports.columns import CellMissing, Column
-from shared.imports.importer import Entry, Importer, ParsedRow, SummarisingImporter, is_confidential
+from shared.imports.importer import Entry, Importer, ParsedRow
 from shared.imports.parsing import RowParser
 from shared.imports.review.masking import mask_secret
-from shared.imports.review.model import Text
+from shared.imports.review.model import RowProblem, Text
 from shared.imports.review.open_questions import OpenQuestions
 from shared.imports.review.recorder import ReviewRecorder
-from shared.imports.review.records import describe_entry
 from shared.imports.review.sheet import error_text, masked_text
 from shared.imports.rows import Place, Row, mask_long_numbers
 from shared.observability.logs import logger
@@ -97,7 +96,7 @@ class ImportValidation:
         entries, self.known = self.entries, self.importer.known(list(self._row_by_key))
         self.entries = [entry for entry in entries if self.known.isdisjoint(entry.keys)]
         self.repeated = sum(entry.rows for entry in entries) - sum(e.rows for e in self.entries)
-        if name := getattr(self.importer, "write_order", None):
+        if name := self.importer.write_order:
             self.entries.sort(key=lambda entry: entry.record[name])
 
     @cached_property
@@ -109,10 +108,6 @@ class ImportValidation:
         if name := self.importer.group_by:
             return getattr(self.importer, "group_of", lambda row: row.values[name])
         return getattr(self.importer, "group_of", None)
-
-    @cached_property
-    def _check(self) -> Callable[[ParsedRow, Document], Iterable[Refusal]] | None:
-        return getattr(self.importer, "check", None)
 
     def _yield_if_due(self) -> None:
         """Let other green threads run. After every row, busy ones would starve the import."""
@@ -148,10 +143,7 @@ class ImportValidation:
         groups, self._groups = list(self._groups.values()), {}
         for start in range(0, len(groups), BATCH_SIZE):
             batch = groups[start : start + BATCH_SIZE]
-            rows = (pair for group in batch for pair in group)
-            self.importer.look_up(
-                [parsed for row, parsed in rows if self._check or row.key not in self.refused]
-            )
+            self.importer.look_up([parsed for group in batch for _, parsed in group])
             for group in batch:
                 self._build_entry(group)
             self._done += sum(map(len, batch))
@@ -193,8 +185,8 @@ class ImportValidation:
     def _record(self, group: Group, entry: Entry | None) -> None:
         if not self.recorder:
             return
-        first = group[0][0]
-        text = describe_entry(self.importer, entry, [row for _, row in group]) if entry else _EMPTY
+        first, rows = group[0][0], [parsed for _, parsed in group]
+        text = masked_text(*self.importer.describe(entry, rows)) if entry else _EMPTY
         for row, _ in group:
             self.recorder.add_result(
                 row, "new" if entry else "skipped", text, entry.keys if entry else ()
@@ -205,39 +197,31 @@ class ImportValidation:
 
     def _report_further_problems(self, row: Row, parsed: ParsedRow) -> None:
         """Add what the importer's ``check`` finds in fields that have no error yet."""
-        if not self._check or (reported := self._reported.get(row.key)) is None:
+        if (reported := self._reported.get(row.key)) is None:
             return
-        for error in self._check(parsed, self.job):
+        for error in self.importer.check(parsed, self.job):
             if reported.isdisjoint((error.field or "", str(error))):
                 self._reject_row(row, error)
 
     def outcome(self) -> Document:
         """Return the counts and errors to store in the job document."""
-        order, importer = {sheet: index for index, sheet in enumerate(self._sheets)}, self.importer
-
-        def place(problem: Document) -> tuple[int, int]:
-            return order[problem.get("sheet", "")], problem["row"]
-
+        order = {sheet: index for index, sheet in enumerate(self._sheets)}
+        self.problems.sort(key=lambda problem: (order[problem.get("sheet", "")], problem["row"]))
         return {
-            **(
-                {"summary": importer.summary()} if isinstance(importer, SummarisingImporter) else {}
-            ),
+            **({"summary": summary} if (summary := self.importer.summary()) else {}),
             "accepted": sum(entry.rows for entry in self.entries),
             "repeated": self.repeated,
             "skipped": self.skipped,
             "refused": len(self.refused),
             "awaiting": sum(self.refused.values()),
-            "problems": sorted(self.problems, key=place),
+            "problems": self.problems,
         }
 
     def _reject_row(self, row: Row, error: Refusal, headings: Sequence[str] = ()) -> None:
         """Report an error at the cells of ``headings``, or else at those of its field."""
         is_asked = self.questions.add(error.questions, row)
         self.refused[row.key] = is_asked and self.refused.get(row.key, True)
-        if self._check:
-            self._reported.setdefault(row.key, set()).update(
-                filter(None, (error.field, str(error)))
-            )
+        self._reported.setdefault(row.key, set()).update(filter(None, (error.field, str(error))))
         column = self._column((error.field or "").replace(".", "_"))
         headings = headings or (row.field_map.names(column.name) if column else [])
         if column and column.repeats:
@@ -245,20 +229,14 @@ class ImportValidation:
         cell, text = ", ".join(map(row.address, headings)), error_text(error)
         if self.recorder:
             positions = [row.field_map.headings[heading].position for heading in headings]
-            self.recorder.add_problem(
-                row,
-                {
-                    **(_name_missing(column) if column and type(error) is CellMissing else text),
-                    "cell": cell,
-                    "positions": positions,
-                    "has_question": is_asked,
-                },
-            )
+            shown = _name_missing(column) if column and type(error) is CellMissing else text
+            problem = RowProblem(**shown, cell=cell, positions=positions, has_question=is_asked)
+            self.recorder.add_result(row, "refused", problem)
         room = _MAX_JOB_BYTES - len(self.job.get("file", b"")) - len(self.job.get("mapping") or b"")
         if len(self.problems) >= MAX_PROBLEMS or self._problem_bytes > room:
             return
         value = " ".join(row.cells[place] for place in headings)[:80]
-        if is_confidential(self.importer):
+        if self.importer.confidential:
             value = ""
         elif column and column.secret:
             value = mask_secret(value)

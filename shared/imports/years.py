@@ -3,11 +3,11 @@
 import re
 from collections.abc import Sequence
 from itertools import islice
-from typing import NamedTuple
+from typing import Any, NamedTuple
 
 from shared.imports.captions import stated_year
 from shared.imports.choices import KEEP, SKIP, Choices
-from shared.imports.columns import Column, normalise_code
+from shared.imports.columns import Column, Parse, blaming, normalise_code
 from shared.imports.dates import DayUnclear
 from shared.imports.importer import ParsedRow
 from shared.imports.layout import Heading, Layout
@@ -39,14 +39,17 @@ def get_year(row: ParsedRow) -> str | None:
     return stated_year(row.values["year"] or "")
 
 
-def add_year(cell: Yearless, row: ParsedRow, field: str, this_year: int) -> str:
-    """Return the cell's text with its year. Raises YearMissing with a question, or DayUnclear."""
+def read_with_year(row: ParsedRow, field: str, parse: Parse, this_year: int) -> Any:
+    """Return a date, parsing it now if it lacked its year. Raises YearMissing to ask, Invalid."""
+    if not isinstance(cell := row.values[field], Yearless):
+        return cell
     if (year := get_year(row)) is None:
         raise YearMissing(field=field).asking(*[_ask_for_year(this_year)] * (not row.sheet))
     if short := re.fullmatch(r"(\d\d?)\.([123])", normalise_code(cell.text)):
         first, second = (f"{year}-{short[1]}-{short[2]}{zero}" for zero in ("", "0"))
         raise DayUnclear(field=field, first=first, second=second)  # spreadsheets shorten 3.10
-    return f"{year}年{cell.text}"
+    with blaming(field):
+        return parse(f"{year}年{cell.text}", ())
 
 
 def forget_unneeded_years(

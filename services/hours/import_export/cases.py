@@ -27,7 +27,7 @@ from shared.cases import CaseRepository
 from shared.conditions import birth_conditions, lifetime_conditions, require
 from shared.ids import id_from
 from shared.imports.base import BaseImporter, run_pending, uploader_of
-from shared.imports.columns import CellMissing, Column
+from shared.imports.columns import CellMissing
 from shared.imports.importer import Entry, ParsedRow
 from shared.imports.jobs import pending_names, record_outdated
 from shared.imports.layout import Layout
@@ -35,7 +35,7 @@ from shared.imports.own_rows import check_own_row, waive_own_row
 from shared.imports.people import PeopleOfImport
 from shared.imports.periods import parse_last_period
 from shared.imports.questions import Question, answer
-from shared.imports.years import Yearless, add_year, forget_unneeded_years, get_year
+from shared.imports.years import forget_unneeded_years, get_year, read_with_year
 from shared.people.directory import Directory
 from shared.refusal import Invalid
 from shared.replicas.volunteers import number_variants
@@ -45,7 +45,7 @@ from shared.sole_decisions.waivers import decide_alone
 from shared.storage.mongo import Document
 from shared.time.periods import first_day
 
-_LESSON, _ADD, _SKIP = "minutes in a class hour", "add", "skip"
+_LESSON = "minutes in a class hour"
 
 
 class LessonLengthUnknown(Invalid):
@@ -54,9 +54,6 @@ class LessonLengthUnknown(Invalid):
 
 class _RecordImporter(BaseImporter):
     """The base of both importers. Each record belongs to its volunteer's organisation."""
-
-    name: str
-    columns: Sequence[Column]
 
     def __init__(self, context: Context) -> None:
         super().__init__(KeyRing("HOURS_KEYS_MASTER", context.settings.master_keys))
@@ -151,13 +148,7 @@ class _RecordImporter(BaseImporter):
 
     def _read_date(self, row: ParsedRow) -> str:
         """Return the day, month or year. A year alone dates a table without a column for dates."""
-        cell = row.values["date"]
-        if isinstance(cell, Yearless):
-            try:
-                return parse_last_period(add_year(cell, row, "date", self._context.today.year))
-            except Invalid as error:
-                error.field = "date"
-                raise
+        cell = read_with_year(row, "date", parse_last_period, self._context.today.year)
         is_stated = "date" not in row.present or "year" not in row.captioned
         if period := cell or (is_stated and get_year(row)):
             return str(period)
@@ -176,9 +167,13 @@ class _RecordImporter(BaseImporter):
         try:
             check_no_conflict(content, stored)
         except RecordDiffers as error:
-            if row.answers.get(key) not in (_ADD, _SKIP):
-                raise error.asking(_ask_if_same(key, error)) from None
-            return row.answers[key] == _SKIP
+            labels = {
+                "skip": ("是同一条，保留原记录", "The same one: keep the stored record"),
+                "add": ("是另一条，一并导入", "Another one: import it too"),
+            }
+            wording = error.text("zh"), error.text("en")
+            group = ("与已有记录相近的行", "Rows that resemble a stored record")
+            return row.choose(error, key, wording, labels, group) == "skip"
         return False
 
     def _load_records(self, named_ids: set[str]) -> defaultdict[tuple[str, str], list[Document]]:
@@ -230,15 +225,6 @@ def _read_minutes(row: ParsedRow) -> int:
     texts = ("一学时是多少分钟？", "How many minutes is a class hour?")
     question = Question(_LESSON, *texts, options, ("answers", _LESSON))
     raise LessonLengthUnknown(field="lessons").asking(question)
-
-
-def _ask_if_same(key: str, error: RecordDiffers) -> Question:
-    options = [
-        answer(key, _SKIP, "是同一条，保留原记录", "The same one: keep the stored record"),
-        answer(key, _ADD, "是另一条，一并导入", "Another one: import it too"),
-    ]
-    group = ("与已有记录相近的行", "Rows that resemble a stored record")
-    return Question(key, error.text("zh"), error.text("en"), options, group=group)
 
 
 class HonourImporter(_RecordImporter):

@@ -76,11 +76,6 @@ def propose_statements(layout: Layout, columns: Sequence[Column]) -> None:
     _drop_declined(layout)
 
 
-def caption_texts(layout: Layout) -> dict[str, list[str]]:
-    sections = list(layout.sections.values())
-    return {SHEET_NAME: [layout.sheet_name], TITLE: layout.titles, SECTION_TITLE: sections}
-
-
 def _drop_declined(layout: Layout) -> None:
     """Remove the statements whose proposals the user declined."""
     declined = {key for key, value in layout.choices.confirmed.items() if not value}

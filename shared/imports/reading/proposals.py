@@ -13,7 +13,7 @@ from shared.imports.columns import Column, has_text
 from shared.imports.headings import is_declared
 from shared.imports.layout import Heading, Layout
 from shared.imports.questions import Option, Question, Tick, ask_with_ticks
-from shared.imports.reading.meanings import caption_texts, read_caption, units_in_heading
+from shared.imports.reading.meanings import read_caption, units_in_heading
 from shared.imports.reading.other_people import is_own_detail
 from shared.imports.review.masking import mask_ids, mask_secret
 from shared.imports.units import size_of, unit_options, with_unit
@@ -165,7 +165,7 @@ def _statements(layout: Layout, caption: str, column: Column) -> Iterator[tuple[
     """Yield each text of a caption with the value that is taken from it."""
     if column.name in layout.covered or column.is_hint:
         return
-    texts = caption_texts(layout)[caption]
+    texts = layout.captions[caption]
     read = {text: value for text in texts if (value := read_caption(column, text, False))}
     if caption == SECTION_TITLE and column.name in layout.section_fields:
         yield from read.items()

@@ -7,7 +7,7 @@ from collections.abc import Iterator, Mapping, Sequence
 from typing import Any, NamedTuple
 
 from shared.imports.choices import KEEP, SKIP, Choices
-from shared.imports.columns import Column
+from shared.imports.columns import Column, blaming
 from shared.imports.review.model import SheetColumn, SheetRow, SheetTable
 from shared.imports.review.open_questions import OpenQuestion
 from shared.imports.review.repairs import Path, Review
@@ -125,11 +125,8 @@ class _Reader:
                 continue
             if column.name in fields:
                 raise ValueAndColumn(field=name)
-            try:
+            with blaming(name):
                 column.value(text, ())
-            except Invalid as error:
-                error.field = name
-                raise
 
     def read_row(self, table: SheetTable, row: SheetRow) -> bool:
         """Read a row's edits and whether to skip it. Return whether anything has changed."""

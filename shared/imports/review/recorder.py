@@ -8,20 +8,12 @@ from typing import Any
 
 from shared.imports.columns import Column
 from shared.imports.extraction import ExtractedTable
-from shared.imports.review.model import (
-    PAGE_SIZE,
-    Result,
-    RowProblem,
-    SheetRow,
-    SheetTable,
-    Text,
-    page_name,
-)
+from shared.imports.review.model import PAGE_SIZE, Result, SheetRow, SheetTable, Text, page_name
 from shared.imports.review.sheet import SheetDescriber
 from shared.imports.review.store import pack, unpack
 from shared.imports.rows import Row
 
-_MAX_PENDING = 1_000
+_MAX_PENDING_PAGES = 20
 _PRECEDENCE = ("refused", "new", "repeated", "skipped", "unchecked", "unread")
 """A line that names several people shows the first of their results."""
 _Page = tuple[int, int]
@@ -35,7 +27,7 @@ class ReviewRecorder:
         self._lines: dict[_Page, bytes] = {}
         self._starts: dict[str, list[tuple[int, _Page]]] = {}
         self._results: dict[_Page, list[bytes]] = {}
-        self._pending: list[tuple[_Page, list[Any]]] = []
+        self._pending: dict[_Page, list[list[Any]]] = {}
         inheriting = {(row.sheet, row.number): row for row in table.rows if row.origins}
         counts = Counter(layout.sheet for layout in table.layouts)
         indexes: dict[str, int] = {}
@@ -54,11 +46,12 @@ class ReviewRecorder:
     def add_result(
         self, row: Row, result: Result, text: Text | None = None, keys: Sequence[str] = ()
     ) -> None:
-        """Note a valid row. A new one counts as repeated if any of its ``keys`` is known."""
-        self._add(row, [row.number, result, text, keys])
-
-    def add_problem(self, row: Row, problem: RowProblem) -> None:
-        self._add(row, [row.number, "refused", problem, ()])
+        """Note a row's record or problem. It counts as repeated if any of its ``keys`` is known."""
+        starts = self._starts[row.sheet]
+        _, page = starts[bisect_right(starts, row.number, key=lambda start: start[0]) - 1]
+        if page not in self._pending and len(self._pending) >= _MAX_PENDING_PAGES:
+            self._compress()
+        self._pending.setdefault(page, []).append([row.number, result, text, keys])
 
     def pages(self, known: Set[str]) -> Iterator[tuple[str, list[SheetRow]]]:
         """Yield each page, also those of the refused rows, and count these in ``tables``."""
@@ -78,18 +71,8 @@ class ReviewRecorder:
                 yield page_name(index, numbers[index], only_problems=True), waiting[:PAGE_SIZE]
                 del waiting[:PAGE_SIZE]
 
-    def _add(self, row: Row, result: list[Any]) -> None:
-        starts = self._starts[row.sheet]
-        _, page = starts[bisect_right(starts, row.number, key=lambda start: start[0]) - 1]
-        self._pending.append((page, result))
-        if len(self._pending) >= _MAX_PENDING:
-            self._compress()
-
     def _compress(self) -> None:
-        by_page: dict[_Page, list[list[Any]]] = {}
-        for page, result in self._pending:
-            by_page.setdefault(page, []).append(result)
-        for page, results in by_page.items():
+        for page, results in self._pending.items():
             self._results.setdefault(page, []).append(pack(results))
         self._pending.clear()
 

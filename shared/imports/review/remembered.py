@@ -14,7 +14,7 @@ from typing import Any
 from shared.ids import id_from
 from shared.imports.choices import Choices, digest
 from shared.imports.columns import Column
-from shared.imports.importer import Importer, is_confidential
+from shared.imports.importer import Importer
 from shared.imports.layout import Layout
 from shared.imports.reading.proposals import UNUSUAL
 from shared.imports.review.masking import mask_ids
@@ -36,7 +36,7 @@ def layout_id(importer: Importer, layouts: Sequence[Layout], facts: Mapping[str,
     headers |= {item.label for layout in layouts for item in layout.headings if item.parts[1:]}
     captions = [text for item in layouts for text in (item.sheet_name, *item.titles, *item.notes)]
     units = {unit for native in natives for unit in stated_units(unit_captions(captions), native)}
-    owner = facts["by"] if is_confidential(importer) else ""
+    owner = facts["by"] if importer.confidential else ""
     return id_from(importer.name, facts["organisation_id"], owner, *sorted(headers), *sorted(units))
 
 
@@ -44,7 +44,7 @@ def recall(database: Db, importer: Importer, key: str) -> Choices:
     if not (stored := database[COLLECTION].find_one({"_id": key})):
         return Choices()
     data = stored["choices"]
-    return Choices(**unpack(importer.unseal(data, key) if is_confidential(importer) else data))
+    return Choices(**unpack(importer.unseal(data, key) if importer.confidential else data))
 
 
 def remember(database: Db, importer: Importer, key: str, choices: Choices, now: datetime) -> None:
@@ -66,7 +66,7 @@ def remember(database: Db, importer: Importer, key: str, choices: Choices, now: 
     kept_choices |= Choices(confirmed=_without_ids(confirmed), counted=counted)
     if not (parts := kept_choices.to_json()):
         return forget(database, key)
-    data = importer.seal(pack(parts), key) if is_confidential(importer) else pack(parts)
+    data = importer.seal(pack(parts), key) if importer.confidential else pack(parts)
     database[COLLECTION].replace_one({"_id": key}, {"choices": data, "saved_at": now}, upsert=True)
     return None
 

@@ -94,21 +94,9 @@ class ImportReview(Schema):
     rows = fields.List(fields.Nested(ImportReviewRow()))
 
 
-class ImportMapping(Schema):
+class ImportMapping(Schema.from_dict({part: fields.Dict() for part in PARTS})):  # type: ignore[misc]
     """A mapping file. Every part is optional."""
 
-    headings = fields.Dict()
-    constants = fields.Dict()
-    units = fields.Dict()
-    merged = fields.Dict()
-    blanks = fields.Dict()
-    values = fields.Dict()
-    cells = fields.Dict()
-    rows = fields.Dict()
-    sheets = fields.Dict()
-    answers = fields.Dict()
-    confirmed = fields.Dict()
-    counted = fields.Dict()
     where = fields.Dict()
     dates = fields.List(fields.String())
     sources = fields.Dict(data_key="fields")

@@ -2,7 +2,7 @@
 
 from collections.abc import Mapping, Sequence
 
-from shared.imports.captions import SECTION_TITLE, SHEET_NAME, TITLE
+from shared.imports.captions import SECTION_TITLE
 from shared.imports.choices import SKIP
 from shared.imports.columns import Column
 from shared.imports.layout import Heading, Layout
@@ -121,14 +121,10 @@ class SheetDescriber:
         }
 
     def _captions(self) -> list[Caption]:
-        layout, sections = self._layout, [*self._layout.sections.values()]
-        texts = {
-            SHEET_NAME: layout.sheet_name,
-            TITLE: next(iter(layout.titles), ""),
-            SECTION_TITLE: " / ".join(sections[:3]) + " …" * (len(sections) > 3),
-        }
-        captions: list[Caption] = []
-        for name, text in texts.items():
+        layout, captions = self._layout, list[Caption]()
+        for name, texts in layout.captions.items():
+            shown = " / ".join(texts[:3]) + " …" * (len(texts) > 3)
+            text = shown if name == SECTION_TITLE else "".join(texts[:1])
             stated = {
                 field: mask_ids(statement.text)
                 for field, statements in layout.stated.items()

@@ -1,19 +1,16 @@
 """The view model of the review page."""
 
-from collections.abc import Mapping, Sequence
-from dataclasses import dataclass
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 from heapq import nlargest
 from itertools import pairwise
-from typing import NamedTuple
+from typing import Any, NamedTuple
 from urllib.parse import urlencode
 
 from shared.imports.captions import CAPTIONS
-from shared.imports.choices import ABOVE, EACH, EMPTY, HEADER, KEEP, ONCE, SECTION, SKIP
 from shared.imports.columns import Column
 from shared.imports.review.masking import mask_ids
 from shared.imports.review.model import (
     Caption,
-    ListedChoice,
     Overview,
     SheetColumn,
     SheetRow,
@@ -23,22 +20,9 @@ from shared.imports.review.model import (
 from shared.imports.review.open_questions import OpenQuestion
 from shared.imports.review.repairs import Review
 from shared.imports.units import size_of, unit_options
-from shared.pages.words import Bilingual, t
-from shared.web.problems import language
+from shared.pages.words import t
 
-_MAX_QUESTIONS, _MAX_GROUP_MEMBERS, _MAX_CHOICES = 30, 200, 300
 _MAX_LIKELY, _MIN_SCORE = 4, 0.2
-_RESULTS = {
-    "new": (Bilingual("新增", "New"), "success"),
-    "repeated": (Bilingual("已有或重复", "Existing or repeated"), "info"),
-    "skipped": (Bilingual("跳过", "Skipped"), "secondary"),
-    "unread": (Bilingual("不导入", "Not imported"), "secondary"),
-    "unchecked": (Bilingual("尚未检查", "Not checked"), "secondary"),
-    "refused": (Bilingual("有误", "Error"), "danger"),
-    "title": (Bilingual("标题", "Title"), "secondary"),
-    "header": (Bilingual("表头", "Header"), "secondary"),
-}
-_ASKED = (Bilingual("待回答", "Awaiting an answer"), "warning")
 Options = list[tuple[str, str]]
 
 
@@ -90,116 +74,89 @@ class CellView(NamedTuple):
 class RowView(NamedTuple):
     row: SheetRow
     cells: list[CellView]
-    badge: tuple[Bilingual, str]
+    is_asked: bool
+    """True if it only awaits an answer. Unless it is open, it shows no reason and no input."""
     is_open: bool
-    is_waiting: bool
-    """True for a closed row that only awaits an answer, and so shows no reason and no input."""
-    edit_query: str
-    actions: Options
 
 
-class Select(NamedTuple):
-    name: str
-    label: str
-    options: Options
-    value: str
-    others: Sequence[tuple[str, str]] = ()
-    """Less likely options, listed apart."""
-
-
-class ColumnView(NamedTuple):
-    column: SheetColumn
-    meaning: str
-    selects: list[Select]
-
-
-class QuestionGroup(NamedTuple):
-    label: str
-    size: int
-    members: list[tuple[int, OpenQuestion]]
-
-
-@dataclass
 class ReviewView:
-    position: Position
-    table: SheetTable
-    problem: str
-    tabs: list[tuple[str, str, bool, int]]
-    columns: list[ColumnView]
-    captions: list[tuple[Caption, Select]]
-    head: list[RowView]
-    rows: list[RowView]
-    pages: int
-    questions: list[tuple[int, OpenQuestion]]
-    proposals: list[tuple[int, OpenQuestion]]
-    groups: list[QuestionGroup]
-    question_count: int
-    further_questions: int
-    constants: list[tuple[Column, str]]
-    choices: list[ListedChoice]
-    choice_count: int
+    """One page of a review. Questions are listed by their index, which names their form field."""
 
-    def query(self, page: int = 1, only_problems: bool | None = None) -> str:
-        only = self.position.only_problems if only_problems is None else only_problems
-        return Position(self.position.table, page, only).query
+    def __init__(self, review: Review, position: Position) -> None:
+        self.position, self.overview = position, review.require_overview()
+        self.table = self.overview["tables"][position.table]
+        self.pages = count_pages(self.table, position.only_problems)
+        self.fields = {column.name: column for column in review.importer.columns}
+        self.used = {column["field"] for column in self.table["columns"]}
+        self._rows = review.rows(position.table, position.page, position.only_problems)
+        self.rows = [*map(self._row_view, (*self.table["head"], *self._rows))]
+        self.questions, self.groups = review.questions, group_questions(review.questions)
+        self.proposals = [at for at, item in enumerate(self.questions) if item.get("is_proposal")]
+        others = {*range(len(self.questions))}.difference(self.proposals, *self.groups.values())
+        self.single = sorted(others)
+        self.question_count = len(self.proposals) + len(self.groups) + len(self.single)
 
+    def query(self, **changes: Any) -> str:
+        return self.position._replace(**{"edit": 0, **changes}).query
 
-def build_view(review: Review, position: Position) -> ReviewView:
-    overview, columns = review.require_overview(), review.importer.columns
-    table, questions = overview["tables"][position.table], review.questions
-    groups = group_questions(questions)
-    grouped = {index for members in groups.values() for index in members}
-    proposals = {index: item for index, item in enumerate(questions) if item.get("is_proposal")}
-    grouped.update(proposals)
-    single = [(index, item) for index, item in enumerate(questions) if index not in grouped]
-    fields = {column["field"] for column in table["columns"]}
-    rows = review.rows(position.table, position.page, position.only_problems)
-    problem = overview["problem"]
-    return ReviewView(
-        position=position,
-        table=table,
-        problem=t(problem["zh"], problem["en"]) if problem and not questions else "",
-        tabs=[
-            (f"?table={index}#sheet", _tab_label(item), item is table, item["refused"])
-            for index, item in enumerate(overview["tables"])
-        ],
-        columns=[_column_view(column, table, columns, rows) for column in table["columns"]],
-        captions=[
-            (caption, _caption_select(index, caption, columns))
-            for index, caption in enumerate(() if table["is_mapped"] else table["captions"])
-        ],
-        head=[_row_view(table, row, position) for row in table["head"]],
-        rows=[_row_view(table, row, position) for row in rows],
-        pages=count_pages(table, position.only_problems),
-        questions=single[:_MAX_QUESTIONS],
-        proposals=list(proposals.items()),
-        groups=[
-            QuestionGroup(
-                t(*label), len(members), [(i, questions[i]) for i in members[:_MAX_GROUP_MEMBERS]]
+    def tabs(self) -> Iterator[tuple[str, str, bool, int]]:
+        for index, table in enumerate(self.overview["tables"]):
+            label = table["title"] + (
+                t("（不导入）", " (not imported)") if table["problem"] else ""
             )
-            for label, members in groups.items()
-        ],
-        question_count=len(proposals) + len(groups) + len(single),
-        further_questions=len(single[_MAX_QUESTIONS:]),
-        constants=[
-            (column, overview["constants"].get(column.name, ""))
-            for column in columns
-            if column.same_for_all and column.name not in fields
-        ],
-        choices=overview["choices"][:_MAX_CHOICES],
-        choice_count=len(overview["choices"]),
-    )
+            yield f"?table={index}#sheet", label, table is self.table, table["refused"]
+
+    def caption_menu(self, caption: Caption) -> tuple[str, Options]:
+        """Return a caption's label, and the fields that it can state."""
+        columns, own = self.fields.values(), caption["fields"]
+        statable = (c for c in columns if c.name in own or not (c.unit or c.secret or c.repeats))
+        return t(*CAPTIONS[caption["name"]]), _meanings(statable)
+
+    def column_menu(self, column: SheetColumn) -> tuple[str, Options, Options]:
+        """Return a column's label, its likely meanings and the others.
+
+        The present meaning is likeliest. The rest rank by options, likeness of headings, and need.
+        """
+        at, columns = self.table["columns"].index(column), self.fields.values()
+        pairs = {*map("".join, pairwise(column["name"][:20].lower()))}
+        texts = {row["cells"][at] for row in self._rows}
+
+        def score(item: Column) -> float:
+            words = (word.casefold() for word in (item.zh, item.en, *item.also))
+            likeness = max(sum(pair in word for pair in pairs) / len(word) for word in words)
+            has_option = any(map(texts.intersection, item.choices.values()))
+            is_missing = item.required and self.used.isdisjoint((item.name, *item.unless))
+            return 3 * (item.name == column["field"]) + has_option + likeness + is_missing / 2
+
+        best = nlargest(_MAX_LIKELY, columns, score)
+        likely = _meanings(item for item in best if score(item) > _MIN_SCORE)
+        others = [meaning for meaning in _meanings(columns) if meaning not in likely]
+        return f"{column['letter']} {mask_ids(column['name'])}: ", likely, others
+
+    def units(self, column: SheetColumn) -> Options:
+        """List the units. The one in effect keeps the file's spelling as its value."""
+        native, current = self.fields[column["field"]].unit, column["unit"]
+        size, units = size_of(current or native, native), unit_options(native)
+        options = [(current if size_of(zh, native) == size else zh, t(zh, en)) for zh, en in units]
+        return options if current in dict(options) else [(current, current or native), *options]
+
+    def _row_view(self, row: SheetRow) -> RowView:
+        is_asked = {problem["has_question"] for problem in row.get("problems", ())} == {True}
+        is_open = row["number"] == self.position.edit
+        cells = list_cells(self.table, row, marks_wrong=is_open or not is_asked)
+        return RowView(row, cells, is_asked, is_open)
+
+
+def _meanings(columns: Iterable[Column]) -> Options:
+    return [("", t("不使用", "Not used")), *((c.name, t(c.zh, c.en)) for c in columns)]
 
 
 def group_questions(questions: Sequence[OpenQuestion]) -> dict[tuple[str, str], list[int]]:
     """Return the indexes of the questions in each group of two or more."""
     groups: dict[tuple[str, str], list[int]] = {}
     for index, question in enumerate(questions):
-        if (
-            (label := question.get("group"))
-            and question["options"]
-            and not question.get("is_proposal")
-        ):
+        label = question.get("group")
+        if label and question["options"] and not question.get("is_proposal"):
             groups.setdefault((label[0], label[1]), []).append(index)
     return {label: members for label, members in groups.items() if len(members) > 1}
 
@@ -228,10 +185,8 @@ def list_cells(table: SheetTable, row: SheetRow, *, marks_wrong: bool = True) ->
                 origin, value = source["row"] if text else 0, text
                 note = t("与第 %d 行合并", "merged with row %d") % source["row"]
         is_edited = position in row.get("edited", ())
-        styles = {"wrong-cell": position in wrong, "inherited": source, "edited": is_edited}
-        classes = [
-            name for name, is_on in (styles | {"unused": not column["field"]}).items() if is_on
-        ]
+        styles = {"inherited": source, "edited": is_edited, "unused": not column["field"]}
+        classes = ["wrong-cell"] * (position in wrong) + [name for name in styles if styles[name]]
         cells.append(
             CellView(
                 name=f"cell_{number}_{position}",
@@ -245,107 +200,3 @@ def list_cells(table: SheetTable, row: SheetRow, *, marks_wrong: bool = True) ->
             )
         )
     return cells
-
-
-def _tab_label(table: SheetTable) -> str:
-    return table["title"] + (t("（不导入）", " (not imported)") if table["problem"] else "")
-
-
-def _row_view(table: SheetTable, row: SheetRow, position: Position) -> RowView:
-    is_asked = {problem["has_question"] for problem in row.get("problems", ())} == {True}
-    is_open = row["number"] == position.edit
-    actions = [
-        ("", t("自动判断", "Automatic")),
-        (SKIP, t("跳过此行", "Skip this row")),
-        (KEEP, t("导入此行", "Keep this row")),
-        (SECTION, t("作为小标题", "Section title")),
-        (HEADER, t("作为表头", "Header row")),
-    ]
-    if row["result"] in ("title", "header"):
-        actions = [action for action in actions if action[0] in ("", HEADER, row.get("choice"))]
-    is_waiting = is_asked and not is_open
-    return RowView(
-        row,
-        list_cells(table, row, marks_wrong=not is_waiting),
-        _ASKED if is_asked else _RESULTS[row["result"]],
-        is_open,
-        is_waiting,
-        position._replace(edit=row["number"]).query,
-        actions if is_open else [],
-    )
-
-
-def _meanings(columns: Sequence[Column]) -> Options:
-    return [("", t("不使用", "Not used")), *((c.name, t(c.zh, c.en)) for c in columns)]
-
-
-def _caption_select(index: int, caption: Caption, columns: Sequence[Column]) -> Select:
-    statable = [c for c in columns if not (c.unit or c.secret or c.repeats)]
-    value = next(iter(caption["fields"]), "")
-    statable += [c for c in columns if c.name == value and c not in statable]
-    return Select(f"caption_{index}", t(*CAPTIONS[caption["name"]]), _meanings(statable), value)
-
-
-def _find_likely(
-    column: SheetColumn, table: SheetTable, columns: Sequence[Column], rows: Sequence[SheetRow]
-) -> list[Column]:
-    """Rank the meanings: the present one, then by options, likeness of headings, and need."""
-    at, pairs = (
-        table["columns"].index(column),
-        {*map("".join, pairwise(column["name"][:20].lower()))},
-    )
-    texts, used = {row["cells"][at] for row in rows}, {item["field"] for item in table["columns"]}
-
-    def score(item: Column) -> float:
-        words = (word.casefold() for word in (item.zh, item.en, *item.also))
-        likeness = max(sum(pair in word for pair in pairs) / len(word) for word in words)
-        has_option = any(map(texts.intersection, item.choices.values()))
-        is_missing = item.required and used.isdisjoint((item.name, *item.unless))
-        return 3 * (item.name == column["field"]) + has_option + likeness + is_missing / 2
-
-    return [item for item in nlargest(_MAX_LIKELY, columns, score) if score(item) > _MIN_SCORE]
-
-
-def _column_view(
-    column: SheetColumn, table: SheetTable, columns: Sequence[Column], rows: Sequence[SheetRow]
-) -> ColumnView:
-    index, subject = column["index"], f"{column['letter']} {mask_ids(column['name'])}"
-    target = next((item for item in columns if item.name == column["field"]), None)
-    selects: list[Select] = []
-
-    def add(name: str, label: str, options: Options, value: str) -> None:
-        selects.append(Select(f"{name}_{index}", f"{subject}: {label}", options, value))
-
-    if column["name"] and not table["is_mapped"]:
-        likely = _meanings(_find_likely(column, table, columns, rows))
-        add("column", t("含义", "meaning"), likely, column["field"])
-        selects[0] = selects[0]._replace(others=[m for m in _meanings(columns) if m not in likely])
-    if target and target.unit:
-        add("unit", t("单位", "unit"), _unit_options(target.unit, column["unit"]), column["unit"])
-    if column["merged"]:
-        once, each = t("合并：计一次", "Merged: once"), t("合并：每行都计", "Merged: each row")
-        add(
-            "merged",
-            t("合并单元格", "merged cells"),
-            [(ONCE, once), (EACH, each)],
-            column["merged"],
-        )
-    if target and (column["blanks"] or column["has_blanks"]):
-        options = [
-            (ABOVE, t("空白即同上", "Blank: as above")),
-            (EMPTY, t("空白即未填", "Blank: empty")),
-        ]
-        unset = [("", t("空白：自动", "Blank: auto"))] * (not column["blanks"])
-        add("blanks", t("空白单元格", "blank cells"), unset + options, column["blanks"])
-    meaning = dict(_meanings(columns))[column["field"]]
-    return ColumnView(column, "" if column["name"] and not table["is_mapped"] else meaning, selects)
-
-
-def _unit_options(native: str, current: str) -> Options:
-    """List the units. The one in effect has the value ``current``, however the file spells it."""
-    size = size_of(current or native, native)
-    options = [
-        (current if size_of(zh, native) == size else zh, zh if language() == "zh" else en)
-        for zh, en in unit_options(native)
-    ]
-    return options if current in dict(options) else [(current, current or native), *options]

@@ -6,7 +6,7 @@ from collections.abc import Sequence
 from pymongo.client_session import ClientSession
 
 from shared.imports.columns import Column, parse_code, parse_count
-from shared.imports.importer import Entry, ParsedRow
+from shared.imports.importer import Entry, Importer, ParsedRow
 from shared.refusal import Invalid
 from shared.storage.mongo import Db, Document
 
@@ -19,7 +19,7 @@ class WorkerKilled(BaseException):
     """Simulates kill -9: no handler catches it, and nothing is cleaned up."""
 
 
-class FruitImporter:
+class FruitImporter(Importer):
     """Imports fruit codes. With ``dies`` set, the worker is killed while writing."""
 
     name = "fruit"
@@ -28,15 +28,10 @@ class FruitImporter:
         Column("count", "数量", "Count", "", "", parse=parse_count),
         Column("basket", "篮子", "Basket", "", ""),
     )
-    group_by: str | None = None
-    confidential = False
 
     def __init__(self, database: Db) -> None:
         self.rows = database["fruit"]
         self.dies = False
-
-    def look_up(self, rows: Sequence[ParsedRow]) -> None:
-        pass
 
     def entry(self, rows: Sequence[ParsedRow], job: Document) -> Entry:
         if any(row.values["count"] == 13 for row in rows):

@@ -31,13 +31,13 @@ from services.activities.programme.store.search import title_search_keys
 from services.activities.publishing.operations.drafts import as_point
 from shared.contracts.activity_fields import with_defaults
 from shared.ids import id_from, new_id
+from shared.imports.base import run_pending
 from shared.imports.columns import OWN_SOURCE
-from shared.imports.importer import Entry, ParsedRow
+from shared.imports.importer import Entry, Importer, ParsedRow
 from shared.imports.layout import Layout
 from shared.imports.organisations import OrganisationNames
-from shared.imports.processing import run_next
 from shared.imports.questions import Question, answer
-from shared.imports.years import Yearless, add_year, forget_unneeded_years, get_year
+from shared.imports.years import forget_unneeded_years, get_year, read_with_year
 from shared.parsing.coordinates import to_wgs84
 from shared.refusal import Invalid
 from shared.storage.mongo import Document
@@ -57,10 +57,7 @@ _ASK_ABOUT_PAST = Question(
 
 def import_activities(*, context: Context) -> None:
     """Run all pending activity import jobs."""
-    while True:
-        importer = ImportActivities(context)
-        if not run_next(importer, database=context.store.database, clock=context.clock):
-            return
+    run_pending([ImportActivities], context, context.store.database, context.clock)
 
 
 class _Scope:
@@ -74,12 +71,11 @@ class _Scope:
         self.repeated_ids: set[str] = set()
 
 
-class ImportActivities:
-    """The shared.imports.importer.Importer for one job. Activity lists need no encryption."""
+class ImportActivities(Importer):
+    """The importer for one job. Activity lists need no encryption."""
 
     name = "activities"
     columns = COLUMNS
-    group_by = "external_id"
 
     def __init__(self, context: Context) -> None:
         self._context = context
@@ -101,9 +97,6 @@ class ImportActivities:
         if (row.values["past"] or row.answers.get(_PAST)) == ARCHIVE:
             return place, get_year(row), number
         return self._first_lists.setdefault((number, row.values["title"]), place), None, number
-
-    def look_up(self, rows: Sequence[ParsedRow]) -> None:
-        """Prefetch nothing: organisations are few and are cached on first use."""
 
     def entry(self, rows: Sequence[ParsedRow], job: Document) -> Entry | None:
         """Build one activity from its rows. Raises parsing and validation errors."""
@@ -169,23 +162,11 @@ class ImportActivities:
         activities = cast(Sequence[Activity], records)
         self._store.activities.insert_imported(activities, self._clock(), session)
 
-    def seal(self, data: bytes, job_id: str) -> bytes:
-        return data
-
-    def unseal(self, data: bytes, job_id: str) -> bytes:
-        return data
-
     def _complete(self, row: ParsedRow) -> Values:
         """Return a row's values with the year of its dates and the answer about past activities."""
         values = {**row.values, "past": row.values["past"] or row.answers.get(_PAST)}
         for name in MOMENT_COLUMNS:
-            if isinstance(values[name], Yearless):
-                try:
-                    text = add_year(values[name], row, name, self._context.today.year)
-                    values[name] = parse_date_cell(text)
-                except Invalid as error:
-                    error.field = name
-                    raise
+            values[name] = read_with_year(row, name, parse_date_cell, self._context.today.year)
         if not any(values[name] for name in MOMENT_COLUMNS) and "year" not in row.captioned:
             values["date"] = Moment(get_year(row) or "")
         return values

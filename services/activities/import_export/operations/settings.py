@@ -22,7 +22,7 @@ from shared.imports.columns import (
     CellUnreadable,
     Column,
     Parse,
-    parse_count,
+    count_between,
     parse_list,
     parse_yes_no,
     text_up_to,
@@ -48,15 +48,6 @@ class NotMovedIn(Invalid):
         "The selected organisation has no “{name}”. Import the teams and venues first, or clear "
         "this cell."
     )
-
-
-def _whole_number(low: int, high: int) -> Parse:
-    def parse(text: str, _formats: Sequence[str]) -> int:
-        if not low <= (number := parse_count(text)) <= high:
-            raise CellUnreadable(zh=f"{low}至{high}", en=f"{low} to {high}")
-        return number
-
-    return parse
 
 
 def _texts(most: int, longest: int) -> Parse:
@@ -119,18 +110,18 @@ SETTING_COLUMNS = (
     *(_column(name, _parse_moment) for name in _MOMENTS),
     _column(
         "withdrawal_minutes",
-        _whole_number(0, FIELDS_BY_NAME["withdrawal_minutes"].maximum),
+        count_between(0, FIELDS_BY_NAME["withdrawal_minutes"].maximum),
         *("提前多少分钟停止取消报名", "minutes of notice to cancel"),
     ),
-    *(_column(name, _whole_number(0, 120)) for name in ("minimum_age", "maximum_age")),
+    *(_column(name, count_between(0, 120)) for name in ("minimum_age", "maximum_age")),
     _column("qualifications", _texts(FIELDS_BY_NAME["qualifications"].maximum, 50)),
     _column("team_ids", _texts(FIELDS_BY_NAME["team_ids"].maximum, 1000)),
     _column("place_id", text_up_to(1000)),
     _column("location", parse_yes_no, "允许定位签到", "check-in by location"),
-    _column("radius", _whole_number(20, 5000), "签到半径米数", "check-in radius in metres"),
+    _column("radius", count_between(20, 5000), "签到半径米数", "check-in radius in metres"),
     _column("qualification", text_up_to(50), "课程授予的资格", "qualification awarded"),
-    _column("share", _whole_number(1, 100), "结业所需到课百分比", "percentage needed to pass"),
-    _column("months", _whole_number(1, 600), "资格有效月数", "months of validity"),
+    _column("share", count_between(1, 100), "结业所需到课百分比", "percentage needed to pass"),
+    _column("months", count_between(1, 600), "资格有效月数", "months of validity"),
     _column("questions", _parse_questions, "报名问题", "sign-up questions"),
     _column("agreement", text_up_to(agreements.MAX_LENGTH), "服务协议", "service agreement"),
     _column(

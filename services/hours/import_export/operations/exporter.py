@@ -21,19 +21,16 @@ from shared.imports.columns import OWN_SOURCE, Column
 _PEOPLE_PER_QUERY = 200
 _HOURS_PER_FILE = 50_000
 _MINUTES_PER_DAY = 24 * 60
-_HOURS_COLUMNS = [
-    Column(*names, "", "")
-    for names in (
-        ("number", "志愿者编号", "Volunteer number"),
-        ("name", "姓名", "Name"),
-        ("date", "服务日期", "Date"),
-        ("title", "活动名称", "Activity"),
-        ("service", "服务时长", "Hours"),
-        ("honorary", "荣誉时数", "Honorary hours"),
-        ("source", "来源", "Source"),
-        ("record", "记录编号", "Record ID"),
-    )
-]
+_HOURS_COLUMNS = (
+    Column("number", "志愿者编号", "Volunteer number"),
+    Column("name", "姓名", "Name"),
+    Column("date", "服务日期", "Date"),
+    Column("title", "活动名称", "Activity"),
+    Column("service", "服务时长", "Hours"),
+    Column("honorary", "荣誉时数", "Honorary hours"),
+    Column("source", "来源", "Source"),
+    Column("record", "记录编号", "Record ID"),
+)
 
 
 def build_exporter(context: Context) -> Exporter:

@@ -6,6 +6,7 @@ A woman who is in both lists, in one file or two, gets one record with both seat
 import re
 from collections.abc import Iterator, Sequence
 from dataclasses import replace
+from functools import partial
 from typing import Any
 
 from pymongo.client_session import ClientSession
@@ -39,9 +40,8 @@ from shared.imports.layout import Heading, Layout
 from shared.imports.organisations import ORGANISATION, VILLAGE_HEADINGS
 from shared.imports.periods import parse_last_period
 from shared.imports.place_names import level_of, name_key, place_of
-from shared.imports.questions import Option, Question, answer, unknown_value
+from shared.imports.questions import Option, Question, unknown_value
 from shared.imports.reading.other_people import quote_column
-from shared.imports.rows import Place
 from shared.parsing.cells import split_list
 from shared.parsing.phones import parse_phone
 from shared.people.details import HAN
@@ -51,7 +51,7 @@ from shared.time.periods import is_day
 
 _FIELDS = {field.name: field for field in MEMBERS.fields}
 _NUMERAL = r"(\d{1,2}|[一二三四五六七八九十]{1,3})"
-_SEATS = [(zh, zh, en) for zh, en in (*domain.POSTS.values(), domain.DELEGATE)]
+_SEATS = {zh: (zh, en) for zh, en in (*domain.POSTS.values(), domain.DELEGATE)}
 _POST_HEADINGS = ("妇联职务", "执委会职务", "妇联任职", "担任职务", "当选职务", "妇联内职务")
 _HEAD_COUNT = re.compile(r"^妇联|(?:名单)?:?\(?(?:共?[\d一二两三四五六七八九十]+[人名])?\)?:?$")
 _OTHER_SEATS = "主席|常委|列席|候[选补]|特邀|顾问|[离卸]任"
@@ -140,7 +140,7 @@ COLUMNS = (
     ),
     _column("is_delegate", "是否代表", "是否妇女代表", "是否为代表", parse=parse_yes_no),
     _column("workplace", "工作单位", "单位", "单位及职务", "工作单位和职务", "现工作单位及职务"),
-    Column("job", "单位职务", "Job", "", "", listed=False, also=("现任职务", "社会职务", "职业")),
+    Column("job", "单位职务", "Job", listed=False, also=("现任职务", "社会职务", "职业")),
     _column("birth_date", "出生日期", parse=_parse_birth),
     _column("ethnicity"),
     _column("politics", "党派"),
@@ -269,28 +269,28 @@ class CommitteeImporter(RegisterImporter):
                 key = id_from(job["_id"], member["import_key"])
                 members.create(member, by=by, case_id=key, check_people=False)
 
+    def _find_office(self, row: ParsedRow, job: Document) -> Document:
+        """Return the row's organisation. Ask if the title names another than the selected one."""
+        office = self._find_organisation(row, job)
+        if row.values["organisation"] or not (title := _PLACE.search(str(row.findings))):
+            return office
+        place = re.sub(r"^\d+年度?", "", title[0])
+        named = self._names_within(office["_id"]).matches(place)
+        is_unknown = level_of(place) and not place_of(place).endswith(place_of(office["name"]))
+        if bare := _BARE_LEVEL.fullmatch(place_of(place)):
+            named, is_unknown = [], level_of(f"本{bare[1]}") != office["level"]
+        if office in named or not (named or is_unknown):
+            return office
+        zh, en = f"标题写的是“{place}”。导入哪个妇联？", f"The title says “{place}”. Import where?"
+        if not named:
+            zh += "如属于别的妇联，请选择该组织后重新上传；还没有的，请先新增组织和届次。"
+            en += " For another organisation, add it and its term if needed, and upload to it."
+        labels = {node["_id"]: node["name"] for node in (*named, office)}
+        error, key = RowAgainstTitle(field="organisation"), f"organisation of {place}"
+        return self._copies.known_organisation(row.choose(error, key, (zh, en), labels))
+
     def _find_term(self, row: ParsedRow, job: Document) -> CaseView:
-        office, ordinal = self._find_organisation(row, job), row.values["ordinal"]
-        if not row.values["organisation"] and (title := _PLACE.search(str(row.findings))):
-            place = re.sub(r"^\d+年度?", "", title[0])
-            named = self._names_within(office["_id"]).matches(place)
-            is_unknown = level_of(place) and not place_of(place).endswith(place_of(office["name"]))
-            if bare := _BARE_LEVEL.fullmatch(place_of(place)):
-                named, is_unknown = [], level_of(f"本{bare[1]}") != office["level"]
-            if (named or is_unknown) and office not in named:
-                options = [(node["_id"], node["name"], node["name"]) for node in (*named, office)]
-                zh, en = (
-                    f"标题写的是“{place}”。导入哪个妇联？",
-                    f"The title says “{place}”. Import where?",
-                )
-                if bare:
-                    zh += "它与所选组织不是同一级；如属于别的妇联，请选择该组织后重新上传。"
-                    en += " That is another level: select its organisation and upload again."
-                elif not named:
-                    zh += "所选组织下没有它；如要导入该妇联，请先新增组织和届次。"
-                    en += " It is not within the selected organisation: add it and its term first."
-                chosen = _choose(row, "organisation", place, (zh, en), options)
-                office = self._copies.known_organisation(chosen)
+        office, ordinal = self._find_office(row, job), row.values["ordinal"]
         if (key := (office["_id"], ordinal)) not in self._terms:
             where: Document = {"ordinal": ordinal, **NOT_VOID} if ordinal else {"status": "open"}
             where["organisation_id"] = office["_id"]
@@ -306,22 +306,20 @@ class CommitteeImporter(RegisterImporter):
         job = _POST_IN_JOB.search(f"{row.values['workplace'] or ''}{row.values['job'] or ''}")
         level = self._copies.known_organisation(term["organisation_id"])["level"]
         zh, en = f"{name}担任什么？", f"What is the post of {name}?"
-        if "post" in row.captioned and not _seat_in(without_numbering(section)):
-            if re.search(_OTHER_SEATS, section):
-                texts = f"“{section}”中的{zh}", f"{en} She is under “{section}”."
-                return _choose(row, "post", name, texts, _SEATS)
-            if job and post == "执委" and (not job[1] or level_of(f"本{job[1]}") == level):
-                options = [(text, text, text) for text in (job[2], "执委")]
-                texts = f"“{job[0]}”{zh}", f"{en} Her job is “{job[0]}”."
-                return _choose(row, "post", name, texts, options)
+        choose = partial(row.choose, RowAgainstTitle(field="post"))
         if re.search("候选|人选", str(row.findings)):
             texts = (
                 "这是候选人名单。请跳过未当选的人。",
-                "These are candidates. Skip those not elected.",
+                "Skip the candidates who were not elected.",
             )
-            _choose(
-                row, "name", "candidates", texts, [("yes", "其余都已当选", "The rest were elected")]
-            )
+            choose("candidates", texts, {"yes": ("其余都已当选", "The rest were elected")})
+        if "post" in row.captioned and not _seat_in(without_numbering(section)):
+            key = f"post of {name} in {row.reference}"
+            if re.search(_OTHER_SEATS, section):
+                return choose(key, (f"“{section}”中的{zh}", f"Under “{section}”: {en}"), _SEATS)
+            if job and post == "执委" and (not job[1] or level_of(f"本{job[1]}") == level):
+                texts = f"“{job[0]}”{zh}", f"{en} Her job is “{job[0]}”."
+                return choose(key, texts, {text: text for text in (job[2], "执委")})
         return post
 
     def _settle_chair(self, row: ParsedRow, term_id: str) -> Document:
@@ -333,7 +331,11 @@ class CommitteeImporter(RegisterImporter):
         zh = f"{chair}已是这一届的主席。{name}担任什么？如属于别的妇联，请指定“所属组织”列。"
         en = f"{chair} chairs this term. What is the post of {name}?"
         texts = zh, f"{en} Several committees need an Organisation column."
-        return _seat_of(row, _choose(row, "post", f"second chair {name}", texts, _SEATS))._asdict()
+        key, error = (
+            f"post of second chair {name} in {row.reference}",
+            RowAgainstTitle(field="post"),
+        )
+        return _seat_of(row, row.choose(error, key, texts, _SEATS))._asdict()
 
     def _find_villages(self, row: ParsedRow, term: Record) -> list[str]:
         names = self._names_within(term["organisation_id"])
@@ -355,34 +357,11 @@ class CommitteeImporter(RegisterImporter):
             return next(iter(same), None)
         key, name = f"member in {row.reference}", member["title"]
         key += f" ({row.share.position + 1})" * (row.share.people > 1)
-        choices = {other["_id"]: other for other in namesakes}
-        if row.answers.get(key) in (*choices, *(() if same else ("new",))):
-            return choices.get(row.answers[key])
-        options = [
-            answer(
-                key, other["_id"], f"{name} {other['workplace']}", f"{name} {other['workplace']}"
-            )
-            for other in namesakes
-        ]
-        options += [] if same else [answer(key, "new", "同名的另一人", "A namesake")]
-        place = Place.of(row.reference)
-        zh, en = f"{place:zh}的“{name}”是哪一位？", f"Who is “{name}” in row {place}?"
-        raise MemberMayExist(field="name").asking(Question(key, zh, en, options))
-
-
-def _choose(
-    row: ParsedRow,
-    field: str,
-    subject: str,
-    texts: tuple[str, str],
-    options: Sequence[tuple[str, str, str]],
-) -> str:
-    """Return the answer about a person's post or the title. Raises RowAgainstTitle to ask."""
-    key = f"{field} of {subject}" + f" in {row.reference}" * (field == "post")
-    if row.answers.get(key, "") in (value for value, _, _ in options):
-        return row.answers[key]
-    question = Question(key, *texts, [answer(key, *option) for option in options])
-    raise RowAgainstTitle(field=field).asking(question)
+        labels: dict[str, Sequence[str]] = {m["_id"]: f"{name} {m['workplace']}" for m in namesakes}
+        labels |= {} if same else {"new": ("同名的另一人", "A namesake")}
+        wording = f"{row.place:zh}的“{name}”是哪一位？", f"Who is “{name}” in row {row.place}?"
+        chosen = row.choose(MemberMayExist(field="name"), key, wording, labels)
+        return next((other for other in namesakes if other["_id"] == chosen), None)
 
 
 def _ask_about_unused(layout: Layout) -> None:
@@ -432,14 +411,13 @@ def _seat_of(row: ParsedRow, text: str | None) -> domain.Seat:
     is_delegate = bool(row.values["is_delegate"])
     if not (text or is_delegate):
         key = "members without post"
-        if (text := row.answers.get(key)) is None:
-            options = [answer(key, *seat) for seat in _SEATS]
-            zh, en = "没有写职务的人员担任什么？", "What is the post of those who have none?"
-            raise CellMissing(field="post").asking(Question(key, zh, en, options))
+        wording = "没有写职务的人员担任什么？", "What is the post of those who have none?"
+        text = row.answers.get(key) or row.choose(CellMissing(field="post"), key, wording, _SEATS)
     try:
         seat = domain.parse_seat(text) if text else domain.Seat(None, is_delegate)
     except domain.PostUnknown as error:
-        raise error.asking(unknown_value("post", text or "", _SEATS, typed=True)) from None
+        options = [(value, *label) for value, label in _SEATS.items()]
+        raise error.asking(unknown_value("post", text or "", options, typed=True)) from None
     return seat._replace(is_delegate=seat.is_delegate or is_delegate)
 
 

@@ -37,7 +37,7 @@ from services.registers.families.cases.filing import (
 from services.registers.families.cases.policy import is_local_coordinator
 from services.registers.families.cases.sheets import headings
 from services.registers.families.cases.sheets.columns import COLUMNS
-from services.registers.families.cases.sheets.households import Households, place_of_row
+from services.registers.families.cases.sheets.households import Households
 from services.registers.families.cases.sheets.people import build_family, relatives_in
 from services.registers.families.domain import (
     CHILD_TYPES,
@@ -58,13 +58,12 @@ from shared.imports.importer import Entry, ParsedRow, failures
 from shared.imports.jobs import is_from_page, record_outdated
 from shared.imports.layout import Layout
 from shared.imports.organisations import name_key
-from shared.imports.questions import Option, Question, answer
+from shared.imports.questions import Option, Question
 from shared.imports.rows import Place
 from shared.refusal import Conflict, Invalid, Refusal
 from shared.storage.mongo import Document
 
 _OLDEST_STUDENT = 25
-_SIZES = "household sizes"
 _EARLIER: Document = {FROM_EARLIER_RELEASE: True}
 
 
@@ -200,17 +199,15 @@ class FamilyImporter(RegisterImporter):
     def _check_size(self, rows: Sequence[ParsedRow], count: int) -> None:
         """Compare a stated size, unless the table does not set out to list whole households."""
         sizes = {row.values["size"] for row in rows} - {None, count}
-        if not sizes or rows[0].answers.get(_SIZES) == "listed":
+        if not sizes:
             return
         has_members = any(person.startswith("成员") for person in relatives_in(rows[0]))
         if has_members or self._households.lists_members(rows[0]) or min(sizes) < count:
-            question = Question(
-                _SIZES,
-                "有些户的家庭人口与列出的人数不一致。请先核对；表中是否本来就没有列出全部成员？",
-                "Some sizes differ from the people listed. Does the table list only some?",
-                [answer(_SIZES, "listed", "是，按列出的人导入", "Yes, import those listed")],
-            )
-            raise HouseholdSizeDiffers(field="size", count=count).asking(question)
+            zh = "有些户的家庭人口与列出的人数不一致。请先核对；表中是否本来就没有列出全部成员？"
+            en = "Some sizes differ from the people listed. Does the table list only some?"
+            labels = {"listed": ("是，按列出的人导入", "Yes, import those listed")}
+            error = HouseholdSizeDiffers(field="size", count=count)
+            rows[0].choose(error, "household sizes", (zh, en), labels)
 
     def _is_already_imported(self, family: Document, uploader_id: str, *, is_closed: bool) -> bool:
         """Recognise the uploader's earlier rows, even if the record was edited or closed since.
@@ -260,7 +257,7 @@ class FamilyImporter(RegisterImporter):
                     error = FamilyListedTwice(field="name", row=place)
                     raise error.asking(_ask_about_repeat(rows, place))
         for key in keys:
-            self._earlier_families.setdefault(key, []).append((place_of_row(rows[0]), family))
+            self._earlier_families.setdefault(key, []).append((rows[0].place, family))
 
 
 def _check_has_child(family: Document, row: ParsedRow, today: date) -> None:
@@ -268,13 +265,11 @@ def _check_has_child(family: Document, row: ParsedRow, today: date) -> None:
     key, born = "adults among children", family["birth_date"]
     is_adult = born and today.year - int(born[:4]) > _OLDEST_STUDENT and not family["members"]
     is_stated = "types" in row.captioned and CHILD_TYPES.issuperset(family["types"])
-    if is_adult and is_stated and "户主" not in str(row.findings) and key not in row.answers:
+    if is_adult and is_stated and "户主" not in str(row.findings):
         zh = "儿童名单中有成年人。如是帮扶人，请改选“姓名”列或跳过。是否照此导入？"
         en = "Import the adults in this list? For helpers, change the Name column or skip them."
-        option = answer(
-            key, "yes", "是儿童的家长，导入", "They are the children's carers: import them"
-        )
-        raise AdultAmongChildren(field="birth_date").asking(Question(key, zh, en, [option]))
+        labels = {"yes": ("是儿童的家长，导入", "They are the children's carers: import them")}
+        row.choose(AdultAmongChildren(field="birth_date"), key, (zh, en), labels)
 
 
 def _names_and_id_numbers(family: Mapping[str, Any]) -> Iterator[str]:
@@ -310,7 +305,7 @@ _CLOSED_FAMILIES = replace(FAMILIES, on_create=_create_closed)
 
 
 def _ask_about_repeat(rows: Sequence[ParsedRow], earlier: Place) -> Question:
-    place, skipped = place_of_row(rows[0]), {row.reference: SKIP for row in rows}
+    place, skipped = rows[0].place, {row.reference: SKIP for row in rows}
     return Question(
         f"repeat in {rows[0].reference}",
         f"{place:zh}与{earlier:zh}是同一户吗？如仅为同名，请在表中补填出生年份或注明区别。",

@@ -40,7 +40,6 @@ from shared.imports.organisations import (
 )
 from shared.imports.periods import parse_last_period
 from shared.imports.questions import Option, Question, answer, unknown_value
-from shared.imports.rows import Place
 from shared.parsing.coordinates import MapMissing
 from shared.people.matching import PersonNotFound
 from shared.refusal import Conflict, Refusal
@@ -273,10 +272,8 @@ class PlaceImporter(RegisterImporter):
                 ),
             ]
             title, known = venue["title"], similar[0]["address"]
-            zh = f"“{title}”已登记在“{known}”。{Place.of(row.reference):zh}是另一处吗？"
-            en = (
-                f"“{title}” is listed at “{known}”. Is row {Place.of(row.reference)} another venue?"
-            )
+            zh = f"“{title}”已登记在“{known}”。{row.place:zh}是另一处吗？"
+            en = f"“{title}” is listed at “{known}”. Is row {row.place} another venue?"
             raise VenueMayExist(field="address").asking(Question(key, zh, en, options))
         return False
 

@@ -30,7 +30,7 @@ from services.volunteers.earlier_hours.operations.reading.interpret import inter
 from services.volunteers.earlier_hours.operations.reading.plan import plan_of
 from services.volunteers.registration.operations.newcomers import add_newcomer
 from shared.conditions import lifetime_conditions, require
-from shared.imports.importer import Entry, ParsedRow, failures
+from shared.imports.importer import Entry, Importer, ParsedRow, failures
 from shared.imports.jobs import record_outdated, submitters
 from shared.imports.layout import Layout
 from shared.parsing.identity_numbers import redact
@@ -47,12 +47,11 @@ class TooManyRowsForVolunteer(Invalid):
     en = "A file can hold {limit:,} entries per volunteer. Split it by year."
 
 
-class HoursImporter:
+class HoursImporter(Importer):
     """The earlier-hours implementation of shared.imports.importer.Importer, created per job."""
 
     name = "hours"
     columns = COLUMNS
-    group_by = None
     people_from = ("volunteers", "hours")
     max_rows = 100_000
     write_order = "volunteer_id"  # one write per volunteer instead of one per row

@@ -81,22 +81,16 @@ class ListTeams:
 
     def _choose(self, teams: list[Team], home: Organisation, row: ParsedRow) -> Team:
         """Among teams of one name, take that of the member's own organisation, or ask."""
+        for team in teams:
+            if len(teams) == 1 or team["organisation_id"] == home["_id"]:
+                return team
         name, label = teams[0]["name"], self._places.names.label
-        key = f"team {name} for {label(home['path'])}" if len(teams) > 1 else ""
-        for team in teams:
-            if not key or team["organisation_id"] == home["_id"]:
-                return team
-        for team in teams:
-            if row.answers.get(key) == team["_id"]:
-                return team
+        key = f"team {name} for {label(home['path'])}"
+        zh = f"{home['name']}的人参加的是哪一支“{name}”？"
+        en = f"Which “{name}” do the people of {home['name']} belong to?"
         places = {team["_id"]: label(team["organisation_path"]) for team in teams}
-        question = Question(
-            key,
-            f"{home['name']}的人参加的是哪一支“{name}”？",
-            f"Which “{name}” do the people of {home['name']} belong to?",
-            [answer(key, team_id, place, place) for team_id, place in places.items()],
-        )
-        raise NoSuchTeam(field="team").asking(question)
+        chosen = row.choose(NoSuchTeam(field="team"), key, (zh, en), places)
+        return next(team for team in teams if team["_id"] == chosen)
 
     def _ask_to_create(self) -> Question:
         count = len(self._member_paths)

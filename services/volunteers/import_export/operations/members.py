@@ -1,11 +1,12 @@
 """Find the people whom a list of teams names, and plan incomplete profiles for the unknown."""
 
-from collections.abc import Iterable, Iterator, Mapping
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 from contextlib import suppress
 from itertools import islice
 from typing import NamedTuple, cast
 
 from services.volunteers.context import Context
+from services.volunteers.import_export.operations.namesakes import label_person
 from services.volunteers.people.operations import get_holder
 from services.volunteers.records.domain.types import Organisation, Volunteer
 from services.volunteers.registration.operations.listed import NEW, ListedPerson, import_key
@@ -15,15 +16,15 @@ from services.volunteers.registration.operations.newcomers import (
     UNKNOWN_PEOPLE,
     Newcomers,
 )
+from shared.imports.columns import blaming
 from shared.imports.importer import ParsedRow
 from shared.imports.questions import Question, answer
 from shared.imports.reading.name_lists import NotAName, names_nobody
 from shared.parsing.identity_numbers import redact
-from shared.parsing.phones import mask_phone
 from shared.people.details import PersonDetails, parse_person
 from shared.people.directory import Directory
 from shared.people.matching import PersonNotFound, PersonUnclear
-from shared.refusal import Invalid, Refusal
+from shared.refusal import Invalid
 from shared.storage.mongo import Document
 from shared.storage.names import normalise_name
 
@@ -79,11 +80,8 @@ class Members:
             return None
         if row.answers.get(UNKNOWN_PEOPLE) != ADD:
             raise PersonNotFound(field=field, text=redact(text)).asking(self._ask(directory))
-        try:
+        with blaming(field):
             person = self._newcomers.plan(listed, row, job, details.age)
-        except Refusal as error:
-            error.field = field
-            raise
         return Member(person["_id"], person)
 
     def new(self, holders: Mapping[str, Volunteer]) -> list[Volunteer]:
@@ -123,15 +121,11 @@ def _choose(
     """Return the number of the chosen namesake, NEW or _SKIP. Raises PersonUnclear."""
     team = row.values["name"]
     key = f"member of {team}: {import_key(listed.key())}"
-    if (choice := row.answers.get(key, "")) in (*namesakes, NEW, _SKIP):
-        return choice
-    options = []
-    for number, person in namesakes.items():
-        details = (person["name"], number, person["birth_date"][:4], mask_phone(person["phone"]))
-        label = " · ".join(filter(None, details))
-        options.append(answer(key, number, label, label))
-    options.append(answer(key, NEW, "是另一个人", "Someone else"))
-    options.append(answer(key, _SKIP, "不加入服务队", "Leave out of the team"))
+    labels: dict[str, Sequence[str]] = {n: label_person(person) for n, person in namesakes.items()}
+    labels |= {
+        NEW: ("是另一个人", "Someone else"),
+        _SKIP: ("不加入服务队", "Leave out of the team"),
+    }
     zh, en = f"{team}的{listed.name}是哪一位？", f"Which {listed.name} is in {team}?"
     error = PersonUnclear(field=field, text=redact(text), candidates=", ".join(namesakes))
-    raise error.asking(Question(key, zh, en, options))
+    return row.choose(error, key, (zh, en), labels)

@@ -1,15 +1,14 @@
 """Decide whether a row is about a known person of the same name, or ask."""
 
 from collections import Counter, defaultdict
-from collections.abc import Iterable, Sequence
-from typing import Literal, cast
+from collections.abc import Iterable, Mapping
+from typing import Any, Literal, cast
 
 from services.volunteers.people.domain.volunteers import SEXES
 from services.volunteers.records.domain.types import Organisation, Volunteer, VolunteerChanges
 from services.volunteers.registration.operations.listed import NEW, ListedPerson, import_key
 from shared.imports.importer import ParsedRow
 from shared.imports.organisations import SELECTED, OrganisationNames
-from shared.imports.questions import Question, answer
 from shared.imports.rows import Place
 from shared.parsing.phones import mask_phone
 from shared.people.matching import MAX_CANDIDATES, is_estimated_birth
@@ -75,7 +74,7 @@ class KnownPeople:
             for person in self._by_id.values()
             if "imported" in person
         }
-        self._rows: dict[str, str] = {}  # the row of each person who is not stored yet
+        self._rows: dict[str, Place] = {}  # the row of each person who is not stored yet
         self._by_detail: dict[tuple[str, str | None], dict[str, Volunteer]] = defaultdict(dict)
         for person in self._by_id.values():
             self._index(person)
@@ -87,7 +86,7 @@ class KnownPeople:
         return self._by_key.get(key)
 
     def add(self, person: Volunteer, row: ParsedRow) -> None:
-        self._rows[person["_id"]] = row.reference
+        self._rows[person["_id"]] = row.place
         self._index(person)
 
     def update(self, person: Volunteer, additions: VolunteerChanges) -> None:
@@ -111,10 +110,12 @@ class KnownPeople:
                 verdicts[compare(listed, person)].setdefault(holder_id, person)
         if len(verdicts["same"]) == 1:
             return next(iter(verdicts["same"].values()))
-        if candidates := [*(verdicts["same"] or verdicts["unclear"]).values()]:
-            key = f"namesake {import_key(listed.key(occurrence))}"
-            return self._choose(key, listed, candidates, row, is_only_row)
-        return None
+        candidates = (verdicts["same"] or verdicts["unclear"]).values()
+        choices = {self._reference(person): person for person in candidates}
+        key = f"namesake {import_key(listed.key(occurrence))}"
+        if choices and row.answers.get(key) not in choices:
+            self._confirm_new(key, choices, row, is_only_row)
+        return choices.get(row.answers.get(key, ""))
 
     def _index(self, person: Volunteer) -> None:
         """Index by details too, so that many rows of a common name are not compared in pairs."""
@@ -135,48 +136,30 @@ class KnownPeople:
             or person["phone"] in (None, *listed.phones)
         ]
 
-    def _choose(
-        self,
-        key: str,
-        listed: ListedPerson,
-        candidates: Sequence[Volunteer],
-        row: ParsedRow,
-        is_only_row: bool,
-    ) -> Volunteer | None:
-        choices = {self._reference(person): person for person in candidates}
-        chosen = row.answers.get(key, "")
-        if chosen == NEW or chosen in choices:
-            return choices.get(chosen)
-        labels = {value: self._label(choices[value]) for value in [*choices][:MAX_CANDIDATES]}
-        options = [
-            answer(key, value, f"就是{zh}", f"The same as {en}")
-            for value, (zh, en) in labels.items()
-        ]
-        options.append(answer(key, NEW, "是另一个人", "Someone else"))
-        is_simple = is_only_row and len(candidates) == 1
-        question = Question(
-            key,
-            f"{Place.of(row.reference):zh}的{listed.name}是谁？",
-            f"Who is {listed.name} in row {Place.of(row.reference)}?",
-            options,
-            group=("同名的都是同一人", "All are the same as their namesakes")
-            if is_simple
-            else None,
-        )
-        zh, en = ("; ".join(label[index] for label in labels.values()) for index in (0, 1))
-        raise NamesakeUnclear(field="name", zh=zh, en=en).asking(question)
+    def _confirm_new(
+        self, key: str, choices: Mapping[str, Volunteer], row: ParsedRow, is_only_row: bool
+    ) -> None:
+        """Raise NamesakeUnclear, unless the user has answered that she is none of the choices."""
+        names = {value: self._label(choices[value]) for value in [*choices][:MAX_CANDIDATES]}
+        labels = {value: (f"就是{zh}", f"The same as {en}") for value, (zh, en) in names.items()}
+        labels[NEW] = "是另一个人", "Someone else"
+        zh, en = map("; ".join, zip(*names.values(), strict=True))
+        error, name = NamesakeUnclear(field="name", zh=zh, en=en), row.values["name"]
+        wording = f"{row.place:zh}的{name}是谁？", f"Who is {name} in row {row.place}?"
+        group = "同名的都是同一人", "All are the same as their namesakes"
+        row.choose(error, key, wording, labels, group if is_only_row and len(names) == 1 else None)
 
     def _reference(self, person: Volunteer) -> str:
         row = self._rows.get(person["_id"])
-        return f"row {row}" if row else person["number"]
+        return f"row {row.reference}" if row else person["number"]
 
     def _label(self, person: Volunteer) -> tuple[str, str]:
         if row := self._rows.get(person["_id"]):
-            return (
-                f"{Place.of(row):zh}的{person['name']}",
-                f"{person['name']} in row {Place.of(row)}",
-            )
+            return f"{row:zh}的{person['name']}", f"{person['name']} in row {row}"
         place = self._places.label(person["organisation_path"]).removeprefix(SELECTED)
-        details = (person["number"], place, person["birth_date"][:4], mask_phone(person["phone"]))
-        text = " · ".join(filter(None, (person["name"], *details)))
-        return text, text
+        return label_person(person, place), label_person(person, place)
+
+
+def label_person(person: Mapping[str, Any], place: str = "") -> str:
+    details = (person["number"], place, person["birth_date"][:4], mask_phone(person["phone"]))
+    return " · ".join(filter(None, (person["name"], *details)))

@@ -28,7 +28,6 @@ from shared.imports.jobs import record_outdated
 from shared.imports.layout import Layout
 from shared.imports.organisations import ORGANISATION
 from shared.imports.place_names import level_of, place_in_title, place_of
-from shared.imports.questions import Question, answer
 from shared.refusal import Conflict, Forbidden, Invalid, Refusal
 from shared.security.keyring import KeyRing
 from shared.storage.mongo import Document
@@ -38,8 +37,6 @@ COLUMNS = (
         "name",
         "组织名称",
         "Name",
-        "",
-        "",
         required=True,
         parse=text_up_to(100),
         example="和平村妇联",
@@ -250,16 +247,11 @@ def _is_same(row: ParsedRow, node: Organisation, remark: tuple[str, str] = ("", 
     """Return whether the user took the row for this organisation. Raises SimilarNameExists."""
     name, other = row.values["name"], node["name"]
     key = f"same as {node['_id']}: {name}"
-    if choice := row.answers.get(key):
-        return bool(choice == "same")
-    question = Question(
-        key,
-        f"“{name}”就是已有的“{other}”{remark[0]}吗？",
-        f"Is “{name}” the existing “{other}”{remark[1]}?",
-        [answer(key, "same", "是", "Yes"), answer(key, "new", "不是，新建", "No: create it")],
-        group=("都是已有的组织", "All are the existing ones"),
-    )
-    raise SimilarNameExists(field="name", name=other).asking(question)
+    zh, en = f"“{name}”就是已有的“{other}”{remark[0]}吗？", f"Is “{name}” the existing “{other}”"
+    labels = {"same": ("是", "Yes"), "new": ("不是，新建", "No: create it")}
+    group = "都是已有的组织", "All are the existing ones"
+    error = SimilarNameExists(field="name", name=other)
+    return row.choose(error, key, (zh, f"{en}{remark[1]}?"), labels, group) == "same"
 
 
 def _find_level(row: ParsedRow, parent: Organisation) -> str:
@@ -271,22 +263,12 @@ def _find_level(row: ParsedRow, parent: Organisation) -> str:
             allowed.append(level)
     name, code = row.values["name"], row.values["code"] or ""
     key, workplace = f"level of {name}", "unit" if _WORKPLACE.search(place_of(name)) else None
-    for evident in (
-        row.answers.get(key),
-        _LEVELS_BY_CODE_LENGTH.get(len(code)),
-        level_of(name),
-        workplace,
-    ):
-        if evident in allowed:
+    for evident in (_LEVELS_BY_CODE_LENGTH.get(len(code)), level_of(name), workplace):
+        if evident in allowed and row.answers.get(key) not in allowed:
             return evident
-    if len(allowed) < 2:
+    if len(allowed) < 2 and row.answers.get(key) not in allowed:
         return "unit"  # the only level below a unit; check_placement refuses it below a grid
     zh, en, *_ = _LEVELS[allowed[0]]
-    question = Question(
-        key,
-        f"“{name}”是哪一级？",
-        f"What is the level of “{name}”?",
-        [answer(key, level, *_LEVELS[level][:2]) for level in allowed],
-        group=(f"都是{zh}", f"All are: {en}"),
-    )
-    raise LevelUnknown(field="level").asking(question)
+    wording = f"“{name}”是哪一级？", f"What is the level of “{name}”?"
+    labels, group = {level: _LEVELS[level] for level in allowed}, (f"都是{zh}", f"All are: {en}")
+    return row.choose(LevelUnknown(field="level"), key, wording, labels, group)

@@ -24,7 +24,6 @@ from shared.imports.jobs import record_outdated
 from shared.imports.own_rows import check_own_row, waive_own_row
 from shared.imports.people import PERSON_COLUMNS, PeopleOfImport, read_person
 from shared.imports.periods import parse_last_period
-from shared.imports.questions import Question, answer
 from shared.imports.quoting import OPENING
 from shared.refusal import Invalid, Refusal
 from shared.security.auth import ALONE_REASON
@@ -148,19 +147,12 @@ def _describe(row: _Attestation, person: Volunteer) -> tuple[str, str]:
 def _is_restored(row: _Attestation, person: Volunteer, cells: ParsedRow) -> bool:
     """Return the answer about a withdrawn qualification. Raises QualificationWithdrawn to ask."""
     key = f"withdrawn: {person['number']} {row.name}"
-    if cells.answers.get(key) in ("skip", "restore"):
-        return cells.answers[key] == "restore"
-    question = Question(
-        key,
-        f"{person['name']}的“{row.name}”已被取消或缩短有效期。是否按本表恢复？",
-        f"{person['name']}'s “{row.name}” was removed or shortened. Restore it from this file?",
-        [
-            answer(key, "skip", "不恢复，跳过该行", "No: skip the row"),
-            answer(key, "restore", "恢复", "Restore it"),
-        ],
-        group=("都不恢复", "Restore none of them"),
-    )
-    raise QualificationWithdrawn(field="qualifications").asking(question)
+    zh = f"{person['name']}的“{row.name}”已被取消或缩短有效期。是否按本表恢复？"
+    en = f"{person['name']}'s “{row.name}” was removed or shortened. Restore it from this file?"
+    labels = {"skip": ("不恢复，跳过该行", "No: skip the row"), "restore": ("恢复", "Restore it")}
+    error = QualificationWithdrawn(field="qualifications")
+    group = "都不恢复", "Restore none of them"
+    return cells.choose(error, key, (zh, en), labels, group) == "restore"
 
 
 class QualificationImporter(BaseImporter):

@@ -99,11 +99,9 @@ def read_birth_date(
     if len(readings) < 2:
         return "".join(readings)
     key = f"birth date: {' or '.join(readings)}"
-    if (chosen := row.answers.get(key, "")) in readings:
-        return chosen
     zh, en = f"{row.values['name']}的出生日期是哪一个？", f"When was {row.values['name']} born?"
-    question = Question(key, zh, en, [answer(key, text, text, text) for text in readings])
-    raise DayUnclear(field="birth_date", first=readings[0], second=readings[1]).asking(question)
+    error = DayUnclear(field="birth_date", first=readings[0], second=readings[1])
+    return row.choose(error, key, (zh, en), {text: text for text in readings})
 
 
 def build_registration(

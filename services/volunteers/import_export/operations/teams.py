@@ -29,7 +29,6 @@ from shared.imports.base import BaseImporter
 from shared.imports.columns import CellUnreadable, Column, text_up_to
 from shared.imports.importer import Entry, ParsedRow
 from shared.imports.organisations import ORGANISATION, SELECTED, VILLAGE_HEADINGS
-from shared.imports.questions import Question, answer
 from shared.refusal import Invalid, Refusal
 from shared.security.keyring import KeyRing
 from shared.storage.mongo import Document
@@ -182,7 +181,7 @@ class TeamImporter(BaseImporter):
         new = {"places": places.planned_in(home["path"]), "people": self._members.new(holders)}
         return Entry([json.dumps(row)], row._asdict() | new)
 
-    def describe(self, entry: Entry, _rows: Sequence[ParsedRow]) -> tuple[str, str]:
+    def describe(self, entry: Entry, rows: Sequence[ParsedRow]) -> tuple[str, str]:
         """Describe the team with the row's leaders and its number of members."""
         record, new = entry.record, len(entry.record.get("people", ()))
         place = self._places.names.find(record["organisation_id"])["name"] if self._places else ""
@@ -234,15 +233,14 @@ class TeamImporter(BaseImporter):
         if organisation or not namesakes:
             node = places.find(row)
             return namesakes.get(node["_id"]) or new_team(name, node, self._context)
-        key = f"organisation of team {name}"
-        if len(namesakes) == 1 or row.answers.get(key) in namesakes:
-            return namesakes.get(row.answers.get(key, "")) or next(iter(namesakes.values()))
+        if len(namesakes) == 1:
+            return next(iter(namesakes.values()))
         labels = {
             id_: places.names.label(team["organisation_path"]) for id_, team in namesakes.items()
         }
-        options = [answer(key, value, label, label) for value, label in labels.items()]
-        question = Question(key, f"是哪里的“{name}”？", f"Which “{name}” is meant?", options)
-        raise TeamUnclear(field="organisation", names=", ".join(labels.values())).asking(question)
+        error = TeamUnclear(field="organisation", names=", ".join(labels.values()))
+        wording = f"是哪里的“{name}”？", f"Which “{name}” is meant?"
+        return namesakes[row.choose(error, f"organisation of team {name}", wording, labels)]
 
     def _is_stored(self, row: _TeamRow) -> bool:
         lookups = self._store.import_lookups

@@ -57,7 +57,7 @@ from services.volunteers.registration.operations.register import build_person, f
 from services.volunteers.teams import domain as teams_domain
 from shared.ids import new_id
 from shared.imports.columns import OWN_SOURCE
-from shared.imports.importer import Entry, ParsedRow, failures
+from shared.imports.importer import Entry, Importer, ParsedRow, failures
 from shared.imports.jobs import submitters
 from shared.imports.questions import unknown_value
 from shared.parsing.phones import PhoneUnreadable, mask_phone
@@ -114,12 +114,11 @@ def _restore_exported_state(person: Volunteer, values: Mapping[str, Any]) -> Non
         person["from_list"] = bool(values["from_list"])
 
 
-class VolunteerImporter:
-    """The volunteer implementation of shared.imports.importer.Importer, created per job."""
+class VolunteerImporter(Importer):
+    """Validates and saves the volunteers of one uploaded spreadsheet."""
 
     name = "volunteers"
     columns = COLUMNS
-    group_by = None
 
     def __init__(self, context: Context) -> None:
         self._context, self._store = context, context.store

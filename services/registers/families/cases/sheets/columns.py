@@ -12,6 +12,7 @@ from shared.imports.births import BirthCell, parse_age, parse_birth
 from shared.imports.columns import (
     CellUnreadable,
     Column,
+    count_between,
     parse_code,
     parse_count,
     parse_yes_no,
@@ -28,6 +29,7 @@ _NAME: dict[str, Any] = {
     "names_person": True,
     "keeps_distinctions": True,
 }
+_INTERVAL = count_between(BY_NAME["every_days"].minimum, BY_NAME["every_days"].maximum, "天")
 _MAX_AGE = 120
 _NOMINAL_EXCESS = 2
 """The most years by which a 虚岁 exceeds the age."""
@@ -57,15 +59,6 @@ def _parse_birth(text: str, formats: Sequence[str]) -> Birth | None:
     return Birth(text, cell) if cell.readings or cell.age is not None else None
 
 
-def _parse_visit_interval(text: str, _formats: Sequence[str]) -> int:
-    field, days = BY_NAME["every_days"], parse_count(text.removesuffix("天"))
-    if not field.minimum <= days <= field.maximum:
-        raise CellUnreadable(
-            zh=f"{field.minimum}至{field.maximum}", en=f"{field.minimum} to {field.maximum}"
-        )
-    return days
-
-
 def _parse_phone(text: str, _formats: Sequence[str]) -> str:
     return parse_phone(parse_code(text), "CN", field="phone")
 
@@ -80,7 +73,7 @@ def _column_for_field(name: str, *also: str, **options: Any) -> Column:
 
 def _unlisted(name: str, zh: str, en: str, *also: str, **options: Any) -> Column:
     """Build a column that offices' tables may have, but the template does not need."""
-    return Column(name, zh, en, "", "", listed=False, also=also, **options)
+    return Column(name, zh, en, listed=False, also=also, **options)
 
 
 def _for_relatives(column: Column) -> Column:
@@ -126,7 +119,7 @@ FAMILY_COLUMNS = (
     _column_for_field("phone", "电话", "手机", "手机号", "联系方式", parse=_parse_phone),
     _column_for_field("address", "住址", "家庭住址", "地址", "现住址", "家庭地址", "居住地址"),
     _column_for_field("needs", "困难情况", "困难原因", "家庭情况", "需求"),
-    _column_for_field("every_days", "走访间隔", parse=_parse_visit_interval, same_for_all=True),
+    _column_for_field("every_days", "走访间隔", parse=_INTERVAL, same_for_all=True),
     _column_for_field("seen_before", "最近走访日期", "最近走访", "上次走访"),
     Column(
         *("household", "户编号", "Household number"),

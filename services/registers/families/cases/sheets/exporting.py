@@ -36,30 +36,26 @@ _LEFT_OUT = ("family_id", "pairing_id", "team_id", "concern", "keep_from")
 """Links, which are written as numbers or names, and the inputs that belong to the rights desk."""
 
 
-def _column(name: str, zh: str, en: str) -> Column:
-    return Column(name, zh, en, "", "")
-
-
-_CREATED = _column("created_on", "登记日期", "Entered on")
+_CREATED = Column("created_on", "登记日期", "Entered on")
 _FAMILY_COLUMNS = (
     RECORD,
     *(replace(column, required=False) for column in FAMILY_COLUMNS if column.name != "household"),
     *EXPORTED_COLUMNS,
     _CREATED,
-    _column("closed_on", "结案日期", "Closed on"),
+    Column("closed_on", "结案日期", "Closed on"),
 )
 _COMMON_COLUMNS = (
-    _column("number", "记录编号", "Record number"),
-    _column("family_number", RECORD.zh, RECORD.en),
-    _column("family_name", "关爱对象", "Family"),
-    _column("organisation", "所属组织", "Organisation"),
-    _column("state", "状态", "Status"),
+    Column("number", "记录编号", "Record number"),
+    Column("family_number", RECORD.zh, RECORD.en),
+    Column("family_name", "关爱对象", "Family"),
+    Column("organisation", "所属组织", "Organisation"),
+    Column("state", "状态", "Status"),
     _CREATED,
 )
 _LINKED = {
-    "gifts": (GIFTS, _column("recipient_number", "领取人身份证号", "Recipient's ID number")),
-    "pairings": (PAIRINGS, _column("team", "服务队", "Team")),
-    "visits": (VISITS, _column("pairing_number", "结对编号", "Pairing number")),
+    "gifts": (GIFTS, Column("recipient_number", "领取人身份证号", "Recipient's ID number")),
+    "pairings": (PAIRINGS, Column("team", "服务队", "Team")),
+    "visits": (VISITS, Column("pairing_number", "结对编号", "Pairing number")),
 }
 
 
@@ -130,7 +126,7 @@ def _family_rows(
 def _column_for_field(field: CaseField) -> Column:
     zh, en = field.words
     zh_unit, en_unit = ("（元）", " (yuan)") if field.kind == "money" else ("", "")
-    return _column(field.name, zh + zh_unit, en + en_unit)
+    return Column(field.name, zh + zh_unit, en + en_unit)
 
 
 def _linked_rows(

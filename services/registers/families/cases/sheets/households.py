@@ -12,7 +12,6 @@ from shared.imports.importer import ParsedRow
 from shared.imports.organisations import name_key
 from shared.imports.place_names import place_of
 from shared.imports.questions import Question, answer
-from shared.imports.rows import Place
 from shared.refusal import Invalid
 
 _SAME, _SEPARATE = "same", "separate"
@@ -114,7 +113,7 @@ class _Household:
 
 
 class _Doubt(NamedTuple):
-    question: Question
+    kind: str
     row: ParsedRow
     other: ParsedRow
     applies: Callable[[], object]
@@ -123,10 +122,6 @@ class _Doubt(NamedTuple):
 
 def _differ(first: str, second: str) -> bool:
     return bool(first and second and first != second)
-
-
-def place_of_row(row: ParsedRow) -> Place:
-    return Place(row.sheet, row.number)
 
 
 def _read_marks(row: ParsedRow) -> _Marks:
@@ -205,11 +200,9 @@ class Households:
         household = self._by_row.get((row.sheet, row.number))
         doubts = [doubt for doubt in (household.doubts if household else ()) if doubt.applies()]
         if doubts:
-            questions = {doubt.question.key: doubt.question for doubt in doubts}
-            first, second = map(place_of_row, (doubts[0].other, doubts[0].row))
-            raise HouseholdUnclear(field="household", row=first, other=second).asking(
-                *questions.values()
-            )
+            first, second = doubts[0].other.place, doubts[0].row.place
+            error = HouseholdUnclear(field="household", row=first, other=second)
+            raise error.asking(*{q.key: q for q in map(_build_question, doubts)}.values())
 
     def lists_members(self, row: ParsedRow) -> bool:
         """Check whether the row's table has a household of several rows."""
@@ -248,19 +241,13 @@ class Households:
     ) -> _Household | None:
         earlier = self._by_number[self._village, marks.number]
         if not earlier:
-            is_namesake = previous and marks.head and not previous.has_other_head(marks)
-            if (
-                previous
-                and is_namesake
-                and previous.head
-                and not _differ(previous.address, marks.address)
-            ):
-                return self._doubt("", previous, own)
-            return None
+            if not (previous and previous.head and marks.head) or previous.has_other_head(marks):
+                return None
+            moves = _differ(previous.address, marks.address)
+            return None if moves else self._doubt("", previous, own)
         other = earlier[-1]
         if other.returning and marks.is_head:
-            question = _build_question("number", *other.returning)
-            other.doubts.append(_Doubt(question, *other.returning, lambda: True))
+            other.doubts.append(_Doubt("number", *other.returning, lambda: True))
             return None
         if other is not previous:
             return self._find_by_returning_number(marks, earlier, own)
@@ -394,9 +381,7 @@ class Households:
             has_two = own.has_head_row and other.has_head_row
             return not (has_two or _differ(own.head_id, other.head_id))
 
-        doubt = _Doubt(
-            _build_question(kind, row, other_row), row, other_row, applies or lacks_second_head
-        )
+        doubt = _Doubt(kind, row, other_row, applies or lacks_second_head)
         other.doubts.append(doubt)
         own.doubts.append(doubt)
         return other if joins else None
@@ -408,8 +393,9 @@ def _key(kind: str, row: ParsedRow, other: ParsedRow | None = None) -> str:
     return f"household of {row.reference} and {other.reference}"
 
 
-def _build_question(kind: str, row: ParsedRow, other: ParsedRow) -> Question:
-    key, first, second = _key(kind, row, other), place_of_row(other), place_of_row(row)
+def _build_question(doubt: _Doubt) -> Question:
+    kind, row, other, _ = doubt
+    key, first, second = _key(kind, row, other), other.place, row.place
     zh, en = _KINDS.get(kind) or (
         f"{first:zh}与{second:zh}是同一户吗？",
         f"Are rows {first} and {second} one household?",

@@ -6,7 +6,6 @@ from datetime import date
 
 from services.registers.families.cases.families import FAMILIES
 from services.registers.families.cases.fields import BY_NAME, MEMBERS
-from services.registers.families.cases.sheets.categories import OPTIONS
 from services.registers.families.cases.sheets.columns import PERSON_FIELDS, Birth, parse_age_group
 from services.registers.families.cases.sheets.headings import ticked_type
 from services.registers.families.cases.sheets.relations import (
@@ -19,7 +18,7 @@ from services.registers.families.cases.sheets.relations import (
 from services.registers.families.domain import CHILD_TYPES, is_adult_by_birth, is_same_name
 from shared.imports.columns import CellMissing, CellTooLong, CellUnreadable
 from shared.imports.importer import ParsedRow
-from shared.imports.questions import Question, answer, unknown_value
+from shared.imports.questions import unknown_value
 from shared.refusal import Invalid
 from shared.storage.mongo import Document
 from shared.time.births import can_be_same_birth
@@ -83,7 +82,8 @@ def build_family(rows: Sequence[ParsedRow], today: date) -> Document:
         {f.name: person.get(f.name) or f.blank for f in MEMBERS.members} for person in people
     )
     family = {field.name: field.blank for field in FAMILIES.input_fields} | main
-    family |= {"members": members, "types": types, "consent": _consent(rows)}
+    consent = next(_given(rows, "consent"), "") or _answer_for_missing(rows[0], "consent")
+    family |= {"members": members, "types": types, "consent": consent}
     family["phone"] = main["phone"] or next(_given(rows, "phone"), None)
     for name in ("organisation", "address", "every_days", "record_status"):
         for row in (row for row in rows if row.values[name]):
@@ -128,27 +128,16 @@ def _situations(rows: Sequence[ParsedRow]) -> list[str]:
                     en="a situation as this column's heading",
                 )
             types.append(ticked)
-    return [*dict.fromkeys(types)] or [_answer_for_missing(rows[0], "types", OPTIONS)]
+    return [*dict.fromkeys(types)] or [_answer_for_missing(rows[0], "types")]
 
 
-def _consent(rows: Sequence[ParsedRow]) -> str:
-    options = [(key, zh, en) for key, (zh, en) in BY_NAME["consent"].choices.items()]
-    return next(_given(rows, "consent"), "") or _answer_for_missing(rows[0], "consent", options)
-
-
-def _answer_for_missing(row: ParsedRow, name: str, options: Sequence[tuple[str, str, str]]) -> str:
+def _answer_for_missing(row: ParsedRow, name: str) -> str:
     """Ask once per sheet. A constant would also fill the blank rows of other families' members."""
     key, (zh, en) = f"families without {name} {row.sheet}".strip(), BY_NAME[name].words
-    if (choice := row.answers.get(key)) and choice in (option[0] for option in options):
-        return choice
     zh_sheet, en_sheet = (f"“{row.sheet}”中", f" in “{row.sheet}”") if row.sheet else ("", "")
-    question = Question(
-        key,
-        f"{zh_sheet}没有填写“{zh}”的家庭应填什么？",
-        f"What is “{en}” for the families{en_sheet} that have none?",
-        [answer(key, *option) for option in options],
-    )
-    raise CellMissing(field=name).asking(question)
+    zh = f"{zh_sheet}没有填写“{zh}”的家庭应填什么？"
+    en = f"What is “{en}” for the families{en_sheet} that have none?"
+    return row.choose(CellMissing(field=name), key, (zh, en), BY_NAME[name].choices)
 
 
 def _list_people(
