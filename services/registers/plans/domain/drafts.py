@@ -5,11 +5,11 @@ from datetime import datetime
 
 from services.registers.plans.domain import review
 from services.registers.plans.domain.document import Span
+from services.registers.plans.domain.draft_range import RangeReader
 from services.registers.plans.domain.measures import Measure
 from services.registers.plans.domain.outline import Outline
 from services.registers.plans.domain.parts import dates_only_a_review, find_parts, standing_alone
 from services.registers.plans.domain.proposals import stated_span
-from services.registers.plans.domain.repairs import DraftEditor
 from services.registers.plans.domain.review import MAX_PROPOSALS, Draft
 
 _TOO_MANY_PROPOSALS = (
@@ -50,6 +50,6 @@ def new_draft(
         "at": at,
         "commands": [],
     }
-    if not DraftEditor(draft, measures).propose(outline):
+    if not RangeReader(draft, measures).propose(outline):
         draft["notes"].append([*_TOO_MANY_PROPOSALS])
     return draft

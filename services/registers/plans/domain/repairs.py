@@ -6,17 +6,14 @@ from copy import deepcopy
 from typing import Any, NamedTuple, TypedDict
 
 from services.registers.plans.domain import document, review
-from services.registers.plans.domain.document import Span, TextBlock, compact, index_of, style_of
-from services.registers.plans.domain.draft_text import DraftText
+from services.registers.plans.domain.document import TextBlock, compact, index_of, style_of
+from services.registers.plans.domain.draft_items import DraftItems, title_of
+from services.registers.plans.domain.draft_range import RangeReader
 from services.registers.plans.domain.measures import Measure
-from services.registers.plans.domain.outline import Block, Outline, Source
-from services.registers.plans.domain.outline_items import find_months, find_reviews
+from services.registers.plans.domain.outline import Block, Outline
 from services.registers.plans.domain.outline_markers import leading_marker
-from services.registers.plans.domain.outline_reader import read_blocks
 from services.registers.plans.domain.outline_text import fold, width_of
-from services.registers.plans.domain.outline_titles import cut_title
-from services.registers.plans.domain.parts import divide_range, standing_alone
-from services.registers.plans.domain.proposals import proposals, stated_span
+from services.registers.plans.domain.proposals import proposals
 from services.registers.plans.domain.review import (
     MAX_PROPOSALS,
     Draft,
@@ -149,19 +146,15 @@ def _undo(draft: Draft) -> Outcome:
     return Outcome(step["block_id"])
 
 
-class DraftEditor:
+class DraftEditor(DraftItems):
     """The repairs of one draft. Each of ARGUMENTS, except "undo", is a method."""
-
-    def __init__(self, draft: Draft, measures: Sequence[Measure]) -> None:
-        self._draft, self._measures, self._text = draft, measures, DraftText(draft["blocks"])
-        self._blocks, self._items, self._targets = draft["blocks"], draft["items"], draft["targets"]
 
     def add_item(self, repair: Repair) -> Outcome:
         """Make words an item, with the targets in them and after them in their paragraph."""
         place = self._selection(repair)
         words, key = self._text.words(place.start, place.stop), self._item_before(place.start)
         title = " ".join(words.split()).strip(PUNCTUATION)
-        title = title if len(title) <= _MAX_TITLE and "。" not in title else _title_of(words)
+        title = title if len(title) <= _MAX_TITLE and "。" not in title else title_of(words)
         if key and self._items[key]["position"] == place.start:
             self._items[key]["title"] = title
         else:
@@ -193,7 +186,7 @@ class DraftEditor:
         if is_undated:
             new["first_month"], new["last_month"] = old["first_month"], old["last_month"]
         if compact(old["title"]) not in compact(head):
-            old["title"] = _title_of(head)
+            old["title"] = title_of(head)
         later = self._targets_in(start, end)
         outcome = self._give(key, [own for own in later if self._targets[own]["item"] == old_key])
         return outcome._replace(split_from=old_key if is_undated else "")
@@ -296,88 +289,8 @@ class DraftEditor:
         self._choose(0, len(self._blocks) - 1)
         return Outcome()
 
-    def propose(self, whole: Outline) -> bool:
-        """Fill a new draft from the parts that are plans. Return whether all proposals fitted."""
-        draft = self._draft
-        if plans := [part for part in draft["parts"] if part["kind"] == "plan"]:
-            draft["first"], draft["last"] = plans[0]["first"], plans[-1]["last"]
-        is_complete = self._read_range() if plans else self._take(whole, 0)
-        # Only the reading of the whole knows which months lost line breaks make doubtful.
-        undated = {self._text.position_of(item.source) for item in whole.items if not item.months}
-        for item in self._items.values():
-            if item["position"] in undated:
-                item["first_month"] = item["last_month"] = None
-        draft["is_part_chosen"] = len(plans) < 2
-        return is_complete
-
-    @property
-    def _span(self) -> Span | None:
-        return Span.of(self._draft) if self._draft["is_year_stated"] else None
-
     def _choose(self, first: int, last: int) -> None:
-        draft = self._draft
-        draft["first"], draft["last"], draft["is_part_chosen"] = first, last, True
-        self._read_range()
-        start, end = self._text.starts[first], self._text.starts[last + 1]
-        for target in self._targets.values():
-            has_item = start <= self._items[target["item"]]["position"] < end
-            if start <= target["position"] < end and not has_item:
-                target["item"] = self._owner_of(target)
-
-    def _read_range(self) -> bool:
-        """Read each part within the chosen range as a plan of its own."""
-        draft = self._draft
-        outlines = {
-            start: read_blocks(
-                standing_alone([*map(review.outline_block, self._blocks[start:end])])
-            )
-            for start, end in divide_range(draft["parts"], draft["first"], draft["last"])
-        }
-        not_plans = {part["first"] for part in draft["parts"] if part["kind"] != "plan"}
-        spans = (stated_span(outlines[start]) for start in outlines if start not in not_plans)
-        if span := next(filter(None, spans), None):
-            draft["year"], draft["end_year"], draft["is_year_stated"] = *span, True
-        fitted = [self._take(outline, start) for start, outline in outlines.items()]
-        return all(fitted)
-
-    def _take(self, outline: Outline, first_block: int) -> bool:
-        """Add the proposals of the blocks not yet read as a plan, so that repairs are kept."""
-        draft, text = self._draft, self._text
-        items, targets = proposals(
-            outline,
-            text,
-            lambda source: text.position_of(source, first_block),
-            stated_span(outline) or self._span,
-            self._measures,
-        )
-        is_complete = len(items) >= len(outline.items) and len(targets) >= len(outline.targets)
-        known, shown, base = self._read_blocks(), review.chosen(draft), draft["next_key"]
-        draft["next_key"] += max(map(int, [*items, *targets]), default=-1) + 1
-        new_items = [key for key in items if text.index_at(items[key]["position"]) not in known]
-        new_targets = [
-            key for key in targets if text.index_at(targets[key]["position"]) not in known
-        ]
-        item_room = max(MAX_PROPOSALS - len(shown["items"]), 0)
-        target_room = max(MAX_PROPOSALS - len(shown["targets"]), 0)
-        self._items |= {str(base + int(key)): items[key] for key in new_items[:item_room]}
-        for key in new_targets[:target_room]:
-            target = targets[key]
-            if target["item"] not in new_items[item_room:]:
-                owner = str(base + int(target["item"]))
-                target["item"] = owner if owner in self._items else self._owner_of(target)
-                self._targets[str(base + int(key))] = target
-        covered = {*range(len(outline.blocks))} - find_reviews(outline.blocks, draft["year"])
-        is_complete = (
-            is_complete and len(new_items) <= item_room and len(new_targets) <= target_room
-        )
-        read = {first_block + index for index in covered if items and is_complete}
-        draft["read"] = sorted(self._read_blocks() | read)
-        return is_complete
-
-    def _read_blocks(self) -> set[int]:
-        positions = [item["position"] for item in self._items.values()]
-        positions += [target["position"] for target in self._targets.values()]
-        return {*self._draft["read"], *map(self._text.index_at, positions)}
+        RangeReader(self._draft, self._measures).choose(first, last)
 
     def _selection(self, repair: Repair) -> range:
         text = self._text
@@ -421,11 +334,6 @@ class DraftEditor:
             raise NoSuchProposal(field="target")
         return self._targets[repair["target"]]
 
-    def _item_before(self, position: int) -> str:
-        start = self._text.starts[self._draft["first"]]
-        keys = [key for key, item in self._items.items() if start <= item["position"] <= position]
-        return max(keys, key=lambda key: self._items[key]["position"], default="")
-
     def _next_item_position(self, position: int) -> int:
         later = (item["position"] for item in self._items.values() if item["position"] > position)
         return min([*later, self._text.starts[self._draft["last"] + 1]])
@@ -437,66 +345,15 @@ class DraftEditor:
             if start - target["length"] < target["position"] < end
         ]
 
-    def _owner_of(self, target: ProposedTarget) -> str:
-        """Return the item above a target, or a new one if another section lies between them."""
-        if key := self._item_before(target["position"]):
-            first, last = map(
-                self._text.index_at, (self._items[key]["position"], target["position"])
-            )
-            level = self._blocks[first]["level"] or float("inf")
-            if not any(0 < block["level"] <= level for block in self._blocks[first + 1 : last + 1]):
-                return key
-        return self._item_for(target)
-
-    def _item_for(self, target: ProposedTarget) -> str:
-        """Add an item at the start of a target's clause."""
-        lead = compact(self._clause_before(target["position"]))
-        return self._new_item(target["position"] - len(lead), target["words"])
-
-    def _clause_before(self, position: int) -> str:
-        start = self._text.after_marker(self._text.starts[self._text.index_at(position)])
-        words = self._text.words(max(start, position - 40), position + 1)[:-1]
-        return re.split(r"[，。；：、,;:\t\n]|\. ", words)[-1].strip()
-
     def _adopt(self, target: ProposedTarget) -> str:
         target["item"], key = self._owner_of(target), self._new_key()
         self._targets[key] = target
-        return key
-
-    def _new_key(self) -> str:
-        """Take a key for good, so that values typed for an undone proposal reach no other."""
-        self._draft["next_key"] += 1
-        return str(self._draft["next_key"] - 1)
-
-    def _months_in(self, position: int, words: str) -> tuple[int | None, int | None]:
-        is_table = self._blocks[self._text.index_at(position)]["rows"]
-        own = words.partition("\n")[0] if is_table else words
-        return review.stated_months(find_months([Source(0, 0, own)]), self._span)
-
-    def _new_item(self, position: int, words: str, title: str = "") -> str:
-        key, block = self._new_key(), self._blocks[self._text.index_at(position)]
-        months = self._months_in(position, words)
-        first, last = (
-            months if any(months) else self._months_in(position, self._text.schedule_at(position))
-        )
-        self._items[key] = ProposedItem(
-            block=block["id"],
-            title=title or _title_of(words),
-            first_month=first,
-            last_month=last,
-            position=position,
-            is_added=True,
-        )
         return key
 
     def _give(self, item_key: str, target_keys: Sequence[str]) -> Outcome:
         for key in target_keys:
             self._targets[key]["item"] = item_key
         return Outcome(self._items[item_key]["block"], item_key, tuple(target_keys))
-
-
-def _title_of(words: str) -> str:
-    return " ".join(cut_title(words.replace("\t", "\n")).split()) or words[:1]
 
 
 def _numbering(block: TextBlock) -> str:

@@ -1,0 +1,85 @@
+"""Find or add the item to which a place in a draft belongs."""
+
+import re
+from collections.abc import Sequence
+
+from services.registers.plans.domain import review
+from services.registers.plans.domain.document import Span, compact
+from services.registers.plans.domain.draft_text import DraftText
+from services.registers.plans.domain.measures import Measure
+from services.registers.plans.domain.outline import Source
+from services.registers.plans.domain.outline_items import find_months
+from services.registers.plans.domain.outline_titles import cut_title
+from services.registers.plans.domain.review import (
+    Draft,
+    ProposedItem,
+    ProposedTarget,
+)
+
+
+class DraftItems:
+    """The base of the classes that change a draft's proposals."""
+
+    def __init__(self, draft: Draft, measures: Sequence[Measure]) -> None:
+        self._draft, self._measures, self._text = draft, measures, DraftText(draft["blocks"])
+        self._blocks, self._items, self._targets = draft["blocks"], draft["items"], draft["targets"]
+
+    @property
+    def _span(self) -> Span | None:
+        return Span.of(self._draft) if self._draft["is_year_stated"] else None
+
+    def _item_before(self, position: int) -> str:
+        start = self._text.starts[self._draft["first"]]
+        keys = [key for key, item in self._items.items() if start <= item["position"] <= position]
+        return max(keys, key=lambda key: self._items[key]["position"], default="")
+
+    def _owner_of(self, target: ProposedTarget) -> str:
+        """Return the item above a target, or a new one if another section lies between them."""
+        if key := self._item_before(target["position"]):
+            first, last = map(
+                self._text.index_at, (self._items[key]["position"], target["position"])
+            )
+            level = self._blocks[first]["level"] or float("inf")
+            if not any(0 < block["level"] <= level for block in self._blocks[first + 1 : last + 1]):
+                return key
+        return self._item_for(target)
+
+    def _item_for(self, target: ProposedTarget) -> str:
+        """Add an item at the start of a target's clause."""
+        lead = compact(self._clause_before(target["position"]))
+        return self._new_item(target["position"] - len(lead), target["words"])
+
+    def _clause_before(self, position: int) -> str:
+        start = self._text.after_marker(self._text.starts[self._text.index_at(position)])
+        words = self._text.words(max(start, position - 40), position + 1)[:-1]
+        return re.split(r"[，。；：、,;:\t\n]|\. ", words)[-1].strip()
+
+    def _new_key(self) -> str:
+        """Take a key for good, so that values typed for an undone proposal reach no other."""
+        self._draft["next_key"] += 1
+        return str(self._draft["next_key"] - 1)
+
+    def _months_in(self, position: int, words: str) -> tuple[int | None, int | None]:
+        is_table = self._blocks[self._text.index_at(position)]["rows"]
+        own = words.partition("\n")[0] if is_table else words
+        return review.stated_months(find_months([Source(0, 0, own)]), self._span)
+
+    def _new_item(self, position: int, words: str, title: str = "") -> str:
+        key, block = self._new_key(), self._blocks[self._text.index_at(position)]
+        months = self._months_in(position, words)
+        first, last = (
+            months if any(months) else self._months_in(position, self._text.schedule_at(position))
+        )
+        self._items[key] = ProposedItem(
+            block=block["id"],
+            title=title or title_of(words),
+            first_month=first,
+            last_month=last,
+            position=position,
+            is_added=True,
+        )
+        return key
+
+
+def title_of(words: str) -> str:
+    return " ".join(cut_title(words.replace("\t", "\n")).split()) or words[:1]

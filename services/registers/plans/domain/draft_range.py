@@ -1,0 +1,96 @@
+"""Read the chosen range of a draft's blocks into proposals."""
+
+from services.registers.plans.domain import review
+from services.registers.plans.domain.draft_items import DraftItems
+from services.registers.plans.domain.outline import Outline
+from services.registers.plans.domain.outline_items import find_reviews
+from services.registers.plans.domain.outline_reader import read_blocks
+from services.registers.plans.domain.parts import divide_range, standing_alone
+from services.registers.plans.domain.proposals import proposals, stated_span
+from services.registers.plans.domain.review import (
+    MAX_PROPOSALS,
+)
+
+
+class RangeReader(DraftItems):
+    """Proposes the items and targets of a draft, at first and whenever its range changes."""
+
+    def propose(self, whole: Outline) -> bool:
+        """Fill a new draft from the parts that are plans. Return whether all proposals fitted."""
+        draft = self._draft
+        if plans := [part for part in draft["parts"] if part["kind"] == "plan"]:
+            draft["first"], draft["last"] = plans[0]["first"], plans[-1]["last"]
+        is_complete = self._read_range() if plans else self._take(whole, 0)
+        # Only the reading of the whole knows which months lost line breaks make doubtful.
+        undated = {self._text.position_of(item.source) for item in whole.items if not item.months}
+        for item in self._items.values():
+            if item["position"] in undated:
+                item["first_month"] = item["last_month"] = None
+        draft["is_part_chosen"] = len(plans) < 2
+        return is_complete
+
+    def choose(self, first: int, last: int) -> None:
+        """Make these blocks the plan, and give each of its targets an item within it."""
+        draft = self._draft
+        draft["first"], draft["last"], draft["is_part_chosen"] = first, last, True
+        self._read_range()
+        start, end = self._text.starts[first], self._text.starts[last + 1]
+        for target in self._targets.values():
+            has_item = start <= self._items[target["item"]]["position"] < end
+            if start <= target["position"] < end and not has_item:
+                target["item"] = self._owner_of(target)
+
+    def _read_range(self) -> bool:
+        """Read each part within the chosen range as a plan of its own."""
+        draft = self._draft
+        outlines = {
+            start: read_blocks(
+                standing_alone([*map(review.outline_block, self._blocks[start:end])])
+            )
+            for start, end in divide_range(draft["parts"], draft["first"], draft["last"])
+        }
+        not_plans = {part["first"] for part in draft["parts"] if part["kind"] != "plan"}
+        spans = (stated_span(outlines[start]) for start in outlines if start not in not_plans)
+        if span := next(filter(None, spans), None):
+            draft["year"], draft["end_year"], draft["is_year_stated"] = *span, True
+        fitted = [self._take(outline, start) for start, outline in outlines.items()]
+        return all(fitted)
+
+    def _take(self, outline: Outline, first_block: int) -> bool:
+        """Add the proposals of the blocks not yet read as a plan, so that repairs are kept."""
+        draft, text = self._draft, self._text
+        items, targets = proposals(
+            outline,
+            text,
+            lambda source: text.position_of(source, first_block),
+            stated_span(outline) or self._span,
+            self._measures,
+        )
+        is_complete = len(items) >= len(outline.items) and len(targets) >= len(outline.targets)
+        known, shown, base = self._read_blocks(), review.chosen(draft), draft["next_key"]
+        draft["next_key"] += max(map(int, [*items, *targets]), default=-1) + 1
+        new_items = [key for key in items if text.index_at(items[key]["position"]) not in known]
+        new_targets = [
+            key for key in targets if text.index_at(targets[key]["position"]) not in known
+        ]
+        item_room = max(MAX_PROPOSALS - len(shown["items"]), 0)
+        target_room = max(MAX_PROPOSALS - len(shown["targets"]), 0)
+        self._items |= {str(base + int(key)): items[key] for key in new_items[:item_room]}
+        for key in new_targets[:target_room]:
+            target = targets[key]
+            if target["item"] not in new_items[item_room:]:
+                owner = str(base + int(target["item"]))
+                target["item"] = owner if owner in self._items else self._owner_of(target)
+                self._targets[str(base + int(key))] = target
+        covered = {*range(len(outline.blocks))} - find_reviews(outline.blocks, draft["year"])
+        is_complete = (
+            is_complete and len(new_items) <= item_room and len(new_targets) <= target_room
+        )
+        read = {first_block + index for index in covered if items and is_complete}
+        draft["read"] = sorted(self._read_blocks() | read)
+        return is_complete
+
+    def _read_blocks(self) -> set[int]:
+        positions = [item["position"] for item in self._items.values()]
+        positions += [target["position"] for target in self._targets.values()]
+        return {*self._draft["read"], *map(self._text.index_at, positions)}
