@@ -17,7 +17,7 @@ from services.registers.plans.domain.document import (
     new_block,
 )
 from services.registers.plans.domain.outline import Source
-from services.registers.plans.domain.outline_dates import find_periods, is_schedule
+from services.registers.plans.domain.outline_dates import has_period, is_schedule
 from services.registers.plans.domain.review import Draft
 from shared.refusal import Invalid
 
@@ -93,7 +93,7 @@ class DraftText:
         index = self.index_at(position)
         block, start = self.blocks[index], self.starts[index]
         line = full_text(block).split("\n")[self.words(start, position + 1).count("\n")]
-        if block["rows"] or find_periods(line):
+        if block["rows"] or has_period(line):
             return line
         level = block["level"] or float("inf")
         for above in reversed(self.blocks[:index]):

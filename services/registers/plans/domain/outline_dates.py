@@ -2,6 +2,7 @@
 
 import re
 from collections.abc import Iterator, Sequence
+from functools import lru_cache
 from itertools import pairwise
 from typing import NamedTuple
 
@@ -71,8 +72,15 @@ class Period(NamedTuple):
 
 def find_periods(text: str) -> list[Period]:
     """Return the periods that a text names, except past ones and those inside quoted names."""
+    return list(_iter_periods(text))
+
+
+def has_period(text: str) -> bool:
+    return any(_iter_periods(text))
+
+
+def _iter_periods(text: str) -> Iterator[Period]:
     masked = mask_quotes(text)
-    periods = []
     for match in _PERIOD.finditer(masked):
         before = masked[max(match.start() - 10, 0) : match.start()]
         if not _PAST.search(before) and match["edge"] != "以来":
@@ -80,8 +88,7 @@ def find_periods(text: str) -> list[Period]:
             is_due = is_labelled and re.search("完成|限", before) and match[0][-1] in "底末"
             for period in _read(match):
                 first = None if is_due and period.first == period.last else period.first
-                periods.append(period._replace(first=first, is_labelled=is_labelled))
-    return periods
+                yield period._replace(first=first, is_labelled=True) if is_labelled else period
 
 
 def read_digit_period(text: str) -> Period | None:
@@ -167,6 +174,7 @@ def _read_months(match: re.Match[str]) -> tuple[int | None, int]:
     return 3 * (read_whole_number(match["first_quarter"] or "") or quarter) - 2, 3 * quarter
 
 
+@lru_cache(maxsize=128)
 def _read_month(name: str) -> int:
     english = (at for at, month in enumerate(_ENGLISH_MONTHS, 1) if month.startswith(name))
     return next(english, 0) or read_whole_number(name.replace("元", "一"))

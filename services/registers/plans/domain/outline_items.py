@@ -11,7 +11,7 @@ from services.registers.plans.domain.outline import (
     Months,
     Source,
 )
-from services.registers.plans.domain.outline_dates import find_periods, is_schedule
+from services.registers.plans.domain.outline_dates import find_periods, has_period, is_schedule
 from services.registers.plans.domain.outline_frame import is_greeting
 from services.registers.plans.domain.outline_levels import STOCK_HEADING
 from services.registers.plans.domain.outline_markers import is_contents_line, leading_marker
@@ -333,13 +333,13 @@ def _dating_all(blocks: Sequence[Block], own: list[Source]) -> list[Source]:
         sentence
         for source in lead
         for sentence in re.split(r"[。;]|\. ", mask_quotes(source.words))
-        if sentence.strip() and (_is_labelled(sentence) or not _DETAIL.match(sentence))
+        if sentence.strip() and (not _DETAIL.match(sentence) or _is_labelled(sentence))
     ]
     steps = sentences[blocks[own[0].block].kind == "heading" :]
     is_whole = (
-        any(map(find_periods, sentences[:1]))
+        any(map(has_period, sentences[:1]))
         or any(_is_labelled(sentence) or is_schedule(sentence) for sentence in sentences)
-        or all(map(find_periods, [point.words for point in points] or steps))
+        or all(map(has_period, [point.words for point in points] or steps))
         or _is_labelled(own[-1].words)
     )
     return own if is_whole else []
