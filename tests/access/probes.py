@@ -58,6 +58,8 @@ _VALUES = {
     "word": "林梅",
     "reason": _TEXT,
 }
+# Bodies whose required fields depend on each other, which a schema does not show.
+_BODIES = {"POST /api/v1/plans/drafts/{draft_id}/repairs": {"action": "choose_all"}}
 
 
 @dataclass(frozen=True)
@@ -163,7 +165,9 @@ class _Inputs:
             }
         }
         body = operation.get("requestBody", {}).get("content", {}).get("application/json")
-        return options | ({"json": self._example(body["schema"], "")} if body else {})
+        if body:
+            options["json"] = _BODIES.get(f"{method} {route}") or self._example(body["schema"], "")
+        return options
 
     def _resolve(self, schema: dict[str, Any]) -> dict[str, Any]:
         if "$ref" in schema:
